@@ -9,7 +9,10 @@ import { Share } from '../documentation/shares.ts';
 import { beginCluster, DEADLINE_MS, outputOf } from './bed.ts';
 import { beginPacemaker, canRunPacemaker, endPacemaker } from './pacemaker-bed.ts';
 
-/** Asks for the page every 20 ms until its input ends, each time anew, then waits for every answer and tells what came. */
+/**
+ * A client that requests the page every 20 ms on a new connection until its stdin closes. It then waits for all
+ * responses and prints the failed requests.
+ */
 const ASKING = `
 import { get } from 'node:http';
 let asked = 0;
@@ -32,10 +35,10 @@ process.stdin.resume().on('end', () => {
 });
 `;
 
-/** Nyx begins once the configuration is there. */
+/** Starts nyxd only after the test has written the imported configuration. */
 const SERVICE = `sh -c 'until [ -e /etc/nyx/begin ]; do sleep 0.1; done; exec nyxd'`;
 
-/** With time for a slow machine. */
+/** A command timeout that is long enough for a slow machine. */
 const PATIENCE = ['--timeout', `${3 * DEADLINE_MS}ms`];
 
 const pages = new Share('adoption');

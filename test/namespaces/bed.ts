@@ -1,4 +1,4 @@
-/** A cluster of real nodes for one file of tests: brought up before the first and taken down after the last. */
+/** Test fixtures: a cluster of real nodes that starts before the first test of a file and ends after the last. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,16 +11,19 @@ import { HostSite } from './host-site.ts';
 
 export { DEADLINE_MS };
 
-// Longer than the deadlines of the states that a test waits for, so that it is they who say what was missing.
+// Longer than the tests' own deadlines, so that a failure reports which state was not reached.
 vi.setConfig({ testTimeout: 10 * DEADLINE_MS, hookTimeout: 5 * DEADLINE_MS });
 
-/** How often the faults that are tried over and over are tried: `NYX_TEST_REPEAT`, or once. */
+/** How many times the repeatable fault tests run: `NYX_TEST_REPEAT`, by default once. */
 export const repeats = Number(process.env.NYX_TEST_REPEAT ?? 1);
 
-/** How many whole seconds power control takes beyond what it needs: `NYX_TEST_FENCING_TAKES`, or none. */
+/** Extra delay of the lab's fence device in whole seconds: `NYX_TEST_FENCING_TAKES`, by default none. */
 const fencingTakesSeconds = Number(process.env.NYX_TEST_FENCING_TAKES ?? 0);
 
-/** Brings up a lab below the directory `parent`: by default two nodes that run the bundles of this test run. The caller ends it. */
+/**
+ * Starts a lab below the directory `parent`, by default with two nodes that run this test run's bundles. The caller
+ * must end the lab.
+ */
 export const beginCluster = (parent: string, options: Partial<BringUpOptions> = {}): Promise<ClusterSession> =>
   ClusterSession.begin(new LabDirectory(join(parent, 'lab')), {
     nodes: 2,
@@ -30,7 +33,10 @@ export const beginCluster = (parent: string, options: Partial<BringUpOptions> = 
     ...options,
   });
 
-/** Returns how to get at the cluster from within a test. The first test begins once `untilReady` has resolved: by default, when the service runs. */
+/**
+ * Starts a cluster for the enclosing `describe` and returns its accessor. The first test begins when `untilReady`
+ * resolves; by default, when the service runs.
+ */
 export function useCluster(
   options: Partial<BringUpOptions> = {},
   untilReady = (session: ClusterSession): Promise<unknown> => session.untilServing(),
@@ -41,7 +47,8 @@ export function useCluster(
     session = await beginCluster(parent, { fencingTakesSeconds, ...options });
     await untilReady(session);
   });
-  // A cut that a failed test has left would fail those after it, and hide which one found something.
+  // Repair the network after a failed test. A leftover partition would fail the later tests too and hide the real
+  // failure.
   afterEach(async ({ task }) => {
     if (task.result?.state === 'fail') await session?.lab.heal();
   });
@@ -55,7 +62,7 @@ export function useCluster(
   };
 }
 
-/** Returns how to get at hosts with systemd from within a test. They are off, and there for one `describe`. */
+/** Creates powered-off hosts with systemd for the enclosing `describe` and returns their accessor. */
 export function useHosts(hostCount = 2): () => HostSite {
   let site: HostSite | null = null;
   beforeAll(async () => {
@@ -68,20 +75,20 @@ export function useHosts(hostCount = 2): () => HostSite {
   };
 }
 
-/** Cuts all links between two nodes for `durationMs`, however busy the machine is. Resolves once the cut has ended. */
+/** Cuts all links between two nodes for `durationMs`, even on a busy machine. Resolves when the links are restored. */
 export async function cutLinksFor({ lab, nodes: [node = ''] }: ClusterSession, durationMs: number): Promise<void> {
   await lab.request({ command: 'timed-cut', node, networks: ['link-0', 'link-1'], durationMs });
   await new Promise((resolve) => setTimeout(resolve, durationMs));
 }
 
-/** The node that is not `node`, of two. */
+/** Returns the other node of a two-node cluster. */
 export function otherThan(session: ClusterSession, node: string): string {
   const other = session.nodes.find((each) => each !== node);
   if (other === undefined) throw new Error(`there is no node but ${node}`);
   return other;
 }
 
-/** The output of a command inside a node, which must succeed. */
+/** Runs a command on a node and returns its output. Throws if the command fails. */
 export async function outputOf(session: ClusterSession, node: string, ...command: readonly string[]): Promise<string> {
   const { status, stdout, stderr } = await session.lab.exec(node, command);
   if (status !== 0) throw new Error(`${command.join(' ')} on ${node} ended with status ${status}: ${stderr}`);

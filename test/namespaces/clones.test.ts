@@ -10,7 +10,7 @@ import { putInForce, recipe, runOn } from './recipes.ts';
 
 const resourceOf = (status: StatusView, id: string) => status.resources.find((each) => each.id === id);
 
-/** Resolves with the node that has the address, which is none of `without`. */
+/** Waits until the floating address runs on a node that is not in `without`, and returns that node. */
 async function untilAddressed(session: ClusterSession, ...without: readonly string[]): Promise<string> {
   const nodeOf = (status: StatusView): string | null => {
     const { state, node = null } = resourceOf(status, 'web-ip') ?? {};
@@ -26,7 +26,7 @@ const untilOnAll = (session: ClusterSession, id: string): Promise<StatusView> =>
     return status.settled && length === session.nodes.length;
   });
 
-/** What an agent has written about a node. */
+/** Reads a node attribute that an agent has set. */
 const attribute = (session: ClusterSession, node: string, name: string): Promise<string> =>
   runOn(session, node, `/run/nyx/programs/attrd_updater -n ${name} -Q | sed 's/.*value="\\(.*\\)"/\\1/'`);
 
@@ -59,7 +59,7 @@ describe.skipIf(!canRunSoftware)('clones on three nodes, their agents as they ar
       oneWay: false,
     });
     const second = await untilAddressed(session, first);
-    // The node may find by itself that nobody answers it, and give the address up before the agent has looked.
+    // Nyx may detect the network failure itself and move the address before the ping agent updates the attribute.
     await waitFor('the attribute of each node', DEADLINE_MS, async () => {
       const values = [await attribute(session, first, 'pingd'), await attribute(session, second, 'pingd')];
       return values.join() === '0,1';
@@ -82,7 +82,7 @@ describe.skipIf(!canRunSoftware)('clones on three nodes, their agents as they ar
     await runOn(session, first, 'ip link set enp2s0 down');
     const second = await untilAddressed(session, first);
     const name = 'ethmonitor-enp2s0';
-    // The kernel tells of the link at once, and the monitor when it looks next.
+    // The kernel reports the lost link at once, but the attribute changes only at the next monitor.
     await waitFor('the attribute of each node', DEADLINE_MS, async () => {
       const values = [await attribute(session, first, name), await attribute(session, second, name)];
       return values.join() === '0,1';
@@ -108,7 +108,7 @@ describe.skipIf(!canRunSoftware)('clones on three nodes, their agents as they ar
     await untilOnAll(session, 'data');
 
     const all = [first, second, third];
-    /** By operation: the cluster as it was when the work began. */
+    /** For each operation, the instance lists at the start of its transition. */
     const expected: Readonly<Record<string, Lists>> = {
       promote: { promote: [first], active: all, unpromoted: all },
       demote: { demote: [first], promote: [second], active: all, promoted: [first], unpromoted: [second, third] },
@@ -153,7 +153,9 @@ const STATEFUL = `resources:
     primitive: { agent: ocf:heartbeat:Stateful, operations: { monitor: [] } }
 `;
 
-/** Puts a script before the agent that writes down the environment of each notification, which Stateful itself does not take. */
+/**
+ * Wraps the Stateful agent, which has no notify action, in a script that records the environment of each notification.
+ */
 const RECORDER = `mkdir -p /srv/told
 cp /usr/lib/ocf/resource.d/heartbeat/Stateful /srv/Stateful
 cat >/srv/recorder <<'END'
@@ -170,14 +172,17 @@ const LISTS = ['start', 'stop', 'promote', 'demote', 'active', 'promoted', 'unpr
 const words = (text = ''): readonly string[] => text.split(' ').filter((word) => word !== '');
 const listOf = (nodes: readonly string[]): string => nodes.toSorted().join(' ') || ' ';
 
-/** What the agent on a node was told: the variables without the prefix that all have, instances by their nodes. */
+/**
+ * Returns the notifications that the agent on a node received. Variable names lose their common prefix, and instance
+ * ids are replaced with node names.
+ */
 async function notificationsOn(session: ClusterSession, node: string): Promise<readonly Environment[]> {
   const files = await runOn(session, node, 'for file in /srv/told/*; do cat "$file"; echo "-- end"; done');
   return files.split('-- end').map((text) => {
     const variables: Environment = Object.fromEntries(
       [...text.matchAll(/^OCF_RESKEY_CRM_meta_notify_(\w+)=(.*)$/gm)].map(([, name, value]) => [name, value]),
     );
-    // The numbers of instances have no meaning but to say in each list which of them is where.
+    // Instance numbers are arbitrary, so compare instances by the node that they run on.
     const nodes = new Map(
       LISTS.flatMap((list) => {
         const places = words(variables[`${list}_uname`]);
@@ -191,7 +196,10 @@ async function notificationsOn(session: ClusterSession, node: string): Promise<r
 
 type Lists = Partial<Record<(typeof LISTS)[number] | 'inactive' | 'available', readonly string[]>>;
 
-/** The variables for lists of instances, as Pacemaker sets them: an empty list is one space, and two lists have a former name too. */
+/**
+ * Builds the notification variables as Pacemaker sets them: an empty list is one space, and the promoted and unpromoted
+ * lists also have their legacy names.
+ */
 function environmentOf({ available, inactive = [], ...lists }: Lists, all: readonly string[]): Environment {
   const former: Environment = { promoted: 'master', unpromoted: 'slave' };
   const variables = LISTS.flatMap((name) =>

@@ -1,4 +1,4 @@
-/** The console in a real browser over a real cluster: what people see of it, and what they can do from there. */
+/** Tests the web console in a real browser against a real cluster. */
 import { mkdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -13,7 +13,7 @@ import { canMakeNodes } from './permission.ts';
 const hasBrowser = findProgram('chromium') !== null;
 if (!hasBrowser) process.stderr.write('the tests of the console are skipped: chromium is not installed\n');
 
-/** What each screen has once it is there. */
+/** For each screen, a selector that matches once the screen has loaded. */
 const CONTENT = {
   cluster: '.host',
   incidents: '.incident',
@@ -27,42 +27,45 @@ const LOOKS = [
   ['light', {}],
   ['dark, on a phone', { ...PHONE, colorScheme: 'dark' }],
 ] as const;
-/** Longer than the waits of a test, which say what did not come. */
+/** Longer than the waits inside a test, so that a failure reports which wait timed out. */
 const TEST_MS = 4 * DEADLINE_MS;
 
 async function openScreen(page: Page, screen: (typeof SCREENS)[number]): Promise<void> {
   const link = `nav a[href="#/${screen}"]`;
-  // By the keyboard: the note that the picture is old may come and go under a pointer.
+  // Use the keyboard: the stale-data banner can appear or disappear and move the link away from the mouse pointer.
   await page.locator(link).press('Enter');
-  // The screen before may have such content too.
+  // Wait for the navigation first, because the previous screen may match the same content selector.
   await page.locator(`${link}[aria-current]`).waitFor();
   await page.locator(CONTENT[screen]).first().waitFor();
 }
 
-/** Whether every node finds the cluster whole, and nothing to warn of. */
+/** True if every node reports a running service and no warnings. */
 async function isUnharmed(session: ClusterSession): Promise<boolean> {
   const well = (await session.statuses()).filter((status) => isServing(status) && status.warnings.length === 0);
   return well.length === session.nodes.length;
 }
 
-/** Opens what can be done with a node or resource, and begins one of it. */
+/** Opens the panel of a node or resource and presses one of its action buttons. */
 async function ask(page: Page, panel: string, act: string): Promise<void> {
   await goTo(page, `#/cluster/${panel}`);
-  // The whole name: "Start" is a part of "Restart".
+  // Match the whole button name, because "Start" is part of "Restart".
   await page
     .getByRole('complementary')
     .getByRole('button', { name: new RegExp(`^${act}…?$`) })
     .press('Enter');
 }
 
-/** Confirms once the plan says `follows`. Until the plan is there, the button is not where it stays. */
+/**
+ * Confirms the dialog once its plan contains `follows`. The button moves when the plan loads, so clicking earlier could
+ * miss it.
+ */
 async function confirm(page: Page, act: string, follows = 'Expected effects'): Promise<void> {
   await page.locator('dialog .consequences', { hasText: follows }).waitFor();
   await page.getByRole('dialog').getByRole('button', { name: act }).click();
   await page.locator('dialog[data-weight]').waitFor({ state: 'detached' });
 }
 
-/** Puts a changed document in force. Resolves with how to take that back. */
+/** Applies an edited configuration. Returns a function that restores the previous one. */
 async function change({ lab, nodes }: ClusterSession, edit: (document: string) => string) {
   const api = lab.api(nodes[0] ?? '');
   const { document: before } = await api.configuration();
@@ -91,7 +94,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     visitor = await Visitor.begin(running);
     await untilWhole(running);
   }, TEST_MS);
-  // Nobody knows in which state a test that has failed leaves the cluster: the next one gets a new one.
+  // A failed test leaves the cluster in an unknown state, so the next test gets a new cluster.
   afterEach(({ task }) => (task.result?.state === 'fail' ? takeDown() : visitor.closePages()));
   afterAll(takeDown);
 
@@ -167,7 +170,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     await session.untilStatus('the end of the stop', DEADLINE_MS, ({ settled }) => settled);
     await ask(page, 'resource/res_nginx', 'Start');
     await confirm(page, 'Start', 'start res_nginx');
-    // What was stopped need not come back where it was.
+    // A stopped service may start on either node.
     await untilWhole(session);
     const active = await session.activeNode();
     await says(page, `nyx-service runs on ${active}`);
@@ -232,7 +235,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     const version = (): Promise<string | null> => page.locator('.screen-head p').textContent();
     const before = await version();
     const apply = page.getByRole('button', { name: 'Apply' });
-    // A mistake is told where it is, and cannot be put in force.
+    // A validation error is shown, and the configuration cannot be applied.
     await page.keyboard.press('End');
     await page.keyboard.insertText(' nonsense');
     await page.locator('.follows li[data-tone="bad"]').first().waitFor();
@@ -240,7 +243,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     await page.getByRole('button', { name: 'Discard changes' }).click();
     await text.focus();
     await page.keyboard.press('Control+End');
-    // In one piece: a pause between keys brings the plan of half a draft, and a button that is enabled for a moment.
+    // Insert the text at once. A pause between keys would plan a partial draft and briefly enable the button.
     await page.keyboard.insertText('\n# looked at in the browser');
     await apply.and(page.locator(':enabled')).click();
     await expect.poll(version, { timeout: DEADLINE_MS }).not.toBe(before);
@@ -340,7 +343,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     expect(sent.join()).toContain('/api/v1/status');
     for (const secret of [token, hash.replace('#code=', '')]) expect(sent.join()).not.toContain(secret);
     expect(await page.context().cookies()).toEqual([]);
-    // Anybody can make a link that signs nobody in; it signs nobody out either.
+    // An attacker can craft a link with an invalid code, so such a link must not sign the user out.
     const refused = page.waitForResponse((answer) => answer.status() === 401);
     await page.evaluate("location.hash = '#code=made-up'");
     await refused;
@@ -372,7 +375,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     const page = await visitor.enter(node, { ...PHONE, reducedMotion: 'reduce' });
     for (const place of ['#/cluster', '#/cluster/resource/odd', '#/incidents']) {
       await goTo(page, place);
-      // What is folded away counts too.
+      // The text may be inside a collapsed section.
       await page.getByText('<img src=x>').first().waitFor({ state: 'attached' });
       expect(await page.evaluate('document.body.innerText')).not.toMatch(/[\u200b\u202e]/);
       expect([place, await page.evaluate('document.documentElement.scrollWidth - innerWidth')]).toEqual([place, 0]);
@@ -394,7 +397,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
       await page.route(/\/api\/v1\/live/, (route) => route.abort());
       await page.reload();
       await page.getByRole('alert').getByText('has not responded for').waitFor();
-      // Stories come by the stream alone.
+      // Skip the incidents screen: it gets its data only from the blocked event stream.
       for (const screen of SCREENS.filter((each) => each !== 'incidents')) {
         await openScreen(page, screen);
         expect([screen, await visitor.barriersOf(page)]).toEqual([screen, []]);
@@ -429,10 +432,10 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     const fault = { node, peer, networks: ['link-0', 'link-1'], percent: 100, oneWay: false } as const;
     await session.lab.request({ command: 'fault', ...fault });
     await page.getByRole('heading', { name: 'The nodes disagree about the cluster state' }).waitFor();
-    // The table is gone whenever the peer answers late.
+    // Poll, because the table disappears whenever the peer responds late.
     const columns = () => page.locator('.peer-views th[scope="col"]').allTextContents();
     await expect.poll(columns, { timeout: DEADLINE_MS }).toEqual([`as seen by ${node}`, `as seen by ${peer}`]);
-    // An isolation that is still wanted would strike in a later test.
+    // End the cluster, or the pending fencing would power off a node in a later test.
     await takeDown();
   });
 
@@ -458,7 +461,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     const [node = ''] = cluster().nodes;
     const page = await visitor.open(await visitor.browse(), node);
     await page.getByLabel('Password').fill('one more guess');
-    // All at once, so that the minute which begins with the first does not end between them.
+    // Send all attempts at once, so that they fall into the same one-minute rate-limit window.
     const statuses = await page.evaluate<number[]>(`Promise.all(Array.from({ length: 11 }, async () => {
       const body = JSON.stringify({ name: 'alice', password: 'a wrong guess' });
       const { status } = await fetch('/api/v1/session', { method: 'POST', headers: { 'content-type': 'application/json' }, body });
@@ -468,7 +471,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     expect(statuses.toSorted()).toEqual([...Array(10).fill(401), 429]);
     await page.getByRole('alert').getByText('Too many').waitFor();
     await visitor.enter(node);
-    // For a minute that node takes no password from here.
+    // End the cluster, because that node now rejects passwords from this address for a minute.
     await takeDown();
   });
 });

@@ -14,7 +14,7 @@ import { putInForce, recipe, runOn } from './recipes.ts';
 const instancesOf = (status: StatusView, id: string) =>
   status.resources.find((each) => each.id === id)?.instances ?? [];
 
-/** The node on which the database is promoted and has its address, or null. */
+/** Returns the node that has both the promoted database and its address, or null. */
 function writableOn(status: StatusView, id: string): string | null {
   const promoted = instancesOf(status, id).filter(({ role }) => role === 'Promoted');
   const address = status.resources.find((each) => each.id === `${id}-ip`);
@@ -22,7 +22,7 @@ function writableOn(status: StatusView, id: string): string | null {
   return promoted.length === 1 && only && address?.state === 'started' && address.node === only.node ? only.node : null;
 }
 
-/** Resolves with the node that takes writes, which is not `former`. */
+/** Waits until a node other than `former` accepts writes, and returns that node. */
 async function untilWritable(session: ClusterSession, id: string, former?: string): Promise<string> {
   const status = await session.untilStatus(`${id} promoted elsewhere, and its address there`, DEADLINE_MS, (each) => {
     const node = writableOn(each, id);
@@ -46,7 +46,7 @@ describe.skipIf(!canRunSoftware)('databases of Debian with their agents as they 
     const password = /requirepass (\S+)/.exec(commands.join('\n'))?.[1] ?? '';
     const redis = (words: string): Promise<string> =>
       runOn(session, CLIENT_NAME, `redis-cli -h ${SERVICE_ADDRESS} -a ${password} --no-auth-warning ${words}`);
-    /** Writes, and resolves once the other node has it too. */
+    /** Writes a value and waits until the replica has it. */
     const write = async (value: string): Promise<void> => {
       expect(await redis(`set told "${value}"`)).toBe('OK');
       await waitFor('a replica that has the write', DEADLINE_MS, async () => (await redis('wait 1 1000')) === '1');
@@ -92,7 +92,7 @@ describe.skipIf(!canRunSoftware)('databases of Debian with their agents as they 
     expect(writer.acknowledged.filter((number) => !stored.has(number))).toEqual([]);
 
     await session.lab.start(first);
-    // The stop that follows the refusal may still be under way: the commands of the page have to be safe then too.
+    // The stop after the failed start may still be running. The documented commands must be safe in that case too.
     await session.untilStatus('the refusal of the former primary to start', DEADLINE_MS, ({ failures }) =>
       failures.some(({ node, reason }) => node === first && reason.includes('PGSQL.lock')),
     );
@@ -109,7 +109,7 @@ const ADDRESS_OF_APPLICATION = `host=${SERVICE_ADDRESS} dbname=application user=
 const query = (session: ClusterSession, statement: string): Promise<string> =>
   runOn(session, CLIENT_NAME, `psql "${ADDRESS_OF_APPLICATION}" -Atc "${statement}"`);
 
-/** What the page says, from the state in which the packages leave a host: an empty database that runs. */
+/** Runs the documented setup commands, starting from the empty running database that the Debian packages create. */
 async function layOutPostgres(session: ClusterSession, commands: readonly string[]): Promise<void> {
   const [first = '', second = ''] = session.nodes;
   const [onFirst = '', onBoth = '', onSecond = ''] = commands;
@@ -124,7 +124,7 @@ async function layOutPostgres(session: ClusterSession, commands: readonly string
   await runOn(session, first, 'pg_ctlcluster 15 main stop');
 }
 
-/** Resolves once no commit is acknowledged that `node` does not have. */
+/** Waits until `node` is a synchronous standby. */
 const untilSynchronous = (session: ClusterSession, node: string): Promise<unknown> => {
   const attribute = `/run/nyx/programs/crm_attribute -l forever -N ${node} -n postgresql-data-status -G -q`;
   return waitFor(`a synchronous standby on ${node}`, DEADLINE_MS, async () => {
@@ -133,7 +133,7 @@ const untilSynchronous = (session: ClusterSession, node: string): Promise<unknow
   });
 };
 
-/** A client that commits one number after the other, and writes down which ones the database has acknowledged. */
+/** A client that commits consecutive numbers and records the ones that the database acknowledges. */
 class CommitWriter {
   readonly acknowledged: number[] = [];
   readonly #end: () => void;

@@ -1,4 +1,7 @@
-/** `nyxctl doctor`: troubles are made, it finds them, what it prints is typed as printed, and it finds them no more. */
+/**
+ * Tests `nyxctl doctor` end to end: cause a problem, check that it is reported, run the printed fix, and check that the
+ * finding is gone.
+ */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Examination } from '@nyx/crm/contract';
@@ -14,9 +17,9 @@ import { reasonAgainstSystemd } from './systemd-host.ts';
 interface Trouble {
   readonly kind: string;
   readonly node: string;
-  /** What a shell on the node is told to bring it about. */
+  /** The shell command that causes the problem on the node. */
   readonly cause: string;
-  /** What the remedy is given on its standard input. */
+  /** The standard input for the fix command. */
   readonly typed?: string;
 }
 
@@ -25,7 +28,7 @@ const SECRET = '/etc/nyx/secrets/mattermost';
 const FILTER = 'add table inet filter; add chain inet filter input { type filter hook input priority 0; }';
 const dropped = (packets: string): string => `nft '${FILTER}; add rule inet filter input ${packets} drop'`;
 
-/** What can be so at the same time: one link always works as it should. */
+/** Groups of problems that can exist at the same time while one link keeps working. */
 const IN_THE_LAB: readonly (readonly Trouble[])[] = [
   [
     { kind: 'heartbeats-filtered', node: SECONDARY, cause: dropped('udp dport 5406') },
@@ -57,7 +60,7 @@ const ABSENCE: Trouble = { kind: 'node-absent', node: SECONDARY, cause: 'systemc
 
 type Shell = (node: string, commands: string, input?: string) => Promise<CommandResult>;
 
-/** Brings all of them about and has the doctor's own words end them. */
+/** Causes all the problems, then fixes them with the commands that `nyxctl doctor` prints. */
 async function mend(troubles: readonly Trouble[], asked: string, shell: Shell): Promise<void> {
   const must = async (node: string, commands: string, input?: string): Promise<void> => {
     const { status, stderr, stdout } = await shell(node, commands, input);
@@ -83,7 +86,7 @@ async function mend(troubles: readonly Trouble[], asked: string, shell: Shell): 
   for (const { kind, typed } of troubles) {
     const commands = findings.filter((finding) => finding.kind === kind).flatMap((finding) => finding.commands);
     expect(commands, kind).not.toEqual([]);
-    // What a shell is given here is a socket, which cannot be opened as a terminal or a pipe can.
+    // The shell's stdin is a socket, and `/dev/stdin` cannot be opened on a socket. So pass the input through a pipe.
     const piped = typed === undefined ? '' : 'cat | ';
     for (const { node, command } of commands) await must(node, `${piped}${command}`, typed);
   }
@@ -136,7 +139,7 @@ describe.skipIf(!canMakeNodes)('the doctor of a cluster', () => {
     const { lab } = cluster();
     const device = `power-${SECONDARY}`;
     await lab.request({ command: 'fencing', works: false });
-    // A check that fails meanwhile has its own words shown, so the test is made anew.
+    // A periodic check that fails in the meantime replaces the message, so repeat the test.
     await waitFor('a warning in the words of the test', DEADLINE_MS, async () => {
       expect((await lab.api(PRIMARY).testDevice(device)).works).toBe(false);
       const { warnings } = await lab.api(SECONDARY).status();
@@ -178,7 +181,7 @@ fencing: unfenced
 `;
 const SERVICE = '[Service]\nExecStart=/bin/sleep infinity\n[Install]\nWantedBy=multi-user.target\n';
 
-/** No registry is in reach: a package of that name comes from a directory. */
+/** Creates a local apt repository with a dummy package, because the hosts have no internet access. */
 const PACKAGES = `mkdir -p /srv/packages/squid/DEBIAN /srv/packages/squid/usr/sbin
 cd /srv/packages
 ln -s /bin/true squid/usr/sbin/squid

@@ -1,4 +1,7 @@
-/** `docs/getting-started.md`, typed as it stands on two hosts that have nothing of Nyx. The replicated disk needs a kernel of its own: `pnpm test:drbd`. */
+/**
+ * Runs the commands of `docs/getting-started.md` on two fresh hosts. The DRBD step needs a separate kernel and runs in
+ * `pnpm test:drbd`.
+ */
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
@@ -18,7 +21,10 @@ if (reason !== null) process.stderr.write(`the test of the first hour is skipped
 
 const SECRETS: Readonly<Record<string, string>> = { bmc: BOARD_USER.password, mattermost: WEBHOOK_URL };
 
-/** What the bed has otherwise than the hosts of the page: its package lies elsewhere, and its boards do not tell their ciphers. */
+/**
+ * Adapts a documented command to the test hosts: the package is in another directory, and the simulated BMCs do not
+ * list their ciphers.
+ */
 const asHere = (line: string): string =>
   line.replace('./nyx_*.deb nginx drbd-utils', '/mnt/shared/nyx.deb nginx').replace('lanplus=1', 'lanplus=1 cipher=3');
 

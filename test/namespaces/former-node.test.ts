@@ -1,4 +1,4 @@
-/** A host that was the last of two to run is removed while it is off, and comes back with its files. */
+/** The last running node of a two-node cluster is removed while it is off, and later boots with its old files. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { useHosts } from './bed.ts';
 import { BOARD_USER } from './host-site.ts';
@@ -11,7 +11,7 @@ const SERVES = 'systemctl is-active web.service';
 const reason = reasonAgainstHosts();
 if (reason !== null) process.stderr.write(`the tests of a former node are skipped: ${reason}\n`);
 
-/** Boots a host, and gives its status once it serves or says that it holds back. */
+/** Boots a host and returns its status once it either runs the service or reports that it is waiting. */
 async function bootBesideOther(host: SystemdHost): Promise<string> {
   host.powerOn();
   await host.until(`${SERVES} || nyxctl status --json | grep -q 'waits: .* has a quorum'`);
@@ -33,7 +33,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('a former node that takes itse
     }
     await staying.must('systemctl stop nyxd');
     await former.until(`nyxctl status --json | grep -q '"state": "left"'`);
-    // A change is accepted once it is on the disk, and with it that this node was the last one.
+    // A change is accepted only after the state is on disk, which also records that this node was the last one running.
     await former.must('nyxctl resource set web stickiness=200 --yes');
     await former.powerOff();
     await staying.must('systemctl start nyxd');

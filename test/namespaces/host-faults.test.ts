@@ -1,6 +1,7 @@
 /**
- * What may happen to two installed hosts, while programs write through the mount. After each fault no acknowledged line is missing, the chat was told
- * each thing once, and the status of both says what the client sees. What needs a kernel is in `pnpm test:drbd`.
+ * Injects faults into two installed hosts while clients write through the mount. After each fault, no acknowledged line
+ * may be missing, each alert must have arrived exactly once, and both nodes' status must match what the client sees.
+ * Faults that need a separate kernel are in `pnpm test:drbd`.
  */
 import type { JournalEntry } from '@nyx/crm/contract';
 import { beforeAll, describe, expect, it } from 'vitest';
@@ -27,10 +28,10 @@ import type { SystemdHost } from './systemd-host.ts';
 const reason = reasonAgainstHosts();
 if (reason !== null) process.stderr.write(`the faults of two installed hosts are skipped: ${reason}\n`);
 
-/** More than a person would wait, and less than an agent does before it gives a management board up. */
+/** The response time of a slow BMC: noticeably long, but below the fence agent's timeout. */
 const SLOW_BOARD_MS = 2500;
 
-/** Copies the last line that `nyxctl recover` prints, as the page for the night says, and runs it. */
+/** Runs the command on the last line of `nyxctl recover`, as the troubleshooting guide instructs. */
 const recover = async (host: SystemdHost, absent: SystemdHost): Promise<void> => {
   const command = `nyxctl recover --confirm=${absent.name}`;
   await host.until(`nyxctl recover | tail -n 1 | grep -qx '  ${command}'`);
@@ -40,10 +41,10 @@ const recover = async (host: SystemdHost, absent: SystemdHost): Promise<void> =>
 describe.skipIf(!canMakeNodes || reason !== null)('two installed hosts with a shared disk', () => {
   const site = useHosts();
   let addresses: AddressWatch;
-  /** How many messages to the chat belong to earlier faults. One that comes too late counts against the next. */
+  /** The number of chat messages that belong to earlier faults. A late message counts against the next fault. */
   let explained = 0;
 
-  /** `outage`: whether people must hear of one. */
+  /** Defines a fault test. `outage` says whether the fault must cause an outage alert. */
   const fault = (
     name: string,
     { outage }: { readonly outage: boolean },
@@ -167,7 +168,8 @@ describe.skipIf(!canMakeNodes || reason !== null)('two installed hosts with a sh
     'wait for each other after a power cut of both, unless a person says that one is off',
     { outage: true },
     async (holder, other) => {
-      // A change puts the state on the disks, and with it that the chat has had the news before: else that is told again.
+      // A change persists the state, including which alerts were delivered. Otherwise they would be sent again after
+      // the power cut.
       await holder.must('nyxctl cleanup');
       await Promise.all([holder.powerOff(), other.powerOff()]);
       other.powerOn();
@@ -210,7 +212,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('two installed hosts with a sh
       await site().plugBoards(false);
       await holder.powerOff();
       await goesOnAlone(site(), other, holder, 'fenced');
-      // By switching it off, or by saying that it has no power.
+      // The outlet may have powered the host off, or reported that it was already off. Both count.
       const lines = (await other.must('nyxctl events --since 0 --json')).split('\n');
       const events = lines.map((line): JournalEntry => JSON.parse(line));
       const isolation = events.findLast(({ kind, node }) => kind === 'fencing-succeeded' && node === holder.name);

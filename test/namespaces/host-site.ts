@@ -1,6 +1,7 @@
 /**
- * Where hosts with systemd stand: direct cables between two, or a switch for each network of more, the network of the service with a client on it, and the one of their management
- * boards, which are OpenIPMI's simulator and really switch the hosts off and on. All of it is one PID namespace and ends with this process.
+ * A test site for hosts with systemd. It has heartbeat networks (direct cables for two hosts, switches for more), a
+ * service network with a client, and a BMC network. The BMCs are OpenIPMI simulators that really power the hosts off
+ * and on. The site is one PID namespace and ends with this process.
  */
 import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -18,14 +19,16 @@ import { ManagementBoard } from '../machines/management-board.ts';
 import { PowerControl } from '../machines/power-control.ts';
 import { SystemdHost } from './systemd-host.ts';
 
-/** Who may use the management boards, which are at 10.0.9.1 and 10.0.9.2. */
+/** The credentials of the BMCs, which are at 10.0.9.1 and 10.0.9.2. */
 export const BOARD_USER = { user: 'nyx', password: 'of-the-boards' } as const;
-/** Where the power control listens, below the directory of the site. */
+/** The socket of the power control, relative to the site's directory. */
 const POWER = 'power';
 const IPMI_PORT = 623;
 const boardAddress = (id: number): string => `10.0.9.${id}`;
 
-/** Its first process ends once nobody holds its standard input any more, and with it the kernel ends all others of the site. */
+/**
+ * The site's init process. It exits when its stdin closes, and the kernel then kills all other processes of the site.
+ */
 const KEEPER = `mount -t proc proc /proc
 mkdir -p /run/netns "$0"
 mount -t tmpfs tmpfs /run/netns
@@ -36,7 +39,10 @@ exit`;
 
 const [CLIENT_ADDRESS] = machinesOf(0).flatMap(({ interfaces }) => interfaces.map(({ address }) => address));
 
-/** Lines for `ip -batch` that lay the cables; the client and the boards are in the network namespace of the site itself. */
+/**
+ * Returns the `ip -batch` commands that create the networks. The client and the BMCs are in the site's own network
+ * namespace.
+ */
 function cables(hosts: readonly Machine[]): readonly string[] {
   const toSwitch = ({ name, id }: Machine, network: string, nic: string): readonly string[] => [
     `link add ${nic} netns ${name} type veth peer name ${network}-${id}`,
@@ -64,7 +70,7 @@ function cables(hosts: readonly Machine[]): readonly string[] {
   ];
 }
 
-/** The file system with the disks of the hosts. Only the site has it. */
+/** The tmpfs that holds the hosts' disks. It is mounted only in the site's mount namespace. */
 const disksIn = (shared: string): string => join(shared, 'disks');
 
 /** The network interfaces of a host, with their addresses. */
@@ -76,14 +82,14 @@ const nicsOf = ({ id, interfaces }: Machine): readonly (readonly [string, string
 
 export class HostSite {
   readonly hosts: readonly SystemdHost[];
-  /** A directory that outlives the hosts; they see it as `/mnt/shared`. */
+  /** A directory that survives host reboots. The hosts see it as `/mnt/shared`. */
   readonly shared: string;
-  /** What the hosts have sent to the chat, which listens where the client is: the body of each message. */
+  /** The body of each chat message that the hosts have sent to the webhook receiver. */
   readonly chat: string[] = [];
-  /** Switches the power where the management boards ask for it. */
+  /** Powers the hosts off and on at the request of the BMCs. */
   readonly power: PowerControl;
   readonly #keeper: ChildProcess;
-  /** The words that run what follows them at the site, where the client is. */
+  /** The command prefix that runs a program in the site's namespaces, as the client. */
   readonly #enter: readonly string[];
 
   private constructor(shared: string, keeper: ChildProcess, machines: readonly Machine[]) {
@@ -110,7 +116,7 @@ export class HostSite {
     return host;
   }
 
-  /** Lays the cables. The hosts are off, and their disks as after the installation of Debian. */
+  /** Creates the site. The hosts are powered off and have a fresh Debian installation. */
   static async begin(hostCount = 2): Promise<HostSite> {
     const machines = machinesOf(hostCount).filter(({ kind }) => kind === 'node');
     const shared = mkdtempSync(join(tmpdir(), 'nyx-hosts-'));
@@ -164,38 +170,38 @@ export class HostSite {
     await requireCommand(program, words, `${lines.join('\n')}\n`);
   }
 
-  /** Connects the management boards to their network, or takes their cables out. */
+  /** Connects or disconnects the network of all BMCs. */
   plugBoards(isPlugged: boolean): Promise<void> {
     return this.#network([], [`link set boards ${isPlugged ? 'up' : 'down'}`]);
   }
 
-  /** Connects a host to the switch of the clients, or takes that cable out. */
+  /** Connects or disconnects a host's cable to the service network. */
   plugService(host: SystemdHost, isPlugged: boolean): Promise<void> {
     return this.#network([], [`link set service-${this.hosts.indexOf(host) + 1} ${isPlugged ? 'up' : 'down'}`]);
   }
 
-  /** Starts a command where the client is, or among the network interfaces of a host, also while that is off. */
+  /** Starts a command as the client, or in a host's network namespace, even while that host is off. */
   spawnIn(name: string, command: readonly string[], options: SpawnOptions): ChildProcess {
     const there = name === CLIENT_NAME ? [] : ['nsenter', `--net=/run/netns/${name}`];
     const [program = '', ...words] = [...this.#enter, ...there, ...command];
     return spawn(program, words, options);
   }
 
-  /** Watches the service as a client does. */
+  /** Starts a client that polls the service. */
   watch(): WatchSession {
     const program = join(import.meta.dirname, '..', '..', 'tools', 'lab', 'client-watch.ts');
     const command = [process.execPath, program, SERVICE_ADDRESS];
     return new WatchSession(this.spawnIn(CLIENT_NAME, command, { stdio: ['pipe', 'pipe', 'ignore'] }));
   }
 
-  /** The page that the client gets from the address of the service now, or `null`. */
+  /** Returns the page that the client gets from the service address now, or `null`. */
   async page(): Promise<string | null> {
     const [program = '', ...words] = [...this.#enter, 'curl', '-sf', '-m', '5', `http://${SERVICE_ADDRESS}/`];
     const { status, stdout } = await runCommand(program, words);
     return status === 0 ? stdout.trim() : null;
   }
 
-  /** Ends everything at the site and removes what it had made. */
+  /** Kills all processes of the site and removes its files. */
   async end(): Promise<void> {
     await Promise.all(this.hosts.map((host) => host.powerOff()));
     const ended = once(this.#keeper, 'exit');

@@ -1,6 +1,6 @@
 /**
- * What the documentation promises of two installed hosts: what systemd and people do to them, with `fence_ipmilan` and the management
- * boards that it really talks to. Each test begins once both are there.
+ * Tests upgrades, restarts, reboots and shutdowns on two installed hosts with systemd, `fence_ipmilan` and simulated
+ * BMCs. Each test begins when both nodes are online.
  */
 
 import { beforeAll, describe, expect, it } from 'vitest';
@@ -27,10 +27,10 @@ if (reason !== null) process.stderr.write(`the tests of two installed hosts are 
 const property = (host: SystemdHost, name: string): Promise<string> =>
   host.must(`systemctl show --value --property=${name} nyxd.service`);
 
-/** Where the host keeps what {@link logIn} has shown to root. */
+/** The file that records the output of the terminal that {@link logIn} opens. */
 const TERMINAL = '/run/terminal';
 
-/** Somebody sits at a terminal of the host. */
+/** Logs root in on a terminal of the host, so that `wall` messages can be observed. */
 async function logIn(host: SystemdHost): Promise<void> {
   const session = `setsid script --quiet --flush --command 'login -f root' ${TERMINAL}`;
   await host.must(`(tail -f /dev/null | ${session}) >/dev/null 2>&1 &`);
@@ -75,7 +75,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('two installed hosts', () => {
   it('restart in turn, also where the ring of the first is gone already', async () => {
     const [holder, other] = await bothThere(site());
     const [server, daemon] = [await webServer(holder), await property(holder, 'MainPID')];
-    // Without its file systemd does not start nyxd again.
+    // Without the configuration file, systemd does not restart nyxd.
     await other.must(`nyxctl announce-restart --within 5min
       mv /etc/nyx/nyx.yaml /etc/nyx/aside
       systemctl kill --kill-who=main --signal=KILL nyxd`);
@@ -102,7 +102,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('two installed hosts', () => {
 
   it('stay left after nyxctl leave, and the last one that can serve says so first', async () => {
     const [holder, other] = await bothThere(site());
-    // Counts the restarts from here on, whatever earlier tests have done to this host.
+    // Reset systemd's restart counter, which earlier tests may have raised.
     await holder.must('systemctl reset-failed nyxd');
     expect(await holder.must('nyxctl leave')).toContain('has left');
     await holder.until('systemctl show --value --property=SubState nyxd | grep -qx dead');

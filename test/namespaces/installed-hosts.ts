@@ -1,4 +1,4 @@
-/** Two hosts on which Nyx was installed as the documentation says, with the example of the package as their configuration. */
+/** Sets up two hosts with Nyx installed as documented, using the package's example configuration. */
 import { execFileSync } from 'node:child_process';
 import { copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,26 +11,32 @@ import { BOARD_USER, type HostSite } from './host-site.ts';
 import { reasonAgainstPackage } from './nyx-package.ts';
 import { LOOK_EVERY_MS, reasonAgainstSystemd, type SystemdHost } from './systemd-host.ts';
 
-/** Debian's web server serves the page of its host, which the example mounts, and names the host. */
+/** Configures Debian's nginx to serve the mounted directory and to name its host in the page and in a header. */
 const PREPARE = `mkdir -p /srv/page /srv/nyx
 echo "served by $(hostname)" >/srv/page/index.html
 echo 'server { listen 80 default_server; root /srv/nyx; }' >/etc/nginx/sites-available/default
 echo 'add_header X-Nyx-Node $hostname;' >/etc/nginx/conf.d/node.conf`;
 
-/** On a busy machine a restart may take longer than on a host, whose peers wait for 15 s. */
+/** On a busy test machine, a restart of nyxd can take longer than the 15 s that peers wait by default. */
 const BE_PATIENT = `mkdir -p /etc/systemd/system/nyxd.service.d
 printf '[Service]\\nEnvironment=NYX_RESTART_WITHIN=1min\\n' >/etc/systemd/system/nyxd.service.d/patience.conf
 systemctl daemon-reload`;
 
-/** What `fence_ipmilan` is told besides: the simulated boards do not answer the question for their ciphers, and `ipmitool` asks for long. */
+/**
+ * Sets the IPMI cipher explicitly. The simulated BMCs do not answer the cipher query, and `ipmitool` would retry it for
+ * a long time.
+ */
 const ADAPT = `sed 's/lanplus: "1"/lanplus: "1", cipher: "3"/' /usr/share/doc/nyx/examples/nyx.yaml`;
 
-/** Switches the outlets of the site, at /mnt/shared/power. */
+/** The fence agent for the site's switched outlets, whose socket is /mnt/shared/power. */
 const OUTLET_AGENT = join(import.meta.dirname, '..', '..', 'tools', 'lab', 'agents', 'fence_nyx_lab');
 
 const INSTALL = join(import.meta.dirname, '..', '..', 'deploy', 'install');
 
-/** Boots the hosts and gives them Nyx's files without a package or a configuration, and a unit `web.service` for a cluster to run. */
+/**
+ * Boots the hosts and copies Nyx's files to them, without a package or a configuration. Also adds a unit `web.service`
+ * for the cluster to manage.
+ */
 export async function installUnconfigured({ hosts, shared }: HostSite): Promise<void> {
   execFileSync(INSTALL, [shared]);
   for (const host of hosts) host.powerOn();
@@ -44,7 +50,10 @@ export async function installUnconfigured({ hosts, shared }: HostSite): Promise<
   }
 }
 
-/** Boots both hosts and installs the package on them; `disk` is what the cluster mounts. Settles once the client gets its page. */
+/**
+ * Boots both hosts and installs the package. `disk` is the device that the cluster mounts. Resolves when the client
+ * gets a page.
+ */
 export async function installOnHosts(site: HostSite, built: string, disk = '/srv/page'): Promise<void> {
   copyFileSync(built, join(site.shared, 'nyx.deb'));
   copyFileSync(OUTLET_AGENT, join(site.shared, 'fence_nyx_lab'));
@@ -69,13 +78,13 @@ async function install(host: SystemdHost, disk: string): Promise<void> {
     ${ADAPT} | sed 's|device: /srv/page|device: ${disk}|' >/etc/nyx/nyx.yaml`);
 }
 
-/** The status as the host shows it; `null` where it shows none. */
+/** Returns the host's cluster status, or `null` if `nyxctl status` fails. */
 export async function statusOn(host: SystemdHost): Promise<StatusView | null> {
   const { status, stdout } = await host.run('nyxctl status --json');
   return status === 0 ? (JSON.parse(stdout) as StatusView) : null;
 }
 
-/** Waits until the status on the host is as it should be. */
+/** Waits until the host's cluster status satisfies the predicate. */
 export function untilStatus(
   host: SystemdHost,
   what: string,
@@ -94,7 +103,10 @@ export function untilStatus(
   );
 }
 
-/** Both nodes are there, and everything runs on `holder`. A fence device that has failed is only asked again after a minute. */
+/**
+ * True if both nodes are online and all resources run on `holder`. Ignores fence device warnings, because a failed
+ * device is checked again only after a minute.
+ */
 const isWell =
   (holder: SystemdHost) =>
   ({ nodes, resources, settled }: StatusView): boolean =>
@@ -102,7 +114,10 @@ const isWell =
     nodes.every(({ state }) => state === 'online') &&
     resources.every(({ state, node }) => state === 'started' && node === holder.name);
 
-/** Switches on what is off, and waits until both hosts say that they are there and where everything runs. Returns the one with the service, and the other. */
+/**
+ * Powers on both hosts and waits until both report a healthy cluster. Returns the host with the service, then the other
+ * host.
+ */
 export async function bothThere(site: HostSite): Promise<readonly [SystemdHost, SystemdHost]> {
   for (const host of site.hosts) host.powerOn();
   await Promise.all(site.hosts.map((host) => host.until('systemctl is-system-running && systemctl start nyxd')));
@@ -112,7 +127,7 @@ export async function bothThere(site: HostSite): Promise<readonly [SystemdHost, 
   return [holder, holder === site.first ? site.second : site.first];
 }
 
-/** The host whose page the client gets, once it gets one; with `from`, once it is that one's. */
+/** Waits until the client gets a page, from `from` if given, and returns the host that served it. */
 export async function untilServed(site: HostSite, from?: SystemdHost): Promise<SystemdHost> {
   return waitFor(
     from ? `the page of ${from.name}` : 'a page',
@@ -125,7 +140,7 @@ export async function untilServed(site: HostSite, from?: SystemdHost): Promise<S
   );
 }
 
-/** Waits until `holder` serves, and says so and that its peer is in that state. */
+/** Waits until `holder` runs all resources and reports its peer in the given state. */
 export const goesOnAlone = async (
   site: HostSite,
   holder: SystemdHost,
@@ -143,18 +158,18 @@ export const goesOnAlone = async (
   );
 };
 
-/** Its process, which stays the same while nothing disturbs the service. */
+/** Returns the PID of nginx, which changes only if the service is restarted. */
 export const webServer = (host: SystemdHost): Promise<string> => host.must('cat /run/nginx.pid');
 
 export const watchAddresses = (site: HostSite): Promise<AddressWatch> =>
   AddressWatch.on({
     nodes: site.hosts.map(({ name }) => name),
     spawnIn: (node, command, options) => site.spawnIn(node, command, options),
-    // The site takes the addresses of a host away once nothing of it runs any more.
+    // No power-off time is needed: the site removes a host's addresses when its last process has exited.
     offAtMs: async () => null,
   });
 
-/** Why no such hosts can be made here, or `null`. */
+/** Returns why installed hosts cannot be created on this machine, or `null` if they can. */
 export const reasonAgainstHosts = (): string | null =>
   reasonAgainstSystemd() ??
   reasonAgainstPackage() ??

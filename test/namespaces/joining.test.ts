@@ -1,4 +1,7 @@
-/** From hosts with nothing in /etc/nyx to a cluster and back, by the commands that the documents name. */
+/**
+ * Creates, grows, shrinks and restores a cluster with the documented commands, starting from hosts with an empty
+ * /etc/nyx.
+ */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { Share } from '../documentation/shares.ts';
 import { useHosts } from './bed.ts';
@@ -115,7 +118,8 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster that begins with no
     const alpha = on('nyx-primary');
     await on('nyx-3').powerOff();
     await untilOnline(2);
-    // Its links count as up for a moment longer than it counts as a member, and so long the word is refused.
+    // Retry: the dead node's links stay up briefly after it leaves the membership, and the confirmation is refused
+    // until they are down.
     await alpha.until(pages.take('nyxctl remove beta --confirm=beta', { beta: 'nyx-3' }));
     await alpha.until("nyxctl quorum | grep -q '2 of 2'");
   });

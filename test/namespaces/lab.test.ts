@@ -9,10 +9,10 @@ import { LabDirectory } from '../../tools/lab/lab-directory.ts';
 import { isRunning } from '../../tools/lab/processes.ts';
 import { canMakeNodes } from './permission.ts';
 
-/** Stands for nyxd where only the lab itself is tested: it notes each of its starts on the disk, and ends in order. */
+/** Replaces nyxd in tests of the lab itself. It logs each start to the node's disk and exits cleanly on SIGTERM. */
 const SERVICE = `sh -c 'trap "echo asked >>/var/lib/nyx/starts; exit 0" TERM; echo x >>/var/lib/nyx/starts; while :; do sleep 1000 & wait; done'`;
 
-/** Echo requests answered out of `count`. */
+/** Sends `count` pings and returns the number of replies. */
 async function answered(lab: Lab, from: string, address: string, count = 3): Promise<number> {
   const { stdout } = await lab.exec(from, ['ping', '-n', '-c', String(count), '-i', '0.05', '-W', '1', address]);
   return Number(/(\d+) received/.exec(stdout)?.[1]);
@@ -31,7 +31,7 @@ describe.skipIf(!canMakeNodes)('the lab', () => {
     rmSync(parent, { recursive: true, force: true });
   });
 
-  /** What the service has noted: a line a start. */
+  /** Returns the service's log, which has one line for each start. */
   const starts = async (node: string): Promise<string> => (await lab.exec(node, ['cat', '/var/lib/nyx/starts'])).stdout;
 
   it('joins the nodes by three networks and hides the host from them', async () => {
@@ -57,7 +57,7 @@ describe.skipIf(!canMakeNodes)('the lab', () => {
     const carrier = ['cat', '/sys/class/net/enp0s25/carrier_changes'];
     const before = (await lab.exec('nyx-primary', carrier)).stdout;
     await lab.kill('nyx-3');
-    // Neither an echo, nor a reset of a connection, nor an answer to ARP: the connection attempt times out.
+    // A powered-off node sends no ping reply, TCP reset or ARP reply, so the connection attempt times out.
     expect(await answered(lab, 'nyx-primary', '12.0.1.3')).toBe(0);
     expect((await lab.exec('nyx-primary', request)).status).toBe(28);
     expect((await lab.exec('nyx-primary', carrier)).stdout).toBe(before);
@@ -112,7 +112,7 @@ describe.skipIf(!canMakeNodes)('the lab', () => {
     await lab.request({ command: 'resume', node: 'nyx-secondary' });
     await waitFor('the next tick', DEADLINE_MS, () => size() > frozen);
     expect((await lab.machine('nyx-secondary')).paused).toBe(false);
-    // A command that was paused inside must not hold up the end of its machine.
+    // Killing a node must not hang on a command that was paused inside it.
     await lab.kill('nyx-secondary');
     await lab.start('nyx-secondary');
   });
@@ -125,7 +125,7 @@ describe.skipIf(!canMakeNodes)('the lab', () => {
     expect(await answered(lab, 'nyx-primary', '12.0.1.3')).toBe(3);
     await lab.heal();
     expect(await answered(lab, 'nyx-primary', '12.0.1.2')).toBe(3);
-    // One way: what nyx-primary sends is gone, what nyx-secondary sends arrives.
+    // A one-way cut drops what nyx-primary sends, and delivers what nyx-secondary sends.
     await lab.request({ ...fault, networks: ['link-0'], oneWay: true });
     const received = ['sh', '-c', 'cat /sys/class/net/enp0s25/statistics/rx_packets'];
     const before = Number((await lab.exec('nyx-primary', received)).stdout);
