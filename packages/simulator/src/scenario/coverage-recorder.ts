@@ -14,7 +14,7 @@ const NAMES: Readonly<Record<string, string>> = {
   merge: 'merge of rings',
   'reservation-pending': 'wait for a ring ID reservation',
   installed: 'rings entered',
-  synchronised: 'rings synchronised',
+  synchronized: 'rings synchronized',
   'link-up': 'links up',
   'link-down': 'links down',
   'session-accepted': 'sessions accepted',

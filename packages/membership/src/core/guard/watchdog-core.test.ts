@@ -35,21 +35,21 @@ describe('the watchdog', () => {
   });
 
   it('is fed on a node that has not been quorate since boot', () => {
-    const look = armed();
+    const check = armed();
     for (let each = 0; each < 100; each += 1) {
-      expect(look({ quorate: false, answeredMs: Number.POSITIVE_INFINITY }).device).toBe('feed');
+      expect(check({ quorate: false, answeredMs: Number.POSITIVE_INFINITY }).device).toBe('feed');
     }
   });
 
   it('is not fed after the node loses quorum, unless the node runs no resources', () => {
-    const look = armed();
-    expect(look()).toMatchObject({ device: 'feed', rememberQuorate: true });
-    expect(look().rememberQuorate).toBe(false);
-    const lost = look({ quorate: false });
+    const check = armed();
+    expect(check()).toMatchObject({ device: 'feed', rememberQuorate: true });
+    expect(check().rememberQuorate).toBe(false);
+    const lost = check({ quorate: false });
     expect(lost.device).toBe('nothing');
     expect(lost.starvedReason).toContain('has lost quorum');
-    expect(look({ quorate: false, runsResources: false })).toMatchObject({ device: 'feed', told: null });
-    expect(look()).toMatchObject({ device: 'feed' });
+    expect(check({ quorate: false, runsResources: false })).toMatchObject({ device: 'feed', starvedReason: null });
+    expect(check()).toMatchObject({ device: 'feed' });
   });
 
   it('is not fed if the node was briefly quorate between two checks', () => {
@@ -66,31 +66,31 @@ describe('the watchdog', () => {
   });
 
   it('is not fed if no quorum has replied in time, even if the membership is still quorate', () => {
-    const look = armed();
-    look();
-    expect(look({ answeredMs: DETECTION_MS }).device).toBe('feed');
-    expect(look({ answeredMs: DETECTION_MS + 1 }).device).toBe('nothing');
-    expect(look({ answeredMs: DETECTION_MS + 1, twoNode: true }).device).toBe('feed');
-    expect(look({ answeredMs: DETECTION_MS + 1, runsResources: false }).device).toBe('feed');
+    const check = armed();
+    check();
+    expect(check({ answeredMs: DETECTION_MS }).device).toBe('feed');
+    expect(check({ answeredMs: DETECTION_MS + 1 }).device).toBe('nothing');
+    expect(check({ answeredMs: DETECTION_MS + 1, twoNode: true }).device).toBe('feed');
+    expect(check({ answeredMs: DETECTION_MS + 1, runsResources: false }).device).toBe('feed');
   });
 
   it('is not fed while a vital process is unhealthy, regardless of quorum', () => {
-    const look = armed();
+    const check = armed();
     const unhealthy = [{ name: 'nyx-manager', reason: 'it is silent' }];
-    expect(look({ unhealthy, runsResources: false })).toMatchObject({
+    expect(check({ unhealthy, runsResources: false })).toMatchObject({
       device: 'nothing',
-      told: 'nyx-manager is unhealthy: it is silent',
+      starvedReason: 'nyx-manager is unhealthy: it is silent',
     });
-    expect(look().device).toBe('feed');
+    expect(check().device).toBe('feed');
   });
 
   it('is fed while a ring is forming, but not if that takes too long', () => {
-    const look = armed();
-    look();
+    const check = armed();
+    check();
     for (let passedMs = 0; passedMs < 30_000; passedMs += 1000) {
-      expect(look({ isOperational: false }).device).toBe('feed');
+      expect(check({ isOperational: false }).device).toBe('feed');
     }
-    expect(look({ isOperational: false }).device).toBe('nothing');
+    expect(check({ isOperational: false }).device).toBe('nothing');
   });
 
   it('is disarmed only on graceful shutdown', () => {
