@@ -2,8 +2,9 @@
  * Tests, over real sockets, a read-only caller that sends endless queries, too many queries, or queries about the
  * host's files.
  */
-import { QueryWorker } from '@nyx/crm/advice';
+
 import type { FileAccess } from '@nyx/crm/contract';
+import { QueryWorker } from '@nyx/crm/query-worker';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { queryHandlers } from '../../crm/src/query-worker/query-handlers.ts';
 import { createApiClient } from '../src/client/index.ts';
@@ -16,19 +17,19 @@ const ENDLESS =
   'cluster: nyx\nkey: /endless\nnodes:\n  a: { id: 1, links: [10.0.0.1] }\n  b: { id: 2, links: [10.0.0.2] }\nfencing: unfenced\n';
 
 let bed: ApiBed;
-let advisor: QueryWorker;
+let queryWorker: QueryWorker;
 let asked: number;
 beforeEach(() => {
   bed = apiBed();
-  advisor = new QueryWorker(PROGRAM);
+  queryWorker = new QueryWorker(PROGRAM);
   asked = 0;
   bed.service.checkConfiguration = (text, origin, caller) => {
     asked += 1;
-    return advisor.ask(caller, 'check', () => [text, origin, null]);
+    return queryWorker.ask(caller, 'check', () => [text, origin, null]);
   };
 });
 afterEach(async () => {
-  advisor.close();
+  queryWorker.close();
   await bed.remove();
 });
 
@@ -52,7 +53,7 @@ it('endless queries from a read-only user do not block the manager', async () =>
   await expect.poll(() => asked, { timeout: 20_000 }).toBe(3);
   for (let count = 0; count < 20; count++) await local.status();
   expect(underWay).toBe(3);
-  advisor.close();
+  queryWorker.close();
   expect(new Set(await Promise.all(hostile))).toEqual(new Set(['NYX_CLUSTER_NOT_READY']));
 });
 

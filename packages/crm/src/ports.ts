@@ -119,7 +119,7 @@ export interface NetworkEvidencePort {
    */
   impairment(): Promise<LocalNetworkFailure | null>;
   /** Calls `listener` whenever the result of {@link impairment} changes. Returns a function that unsubscribes. */
-  onImpairment(listener: (trouble: LocalNetworkFailure | null) => void): () => void;
+  onImpairment(listener: (failure: LocalNetworkFailure | null) => void): () => void;
   /** Probes a peer's kernel at these addresses. Resolves within 500 ms, typically 50 ms, and never rejects. */
   kernelAnswer(addresses: readonly string[]): Promise<KernelAnswer>;
   /**

@@ -18,7 +18,7 @@ export interface ProblemList {
 
 /** Aborts validation at the error limit, to bound the work spent on an invalid configuration. */
 export class TooManyErrors extends Error {
-  override readonly name = 'EnoughMistakes';
+  override readonly name = 'TooManyErrors';
 }
 
 export function problemList(origin: string, text: string): ProblemList {

@@ -57,7 +57,7 @@ async function secretsOf(host: AdmissionHost, names: readonly string[]): Promise
 }
 
 /** Implements `ClusterMembers.admit`. */
-export async function admitNode(host: AdmissionHost, newcomer: JoiningNode, asker: Requester): Promise<NodeFiles> {
+export async function admitNode(host: AdmissionHost, newcomer: JoiningNode, requester: Requester): Promise<NodeFiles> {
   const { name } = newcomer;
   refuseKnown(newcomer, host.state());
   refuseChangedFiles(host.state());
@@ -65,10 +65,10 @@ export async function admitNode(host: AdmissionHost, newcomer: JoiningNode, aske
   const [current] = editions;
   if (!current) throw new NyxError('NYX_CLUSTER_NOT_READY', 'this node does not have the cluster state yet');
   const documents = editions.map(({ document }) => document);
-  const document = await host.queryWorker.ask(asker.by, 'withNewcomer', () => [documents, newcomer]);
+  const document = await host.queryWorker.ask(requester.by, 'withJoiningNode', () => [documents, newcomer]);
   if (document !== current.document) {
     const { version: base } = current.edition;
-    await host.service.submit({ type: 'configure', document, origin: `the join of ${name}`, base }, asker);
+    await host.service.submit({ type: 'configure', document, origin: `the join of ${name}`, base }, requester);
   }
   await host.followed();
   const configuration = host.configuration();
@@ -76,7 +76,7 @@ export async function admitNode(host: AdmissionHost, newcomer: JoiningNode, aske
     throw new NyxError('NYX_CLUSTER_OVERTAKEN', `${name} was removed from the configuration while it was joining`);
   }
   const now = host.editions()[0]?.document ?? document;
-  const secrets = await host.queryWorker.ask(asker.by, 'secretsNamed', () => [now]);
+  const secrets = await host.queryWorker.ask(requester.by, 'secretsNamed', () => [now]);
   return {
     cluster: configuration.cluster,
     document: now,

@@ -35,7 +35,7 @@ export class Alerts {
 
   /** Replaces the set of pending alerts. Alerts that are not in the list are no longer attempted. */
   setPending(alerts: readonly AlertEffect[]): void {
-    this.#queue.setPending(alerts);
+    this.#queue.owe(alerts);
     // Defer the delivery, so that its callbacks do not re-enter the caller.
     this.#arm(0);
   }
@@ -84,10 +84,10 @@ export class Alerts {
   }
 
   #reportDeliveryError(): void {
-    const trouble = this.#queue.trouble();
-    if (trouble === this.#deliveryError || this.#isClosed) return;
-    this.#deliveryError = trouble;
-    this.#options.onDeliveryError(trouble);
+    const error = this.#queue.trouble();
+    if (error === this.#deliveryError || this.#isClosed) return;
+    this.#deliveryError = error;
+    this.#options.onDeliveryError(error);
   }
 }
 

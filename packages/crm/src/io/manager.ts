@@ -192,7 +192,7 @@ class Manager implements RunningManager {
     });
     this.#coolDown = keepWarm(() => this.#core.planForNothing());
     this.#timers = new Timers((id) => this.#feed({ type: 'timer', id }));
-    options.network.onImpairment((trouble) => feed({ type: 'impairment', trouble }));
+    options.network.onImpairment((failure) => feed({ type: 'impairment', trouble: failure }));
     options.replication.onChange((copies) => feed({ type: 'copies', copies }));
     options.clients.onSilence((service, silentMs) => feed({ type: 'clients-answered', service, silentMs }));
   }
@@ -436,19 +436,19 @@ class Manager implements RunningManager {
     return model;
   }
 
-  async submit(command: ClusterCommand, asker: Requester = this.#self): Promise<CommandAcceptance> {
+  async submit(command: ClusterCommand, requester: Requester = this.#self): Promise<CommandAcceptance> {
     if (command.type === 'configure') {
-      const check = () => this.checkConfiguration(command.document, command.origin, asker.by);
-      await rejectIfInvalid(this.#queryWorker, asker.by, command, check, this.#basisOf(command.document));
+      const check = () => this.checkConfiguration(command.document, command.origin, requester.by);
+      await rejectIfInvalid(this.#queryWorker, requester.by, command, check, this.#basisOf(command.document));
     }
     if (command.type === 'recover') {
       refuseUnlessSilent(await withAnswers(this.#core.recovery(), this.#options.network), command.confirm);
     }
     if (this.#over) throw new NyxError('NYX_CLUSTER_NOT_READY', 'the cluster manager has stopped');
-    return this.#send(command, asker);
+    return this.#send(command, requester);
   }
 
-  admit(newcomer: JoiningNode, asker: Requester): Promise<NodeFiles> {
+  admit(newcomer: JoiningNode, requester: Requester): Promise<NodeFiles> {
     return admitNode(
       {
         service: this,
@@ -461,16 +461,16 @@ class Manager implements RunningManager {
         followed: () => this.#localSync.followed(),
       },
       newcomer,
-      asker,
+      requester,
     );
   }
 
-  #send(command: ClusterCommand, asker: Requester): Promise<CommandAcceptance> {
+  #send(command: ClusterCommand, requester: Requester): Promise<CommandAcceptance> {
     this.#commandCount += 1;
     const commandId = `${this.#startId}-${this.#commandCount}`;
     const waiting = Promise.withResolvers<CommandAcceptance>();
     this.#submitted.set(commandId, waiting);
-    this.#feed({ type: 'submit', commandId, command, asker });
+    this.#feed({ type: 'submit', commandId, command, asker: requester });
     return waiting.promise;
   }
 

@@ -163,8 +163,8 @@ export class RingSession {
       // Each side of a partition times out from its last heartbeat, so they can differ by one interval.
       const detectionSkewMs = status.timing.heartbeatIntervalMs + SKEW_MARGIN_MS;
       // A ring from an earlier release, which keeps running after an upgrade, does not report conflicting peers.
-      const { links, refusedPeers, conflictingPeers: estrangedPeers } = status;
-      this.#feed({ type: 'links', links, refusedPeers, estrangedPeers, detectionSkewMs });
+      const { links, refusedPeers, conflictingPeers } = status;
+      this.#feed({ type: 'links', links, refusedPeers, estrangedPeers: conflictingPeers, detectionSkewMs });
     }
     this.#poll = setTimeout(() => void this.#pollLinks(), LINK_POLL_MS);
   }

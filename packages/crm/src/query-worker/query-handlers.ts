@@ -1,7 +1,7 @@
 /**
  * The read-only queries that need to parse a configuration or run the scheduler.
  *
- * They all run in the query worker thread (`serve-advice.ts`), so their arguments and results are plain data.
+ * They all run in the query worker thread (`serve-queries.ts`), so their arguments and results are plain data.
  */
 
 import { NyxError } from '@nyx/foundation';
@@ -27,9 +27,9 @@ import { withJoiningNode } from '../joining/index.ts';
 function planOf(basis: RehearsalBasis, change: ConfigurationChange, check: ConfigurationCheck): ConfigurationPlan {
   const answer = { version: basis.state.version?.sequence ?? 0, check, refusal: null, consequences: null };
   if (!check.valid) return answer;
-  const asker = { by: basis.sender, reason: '' };
+  const requester = { by: basis.sender, reason: '' };
   const command = { type: 'configure', ...change } as const;
-  const { refusal, consequences } = rehearse(basis, cachingEnvironment(), command, asker);
+  const { refusal, consequences } = rehearse(basis, cachingEnvironment(), command, requester);
   if (refusal === null) return { ...answer, consequences };
   const { code, message, remedy } = new NyxError(refusal.code, refusal.message, refusal);
   return { ...answer, refusal: { code, message, remedy } };

@@ -151,7 +151,7 @@ export class QueryWorker {
   #start(): Worker {
     const { heapMegabytes } = this.#limits;
     const thread = new Worker(this.#program, {
-      name: 'advisor',
+      name: 'query-worker',
       execArgv: [],
       resourceLimits: { maxOldGenerationSizeMb: heapMegabytes, maxYoungGenerationSizeMb: 32 },
     });

@@ -83,7 +83,7 @@ export const KNOWN_HOST: ValidationEnvironment = {
       return `suspicionTimeoutMs is ${suspicionTimeoutMs}, less than 3 heartbeat intervals of ${heartbeatIntervalMs}`;
     }
     if (watchdogTimeoutMs === null || watchdogTimeoutMs >= 3 * suspicionTimeoutMs) return null;
-    return `the watchdog resets its host after ${watchdogTimeoutMs} ms, and members may be without a quorum for so long; with these timings it must take ${3 * suspicionTimeoutMs} ms or more`;
+    return `the watchdog timeout of ${watchdogTimeoutMs} ms could expire while a new ring is forming; with these timings it must be at least ${3 * suspicionTimeoutMs} ms`;
   },
   files: { inspect: (path) => FILES[path] ?? null },
 };

@@ -33,8 +33,8 @@ export function planBoth(cib: string, nowMs: number): BothPlans {
   const document = writeDocument(toDocument(converted.configuration));
   const read = readConfiguration(document, 'imported.yaml', {});
   if (!read.ok) {
-    const mistakes = read.errors.filter(({ severity }) => severity === 'error');
-    return { converted, document, outcome: mistakes.map(({ message }) => message).join('; ') };
+    const errors = read.errors.filter(({ severity }) => severity === 'error');
+    return { converted, document, outcome: errors.map(({ message }) => message).join('; ') };
   }
   const [before, after] = bothModels(written, converted, assumedModel(read.configuration, nowMs));
   return { converted, document, outcome: { before: schedule(before), after: schedule(after) } };

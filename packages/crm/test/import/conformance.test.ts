@@ -14,8 +14,7 @@ const CASES = resolve(import.meta.dirname, '../../../../../shared/scheduler-conf
 /** This count excludes CIBs with DLM or OCFS2 resources, which block the import and are left out. */
 const PLANNED_ALIKE_AT_LEAST = 509;
 
-if (!existsSync(CASES))
-  console.log(`The conformance cases are not in ${CASES}; the tests of the import by them are skipped.`);
+if (!existsSync(CASES)) console.log(`No conformance cases found in ${CASES}; skipping the import tests that use them.`);
 
 const sizeOf = ({ attributes, children }: XmlElement): number =>
   1 + Object.keys(attributes).length + children.reduce((sum, child) => sum + sizeOf(child), 0);

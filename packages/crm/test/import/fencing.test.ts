@@ -104,5 +104,5 @@ it.each<readonly [string, boolean, OldCluster]>([
   ['with a missing outlet', false, { resources: outlets('a'), levels: [['alpha', 'a,b']] }],
   ['beside an outlet that no level uses', false, { resources: outlets('a', 'b', 'c'), levels: [['alpha', 'a,b']] }],
 ])('imports the fencing levels of two power supplies %s (complete: %s)', (_, isComplete, cluster) => {
-  expect(imported(cluster)).toMatchObject({ isComplete, mistakes: [] });
+  expect(imported(cluster)).toMatchObject({ isComplete, validationErrors: [] });
 });

@@ -19,5 +19,5 @@ it('imports the migration timeouts and reports that on-fail is dropped', () => {
   const { document, account } = importCluster({ cib: CIB, corosync: null, beside: false, nowMs: 0 });
   expect(document).toMatch(/migrate-to:[\s{]+timeout: 10min/);
   expect(document).toMatch(/migrate-from:[\s{]+timeout: 45s/);
-  expect(JSON.stringify(account)).toContain('a restart follows a failed migration');
+  expect(JSON.stringify(account)).toContain('Nyx always restarts a resource after a failed migration');
 });

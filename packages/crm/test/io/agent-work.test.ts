@@ -129,7 +129,7 @@ test.each([
 
 test('does not wait for a dead BMC if the PDU reports the node as off', async () => {
   const { runner, asked, fed } = slowDevices();
-  runner.carryOut(askPower(level('board'), level('outlet')));
+  runner.carryOut(askPower(level('bmc'), level('outlet')));
   await expect.poll(() => asked).toHaveLength(2);
   asked[1]?.end('', 'off');
   await expect.poll(() => fed).toEqual([{ ...known, offBy: 'outlet', aliveMsAgo: 1000 }]);
@@ -137,10 +137,10 @@ test('does not wait for a dead BMC if the PDU reports the node as off', async ()
 
 test('treats a node whose kernel answers as alive, whatever its fence device reports', async () => {
   const { runner, asked, fed } = slowDevices('answers');
-  runner.carryOut(askPower(level('board')));
+  runner.carryOut(askPower(level('bmc')));
   await expect.poll(() => asked).toHaveLength(1);
   asked[0]?.end('', 'off');
-  await expect.poll(() => fed).toEqual([{ ...known, offBy: 'board', aliveMsAgo: 0 }]);
+  await expect.poll(() => fed).toEqual([{ ...known, offBy: 'bmc', aliveMsAgo: 0 }]);
 });
 
 test('fences a node with two power supplies once both are off, and only then powers it on again', async () => {
@@ -174,7 +174,7 @@ test('cancels a fencing run in progress, and ignores the cancellation of a finis
   await expect.poll(() => asked).toHaveLength(1);
   runner.carryOut({ type: 'cancel-fence', run: 7 });
   expect(cancelled).toEqual([asked[0]?.request.operationId]);
-  asked[0]?.end('it was cancelled');
+  asked[0]?.end('it was canceled');
   await expect.poll(() => fed).toMatchObject([{ type: 'fence-ended', run: 7, succeeded: false }]);
   runner.carryOut({ type: 'cancel-fence', run: 7 });
   expect(cancelled).toHaveLength(1);
@@ -184,7 +184,7 @@ test.each([
   ['Status: OFF', '', false],
   ['Status: ON', '', true],
   ['nothing', 'no such disk', true],
-])('fences the peer unless this node is fabric-fenced itself (own status: %s)', async (said, trouble, succeeded) => {
+])('fences the peer unless this node is fabric-fenced itself (own status: %s)', async (said, failure, succeeded) => {
   const { runner, asked, fed } = slowDevices();
   runner.carryOut({
     type: 'fence',
@@ -195,7 +195,7 @@ test.each([
     ownAccess: [use('disk')],
   });
   await expect.poll(() => asked).toMatchObject([{ request: { action: 'status', target: 'alpha' } }]);
-  asked[0]?.end(trouble, 'unknown', said);
+  asked[0]?.end(failure, 'unknown', said);
   await expect.poll(() => asked.length + fed.length).toBe(2);
   asked[1]?.end('');
   await expect.poll(() => fed).toMatchObject([{ type: 'fence-ended', succeeded }]);
@@ -223,13 +223,13 @@ test.each([
 });
 
 const URGENT: readonly AgentWork[] = [
-  askPower(level('board')),
-  { type: 'fence', run: 1, target: 'beta', action: 'off', devices: [use('board')] },
+  askPower(level('bmc')),
+  { type: 'fence', run: 1, target: 'beta', action: 'off', devices: [use('bmc')] },
 ];
 
 test.each(URGENT)('cancels a routine power check for $type without waiting for it', async (work) => {
   const { runner, asked, cancelled } = slowDevices();
-  runner.carryOut(checkPower('board'));
+  runner.carryOut(checkPower('bmc'));
   await expect.poll(() => asked).toHaveLength(1);
   runner.carryOut(work);
   expect(cancelled).toEqual([asked[0]?.request.operationId]);
@@ -238,10 +238,10 @@ test.each(URGENT)('cancels a routine power check for $type without waiting for i
 
 test.each(URGENT)('does not send a routine power check just before or during $type', async (work) => {
   const { runner, asked, fed } = slowDevices();
-  runner.carryOut(checkPower('board'));
+  runner.carryOut(checkPower('bmc'));
   runner.carryOut(work);
   await expect.poll(() => fed).toHaveLength(1);
-  runner.carryOut(checkPower('board'));
+  runner.carryOut(checkPower('bmc'));
   await expect.poll(() => fed).toMatchObject([{ word: null }, { word: null }]);
   await expect.poll(() => asked).toHaveLength(1);
 });

@@ -21,14 +21,14 @@ const DEADLINE = { timeout: 30_000 };
 let webhook: string;
 /** The deliveries received at the only working address. */
 let arrived: AlertDelivery[];
-let troubles: (string | null)[];
-let told: string[];
+let errors: (string | null)[];
+let delivered: string[];
 
 beforeEach(() => {
   webhook = 'https://wrong.example.org';
   arrived = [];
-  troubles = [];
-  told = [];
+  errors = [];
+  delivered = [];
 });
 
 const configured = (): readonly AlertConfiguration[] => [
@@ -40,38 +40,38 @@ const open = (changes: Partial<AlertsOptions> = {}): Alerts =>
     sender: {
       async send(delivery) {
         if (!JSON.stringify(delivery.address).includes('https://right'))
-          return { delivered: false, reason: 'nobody answers' };
+          return { delivered: false, reason: 'no response' };
         arrived.push(delivery);
         return { delivered: true };
       },
     },
     resolveSecret: () => webhook,
     configured,
-    onDelivered: (alert, seq) => told.push(`${alert} ${seq}`),
-    onDeliveryError: (reason) => troubles.push(reason),
+    onDelivered: (alert, seq) => delivered.push(`${alert} ${seq}`),
+    onDeliveryError: (reason) => errors.push(reason),
     wallClock: { epochMs: () => Date.now() },
     log: silentLog,
     ...changes,
   });
 
-const owed = { alert: 'chat', atMs: Date.now(), news: NEWS };
+const pending = { alert: 'chat', atMs: Date.now(), news: NEWS };
 
 test('delivers a pending alert once the address is corrected, and clears the error', async () => {
   const alerts = open();
-  alerts.setPending([owed]);
-  await vi.waitFor(() => expect(troubles).toEqual(['an alert to chat: nobody answers']), DEADLINE);
-  expect(told).toEqual([]);
+  alerts.setPending([pending]);
+  await vi.waitFor(() => expect(errors).toEqual(['an alert to chat: no response']), DEADLINE);
+  expect(delivered).toEqual([]);
   webhook = 'https://right.example.org';
   await vi.waitFor(() => expect(arrived).toMatchObject([{ payload: NEWS, timeoutMs: 5000 }]), DEADLINE);
-  await vi.waitFor(() => expect([troubles.at(-1), told]).toEqual([null, ['chat 7']]), DEADLINE);
+  await vi.waitFor(() => expect([errors.at(-1), delivered]).toEqual([null, ['chat 7']]), DEADLINE);
   alerts.close();
 });
 
 test("clears this node's delivery error when another node takes over the alert", async () => {
   const alerts = open();
-  alerts.setPending([owed]);
-  await vi.waitFor(() => expect(troubles).toHaveLength(1), DEADLINE);
+  alerts.setPending([pending]);
+  await vi.waitFor(() => expect(errors).toHaveLength(1), DEADLINE);
   alerts.setPending([]);
-  await vi.waitFor(() => expect(troubles.at(-1)).toBeNull(), DEADLINE);
+  await vi.waitFor(() => expect(errors.at(-1)).toBeNull(), DEADLINE);
   alerts.close();
 });
