@@ -32,7 +32,7 @@ const at =
 
 const SCENES: Readonly<Record<string, Scene>> = {
   cluster: at('#/cluster', '.host'),
-  stories: at('#/incidents', '.incident[open] .timeline'),
+  incidents: at('#/incidents', '.incident[open] .timeline'),
   async try(page) {
     await at('#/simulate', '.trial')(page);
     await page.locator('.host:has([data-moves]) button').click();

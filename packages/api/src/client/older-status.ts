@@ -4,15 +4,18 @@
  */
 import type { NodeStatus, StatusView } from '@nyx/crm/contract';
 
-interface OlderStatus extends Omit<StatusView, 'manager' | 'nodes' | 'overrides' | 'replicas' | 'lastFailoverTest'> {
+type OlderFailoverTest = { node: string; at: string; awayMs: number | null; isBack: boolean; failure?: string } | null;
+
+interface OlderStatus
+  extends Record<'lastRehearsal', OlderFailoverTest>,
+    Omit<StatusView, 'manager' | 'nodes' | 'overrides' | 'replicas' | 'lastFailoverTest'> {
   manager: { state: Exclude<StatusView['manager']['state'], 'dc'> | 'in-charge'; reason: string };
   nodes: (Omit<NodeStatus, 'pending'> & { awaiting: string | null })[];
   holds: StatusView['overrides'];
   copies: StatusView['replicas'];
-  lastRehearsal: { node: string; at: string; awayMs: number | null; isBack: boolean; failure?: string } | null;
 }
 
-function failoverTestOf(older: OlderStatus['lastRehearsal']): StatusView['lastFailoverTest'] {
+function failoverTestOf(older: OlderFailoverTest): StatusView['lastFailoverTest'] {
   if (!older) return null;
   const { awayMs, isBack, ...rest } = older;
   return { ...rest, downtimeMs: awayMs, rejoined: isBack };

@@ -3,7 +3,7 @@ import type { JournalEntry, StatusView } from '@nyx/crm/contract';
 import { type Service, servicesOf } from './services.ts';
 
 /** The headline as data. The translations turn it into a sentence. */
-export type Verdict =
+export type ClusterVerdict =
   | { readonly type: 'runs'; readonly tone: 'good' | 'warn'; readonly services: readonly Service[] }
   | {
       readonly type: 'down';
@@ -57,7 +57,7 @@ const mayRun = ({ members }: Service): boolean =>
   members.some(({ state }) => state === 'unknown') &&
   members.every(({ state }) => state === 'unknown' || state === 'started');
 
-export function clusterVerdictOf(status: StatusView, journal: readonly JournalEntry[]): Verdict {
+export function clusterVerdictOf(status: StatusView, journal: readonly JournalEntry[]): ClusterVerdict {
   const { manager, quorum, nodes } = status;
   const services = servicesOf(status);
   if (manager.state === 'down' || manager.state === 'refused')
@@ -85,7 +85,7 @@ export function clusterVerdictOf(status: StatusView, journal: readonly JournalEn
 }
 
 /** Returns the key of the short status label that is shown above the headline and in the tab title. */
-export function statusLabelOf(verdict: Verdict): Verdict['tone'] | 'uncertain' | 'held' {
+export function statusLabelOf(verdict: ClusterVerdict): ClusterVerdict['tone'] | 'uncertain' | 'held' {
   if (verdict.type === 'down' && !verdict.isCertain) return 'uncertain';
   return ['stopped', 'unwatched', 'maintenance'].includes(verdict.type) ? 'held' : verdict.tone;
 }

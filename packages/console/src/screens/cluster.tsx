@@ -5,7 +5,7 @@ import { journal, minuteMs, nodeMs } from '../live.ts';
 import { ACTS } from '../model/acts.ts';
 import { incidentsOf } from '../model/incidents.ts';
 import type { Service } from '../model/services.ts';
-import { clusterVerdictOf, isClusterInMaintenance, statusLabelOf, type Verdict } from '../model/verdict.ts';
+import { type ClusterVerdict, clusterVerdictOf, isClusterInMaintenance, statusLabelOf } from '../model/verdict.ts';
 import { ActButton } from '../parts/act-dialog.tsx';
 import { ClusterDiagram } from '../parts/cluster-diagram.tsx';
 import { IncidentCard } from '../parts/incident-card.tsx';
@@ -16,7 +16,7 @@ import { moment, stopwatch } from '../texts/times.ts';
 
 const LATEST = 3;
 
-function Headline({ verdict }: { readonly verdict: Verdict }) {
+function Headline({ verdict }: { readonly verdict: ClusterVerdict }) {
   const t = texts().verdict;
   switch (verdict.type) {
     case 'apart':
@@ -83,7 +83,7 @@ function Clock({ sinceMs, words }: { readonly sinceMs: number; readonly words: s
   );
 }
 
-function Detail({ status, verdict }: { readonly status: StatusView; readonly verdict: Verdict }) {
+function Detail({ status, verdict }: { readonly status: StatusView; readonly verdict: ClusterVerdict }) {
   const t = texts().verdict;
   if (verdict.type === 'apart') return <p>{verdict.reason}</p>;
   if (verdict.type === 'down') {
