@@ -42,7 +42,7 @@ describe.skipIf(!canMakeNodes)('a cluster whose links are cut', () => {
     const active = await session.activeNode();
     const before = (await session.status())?.lastEvent ?? 0;
     await cutLinksFor(session, cutMs);
-    // When the cut ends the status may not tell of it yet, and the ring may only be about to fall apart.
+    // Right after the cut, the status may not show it yet, and the membership may still be about to change.
     for (const node of session.nodes) await untilRingIsWhole(session, node);
     await session.untilStatus('both nodes together', DEADLINE_MS, isServing);
     expect(await session.activeNode()).toBe(active);

@@ -1,4 +1,4 @@
-/** The Debian package of this source tree, as hosts install it; built where a source is newer. */
+/** Provides the Debian package of this source tree, and rebuilds it when a source file is newer. */
 import { execFileSync } from 'node:child_process';
 import { closeSync, mkdirSync, openSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -6,13 +6,13 @@ import { join } from 'node:path';
 const REPOSITORY = join(import.meta.dirname, '..', '..');
 /** How long a build may take on a busy machine. */
 export const BUILD_DEADLINE_MS = 1_200_000;
-/** The Debian packages without which none can be built, or whose programs its dependencies promise. */
+/** The Debian packages that are needed to build the package, or to satisfy its dependencies on the test hosts. */
 const NEEDED = ['debhelper', 'lintian', 'fence-agents', 'ipmitool', 'kmod', 'resource-agents'];
 
 const outputOf = (program: string, words: readonly string[]): string =>
   execFileSync(program, words, { cwd: REPOSITORY, encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] }).trim();
 
-/** Why no package can be built and installed here, or `null`. */
+/** Returns why the package cannot be built and installed on this machine, or `null` if it can. */
 export function reasonAgainstPackage(): string | null {
   try {
     outputOf('dpkg', ['--status', ...NEEDED]);
@@ -22,12 +22,16 @@ export function reasonAgainstPackage(): string | null {
   }
 }
 
-/** The path of the package. Takes some minutes where it has to be built. Of concurrent callers, one builds it and the others wait. */
+/**
+ * Returns the path of an up-to-date package. Building it takes minutes. If several processes call this, one builds and
+ * the others wait.
+ */
 export function currentPackage(): string {
   mkdirSync(join(REPOSITORY, '.cache'), { recursive: true });
   const lock = openSync(join(REPOSITORY, '.cache', 'package.lock'), 'w');
   try {
-    // The lock belongs to the open file, so it outlasts `flock` and ends with this process at the latest.
+    // The lock belongs to the open file description, so it is held after `flock` exits and is released when this
+    // process dies.
     execFileSync('flock', ['3'], { stdio: ['ignore', 'ignore', 'inherit', lock], timeout: BUILD_DEADLINE_MS });
     return buildIfOutdated();
   } finally {
@@ -44,7 +48,7 @@ function buildIfOutdated(): string {
   return builtPackage(architecture);
 }
 
-/** Empty where there is none. */
+/** Returns the path of the package in `dist/`, or an empty string if there is none. */
 function builtPackage(architecture: string): string {
   const built = join(REPOSITORY, 'dist');
   try {
@@ -55,5 +59,5 @@ function builtPackage(architecture: string): string {
   }
 }
 
-/** 0 where there is no such file: one that was deleted has no time of its own. */
+/** Returns the file's modification time, or 0 if the file does not exist. */
 const modifiedMs = (path: string): number => statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;

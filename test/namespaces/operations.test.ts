@@ -10,11 +10,11 @@ import { canMakeNodes } from './permission.ts';
 
 const CLIENT = fileURLToPath(new URL('../../tools/soak/client.ts', import.meta.url));
 
-/** Numbered messages from a client on every node to all, for as long as it lasts. */
+/** Runs a ring client on every node that multicasts numbered messages, and records any gap or membership change. */
 class Traffic {
   readonly faults: string[] = [];
   readonly #clients: ChildProcess[] = [];
-  /** By receiver and sender: the last number. */
+  /** The last message number for each pair of receiver and sender. */
   readonly #last = new Map<string, number>();
   readonly #members = new Map<string, number>();
 
@@ -25,7 +25,10 @@ class Traffic {
     if (client.stdout) createInterface({ input: client.stdout }).on('line', (line) => this.#take(node, line));
   }
 
-  /** The last number from each node to each node, the lowest of them; 0 before all have heard all. */
+  /**
+   * Returns the highest message number that every node has received from every node, or 0 until all pairs have
+   * communicated.
+   */
   lowest(nodeCount: number): number {
     return this.#last.size < nodeCount * nodeCount ? 0 : Math.min(...this.#last.values());
   }
@@ -65,7 +68,7 @@ describe.skipIf(!canMakeNodes)('a cluster that is changed while it runs', () => 
   });
   afterAll(() => traffic.end());
 
-  /** Everything is as it was, and messages go on. */
+  /** Checks that messages still flow without a gap, and that no node was lost and no operation ran. */
   const undisturbed = async (): Promise<void> => {
     const count = cluster().nodes.length;
     const soFar = traffic.lowest(count);
@@ -141,7 +144,7 @@ describe.skipIf(!canMakeNodes)('a cluster that is changed while it runs', () => 
       const now = await managerOf();
       return now !== '' && now !== former;
     });
-    // Its peer may not have noticed yet that the former one is gone.
+    // Query the restarted node itself, because its peer may not have noticed the restart yet.
     const own = await waitFor('the new manager takes part', DEADLINE_MS, async () => {
       const status = await session.lab
         .api(second)

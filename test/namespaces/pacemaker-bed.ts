@@ -1,4 +1,4 @@
-/** A cluster of Pacemaker on the nodes of a lab, beside the service that their init keeps running. */
+/** Starts and stops a Pacemaker cluster on the nodes of a lab, in addition to nyxd. */
 import type { Lab } from '../../tools/lab/lab-client.ts';
 import { BEGIN_COROSYNC, pacemakerFiles } from '../../tools/lab/pacemaker.ts';
 import { findProgram } from '../../tools/lab/packages.ts';
@@ -15,14 +15,14 @@ function reasonAgainst(): string | null {
 const reason = canMakeNodes ? reasonAgainst() : null;
 if (reason !== null) process.stderr.write(`the tests beside a Pacemaker are skipped: ${reason}\n`);
 
-/** True where nodes can run a Pacemaker. */
+/** True if the lab's nodes can run Pacemaker on this machine. */
 export const canRunPacemaker = canMakeNodes && reason === null;
 
 const BEGIN = `${BEGIN_COROSYNC}
 setsid pacemakerd >/var/log/pacemaker/output 2>&1 </dev/null &
 `;
 
-/** As `systemctl stop` does it: Pacemaker first. */
+/** Stops Pacemaker before Corosync, as systemd does. */
 const END = `for program in pacemakerd corosync; do
   pkill -TERM -x "$program"
   while pgrep -x "$program" >/dev/null; do sleep 0.1; done

@@ -85,7 +85,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
   });
 
   it('is left as it is while a replicated disk is half copied', async () => {
-    // These hosts have no DRBD: a program before nyxctl in the path adds a copy to the real status.
+    // These hosts have no DRBD, so a wrapper earlier in the PATH adds an inconsistent replica to the real status.
     const copy = JSON.stringify({ resource: 'data', node: 'beta', disk: 'Inconsistent', connection: 'Connected' });
     const program = `#!/bin/sh\n/usr/sbin/nyxctl "$@" | sed 's/"copies": \\[/&${copy}/'\n`;
     writeFileSync(join(site().shared, 'nyxctl'), program, { mode: 0o755 });

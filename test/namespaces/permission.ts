@@ -1,4 +1,6 @@
-/** Whether real nodes can be made here; where they cannot, the reason is printed once and the tests are skipped. */
+/**
+ * Checks whether this machine can run lab nodes. If it cannot, the reason is printed once and the tests are skipped.
+ */
 import { spawnSync } from 'node:child_process';
 import { missingPackages } from '../../tools/lab/packages.ts';
 

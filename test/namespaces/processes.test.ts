@@ -9,7 +9,7 @@ import { canMakeNodes } from './permission.ts';
 const failCount = (status: StatusView, node: string): number =>
   status.resources.find(({ id }) => id === PAGE_RESOURCE)?.failCounts[node] ?? 0;
 
-/** Forgets the failures of earlier tests. */
+/** Clears the failures of earlier tests, and returns the active node. */
 async function cleanUp(session: ClusterSession): Promise<string> {
   await session.untilServing();
   const active = await session.activeNode();
@@ -74,7 +74,7 @@ describe.skipIf(!canMakeNodes)('a cluster whose processes are killed', () => {
     const active = await cleanUp(session);
     const master = await outputOf(session, active, 'cat', '/run/nginx.pid');
     const before = (await session.status())?.lastEvent ?? 0;
-    // Killed until a status was asked for while it was away: it is back within moments.
+    // The manager restarts quickly, so keep killing it until one status request finds it down.
     await waitFor('a status without the manager', DEADLINE_MS, async () => {
       await session.lab.exec(active, ['pkill', '-9', '-f', 'nyx-manager']);
       const { stdout } = await session.nyxctl(active, 'status', '--json');
@@ -128,7 +128,8 @@ describe.skipIf(!canMakeNodes)('a cluster whose processes are killed', () => {
     const addresses = await AddressWatch.begin(session);
     const before = (await session.status())?.lastEvent ?? 0;
     await outputOf(session, active, 'pkill', '-9', '-P', '1', '-f', 'nyxd');
-    // Either it rejoins and adopts what runs, or it is fenced and the other one takes over: both end in a service.
+    // Both outcomes are correct: the node rejoins and adopts its resources, or it is fenced and the other node takes
+    // over.
     await waitFor('the ring knows of it', DEADLINE_MS, async () =>
       (await session.eventsAfter(before)).some(
         ({ kind, node }) => node === active && ['node-lost', 'node-joined'].includes(kind),

@@ -4,7 +4,7 @@ import type { ClusterSession } from '../../tools/lab/cluster-session.ts';
 import { otherThan, outputOf, useCluster } from './bed.ts';
 import { canMakeNodes } from './permission.ts';
 
-/** The lab's service on top of a resource that the unmodified agent `Stateful` runs on both nodes and promotes on one. */
+/** The lab's service, colocated with a promotable resource that uses the unmodified `Stateful` agent. */
 const configuration = clusterConfiguration({ nodes: 2, fencingTakesSeconds: 0 }).replace(
   /^defaults:/m,
   `  data:
@@ -18,7 +18,7 @@ constraints:
 defaults:`,
 );
 
-/** What the agent itself has written down on a node. */
+/** Reads the role from the agent's own state file on a node. */
 const roleOn = (session: ClusterSession, node: string): Promise<string> =>
   outputOf(session, node, 'sh', '-c', 'cat /run/resource-agents/Stateful-data.state');
 

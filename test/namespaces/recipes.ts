@@ -1,4 +1,4 @@
-/** The examples of `docs/guides/recipes.md`, read from the page and put to work on the lab's nodes as they stand there. */
+/** Reads the examples from `docs/guides/recipes.md` and runs them unchanged on lab nodes. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { nodesConfiguration } from '../../tools/lab/cluster-files.ts';
@@ -8,13 +8,13 @@ import { DEADLINE_MS } from '../../tools/lab/deadline.ts';
 const PAGE = readFileSync(join(import.meta.dirname, '../../docs/guides/recipes.md'), 'utf8');
 
 interface Recipe {
-  /** Documents with `resources` and `constraints`, in the order of the page. */
+  /** The YAML blocks, each with `resources` and `constraints`, in page order. */
   readonly documents: readonly string[];
-  /** Commands in the order of the page. */
+  /** The shell blocks, in page order. */
   readonly commands: readonly string[];
 }
 
-/** The recipe under a heading of the page. */
+/** Returns the recipe under the given heading. Throws if the page has no such heading. */
 export function recipe(heading: string): Recipe {
   const section = PAGE.split(/^## /m).find((each) => each.startsWith(`${heading}\n`));
   if (section === undefined) throw new Error(`docs/guides/recipes.md has no recipe ${heading}`);
@@ -23,14 +23,14 @@ export function recipe(heading: string): Recipe {
   return { documents: blocks('yaml'), commands: blocks('sh') };
 }
 
-/** Runs commands of shell on a node, each of which must succeed. */
+/** Runs a shell script on a node and returns its output. Throws if any command fails. */
 export async function runOn(session: ClusterSession, node: string, commands: string): Promise<string> {
   const { status, stdout, stderr } = await session.lab.exec(node, ['sh', '-e'], commands);
   if (status !== 0) throw new Error(`status ${status} on ${node} of\n${commands}\n${stdout}${stderr}`);
   return stdout.trim();
 }
 
-/** Has the cluster run what the document says, and nothing else. Resolves once that is in force and has settled. */
+/** Replaces the cluster's resources and constraints with those in `document`. Resolves when the cluster has settled. */
 export async function putInForce(session: ClusterSession, document: string): Promise<void> {
   const [first = ''] = session.nodes;
   const nodes = nodesConfiguration({ nodes: session.nodes.length, fencingTakesSeconds: 0 });

@@ -1,4 +1,4 @@
-/** The package for hosts with rpm, which is made of the Debian one. */
+/** Tests the .rpm that is converted from the Debian package. */
 import { execFileSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';

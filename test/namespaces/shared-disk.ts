@@ -1,6 +1,7 @@
 /**
- * Stands in for a disk that two hosts share, with a program on each that writes numbered lines whenever it finds that mounted. Like a file system, each
- * learns where the free space begins when the disk is mounted, and not again: two hosts that have it at once write over each other's lines.
+ * Emulates a disk that two hosts share. A writer on each host appends numbered lines whenever the disk is mounted
+ * there. Like a file system, a writer reads the start of the free space only at mount time, so two hosts that mount the
+ * disk at once overwrite each other's lines.
  */
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -29,10 +30,10 @@ Restart=always
 WantedBy=multi-user.target
 `;
 
-/** The disk, as the hosts name it. */
+/** The path of the disk on the hosts. */
 export const SHARED_DISK = '/mnt/shared/disk';
 
-/** The page on it is that of whichever host reads it. */
+/** Creates the disk. Its index page is a symlink to a host-local file, so the page names the host that serves it. */
 export function makeSharedDisk({ shared }: HostSite): void {
   mkdirSync(join(shared, 'disk'));
   symlinkSync('/srv/page/index.html', join(shared, 'disk/index.html'));
@@ -46,7 +47,7 @@ export const startWriter = (host: SystemdHost): Promise<string> =>
 const linesOf = ({ shared }: HostSite, name: string): readonly string[] =>
   readFileSync(join(shared, name), 'utf8').split('\n').slice(0, -1);
 
-/** Waits until `holder` has written one more line. Returns those that were ever acknowledged and are not on the disk. */
+/** Waits until `holder` has written one more line. Returns the acknowledged lines that are missing from the disk. */
 export async function missingLines(site: HostSite, holder: SystemdHost): Promise<readonly string[]> {
   const before = linesOf(site, 'acknowledged').length;
   await waitFor(`a line of ${holder.name}`, DEADLINE_MS, () =>

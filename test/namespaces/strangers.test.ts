@@ -6,7 +6,7 @@ import { waitFor } from '../../tools/lab/deadline.ts';
 import { DEADLINE_MS, otherThan, outputOf, useCluster } from './bed.ts';
 import { canMakeNodes } from './permission.ts';
 
-/** Sends datagrams of every size with random bytes, some of them with a first byte that a format version could be. */
+/** Sends random datagrams of many sizes. Half of them start with a byte that could be a valid format version. */
 const GARBAGE = `
 import { createSocket } from 'node:dgram';
 import { randomBytes } from 'node:crypto';

@@ -1,4 +1,7 @@
-/** A host with systemd as its first process, for what only a real one can show: it is switched on and off, and its disk stays. */
+/**
+ * A test host that boots a real systemd as PID 1 in namespaces. It can be powered off and on, and its disk survives
+ * that.
+ */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, existsSync, openSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
@@ -10,31 +13,31 @@ import { type CommandResult, runCommand } from '../../tools/lab/system-command.t
 
 const REPOSITORY = join(import.meta.dirname, '..', '..');
 const ENVIRONMENT = ['env', '-i', 'PATH=/usr/sbin:/usr/bin:/sbin:/bin', 'HOME=/root', 'LANG=C.UTF-8'];
-/** How `unshare` ends where the first process has asked for a reboot: with that signal, or a status that stands for it. */
+/** The exit signal or status of `unshare` when the host's PID 1 has requested a reboot. */
 const REBOOT = { signal: 'SIGHUP', status: 129 } as const;
 
-/** Commands in a host take the time that it needs itself. */
+/** The polling interval for commands on a host. Polling faster would take CPU time from the host itself. */
 export const LOOK_EVERY_MS = 250;
 
-/** `nsenter`, `unshare`, and the host's first process. */
+/** The length of the process chain: `nsenter`, `unshare`, and the host's PID 1. */
 const DEPTH = 3;
 
-/** Why no such host can be made here, or `null`. */
+/** Returns why this machine cannot boot such a host, or `null` if it can. */
 export function reasonAgainstSystemd(): string | null {
   if (process.getuid?.() !== 0) return 'only root can give it control groups';
   if (!existsSync('/lib/systemd/systemd')) return 'systemd is not installed';
   return writableControlGroups() === null ? 'this machine has no cgroup2 hierarchy' : null;
 }
 
-/** What a host finds where it stands. */
+/** The storage and network that the site provides to a host. */
 export interface HostPlace {
-  /** A directory for its disk, on a file system of its own. */
+  /** The directory for the host's disk, on a separate file system. */
   readonly disk: string;
-  /** A directory that it sees as `/mnt/shared`. */
+  /** The directory that the host sees as `/mnt/shared`. */
   readonly shared: string;
-  /** The words that run what follows them at the site, in the network namespace of this host. */
+  /** The command prefix that runs a program in the site, in this host's network namespace. */
   readonly enter: readonly string[];
-  /** Has its network interfaces up with their addresses, down, or down and without any address. */
+  /** Sets the host's interfaces up with their addresses (`up`), down (`down`), or down without addresses (`empty`). */
   network(state: 'up' | 'down' | 'empty'): Promise<void>;
 }
 
@@ -50,40 +53,40 @@ export class SystemdHost {
     this.#place = place;
   }
 
-  /** Whether it has power, or anything of it is left. A reboot takes no power away. */
+  /** True while the host has power or any of its processes remain. It stays true during a reboot. */
   get isRunning(): boolean {
     return this.#boot !== null;
   }
 
-  /** Settles once the host is off, by itself or by others. */
+  /** Resolves when the host is off, after a shutdown or a power cut. */
   get off(): Promise<void> {
     return this.#off;
   }
 
-  /** Switches it on and returns at once; it boots. Where it is on already, nothing happens. */
+  /** Powers the host on without waiting for the boot. Does nothing if the host is already on. */
   powerOn(): void {
     if (this.#boot !== null) return;
     this.#isCut = false;
     this.#off = this.#run();
   }
 
-  /** Cuts its power, and settles when nothing of it is left. */
+  /** Cuts the host's power, and resolves when all its processes have exited. */
   async powerOff(): Promise<void> {
     this.#isCut = true;
     await this.#place.network('down');
     const [first] = this.#processes();
     if (first) signalProcess(first, 'SIGKILL');
-    // What waits for the first process is in the group too.
+    // Thaw a frozen host: the parent that must reap its PID 1 is in the frozen cgroup too.
     if (existsSync(this.controlGroup)) await this.thaw();
     await this.#off;
   }
 
-  /** The directory of the group that has all its processes. */
+  /** The directory of the cgroup that contains all processes of the host. */
   get controlGroup(): string {
     return join(writableControlGroups() ?? '', `${basename(this.#place.shared)}-${this.name}`);
   }
 
-  /** Lets all its programs stand still. Its kernel goes on answering. */
+  /** Freezes all processes of the host. Its kernel still responds on the network. */
   freeze(): Promise<void> {
     return writeFile(join(this.controlGroup, 'cgroup.freeze'), '1');
   }
@@ -92,12 +95,12 @@ export class SystemdHost {
     return writeFile(join(this.controlGroup, 'cgroup.freeze'), '0');
   }
 
-  /** From one power-on to the next end of power, over all reboots. */
+  /** Runs the host from power-on until power-off, including any reboots. */
   async #run(): Promise<void> {
     const { disk, shared, enter } = this.#place;
     const script = join(import.meta.dirname, 'systemd-host.sh');
     const [program = '', ...words] = [...enter, 'sh', script, this.name, disk, shared, REPOSITORY];
-    // What it says before systemd keeps a journal.
+    // Capture the host's console output, which has the errors from before journald starts.
     const screen = openSync(join(shared, `${this.name}.screen`), 'a');
     for (let isReboot = true; isReboot; ) {
       const boot = spawn(program, words, { stdio: ['ignore', screen, screen] });
@@ -113,7 +116,10 @@ export class SystemdHost {
     this.#boot = null;
   }
 
-  /** The processes that lead to its first one, as this machine sees them, the innermost first. It has booted once there are {@link DEPTH}. */
+  /**
+   * Returns the process chain down to the host's PID 1, innermost first, with this machine's PIDs. The host has booted
+   * when there are {@link DEPTH} processes.
+   */
   #processes(): readonly ProcessName[] {
     const found: ProcessName[] = [];
     for (let next = nameOfProcess(this.#boot?.pid ?? -1); next && found.length < DEPTH; ) {
@@ -123,14 +129,14 @@ export class SystemdHost {
     return found;
   }
 
-  /** Runs a shell's commands in the host, as root. Never rejects; a host that is off gives the status 255. */
+  /** Runs a shell script on the host as root. Never rejects; the status is 255 if the host is off. */
   async run(commands: string): Promise<CommandResult> {
     const [first, ...outside] = this.#processes();
     if (!first || outside.length < DEPTH - 1) return { status: 255, stdout: '', stderr: `${this.name} is off` };
     return runCommand('nsenter', ['--target', String(first.pid), '--all', ...ENVIRONMENT, 'sh', '-c', commands]);
   }
 
-  /** The output of commands that must succeed. */
+  /** Runs a shell script on the host and returns its output. Throws if the script fails. */
   async must(commands: string): Promise<string> {
     const { status, stdout, stderr } = await this.run(commands);
     if (status !== 0)
@@ -138,7 +144,7 @@ export class SystemdHost {
     return stdout.trim();
   }
 
-  /** Waits until commands succeed, at most for `deadlineMs`; returns their output. */
+  /** Repeats a shell script until it succeeds, for at most `deadlineMs`, and returns its output. */
   async until(commands: string, deadlineMs = DEADLINE_MS): Promise<string> {
     let last: CommandResult | null = null;
     return waitFor(

@@ -1,4 +1,4 @@
-/** Units of systemd as resources, under a real systemd, with Nyx installed and run as its own unit. */
+/** Tests systemd units as resources under a real systemd, with nyxd running as a unit too. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
@@ -15,14 +15,14 @@ resources:
   worker: { agent: service:worker, operations: { monitor: { interval: 1s } } }
 `;
 
-/** Restarts itself, as many units do, and notes on its stop what nyxd was doing then. */
+/** A unit with `Restart=always` that records the state of nyxd.service whenever it is stopped. */
 const UNIT = `[Service]
 ExecStart=/bin/sleep infinity
 ExecStop=/bin/sh -c 'systemctl show --value --property=ActiveState nyxd.service >>/mnt/shared/stops'
 Restart=always
 `;
 
-/** Counts its starts, and holds its start and its stop for as long as the test asks. */
+/** A unit that counts its starts, and blocks in its start and stop while the file /run/hold-job exists. */
 const WORKER_UNIT = `[Unit]
 After=gate.service
 [Service]
@@ -31,14 +31,18 @@ ExecStart=/bin/sleep infinity
 ExecStop=/bin/sh -c 'while test -e /run/hold-job; do sleep 0.05; done'
 `;
 
-/** systemd runs its generators when it executes itself again, and accepts no connection until they have ended. */
+/**
+ * A generator that keeps systemd unresponsive. During `daemon-reexec`, systemd accepts no connections until its
+ * generators have exited.
+ */
 const GENERATOR = `#!/bin/sh
 while test -e /run/hold-systemd; do touch /run/systemd-held; sleep 0.05; done
 `;
 
 /**
- * Comes before the real `systemctl` in the path. When the test has asked for it, systemd executes itself again just before the next request
- * with that verb, and is back after the request has failed. The system bus is hidden because it would hold the request until systemd is back.
+ * A wrapper for `systemctl`. On request, it starts a `daemon-reexec` just before the next call with a given verb, and
+ * lets systemd return after that call has failed. It hides the system bus, which would otherwise queue the call until
+ * systemd is back.
  */
 const SYSTEMCTL = `#!/bin/sh
 mv "/run/interrupt-$1" /run/hold-systemd 2>/dev/null || exec /usr/bin/systemctl "$@"
@@ -101,7 +105,8 @@ describe.skipIf(!canMakeNodes || reason !== null)('a unit of systemd as a resour
   });
 
   it('is started again when its process dies, which its control group tells', async () => {
-    // The first monitor says whether the kernel tells of a death; one before that it notices by itself.
+    // Wait for the first monitor, which sets up the cgroup watch. An earlier kill would be found by the monitor
+    // instead.
     await host.until("nyxctl status | grep web | grep -q 'kernel event'");
     const before = await property('MainPID');
     await host.must(`kill -KILL ${before}`);
@@ -110,7 +115,8 @@ describe.skipIf(!canMakeNodes || reason !== null)('a unit of systemd as a resour
   });
 
   it('runs on while nyxd is restarted', async () => {
-    // The unit has its process before Nyx knows that the start has ended, and a start that is cut short is done again.
+    // Wait until Nyx has recorded the start. The unit has its process earlier, and an interrupted start would be
+    // repeated.
     await untilStarted();
     const before = await property('MainPID');
     await host.must('systemctl restart nyxd.service');

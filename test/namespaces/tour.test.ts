@@ -1,6 +1,6 @@
 /**
- * The command lines of the pages, typed into a shell of a real cluster: all that no other test has for its share (`test/documentation/shares.ts`).
- * Each test goes on from where the one before it has ended.
+ * Runs the documented `nyxctl` command lines on a real cluster, except those that `test/documentation/shares.ts`
+ * assigns to other tests. Each test continues from the state that the previous test left.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { clusterConfiguration } from '../../tools/lab/cluster-files.ts';
@@ -13,7 +13,7 @@ import { canRunSoftware } from './permission.ts';
 
 const [PRIMARY, SECONDARY] = ['nyx-primary', 'nyx-secondary'];
 
-/** The lab's service, and what the pages name besides. */
+/** The lab's service, plus the resources that the documentation uses in its examples. */
 const configuration = clusterConfiguration({ nodes: 2, fencingTakesSeconds: 0 }).replace(
   'defaults:',
   `  web: { group: { home: { agent: ocf:heartbeat:Dummy } } }
@@ -27,7 +27,7 @@ type Words = Readonly<Record<string, string>>;
 
 const pages = new Share('tour');
 
-// `fence add` looks at the agent, which is Debian's.
+// `fence add` validates its parameters against the agent, so Debian's fence agents must be installed.
 describe.skipIf(!canRunSoftware)('the command lines of the pages', () => {
   const cluster = useCluster({ configuration });
 
@@ -38,12 +38,15 @@ describe.skipIf(!canRunSoftware)('the command lines of the pages', () => {
     return stdout;
   }
   const type = (line: string, here: Words = {}, machine = PRIMARY) => shell(pages.take(line, here), machine);
-  /** Types a line whose output must say something. */
+  /** Runs a command line and checks that its output matches `expected`. */
   const says = async (line: string, expected: string | RegExp, here: Words = {}): Promise<void> =>
     expect(await type(line, here), line).toMatch(expected);
   const untilSeen = (pattern: string): string =>
     `timeout ${DEADLINE_MS / 1000} sh -c "until grep -qs '${pattern}' seen; do sleep 0.1; done"`;
-  /** Types a line that goes on until Ctrl-C, which comes once it has said something. `meanwhile` waits for its first word: it might miss what came before. */
+  /**
+   * Runs a command that continues until Ctrl-C, and interrupts it once it has printed `expected`. `meanwhile` runs
+   * after the command's first output, so that the command cannot miss its effect.
+   */
   const goesOn = (line: string, expected: string, meanwhile = ''): Promise<string> =>
     shell(`rm -f seen; set -m; ${pages.take(line)} >seen &
       ${untilSeen('.')}
@@ -141,7 +144,7 @@ describe.skipIf(!canRunSoftware)('the command lines of the pages', () => {
   });
 
   it('end the warning of a file that a person has changed', async () => {
-    // Else the node might be about to write the file itself.
+    // Wait until the node has written the file, or it could overwrite the edit below.
     await expect.poll(() => shell('cat /etc/nyx/nyx.yaml')).toBe(configuration);
     await shell("echo 'maintenance: true' >>/etc/nyx/nyx.yaml");
     await untilFileDiffers(true);
