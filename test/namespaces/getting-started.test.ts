@@ -10,16 +10,16 @@ import { WEBHOOK_URL } from '../../tools/lab/topology.ts';
 import { Share } from '../documentation/shares.ts';
 import { firstHourLines, typeFirstHour } from '../machines/documented-setup.ts';
 import { useHosts } from './bed.ts';
-import { BOARD_USER } from './host-site.ts';
+import { BMC_USER } from './host-site.ts';
 import { untilServed, untilStatus, webServer } from './installed-hosts.ts';
-import { BUILD_DEADLINE_MS, currentPackage, reasonAgainstPackage } from './nyx-package.ts';
+import { BUILD_DEADLINE_MS, currentPackage, skipReasonForPackage } from './nyx-package.ts';
 import { canMakeNodes } from './permission.ts';
-import { reasonAgainstSystemd, type SystemdHost } from './systemd-host.ts';
+import { type SystemdHost, skipReasonForSystemd } from './systemd-host.ts';
 
-const reason = reasonAgainstSystemd() ?? reasonAgainstPackage();
-if (reason !== null) process.stderr.write(`the test of the first hour is skipped: ${reason}\n`);
+const reason = skipReasonForSystemd() ?? skipReasonForPackage();
+if (reason !== null) process.stderr.write(`the test of the getting-started guide is skipped: ${reason}\n`);
 
-const SECRETS: Readonly<Record<string, string>> = { bmc: BOARD_USER.password, mattermost: WEBHOOK_URL };
+const SECRETS: Readonly<Record<string, string>> = { bmc: BMC_USER.password, mattermost: WEBHOOK_URL };
 
 /**
  * Adapts a documented command to the test hosts: the package is in another directory, and the simulated BMCs do not
@@ -28,14 +28,14 @@ const SECRETS: Readonly<Record<string, string>> = { bmc: BOARD_USER.password, ma
 const asHere = (line: string): string =>
   line.replace('./nyx_*.deb nginx drbd-utils', '/mnt/shared/nyx.deb nginx').replace('lanplus=1', 'lanplus=1 cipher=3');
 
-const pages = new Share('first-hour');
+const pages = new Share('getting-started');
 
 const type = (host: SystemdHost, title: string): Promise<string> =>
   typeFirstHour(host, title, SECRETS, (line) => asHere(pages.takeBlock(line)));
 
 const linesOf = (title: string): readonly string[] => firstHourLines(title).map((line) => pages.takeBlock(line));
 
-describe.skipIf(!canMakeNodes || reason !== null)('the first hour', () => {
+describe.skipIf(!canMakeNodes || reason !== null)('the getting-started guide', () => {
   const site = useHosts();
 
   beforeAll(async () => {
@@ -45,7 +45,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the first hour', () => {
   }, BUILD_DEADLINE_MS);
 
   it(
-    'leads from two hosts without anything to a service that outlives either',
+    'leads from two fresh hosts to a service that survives a failover',
     async () => {
       const { first, second, hosts } = site();
       for (const host of hosts) {
@@ -54,7 +54,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the first hour', () => {
       }
       const invitation = /^\S{20,}$/m.exec(await type(first, 'on nyx-primary'))?.[0];
       const joined = await second.must(`echo '${invitation}' | ${linesOf('on nyx-secondary')[0]}`);
-      expect(joined).toMatch(/nyx-primary and nyx-secondary see each other on \d links/);
+      expect(joined).toMatch(/nyx-primary and nyx-secondary are connected over \d links/);
       for (const host of hosts) await type(host, 'on both hosts, secrets');
       await type(first, 'on either host, fence devices');
       await first.must(pages.take('nyxctl fence set power-primary cipher=3'));
@@ -64,17 +64,17 @@ describe.skipIf(!canMakeNodes || reason !== null)('the first hour', () => {
       const server = await webServer(holder);
       await first.must(pages.take('nyxctl restart page'));
       expect(await webServer(holder)).not.toBe(server);
-      await untilStatus(holder, 'both boards work', ({ fencing: { devices } }) =>
+      await untilStatus(holder, 'both BMCs working', ({ fencing: { devices } }) =>
         devices.every(({ state }) => state === 'working'),
       );
       const other = hosts.find((host) => host !== holder) as SystemdHost;
       await untilStatus(other, 'the other host could take over', ({ takeoverGaps }) => takeoverGaps?.length === 0);
       for (const line of linesOf('on either host, at the end')) await other.until(line);
-      const rehearsal = await other.must(`${linesOf('on the host that does not run the service')[0]} --yes`);
-      expect(rehearsal).toContain(holder.name);
+      const report = await other.must(`${linesOf('on the host that does not run the service')[0]} --yes`);
+      expect(report).toContain(holder.name);
       expect(await untilServed(site())).toBe(other);
-      await waitFor('the news', DEADLINE_MS, () =>
-        site().chat.some((text) => text.includes(`site is back on ${other.name}`)),
+      await waitFor('the recovery alert', DEADLINE_MS, () =>
+        site().chat.some((text) => text.includes(`site is running again on ${other.name}`)),
       );
       expect(pages.left).toEqual([]);
     },

@@ -6,7 +6,7 @@ import { canMakeNodes } from './permission.ts';
 describe.skipIf(!canMakeNodes)('nyxctl failover test', () => {
   const cluster = useCluster();
 
-  it('switches the active node off and on again, measures what clients saw, and leaves a cluster that could do it again', async () => {
+  it('power-cycles the active node, measures the downtime, and leaves the cluster ready for another failover', async () => {
     const session = cluster();
     const active = await session.activeNode();
     const survivor = otherThan(session, active);
@@ -15,12 +15,12 @@ describe.skipIf(!canMakeNodes)('nyxctl failover test', () => {
       DEADLINE_MS,
       ({ takeoverGaps }) => takeoverGaps?.length === 0,
     );
-    const onItself = await session.lab.exec(active, ['nyxctl', 'rehearse', '--yes']);
+    const onItself = await session.lab.exec(active, ['nyxctl', 'failover', 'test', '--yes']);
     expect(onItself).toMatchObject({
       status: 4,
-      stderr: expect.stringContaining(`On ${survivor}: nyxctl failover test`),
+      stderr: expect.stringContaining(`Run it on ${survivor}: nyxctl failover test`),
     });
-    const findings = JSON.parse(await outputOf(session, survivor, 'nyxctl', 'rehearse', '--yes', '--json'));
+    const findings = JSON.parse(await outputOf(session, survivor, 'nyxctl', 'failover', 'test', '--yes', '--json'));
     expect(findings).toMatchObject({ node: active, isMeasured: true, rejoined: true });
     expect(findings.downtimeMs).toBeGreaterThan(0);
     expect(await session.activeNode()).toBe(survivor);
