@@ -13,7 +13,7 @@ const LONGEST = [
   'namespaces/host-faults',
   'namespaces/hosts',
   'namespaces/tour',
-  'namespaces/first-hour',
+  'namespaces/getting-started',
   'namespaces/joining',
   'namespaces/databases',
   'namespaces/doctor',

@@ -6,7 +6,7 @@ import { documentedLines } from './command-lines.ts';
 
 /** By the name of their file in `test/namespaces`. */
 const SHARES = {
-  'first-hour':
+  'getting-started':
     /^nyxctl (setup web|invite|join \d|failover test|doctor|restart page|fence \w+ power-(primary|secondary) |alert add outages|resource add .* --group site)/,
   joining: /^nyxctl (setup|join|remove|backup|restore)\b/,
   adoption: /^nyxctl (import|adopt)\b/,

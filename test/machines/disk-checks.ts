@@ -10,7 +10,7 @@ import { until, type VirtualMachine } from './virtual-machine.ts';
 export const DISK = '/dev/mapper/data-disk';
 
 /** The management boards, at the documented addresses. */
-export const BOARD_USER = 'nyx';
+export const BMC_USER = 'nyx';
 export const BOARD_PASSWORD = 'of-the-boards';
 
 /** Whether the kernel says `words` of the disk, such as `ro:Secondary/Primary`: this machine first. */

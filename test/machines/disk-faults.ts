@@ -6,8 +6,8 @@ import type { JournalEntry } from '@nyx/crm/contract';
 import {
   agrees,
   ask,
+  BMC_USER,
   BOARD_PASSWORD,
-  BOARD_USER,
   DISK,
   eventsSince,
   holderFirst,
@@ -99,7 +99,7 @@ async function halfCopyIsNoRedundancy(holder: VirtualMachine, other: VirtualMach
   );
   for (const [command, words] of [
     [`standby ${holder.name}`, 'would run nowhere'],
-    ['failover test --yes', 'no other node could take'],
+    ['failover test --yes', 'no other node can take over'],
   ] as const) {
     await eventually(`${command} is refused`, async () =>
       (await other.run(`nyxctl ${command}`)).stderr.replace(/\s+/g, ' ').includes(words),
@@ -255,7 +255,7 @@ async function cutIsDecided(holder: VirtualMachine, other: VirtualMachine): Prom
 /** As a person does it, through its management board. */
 async function switchOn(machine: VirtualMachine, from: VirtualMachine): Promise<void> {
   const board = machine.name === 'nyx-primary' ? '10.0.9.1' : '10.0.9.2';
-  await from.must(`ipmitool -I lanplus -H ${board} -U ${BOARD_USER} -P ${BOARD_PASSWORD} chassis power on`);
+  await from.must(`ipmitool -I lanplus -H ${board} -U ${BMC_USER} -P ${BOARD_PASSWORD} chassis power on`);
   await machine.booted();
 }
 

@@ -58,7 +58,7 @@ export async function walkFirstHour(machines: Pair, webhook: string): Promise<vo
     (await first.run('nyxctl config show')).stdout.includes('watchdog'),
   );
   const joined = await second.must(asHere(firstHourLines('on nyx-secondary').join()), `${invitation}\n`);
-  report('the second machine joins', joined.includes('see each other on 2 links'));
+  report('the second machine joins', joined.includes('are connected over 2 links'));
   for (const machine of machines) await type(machine, 'on both hosts, secrets');
   await type(first, 'on either host, fence devices');
   await type(second, 'on either host, the service');

@@ -10,8 +10,8 @@ import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findProgram } from '../../tools/lab/packages.ts';
 import { WEBHOOK_URL } from '../../tools/lab/topology.ts';
-import { BOARD_USER, HostSite } from '../namespaces/host-site.ts';
-import { reasonAgainstHosts, untilServed, untilStatus, watchAddresses } from '../namespaces/installed-hosts.ts';
+import { BMC_USER, HostSite } from '../namespaces/host-site.ts';
+import { skipReasonForHosts, untilServed, untilStatus, watchAddresses } from '../namespaces/installed-hosts.ts';
 import { currentPackage } from '../namespaces/nyx-package.ts';
 import type { SystemdHost } from '../namespaces/systemd-host.ts';
 import { firstHourLines, typeFirstHour } from './documented-setup.ts';
@@ -26,7 +26,7 @@ const TOOLS = {
   nginx: 'nginx',
   curl: 'curl',
 };
-const SECRETS = { bmc: BOARD_USER.password, mattermost: WEBHOOK_URL };
+const SECRETS = { bmc: BMC_USER.password, mattermost: WEBHOOK_URL };
 
 /** The package lies elsewhere than on the page, and the hosts reach no mirror with newer versions of what they have. */
 const asHere = (line: string): string =>
@@ -98,7 +98,7 @@ async function main(): Promise<number> {
   const reason =
     missing.length > 0
       ? `install first: apt-get install --no-install-recommends ${missing.join(' ')}`
-      : reasonAgainstHosts();
+      : skipReasonForHosts();
   if (reason !== null) {
     process.stderr.write(`${reason}\n`);
     return 3;

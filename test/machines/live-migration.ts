@@ -17,7 +17,7 @@ import { DEADLINE_MS, waitFor } from '../../tools/lab/deadline.ts';
 import { layOutInstalled } from '../../tools/lab/installed-form.ts';
 import { LabDirectory } from '../../tools/lab/lab-directory.ts';
 import { findProgram, missingPackages } from '../../tools/lab/packages.ts';
-import { putInForce, recipe, runOn } from '../namespaces/recipes.ts';
+import { applyResources, recipe, runOn } from '../namespaces/recipes.ts';
 import { failureCount, report } from './findings.ts';
 import { beginHypervisors, GUEST, type Run, runsOn, SERVICE } from './guest-nodes.ts';
 
@@ -71,12 +71,12 @@ const STORIES: Readonly<Record<string, Story>> = {
   'target-standby': { meanwhile: (bed, { target, third }) => bed.api(third).standby([target], false, null) },
   cleanup: { meanwhile: (bed, { third }) => bed.api(third).cleanup(null, null, null) },
   parameter: {
-    meanwhile: (bed) => putInForce(bed.session, DOCUMENT.replace('ssh }', 'ssh, migration_user: root }')),
+    meanwhile: (bed) => applyResources(bed.session, DOCUMENT.replace('ssh }', 'ssh, migration_user: root }')),
     mayBoot: true,
   },
   timeout: {
     begin: async (bed, { target, third }) => {
-      await putInForce(bed.session, DOCUMENT.replace('timeout: 10min', 'timeout: 10s'));
+      await applyResources(bed.session, DOCUMENT.replace('timeout: 10min', 'timeout: 10s'));
       await bed.api(third).move(GUEST, target, null);
     },
     mayBoot: true,
@@ -150,7 +150,7 @@ class Bed {
     const wait = { timeoutMs: DEADLINE_MS };
     await this.api(seenBy).unstandby('all', wait);
     await this.api(seenBy).cleanup(null, null, wait);
-    await putInForce(this.session, DOCUMENT);
+    await applyResources(this.session, DOCUMENT);
     return this.untilAtRest();
   }
 
@@ -253,7 +253,7 @@ async function main(): Promise<number> {
     await session.untilStatus('all nodes online', DEADLINE_MS, ({ nodes }) =>
       nodes.every(({ state }) => state === 'online'),
     );
-    await putInForce(session, DOCUMENT);
+    await applyResources(session, DOCUMENT);
     const bed = new Bed(session);
     for (const [name, story] of Object.entries(STORIES)) {
       if (positionals.length === 0 || positionals.includes(name)) await play(bed, name, story, values.tell === true);

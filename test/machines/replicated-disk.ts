@@ -9,7 +9,7 @@
 import { closeSync, ftruncateSync, mkdirSync, openSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { isToldOnce, newsIn } from '../../tools/lab/chat-news.ts';
-import { agrees, BOARD_PASSWORD, BOARD_USER, holderFirst, isComplete, statusOf, write } from './disk-checks.ts';
+import { agrees, BMC_USER, BOARD_PASSWORD, holderFirst, isComplete, statusOf, write } from './disk-checks.ts';
 import { FAULTS, type Fault } from './disk-faults.ts';
 import { eventually, report } from './findings.ts';
 import { walkFirstHour } from './first-hour.ts';
@@ -130,7 +130,7 @@ async function scenario(bed: TwoMachines): Promise<void> {
     const directory = join(CACHE, 'run', `board-${name}-${process.pid}`);
     return new ManagementBoard({
       ...{ name, address: '127.0.0.1', port, power, directory },
-      ...{ user: BOARD_USER, password: BOARD_PASSWORD },
+      ...{ user: BMC_USER, password: BOARD_PASSWORD },
     });
   });
   listenToChat(CHAT_PORT);

@@ -39,11 +39,11 @@ process.stdin.resume().on('end', () => {
 const SERVICE = `sh -c 'until [ -e /etc/nyx/begin ]; do sleep 0.1; done; exec nyxd'`;
 
 /** A command timeout that is long enough for a slow machine. */
-const PATIENCE = ['--timeout', `${3 * DEADLINE_MS}ms`];
+const LONG_TIMEOUT = ['--timeout', `${3 * DEADLINE_MS}ms`];
 
 const pages = new Share('adoption');
 
-describe.skipIf(!canRunPacemaker)('a cluster of Pacemaker that moves to Nyx', () => {
+describe.skipIf(!canRunPacemaker)('a Pacemaker cluster that migrates to Nyx', () => {
   const parent = mkdtempSync(join(tmpdir(), 'nyx-adoption-test-'));
   let session: ClusterSession;
   const on = (node: string, ...command: readonly string[]): Promise<string> => outputOf(session, node, ...command);
@@ -68,7 +68,7 @@ describe.skipIf(!canRunPacemaker)('a cluster of Pacemaker that moves to Nyx', ()
     rmSync(parent, { recursive: true, force: true });
   });
 
-  it('is the same whether it is read from the cluster or from its files', async () => {
+  it('imports the same configuration from the live cluster and from its files', async () => {
     const imported = (): Promise<string> =>
       on('nyx-secondary', 'sh', '-c', "cd /etc/nyx && grep -v '^#' nyx-import/nyx.yaml && rm -r nyx-import");
     await type('nyx-secondary', 'nyxctl import');
@@ -84,11 +84,11 @@ describe.skipIf(!canRunPacemaker)('a cluster of Pacemaker that moves to Nyx', ()
     expect(await imported()).toBe(live);
   });
 
-  it('stays with Pacemaker while that runs something that Nyx does not know', async () => {
+  it('stays with Pacemaker while Pacemaker runs a resource that Nyx does not know', async () => {
     const resource = '<primitive id="unknown" class="ocf" provider="pacemaker" type="Dummy"/>';
     await on('nyx-primary', 'cibadmin', '--create', '--scope', 'resources', '--xml-text', resource);
     await on('nyx-primary', 'crm_resource', '--wait');
-    const { status, stderr } = await session.nyxctl('nyx-primary', 'adopt', ...PATIENCE);
+    const { status, stderr } = await session.nyxctl('nyx-primary', 'adopt', ...LONG_TIMEOUT);
     expect(stderr).toContain('Pacemaker runs unknown on');
     expect(status).toBe(4);
     const maintenance = ['--name', 'maintenance-mode', '--query', '--quiet', '--default', 'false'];
@@ -101,21 +101,21 @@ describe.skipIf(!canRunPacemaker)('a cluster of Pacemaker that moves to Nyx', ()
   it('stays with Pacemaker while something blocks the import', async () => {
     const option = ['crm_attribute', '--name', 'shutdown-lock'];
     await on('nyx-primary', ...option, '--update', 'true');
-    const { status, stderr } = await session.nyxctl('nyx-primary', 'adopt', ...PATIENCE);
+    const { status, stderr } = await session.nyxctl('nyx-primary', 'adopt', ...LONG_TIMEOUT);
     expect([status, stderr]).toEqual([4, expect.stringContaining('The import is blocked by option shutdown-lock')]);
     await on('nyx-primary', ...option, '--delete');
     await on('nyx-primary', 'crm_resource', '--wait');
   });
 
-  it('answers every request while it changes hands, there, back and there for good', async () => {
+  it('answers every request during the handover, the rollback and a second handover', async () => {
     const program = [process.execPath, '--input-type=module', '--eval', ASKING, '--', SERVICE_ADDRESS];
     const client = await session.lab.spawnIn(CLIENT_NAME, program, { stdio: ['pipe', 'pipe', 'inherit'] });
     const told = new Promise<string>((resolve) => client.stdout?.once('data', (data) => resolve(String(data))));
-    await type('nyx-primary', 'nyxctl adopt', ...PATIENCE);
+    await type('nyx-primary', 'nyxctl adopt', ...LONG_TIMEOUT);
     expect((await session.status())?.resources.map(({ managed }) => managed)).toEqual([true, true, true]);
-    await type('nyx-secondary', 'nyxctl adopt --undo', ...PATIENCE);
+    await type('nyx-secondary', 'nyxctl adopt --undo', ...LONG_TIMEOUT);
     expect((await session.status())?.resources.map(({ managed }) => managed)).toEqual([false, false, false]);
-    await type('nyx-secondary', 'nyxctl adopt', ...PATIENCE);
+    await type('nyx-secondary', 'nyxctl adopt', ...LONG_TIMEOUT);
     for (const node of session.nodes) await type(node, 'nyxctl config show > /etc/nyx/nyx.yaml');
     await endPacemaker(session.lab, session.nodes);
     await session.untilServing();
@@ -123,12 +123,12 @@ describe.skipIf(!canRunPacemaker)('a cluster of Pacemaker that moves to Nyx', ()
     const { asked, missed } = JSON.parse(await told) as { asked: number; missed: readonly string[] };
     expect(missed).toEqual([]);
     expect(asked).toBeGreaterThan(0);
-    await session.untilStatus('files that say what is in force', DEADLINE_MS, ({ warnings }) =>
+    await session.untilStatus('configuration files that match the current configuration', DEADLINE_MS, ({ warnings }) =>
       warnings.every(({ code }) => code !== 'NYX_CLUSTER_FILE_DIFFERS'),
     );
   });
 
-  it('has seen every line that the pages have about it', () => {
+  it('has run every documented command line assigned to this test', () => {
     expect(pages.left).toEqual([]);
   });
 });

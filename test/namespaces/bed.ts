@@ -70,7 +70,7 @@ export function useHosts(hostCount = 2): () => HostSite {
   });
   afterAll(() => site?.end());
   return () => {
-    if (!site) throw new Error('the hosts are not there');
+    if (!site) throw new Error('the hosts have not been created');
     return site;
   };
 }
@@ -84,7 +84,7 @@ export async function cutLinksFor({ lab, nodes: [node = ''] }: ClusterSession, d
 /** Returns the other node of a two-node cluster. */
 export function otherThan(session: ClusterSession, node: string): string {
   const other = session.nodes.find((each) => each !== node);
-  if (other === undefined) throw new Error(`there is no node but ${node}`);
+  if (other === undefined) throw new Error(`${node} is the only node`);
   return other;
 }
 

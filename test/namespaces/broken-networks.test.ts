@@ -14,10 +14,10 @@ const untilAllWarn = (session: ClusterSession, expected: boolean) =>
     return warned.length === session.nodes.length && warned.every((each) => each === expected);
   });
 
-describe.skipIf(!canMakeNodes)('a cluster whose active node has broken networks', () => {
+describe.skipIf(!canMakeNodes)('a cluster whose active node has a network failure', () => {
   const cluster = useCluster();
 
-  it('says so on every node, serves from the other one, and has a way back once they are in order', async () => {
+  it('warns on every node, moves the service, and allows moving it back after the network recovers', async () => {
     const session = cluster();
     const active = await session.activeNode();
     const runsOn = (wanted: string) =>
@@ -31,13 +31,13 @@ describe.skipIf(!canMakeNodes)('a cluster whose active node has broken networks'
     await outputOf(session, active, 'ip', 'link', 'set', 'enp2s0', 'up');
     await untilAllWarn(session, false);
     // Failures during the network outage must clear without a manual cleanup.
-    await session.untilStatus('no failure on record', DEADLINE_MS, ({ failures }) => failures.length === 0);
+    await session.untilStatus('no recorded failure', DEADLINE_MS, ({ failures }) => failures.length === 0);
     await outputOf(session, active, 'nyxctl', 'move', 'nyx-service', active);
     await runsOn(active);
     await session.untilServing();
   });
 
-  it('goes on with the other node where the active one is cut off from everybody', async () => {
+  it('fails over when the active node loses all its networks', async () => {
     const session = cluster();
     const active = await session.activeNode();
     const other = otherThan(session, active);
@@ -53,11 +53,11 @@ describe.skipIf(!canMakeNodes)('a cluster whose active node has broken networks'
   });
 });
 
-describe.skipIf(!canMakeNodes)('a cluster whose address finds its interface by itself', () => {
+describe.skipIf(!canMakeNodes)('a cluster whose IP address resource has no configured interface', () => {
   const configuration = clusterConfiguration({ nodes: 2, fencingTakesSeconds: 0 }).replace(', nic: enp2s0', '');
   const cluster = useCluster({ configuration });
 
-  it('knows an adapter again that comes back under another name', async () => {
+  it('recognizes a network adapter that returns under another name', async () => {
     const session = cluster();
     const other = otherThan(session, await session.activeNode());
     const rename = async (from: string, to: string): Promise<void> => {

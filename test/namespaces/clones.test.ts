@@ -6,7 +6,7 @@ import { waitFor } from '../../tools/lab/deadline.ts';
 import { CLIENT_NAME, SERVICE_ADDRESS } from '../../tools/lab/topology.ts';
 import { DEADLINE_MS, otherThan, useCluster } from './bed.ts';
 import { canRunSoftware } from './permission.ts';
-import { putInForce, recipe, runOn } from './recipes.ts';
+import { applyResources, recipe, runOn } from './recipes.ts';
 
 const resourceOf = (status: StatusView, id: string) => status.resources.find((each) => each.id === id);
 
@@ -30,7 +30,7 @@ const untilOnAll = (session: ClusterSession, id: string): Promise<StatusView> =>
 const attribute = (session: ClusterSession, node: string, name: string): Promise<string> =>
   runOn(session, node, `/run/nyx/programs/attrd_updater -n ${name} -Q | sed 's/.*value="\\(.*\\)"/\\1/'`);
 
-describe.skipIf(!canRunSoftware)('clones on three nodes, their agents as they are', () => {
+describe.skipIf(!canRunSoftware)('clones with unmodified agents on three nodes', () => {
   const configuration = nodesConfiguration({ nodes: 3, fencingTakesSeconds: 0 });
   const cluster = useCluster({ nodes: 3, configuration }, (session) =>
     session.untilStatus('all nodes online', DEADLINE_MS, ({ nodes }) => nodes.every(({ state }) => state === 'online')),
@@ -39,11 +39,11 @@ describe.skipIf(!canRunSoftware)('clones on three nodes, their agents as they ar
     'A service on every node, and an address that follows the network',
   ).documents;
 
-  it('Apache runs on each node, and its address leaves the one from which no client can be reached', async () => {
+  it('Apache runs on every node, and its address leaves a node that cannot reach the clients', async () => {
     const session = cluster();
     for (const node of session.nodes)
       await runOn(session, node, `mkdir -p /var/www/html; echo ${node} >/var/www/html/index.html`);
-    await putInForce(session, withPing);
+    await applyResources(session, withPing);
     const first = await untilAddressed(session);
     await untilOnAll(session, 'web');
     const page = (address: string): Promise<string> => runOn(session, CLIENT_NAME, `curl -sS -m 5 http://${address}/`);
@@ -67,7 +67,7 @@ describe.skipIf(!canRunSoftware)('clones on three nodes, their agents as they ar
     expect(await page(SERVICE_ADDRESS)).toBe(second);
     await session.lab.heal();
     await waitFor(
-      'an answer to the node that was cut off',
+      'a ping reply to the reconnected node',
       DEADLINE_MS,
       async () => (await attribute(session, first, 'pingd')) === '1',
     );
@@ -76,7 +76,7 @@ describe.skipIf(!canRunSoftware)('clones on three nodes, their agents as they ar
 
   it('an address leaves the node whose interface is down', async () => {
     const session = cluster();
-    await putInForce(session, withInterface);
+    await applyResources(session, withInterface);
     await untilOnAll(session, 'network');
     const first = await untilAddressed(session);
     await runOn(session, first, 'ip link set enp2s0 down');
@@ -91,12 +91,12 @@ describe.skipIf(!canRunSoftware)('clones on three nodes, their agents as they ar
     await waitFor('a link', DEADLINE_MS, async () => (await attribute(session, first, name)) === '1');
   });
 
-  it('instances are told by their whole environment what is done with others, before and after', async () => {
+  it("clone instances get pre and post notifications with all of Pacemaker's environment variables", async () => {
     const session = cluster();
     const api = session.lab.api('nyx-primary');
     const settled = { timeoutMs: DEADLINE_MS };
     for (const node of session.nodes) await runOn(session, node, RECORDER);
-    await putInForce(session, STATEFUL);
+    await applyResources(session, STATEFUL);
     const promoted = ({ resources }: StatusView): string | undefined =>
       resources.flatMap(({ instances }) => instances ?? []).find(({ role }) => role === 'Promoted')?.node;
     const first =
@@ -123,10 +123,10 @@ describe.skipIf(!canRunSoftware)('clones on three nodes, their agents as they ar
     }
   });
 
-  it('a warm standby serves with the nginx that it had, after a move and after a power cut', async () => {
+  it('a warm standby keeps its nginx process through a move and a power cut', async () => {
     const session = cluster();
     const { lab, watch, nodes } = session;
-    await putInForce(session, recipe('Warm standby').documents[0] ?? '');
+    await applyResources(session, recipe('Warm standby').documents[0] ?? '');
     await untilOnAll(session, 'server');
     const first = await untilAddressed(session);
     const second = otherThan(session, first);

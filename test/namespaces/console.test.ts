@@ -40,7 +40,7 @@ async function openScreen(page: Page, screen: (typeof SCREENS)[number]): Promise
 }
 
 /** True if every node reports a running service and no warnings. */
-async function isUnharmed(session: ClusterSession): Promise<boolean> {
+async function isHealthy(session: ClusterSession): Promise<boolean> {
   const well = (await session.statuses()).filter((status) => isServing(status) && status.warnings.length === 0);
   return well.length === session.nodes.length;
 }
@@ -87,7 +87,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     rmSync(parent, { recursive: true, force: true });
   };
   beforeEach(async () => {
-    if (running !== null && (await isUnharmed(running))) return;
+    if (running !== null && (await isHealthy(running))) return;
     await takeDown();
     mkdirSync(parent, { recursive: true });
     running = await beginCluster(parent);
@@ -112,7 +112,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     await page.getByRole('button', { name: 'Sign in' }).click();
   };
 
-  it('lets in whoever knows the password, at any node, and offers a reader nothing to change', async () => {
+  it('accepts the right password on any node, and shows a read-only user no actions', async () => {
     const [first = '', second = ''] = cluster().nodes;
     await cluster().lab.exec(first, ['nyxctl', 'passwd', 'alice', '--scope', 'read'], 'correct horse battery\n');
     const page = await visitor.open(await visitor.browse(), second);
@@ -128,7 +128,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     await page.getByLabel('Password').waitFor();
   });
 
-  it.each(LOOKS)('has no barrier, no error and nothing beside the page: %s', async (_, options) => {
+  it.each(LOOKS)('has no accessibility violation, console error or horizontal overflow: %s', async (_, options) => {
     const page = await visitor.enter(cluster().nodes[0] ?? '', { ...options, reducedMotion: 'reduce' });
     for (const screen of SCREENS) {
       await openScreen(page, screen);
@@ -139,20 +139,23 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     expect(visitor.complaints).toEqual([]);
   });
 
-  it.each(LOOKS)('has no barrier where people sign in, look closer and confirm: %s', async (_, options) => {
-    const [node = ''] = cluster().nodes;
-    const calm = { ...options, reducedMotion: 'reduce' } as const;
-    const door = await visitor.open(await visitor.browse(calm), node);
-    await door.getByLabel('Password').waitFor();
-    expect(await visitor.barriersOf(door)).toEqual([]);
-    const page = await visitor.enter(node, calm);
-    await goTo(page, '#/cluster/resource/res_nginx');
-    await page.getByRole('complementary').getByText('Agent').waitFor();
-    expect(await visitor.barriersOf(page)).toEqual([]);
-    await ask(page, 'resource/res_nginx', 'Stop');
-    await page.locator('dialog .consequences', { hasText: 'stop res_nginx' }).waitFor();
-    expect(await visitor.barriersOf(page)).toEqual([]);
-  });
+  it.each(LOOKS)(
+    'has no accessibility violation in the sign-in form, detail panel and confirmation dialog: %s',
+    async (_, options) => {
+      const [node = ''] = cluster().nodes;
+      const calm = { ...options, reducedMotion: 'reduce' } as const;
+      const door = await visitor.open(await visitor.browse(calm), node);
+      await door.getByLabel('Password').waitFor();
+      expect(await visitor.barriersOf(door)).toEqual([]);
+      const page = await visitor.enter(node, calm);
+      await goTo(page, '#/cluster/resource/res_nginx');
+      await page.getByRole('complementary').getByText('Agent').waitFor();
+      expect(await visitor.barriersOf(page)).toEqual([]);
+      await ask(page, 'resource/res_nginx', 'Stop');
+      await page.locator('dialog .consequences', { hasText: 'stop res_nginx' }).waitFor();
+      expect(await visitor.barriersOf(page)).toEqual([]);
+    },
+  );
 
   it('stops and starts a service, and moves it off a node and back', async () => {
     const session = cluster();
@@ -183,7 +186,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     await isWell(page);
   });
 
-  it('ends the maintenance of one member of a group, and keeps the reasons in its panel up to date', async () => {
+  it('ends maintenance mode for one group member, and keeps the explanation in its panel up to date', async () => {
     const session = cluster();
     const active = await session.activeNode();
     const page = await visitor.enter(active);
@@ -201,7 +204,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     await panelSays(`can fail over to ${idle}`);
   });
 
-  it('draws the death of the active node, also where the first questions get lost', async () => {
+  it('simulates the failure of the active node, even if the first requests are lost', async () => {
     const active = await cluster().activeNode();
     const page = await visitor.enter(active);
     await page.route(/\/api\/v1\/what-if$/, (route) => route.abort(), { times: 2 });
@@ -210,7 +213,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     await page.locator('.answer').getByText(`move res_nginx from ${active}`).waitFor();
   });
 
-  it('promises no takeover from a node that nothing can isolate', async () => {
+  it('predicts no failover from a node that cannot be fenced', async () => {
     const session = cluster();
     const active = await session.activeNode();
     const undo = await change(session, (document) =>
@@ -226,7 +229,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     await page.getByRole('row', { name: `${active} fails brief outage` }).waitFor();
   });
 
-  it('shows what a change of the configuration would do, makes it, and takes it back', async () => {
+  it('previews a configuration change, applies it and reverts it', async () => {
     const session = cluster();
     const page = await visitor.enter(session.nodes[0] ?? '');
     await page.locator('nav a[href="#/configuration"]').click();
@@ -254,7 +257,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     await expect.poll(version, { timeout: DEADLINE_MS }).not.toBe(changed);
   });
 
-  it('keeps a draft while other screens are looked at, and says when somebody else has changed what it began from', async () => {
+  it('keeps a draft across screens, and warns when another user has changed the configuration', async () => {
     const session = cluster();
     const page = await visitor.enter(session.nodes[0] ?? '');
     await openScreen(page, 'configuration');
@@ -274,7 +277,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     await undo();
   });
 
-  it('offers the agents of the node in the editor, and then their parameters', async () => {
+  it("completes the node's agents in the editor, and then their parameters", async () => {
     const page = await visitor.enter(cluster().nodes[0] ?? '');
     await goTo(page, '#/configuration');
     await page.locator('.cm-content').focus();
@@ -289,7 +292,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     await page.getByText('agent: ocf:heartbeat:IPaddr2, parameters: { cidr_netmask:').waitFor();
   });
 
-  it('tests a fence device from the node that would use it, and sends a test to receivers of alerts', async () => {
+  it('tests a fence device from the node that would use it, and sends test alerts', async () => {
     const session = cluster();
     const [node = '', peer = ''] = session.nodes;
     const script = '#!/bin/sh\necho "$CRM_alert_node $CRM_alert_desc" >>/run/told\n';
@@ -314,7 +317,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     await undo();
   });
 
-  it('begins and ends the maintenance of the whole cluster, and skips to the content of the screen that is open', async () => {
+  it('starts and ends cluster maintenance mode, and has a working link that skips to the content', async () => {
     const page = await visitor.enter(cluster().nodes[0] ?? '');
     await page.getByRole('button', { name: 'Cluster maintenance' }).click();
     await confirm(page, 'Start maintenance', 'No running resources are affected');
@@ -327,7 +330,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     await page.locator('main:focus #find').waitFor();
   });
 
-  it('signs in by a link that is opened where the page is already, and keeps nothing of it', async () => {
+  it('signs in with a link opened in an existing tab, and leaks neither the code nor the token', async () => {
     const [node = ''] = cluster().nodes;
     await (await visitor.enter(node)).context().close();
     const page = await visitor.open(await visitor.browse(), node);
@@ -350,7 +353,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     await page.locator('.verdict').waitFor();
   });
 
-  it('opens at addresses that mean nothing', async () => {
+  it('loads with malformed URL fragments', async () => {
     const page = await visitor.enter(cluster().nodes[0] ?? '');
     for (const place of ['#/%', '#/cluster/node/%E0%A4%A', '#/nowhere/node/nobody']) {
       const other = await visitor.open(page.context(), cluster().nodes[0] ?? '', place);
@@ -360,7 +363,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     expect(visitor.complaints).toEqual([]);
   });
 
-  it('shows what a program says as text, however odd and long, and what nobody would see in a document', async () => {
+  it('renders agent output as plain text, and reveals invisible characters in the configuration', async () => {
     const session = cluster();
     const [node = ''] = session.nodes;
     const said = `<img src=x> \u202eturned \u200b${'W'.repeat(300)}`;
@@ -391,7 +394,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
   });
 
   it.each(LOOKS)(
-    'looks old where the node falls silent after the first picture, and has no barrier then: %s',
+    'marks its data as stale when the node stops responding, without accessibility violations: %s',
     async (_, options) => {
       const page = await visitor.enter(cluster().nodes[0] ?? '', { ...options, reducedMotion: 'reduce' });
       await page.route(/\/api\/v1\/live/, (route) => route.abort());
@@ -408,7 +411,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     },
   );
 
-  it('says so where the sessions elsewhere could not be ended', async () => {
+  it('shows an error if signing out everywhere fails', async () => {
     const page = await visitor.enter(cluster().nodes[0] ?? '');
     await page.route(/\/api\/v1\/session$/, (route) => route.abort());
     await page.locator('.own summary').click();
@@ -424,7 +427,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     for (const tab of [page, ...others]) await isWell(tab);
   });
 
-  it('has both sides of a cut side by side, as long as nobody can be isolated', async () => {
+  it('shows both sides of a partition while fencing fails', async () => {
     const session = cluster();
     const [node = '', peer = ''] = session.nodes;
     const page = await visitor.enter(node);
@@ -439,7 +442,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     await takeDown();
   });
 
-  it('shows a failover as it happens, and says when the host that it asks is dead', async () => {
+  it('shows a failover live, and reports when the node that serves the page is dead', async () => {
     const session = cluster();
     await untilWhole(session);
     const active = await session.activeNode();
@@ -457,7 +460,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     await isWell(orphaned);
   });
 
-  it('holds off the eleventh guess, and lets in by a link all the same', async () => {
+  it('rate-limits the eleventh wrong password, and still accepts a sign-in link', async () => {
     const [node = ''] = cluster().nodes;
     const page = await visitor.open(await visitor.browse(), node);
     await page.getByLabel('Password').fill('one more guess');

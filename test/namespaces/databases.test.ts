@@ -9,7 +9,7 @@ import { CLIENT_NAME, SERVICE_ADDRESS } from '../../tools/lab/topology.ts';
 import { Share } from '../documentation/shares.ts';
 import { DEADLINE_MS, otherThan, useCluster } from './bed.ts';
 import { canRunSoftware } from './permission.ts';
-import { putInForce, recipe, runOn } from './recipes.ts';
+import { applyResources, recipe, runOn } from './recipes.ts';
 
 const instancesOf = (status: StatusView, id: string) =>
   status.resources.find((each) => each.id === id)?.instances ?? [];
@@ -34,12 +34,12 @@ async function untilWritable(session: ClusterSession, id: string, former?: strin
 const untilBothRun = (session: ClusterSession, id: string): Promise<StatusView> =>
   session.untilStatus(`${id} on both nodes`, DEADLINE_MS, (status) => instancesOf(status, id).length === 2);
 
-describe.skipIf(!canRunSoftware)('databases of Debian with their agents as they are', () => {
+describe.skipIf(!canRunSoftware)("Debian's databases with unmodified agents", () => {
   const cluster = useCluster({ configuration: nodesConfiguration({ nodes: 2, fencingTakesSeconds: 0 }) }, (session) =>
     session.untilStatus('all nodes online', DEADLINE_MS, ({ nodes }) => nodes.every(({ state }) => state === 'online')),
   );
 
-  it('Redis: the other node has the data when the promoted one dies, and the roles change on request', async () => {
+  it('Redis: keeps its data through a failover and a switchover', async () => {
     const session = cluster();
     const { documents, commands } = recipe('Redis');
     for (const node of session.nodes) await runOn(session, node, commands.join('\n'));
@@ -52,7 +52,7 @@ describe.skipIf(!canRunSoftware)('databases of Debian with their agents as they 
       await waitFor('a replica that has the write', DEADLINE_MS, async () => (await redis('wait 1 1000')) === '1');
     };
 
-    await putInForce(session, documents.join('\n'));
+    await applyResources(session, documents.join('\n'));
     const first = await untilWritable(session, 'redis');
     await untilBothRun(session, 'redis');
     await write('before the failure');
@@ -72,11 +72,11 @@ describe.skipIf(!canRunSoftware)('databases of Debian with their agents as they 
     await write('in the end');
   });
 
-  it('PostgreSQL: every commit that a client was told of is on the standby that is promoted', async () => {
+  it('PostgreSQL: loses no acknowledged commit in a failover', async () => {
     const session = cluster();
     const { documents, commands } = recipe('PostgreSQL');
     await layOutPostgres(session, commands);
-    await putInForce(session, documents.join('\n'));
+    await applyResources(session, documents.join('\n'));
     const first = await untilWritable(session, 'postgresql');
     const second = otherThan(session, first);
     await untilSynchronous(session, second);
@@ -93,7 +93,7 @@ describe.skipIf(!canRunSoftware)('databases of Debian with their agents as they 
 
     await session.lab.start(first);
     // The stop after the failed start may still be running. The documented commands must be safe in that case too.
-    await session.untilStatus('the refusal of the former primary to start', DEADLINE_MS, ({ failures }) =>
+    await session.untilStatus('a failed start on the former primary', DEADLINE_MS, ({ failures }) =>
       failures.some(({ node, reason }) => node === first && reason.includes('PGSQL.lock')),
     );
     const pages = new Share('databases');

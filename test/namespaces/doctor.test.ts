@@ -12,9 +12,9 @@ import type { CommandResult } from '../../tools/lab/system-command.ts';
 import { WEBHOOK_URL } from '../../tools/lab/topology.ts';
 import { DEADLINE_MS, useCluster, useHosts } from './bed.ts';
 import { canMakeNodes } from './permission.ts';
-import { reasonAgainstSystemd } from './systemd-host.ts';
+import { skipReasonForSystemd } from './systemd-host.ts';
 
-interface Trouble {
+interface Problem {
   readonly kind: string;
   readonly node: string;
   /** The shell command that causes the problem on the node. */
@@ -29,7 +29,7 @@ const FILTER = 'add table inet filter; add chain inet filter input { type filter
 const dropped = (packets: string): string => `nft '${FILTER}; add rule inet filter input ${packets} drop'`;
 
 /** Groups of problems that can exist at the same time while one link keeps working. */
-const IN_THE_LAB: readonly (readonly Trouble[])[] = [
+const IN_THE_LAB: readonly (readonly Problem[])[] = [
   [
     { kind: 'heartbeats-filtered', node: SECONDARY, cause: dropped('udp dport 5406') },
     { kind: 'api-unreachable', node: SECONDARY, cause: dropped('tcp dport 2224') },
@@ -48,32 +48,32 @@ const IN_THE_LAB: readonly (readonly Trouble[])[] = [
   ],
 ];
 
-const WITH_SYSTEMD: readonly Trouble[] = [
+const WITH_SYSTEMD: readonly Problem[] = [
   { kind: 'nyx-not-enabled', cause: 'systemctl disable nyxd.service' },
   { kind: 'rival-enabled', cause: 'systemctl enable pcsd.service' },
   { kind: 'rival-runs', cause: 'systemctl start keepalived.service' },
   { kind: 'NYX_CONFIG_STARTED_AT_BOOT', cause: 'systemctl enable squid.service' },
   { kind: 'NYX_CONFIG_PROGRAM_MISSING', cause: 'true' },
-].map((trouble) => ({ ...trouble, node: PRIMARY }));
+].map((problem) => ({ ...problem, node: PRIMARY }));
 
-const ABSENCE: Trouble = { kind: 'node-absent', node: SECONDARY, cause: 'systemctl stop nyxd.service' };
+const ABSENCE: Problem = { kind: 'node-absent', node: SECONDARY, cause: 'systemctl stop nyxd.service' };
 
 type Shell = (node: string, commands: string, input?: string) => Promise<CommandResult>;
 
 /** Causes all the problems, then fixes them with the commands that `nyxctl doctor` prints. */
-async function mend(troubles: readonly Trouble[], asked: string, shell: Shell): Promise<void> {
+async function causeAndFix(problems: readonly Problem[], asked: string, shell: Shell): Promise<void> {
   const must = async (node: string, commands: string, input?: string): Promise<void> => {
     const { status, stderr, stdout } = await shell(node, commands, input);
     expect(status, `${commands} on ${node}: ${stderr}${stdout}`).toBe(0);
   };
-  const kinds = troubles.map(({ kind }) => kind);
+  const kinds = problems.map(({ kind }) => kind);
   let last: Examination | null = null;
   const examine = async (): Promise<Examination> => {
     last = JSON.parse((await shell(asked, 'nyxctl doctor --json')).stdout) as Examination;
     return last;
   };
   const seen = (): string => JSON.stringify(last, null, 1);
-  for (const { node, cause } of troubles) await must(node, cause);
+  for (const { node, cause } of problems) await must(node, cause);
   const { findings } = await waitFor(
     `the doctor finds ${kinds.join(', ')}`,
     DEADLINE_MS,
@@ -83,7 +83,7 @@ async function mend(troubles: readonly Trouble[], asked: string, shell: Shell): 
     },
     seen,
   );
-  for (const { kind, typed } of troubles) {
+  for (const { kind, typed } of problems) {
     const commands = findings.filter((finding) => finding.kind === kind).flatMap((finding) => finding.commands);
     expect(commands, kind).not.toEqual([]);
     // The shell's stdin is a socket, and `/dev/stdin` cannot be opened on a socket. So pass the input through a pipe.
@@ -98,7 +98,7 @@ async function mend(troubles: readonly Trouble[], asked: string, shell: Shell): 
   );
 }
 
-it('types the commands of every kind of finding that says so', () => {
+it('covers every kind of finding whose fix is documented as tested', () => {
   const said = Object.entries(FINDING_KINDS).flatMap(([kind, { commands }]) => (commands === 'tried' ? [kind] : []));
   const typed = [...IN_THE_LAB.flat(), ...WITH_SYSTEMD, ABSENCE]
     .map(({ kind }) => kind)
@@ -106,11 +106,11 @@ it('types the commands of every kind of finding that says so', () => {
   expect(typed.toSorted()).toEqual(said.toSorted());
 });
 
-describe.skipIf(!canMakeNodes)('the doctor of a cluster', () => {
+describe.skipIf(!canMakeNodes)('nyxctl doctor on a cluster', () => {
   const cluster = useCluster();
   const shell: Shell = (node, commands, input) => cluster().lab.exec(node, ['sh', '-c', commands], input);
 
-  it('finds nothing but hints where all is well', async () => {
+  it('reports only hints on a healthy cluster', async () => {
     let said = '';
     await waitFor(
       'an examination of both nodes without a fault or a warning',
@@ -124,9 +124,11 @@ describe.skipIf(!canMakeNodes)('the doctor of a cluster', () => {
     );
   });
 
-  it.each(IN_THE_LAB)('mends $kind and what is beside it', (...troubles) => mend(troubles, PRIMARY, shell));
+  it.each(IN_THE_LAB)('prints working fixes for $kind and the problems grouped with it', (...problems) =>
+    causeAndFix(problems, PRIMARY, shell),
+  );
 
-  it('tells which device fails, and from where', async () => {
+  it('reports which fence device fails from which node', async () => {
     await cluster().lab.request({ command: 'fencing', works: false });
     const { status, stdout } = await shell(PRIMARY, 'nyxctl doctor --json');
     const failing = (JSON.parse(stdout) as Examination).findings.filter(({ kind }) => kind === 'fencing-fails');
@@ -135,15 +137,15 @@ describe.skipIf(!canMakeNodes)('the doctor of a cluster', () => {
     await cluster().lab.request({ command: 'fencing', works: true });
   });
 
-  it('has the status of every node show a failed test of a device, until one is passed', async () => {
+  it("shows a failed fence device test in every node's status until a test passes", async () => {
     const { lab } = cluster();
     const device = `power-${SECONDARY}`;
     await lab.request({ command: 'fencing', works: false });
     // A periodic check that fails in the meantime replaces the message, so repeat the test.
-    await waitFor('a warning in the words of the test', DEADLINE_MS, async () => {
+    await waitFor('a warning with the error of the test', DEADLINE_MS, async () => {
       expect((await lab.api(PRIMARY).testDevice(device)).works).toBe(false);
       const { warnings } = await lab.api(SECONDARY).status();
-      return warnings.some(({ message }) => message.includes(`was not told the power of ${SECONDARY}`));
+      return warnings.some(({ message }) => message.includes(`could not get the power status of ${SECONDARY}`));
     });
     await lab.request({ command: 'fencing', works: true });
     await waitFor('no warning of the device', DEADLINE_MS, async () => {
@@ -153,7 +155,7 @@ describe.skipIf(!canMakeNodes)('the doctor of a cluster', () => {
     });
   });
 
-  it('says of a node that is off that it was not looked at', async () => {
+  it('reports that a powered-off node was not checked', async () => {
     await cluster().lab.kill(SECONDARY);
     const { stdout } = await shell(PRIMARY, 'nyxctl doctor --json');
     expect(JSON.parse(stdout)).toMatchObject({
@@ -163,7 +165,7 @@ describe.skipIf(!canMakeNodes)('the doctor of a cluster', () => {
   });
 });
 
-const reason = reasonAgainstSystemd();
+const reason = skipReasonForSystemd();
 if (reason !== null) process.stderr.write(`the tests of the doctor with systemd are skipped: ${reason}\n`);
 
 const ALONE = `cluster: nyx
@@ -195,7 +197,7 @@ rm -rf /etc/apt/sources.list /etc/apt/sources.list.d
 echo 'deb [trusted=yes] file:/srv/packages ./' >/etc/apt/sources.list
 apt-get update`;
 
-describe.skipIf(!canMakeNodes || reason !== null)('the doctor of hosts with systemd', () => {
+describe.skipIf(!canMakeNodes || reason !== null)('nyxctl doctor on hosts with systemd', () => {
   const site = useHosts();
   const shell: Shell = (node, commands) => {
     const host = site().hosts.find(({ name }) => name === node);
@@ -218,21 +220,21 @@ describe.skipIf(!canMakeNodes || reason !== null)('the doctor of hosts with syst
     }
   });
 
-  it('mends what a host would do by itself, before Nyx runs there', async () => {
+  it('prints working fixes for host problems before nyxd has started', async () => {
     await site().first.must(`cp /mnt/shared/alone.yaml /etc/nyx/nyx.yaml
       nyxctl keygen
       for unit in squid pcsd keepalived; do cp /mnt/shared/any.service /etc/systemd/system/$unit.service; done
       systemctl daemon-reload
       ${PACKAGES}`);
-    await mend(WITH_SYSTEMD, PRIMARY, shell);
+    await causeAndFix(WITH_SYSTEMD, PRIMARY, shell);
   });
 
-  it('brings a node back that is not in the cluster', async () => {
+  it('prints a working fix for a node that is not in the cluster', async () => {
     const { first, second } = site();
     await first.must('cp /mnt/shared/together.yaml /etc/nyx/nyx.yaml && cp -p /etc/nyx/cluster.key /mnt/shared');
     await second.must('cp /mnt/shared/together.yaml /etc/nyx/nyx.yaml && cp -p /mnt/shared/cluster.key /etc/nyx');
     for (const host of [first, second]) await host.must('systemctl start nyxd.service');
-    await first.until("nyxctl doctor --json | grep -q 'hear each other on links 0 and 1'");
-    await mend([ABSENCE], PRIMARY, shell);
+    await first.until("nyxctl doctor --json | grep -q 'are connected on links 0 and 1'");
+    await causeAndFix([ABSENCE], PRIMARY, shell);
   });
 });

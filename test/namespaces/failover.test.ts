@@ -9,7 +9,7 @@ describe.skipIf(!canMakeNodes)('a cluster whose active node dies', () => {
   const cluster = useCluster();
 
   it.each(Array.from({ length: repeats }, (_unused, index) => index + 1))(
-    'fences it, then serves from the other node, and keeps it there (%i)',
+    'fences the node, starts the service on the other node, and does not fail back (%i)',
     async () => {
       const session = cluster();
       const active = await session.activeNode();
@@ -22,7 +22,7 @@ describe.skipIf(!canMakeNodes)('a cluster whose active node dies', () => {
     },
   );
 
-  it('takes nothing over while fencing fails, says what is awaited, and goes on once it works', async () => {
+  it('blocks failover while fencing fails, reports why, and continues when fencing works', async () => {
     const session = cluster();
     const active = await session.activeNode();
     const survivor = otherThan(session, active);
@@ -34,12 +34,12 @@ describe.skipIf(!canMakeNodes)('a cluster whose active node dies', () => {
     expect(blocked.nodes.find(({ name }) => name === active)?.pending).not.toBeNull();
     expect(await outputOf(session, survivor, 'ip', '-oneline', 'address')).not.toContain(SERVICE_ADDRESS);
     await session.lab.request({ command: 'fencing', works: true });
-    const mendedMs = Date.now();
-    await waitFor('a page from the survivor', DEADLINE_MS, () => session.watch.firstPage(survivor, mendedMs));
+    const repairedMs = Date.now();
+    await waitFor('a page from the survivor', DEADLINE_MS, () => session.watch.firstPage(survivor, repairedMs));
     await session.bringBack(active);
   });
 
-  it('moves the service by standby, and not back by itself', async () => {
+  it('moves the service on standby and does not move it back', async () => {
     const session = cluster();
     const active = await session.activeNode();
     const other = otherThan(session, active);
@@ -52,14 +52,14 @@ describe.skipIf(!canMakeNodes)('a cluster whose active node dies', () => {
     expect(await addresses.overlaps()).toEqual([]);
   });
 
-  it('lets a node that is stopped in order go without fencing it', async () => {
+  it('does not fence a node that shuts down gracefully', async () => {
     const session = cluster();
     const active = await session.activeNode();
     const other = otherThan(session, active);
     const before = (await session.status())?.lastEvent ?? 0;
     await session.lab.stop(active);
     await session.untilStatus(
-      'the node seen as gone in order',
+      'the node in the state left',
       DEADLINE_MS,
       ({ nodes, settled }) => settled && nodes.some(({ name, state }) => name === active && state === 'left'),
     );

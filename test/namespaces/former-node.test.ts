@@ -1,24 +1,24 @@
 /** The last running node of a two-node cluster is removed while it is off, and later boots with its old files. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { useHosts } from './bed.ts';
-import { BOARD_USER } from './host-site.ts';
-import { installUnconfigured, reasonAgainstHosts } from './installed-hosts.ts';
+import { BMC_USER } from './host-site.ts';
+import { installUnconfigured, skipReasonForHosts } from './installed-hosts.ts';
 import { canMakeNodes } from './permission.ts';
 import type { SystemdHost } from './systemd-host.ts';
 
 const SERVES = 'systemctl is-active web.service';
 
-const reason = reasonAgainstHosts();
+const reason = skipReasonForHosts();
 if (reason !== null) process.stderr.write(`the tests of a former node are skipped: ${reason}\n`);
 
 /** Boots a host and returns its status once it either runs the service or reports that it is waiting. */
 async function bootBesideOther(host: SystemdHost): Promise<string> {
   host.powerOn();
-  await host.until(`${SERVES} || nyxctl status --json | grep -q 'waits: .* has a quorum'`);
+  await host.until(`${SERVES} || nyxctl status --json | grep -q 'has quorum, and its node list'`);
   return (await host.run('nyxctl status --json')).stdout;
 }
 
-describe.skipIf(!canMakeNodes || reason !== null)('a former node that takes itself for the last one', () => {
+describe.skipIf(!canMakeNodes || reason !== null)('a removed node that believes it was the last one running', () => {
   const site = useHosts();
 
   beforeAll(async () => {
@@ -28,8 +28,8 @@ describe.skipIf(!canMakeNodes || reason !== null)('a former node that takes itse
     await staying.must(`echo ${await former.must('nyxctl invite 2>/dev/null')} | nyxctl join 10.77.1.1`);
     await former.until(`test "$(nyxctl status --json | grep -c '"state": "online"')" = 2`);
     for (const [index, { name }] of hosts.entries()) {
-      const board = `ip=10.0.9.${index + 1} username=${BOARD_USER.user} password=${BOARD_USER.password} lanplus=1 cipher=3`;
-      await former.must(`nyxctl fence add power-${name} fence_ipmilan targets=[${name}] ${board} --yes`);
+      const bmc = `ip=10.0.9.${index + 1} username=${BMC_USER.user} password=${BMC_USER.password} lanplus=1 cipher=3`;
+      await former.must(`nyxctl fence add power-${name} fence_ipmilan targets=[${name}] ${bmc} --yes`);
     }
     await staying.must('systemctl stop nyxd');
     await former.until(`nyxctl status --json | grep -q '"state": "left"'`);
@@ -43,7 +43,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('a former node that takes itse
     await staying.until(`! grep -q '${former.name}: {' /etc/nyx/nyx.yaml`);
   });
 
-  it('keeps the cluster from starting what it serves, until it is stopped', async () => {
+  it('prevents the cluster from starting the service until the removed node is stopped', async () => {
     const { first: former, second: staying } = site();
     await staying.powerOff();
     former.powerOn();
@@ -56,11 +56,11 @@ describe.skipIf(!canMakeNodes || reason !== null)('a former node that takes itse
     await staying.until(SERVES);
   });
 
-  it('starts nothing when it boots beside the cluster, and says why', async () => {
+  it('starts nothing when it boots while the cluster is running, and reports why', async () => {
     const { first: former, second: staying } = site();
     await former.powerOff();
     const status = await bootBesideOther(former);
-    expect(status).toContain(`${staying.name} has a quorum, and does not count ${former.name} among its nodes`);
+    expect(status).toContain(`${staying.name} has quorum, and its node list does not include ${former.name}`);
     expect((await former.run(SERVES)).stdout.trim()).toBe('inactive');
     await staying.must(SERVES);
   });

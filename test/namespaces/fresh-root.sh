@@ -1,7 +1,6 @@
 #!/bin/sh
-# Runs in a mount and PID namespace of its own: makes a copy of this machine's root that lacks the lab's packages
-# and has no policy for services, and installs them there as the lab does. The copy is memory and ends with
-# this process. Arguments: Node.js, the lab's command.
+# Installs the lab's packages in a temporary overlay of this machine's root, from which those packages and policy-rc.d
+# have been removed. Must run in its own mount and PID namespace. Arguments: the Node.js binary, the lab's script.
 set -eu
 node=$1 lab=$2
 root=$(mktemp -d)

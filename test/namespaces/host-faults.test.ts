@@ -10,11 +10,11 @@ import { isToldOnce, newsIn } from '../../tools/lab/chat-news.ts';
 import { DEADLINE_MS, waitFor } from '../../tools/lab/deadline.ts';
 import { useHosts } from './bed.ts';
 import {
-  bothThere,
-  goesOnAlone,
   installOnHosts,
-  reasonAgainstHosts,
+  skipReasonForHosts,
   statusOn,
+  untilBothOnline,
+  untilRunsAlone,
   untilServed,
   untilStatus,
   watchAddresses,
@@ -25,11 +25,11 @@ import { canMakeNodes } from './permission.ts';
 import { makeSharedDisk, missingLines, SHARED_DISK, startWriter } from './shared-disk.ts';
 import type { SystemdHost } from './systemd-host.ts';
 
-const reason = reasonAgainstHosts();
+const reason = skipReasonForHosts();
 if (reason !== null) process.stderr.write(`the faults of two installed hosts are skipped: ${reason}\n`);
 
 /** The response time of a slow BMC: noticeably long, but below the fence agent's timeout. */
-const SLOW_BOARD_MS = 2500;
+const SLOW_BMC_MS = 2500;
 
 /** Runs the command on the last line of `nyxctl recover`, as the troubleshooting guide instructs. */
 const recover = async (host: SystemdHost, absent: SystemdHost): Promise<void> => {
@@ -53,16 +53,16 @@ describe.skipIf(!canMakeNodes || reason !== null)('two installed hosts with a sh
     it(name, async () => {
       const told = (): readonly string[] => site().chat.slice(explained);
       try {
-        await strike(...(await bothThere(site()))).finally(() => {
+        await strike(...(await untilBothOnline(site()))).finally(() => {
           site().power.answersAfterMs = 0;
-          return site().plugBoards(true);
+          return site().plugBmcs(true);
         });
-        const [holder] = await bothThere(site());
+        const [holder] = await untilBothOnline(site());
         expect(await missingLines(site(), holder)).toEqual([]);
         await holder.until('nyxctl cleanup');
         await untilStatus(holder, 'the other host could take over', ({ takeoverGaps }) => takeoverGaps?.length === 0);
         await waitFor(
-          'each news once',
+          'each alert exactly once',
           DEADLINE_MS,
           () => isToldOnce(told(), outage),
           () => told().join('\n'),
@@ -79,7 +79,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('two installed hosts with a sh
     await Promise.all(site().hosts.map(startWriter));
   }, BUILD_DEADLINE_MS);
 
-  fault('go on undisturbed without the USB link', { outage: false }, async (holder, other) => {
+  fault('keep the service running without the USB link', { outage: false }, async (holder, other) => {
     const server = await webServer(holder);
     for (const state of ['down', 'up']) {
       await holder.must(`ip link set $(basename /sys/class/net/enx*) ${state}`);
@@ -91,7 +91,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('two installed hosts with a sh
     expect(await webServer(holder)).toBe(server);
   });
 
-  fault('start a web server again that was killed', { outage: true }, async (holder) => {
+  fault('restart a web server that was killed', { outage: true }, async (holder) => {
     await holder.must('pkill -KILL -x nginx');
     await untilStatus(holder, 'the failure', ({ failures }) =>
       failures.some(({ resource }) => resource === 'res_nginx'),
@@ -100,72 +100,68 @@ describe.skipIf(!canMakeNodes || reason !== null)('two installed hosts with a sh
   });
 
   fault(
-    'move the service away from a host that has lost the network of its clients',
+    'move the service away from a host that has lost the client network',
     { outage: true },
     async (holder, other) => {
       await site().plugService(holder, false);
-      await goesOnAlone(site(), other, holder, 'online');
+      await untilRunsAlone(site(), other, holder, 'online');
       await site().plugService(holder, true);
     },
   );
 
-  fault('mount a file system again that was unmounted behind their back', { outage: true }, async (holder) => {
+  fault('remount a file system that was unmounted outside Nyx', { outage: true }, async (holder) => {
     await holder.must('umount --lazy /srv/nyx');
     await untilStatus(holder, 'the failure', ({ failures }) =>
       failures.some(({ resource }) => resource === 'res_filesystem'),
     );
-    expect((await bothThere(site()))[0]).toBe(holder);
+    expect((await untilBothOnline(site()))[0]).toBe(holder);
   });
 
   fault(
-    'move a web server whose configuration is broken, show its words, and tell the chat',
+    'move a web server with an invalid configuration, show its error and send an alert',
     { outage: true },
     async (holder, other) => {
       const before = site().chat.length;
       await holder.must("echo 'broken;' >/etc/nginx/conf.d/broken.conf; kill $(cat /run/nginx.pid)");
       await untilServed(site(), other);
-      await untilStatus(other, 'the words of nginx', ({ failures }) =>
+      await untilStatus(other, 'the error message of nginx', ({ failures }) =>
         failures.some(({ reason }) => reason.includes('unknown directive')),
       );
-      await waitFor('the news', DEADLINE_MS, () =>
+      await waitFor('the recovery alert', DEADLINE_MS, () =>
         site()
           .chat.slice(before)
-          .some((text) => text.includes(`back on ${other.name}`)),
+          .some((text) => text.includes(`running again on ${other.name}`)),
       );
       await holder.must('rm /etc/nginx/conf.d/broken.conf; nyxctl cleanup nyx-service');
     },
   );
 
-  fault(
-    'take over from a dead host through a slow management board, which counts as working',
-    { outage: true },
-    async (holder, other) => {
-      site().power.answersAfterMs = SLOW_BOARD_MS;
-      await holder.powerOff();
-      await goesOnAlone(site(), other, holder, 'fenced');
-      const status = await statusOn(other);
-      expect(status?.fencing.devices.filter(({ state }) => state === 'failing')).toEqual([]);
-      expect((await bothThere(site()))[0]).toBe(other);
-    },
-  );
+  fault('fail over through a slow BMC without marking it as failing', { outage: true }, async (holder, other) => {
+    site().power.answersAfterMs = SLOW_BMC_MS;
+    await holder.powerOff();
+    await untilRunsAlone(site(), other, holder, 'fenced');
+    const status = await statusOn(other);
+    expect(status?.fencing.devices.filter(({ state }) => state === 'failing')).toEqual([]);
+    expect((await untilBothOnline(site()))[0]).toBe(other);
+  });
 
   fault(
-    'wait for a person where the board died with its host, with the words of the agent',
+    "wait for an operator and show the fence agent's error if the BMC died with its host",
     { outage: true },
     async (holder, other) => {
-      await site().plugBoards(false);
+      await site().plugBmcs(false);
       await holder.powerOff();
       const said = ({ nodes }: NonNullable<Awaited<ReturnType<typeof statusOn>>>) =>
         nodes.some(({ name, pending }) => name === holder.name && pending?.includes('Connection timed out'));
-      await untilStatus(other, 'what is awaited', said);
+      await untilStatus(other, 'the reason for the blocked failover', said);
       expect(await site().page()).toBeNull();
       await recover(other, holder);
-      await goesOnAlone(site(), other, holder, 'fenced');
+      await untilRunsAlone(site(), other, holder, 'fenced');
     },
   );
 
   fault(
-    'wait for each other after a power cut of both, unless a person says that one is off',
+    'wait for each other after both lose power, until an operator confirms that one is off',
     { outage: true },
     async (holder, other) => {
       // A change persists the state, including which alerts were delivered. Otherwise they would be sent again after
@@ -174,61 +170,57 @@ describe.skipIf(!canMakeNodes || reason !== null)('two installed hosts with a sh
       await Promise.all([holder.powerOff(), other.powerOff()]);
       other.powerOn();
       await recover(other, holder);
-      await goesOnAlone(site(), other, holder, 'fenced');
-      expect((await bothThere(site()))[0]).toBe(other);
+      await untilRunsAlone(site(), other, holder, 'fenced');
+      expect((await untilBothOnline(site()))[0]).toBe(other);
     },
   );
 
-  fault('switch a frozen host off before they take over', { outage: true }, async (holder, other) => {
+  fault('power off a frozen host before taking over', { outage: true }, async (holder, other) => {
     await holder.freeze();
-    await goesOnAlone(site(), other, holder, 'fenced');
+    await untilRunsAlone(site(), other, holder, 'fenced');
     expect(holder.isRunning).toBe(false);
   });
 
   fault(
-    'take nothing from a frozen host that cannot be isolated, and go on when it comes back',
+    'do not take over from a frozen host that cannot be fenced, and continue when it resumes',
     { outage: true },
     async (holder, other) => {
       const told = site().chat.length;
-      await site().plugBoards(false);
+      await site().plugBmcs(false);
       await holder.freeze();
-      await waitFor('the news', DEADLINE_MS, () => newsIn(site().chat.slice(told)).includes('down'));
-      await untilStatus(other, 'what is awaited', ({ fencing }) =>
+      await waitFor('the outage alert', DEADLINE_MS, () => newsIn(site().chat.slice(told)).includes('down'));
+      await untilStatus(other, 'the pending fencing', ({ fencing }) =>
         fencing.pending.some(({ target }) => target === holder.name),
       );
       expect((await other.run('mountpoint /srv/nyx')).status).not.toBe(0);
       await holder.thaw();
-      expect((await bothThere(site()))[0]).toBe(holder);
+      expect((await untilBothOnline(site()))[0]).toBe(holder);
     },
   );
 
-  fault(
-    'use the switched outlet where the management board does not answer',
-    { outage: true },
-    async (holder, other) => {
-      await holder.must(
-        `nyxctl fence add outlet fence_nyx_lab 'targets=[${holder.name}, ${other.name}]' ip=/mnt/shared/power --yes`,
-      );
-      await site().plugBoards(false);
-      await holder.powerOff();
-      await goesOnAlone(site(), other, holder, 'fenced');
-      // The outlet may have powered the host off, or reported that it was already off. Both count.
-      const lines = (await other.must('nyxctl events --since 0 --json')).split('\n');
-      const events = lines.map((line): JournalEntry => JSON.parse(line));
-      const isolation = events.findLast(({ kind, node }) => kind === 'fencing-succeeded' && node === holder.name);
-      expect(isolation?.data).toMatchObject({ device: 'outlet' });
-      await untilStatus(other, 'the outlet working', ({ fencing }) =>
-        fencing.devices.some(({ id, state }) => id === 'outlet' && state === 'working'),
-      );
-    },
-  );
+  fault('use the switched outlet if the BMC does not respond', { outage: true }, async (holder, other) => {
+    await holder.must(
+      `nyxctl fence add outlet fence_nyx_lab 'targets=[${holder.name}, ${other.name}]' ip=/mnt/shared/power --yes`,
+    );
+    await site().plugBmcs(false);
+    await holder.powerOff();
+    await untilRunsAlone(site(), other, holder, 'fenced');
+    // The outlet may have powered the host off, or reported that it was already off. Both count.
+    const lines = (await other.must('nyxctl events --since 0 --json')).split('\n');
+    const events = lines.map((line): JournalEntry => JSON.parse(line));
+    const fencing = events.findLast(({ kind, node }) => kind === 'fencing-succeeded' && node === holder.name);
+    expect(fencing?.data).toMatchObject({ device: 'outlet' });
+    await untilStatus(other, 'the outlet working', ({ fencing }) =>
+      fencing.devices.some(({ id, state }) => id === 'outlet' && state === 'working'),
+    );
+  });
 
-  it('have never both had the address of the service', async () => {
+  it('never had the service address at the same time', async () => {
     expect(await addresses.overlaps()).toEqual([]);
   });
 
   it('would have lost lines if both had mounted the disk', async () => {
-    const [holder, other] = await bothThere(site());
+    const [holder, other] = await untilBothOnline(site());
     await other.must(`nyxctl maintenance on && mount --bind ${SHARED_DISK} /srv/nyx`);
     await waitFor('a lost line', DEADLINE_MS, async () => (await missingLines(site(), holder)).length > 0);
   });

@@ -20,11 +20,11 @@ import { PowerControl } from '../machines/power-control.ts';
 import { SystemdHost } from './systemd-host.ts';
 
 /** The credentials of the BMCs, which are at 10.0.9.1 and 10.0.9.2. */
-export const BOARD_USER = { user: 'nyx', password: 'of-the-boards' } as const;
+export const BMC_USER = { user: 'nyx', password: 'bmc-password' } as const;
 /** The socket of the power control, relative to the site's directory. */
 const POWER = 'power';
 const IPMI_PORT = 623;
-const boardAddress = (id: number): string => `10.0.9.${id}`;
+const bmcAddress = (id: number): string => `10.0.9.${id}`;
 
 /**
  * The site's init process. It exits when its stdin closes, and the kernel then kills all other processes of the site.
@@ -50,16 +50,16 @@ function cables(hosts: readonly Machine[]): readonly string[] {
   ];
   const [one, other] = hosts;
   const isDirect = (network: string): boolean => network !== 'service' && hosts.length === 2;
-  const networks = [...(one?.interfaces.map(({ network }) => network) ?? []), 'boards'];
+  const networks = [...(one?.interfaces.map(({ network }) => network) ?? []), 'bmcs'];
   return [
     'link set lo up',
     ...hosts.map(({ name }) => `netns add ${name}`),
     ...networks
-      .filter((network) => network === 'boards' || !isDirect(network))
+      .filter((network) => network === 'bmcs' || !isDirect(network))
       .flatMap((network) => [`link add ${network} type bridge`, `link set ${network} up`]),
     `address add ${CLIENT_ADDRESS}/24 dev service`,
-    ...hosts.map(({ id }) => `address add ${boardAddress(id)}/24 dev boards`),
-    ...hosts.flatMap((host) => toSwitch(host, 'boards', 'boards')),
+    ...hosts.map(({ id }) => `address add ${bmcAddress(id)}/24 dev bmcs`),
+    ...hosts.flatMap((host) => toSwitch(host, 'bmcs', 'bmcs')),
     ...(one?.interfaces ?? []).flatMap(({ network, name }, place) =>
       isDirect(network)
         ? [
@@ -76,7 +76,7 @@ const disksIn = (shared: string): string => join(shared, 'disks');
 /** The network interfaces of a host, with their addresses. */
 const nicsOf = ({ id, interfaces }: Machine): readonly (readonly [string, string])[] => [
   ['lo', '127.0.0.1/8'],
-  ['boards', `10.0.9.${100 + id}/24`],
+  ['bmcs', `10.0.9.${100 + id}/24`],
   ...interfaces.map(({ name, address, prefixLength }) => [name, `${address}/${prefixLength}`] as const),
 ];
 
@@ -130,9 +130,9 @@ export class HostSite {
     site.#listenToChat();
     for (const { name, id } of machines) {
       new ManagementBoard({
-        ...{ name, address: boardAddress(id), port: IPMI_PORT, ...BOARD_USER, enter: site.#enter },
+        ...{ name, address: bmcAddress(id), port: IPMI_PORT, ...BMC_USER, enter: site.#enter },
         power: `--unix-socket ${join(shared, POWER)} http://power/machines/${name}`,
-        directory: join(shared, `board-${name}`),
+        directory: join(shared, `bmc-${name}`),
       });
     }
     return site;
@@ -171,8 +171,8 @@ export class HostSite {
   }
 
   /** Connects or disconnects the network of all BMCs. */
-  plugBoards(isPlugged: boolean): Promise<void> {
-    return this.#network([], [`link set boards ${isPlugged ? 'up' : 'down'}`]);
+  plugBmcs(isPlugged: boolean): Promise<void> {
+    return this.#network([], [`link set bmcs ${isPlugged ? 'up' : 'down'}`]);
   }
 
   /** Connects or disconnects a host's cable to the service network. */

@@ -7,11 +7,11 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import type { AddressWatch } from '../../tools/lab/address-watch.ts';
 import { useHosts } from './bed.ts';
 import {
-  bothThere,
-  goesOnAlone,
   installOnHosts,
-  reasonAgainstHosts,
+  skipReasonForHosts,
   statusOn,
+  untilBothOnline,
+  untilRunsAlone,
   untilServed,
   untilStatus,
   watchAddresses,
@@ -21,7 +21,7 @@ import { BUILD_DEADLINE_MS, currentPackage } from './nyx-package.ts';
 import { canMakeNodes } from './permission.ts';
 import type { SystemdHost } from './systemd-host.ts';
 
-const reason = reasonAgainstHosts();
+const reason = skipReasonForHosts();
 if (reason !== null) process.stderr.write(`the tests of two installed hosts are skipped: ${reason}\n`);
 
 const property = (host: SystemdHost, name: string): Promise<string> =>
@@ -47,70 +47,70 @@ describe.skipIf(!canMakeNodes || reason !== null)('two installed hosts', () => {
     await installOnHosts(site(), built);
   }, BUILD_DEADLINE_MS);
 
-  it('are upgraded one after the other while the service runs on', async () => {
-    const [holder, other] = await bothThere(site());
+  it('can be upgraded one at a time while the service keeps running', async () => {
+    const [holder, other] = await untilBothOnline(site());
     const server = await webServer(holder);
     const daemons = await Promise.all([holder, other].map((host) => property(host, 'MainPID')));
     await other.must('dpkg --install /mnt/shared/nyx.deb');
     await holder.must('dpkg --install /mnt/shared/nyx.deb');
-    const [now] = await bothThere(site());
+    const [now] = await untilBothOnline(site());
     expect(now).toBe(holder);
     expect(await webServer(holder)).toBe(server);
     expect(daemons).not.toContain(await property(holder, 'MainPID'));
     expect(daemons).not.toContain(await property(other, 'MainPID'));
   });
 
-  it('go on undisturbed when the daemon is killed or restarted', async () => {
-    const [holder] = await bothThere(site());
+  it('keep the service running when the daemon is killed or restarted', async () => {
+    const [holder] = await untilBothOnline(site());
     const server = await webServer(holder);
     for (const how of ['systemctl kill --kill-who=main --signal=KILL nyxd', 'systemctl restart nyxd']) {
       const daemon = await property(holder, 'MainPID');
       await holder.must(how);
       await holder.until(`! systemctl show --value --property=MainPID nyxd | grep -qx -e ${daemon} -e 0`);
-      expect((await bothThere(site()))[0]).toBe(holder);
+      expect((await untilBothOnline(site()))[0]).toBe(holder);
       expect(await webServer(holder)).toBe(server);
     }
   });
 
-  it('restart in turn, also where the ring of the first is gone already', async () => {
-    const [holder, other] = await bothThere(site());
+  it("restart one at a time, even if the first node's ring has already exited", async () => {
+    const [holder, other] = await untilBothOnline(site());
     const [server, daemon] = [await webServer(holder), await property(holder, 'MainPID')];
     // Without the configuration file, systemd does not restart nyxd.
     await other.must(`nyxctl announce-restart --within 5min
       mv /etc/nyx/nyx.yaml /etc/nyx/aside
       systemctl kill --kill-who=main --signal=KILL nyxd`);
     await untilStatus(holder, 'its peer lost', ({ nodes }) => nodes.some(({ state }) => state === 'lost'));
-    await holder.until("nyxctl announce-restart 2>&1 | grep -q 'is not back yet'");
+    await holder.until("nyxctl announce-restart 2>&1 | grep -q 'has not rejoined yet'");
     await holder.must('systemctl restart --no-block nyxd');
     await holder.until("pgrep -f '[a]nnounce-restart'");
     expect(await property(holder, 'MainPID')).toBe(daemon);
     await other.must('mv /etc/nyx/aside /etc/nyx/nyx.yaml; systemctl start nyxd');
     await holder.until(`! systemctl show --value --property=MainPID nyxd | grep -qx -e ${daemon} -e 0`);
-    expect((await bothThere(site()))[0]).toBe(holder);
+    expect((await untilBothOnline(site()))[0]).toBe(holder);
     expect(await webServer(holder)).toBe(server);
   });
 
-  it('go on undisturbed when the one without the service is rebooted', async () => {
-    const [holder, other] = await bothThere(site());
+  it('keep the service running when the idle host reboots', async () => {
+    const [holder, other] = await untilBothOnline(site());
     const server = await webServer(holder);
     const boot = await other.must('journalctl --list-boots --no-pager | wc -l');
     await other.run('systemctl reboot');
     await other.until(`test "$(journalctl --list-boots --no-pager | wc -l)" -gt ${boot}`);
-    expect((await bothThere(site()))[0]).toBe(holder);
+    expect((await untilBothOnline(site()))[0]).toBe(holder);
     expect(await webServer(holder)).toBe(server);
   });
 
-  it('stay left after nyxctl leave, and the last one that can serve says so first', async () => {
-    const [holder, other] = await bothThere(site());
+  it('do not rejoin after nyxctl leave, and the last available node refuses to leave', async () => {
+    const [holder, other] = await untilBothOnline(site());
     // Reset systemd's restart counter, which earlier tests may have raised.
     await holder.must('systemctl reset-failed nyxd');
     expect(await holder.must('nyxctl leave')).toContain('has left');
     await holder.until('systemctl show --value --property=SubState nyxd | grep -qx dead');
     expect(await property(holder, 'NRestarts')).toBe('0');
-    await goesOnAlone(site(), other, holder, 'left');
+    await untilRunsAlone(site(), other, holder, 'left');
 
     const refused = await other.run('nyxctl leave');
-    expect([refused.status, refused.stderr]).toEqual([4, expect.stringContaining('would run nowhere')]);
+    expect([refused.status, refused.stderr]).toEqual([4, expect.stringContaining('could not run on any node')]);
     expect(await site().page()).toBe(`served by ${other.name}`);
     await logIn(other);
     await other.must('systemctl stop nyxd');
@@ -119,20 +119,20 @@ describe.skipIf(!canMakeNodes || reason !== null)('two installed hosts', () => {
     expect(await site().page()).toBeNull();
   });
 
-  it.each(['reboot', 'poweroff', 'halt'])('move the service and isolate nobody at a %s', async (how) => {
-    const [holder, other] = await bothThere(site());
+  it.each(['reboot', 'poweroff', 'halt'])('move the service without fencing on %s', async (how) => {
+    const [holder, other] = await untilBothOnline(site());
     const since = (await statusOn(other))?.lastEvent ?? 0;
     await holder.run(`systemctl ${how}`);
     await untilServed(site(), other);
     if (how !== 'reboot') {
       await holder.off;
-      await goesOnAlone(site(), other, holder, 'left');
+      await untilRunsAlone(site(), other, holder, 'left');
     }
-    expect((await bothThere(site()))[0]).toBe(other);
+    expect((await untilBothOnline(site()))[0]).toBe(other);
     expect(await other.must(`nyxctl events --since ${since} --json`)).not.toContain('fencing-started');
   });
 
-  it('have never both had the address of the service', async () => {
+  it('never had the service address at the same time', async () => {
     expect(await addresses.overlaps()).toEqual([]);
   });
 });

@@ -7,9 +7,9 @@ import { AddressWatch } from '../../tools/lab/address-watch.ts';
 import { DEADLINE_MS, waitFor } from '../../tools/lab/deadline.ts';
 import { findProgram } from '../../tools/lab/packages.ts';
 import { WEBHOOK_URL } from '../../tools/lab/topology.ts';
-import { BOARD_USER, type HostSite } from './host-site.ts';
-import { reasonAgainstPackage } from './nyx-package.ts';
-import { LOOK_EVERY_MS, reasonAgainstSystemd, type SystemdHost } from './systemd-host.ts';
+import { BMC_USER, type HostSite } from './host-site.ts';
+import { skipReasonForPackage } from './nyx-package.ts';
+import { LOOK_EVERY_MS, type SystemdHost, skipReasonForSystemd } from './systemd-host.ts';
 
 /** Configures Debian's nginx to serve the mounted directory and to name its host in the page and in a header. */
 const PREPARE = `mkdir -p /srv/page /srv/nyx
@@ -18,8 +18,8 @@ echo 'server { listen 80 default_server; root /srv/nyx; }' >/etc/nginx/sites-ava
 echo 'add_header X-Nyx-Node $hostname;' >/etc/nginx/conf.d/node.conf`;
 
 /** On a busy test machine, a restart of nyxd can take longer than the 15 s that peers wait by default. */
-const BE_PATIENT = `mkdir -p /etc/systemd/system/nyxd.service.d
-printf '[Service]\\nEnvironment=NYX_RESTART_WITHIN=1min\\n' >/etc/systemd/system/nyxd.service.d/patience.conf
+const EXTEND_RESTART_TIMEOUT = `mkdir -p /etc/systemd/system/nyxd.service.d
+printf '[Service]\\nEnvironment=NYX_RESTART_WITHIN=1min\\n' >/etc/systemd/system/nyxd.service.d/restart-timeout.conf
 systemctl daemon-reload`;
 
 /**
@@ -57,7 +57,7 @@ export async function installUnconfigured({ hosts, shared }: HostSite): Promise<
 export async function installOnHosts(site: HostSite, built: string, disk = '/srv/page'): Promise<void> {
   copyFileSync(built, join(site.shared, 'nyx.deb'));
   copyFileSync(OUTLET_AGENT, join(site.shared, 'fence_nyx_lab'));
-  writeFileSync(join(site.shared, 'bmc'), BOARD_USER.password, { mode: 0o600 });
+  writeFileSync(join(site.shared, 'bmc'), BMC_USER.password, { mode: 0o600 });
   writeFileSync(join(site.shared, 'mattermost'), WEBHOOK_URL, { mode: 0o600 });
   await Promise.all(site.hosts.map((host) => install(host, disk)));
   await site.first.must('nyxctl keygen && cp -p /etc/nyx/cluster.key /mnt/shared');
@@ -70,7 +70,7 @@ async function install(host: SystemdHost, disk: string): Promise<void> {
   host.powerOn();
   await host.until('systemctl is-system-running');
   await host.must(`dpkg --install /mnt/shared/nyx.deb
-    ${BE_PATIENT}
+    ${EXTEND_RESTART_TIMEOUT}
     ${PREPARE}
     cp /mnt/shared/fence_nyx_lab /usr/sbin
     install -d -m 700 /etc/nyx/secrets
@@ -92,7 +92,7 @@ export function untilStatus(
 ): Promise<StatusView> {
   let last: StatusView | null = null;
   return waitFor(
-    `${what}, by the word of ${host.name}`,
+    `${what}, in the status on ${host.name}`,
     DEADLINE_MS,
     async () => {
       last = await statusOn(host);
@@ -118,12 +118,12 @@ const isWell =
  * Powers on both hosts and waits until both report a healthy cluster. Returns the host with the service, then the other
  * host.
  */
-export async function bothThere(site: HostSite): Promise<readonly [SystemdHost, SystemdHost]> {
+export async function untilBothOnline(site: HostSite): Promise<readonly [SystemdHost, SystemdHost]> {
   for (const host of site.hosts) host.powerOn();
   await Promise.all(site.hosts.map((host) => host.until('systemctl is-system-running && systemctl start nyxd')));
   const holder = await untilServed(site);
   for (const host of site.hosts)
-    await untilStatus(host, `both there, and everything on ${holder.name}`, isWell(holder));
+    await untilStatus(host, `both nodes online, and all resources on ${holder.name}`, isWell(holder));
   return [holder, holder === site.first ? site.second : site.first];
 }
 
@@ -141,7 +141,7 @@ export async function untilServed(site: HostSite, from?: SystemdHost): Promise<S
 }
 
 /** Waits until `holder` runs all resources and reports its peer in the given state. */
-export const goesOnAlone = async (
+export const untilRunsAlone = async (
   site: HostSite,
   holder: SystemdHost,
   peer: SystemdHost,
@@ -150,7 +150,7 @@ export const goesOnAlone = async (
   await untilServed(site, holder);
   await untilStatus(
     holder,
-    `${peer.name} ${state}, and everything here`,
+    `${peer.name} ${state}, and all resources on ${holder.name}`,
     ({ nodes, resources, settled }) =>
       settled &&
       nodes.some((node) => node.name === peer.name && node.state === state) &&
@@ -170,7 +170,7 @@ export const watchAddresses = (site: HostSite): Promise<AddressWatch> =>
   });
 
 /** Returns why installed hosts cannot be created on this machine, or `null` if they can. */
-export const reasonAgainstHosts = (): string | null =>
-  reasonAgainstSystemd() ??
-  reasonAgainstPackage() ??
+export const skipReasonForHosts = (): string | null =>
+  skipReasonForSystemd() ??
+  skipReasonForPackage() ??
   (findProgram('ipmi_sim') === null ? 'openipmi is not installed (pnpm lab packages --install --software)' : null);

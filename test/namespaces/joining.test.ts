@@ -7,17 +7,17 @@ import { Share } from '../documentation/shares.ts';
 import { useHosts } from './bed.ts';
 import { installUnconfigured } from './installed-hosts.ts';
 import { canMakeNodes } from './permission.ts';
-import { reasonAgainstSystemd, type SystemdHost } from './systemd-host.ts';
+import { type SystemdHost, skipReasonForSystemd } from './systemd-host.ts';
 
 const NAMES = ['nyx-primary', 'nyx-secondary', 'nyx-3'] as const;
 const FILES = 'cat /etc/nyx/nyx.yaml /etc/nyx/cluster.key';
 
 const pages = new Share('joining');
 
-const reason = reasonAgainstSystemd();
+const reason = skipReasonForSystemd();
 if (reason !== null) process.stderr.write(`the tests of joining are skipped: ${reason}\n`);
 
-describe.skipIf(!canMakeNodes || reason !== null)('a cluster that begins with nothing', () => {
+describe.skipIf(!canMakeNodes || reason !== null)('a cluster created on unconfigured hosts', () => {
   const site = useHosts(NAMES.length);
   const on = (name: (typeof NAMES)[number]): SystemdHost => {
     const host = site().hosts.find((each) => each.name === name);
@@ -32,9 +32,9 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster that begins with no
 
   beforeAll(() => installUnconfigured(site()));
 
-  it('is founded by one command, which can be repeated and overwrites nothing', async () => {
+  it('is created by one command that can be repeated and overwrites nothing', async () => {
     const alpha = on('nyx-primary');
-    expect(await alpha.must(pages.take('nyxctl setup web'))).toContain('The cluster web runs, with nyx-primary.');
+    expect(await alpha.must(pages.take('nyxctl setup web'))).toContain('Cluster web is running on nyx-primary.');
     const before = await alpha.must(FILES);
     expect(before).toMatch(/links: \[.*10\.77\.1\.1\b/);
     await alpha.must(pages.take('nyxctl setup [CLUSTER]', { '[CLUSTER]': 'web' }));
@@ -45,17 +45,17 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster that begins with no
     await alpha.until('systemctl is-active web.service');
   });
 
-  it('takes a host in that could not write its files at first, and what runs is not disturbed', async () => {
+  it('accepts a host whose first join failed on a full disk, without disturbing resources', async () => {
     const [web, invitation] = [await webProcess(), await invite('nyx-primary')];
     const beta = on('nyx-secondary');
     const join = `echo ${invitation} | nyxctl join 10.77.1.1`;
     await beta.must('mkdir -p /etc/nyx && mount -t tmpfs -o size=4k tmpfs /etc/nyx');
     const failed = await beta.run(join);
     expect(failed.status).toBe(1);
-    expect(failed.stderr).toContain('Then repeat: nyxctl join 10.77.1.1, with the same invitation.');
+    expect(failed.stderr).toContain('Then run nyxctl join 10.77.1.1 again with the same invitation.');
     expect(await beta.must('ls -A /etc/nyx')).toBe('');
     await beta.must('umount /etc/nyx');
-    expect(await beta.must(join)).toMatch(/nyx-primary and nyx-secondary see each other on \d links\./);
+    expect(await beta.must(join)).toMatch(/nyx-primary and nyx-secondary are connected over \d links\./);
     await untilOnline(2);
     expect(await beta.must('stat --format=%a /etc/nyx/nyx.yaml /etc/nyx/cluster.key')).toBe('600\n600');
     expect(await beta.must(FILES)).toBe(await on('nyx-primary').must(FILES));
@@ -65,20 +65,22 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster that begins with no
     expect(used.status).toBe(4);
   });
 
-  it('grows through any of its nodes, and each takes the new one by itself', async () => {
+  it('accepts a new node through any member, and all members add it automatically', async () => {
     const web = await webProcess();
     const join = pages.take('nyxctl join ADDRESS', { ADDRESS: '10.77.1.2' });
     expect(await on('nyx-3').must(`echo ${await invite('nyx-secondary')} | ${join}`)).toMatch(
-      /nyx-primary, nyx-secondary and nyx-3 see each other on \d links\./,
+      /nyx-primary, nyx-secondary and nyx-3 are connected over \d links\./,
     );
     await untilOnline(3);
     await on('nyx-primary').until("nyxctl quorum | grep -q '3 of 3'");
     expect(await webProcess()).toBe(web);
   });
 
-  it('lets a node go once it has left, and takes it in again as a new one', async () => {
+  it('removes a node that has left, and lets it join again with a new id', async () => {
     const [alpha, gamma] = [on('nyx-primary'), on('nyx-3')];
-    expect((await alpha.run(pages.take('nyxctl remove NODE', { NODE: 'nyx-3' }))).stderr).toContain('nyx-3 is there');
+    expect((await alpha.run(pages.take('nyxctl remove NODE', { NODE: 'nyx-3' }))).stderr).toContain(
+      'nyx-3 is still a member',
+    );
     await gamma.must('systemctl disable --now nyxd');
     const removed = await alpha.must(pages.take('nyxctl remove beta', { beta: 'nyx-3' }));
     await alpha.until("nyxctl quorum | grep -q '2 of 2'");
@@ -90,7 +92,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster that begins with no
     expect(await gamma.must(FILES)).toContain('nyx-3: { id: 4,');
   });
 
-  it('is founded anew from a backup when every host has lost everything', async () => {
+  it('is restored from a backup after every host has lost its files', async () => {
     const backup = await on('nyx-secondary').must(pages.take('nyxctl backup FILE', { FILE: '-' }));
     const before = await on('nyx-primary').must(FILES);
     for (const name of NAMES) await on(name).must('systemctl stop nyxd; rm -r /etc/nyx /var/lib/nyx');
@@ -101,20 +103,20 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster that begins with no
     await on('nyx-primary').until(`nyxctl status --json | grep -q '"state": "started"'`);
   });
 
-  it('tells a host that is restored from before the last key to get a new backup', async () => {
+  it('tells a host restored from a backup with an old key to use a new backup', async () => {
     const [alpha, gamma] = [on('nyx-primary'), on('nyx-3')];
     await alpha.must(
       `cd /mnt/shared && nyxctl backup old && nyxctl key rotate && ${pages.take('nyxctl backup web.nyx-backup')}`,
     );
     await gamma.must('systemctl stop nyxd; rm -r /etc/nyx /var/lib/nyx');
     const { status, stderr } = await gamma.run('nyxctl restore /mnt/shared/old');
-    expect([status, stderr]).toEqual([1, expect.stringContaining('the backup does not fit')]);
+    expect([status, stderr]).toEqual([1, expect.stringContaining('The backup does not match')]);
     await gamma.must(`${/on this host: (.*)$/m.exec(stderr)?.[1]}`);
     await gamma.must(`cd /mnt/shared && ${pages.take('nyxctl restore web.nyx-backup')}`);
     await untilOnline(3);
   });
 
-  it('lets a dead node go once somebody has seen it off', async () => {
+  it('removes a dead node after an operator confirms that it is off', async () => {
     const alpha = on('nyx-primary');
     await on('nyx-3').powerOff();
     await untilOnline(2);
@@ -124,7 +126,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster that begins with no
     await alpha.until("nyxctl quorum | grep -q '2 of 2'");
   });
 
-  it('has seen every line that the pages have about it', () => {
+  it('has run every documented command line assigned to this test', () => {
     expect(pages.left).toEqual([]);
   });
 });

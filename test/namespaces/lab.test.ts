@@ -34,7 +34,7 @@ describe.skipIf(!canMakeNodes)('the lab', () => {
   /** Returns the service's log, which has one line for each start. */
   const starts = async (node: string): Promise<string> => (await lab.exec(node, ['cat', '/var/lib/nyx/starts'])).stdout;
 
-  it('joins the nodes by three networks and hides the host from them', async () => {
+  it('connects the nodes with three networks and hides the host from them', async () => {
     expect(await answered(lab, 'nyx-primary', '12.0.1.2')).toBe(3);
     expect(await answered(lab, 'nyx-primary', '10.77.1.3')).toBe(3);
     expect(await answered(lab, 'client', '192.168.2.122')).toBe(3);
@@ -49,7 +49,7 @@ describe.skipIf(!canMakeNodes)('the lab', () => {
     expect(Number(stdout.trim().split('\n').at(-1))).toBeLessThan(12);
   });
 
-  it('cuts the power so that nothing but silence is left', async () => {
+  it('cuts the power so that the node sends nothing more', async () => {
     await lab.exec('nyx-3', ['nginx', '-c', '/etc/nyx-lab/nginx.conf']);
     const request = ['curl', '-s', '-o', '/dev/null', '--connect-timeout', '1', 'http://12.0.1.3/'];
     expect((await lab.exec('nyx-primary', request)).status).toBe(0);
@@ -68,7 +68,7 @@ describe.skipIf(!canMakeNodes)('the lab', () => {
     await lab.start('nyx-3');
   });
 
-  it('boots afresh: the disk is as it was, mounts, addresses and /run are new', async () => {
+  it('keeps the disk across a reboot, and resets mounts, addresses and /run', async () => {
     const change = [
       'echo kept >/var/lib/nyx/mark; echo kept >/etc/nyx/mark; echo lost >/run/mark; echo lost >/tmp/mark',
       'ip address add 192.168.2.235/24 dev enp2s0; mount --bind /srv/nyx-lab/page /srv/nyx',
@@ -86,19 +86,19 @@ describe.skipIf(!canMakeNodes)('the lab', () => {
     expect((await lab.machine('nyx-primary')).boots).toBe(2);
   });
 
-  it('starts the service again when it dies, and asks it to end when the node is stopped', async () => {
+  it('restarts the service when it dies, and sends it SIGTERM when the node is stopped', async () => {
     const before = await waitFor('the first start', DEADLINE_MS, () => starts('nyx-secondary'));
     await lab.exec('nyx-secondary', ['sh', '-c', 'kill -9 $(pgrep -P 1 -o)']);
     await waitFor('the next start', DEADLINE_MS, async () => (await starts('nyx-secondary')) === `${before}x\n`);
     await lab.stop('nyx-secondary');
     expect((await lab.machine('nyx-secondary')).power).toBe('off');
     await lab.start('nyx-secondary');
-    await waitFor('the order to end, and a start', DEADLINE_MS, async () =>
+    await waitFor('a SIGTERM, and then a start', DEADLINE_MS, async () =>
       (await starts('nyx-secondary')).endsWith('asked\nx\n'),
     );
   });
 
-  it('pauses every process and lets them go on', async () => {
+  it('pauses and resumes every process of a node', async () => {
     const tick = 'while :; do echo x >>/var/lib/nyx/ticks; sleep 0.02; done';
     await lab.spawnIn('nyx-secondary', ['sh', '-c', tick], { stdio: 'ignore' });
     const file = join(directory.diskOf('nyx-secondary'), 'var-lib-nyx', 'ticks');
@@ -117,7 +117,7 @@ describe.skipIf(!canMakeNodes)('the lab', () => {
     await lab.start('nyx-secondary');
   });
 
-  it('cuts one link of a pair in one direction or both, and heals', async () => {
+  it('cuts one link between two nodes in one or both directions, and restores it', async () => {
     const fault = { command: 'fault', node: 'nyx-primary', peer: 'nyx-secondary', percent: 100 } as const;
     await lab.request({ ...fault, networks: ['link-0'], oneWay: false });
     expect(await answered(lab, 'nyx-primary', '12.0.1.2')).toBe(0);
@@ -134,7 +134,7 @@ describe.skipIf(!canMakeNodes)('the lab', () => {
     await lab.heal();
   });
 
-  it('ends a timed cut without being asked to', async () => {
+  it('ends a timed cut automatically', async () => {
     const echoes = (): Promise<number> => answered(lab, 'nyx-primary', '12.0.1.2');
     // On a busy machine a cut may be over before the first ping is sent.
     await waitFor('a cut that no ping passes', DEADLINE_MS, async () => {
@@ -144,7 +144,7 @@ describe.skipIf(!canMakeNodes)('the lab', () => {
     await waitFor('the end of the cut', DEADLINE_MS, async () => (await echoes()) === 3);
   });
 
-  it('loses about as much as it is told to', async () => {
+  it('drops about the requested share of packets', async () => {
     await lab.request({
       command: 'fault',
       node: 'nyx-primary',
@@ -159,7 +159,7 @@ describe.skipIf(!canMakeNodes)('the lab', () => {
     await lab.heal();
   });
 
-  it('fences through the agent, which succeeds only where power control does', async () => {
+  it('has a fence agent that succeeds only while the power control works', async () => {
     const fence = (words: string) => lab.exec('nyx-primary', ['fence_nyx_lab'], `${words.split(' ').join('\n')}\n`);
     expect((await fence('action=status plug=nyx-3')).status).toBe(0);
     await lab.request({ command: 'fencing', works: false });
@@ -182,20 +182,20 @@ describe.skipIf(!canMakeNodes)('the lab', () => {
     expect((await lab.exec('nyx-primary', ['fence_nyx_lab', '-o', 'metadata'])).stdout).toContain('<resource-agent');
   });
 
-  it('boots a node again that reboots itself', async () => {
+  it('restarts a node that reboots itself', async () => {
     const { boots } = await lab.machine('nyx-3');
     await lab.exec('nyx-3', ['reboot', '-f']).catch(() => null);
     await waitFor('the reboot', DEADLINE_MS, async () => (await lab.machine('nyx-3')).boots === boots + 1);
   });
 
-  it('refuses what makes no sense and says so', async () => {
+  it('rejects invalid requests with an error code', async () => {
     await expect(lab.start('nyx-primary')).rejects.toMatchObject({ code: 'NYX_LAB_NODE_ON' });
     await expect(lab.kill('nyx-9')).rejects.toMatchObject({ code: 'NYX_LAB_UNKNOWN_NODE' });
     const again = bringUp(directory, { nodes: 2, fencingTakesSeconds: 0, owned: false });
     await expect(again).rejects.toMatchObject({ code: 'NYX_LAB_ALREADY_UP' });
   });
 
-  it('leaves nothing when it is taken down', async () => {
+  it('leaves no process or file behind when it is shut down', async () => {
     const record = directory.readRecord();
     if (!record) throw new Error('no record');
     await lab.down();

@@ -7,7 +7,7 @@ import { cutLinksFor, DEADLINE_MS, otherThan, outputOf, repeats, useCluster } fr
 import { canMakeNodes } from './permission.ts';
 
 const untilRingIsWhole = (session: ClusterSession, node: string): Promise<unknown> =>
-  waitFor(`a ring of both on all links, by the word of ${node}`, DEADLINE_MS, async () => {
+  waitFor(`a ring of both nodes with all links up, as seen by ${node}`, DEADLINE_MS, async () => {
     const ring = JSON.parse(await outputOf(session, node, 'nyxctl', 'ring', '--json')) as RingStatus;
     const isWhole = ring.state === 'operational' && ring.membership.absent.length === 0;
     return isWhole && ring.links.every(({ state }) => state === 'up');
@@ -16,7 +16,7 @@ const untilRingIsWhole = (session: ClusterSession, node: string): Promise<unknow
 describe.skipIf(!canMakeNodes)('a cluster whose links are cut', () => {
   const cluster = useCluster();
 
-  it('goes on over the other link, shows the cut and the healing, and moves nothing', async () => {
+  it('keeps running on the other link, reports the failure and the recovery, and moves nothing', async () => {
     const session = cluster();
     const [node = '', peer = ''] = session.nodes;
     const active = await session.activeNode();
@@ -36,7 +36,7 @@ describe.skipIf(!canMakeNodes)('a cluster whose links are cut', () => {
     expect(kinds).not.toContain('operation-started');
   });
 
-  it.each([360, 900])('for %i ms switches nobody off, and the service runs on', async (cutMs) => {
+  it.each([360, 900])('for %i ms fences no node, and the service keeps running', async (cutMs) => {
     const session = cluster();
     await session.untilServing();
     const active = await session.activeNode();
@@ -53,7 +53,7 @@ describe.skipIf(!canMakeNodes)('a cluster whose links are cut', () => {
 
   for (const serviceOn of ['nyx-primary', 'nyx-secondary']) {
     it.each(Array.from({ length: repeats }, (_unused, index) => index + 1))(
-      `keeps the service on ${serviceOn}, which holds it, when all links are cut, and fences the other (%i)`,
+      `keeps the service on ${serviceOn} and fences the other node when all links are cut (%i)`,
       async () => {
         const session = cluster();
         await session.untilServing();
@@ -76,11 +76,11 @@ describe.skipIf(!canMakeNodes)('a cluster whose links are cut', () => {
           oneWay: false,
         });
         await waitFor(
-          `${other} switched off`,
+          `${other} powered off`,
           DEADLINE_MS,
           async () => (await session.lab.machine(other)).power === 'off',
         );
-        await session.untilStatus('the other node known as fenced', DEADLINE_MS, ({ nodes }) =>
+        await session.untilStatus('the other node in the state fenced', DEADLINE_MS, ({ nodes }) =>
           nodes.some(({ name, state }) => name === other && state === 'fenced'),
         );
         expect(await addresses.overlaps()).toEqual([]);

@@ -13,7 +13,7 @@ const outputOf = (program: string, words: readonly string[]): string =>
   execFileSync(program, words, { cwd: REPOSITORY, encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] }).trim();
 
 /** Returns why the package cannot be built and installed on this machine, or `null` if it can. */
-export function reasonAgainstPackage(): string | null {
+export function skipReasonForPackage(): string | null {
   try {
     outputOf('dpkg', ['--status', ...NEEDED]);
     return null;
@@ -40,7 +40,9 @@ export function currentPackage(): string {
 }
 
 function buildIfOutdated(): string {
-  const sources = outputOf('git', ['ls-files', 'packages', 'deploy', 'package.json', 'pnpm-lock.yaml']).split('\n');
+  const sources = outputOf('git', ['ls-files', 'packages', 'deploy', 'docs', 'package.json', 'pnpm-lock.yaml']).split(
+    '\n',
+  );
   const changedMs = Math.max(...sources.map((path) => modifiedMs(join(REPOSITORY, path))));
   const architecture = outputOf('dpkg', ['--print-architecture']);
   if (modifiedMs(builtPackage(architecture)) <= changedMs)

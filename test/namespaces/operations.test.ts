@@ -51,12 +51,12 @@ class Traffic {
   }
 
   #configured(node: string, members: number): void {
-    if (members < (this.#members.get(node) ?? 0)) this.faults.push(`${node} was told that a member left`);
+    if (members < (this.#members.get(node) ?? 0)) this.faults.push(`${node} saw a member leave`);
     this.#members.set(node, members);
   }
 }
 
-describe.skipIf(!canMakeNodes)('a cluster that is changed while it runs', () => {
+describe.skipIf(!canMakeNodes)('a cluster that is reconfigured while it runs', () => {
   const cluster = useCluster();
   const traffic = new Traffic();
   let before = 0;
@@ -78,20 +78,20 @@ describe.skipIf(!canMakeNodes)('a cluster that is changed while it runs', () => 
     for (const kind of ['node-lost', 'fencing-started', 'operation-started']) expect(kinds).not.toContain(kind);
   };
 
-  it('has its key replaced on every node, by one command on one of them', async () => {
+  it('rotates the key on every node with one command', async () => {
     const session = cluster();
     const digests = (): Promise<readonly string[]> =>
       Promise.all(session.nodes.map((node) => outputOf(session, node, 'sha256sum', '/etc/nyx/cluster.key')));
     const [former] = await digests();
     const [first = ''] = session.nodes;
-    expect(await outputOf(session, first, 'nyxctl', 'key', 'rotate')).toContain('forgotten the former one');
+    expect(await outputOf(session, first, 'nyxctl', 'key', 'rotate')).toContain('The old key was deleted.');
     const now = await digests();
     expect(new Set(now).size).toBe(1);
     expect(now).not.toContain(former);
     await undisturbed();
   });
 
-  it('is trusted on every address by whoever trusts the authority that its key makes, and not by who trusts a former one', async () => {
+  it('presents a certificate of the new CA on every address after a key rotation', async () => {
     const session = cluster();
     const [first = '', second = ''] = session.nodes;
     const authorityOf = (node: string): Promise<string> => outputOf(session, node, 'nyxctl', 'certificate');
@@ -116,7 +116,7 @@ describe.skipIf(!canMakeNodes)('a cluster that is changed while it runs', () => 
     }
   });
 
-  it('takes the addresses of a link over from the files, says so in the status, and lets a manager come back', async () => {
+  it('reloads link addresses from the files, warns until they are applied, and survives a manager restart', async () => {
     const session = cluster();
     const [first = '', second = ''] = session.nodes;
     for (const [index, node] of session.nodes.entries()) {
@@ -145,7 +145,7 @@ describe.skipIf(!canMakeNodes)('a cluster that is changed while it runs', () => 
       return now !== '' && now !== former;
     });
     // Query the restarted node itself, because its peer may not have noticed the restart yet.
-    const own = await waitFor('the new manager takes part', DEADLINE_MS, async () => {
+    const own = await waitFor('a status from the new manager', DEADLINE_MS, async () => {
       const status = await session.lab
         .api(second)
         .status()

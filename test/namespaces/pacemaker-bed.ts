@@ -7,13 +7,13 @@ import { canMakeNodes } from './permission.ts';
 const PROGRAMS = ['corosync', 'pacemakerd', 'crm_resource', 'cibadmin'];
 
 function reasonAgainst(): string | null {
-  if (process.getuid?.() !== 0) return 'Pacemaker needs more than one user, which only root can give a node';
+  if (process.getuid?.() !== 0) return 'Pacemaker needs several user ids, which only root can map into a node';
   const missing = PROGRAMS.filter((program) => findProgram(program) === null);
   return missing.length > 0 ? `${missing.join(', ')} are missing (Debian's packages corosync and pacemaker)` : null;
 }
 
 const reason = canMakeNodes ? reasonAgainst() : null;
-if (reason !== null) process.stderr.write(`the tests beside a Pacemaker are skipped: ${reason}\n`);
+if (reason !== null) process.stderr.write(`the tests with Pacemaker are skipped: ${reason}\n`);
 
 /** True if the lab's nodes can run Pacemaker on this machine. */
 export const canRunPacemaker = canMakeNodes && reason === null;
@@ -32,7 +32,7 @@ done
 async function onEachNode(lab: Lab, nodes: readonly string[], command: readonly string[]): Promise<void> {
   const results = await Promise.all(nodes.map((node) => lab.exec(node, command)));
   const failed = results.find(({ status }) => status !== 0);
-  if (failed) throw new Error(`Pacemaker on a node of the lab: ${failed.stderr}`);
+  if (failed) throw new Error(`a Pacemaker command failed on a lab node: ${failed.stderr}`);
 }
 
 export function beginPacemaker(lab: Lab, nodes: readonly string[]): Promise<void> {

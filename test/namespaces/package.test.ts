@@ -4,9 +4,9 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { useHosts } from './bed.ts';
-import { BUILD_DEADLINE_MS, currentPackage, reasonAgainstPackage } from './nyx-package.ts';
+import { BUILD_DEADLINE_MS, currentPackage, skipReasonForPackage } from './nyx-package.ts';
 import { canMakeNodes } from './permission.ts';
-import { reasonAgainstSystemd, type SystemdHost } from './systemd-host.ts';
+import { type SystemdHost, skipReasonForSystemd } from './systemd-host.ts';
 
 const configuration = (nodes: string): string => `cluster: nyx
 nodes:
@@ -17,7 +17,7 @@ resources:
 const ONE = '  nyx-primary: { id: 1, links: [192.168.2.121] }\n';
 const OTHER = '  nyx-secondary: { id: 2, links: [192.168.2.122] }\n';
 
-const reason = reasonAgainstSystemd() ?? reasonAgainstPackage();
+const reason = skipReasonForSystemd() ?? skipReasonForPackage();
 if (reason !== null) process.stderr.write(`the tests of the package are skipped: ${reason}\n`);
 
 describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
@@ -49,18 +49,19 @@ describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
     await host.until('systemctl is-system-running');
   }, BUILD_DEADLINE_MS);
 
-  it('depends on nothing that Debian has not', async () => {
+  it('depends only on packages that Debian provides', async () => {
     expect(await host.must('apt-get --simulate install /mnt/shared/nyx-now.deb')).toContain('Inst nyx ');
   });
 
-  it('starts nothing when it is installed, and is started by each boot', async () => {
+  it('enables the service without starting it, and installs the manuals and the documentation', async () => {
     await host.must(install('now'));
     expect(await property('ActiveState', 'nyxd.service')).toBe('inactive');
     expect(await property('UnitFileState', 'nyxd.service')).toBe('enabled');
     expect(await host.must('man --where nyxctl nyxd')).toContain('nyxd.8');
+    await host.must('cd /usr/share/doc/nyx && ls README.md troubleshooting.md guides/fencing.md reference/errors.md');
   });
 
-  it('is upgraded while resources run on', async () => {
+  it('can be upgraded while resources keep running', async () => {
     await host.must(`mkdir -p /etc/nyx
       cp /mnt/shared/nyx.yaml /etc/nyx/
       cp /mnt/shared/web.service /etc/systemd/system/
@@ -76,7 +77,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
     expect(await property('MainPID', 'web.service')).toBe(web);
   });
 
-  it('stops what it runs also when it is stopped right after a restart', async () => {
+  it('stops its resources even if nyxd is stopped right after a restart', async () => {
     await host.must('systemctl restart nyxd.service && systemctl stop nyxd.service');
     expect(await property('Result', 'nyxd.service')).toBe('success');
     expect(await property('ActiveState', 'web.service')).toBe('inactive');
@@ -84,30 +85,30 @@ describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
     await host.until(`nyxctl status --json | grep -q '"state": "started"'`);
   });
 
-  it('is left as it is while a replicated disk is half copied', async () => {
+  it('refuses an upgrade while a DRBD volume is not fully synchronized', async () => {
     // These hosts have no DRBD, so a wrapper earlier in the PATH adds an inconsistent replica to the real status.
     const copy = JSON.stringify({ resource: 'data', node: 'beta', disk: 'Inconsistent', connection: 'Connected' });
-    const program = `#!/bin/sh\n/usr/sbin/nyxctl "$@" | sed 's/"copies": \\[/&${copy}/'\n`;
+    const program = `#!/bin/sh\n/usr/sbin/nyxctl "$@" | sed 's/"replicas": \\[/&${copy}/'\n`;
     writeFileSync(join(site().shared, 'nyxctl'), program, { mode: 0o755 });
     const { stderr } = await host.run(`PATH=/mnt/shared:$PATH ${install('now')}`);
     expect(stderr).toContain('not fully replicated: data on beta.');
     expect(await host.must('dpkg-query --show nyx')).toBe('nyx\t99');
   });
 
-  it('is upgraded on a node in standby all the same, which ends replication', async () => {
+  it('allows the upgrade on a node in standby, where replication is stopped anyway', async () => {
     await host.must(`nyxctl standby ${host.name} --yes || true`);
     await host.must(`PATH=/mnt/shared:$PATH ${install('later')}`);
     await host.until(`nyxctl unstandby ${host.name}`);
     await host.until('systemctl is-active web.service');
   });
 
-  it('is left as it is while nyxd could not start with its file', async () => {
+  it('refuses an upgrade while the configuration file is invalid', async () => {
     const { stderr } = await host.run(`echo 'nonsense: [' >>/etc/nyx/nyx.yaml; ${install('now')}`);
-    expect(stderr).toContain('/etc/nyx/nyx.yaml has a mistake');
+    expect(stderr).toContain('/etc/nyx/nyx.yaml is not valid');
     expect(await property('ActiveState', 'web.service')).toBe('active');
   });
 
-  it('is neither upgraded nor downgraded while another node is away', async () => {
+  it('refuses an upgrade or downgrade while another node is absent', async () => {
     await host.must(`systemctl stop nyxd.service
       rm -r /var/lib/nyx
       cp /mnt/shared/two.yaml /etc/nyx/nyx.yaml
@@ -122,16 +123,16 @@ describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
     await host.must(`NYX_UPGRADE_ALONE=1 ${install('now')}`);
   });
 
-  it('is not purged while a policy of the host keeps it running', async () => {
+  it("refuses to be purged while the host's policy keeps nyxd running", async () => {
     writeFileSync(join(site().shared, 'policy-rc.d'), '#!/bin/sh\nexit 101\n', { mode: 0o755 });
     const { stderr } = await host.run(
       'cp /mnt/shared/policy-rc.d /usr/sbin; dpkg --purge nyx; rm /usr/sbin/policy-rc.d',
     );
-    expect(stderr).toContain('not removed while it runs');
+    expect(stderr).toContain('Cannot remove Nyx while nyxd is running');
     await host.must('test -e /etc/nyx/cluster.key');
   });
 
-  it('leaves the configuration when it is removed, and nothing when it is purged', async () => {
+  it('keeps the configuration on remove, and deletes everything on purge', async () => {
     await host.must('dpkg --remove nyx');
     expect(await property('ActiveState', 'nyxd.service')).not.toBe('active');
     await host.must('test -e /etc/nyx/nyx.yaml');

@@ -7,7 +7,7 @@ import { canMakeNodes } from './permission.ts';
 const isRootOnDebian = process.getuid?.() === 0 && findProgram('apt-get') !== null;
 
 describe.skipIf(!canMakeNodes || !isRootOnDebian)('installing the system packages', () => {
-  it('names them, installs them, and neither starts nor enables a service', async ({ skip }) => {
+  it('lists and installs the packages without starting or enabling a service', async ({ skip }) => {
     const lab = join(import.meta.dirname, '..', '..', 'tools', 'lab', 'lab.ts');
     const script = join(import.meta.dirname, 'fresh-root.sh');
     const wasListening = isListening(80);

@@ -9,7 +9,7 @@ function reasonAgainst(): string | null {
   if (missing.length > 0) return `the packages ${missing.join(', ')} are missing (pnpm lab packages --install)`;
   const user = process.getuid?.() === 0 ? [] : ['--user', '--map-root-user'];
   const tried = spawnSync('unshare', [...user, '--mount', '--net', '--pid', '--fork', 'true']);
-  return tried.status === 0 ? null : `this user may not make namespaces: ${String(tried.stderr).trim()}`;
+  return tried.status === 0 ? null : `this user cannot create namespaces: ${String(tried.stderr).trim()}`;
 }
 
 const reason = reasonAgainst();
@@ -19,7 +19,7 @@ if (reason !== null) process.stderr.write(`namespace tests are skipped: ${reason
 export const canMakeNodes = reason === null;
 
 function reasonAgainstSoftware(): string | null {
-  if (process.getuid?.() !== 0) return 'databases need users of their own, which only root can give them in the lab';
+  if (process.getuid?.() !== 0) return 'the databases need their own user ids, which only root can map into the lab';
   const missing = missingPackages(true);
   return missing.length === 0
     ? null

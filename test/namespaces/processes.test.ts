@@ -37,7 +37,7 @@ describe.skipIf(!canMakeNodes)('a cluster whose processes are killed', () => {
     await session.untilServing();
   });
 
-  it('recovers a web server in place whose master alone was killed, though its worker keeps the port', async () => {
+  it('recovers a web server in place when only its master process is killed and a worker still holds the port', async () => {
     const session = cluster();
     const active = await cleanUp(session);
     await outputOf(session, active, 'sh', '-c', 'kill -9 $(cat /run/nginx.pid)');
@@ -50,7 +50,7 @@ describe.skipIf(!canMakeNodes)('a cluster whose processes are killed', () => {
     expect(await session.activeNode()).toBe(active);
   });
 
-  it('moves it once it has failed as often as the migration threshold', async () => {
+  it('moves the web server when its fail count reaches the migration threshold', async () => {
     const session = cluster();
     const active = await cleanUp(session);
     const other = otherThan(session, active);
@@ -69,7 +69,7 @@ describe.skipIf(!canMakeNodes)('a cluster whose processes are killed', () => {
     expect(await session.activeNode()).toBe(other);
   });
 
-  it('leaves resources alone when a manager is killed, says that it is down, and has it back', async () => {
+  it('keeps resources running when the manager is killed, reports it as down, and restarts it', async () => {
     const session = cluster();
     const active = await cleanUp(session);
     const master = await outputOf(session, active, 'cat', '/run/nginx.pid');
@@ -86,7 +86,7 @@ describe.skipIf(!canMakeNodes)('a cluster whose processes are killed', () => {
       return true;
     });
     await session.untilServing();
-    await waitFor('the manager in charge again', DEADLINE_MS, () =>
+    await waitFor('a running manager', DEADLINE_MS, () =>
       session.lab
         .api(active)
         .status()
@@ -106,7 +106,7 @@ describe.skipIf(!canMakeNodes)('a cluster whose processes are killed', () => {
     expect(events.map(({ kind }) => kind)).not.toContain('fencing-started');
   });
 
-  it('leaves resources alone and fences nobody when a restart was announced', async () => {
+  it('keeps resources running and fences no node during an announced restart', async () => {
     const session = cluster();
     const active = await cleanUp(session);
     const master = await outputOf(session, active, 'cat', '/run/nginx.pid');
@@ -122,7 +122,7 @@ describe.skipIf(!canMakeNodes)('a cluster whose processes are killed', () => {
     expect(await outputOf(session, active, 'cat', '/run/nginx.pid')).toBe(master);
   });
 
-  it('never has two holders when the ring process of the active node is killed', async () => {
+  it('never runs the service twice when the ring process of the active node is killed', async () => {
     const session = cluster();
     const active = await cleanUp(session);
     const addresses = await AddressWatch.begin(session);
@@ -130,7 +130,7 @@ describe.skipIf(!canMakeNodes)('a cluster whose processes are killed', () => {
     await outputOf(session, active, 'pkill', '-9', '-P', '1', '-f', 'nyxd');
     // Both outcomes are correct: the node rejoins and adopts its resources, or it is fenced and the other node takes
     // over.
-    await waitFor('the ring knows of it', DEADLINE_MS, async () =>
+    await waitFor('a membership event for the node', DEADLINE_MS, async () =>
       (await session.eventsAfter(before)).some(
         ({ kind, node }) => node === active && ['node-lost', 'node-joined'].includes(kind),
       ),

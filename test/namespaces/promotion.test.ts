@@ -25,7 +25,7 @@ const roleOn = (session: ClusterSession, node: string): Promise<string> =>
 describe.skipIf(!canMakeNodes)('a promotable resource on real nodes', () => {
   const cluster = useCluster({ configuration });
 
-  it('is promoted where the service runs, and after a failover on the node that isolated the former one', async () => {
+  it('is promoted where the service runs, and on the other node only after fencing', async () => {
     const session = cluster();
     const active = await session.activeNode();
     const other = otherThan(session, active);
@@ -37,17 +37,17 @@ describe.skipIf(!canMakeNodes)('a promotable resource on real nodes', () => {
     expect(await roleOn(session, other)).toBe('master');
     const steps = (await session.eventsAfter(before)).flatMap(({ kind, resource, data }) =>
       kind === 'fencing-succeeded'
-        ? ['isolated']
+        ? ['fenced']
         : kind === 'operation-started' && resource === 'data'
           ? [data.operation]
           : [],
     );
-    expect(steps.indexOf('promote')).toBeGreaterThan(steps.indexOf('isolated'));
+    expect(steps.indexOf('promote')).toBeGreaterThan(steps.indexOf('fenced'));
     await session.bringBack(active);
     expect([await roleOn(session, active), await roleOn(session, other)]).toEqual(['slave', 'master']);
   });
 
-  it('moves with `nyxctl move`, and the service with it', async () => {
+  it('moves together with the service on `nyxctl move`', async () => {
     const session = cluster();
     const active = await session.activeNode();
     const other = otherThan(session, active);

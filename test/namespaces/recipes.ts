@@ -31,7 +31,7 @@ export async function runOn(session: ClusterSession, node: string, commands: str
 }
 
 /** Replaces the cluster's resources and constraints with those in `document`. Resolves when the cluster has settled. */
-export async function putInForce(session: ClusterSession, document: string): Promise<void> {
+export async function applyResources(session: ClusterSession, document: string): Promise<void> {
   const [first = ''] = session.nodes;
   const nodes = nodesConfiguration({ nodes: session.nodes.length, fencingTakesSeconds: 0 });
   const change = { document: `${nodes}${document}`, origin: 'docs/guides/recipes.md' };

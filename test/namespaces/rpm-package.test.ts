@@ -4,9 +4,9 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { findProgram } from '../../tools/lab/packages.ts';
-import { BUILD_DEADLINE_MS, currentPackage, reasonAgainstPackage } from './nyx-package.ts';
+import { BUILD_DEADLINE_MS, currentPackage, skipReasonForPackage } from './nyx-package.ts';
 
-const reason = reasonAgainstPackage() ?? (findProgram('rpmbuild') === null ? 'rpm is not installed' : null);
+const reason = skipReasonForPackage() ?? (findProgram('rpmbuild') === null ? 'rpm is not installed' : null);
 if (reason !== null) process.stderr.write(`the test of the .rpm is skipped: ${reason}\n`);
 
 const linesOf = (script: string, ...words: readonly string[]): readonly string[] =>
@@ -16,7 +16,7 @@ const linesOf = (script: string, ...words: readonly string[]): readonly string[]
 
 describe.skipIf(reason !== null)('the .rpm', () => {
   it(
-    'has the files of the Debian package, and scripts that a shell can read',
+    'has the files of the Debian package, and scriptlets with valid shell syntax',
     () => {
       const debian = currentPackage();
       const directory = join(debian, '..');

@@ -20,10 +20,10 @@ for (let count = 0; count < 3000; count += 1) {
 socket.close();
 `;
 
-describe.skipIf(!canMakeNodes)('a cluster among strangers', () => {
+describe.skipIf(!canMakeNodes)('a cluster that gets unauthenticated traffic', () => {
   const cluster = useCluster();
 
-  it('goes on undisturbed while garbage arrives at the ports of its ring', async () => {
+  it('keeps running while random datagrams arrive at its ring ports', async () => {
     const session = cluster();
     const active = await session.activeNode();
     const before = (await session.status())?.lastEvent ?? 0;
@@ -36,7 +36,7 @@ describe.skipIf(!canMakeNodes)('a cluster among strangers', () => {
     expect((await session.eventsAfter(before)).map(({ kind }) => kind)).not.toContain('node-lost');
   });
 
-  it('answers nyxctl from elsewhere by token and fingerprint, and nobody without them', async () => {
+  it('accepts a remote nyxctl only with a valid token and fingerprint', async () => {
     const session = cluster();
     const { lab } = session;
     const said = (...words: readonly string[]) => outputOf(session, 'nyx-primary', 'nyxctl', 'token', ...words);
@@ -70,7 +70,7 @@ describe.skipIf(!canMakeNodes)('a cluster among strangers', () => {
     expect(await from('admin', fingerprint, 'status')).toBe(4);
   });
 
-  it('keeps a node with another key out, says so, and lets it in with the right one', async () => {
+  it('rejects and reports a node with the wrong key, and admits it with the right key', async () => {
     const session = cluster();
     const active = await session.activeNode();
     const stranger = otherThan(session, active);
@@ -80,7 +80,9 @@ describe.skipIf(!canMakeNodes)('a cluster among strangers', () => {
     writeFileSync(key, formatKeyFile([generateKey()]), { mode: 0o600 });
     await session.lab.start(stranger);
     const said = () => outputOf(session, active, 'nyxctl', 'ring');
-    await waitFor('a word about the key', DEADLINE_MS, async () => new RegExp(`${stranger}.*key`).test(await said()));
+    await waitFor('a message about the key', DEADLINE_MS, async () =>
+      new RegExp(`${stranger}.*key`).test(await said()),
+    );
     expect((await session.status())?.nodes.find(({ name }) => name === stranger)?.state).toBe('left');
     expect(await session.activeNode()).toBe(active);
     await session.lab.kill(stranger);

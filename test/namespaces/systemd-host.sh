@@ -1,14 +1,14 @@
 #!/bin/sh
-# Boots systemd as the first process of a host made of namespaces, in the network namespace in which this is started. Its disk begins as a copy
-# of this machine's root and keeps what is written from one boot to the next.
+# Boots systemd as PID 1 of a host made of namespaces, in the caller's network namespace. The host's disk is an overlay
+# of this machine's root, and keeps its changes from one boot to the next.
 #
 #   systemd-host.sh NAME DISK SHARED REPOSITORY
 #
-# DISK is a directory of a file system of its own. The host sees SHARED as /mnt/shared, and this repository where it is here.
+# DISK is a directory on a separate file system. The host sees SHARED as /mnt/shared, and REPOSITORY at the same path.
 set -eu
 name=$1 disk=$2 shared=$3 repository=$4
 
-# The host's groups of processes are below its own, and begin with each boot.
+# Remove the child cgroups that the previous boot left behind.
 groups=$(awk '$3 == "cgroup2" { print $2; exit }' /proc/mounts)
 group=$groups/$(basename "$shared")-$name
 [ ! -e "$group" ] || find "$group" -depth -mindepth 1 -type d -exec rmdir {} +
@@ -23,7 +23,7 @@ root=$disk/root
 mkdir -p "$disk/upper" "$disk/work" "$root"
 mount -t overlay -o "lowerdir=/,upperdir=$disk/upper,workdir=$disk/work" overlay "$root"
 if [ "${new:-}" ]; then
-  # As after the installation of Debian: what this machine starts, mounts and forbids is its own.
+  # Make it a fresh Debian installation, without the services, mounts and policies of this machine.
   rm -rf "$root"/etc/systemd/system/*.wants "$root"/etc/rc?.d/S* "$root/usr/sbin/policy-rc.d" "$root/etc/nyx" "$root/var/lib/nyx"
   : >"$root/etc/fstab"
   tr -d - </proc/sys/kernel/random/uuid >"$root/etc/machine-id"
@@ -34,7 +34,7 @@ fi
 mount --bind "$repository" "$root$repository"
 mount --bind "$shared" "$root/mnt/shared"
 mount -t proc proc "$root/proc"
-# The kernel is the one of this machine.
+# The kernel is shared with this machine, so the host must not change its settings.
 mount --bind "$root/proc/sys" "$root/proc/sys"
 mount -o remount,bind,ro "$root/proc/sys"
 [ ! -e "$root/proc/sysrq-trigger" ] || mount --bind /dev/null "$root/proc/sysrq-trigger"

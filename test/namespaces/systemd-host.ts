@@ -23,8 +23,8 @@ export const LOOK_EVERY_MS = 250;
 const DEPTH = 3;
 
 /** Returns why this machine cannot boot such a host, or `null` if it can. */
-export function reasonAgainstSystemd(): string | null {
-  if (process.getuid?.() !== 0) return 'only root can give it control groups';
+export function skipReasonForSystemd(): string | null {
+  if (process.getuid?.() !== 0) return 'only root can delegate cgroups to a host';
   if (!existsSync('/lib/systemd/systemd')) return 'systemd is not installed';
   return writableControlGroups() === null ? 'this machine has no cgroup2 hierarchy' : null;
 }
@@ -140,7 +140,7 @@ export class SystemdHost {
   async must(commands: string): Promise<string> {
     const { status, stdout, stderr } = await this.run(commands);
     if (status !== 0)
-      throw new Error(`on ${this.name} this ended with status ${status}: ${commands}\n${stderr}${stdout}`);
+      throw new Error(`this command failed on ${this.name} with status ${status}: ${commands}\n${stderr}${stdout}`);
     return stdout.trim();
   }
 

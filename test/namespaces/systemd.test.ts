@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { useHosts } from './bed.ts';
 import { canMakeNodes } from './permission.ts';
-import { reasonAgainstSystemd, type SystemdHost } from './systemd-host.ts';
+import { type SystemdHost, skipReasonForSystemd } from './systemd-host.ts';
 
 const CONFIGURATION = `cluster: nyx
 nodes:
@@ -57,10 +57,10 @@ echo $status >"/run/interrupted-$1"
 exit $status
 `;
 
-const reason = reasonAgainstSystemd();
+const reason = skipReasonForSystemd();
 if (reason !== null) process.stderr.write(`the tests of systemd are skipped: ${reason}\n`);
 
-describe.skipIf(!canMakeNodes || reason !== null)('a unit of systemd as a resource', () => {
+describe.skipIf(!canMakeNodes || reason !== null)('a systemd unit as a resource', () => {
   const site = useHosts();
   let host: SystemdHost;
   const property = (name: string, unit = 'web.service'): Promise<string> =>
@@ -98,23 +98,23 @@ describe.skipIf(!canMakeNodes || reason !== null)('a unit of systemd as a resour
       systemctl start nyxd.service`);
   });
 
-  it('is started, stops after nyxd, and is restarted by nobody else', async () => {
+  it('is started, is ordered to stop after nyxd, and has Restart= disabled', async () => {
     await untilRuns();
     expect((await property('Before')).split(' ')).toContain('nyxd.service');
     expect(await property('Restart')).toBe('no');
   });
 
-  it('is started again when its process dies, which its control group tells', async () => {
+  it('is restarted when its cgroup reports that its process has died', async () => {
     // Wait for the first monitor, which sets up the cgroup watch. An earlier kill would be found by the monitor
     // instead.
     await host.until("nyxctl status | grep web | grep -q 'kernel event'");
     const before = await property('MainPID');
     await host.must(`kill -KILL ${before}`);
     await host.until(`test "$(systemctl show --value --property=MainPID web.service)" -gt ${before}`);
-    expect(await host.must('nyxctl events')).toContain("the kernel's own");
+    expect(await host.must('nyxctl events')).toContain('a kernel event');
   });
 
-  it('runs on while nyxd is restarted', async () => {
+  it('keeps running while nyxd restarts', async () => {
     // Wait until Nyx has recorded the start. The unit has its process earlier, and an interrupted start would be
     // repeated.
     await untilStarted();
@@ -162,14 +162,14 @@ describe.skipIf(!canMakeNodes || reason !== null)('a unit of systemd as a resour
     await host.until('test -z "$(systemctl show --value --property=Job worker.service)"');
   });
 
-  it("is stopped by nyxd when that is stopped, and is the host's again", async () => {
+  it('is stopped together with nyxd, and its drop-in file is removed', async () => {
     await host.must('systemctl stop nyxd.service');
     expect(await property('ActiveState')).toBe('inactive');
     expect(lastStop()).toBe('deactivating');
     await host.until('test ! -e /run/systemd/system/web.service.d');
   });
 
-  it('is stopped by nyxd when the host is switched off', async () => {
+  it('is stopped by nyxd when the host shuts down', async () => {
     await host.must('systemctl start nyxd.service');
     await untilRuns();
     writeFileSync(join(site().shared, 'stops'), '');

@@ -28,7 +28,7 @@ type Words = Readonly<Record<string, string>>;
 const pages = new Share('tour');
 
 // `fence add` validates its parameters against the agent, so Debian's fence agents must be installed.
-describe.skipIf(!canRunSoftware)('the command lines of the pages', () => {
+describe.skipIf(!canRunSoftware)('the documented command lines', () => {
   const cluster = useCluster({ configuration });
 
   async function shell(script: string, machine = PRIMARY): Promise<string> {
@@ -55,7 +55,7 @@ describe.skipIf(!canRunSoftware)('the command lines of the pages', () => {
       kill -INT $!; wait $!`);
 
   const api = () => cluster().lab.api(PRIMARY);
-  const inForce = async (): Promise<string> => (await api().configuration()).document;
+  const currentDocument = async (): Promise<string> => (await api().configuration()).document;
   const placeOf = async (id: string) => (await api().status()).resources.find((each) => each.id === id)?.node;
   const untilFileDiffers = (differs: boolean) =>
     cluster().untilStatus(
@@ -86,37 +86,37 @@ describe.skipIf(!canRunSoftware)('the command lines of the pages', () => {
     await says('nyxctl fence test DEVICE', /nyx-secondary.* on/, { DEVICE: 'power-nyx-secondary' });
   });
 
-  it('say why, and what would follow', async () => {
+  it('explain placement and simulate changes', async () => {
     await says('nyxctl why nyx-service', /^nyx-service runs on nyx-primary/);
     await says('nyxctl why data', 'promoted on');
     await says('nyxctl why RESOURCE', /^res_ip runs on nyx-primary/, { RESOURCE: 'res_ip' });
     await says('nyxctl why WEB', /^web runs on/, { WEB: 'web' });
     await says('nyxctl why-not RESOURCE NODE', SECONDARY, { RESOURCE: 'nyx-service', NODE: SECONDARY });
     await says('nyxctl what-if CHANGE...', SECONDARY, { 'CHANGE...': 'node nyx-primary lost' });
-    await says('nyxctl simulate', 'Nothing changes');
+    await says('nyxctl simulate', 'No changes');
     await says('nyxctl simulate --help', '--node-unclean');
     await says('nyxctl simulate --node-unclean nyx-primary --run', /res_nginx .*Started nyx-secondary/);
     expect(await placeOf('res_nginx')).toBe(PRIMARY);
   });
 
-  it('change entries without an editor, one after the other', async () => {
+  it('change configuration entries without an editor', async () => {
     const block = /^```\nnyxctl resource add.*?^```/ms.exec(pageAt('docs/reference/nyxctl.md'))?.[0] ?? '';
     for (const line of commandLinesIn(block)) {
-      const before = await inForce();
+      const before = await currentDocument();
       await type(line);
-      expect((await inForce()) === before, line).toBe(line.endsWith(' list'));
+      expect((await currentDocument()) === before, line).toBe(line.endsWith(' list'));
     }
-    expect(await inForce()).not.toMatch(/vip|third|chat/);
+    expect(await currentDocument()).not.toMatch(/vip|third|chat/);
     await shell('nyxctl defaults set is-managed=false; nyxctl resource set web is-managed=false');
     await type('nyxctl resource unset WEB is-managed', { WEB: 'web' });
     await type('nyxctl defaults unset is-managed');
-    expect(await inForce()).not.toContain('is-managed');
+    expect(await currentDocument()).not.toContain('is-managed');
     await type('nyxctl constraint add locate web prefer nyx-primary', { web: 'data' });
     await type('nyxctl constraint remove 3');
-    expect(await inForce()).not.toContain('locate: data');
+    expect(await currentDocument()).not.toContain('locate: data');
   });
 
-  it('check a file, plan it and put it in force', async () => {
+  it('check, plan and apply a configuration file', async () => {
     const change = (from: number, to: number) => `sed -i 's/threshold: ${from}/threshold: ${to}/'`;
     await says('nyxctl config check', 'is valid');
     await says('nyxctl config check /etc/nyx/nyx.yaml', 'is valid');
@@ -136,14 +136,14 @@ describe.skipIf(!canRunSoftware)('the command lines of the pages', () => {
     await type('nyxctl config schema > nyx.schema.json');
   });
 
-  it('go back to earlier versions', async () => {
+  it('restore earlier configuration versions', async () => {
     await type('nyxctl config restore 4');
-    expect(await inForce()).toContain('vip');
+    expect(await currentDocument()).toContain('vip');
     await type('nyxctl config restore VERSION', { VERSION: '1' });
-    expect(await inForce()).toBe(configuration);
+    expect(await currentDocument()).toBe(configuration);
   });
 
-  it('end the warning of a file that a person has changed', async () => {
+  it('clear the warning about a manually edited file', async () => {
     // Wait until the node has written the file, or it could overwrite the edit below.
     await expect.poll(() => shell('cat /etc/nyx/nyx.yaml')).toBe(configuration);
     await shell("echo 'maintenance: true' >>/etc/nyx/nyx.yaml");
@@ -152,13 +152,13 @@ describe.skipIf(!canRunSoftware)('the command lines of the pages', () => {
     await untilFileDiffers(false);
   });
 
-  it('grant a ticket and take it back', async () => {
+  it('grant and revoke a ticket', async () => {
     const ticket = '  - { ticket: site, allows: web }';
     await type('nyxctl maintenance on');
     await shell(`nyxctl config show | sed '/^constraints:/a\\${ticket}' >nyx.yaml`);
     await type('nyxctl config apply FILE', { FILE: 'nyx.yaml' });
     await type('nyxctl ticket grant NAME', { NAME: 'site' });
-    await says('nyxctl maintenance off', 'nothing moved');
+    await says('nyxctl maintenance off', 'no resources moved');
     await says('nyxctl status', /^Tickets +site granted$/m);
     for (const [line, runs] of [
       ['nyxctl ticket standby TICKET', false],
@@ -177,7 +177,7 @@ describe.skipIf(!canRunSoftware)('the command lines of the pages', () => {
     await says('nyxctl alert test ALERT', 'chat', { ALERT: 'chat' });
   });
 
-  it('empty a node and move a service', async () => {
+  it('put a node in standby and move a service', async () => {
     const inStandby = async () => (await api().status()).nodes.filter((node) => node.state === 'standby').length;
     await says('nyxctl standby nyx-primary', /res_nginx +nyx-primary → nyx-secondary/);
     await type('nyxctl unstandby nyx-primary');
@@ -197,7 +197,7 @@ describe.skipIf(!canRunSoftware)('the command lines of the pages', () => {
     }
   });
 
-  it('stop a resource, start it, and leave everything alone', async () => {
+  it('stop and start a resource, and use maintenance mode', async () => {
     await type('nyxctl stop RESOURCE', { RESOURCE: 'web' });
     expect(await placeOf('home')).toBeNull();
     await type('nyxctl start RESOURCE', { RESOURCE: 'web' });
@@ -208,7 +208,7 @@ describe.skipIf(!canRunSoftware)('the command lines of the pages', () => {
     expect((await api().status()).overrides).toEqual([]);
   });
 
-  it('have failures forgotten', async () => {
+  it('clear failures', async () => {
     await shell('kill "$(cat /run/nginx.pid)"');
     await cluster().untilStatus(
       'the failure',
@@ -223,7 +223,7 @@ describe.skipIf(!canRunSoftware)('the command lines of the pages', () => {
     await says('nyxctl events --since 1min', 'on trial');
   });
 
-  it('let people sign in, and no more', async () => {
+  it('add, sign out and delete users', async () => {
     const setPassword = (line: string, here: Words = {}) => shell(`echo 'long enough' | ${pages.take(line, here)}`);
     await setPassword('nyxctl passwd');
     await setPassword('nyxctl passwd alice --scope read');
@@ -236,7 +236,7 @@ describe.skipIf(!canRunSoftware)('the command lines of the pages', () => {
     await says('nyxctl user list', /\nhacluster +admin\nalice +read\n$/);
   });
 
-  it('let another machine in by a token', async () => {
+  it('give a remote client access with a token', async () => {
     await type('(umask 077; nyxctl token create alice --scope admin > alice.token)');
     const fingerprint = (await type('nyxctl token fingerprint')).split(' ')[0] ?? '';
     await shell(`echo ${(await shell('cat alice.token')).trim()} >alice.token`, CLIENT_NAME);
@@ -251,7 +251,7 @@ describe.skipIf(!canRunSoftware)('the command lines of the pages', () => {
     expect((await type('nyxctl token list')).match(/alice|prometheus/g)).toEqual(['prometheus']);
   });
 
-  it('have bash complete', async () => {
+  it('install bash completion', async () => {
     const tabulator = 'COMP_LINE="nyxctl why res_n"; COMP_POINT=16; _nyxctl nyxctl res_n; echo "$COMPREPLY"';
     expect(await shell(`${pages.take('source <(nyxctl completion)')}; ${tabulator}`)).toBe('res_nginx\n');
     await shell('mkdir -p /etc/bash_completion.d');
@@ -259,20 +259,20 @@ describe.skipIf(!canRunSoftware)('the command lines of the pages', () => {
     expect(await shell(`source /etc/bash_completion.d/nyxctl; ${tabulator}`)).toBe('res_nginx\n');
   });
 
-  it('make a key, and replace the one in use', async () => {
+  it('create a key, and rotate the cluster key', async () => {
     await type('nyxctl keygen', {}, CLIENT_NAME);
     expect(await shell('stat --format=%a /etc/nyx/cluster.key', CLIENT_NAME)).toBe('600\n');
     const before = await shell('cat /etc/nyx/cluster.key', SECONDARY);
     await type('nyxctl key rotate');
     expect(await shell('cat /etc/nyx/cluster.key', SECONDARY)).not.toBe(before);
-    await says('nyxctl reload', 'Nothing has changed');
+    await says('nyxctl reload', 'No changes');
   });
 
-  it('set the expected votes where a majority decides', async () => {
+  it('set the expected votes with majority quorum', async () => {
     await type('nyxctl node add nyx-third id=3 links=[12.0.1.3,10.77.1.3]', { 'id=3': 'id=4 votes=0' });
     for (const node of cluster().nodes) await expect.poll(() => shell('nyxctl quorum', node)).not.toContain('two-node');
     const outvoted = await cluster().nyxctl(PRIMARY, 'node', 'set', 'nyx-third', 'votes=2');
-    expect(outvoted).toMatchObject({ status: 4, stderr: expect.stringContaining('Start the nodes that are missing') });
+    expect(outvoted).toMatchObject({ status: 4, stderr: expect.stringContaining('Start the missing nodes first') });
     await type('nyxctl votes expect VOTES', { VOTES: '3' });
     await says('nyxctl quorum', '2 of 3');
     await type('nyxctl votes expect VOTES', { VOTES: '2' });
@@ -280,7 +280,7 @@ describe.skipIf(!canRunSoftware)('the command lines of the pages', () => {
     for (const node of cluster().nodes) await expect.poll(() => shell('nyxctl quorum', node)).toContain('two-node');
   });
 
-  it('isolate a node', async () => {
+  it('fence a node', async () => {
     await type('nyxctl fence NODE --confirm=NODE', { NODE: SECONDARY });
     expect(await cluster().lab.machine(SECONDARY)).toMatchObject({ power: 'off' });
     await cluster().bringBack(SECONDARY);
@@ -289,7 +289,7 @@ describe.skipIf(!canRunSoftware)('the command lines of the pages', () => {
   it.each([
     ['nyxctl recover --confirm=nyx-primary', PRIMARY, SECONDARY, {}],
     ['nyxctl recover --confirm=NAME', SECONDARY, PRIMARY, { NAME: SECONDARY }],
-  ])('go on without a node whose power control died with it: %s', async (line, dead, survivor, here) => {
+  ])('recover from a dead node whose fence device fails: %s', async (line, dead, survivor, here) => {
     const { lab } = cluster();
     await lab.request({ command: 'fencing', works: false });
     await lab.kill(dead);
@@ -300,8 +300,8 @@ describe.skipIf(!canRunSoftware)('the command lines of the pages', () => {
     await cluster().bringBack(dead);
   });
 
-  it('tell of the outages', async () => {
-    await expect.poll(() => type('nyxctl outages')).toContain('nyx-primary stopped answering');
+  it('list the outages', async () => {
+    await expect.poll(() => type('nyxctl outages')).toContain('nyx-primary stopped responding');
   });
 
   it('announce a restart, and leave', async () => {
@@ -310,7 +310,7 @@ describe.skipIf(!canRunSoftware)('the command lines of the pages', () => {
     await expect.poll(() => cluster().activeNode().catch(String)).toBe(SECONDARY);
   });
 
-  it('have all been typed', () => {
+  it('have all been run', () => {
     expect(pages.left).toEqual([]);
   });
 });
