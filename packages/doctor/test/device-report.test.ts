@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { deviceReport, deviceTest } from '../src/core/device-report.ts';
 
-const asked = (node: string, device: string, target: string, trouble = '') => ({
+const asked = (node: string, device: string, target: string, error = '') => ({
   node,
-  facts: { devices: [{ device, agent: 'fence_ipmilan', target, trouble, durationMs: 12 }] },
+  facts: { devices: [{ device, agent: 'fence_ipmilan', target, trouble: error, durationMs: 12 }] },
 });
 
 it.each([

@@ -153,7 +153,7 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
     },
     asked: [['why', 'web']],
   },
-  'no room': {
+  'insufficient capacity': {
     cluster: {
       nodes: { alpha: { capacity: { memory: 4096 } }, beta: { capacity: { memory: 2048 } } },
       options: { 'placement-strategy': 'utilization' },
@@ -167,7 +167,7 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
       ['why-not', 'web', 'alpha'],
     ],
   },
-  'sick node': {
+  'unhealthy node': {
     cluster: {
       nodes: { alpha: { attributes: { '#health-smart': 'red' } }, beta: {} },
       options: { 'node-health-strategy': 'migrate-on-red' },
@@ -213,7 +213,7 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
       ['why-not', 'web', 'alpha'],
     ],
   },
-  'its companion is stopped': {
+  'colocated resource is stopped': {
     cluster: {
       nodes: TWO,
       resources: web + primitive('vip', meta('vip', { 'target-role': 'Stopped' })),
@@ -224,7 +224,7 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
       ['why-not', 'web', 'alpha'],
     ],
   },
-  'what it needs cannot start': {
+  'dependency cannot start': {
     cluster: {
       nodes: TWO,
       resources: web + primitive('db'),
@@ -262,7 +262,7 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
       ['why-not', 'db-clone', 'beta', '--role', 'promoted'],
     ],
   },
-  'not fit to be promoted': {
+  'promotion score forbids promotion': {
     cluster: {
       nodes: { alpha: { state: 'left' }, beta: { attributes: { 'master-db': '-INFINITY' } } },
       resources: clone('db-clone', primitive('db'), { promotable: 'true' }),
@@ -280,7 +280,7 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
       ['why-not', 'web', 'beta'],
     ],
   },
-  'looked for on one node alone': {
+  'exclusive resource discovery': {
     cluster: {
       nodes: TWO,
       resources: web,
@@ -292,7 +292,7 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
       ['why-not', 'web', 'beta'],
     ],
   },
-  'too little of what comes first': {
+  'too few prerequisite instances': {
     cluster: {
       nodes: { alpha: {}, beta: { state: 'left' } },
       resources: [
@@ -313,7 +313,7 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
       ['why', 'mail'],
     ],
   },
-  'kept apart': {
+  'negative colocation': {
     cluster: {
       nodes: { alpha: {}, beta: { state: 'left' } },
       resources: primitive('db') + web,
@@ -322,7 +322,7 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
     },
     asked: [['why', 'web']],
   },
-  'a member drives its group away': {
+  'failed member moves its group': {
     cluster: {
       nodes: TWO,
       defaults: { 'migration-threshold': '3' },
@@ -477,7 +477,7 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
       ['why', 'vip'],
     ],
   },
-  'wishes that contradict': {
+  'conflicting preferences': {
     cluster: {
       nodes: TWO,
       defaults: { 'resource-stickiness': '100' },
@@ -501,7 +501,7 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
       ['why', 'web'],
     ],
   },
-  'wish left by a move': {
+  'preference left by a move': {
     cluster: {
       nodes: TWO,
       resources: web,
@@ -524,11 +524,11 @@ export const QUESTIONS: Readonly<Record<string, Question>> = {
       ['why-not', 'web', 'alpha', '--at', '2026-01-01T14:00:00Z'],
     ],
   },
-  'started beside the cluster': {
+  'started outside the cluster': {
     cluster: { nodes: TWO, resources: web, runs: { web: ['alpha', 'beta'] } },
     asked: [['why', 'web']],
   },
-  'no way to the gateway': {
+  'gateway unreachable': {
     cluster: {
       nodes: { alpha: { attributes: { pingd: '0' } }, beta: { attributes: { pingd: '1000' } } },
       resources: web + gateway,

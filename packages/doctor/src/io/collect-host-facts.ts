@@ -184,8 +184,10 @@ async function deviceAnswers(
     if (use === null) return [];
     const { device, agent } = use;
     // Do not query a misconfigured device: its agent would reply, and the reply would look like a successful test.
-    const trouble = defects.get(device)?.problem;
-    return [trouble === undefined ? askDevice(look, use, target) : { device, agent, target, trouble, durationMs: 0 }];
+    const problem = defects.get(device)?.problem;
+    return [
+      problem === undefined ? askDevice(look, use, target) : { device, agent, target, trouble: problem, durationMs: 0 },
+    ];
   });
   return Promise.all(asked);
 }
@@ -215,8 +217,8 @@ async function askDevice(
     const isKnown = succeeded && power !== 'unknown';
     // A fabric fencing agent (switch port or disk) reports no power state, but still counts as working.
     const works = isKnown || (succeeded && exitCode === 0);
-    const trouble = works ? '' : exitReason || `the agent ended with status ${status} and did not report a power state`;
-    return { ...result, trouble, durationMs, ...(isKnown ? { power } : {}) };
+    const problem = works ? '' : exitReason || `the agent ended with status ${status} and did not report a power state`;
+    return { ...result, trouble: problem, durationMs, ...(isKnown ? { power } : {}) };
   } catch (error) {
     return { ...result, trouble: isNyxError(error) ? error.message : String(error), durationMs: 0 };
   }
