@@ -160,7 +160,7 @@ test.each([
   ['missing', 'ocf:test:Nothing', 'not-installed', 5, 'NYX_AGENT_NOT_INSTALLED', /no agent Nothing/],
   ['a missing init script', 'lsb:nothing', 'not-installed', 5, 'NYX_AGENT_NOT_INSTALLED', /no init script/],
   ['a fence agent', 'fence_ipmilan', 'error', 1, 'NYX_AGENT_NAME_INVALID', /fence agent/],
-  ['an invalid name', 'ocf:../../bin/sh', 'error', 1, 'NYX_AGENT_NAME_INVALID', /does not name an agent/],
+  ['an invalid name', 'ocf:../../bin/sh', 'error', 1, 'NYX_AGENT_NAME_INVALID', /is not a valid agent name/],
   ['an unknown built-in agent', 'ocf:nyx:Slack', 'not-installed', 5, 'NYX_AGENT_NOT_INSTALLED', /ocf:nyx:Mattermost/],
 ])(
   'returns an error result with a reason if the agent is %s',

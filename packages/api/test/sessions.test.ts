@@ -313,7 +313,7 @@ describe('on two nodes', () => {
     expect(await at('beta', token).session()).toMatchObject({ name: 'alice', scope: 'admin' });
     await at('beta', token).unstandby(['alpha'], null);
     const { events } = await at('alpha', token).events(0);
-    expect(events.find(({ message }) => message.startsWith('alpha may run resources again'))?.data.by).toBe('alice');
+    expect(events.find(({ message }) => message.startsWith('alpha is no longer in standby'))?.data.by).toBe('alice');
 
     for (const name of NAMES) await restart(name);
     for (const name of NAMES) expect(await at(name, token).session()).toMatchObject({ name: 'alice' });
@@ -345,7 +345,7 @@ describe('on two nodes', () => {
     ];
     const logs = NAMES.map((name) => bed.node(name).log.lines);
     const said = JSON.stringify([await Promise.all(answers), logs]);
-    expect(said).toContain('alice was signed out everywhere');
+    expect(said).toContain('alice was signed out of all sessions');
     for (const secret of ['argon2id', passwordDigest?.slice(-20), sessionSecret, PASSWORD, token, again.token])
       expect(said).not.toContain(secret);
   });

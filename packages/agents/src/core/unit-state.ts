@@ -145,7 +145,7 @@ export function startWithoutEffect(systemdLog: string): string {
 }
 
 /**
- * Explains why a unit stopped running, from its properties and from `errorLine`, the most informative line of its output.
+ * Explains why a unit stopped running, from its properties and `errorLine`, the most informative line of its output.
  */
 export function unitFailure({ activeState, result, exitStatus }: UnitState, errorLine: string): string {
   if (activeState !== 'failed') return 'the unit is inactive: it exited or was stopped outside the cluster';

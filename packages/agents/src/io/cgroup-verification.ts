@@ -64,7 +64,7 @@ export async function verifyWithCgroup(
   if (request.action === 'monitor' && outcome.exitCode === OCF_EXIT.notRunning) {
     const left = remaining().filter(({ name }) => !ANNOUNCERS.has(name));
     if (left.length === 0) return outcome;
-    const exitReason = `the agent reports "not running", but these processes of the resource are running: ${formatProcesses(left)}`;
+    const exitReason = `the agent reports "not running", but these processes still run: ${formatProcesses(left)}`;
     return { ...outcome, exitCode: OCF_EXIT.genericError, exitReason };
   }
   if (request.action !== 'stop' || outcome.exitCode !== OCF_EXIT.success) return outcome;
@@ -73,7 +73,8 @@ export async function verifyWithCgroup(
   const ended = await endAll(remaining, budgetMs, clock);
   const durationMs = outcome.durationMs + clock.nowMs() - startedMs;
   if (ended.stuck.length > 0) {
-    const exitReason = `the agent reports a successful stop, but these processes cannot be killed: ${formatProcesses(ended.stuck)}`;
+    const stuck = formatProcesses(ended.stuck);
+    const exitReason = `the agent reports a successful stop, but these processes cannot be killed: ${stuck}`;
     return { ...outcome, durationMs, exitCode: OCF_EXIT.genericError, exitReason };
   }
   const exitReason =

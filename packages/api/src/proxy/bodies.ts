@@ -109,7 +109,10 @@ export class WriteQueue {
   }
 }
 
-/** Writes `chunks` no faster than the client reads them, and ends the response. Never rejects: a failure on either side destroys the response. */
+/**
+ * Writes `chunks` no faster than the client reads them, and ends the response. Never rejects: a failure on either side
+ * destroys the response.
+ */
 export async function sendBody(
   response: Writable,
   chunks: Iterable<Buffer> | AsyncIterable<Buffer>,
