@@ -113,7 +113,8 @@ describe('the dry run of a configuration change', () => {
     }));
     const { changes } = consequences(before, { ...before, resources, history });
     const follows = (id: string): string =>
-      `restart ${id} on ${HERE}: ${id} comes after res_filesystem in its group, and res_filesystem will be restarted on ${HERE}`;
+      `restart ${id} on ${HERE}: ${id} comes after res_filesystem in its group, ` +
+      `and res_filesystem will be restarted on ${HERE}`;
     expect(changes.map(({ sentence }) => sentence)).toEqual([
       `restart res_filesystem on ${HERE}: its parameters have changed`,
       follows('res_ip'),

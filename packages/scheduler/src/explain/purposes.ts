@@ -17,7 +17,10 @@ export function purposeOf(plan: Schedule, action: GraphAction): string {
     case 'cancel':
       return 'the recurring monitor is no longer needed there';
     case 'notify':
-      return `the instances are notified ${action.notify?.type === 'pre' ? 'before' : 'after'} the ${action.notify?.operation}`;
+      return (
+        `the instances are notified ${action.notify?.type === 'pre' ? 'before' : 'after'} ` +
+        `the ${action.notify?.operation}`
+      );
     case 'fence':
       return fencingWords(plan, action);
     case 'shutdown':

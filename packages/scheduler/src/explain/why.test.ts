@@ -39,7 +39,8 @@ describe('why', () => {
     const answer = why(twoNodes(failing(3)), 'nyx-service');
     expect(answer.sentence).toBe('nyx-service will move from nyx-primary to nyx-secondary');
     expect(reasons(answer)).toEqual([
-      'res_nginx failed 3 times on nyx-primary (monitor: not running), migration-threshold is 3, so it is banned from that node until a cleanup',
+      'res_nginx failed 3 times on nyx-primary (monitor: not running), ' +
+        'migration-threshold is 3, so it is banned from that node until a cleanup',
     ]);
   });
 
@@ -68,7 +69,8 @@ describe('why', () => {
     const answer = why({ ...model, constraints: { ...model.constraints, locations } }, 'nyx-service');
     expect(answer.sentence).toBe('nyx-service runs on nyx-primary, and cannot fail over to any other node');
     expect(reasons(answer)).toEqual([
-      'the total score of nyx-secondary is negative (-50), so res_filesystem will not run there even if no other node is available',
+      'the total score of nyx-secondary is negative (-50), ' +
+        'so res_filesystem will not run there even if no other node is available',
       'constraint small avoids nyx-secondary for nyx-service (-50)',
     ]);
   });
@@ -83,7 +85,8 @@ describe('why', () => {
     const answer = why(twoNodes({ history }), 'nyx-service');
     expect(answer.sentence).toBe('nyx-service runs on nyx-primary, and cannot fail over to any other node');
     expect(reasons(answer)).toEqual([
-      'res_nginx cannot run on nyx-secondary: required software is not installed (probe: exit code 5, "nginx binary not found")',
+      'res_nginx cannot run on nyx-secondary: required software is ' +
+        'not installed (probe: exit code 5, "nginx binary not found")',
     ]);
     expect(answer.suggestion).toMatchObject({ command: 'cleanup res_nginx' });
   });

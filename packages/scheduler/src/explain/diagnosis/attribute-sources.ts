@@ -25,7 +25,8 @@ const MEASURES: Readonly<Record<string, readonly Measure[]>> = {
     {
       attribute: ({ parameters }) => parameters.name ?? 'pingd',
       description: ({ parameters }) =>
-        `counts the reachable ping targets (${parameters.host_list ?? 'host_list'}): check the network between them and the nodes`,
+        `counts the reachable ping targets (${parameters.host_list ?? 'host_list'}): ` +
+        'check the network between them and the nodes',
     },
   ],
   ethmonitor: [

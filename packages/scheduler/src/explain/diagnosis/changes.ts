@@ -73,7 +73,9 @@ function multipleActiveCause(lookup: PlanIndex, { resource, currentNodes }: Reso
     `${base} is active on ${listed(currentNodes)} but may run on only one node (multiple-active is ${policy})`,
     {
       remedy: remedy({
-        instructions: `find out what started ${base} outside the cluster; usually it is a systemd service that is enabled at boot`,
+        instructions:
+          `find out what started ${base} outside the cluster; ` +
+          'usually it is a systemd service that is enabled at boot',
       }),
     },
   );
@@ -104,7 +106,8 @@ function notMigrated(lookup: PlanIndex, { resource }: ResourceAssignment): reado
   if (!order) return [];
   return [
     plainCause(
-      `${stripInstance(resource)} cannot be live-migrated: it depends on ${order.first} (constraint ${order.id}), which is also changing state`,
+      `${stripInstance(resource)} cannot be live-migrated: ` +
+        `it depends on ${order.first} (constraint ${order.id}), which is also changing state`,
     ),
   ];
 }
@@ -157,7 +160,9 @@ function tooFewBefore(lookup: PlanIndex, member: ResourceAssignment, id: string,
     const set = 'sets' in order ? order.sets.find((each) => each.id === id) : undefined;
     if (!set) return [];
     const behind = set.resources.flatMap((each) => whyNowhere(lookup, each));
-    const words = `${name} starts only after one of ${listed(set.resources)} (constraint ${order.id}), and none of them can start`;
+    const words =
+      `${name} starts only after one of ${listed(set.resources)} ` +
+      `(constraint ${order.id}), and none of them can start`;
     return [plainCause(words, { behind })];
   });
 }
@@ -246,7 +251,8 @@ function nonInterleavedCauses(
   if (touched.length === 0 || touched.length >= places.size) return [];
   return [
     plainCause(
-      `the ordering of ${first.id} and ${then.id} applies to all instances because interleave is not true; with interleave=true on both, only ${listed([...new Set(touched)])} would be affected`,
+      `the ordering of ${first.id} and ${then.id} applies to all instances because interleave is not true; ` +
+        `with interleave=true on both, only ${listed([...new Set(touched)])} would be affected`,
       { remedy: remedy({ assumption: `set ${first.id} interleave=true and set ${then.id} interleave=true` }) },
     ),
   ];
@@ -279,7 +285,9 @@ export function whyPrefersNode(
   const stickinessScore = stickiness.reduce((sum, { score }) => sum + score, 0);
   const base = stripInstance(family);
   const name = lookup.nameOf('resource-stickiness');
-  const weak = `${base} has ${stickinessScore === 0 ? 'no' : 'too little'} preference for staying on ${from} (${name} is ${formatScore(stickinessScore)})`;
+  const weak =
+    `${base} has ${stickinessScore === 0 ? 'no' : 'too little'} preference ` +
+    `for staying on ${from} (${name} is ${formatScore(stickinessScore)})`;
   const tie = `${weak}; ties go to the node with fewer resources, then to the first by name`;
   const enough = strongerThan(partsOn(to));
   const setting = `${member.top} ${name}=${enough}`;
@@ -311,7 +319,8 @@ export function whyStays(
   const move = remedy({ command: `move ${member.top} ${other}`, assumption: `move ${member.top} to ${other}` });
   const stays =
     stickinessScore > 0
-      ? `it is already running on ${place}, which ${preferences.length > 0 ? 'carries more weight' : 'favors that node'} (${lookup.nameOf('resource-stickiness')} is ${formatScore(stickinessScore)})`
+      ? `it is already running on ${place}, which ${preferences.length > 0 ? 'carries more weight' : 'favors that node'} ` +
+        `(${lookup.nameOf('resource-stickiness')} is ${formatScore(stickinessScore)})`
       : 'both nodes have the same score; ties go to the node with fewer resources, then to the first by name';
   return [
     ...causes,
@@ -356,7 +365,9 @@ export function scoreCauses(
     const where = plannedNodes(lookup, primary, primaryRole);
     const tie = constraint.score < 0 ? 'away from' : 'with';
     const place = where.length === 0 ? '' : `, which is assigned to ${listed(where)}`;
-    const words = `constraint ${source} prefers to place ${dependent} ${tie} ${primary} (${formatScore(constraint.score)})${place}`;
+    const words =
+      `constraint ${source} prefers to place ${dependent} ${tie} ` +
+      `${primary} (${formatScore(constraint.score)})${place}`;
     return [plainCause(words, { behind: whyChanged(lookup, primary) })];
   }
   // This resource is the colocation primary, so the dependent's location preferences add to its scores.

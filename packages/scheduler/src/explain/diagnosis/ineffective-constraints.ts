@@ -73,7 +73,9 @@ function ruleThatNeverHolds(
   return {
     constraint: id,
     resources: [resource],
-    sentence: `constraint ${id} currently has no effect: there is no node where ${asked}${found.length === 0 ? '' : `; ${found.join(', ')}`}`,
+    sentence:
+      `constraint ${id} currently has no effect: there is no node where ` +
+      `${asked}${found.length === 0 ? '' : `; ${found.join(', ')}`}`,
   };
 }
 
@@ -96,7 +98,9 @@ function rolesThatNeverAre(lookup: PlanIndex): readonly IneffectiveConstraint[] 
     const isOfPromotion = role === 'Promoted' || role === 'promote' || role === 'demote';
     if (resource === undefined || !isOfPromotion || lookup.lineage(resource).length === 0) return [];
     if (lookup.isPromotable(resource)) return [];
-    const sentence = `constraint ${constraint} has no effect: ${resource} is never promoted because it does not have promotable=true`;
+    const sentence =
+      `constraint ${constraint} has no effect: ` +
+      `${resource} is never promoted because it does not have promotable=true`;
     const all = named.flatMap(([id, other]) => (id === constraint ? (other ?? []) : []));
     return [{ constraint, resources: all, sentence }];
   });

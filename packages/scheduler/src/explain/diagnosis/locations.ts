@@ -56,7 +56,8 @@ function notLookedFor(lookup: PlanIndex, resource: string, node: string): readon
       ...plainCause(`constraint ${id} allows no other node`),
       nodes: [node],
       say: (nodes) =>
-        `constraint ${id} limits ${named} to the nodes it names (discovery is exclusive), so it cannot run on ${listed(nodes)}`,
+        `constraint ${id} limits ${named} to the nodes it names ` +
+        `(discovery is exclusive), so it cannot run on ${listed(nodes)}`,
     }));
 }
 

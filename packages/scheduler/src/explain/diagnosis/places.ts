@@ -405,7 +405,8 @@ function promotionScoreCause(lookup: PlanIndex, { resource, promotion }: Resourc
       key: `${base} has no promotion score`,
       nodes: [node],
       say: (nodes) =>
-        `the agent of ${base} has not allowed promotion on ${listed(nodes)} (the promotion score ${attribute} is not set ${isAnywhere ? 'there' : 'on any node'})`,
+        `the agent of ${base} has not allowed promotion on ${listed(nodes)} (the ` +
+        `promotion score ${attribute} is not set ${isAnywhere ? 'there' : 'on any node'})`,
       remedy: ask,
       behind: [],
     };

@@ -123,9 +123,12 @@ export function upToDateDataCause(lookup: PlanIndex, resource: string, away: rea
   const override = overrideOf(lookup, 'promotion', resource);
   if (!override) return null;
   const { node, at } = override;
-  const lost = `bring ${node} back online. Only if it is permanently lost, accept outdated data: /run/nyx/programs/drbd-unfence-peer ${override.resource}`;
+  const lost =
+    `bring ${node} back online. Only if it is permanently lost, ` +
+    `accept outdated data: /run/nyx/programs/drbd-unfence-peer ${override.resource}`;
   return plainCause(
-    `only ${node} has had up-to-date data for ${override.resource} since ${writtenMomentWords(at)}; the other nodes are outdated`,
+    `only ${node} has had up-to-date data for ${override.resource} ` +
+      `since ${writtenMomentWords(at)}; the other nodes are outdated`,
     { behind: away, remedy: remedy({ instructions: away.length === 0 ? null : lost, command: 'status' }) },
   );
 }

@@ -26,7 +26,8 @@ export function notAllowed({ model }: PlanIndex, { resource, top }: ResourceAssi
     key: `${resource} is not allowed`,
     nodes: [node],
     say: (nodes) =>
-      `the cluster runs a resource only where a constraint allows it (${setting}), and none allows ${stripInstance(resource)} on ${listed(nodes)}`,
+      `the cluster runs a resource only where a constraint allows it (${setting}), ` +
+      `and none allows ${stripInstance(resource)} on ${listed(nodes)}`,
     remedy: remedy({
       command: `constraint add locate ${top} prefer ${node}`,
       assumption: 'set cluster symmetric-cluster=true',
@@ -47,7 +48,8 @@ export function belowZero(
   behind: readonly Cause[],
 ): Cause {
   return plainCause(
-    `the total score of ${node} is negative (${formatScore(sum)}), so ${stripInstance(resource)} will not run there even if no other node is available`,
+    `the total score of ${node} is negative (${formatScore(sum)}), ` +
+      `so ${stripInstance(resource)} will not run there even if no other node is available`,
     {
       behind,
       isWeighed: true,

@@ -179,7 +179,9 @@ function onlyOn(
   const claim = promotion ? upToDateDataCause(lookup, resource, away) : null;
   if (claim) return claim;
   const names = listed(only);
-  const guard = `replication adds this kind of constraint when other nodes may have outdated data: remove it only if ${names} is permanently lost`;
+  const guard =
+    'replication adds this kind of constraint when other nodes may ' +
+    `have outdated data: remove it only if ${names} is permanently lost`;
   const what = promotion ? 'be promoted' : 'run';
   return plainCause(`constraint ${id} allows ${resource} to ${what} only on ${names}`, {
     behind: [...away, ...(promotion ? [plainCause(guard)] : [])],
