@@ -232,7 +232,10 @@ test('rejects an operation whose ID is already in progress', async () => {
   const { executor } = bed.agents();
   const request = bed.request('Sleep', 'start');
   const running = executor.execute(request);
-  expect(await executor.execute(request)).toMatchObject({ status: 'error', exitReason: /is already in progress/ });
+  expect(await executor.execute(request)).toMatchObject({
+    status: 'error',
+    exitReason: expect.stringMatching(/is already in progress/),
+  });
   executor.cancel(request.operationId);
   await running;
 });

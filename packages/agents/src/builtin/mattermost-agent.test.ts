@@ -83,7 +83,7 @@ test('a failed delivery fails the start only with undelivered=fail', async () =>
   expect(await run('start', { undelivered: 'fail' })).toMatchObject({ status: 'done', exitCode: 1 });
   expect(await run('monitor')).toMatchObject({ exitCode: 7 });
   receiver = await openReceiver(500);
-  expect(await run('start')).toMatchObject({ exitCode: 0, exitReason: /status 500/ });
+  expect(await run('start')).toMatchObject({ exitCode: 0, exitReason: expect.stringMatching(/status 500/) });
 });
 
 test('gives up on an unresponsive server before the start times out', async () => {
@@ -117,5 +117,5 @@ test.each([
 });
 
 test('an unknown action is unimplemented', async () => {
-  expect(await run('promote')).toMatchObject({ exitCode: 3, exitReason: /promote/ });
+  expect(await run('promote')).toMatchObject({ exitCode: 3, exitReason: expect.stringMatching(/promote/) });
 });
