@@ -4,7 +4,7 @@
  */
 
 import type { StatusView } from '@nyx/crm/contract';
-import { listed, printable } from '@nyx/foundation';
+import { listed, type NyxErrorCode, printable } from '@nyx/foundation';
 import { isStarting } from '../ring-fallback.ts';
 import type { Style, Styles } from '../terminal.ts';
 import { hangingText, momentNear, spokenDuration } from './text.ts';
@@ -69,11 +69,17 @@ function fencingFacts(status: StatusView, columns: number, styles: Styles): stri
   return lines;
 }
 
+/** The warnings that already give the reason why the manager is waiting. */
+const WAIT_WARNINGS: readonly string[] = [
+  'NYX_CLUSTER_WAITING_FOR_PEERS',
+  'NYX_CLUSTER_FORMER_NODE',
+] satisfies NyxErrorCode[];
+
 function managerFacts(status: StatusView, columns: number, styles: Styles): string[] {
   const { state, reason } = status.manager;
   if (state === 'dc' || state === 'member') return [];
   if (isStarting(status)) return fact('Manager', reason, columns, styles, styles.warn);
-  const isWarnedOf = status.warnings.some(({ message }) => message.endsWith(`: ${reason}`));
+  const isWarnedOf = status.warnings.some(({ code }) => WAIT_WARNINGS.includes(code));
   return fact(
     'Manager',
     `${state}: ${isWarnedOf ? 'waiting, see Warnings below' : printable(reason)}`,
