@@ -4,13 +4,13 @@ import { type ClusterSession, isServing } from '../../tools/lab/cluster-session.
 import { DEADLINE_MS, otherThan, outputOf, useCluster } from './bed.ts';
 import { canMakeNodes } from './permission.ts';
 
-/** The lab's cluster with a disk that can shut nodes out, and nothing that could switch them off. */
+/** The lab's cluster with fabric fencing on a shared disk, and no power fencing. */
 const configuration = clusterConfiguration({ nodes: 2, fencingTakesSeconds: 0 }).replace(
   /^fencing:\n(?: {2}.*\n)+/m,
   'fencing:\n  reservation: { agent: fence_nyx_disk, targets: [nyx-primary, nyx-secondary], unfence: true }\n',
 );
 
-/** The keys that may write to the disk: the numbers of the nodes. */
+/** Returns the reservation keys that may write to the disk. A node's key is its id. */
 const keysOf = async (session: ClusterSession, node: string): Promise<readonly string[]> =>
   (await outputOf(session, node, 'ls', '/run/nyx-lab/power/disk')).split('\n');
 
@@ -41,14 +41,14 @@ describe.skipIf(!canMakeNodes)('a disk that shuts nodes out, with real nodes', (
     expect(await keysOf(session, other)).toHaveLength(1);
     const takenOver = (await session.status())?.lastEvent ?? before;
     await session.lab.request({ command: 'resume', node: frozen });
-    // Whoever wakes up believes for a moment what was true when it froze.
+    // A resumed node briefly reports the state from before it was frozen.
     const { seenBy } = await session.untilStatus(
       'both there, and the service still on the other node',
       DEADLINE_MS,
       (status) => isServing(status) && status.resources.every(({ node }) => node === other),
     );
     expect(await keysOf(session, other)).toEqual(['1', '2']);
-    // By the journal of the node whose status that was: the other one may be a moment behind.
+    // Read the journal of the node that reported this status, because the other node may lag behind.
     const { events: since } = await session.lab.api(seenBy).events(takenOver);
     const stops = since.filter(({ kind, data }) => kind === 'operation-started' && data.operation === 'stop');
     expect(stops.map(({ node }) => node)).not.toContain(other);
