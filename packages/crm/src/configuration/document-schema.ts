@@ -6,6 +6,7 @@
  */
 import { NODE_ID_MAX } from '@nyx/foundation';
 import { type Static, type TSchema, Type } from 'typebox';
+import { AlertSchema } from './alert-schema.ts';
 import { Constraint } from './constraint-schema.ts';
 import { LIMITS } from './limits.ts';
 import { meta } from './meta-schema.ts';
@@ -376,33 +377,6 @@ const Defaults = Mapping({
   ),
 });
 
-const Alert = Mapping({
-  to: OneOf(
-    ['mattermost', 'webhook', 'mail', 'ocf'],
-    'The recipient type: a Mattermost channel, a webhook that accepts JSON, email, or a Pacemaker-style alert agent.',
-  ),
-  webhook: Type.Optional(ParameterText),
-  recipients: Type.Optional(
-    Type.Array(VerbatimText, {
-      minItems: 1,
-      description: 'Email addresses, or the recipients to pass to an alert agent.',
-    }),
-  ),
-  program: Type.Optional(Text('path', 'The path of the alert agent, which must exist on every node.')),
-  parameters: Type.Optional(Entries('attribute-name', ParameterText, 'Additional parameters for the alert agent.')),
-  user: Type.Optional(VerbatimText),
-  events: Type.Optional(
-    Type.Array(
-      OneOf(['service', 'redundancy', 'failover', 'fencing', 'failure', 'node', 'operation'], 'An event category.'),
-      {
-        description:
-          'The events to send. Default: `service` and `redundancy`; for an alert agent, `fencing`, `node` and `operation`.',
-      },
-    ),
-  ),
-  timeout: Type.Optional(Duration('The timeout for one delivery. Default: 10s.', 100, 5 * 60 * SECOND)),
-});
-
 const Port = (description: string) => Type.Integer({ minimum: 1, maximum: 65_535 - LINKS_MAX, description });
 
 const Watchdog = Mapping({
@@ -472,7 +446,7 @@ export const DocumentSchema = Mapping({
   defaults: Type.Optional(
     Mapping(Defaults.properties, { description: 'Defaults for all resources, and cluster-wide options.' }),
   ),
-  alerts: Type.Optional(Entries('identifier', Alert, 'Alert recipients, by ID.', LIMITS.alerts)),
+  alerts: Type.Optional(Entries('identifier', AlertSchema, 'Alert recipients, by ID.', LIMITS.alerts)),
   clients: Type.Optional(
     Entries(
       'identifier',
@@ -498,7 +472,7 @@ export type AsFarAsRead<Value> = Value extends string | number | boolean
 export const SETTINGS = {
   resource: Object.keys(primitive),
   fenceDevice: Object.keys(FenceDevice.properties),
-  alert: Object.keys(Alert.properties),
+  alert: Object.keys(AlertSchema.properties),
   node: Object.keys(Node.properties),
   defaults: Object.keys(Defaults.properties),
   constraint: [...new Set(Constraint.anyOf.flatMap(({ properties }) => Object.keys(properties)))],

@@ -255,8 +255,8 @@ describe('Pacemaker commands used by agents', () => {
   it.each([
     ['crm_attribute --type tickets --name x -G', '--type tickets'],
     ['crm_attribute --pattern x -G', '--pattern'],
-    ["crm_attribute -n $(printf '%0300d' 1) -v 1 -l reboot", 'at most 256 are taken'],
-    ["crm_attribute -n x -v $(printf '%020000d' 1) -l reboot", 'at most 16384 are taken'],
+    ["crm_attribute -n $(printf '%0300d' 1) -v 1 -l reboot", 'the limit is 256'],
+    ["crm_attribute -n x -v $(printf '%020000d' 1) -l reboot", 'the limit is 16384'],
     ['crm_attribute -n standby -N alpha -v on -l forever', 'nyxctl standby NODE'],
     ['crm_attribute -n maintenance-mode -v true', 'nyxctl maintenance on'],
     ['crm_mon -p /run/pid -d -i 15 -h /tmp/status.html', '-p'],
