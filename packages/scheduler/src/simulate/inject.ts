@@ -8,9 +8,9 @@ import type { TicketModel } from '../model/constraint.ts';
 import type { NodeModel } from '../model/node.ts';
 import type { CloneModel, GroupModel, PrimitiveModel, ResourceModel } from '../model/resource.ts';
 import { withoutNodeState } from './forget-node.ts';
+import { historyName } from './history-name.ts';
 import type { InjectedNodeState, Injection, OperationOutcome } from './injection.ts';
 import { findPrimitive, requireClusterNode, requireNode, requirePrimitive, requireTicket } from './model-names.ts';
-import { recordedName } from './recorded-name.ts';
 import { cleanUp, endOperation } from './simulated-results.ts';
 
 /**
@@ -149,7 +149,7 @@ const groupWithNeed = (group: GroupModel, of: string, name: string, value: numbe
 });
 
 function injectOutcome(model: ClusterModel, outcome: OperationOutcome): ClusterModel {
-  const resource = recordedName(model, outcome.resource, outcome.node);
+  const resource = historyName(model, outcome.resource, outcome.node);
   return endOperation(model, {
     node: outcome.node,
     resource,

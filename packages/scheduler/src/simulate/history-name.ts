@@ -7,7 +7,7 @@ import { isUniqueClone } from '../state/build-resources.ts';
 import { stripInstance } from '../state/names.ts';
 import { findPrimitive } from './model-names.ts';
 
-export function recordedName(model: ClusterModel, id: string, node: string): string {
+export function historyName(model: ClusterModel, id: string, node: string): string {
   const found = findPrimitive(model, id);
   if (!found || (!found.clone && found.primitive.id === id)) return id;
   if (found.clone && isUniqueClone(found.clone, { ...model.resourceDefaults, ...found.clone.meta })) return id;
