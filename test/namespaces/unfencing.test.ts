@@ -14,10 +14,10 @@ const configuration = clusterConfiguration({ nodes: 2, fencingTakesSeconds: 0 })
 const keysOf = async (session: ClusterSession, node: string): Promise<readonly string[]> =>
   (await outputOf(session, node, 'ls', '/run/nyx-lab/power/disk')).split('\n');
 
-describe.skipIf(!canMakeNodes)('a disk that shuts nodes out, with real nodes', () => {
+describe.skipIf(!canMakeNodes)('fabric fencing with a shared disk on real nodes', () => {
   const cluster = useCluster({ configuration });
 
-  it('is open to both, and was so before anything was started', async () => {
+  it('unfences both nodes before any resource starts', async () => {
     const session = cluster();
     expect(await keysOf(session, 'nyx-primary')).toEqual(['1', '2']);
     const events = await session.eventsAfter(0);
@@ -29,7 +29,7 @@ describe.skipIf(!canMakeNodes)('a disk that shuts nodes out, with real nodes', (
     expect(unfenced).toBeLessThan(started);
   });
 
-  it('is closed to a node that froze, which ends its copy of the service before it is let in again', async () => {
+  it('revokes the access of a frozen node, which must stop its resources before it is unfenced', async () => {
     const session = cluster();
     const frozen = await session.activeNode();
     const other = otherThan(session, frozen);
@@ -43,7 +43,7 @@ describe.skipIf(!canMakeNodes)('a disk that shuts nodes out, with real nodes', (
     await session.lab.request({ command: 'resume', node: frozen });
     // A resumed node briefly reports the state from before it was frozen.
     const { seenBy } = await session.untilStatus(
-      'both there, and the service still on the other node',
+      'both nodes online, and the service still on the other node',
       DEADLINE_MS,
       (status) => isServing(status) && status.resources.every(({ node }) => node === other),
     );

@@ -17,11 +17,11 @@ export class Founding {
   /** Proposes it where there is neither a configuration nor a proposal in the present epoch. */
   propose({ state, epoch }: Replica, { document, digest }: Membership['file'], effects: Effects): void {
     const allReady = state.nodes.every((node) => node.condition !== 'member' || node.caughtUp);
-    const isUnderWay = this.#commandId.startsWith(`founding ${epoch} `);
+    const isUnderWay = this.#commandId.startsWith(`bootstrap ${epoch} `);
     if (state.version || state.proposals.length > 0 || !allReady || isUnderWay) return;
     if (document === null || digest === null) return;
     this.#attempts += 1;
-    this.#commandId = `founding ${epoch} ${this.#attempts}`;
+    this.#commandId = `bootstrap ${epoch} ${this.#attempts}`;
     effects.send.push({ type: 'found', commandId: this.#commandId, document, documentDigest: digest });
   }
 

@@ -48,10 +48,7 @@ const managerStateOf = (value: unknown): RingStatus['manager']['state'] => {
 /** Starts the manager with this process's arguments and restarts it whenever it fails. */
 export function superviseManager(commandLine: readonly string[], log: Log, onLeft: () => void): ManagerChild {
   let child: ChildProcess | null = null;
-  /**
-   * Resolves once the child has installed its SIGTERM handler, which it signals by closing the IPC channel. An earlier
-   * SIGTERM would kill it.
-   */
+  /** Resolves when the child closes the IPC channel to signal that it handles SIGTERM, which would kill it before. */
   let heedsSignal: Promise<void> = Promise.resolve();
   let managerExit: ((how: ManagerExit) => void) | null = null;
 
@@ -78,9 +75,7 @@ export function superviseManager(commandLine: readonly string[], log: Log, onLef
     });
     child = process_;
     heedsSignal = new Promise((resolve) => process_.once('disconnect', resolve));
-    process_.once('spawn', () => {
-      driver.send({ type: 'spawned' });
-    });
+    process_.once('spawn', () => driver.send({ type: 'spawned' }));
     process_.once('error', (error) => {
       if (process_.pid === undefined) ended(`failed to start: ${error.message}`, false);
     });
