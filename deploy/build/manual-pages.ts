@@ -55,11 +55,11 @@ async function manualOfCommand(): Promise<string[]> {
     for (const entry of entries) lines.push(...commandLines(entry, await entry.load()));
   }
   return [
-    ...header('nyxctl', 'show a Nyx cluster and change it'),
+    ...header('nyxctl', 'inspect and manage a Nyx high-availability cluster'),
     '.SH SYNOPSIS',
     `${bold('nyxctl')} ${italic('COMMAND')} [${italic('ARGUMENT')}...] [${italic('OPTION')}...]`,
     ...lines,
-    '.SH OPTIONS OF EVERY COMMAND',
+    '.SH GLOBAL OPTIONS',
     ...optionLines(GLOBAL_OPTIONS),
     '.SH EXIT STATUS',
     ...Object.entries(EXIT).flatMap(([meaning, code]) => ['.TP', bold(String(code)), plain(meaning)]),
@@ -71,14 +71,14 @@ async function manualOfCommand(): Promise<string[]> {
 const manualOfDaemon = (): string[] => {
   const [usage = '', , ...rest] = DAEMON_USAGE.trimEnd().split('\n');
   return [
-    ...header('nyxd', 'keep services alive on a group of hosts'),
+    ...header('nyxd', 'Nyx high-availability cluster manager daemon'),
     '.SH SYNOPSIS',
     plain(usage.replace(/^Usage: /u, '')),
     '.SH DESCRIPTION',
     ...literal(rest),
     '.SH FILES',
-    ...['.TP', bold('/etc/nyx/nyx.yaml'), 'What the cluster is and runs.'],
-    ...['.TP', bold('/etc/nyx/cluster.key'), 'What proves that a host belongs to the cluster.'],
+    ...['.TP', bold('/etc/nyx/nyx.yaml'), 'The cluster configuration.'],
+    ...['.TP', bold('/etc/nyx/cluster.key'), 'The cluster key, which authenticates the nodes to each other.'],
     '.SH SEE ALSO',
     '.BR nyxctl (8)',
   ];
