@@ -257,7 +257,7 @@ describe('a graceful shutdown during a start operation', () => {
     cluster.runUntil(isStarting, 30_000, 'a start on node-2');
     cluster.ask('node-2', { type: 'leave', stopServices: true });
     cluster.runUntil(() => cluster.host('node-2').hasLeft, 30_000, 'node-2 gone');
-    expect(cluster.core('node-1').state.journal.filter(({ message }) => message.includes('cancelled'))).toEqual([]);
+    expect(cluster.core('node-1').state.journal.filter(({ message }) => /cancell?ed/.test(message))).toEqual([]);
     cluster.settle();
     cluster.expectService('node-1');
   });
