@@ -1,4 +1,7 @@
-/** That the clusters which the benchmark makes are what they say: at rest, or with a node lost whose resources come back. */
+/**
+ * Checks the benchmark's input clusters: a stable cluster needs no actions, and the resources of a lost node are
+ * recovered.
+ */
 import { expect, test } from 'vitest';
 import { readCib, type Schedule, schedule } from '../src/index.ts';
 import { referenceCib } from '../tools/bench/reference-cluster.ts';

@@ -1,4 +1,6 @@
-/** Documents with random changes: the changes are a function of the seed, leave the original alone, and can be planned. */
+/**
+ * Tests the fuzzer's CIB mutations: they depend only on the seed, do not modify the original CIB, and can be scheduled.
+ */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,5 +1,6 @@
 /**
- * The conformance cases, where they are at hand: at least as many must pass as passed before.
+ * Runs the conformance cases, if they are available. The number of passing cases must not fall below the recorded
+ * minimum.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';

@@ -1,5 +1,6 @@
 /**
- * Checks what explanations name decisive against the scheduler itself, independently of how it was found.
+ * Verifies decisive sets by rerunning the scheduler, independently of the search that found them. A decisive set is a
+ * minimal set of input facts whose removal changes a scheduling decision.
  */
 import { subsetsOf } from '../src/explain/decisive.ts';
 import { Explainer } from '../src/explain/explainer.ts';
@@ -9,7 +10,7 @@ import { answer, type Question } from '../src/explain/question.ts';
 import type { ClusterModel } from '../src/index.ts';
 import { schedule } from '../src/index.ts';
 
-/** What was found, by the size of the sets, and every set that is not what it is said to be. */
+/** The number of decisive sets found, by size, and a message for each set that failed verification. */
 export interface DecisiveReport {
   readonly bySize: Map<number, number>;
   unproven: number;
@@ -18,7 +19,10 @@ export interface DecisiveReport {
 
 export const newReport = (): DecisiveReport => ({ bySize: new Map(), unproven: 0, wrong: [] });
 
-/** The questions about a plan: where each of the resources is and what is done to it, and some of the actions. */
+/**
+ * Returns questions to ask about a plan: the placement of and changes to the first `resources` resources, and the
+ * reasons for as many actions.
+ */
 function questionsOf({ plan, model }: Explainer, resources: number): readonly Question[] {
   const about = model.resources.slice(0, resources).flatMap(({ id }): readonly Question[] => {
     const node = model.nodes[0]?.name;
@@ -33,8 +37,8 @@ function questionsOf({ plan, model }: Explainer, resources: number): readonly Qu
 }
 
 /**
- * For questions about the model: removing a whole decisive set changes the answer, removing any proper subset does not.
- * `plans` bounds the search for each; what is checked is always the whole claim.
+ * Checks each decisive set of the model: removing the whole set must change the answer, and removing a proper subset
+ * must not. The `plans` option limits only the search, not this check.
  */
 export function checkDecisive(name: string, model: ClusterModel, resources: number, report: DecisiveReport): void {
   const explainer = new Explainer(model, { plans: 150, sets: 2 });

@@ -1,4 +1,4 @@
-/** Random clusters: the generator is a function of its seed, and every cluster that it makes has a plan. */
+/** Tests the fuzzer: cluster generation depends only on the seed, and every generated cluster can be scheduled. */
 import { describe, expect, it } from 'vitest';
 import { readCib, schedule } from '../src/index.ts';
 import { element, write } from '../tools/fuzz/element.ts';

@@ -1,4 +1,4 @@
-/** That orders which form no loop are all kept, and that what is left of a loop is none. */
+/** Tests cycle breaking in the transition graph: acyclic orderings are all kept, and the result never has a cycle. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { breakLoops } from '../src/graph/loops.ts';
@@ -8,7 +8,7 @@ const COUNT = 8;
 const place = fc.nat({ max: COUNT - 1 });
 const pairsOf = fc.array(fc.record({ first: place, then: place }), { maxLength: 30 });
 
-/** Whether every item can have its turn: what is taken away is never needed by what stays. */
+/** True if the edges form no cycle. Repeatedly removes the edges whose source has no predecessor. */
 function isAcyclic(pairs: readonly Pair[]): boolean {
   let left = [...pairs];
   for (;;) {

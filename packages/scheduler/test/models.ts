@@ -1,6 +1,4 @@
-/**
- * Small cluster models for tests, in the shape of the reference deployment.
- */
+/** Small cluster models for tests, based on the reference deployment. */
 import type { ClusterModel, NodeModel, OperationRecord, PrimitiveModel, ResourceHistory } from '../src/index.ts';
 import { DEFAULT_OPTIONS } from '../src/index.ts';
 
@@ -21,7 +19,7 @@ export const dummy = (id: string, meta: Readonly<Record<string, string>> = {}): 
   operations: [{ name: 'monitor', intervalMs: 10_000 }],
 });
 
-/** A group of three on two nodes with a fence device, as the reference deployment has it. */
+/** A two-node cluster with a fence device and a group of three resources, as in the reference deployment. */
 export const twoNodes = (overrides: Partial<ClusterModel> = {}): ClusterModel => ({
   nowMs: 1_800_000_000_000,
   quorate: true,
@@ -61,14 +59,14 @@ const record = (
   expectedExitCode: expected,
 });
 
-/** Probed and found stopped. */
+/** The history of a resource that was probed on the node and found stopped. */
 export const stoppedOn = (node: string, resource: string): ResourceHistory => ({
   node,
   resource,
   operations: [record('monitor', 1, 7, 7)],
 });
 
-/** Probed, started, monitored. */
+/** The history of a resource that was probed, started and monitored on the node. */
 export const runningOn = (node: string, resource: string): ResourceHistory => ({
   node,
   resource,
@@ -77,7 +75,7 @@ export const runningOn = (node: string, resource: string): ResourceHistory => ({
 
 export const MEMBERS = ['res_filesystem', 'res_ip', 'res_nginx'] as const;
 
-/** The service running on one node and known to be stopped on the other. */
+/** The history of a service group that is running on `node` and was probed as stopped on the other node. */
 export const serviceOn = (node: string): readonly ResourceHistory[] => {
   const other = node === 'nyx-primary' ? 'nyx-secondary' : 'nyx-primary';
   return MEMBERS.flatMap((resource) => [runningOn(node, resource), stoppedOn(other, resource)]);

@@ -1,7 +1,8 @@
 /**
- * Names and the order in which things are written decide nothing, except where `docs/internals/scheduler/tie-breaks.md` says so.
+ * Checks that names and configuration order do not affect scheduling, except as listed in
+ * `docs/internals/scheduler/tie-breaks.md`.
  *
- * Checked on generated clusters, and on the conformance cases where they are at hand; with NYX_REASONS=all on every one.
+ * Uses generated clusters and, if available, a sample of the conformance cases. Set NYX_REASONS=all to use every case.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -42,7 +43,10 @@ function conformance(): readonly Document[] {
 const documents = [...generated(), ...conformance()];
 const models = documents.map(({ name, cib, nowMs }) => ({ name, model: readCib(cib, { nowMs }) }));
 
-/** A plan as a set of decisions: which actions there are and what waits for what, in whatever order they are told. */
+/**
+ * Serializes a plan's actions, edges, summary and placement in sorted order, so that plans compare equal regardless of
+ * output order.
+ */
 const decisions = ({ graph, summary, assignment }: Schedule): string =>
   JSON.stringify({
     actions: graph.actions.map((action) => JSON.stringify(action)).toSorted(),
@@ -59,7 +63,10 @@ const different = (
 ): readonly string[] =>
   models.filter(({ model }) => view(schedule(change(model))) !== view(schedule(model))).map(({ name }) => name);
 
-/** Digests are of parameters, and those that a bundle makes up hold its name. */
+/**
+ * Removes parameter digests from the history. A bundle's implicit parameters contain its name, so renaming it would
+ * change them.
+ */
 const withoutDigests = (model: ClusterModel): ClusterModel => ({
   ...model,
   history: model.history.map((entry) => ({
@@ -84,7 +91,7 @@ describe('names', () => {
   it('may be the same for a clone and what it copies', () => {
     const done = ({ graph, summary, assignment }: Schedule): string =>
       JSON.stringify({
-        // A reason may name the clone.
+        // Drop the reason, which may contain the clone's name.
         summary: summary.map(({ reason: _, ...entry }) => entry),
         actions: graph.actions.filter(({ kind }) => kind !== 'pseudo').map(({ id }) => id),
         places: assignment.resources.map(({ resource, nextNode, nextRole }) => [resource, nextNode, nextRole]),
@@ -149,7 +156,7 @@ describe('the order in which things are written', () => {
   }, 600_000);
 });
 
-/** Whether two orders speak of the same two resources, or following orders leads back to where one began. */
+/** True if two ordering constraints name the same pair of resources, or the ordering constraints form a cycle. */
 function haveTies({ constraints }: ClusterModel): boolean {
   const pairs = constraints.orders.flatMap((order): readonly (readonly [string, string])[] => {
     if (!('sets' in order)) return [[order.first, order.then]];

@@ -1,8 +1,9 @@
 /**
- * Properties of plans in generated clusters, and in the conformance cases where they are at hand: plans carried out come
- * to an end, nothing is active twice, nothing is recovered before its node is fenced, nothing moves without need.
+ * Checks plan invariants on generated clusters and, if available, the conformance cases: repeated scheduling converges,
+ * no resource becomes multiple-active, no resource is recovered before its node is fenced, and no resource moves
+ * needlessly.
  *
- * NYX_PLANS=N tries so many generated clusters instead of a few, and every case instead of a sample.
+ * Set NYX_PLANS=N to use N generated clusters and every conformance case instead of a sample.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -32,7 +33,7 @@ const modelOfSeed = (seed: number): ClusterModel => {
   return readCib(cib, { nowMs });
 };
 
-/** Checks the property in generated clusters, the same ones each time. */
+/** Checks the property on a fixed sequence of generated clusters. */
 function inGeneratedClusters(violations: (model: ClusterModel) => readonly string[]): void {
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 1_000_000 }), (seed) => {
@@ -47,7 +48,9 @@ const hasCases = existsSync(suite);
 if (!hasCases) console.log(`The conformance cases are not in ${suite}; they are left out.`);
 const EVERY = asked ? 1 : 6;
 
-/** Checks the property in the cases, or a sample of them, and gives the violations by case. */
+/**
+ * Checks the property on all or a sample of the conformance cases. Returns the violations, prefixed with the case name.
+ */
 function inCases(violations: (model: ClusterModel) => readonly string[]): readonly string[] {
   const names = readdirSync(suite).filter((_, place) => place % EVERY === 0);
   return names.flatMap((name) => {
@@ -91,7 +94,7 @@ describe.skipIf(!hasCases)('in the conformance cases', () => {
   it(
     'plans carried out come to an end',
     () => {
-      // A clone that never runs whole asks for one restart after another of what follows it, here as elsewhere.
+      // One case never converges: a clone that can never fully start keeps restarting the resources ordered after it.
       expect(inCases(unsettled).length).toBeLessThanOrEqual(1);
     },
     LIMIT_MS,

@@ -1,7 +1,7 @@
 /**
- * What must hold of every plan, whatever the cluster: each property as a function that lists its violations.
+ * Invariants that every plan must satisfy. Each is a function that returns a list of violations.
  *
- * They look at the plan alone, by its graph, and not at how it was made.
+ * The checks use only the scheduler's output, not its internal state.
  */
 import {
   type ClusterModel,
@@ -18,7 +18,7 @@ import { withPresentSettings } from '../src/state/present-settings.ts';
 
 const ROUNDS_MAX = 5;
 
-/** What is known of resources, without when and in which order it was learnt. */
+/** Serializes the node and resource state without timestamps or call order, so that repeated states can be detected. */
 const stateOf = (model: ClusterModel): string =>
   JSON.stringify([
     model.nodes,
@@ -36,7 +36,9 @@ const stateOf = (model: ClusterModel): string =>
       .sort(),
   ]);
 
-/** Plans carried out lead to one with nothing to do, within five rounds, and to no state twice. */
+/**
+ * Checks convergence: applying successive plans must reach an empty plan within five rounds, without repeating a state.
+ */
 export function unsettled(model: ClusterModel): readonly string[] {
   let now = model;
   const seen = new Set<string>();
@@ -51,7 +53,7 @@ export function unsettled(model: ClusterModel): readonly string[] {
   return [`still work after ${ROUNDS_MAX} rounds`];
 }
 
-/** Everything that comes before each action, directly or not. */
+/** Returns a function that lists all direct and indirect predecessors of an action. */
 function ancestors({ graph }: Schedule): (id: string) => ReadonlySet<string> {
   const before = new Map<string, string[]>();
   for (const { first, then } of graph.edges) before.set(then, [...(before.get(then) ?? []), first]);
@@ -72,7 +74,10 @@ function ancestors({ graph }: Schedule): (id: string) => ReadonlySet<string> {
 const actionsOf = (plan: Schedule, resource: string): readonly GraphAction[] =>
   plan.graph.actions.filter((action) => action.resource === resource);
 
-/** A resource starts on a node only after it has stopped on every other where it is active; a migration does it its way. */
+/**
+ * Checks that a resource starts on a node only after it has stopped on every other node where it is active. Live
+ * migration is not covered.
+ */
 export function doublyActive(plan: Schedule): readonly string[] {
   const before = ancestors(plan);
   return plan.assignment.resources.flatMap((assigned) => {
@@ -91,8 +96,9 @@ export function doublyActive(plan: Schedule): readonly string[] {
 }
 
 /**
- * A resource starts only after its operations under way, on whatever node, have ended: a start there would make it active twice, and a
- * probe may find it active. A recurring monitor changes and finds nothing new.
+ * Checks that a resource starts only after its in-flight operations on all nodes have finished. Otherwise an in-flight
+ * start could make it multiple-active, or an in-flight probe could find it already active. Recurring monitors are
+ * exempt.
  */
 export function startedBesideOthers(plan: Schedule): readonly string[] {
   const before = ancestors(plan);
@@ -107,8 +113,8 @@ export function startedBesideOthers(plan: Schedule): readonly string[] {
 }
 
 /**
- * The cluster while the first actions of its plan are under way, and an operator changes his mind about one of their nodes: it goes into
- * standby, and nothing is to be probed there. One model for each such node.
+ * Returns models of an interrupted transition: the first actions of the plan are in flight when an operator puts one of
+ * their nodes in standby and disables probes on it. There is one model for each such node.
  */
 export function interrupted(model: ClusterModel): readonly ClusterModel[] {
   const { graph } = schedule(model);
@@ -157,7 +163,7 @@ function metaOf(model: ClusterModel, id: string): Readonly<Record<string, string
   return model.resources.map((resource) => find(resource, defaults)).find((found) => found !== null) ?? null;
 }
 
-/** Whether nothing may be done with the resource elsewhere before its node is fenced. */
+/** True if the resource must not be recovered until its lost node has been fenced. */
 export function waitsForFencing(model: ClusterModel, resource: string): boolean {
   const meta = metaOf(model, resource);
   if (!model.options.fencingEnabled || meta === null || meta.class === 'stonith') return false;
@@ -167,7 +173,10 @@ export function waitsForFencing(model: ClusterModel, resource: string): boolean 
 
 const BRINGS_UP = new Set(['start', 'promote', 'migrateFrom']);
 
-/** What was active on an unclean node is brought up elsewhere only after the fencing of that node. */
+/**
+ * Checks that a resource that was active on an unclean node is started, promoted or migrated elsewhere only after that
+ * node is fenced.
+ */
 export function recoveredTooEarly(model: ClusterModel, plan: Schedule): readonly string[] {
   const members = new Set(model.nodes.filter(({ kind }) => kind !== 'remote').map(({ name }) => name));
   const unclean = plan.nodes.filter((node) => node.unclean && members.has(node.node)).map(({ node }) => node);
@@ -201,7 +210,10 @@ function withoutStickiness(resource: ResourceModel): ResourceModel {
   }
 }
 
-/** The settled cluster where all that runs wants to stay above all. */
+/**
+ * Gives all resources infinite stickiness and schedules until the cluster is stable. Returns null if it does not
+ * converge.
+ */
 export function stickyAndSettled(model: ClusterModel): ClusterModel | null {
   const present = withPresentSettings(model);
   const sticky: ClusterModel = {
@@ -214,7 +226,10 @@ export function stickyAndSettled(model: ClusterModel): ClusterModel | null {
   return settled ? end : null;
 }
 
-/** The settled cluster with every node back that was away, and every resource rather anywhere else than where it is. */
+/**
+ * Gives resources an incentive to move: brings all offline nodes back and makes each top-level primitive prefer every
+ * node but its current one.
+ */
 export function tempted(settled: ClusterModel): ClusterModel {
   const away = settled.nodes.filter(({ presence, kind }) => presence === 'left' && kind !== 'remote');
   const invited = inject(
@@ -236,8 +251,8 @@ export function tempted(settled: ClusterModel): ClusterModel {
 }
 
 /**
- * In a settled cluster whose resources want to stay, nothing moves because other nodes come or are preferred: only where
- * something excludes it from where it is (a node without the capacity for what starts beside it).
+ * Checks that no resource with infinite stickiness moves because other nodes join or are preferred. A move is allowed
+ * only if the current node scores -INFINITY, for example because it lacks capacity.
  */
 export function needlessMoves(settled: ClusterModel): readonly string[] {
   const { summary, assignment } = schedule(tempted(settled));
@@ -253,7 +268,7 @@ export function needlessMoves(settled: ClusterModel): readonly string[] {
     .map(({ verb, resource, fromNode, toNode }) => `${verb} ${resource} ${fromNode} -> ${toNode}`);
 }
 
-/** Whether one can be reached from the other along the links, for any link's ends. */
+/** True if the directed graph formed by `links` has a cycle. */
 function hasLoop(links: readonly (readonly [string, string])[]): boolean {
   const next = new Map<string, string[]>();
   for (const [from, to] of links) next.set(from, [...(next.get(from) ?? []), to]);
@@ -273,9 +288,11 @@ function hasLoop(links: readonly (readonly [string, string])[]): boolean {
 }
 
 /**
- * Whether constraints contradict each other, so that no state satisfies them all: orders in a loop, or colocations in a loop with a
- * negative one among them. Where capacity counts, resources may need more than the nodes have, and take turns. Unfencing counts, too:
- * it is required again as long as a changed definition is not in force.
+ * True if the cluster may never converge because of its configuration:
+ * - ordering constraints form a cycle;
+ * - colocations form a cycle that includes a negative colocation;
+ * - placement uses utilization, so resources that do not all fit may keep displacing each other;
+ * - a device provides unfencing, which is repeated until its changed definition takes effect.
  */
 export function constraintsContradict(model: ClusterModel): boolean {
   const topOf = new Map(model.resources.flatMap((resource) => idsOf(resource).map((id) => [id, resource.id] as const)));

@@ -1,9 +1,8 @@
 /**
- * Explanations are true: the parts of a score add up to it, and what is called decisive is so: without all of it the plan
- * decides otherwise, without any part of it alike. And they are whole: no node is passed over.
+ * Checks that explanations are correct and complete: score contributions add up to the score, decisive sets are minimal
+ * and do change the decision, and a resource that cannot run has a reason for every node.
  *
- * Checked on generated clusters, and on the conformance cases where they are at hand: a sample of them, with
- * NYX_REASONS=all every one.
+ * Uses generated clusters and, if available, a sample of the conformance cases. Set NYX_REASONS=all to use every case.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -60,7 +59,7 @@ it.skipIf(!hasCases)(
   120_000,
 );
 
-/** The nodes that the explanation of a resource without a place passes over. */
+/** Returns the resource and node pairs for which an unplaced resource has no explanation. */
 function unexplainedNodes(name: string, model: ClusterModel): readonly string[] {
   if (model.options.stopAllResources) return [];
   const plan = schedule(model);

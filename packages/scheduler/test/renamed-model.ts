@@ -1,6 +1,6 @@
 /**
- * Models with other names for the same things. A mark is put before every name, so that sort order stays and the plan's
- * names turn into the former ones when the mark is taken out.
+ * Renames the objects in a model by adding a fixed prefix. This preserves sort order, and removing the prefix from the
+ * resulting plan restores the original names.
  */
 import type {
   ClusterModel,
@@ -17,11 +17,11 @@ const MARK = 'zq.';
 const marked = <Name extends string | undefined>(name: Name): Name =>
   (name === undefined ? undefined : MARK + name) as Name;
 
-/** Whatever it is, written as text, with the former names; without digests, which hold names beyond recognition. */
+/** Serializes a value with the prefix removed. Digests are dropped because they are hashes that may depend on names. */
 export const withoutMarks = (value: unknown): string =>
   JSON.stringify(value, (key, part) => (key === 'digests' ? undefined : part)).replaceAll(MARK, '');
 
-/** The model with every constraint, rule and resource set under another id. */
+/** Returns the model with every constraint, rule and resource set renamed. */
 export function withOtherConstraintIds(model: ClusterModel): ClusterModel {
   const { locations, colocations, orders, tickets } = model.constraints;
   const sets = (all: readonly ResourceSet[]): readonly ResourceSet[] =>
@@ -43,7 +43,7 @@ export function withOtherConstraintIds(model: ClusterModel): ClusterModel {
   return { ...model, constraints };
 }
 
-/** The model with every resource and every node under another name. */
+/** Returns the model with every resource and node renamed. */
 export function withOtherNames(model: ClusterModel): ClusterModel {
   return {
     ...model,
@@ -82,7 +82,7 @@ export function withOtherNames(model: ClusterModel): ClusterModel {
   };
 }
 
-/** Promotion scores have the resource in their name. */
+/** Renames the promotion score attributes, whose names contain the resource name. */
 const renamedAttributes = (attributes: Readonly<Record<string, string>>): Readonly<Record<string, string>> =>
   Object.fromEntries(
     Object.entries(attributes).map(([name, value]) => [name.replace(/^master-/, `master-${MARK}`), value]),

@@ -1,25 +1,23 @@
-/**
- * Small documents in Pacemaker's format for tests: only what a rule needs, with the rest filled in.
- */
+/** Builds small Pacemaker CIBs for tests. A test gives only the relevant parts, and defaults fill in the rest. */
 import { readCib, type Schedule, schedule } from '../src/index.ts';
 import { digestOf } from '../tools/fuzz/history.ts';
 
 export const NOW_SECONDS = 1_782_864_000;
 
 export interface SmallCib {
-  /** Names of nodes that are online. */
+  /** Names of the online nodes. */
   readonly nodes: readonly string[];
   readonly options?: Readonly<Record<string, string>>;
   readonly resources: string;
   readonly constraints?: string;
-  /** Meta attributes that resources have by default. */
+  /** Default meta attributes for resources (`rsc_defaults`). */
   readonly defaults?: Readonly<Record<string, string>>;
-  /** What each node's `lrm_resources` holds. */
+  /** The XML contents of `lrm_resources`, by node name. */
   readonly history?: Readonly<Record<string, string>>;
   readonly transient?: Readonly<Record<string, Readonly<Record<string, string>>>>;
-  /** Further `node_state` elements. */
+  /** Additional `node_state` elements. */
   readonly otherStates?: string;
-  /** Further `node` elements. */
+  /** Additional `node` elements. */
   readonly otherNodes?: string;
 }
 
@@ -56,13 +54,16 @@ export interface Done {
   readonly intervalMs?: number;
   readonly secondsAgo?: number;
   readonly parameters?: Readonly<Record<string, string>>;
-  /** Further attributes, as text. */
+  /** Additional XML attributes for the `lrm_rsc_op` element. */
   readonly more?: string;
 }
 
 const DUMMY = 'class="ocf" provider="heartbeat" type="Dummy"';
 
-/** An `lrm_resource` with these operations, oldest first; the digest is that of `parameters`. */
+/**
+ * Returns an `lrm_resource` element with these operations, oldest first. Each digest is computed from the operation's
+ * `parameters`.
+ */
 export function did(id: string, operations: readonly Done[], agent = DUMMY): string {
   const records = operations.map((done, index) => {
     const { operation, code = 0, expected = 0, status = 0, intervalMs = 0, secondsAgo = 3600, more = '' } = done;
@@ -81,7 +82,9 @@ export const STARTED: Done = { operation: 'start' };
 
 export const planOf = (cib: string): Schedule => schedule(readCib(cib, { nowMs: NOW_SECONDS * 1000 }));
 
-/** Each change in one line: `Move web n1 n2`, with what does not apply left out. */
+/**
+ * Returns the plan's summary with one line per change, such as `Move web n1 n2`. Fields that do not apply are omitted.
+ */
 export const changesOf = (cib: string): readonly string[] =>
   planOf(cib).summary.map((entry) =>
     [
@@ -99,7 +102,7 @@ export const changesOf = (cib: string): readonly string[] =>
       .join(' '),
   );
 
-/** Ids of the graph's actions that do something, sorted. */
+/** Returns the sorted ids of the plan's actions, without pseudo-actions. */
 export const actionsOf = (cib: string): readonly string[] =>
   planOf(cib)
     .graph.actions.filter((action) => action.kind !== 'pseudo')

@@ -1,6 +1,4 @@
-/**
- * Where order decides: one case for each line of `docs/internals/scheduler/tie-breaks.md`.
- */
+/** Tests the scheduler's tie-breaks, with one case for each row of `docs/internals/scheduler/tie-breaks.md`. */
 import { describe, expect, it } from 'vitest';
 import {
   type CloneModel,
@@ -31,7 +29,7 @@ const cluster = (resources: readonly ResourceModel[], more: Partial<ClusterModel
   ...more,
 });
 
-/** Where each primitive and instance is to be. */
+/** Returns the assigned node of each primitive and clone instance. */
 const places = (model: ClusterModel): Readonly<Record<string, string | null>> =>
   Object.fromEntries(schedule(model).assignment.resources.map(({ resource, nextNode }) => [resource, nextNode]));
 
@@ -49,7 +47,7 @@ const constrained = (constraints: Partial<ClusterModel['constraints']>): Pick<Cl
 const at = (resource: string, node: string, score: number) => ({ id: `${resource} at ${node}`, resource, node, score });
 
 describe('which resource is assigned first', () => {
-  /** Of two resources only one has room. */
+  /** Schedules the resources on a node that has capacity for only one of them. */
   const scarce = (resources: readonly PrimitiveModel[]) =>
     places(
       cluster(
@@ -112,7 +110,7 @@ describe('whether a resource stays on equal terms', () => {
 });
 
 describe('which colocation counts first', () => {
-  // The second of the two would leave no node, and is not followed.
+  // Applying both anti-colocations would leave no node, so the second is ignored.
   const avoiding = (names: readonly [string, string], priorities: readonly [string, string] = ['0', '0']) => {
     const [first, second] = names;
     return places(

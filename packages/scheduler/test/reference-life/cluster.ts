@@ -1,6 +1,6 @@
 /**
- * The reference deployment as the scheduler is told of it: DRBD on both nodes, promoted on one, and there the file system,
- * the address, the web server and the message to the channel, in that order.
+ * The scheduler model of the reference deployment. DRBD runs on both nodes and is promoted on one. That node runs the
+ * file system, the IP address, the web server and the Mattermost notification, in that order.
  */
 import type { ClusterModel, NodeModel, PrimitiveModel } from '../../src/index.ts';
 import { DEFAULT_OPTIONS, INFINITY } from '../../src/index.ts';
@@ -39,7 +39,7 @@ const DRBD: PrimitiveModel = {
   ],
 };
 
-/** Both nodes are there, and nothing is known of any resource yet. */
+/** The initial state: both nodes are online and no resource has been probed. */
 export const REFERENCE_CLUSTER: ClusterModel = {
   nowMs: 1_800_000_000_000,
   quorate: true,

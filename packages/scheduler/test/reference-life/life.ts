@@ -1,18 +1,18 @@
 /**
- * What the reference deployment goes through, moment by moment. Each moment has a sentence that says what is meant to
- * happen then; models come from each other by carrying plans out, as they would in a cluster.
+ * Scenarios in the lifecycle of the reference deployment, each with a sentence that states the intended behavior. Each
+ * model is derived from an earlier one by applying its plan, as a real cluster would.
  */
 import { applyPlan, type ClusterModel, type Injection, inject, schedule } from '../../src/index.ts';
 import { PRIMARY, REFERENCE_CLUSTER, SECONDARY } from './cluster.ts';
 
 export interface Moment {
   readonly name: string;
-  /** What must follow, in one sentence. */
+  /** The intended behavior, in one sentence. */
   readonly intent: string;
   readonly model: ClusterModel;
 }
 
-/** How fit DRBD says that its disk is: good on both sides, good without a peer, no disk of its own. */
+/** Promotion scores that the DRBD agent sets: for an up-to-date disk, and for a diskless node. */
 const IN_SYNC = '10000';
 const NO_DISK = '5';
 
@@ -41,9 +41,9 @@ const nginxDied: Injection = {
   exitCode: 7,
 };
 
-/** DRBD runs on both nodes and its agent has said how fit each disk is. */
+/** DRBD is running on both nodes, and its agent has set both promotion scores. */
 const replicating = inject(carriedOut(REFERENCE_CLUSTER), [fitness(PRIMARY, IN_SYNC), fitness(SECONDARY, IN_SYNC)]);
-/** Everything runs on the primary. */
+/** The service is running on the primary node. */
 const serving = carriedOut(replicating);
 const primaryLost = inject(serving, [nodeIs(PRIMARY, 'unclean')]);
 const takenOver = carriedOut(primaryLost);

@@ -1,7 +1,9 @@
 /**
- * The reference deployment's whole life in golden files: what is done at each moment, in which order, and why.
+ * Golden-file tests for the lifecycle of the reference deployment: the actions in each scenario, their order and their
+ * reasons.
  *
- * A changed file is a changed decision: read its sentence of intent before it is accepted (`vitest run -u`).
+ * A changed golden file means a changed scheduling decision. Compare it with the intent in its first line before
+ * accepting it with `vitest run -u`.
  */
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';

@@ -1,13 +1,11 @@
-/**
- * Writes a plan down so that a person can judge it: what changes, each action with what it waits for, and why.
- */
+/** Renders a plan as text for review: the summary, each action with its prerequisites, and the reasons. */
 
 import { changeWords } from '../../src/explain/words.ts';
 import type { ClusterModel, GraphAction, Schedule } from '../../src/index.ts';
 import { schedule, why } from '../../src/index.ts';
 import type { Moment } from './life.ts';
 
-/** The whole file of a moment. */
+/** Returns the contents of the golden file for a scenario. */
 export function render({ intent, model }: Moment): string {
   const plan = schedule(model);
   return [
@@ -36,7 +34,7 @@ const shown = ({ kind, operation, resource, node, intervalMs, notify }: GraphAct
     .join(' ');
 };
 
-/** Real actions in an order in which they may be carried out; what only marks a point is passed through. */
+/** Lists the actions in a valid execution order. Pseudo-actions are omitted, but orderings through them are kept. */
 function steps({ graph }: Schedule): readonly string[] {
   const before = new Map<string, string[]>();
   for (const { first, then } of graph.edges) before.set(then, [...(before.get(then) ?? []), first]);
@@ -55,7 +53,7 @@ function steps({ graph }: Schedule): readonly string[] {
     .toSorted((left, right) => behind(left.id).size - behind(right.id).size || (left.id < right.id ? -1 : 1))
     .map((action) => {
       const waits = [...behind(action.id)].filter(isReal);
-      // What another predecessor waits for already goes without saying.
+      // Omit predecessors that are already implied by another predecessor.
       const direct = waits.filter((id) => !waits.some((other) => other !== id && behind(other).has(id)));
       const names = direct.map((id) => shown(byId.get(id) as GraphAction)).toSorted();
       return names.length === 0 ? shown(action) : `${shown(action)} <- ${names.join(', ')}`;

@@ -1,4 +1,4 @@
-/** Which resource chooses its node first. */
+/** Tests the order in which resources are assigned to nodes. */
 import { expect, it } from 'vitest';
 import { changesOf, did, PROBED, STARTED, smallCib } from '../small-cib.ts';
 
@@ -45,6 +45,6 @@ it('where capacity counts, a bundle is bound to the node of its container, not t
     },
     otherStates: `<node_state id="b-0" uname="b-0" remote_node="true"><lrm id="b-0"><lrm_resources>${did('app', [STARTED])}</lrm_resources></lrm></node_state>`,
   });
-  // The bundle has its place first, so that less runs on the other node when the next one chooses.
+  // The bundle is assigned first, so n1 has fewer resources than n2 when web is assigned.
   expect(changesOf(cib)).toContain('Move web n2 n1');
 });

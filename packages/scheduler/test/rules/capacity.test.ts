@@ -1,4 +1,4 @@
-/** For whom a node must have room. */
+/** Tests which resources count against the capacity of a node. */
 import { expect, it } from 'vitest';
 import { changesOf, did, PROBED, STARTED, smallCib } from '../small-cib.ts';
 

@@ -1,4 +1,4 @@
-/** What the node and the scores of one resource mean for another that is colocated with it. */
+/** Tests how the placement and scores of a resource affect the resources colocated with it. */
 import { expect, it } from 'vitest';
 import { changesOf, did, PROBED, planOf, type SmallCib, STARTED, smallCib } from '../small-cib.ts';
 

@@ -1,4 +1,4 @@
-/** What a recorded operation's digest decides about the resource that it concerns. */
+/** Tests how the parameter digest of a recorded operation decides whether a resource restarts. */
 import { describe, expect, it } from 'vitest';
 import { actionsOf, changesOf, type Done, did, PROBED, STARTED, smallCib } from '../small-cib.ts';
 

@@ -1,4 +1,4 @@
-/** What an operation's exit code says of the role that the resource is in now. */
+/** Tests how the exit code of an operation determines the current role of a resource. */
 import { describe, expect, it } from 'vitest';
 import { actionsOf, changesOf, type Done, did, STARTED, smallCib } from '../small-cib.ts';
 

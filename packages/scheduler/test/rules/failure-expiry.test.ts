@@ -1,4 +1,4 @@
-/** Failures expire: which of them count at a given moment, and when the cluster must be looked at again for them. */
+/** Tests failure expiry: which failures count at a given time, and when the scheduler must run again to expire them. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { type ClusterModel, INFINITY, type OperationRecord, type Schedule, schedule } from '../../src/index.ts';
@@ -22,7 +22,7 @@ interface Failure {
 interface FailedResource {
   readonly timeoutMs: number;
   readonly threshold: number;
-  /** At most one of each operation on each node, in the order in which they are listed. */
+  /** At most one failure per operation and node, in the order in which the model lists the fail counts. */
   readonly failures: readonly Failure[];
 }
 
@@ -40,7 +40,7 @@ const failedResource: fc.Arbitrary<FailedResource> = fc.record({
 
 const name = (index: number): string => `r${index}`;
 
-/** The resource was probed and failed on the node, and was stopped there after its last failure. */
+/** Returns the history of a resource on one node: a probe, the failures, and a stop after the last failure. */
 function recordsOf(failures: readonly Failure[]): readonly OperationRecord[] {
   const done = { status: 'done', exitCode: 0, expectedExitCode: 0, intervalMs: 0 } as const;
   const inTime = failures.toSorted((left, right) => right.agoMs - left.agoMs);
@@ -89,7 +89,10 @@ const bans = ({ assignment }: Schedule): readonly string[] =>
     candidates.filter(({ score }) => score <= -INFINITY).map(({ node }) => `${resource} not on ${node}`),
   );
 
-/** The rule in its own words: all failures on a node count until the latest of them is older than the timeout. */
+/**
+ * An independent implementation of the rule: all failures on a node count until the latest one is older than the
+ * failure timeout.
+ */
 const expectedBans = (resources: readonly FailedResource[], nowMs: number): readonly string[] =>
   resources.flatMap(({ failures, threshold, timeoutMs }, index) =>
     NODES.filter((node) => {
@@ -99,7 +102,7 @@ const expectedBans = (resources: readonly FailedResource[], nowMs: number): read
     }).map((node) => `${name(index)} not on ${node}`),
   );
 
-/** Every moment at which a failure might expire, in order. */
+/** Returns the times around every possible failure expiry, in ascending order. */
 const momentsOf = (resources: readonly FailedResource[]): readonly number[] =>
   resources
     .flatMap(({ failures, timeoutMs }) => failures.map(({ agoMs }) => NOW_MS - agoMs + timeoutMs))

@@ -1,4 +1,4 @@
-/** When a node needs fencing or unfencing although nothing of it failed. */
+/** Tests when a node needs fencing or unfencing although no resource has failed on it. */
 import { describe, expect, it } from 'vitest';
 import { changesOf, did, PROBED, STARTED, smallCib } from '../small-cib.ts';
 

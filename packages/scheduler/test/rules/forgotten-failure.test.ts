@@ -1,4 +1,4 @@
-/** A failure of an operation that had other parameters says nothing of the present ones. */
+/** Tests that a failure is cleared when the resource's parameters have changed since the failed operation. */
 import { describe, expect, it } from 'vitest';
 import { actionsOf, changesOf, type Done, did, PROBED, STARTED, smallCib } from '../small-cib.ts';
 

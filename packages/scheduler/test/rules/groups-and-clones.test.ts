@@ -1,4 +1,4 @@
-/** What groups, clones and sets entail for their parts: where they go, who is promoted, who waits for whom. */
+/** Tests the placement, promotion and ordering of group members, clone instances and resource sets. */
 import { describe, expect, it } from 'vitest';
 import { actionsOf, changesOf, did, PROBED, planOf, STARTED, smallCib } from '../small-cib.ts';
 
@@ -280,7 +280,8 @@ it('instances that precede each other in a circle are assigned in the order in w
     },
     otherNodes: '<node id="5" uname="n5"/><node id="6" uname="n6"/>',
   });
-  // Active twice, active once where it may not stay, and stopped: each goes before the next one, and the last before the first.
+  // The comparison is cyclic: a multiple-active instance sorts before one on a banned node, which sorts before a
+  // stopped one, which sorts before the first.
   expect(changesOf(cib)).toEqual(['Restart a:0 n2', 'Stop a:1 n4', 'Start a:2 n1', 'Start a:3 n3', 'Start a:4 n4']);
 });
 

@@ -1,4 +1,4 @@
-/** What resources that the configuration implies do: connections of guests, parts of bundles, what is no longer configured. */
+/** Tests implicit resources (guest node connections and the parts of a bundle) and their orphans. */
 import { describe, expect, it } from 'vitest';
 import { digestOf } from '../../tools/fuzz/history.ts';
 import { actionsOf, changesOf, did, NOW_SECONDS, PROBED, planOf, STARTED, smallCib } from '../small-cib.ts';
@@ -15,7 +15,7 @@ const noConnection = (node: string): string => did(node, [PROBED], REMOTE);
 
 describe('a resource that the configuration implies', () => {
   it('has the defaults of every resource', () => {
-    // The container alone would follow the location; the stickiness of its connection holds it back.
+    // The location score outweighs the container's stickiness alone, but not together with that of its connection.
     const cib = smallCib({
       nodes: ['n1', 'n2'],
       resources: guest('vm', 'guest'),
@@ -365,7 +365,7 @@ describe('a guest that is no longer configured', () => {
       history: { n1: history + did('web', [STARTED]) },
       otherStates: '<node_state id="guest" uname="guest" remote_node="true"/>',
     });
-    // Nothing is probed on the guest that goes.
+    // No probes run on the guest node that is being removed.
     expect(actionsOf(cib)).toEqual(['guest_delete_0@n1', 'guest_stop_0@n1', 'vm_delete_0@n1', 'vm_stop_0@n1']);
     expect(planOf(cib).graph.edges).toContainEqual({ first: 'guest_stop_0@n1', then: 'vm_stop_0@n1' });
   });

@@ -1,4 +1,4 @@
-/** Where a resource counts as active while it migrates. */
+/** Tests on which nodes a resource counts as active during a live migration. */
 import { expect, it } from 'vitest';
 import { actionsOf, changesOf, type Done, did, PROBED, STARTED, smallCib } from '../small-cib.ts';
 

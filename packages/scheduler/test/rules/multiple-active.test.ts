@@ -1,8 +1,8 @@
-/** What becomes of a resource that is found on two nodes and is to be stopped where it is not expected. */
+/** Tests multiple-active=stop_unexpected for a resource that is active on two nodes. */
 import { expect, it } from 'vitest';
 import { type Done, did, PROBED, planOf, STARTED, smallCib } from '../small-cib.ts';
 
-/** The stops and starts that an agent carries out, where the resource belongs on `home`. */
+/** Returns the stops and starts that agents execute when the resource prefers the node `home`. */
 const workWith = (home: string, onFirst: readonly Done[]): readonly string[] =>
   planOf(
     smallCib({

@@ -1,4 +1,4 @@
-/** Which instances of a clone are told of its operations. */
+/** Tests which clone instances receive notifications. */
 import { expect, it } from 'vitest';
 import { actionsOf, changesOf, did, PROBED, STARTED, smallCib } from '../small-cib.ts';
 

@@ -1,4 +1,4 @@
-/** Where the settings of an operation come from. */
+/** Tests how operation settings are resolved from attributes, meta attributes and defaults. */
 import { describe, expect, it } from 'vitest';
 import { actionsOf, changesOf, type Done, did, planOf, STARTED, smallCib } from '../small-cib.ts';
 

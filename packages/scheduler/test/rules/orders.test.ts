@@ -1,4 +1,4 @@
-/** Which action waits for which, where the two are of different resources. */
+/** Tests the ordering between actions of different resources. */
 import { describe, expect, it } from 'vitest';
 import { actionsOf, changesOf, type Done, did, PROBED, planOf, STARTED, smallCib } from '../small-cib.ts';
 
@@ -12,7 +12,7 @@ const dummy = (id: string, meta: Readonly<Record<string, string>> = {}): string 
 const on = (...ids: readonly string[]): string => ids.map((id) => did(id, [PROBED, STARTED])).join('');
 const off = (...ids: readonly string[]): string => ids.map((id) => did(id, [PROBED])).join('');
 
-/** What the action waits for, over any number of steps. */
+/** Returns all direct and indirect predecessors of the action. */
 function beforeOf(cib: string, action: string): readonly string[] {
   const { edges } = planOf(cib).graph;
   const found = new Set([action]);

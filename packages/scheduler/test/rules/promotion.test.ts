@@ -1,4 +1,4 @@
-/** Who is promoted: what colocations by role, priorities and missing quorum mean for it. */
+/** Tests how role colocations, priorities and loss of quorum affect promotion. */
 import { describe, expect, it } from 'vitest';
 import { changesOf, type Done, did, PROBED, planOf, type SmallCib, STARTED, smallCib } from '../small-cib.ts';
 
@@ -200,7 +200,7 @@ it('of two promoted instances that are not managed, the one with the higher scor
     resources: `<clone id="c"><primitive id="a" ${STATEFUL}>
       <operations><op id="m" name="monitor" interval="10s" role="Promoted"/></operations></primitive></clone>`,
     defaults: { promotable: 'true' },
-    // Without a fence device nothing is managed.
+    // With fencing enabled and no fence device, all resources are unmanaged.
     options: { 'stonith-enabled': 'true' },
     history: { n1: history, n2: history },
     transient: { n2: { 'master-a': '100' } },

@@ -1,4 +1,4 @@
-/** Which recurring operations a plan begins, keeps and cancels. */
+/** Tests which recurring operations a plan starts, keeps and cancels. */
 import { describe, expect, it } from 'vitest';
 import { actionsOf, type Done, did, PROBED, planOf, STARTED, smallCib } from '../small-cib.ts';
 

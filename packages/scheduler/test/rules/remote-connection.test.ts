@@ -1,4 +1,4 @@
-/** What happens on a remote or guest node while its connection is restarted, unmanaged, or about to end. */
+/** Tests resources on a remote or guest node whose connection is restarting, unmanaged or stopping. */
 import { describe, expect, it } from 'vitest';
 import { changesOf, did, PROBED, planOf, STARTED, smallCib } from '../small-cib.ts';
 
@@ -126,7 +126,7 @@ it('a node that only a resource makes has its kind alone as a built-in attribute
   expect(placed('#kind', 'remote', '')).toEqual(['Start web n1']);
   expect(placed('#uname', 'far', '')).toEqual(['Start web far']);
   expect(placed('#uname', 'far', seen)).toEqual(['Start web n1']);
-  // Without fencing its status is read once its connection is up.
+  // With fencing disabled, the status of a remote node is read only once its connection is up.
   expect(placed('#uname', 'far', seen, PROBED)).toEqual(['Start far n1', 'Start web far']);
 });
 

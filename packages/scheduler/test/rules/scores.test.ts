@@ -1,4 +1,4 @@
-/** What stickiness, failures and colocations add to the scores of nodes. */
+/** Tests how stickiness, failures and colocations contribute to node scores. */
 import { describe, expect, it } from 'vitest';
 import { changesOf, did, PROBED, STARTED, smallCib } from '../small-cib.ts';
 

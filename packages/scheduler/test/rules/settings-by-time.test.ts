@@ -1,4 +1,4 @@
-/** Settings that hold at some times alone: what they lead to while they hold, and when the cluster is looked at anew for them. */
+/** Tests settings with time-based rules: their effect while the rule matches, and when the scheduler must run again. */
 import { expect, it } from 'vitest';
 import { type ClusterModel, readCib, schedule, why } from '../../src/index.ts';
 import { dummy, twoNodes } from '../models.ts';
@@ -28,7 +28,7 @@ const runsOn = (resource: string, node: string) => ({
   ],
 });
 
-/** It runs away from where it is preferred, and stays for its stickiness. */
+/** A cluster in which stickiness keeps `web` off its preferred node. */
 const away = (nowMs: number, more: Partial<ClusterModel>): ClusterModel =>
   twoNodes({
     nowMs,

@@ -1,4 +1,4 @@
-/** Where a resource is bound to that was active on a node when it was shut down. */
+/** Tests shutdown-lock, which locks a resource to the node where it was active when that node shut down. */
 import { expect, it } from 'vitest';
 import { readCib, schedule } from '../../src/index.ts';
 import { actionsOf, changesOf, did, NOW_SECONDS, PROBED, STARTED, smallCib } from '../small-cib.ts';

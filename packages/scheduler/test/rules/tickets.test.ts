@@ -1,4 +1,4 @@
-/** What the loss of a ticket means for what runs. */
+/** Tests how the loss of a ticket affects running resources. */
 import { expect, it } from 'vitest';
 import { changesOf, did, PROBED, STARTED, smallCib } from '../small-cib.ts';
 

@@ -1,4 +1,4 @@
-/** What an operation says that was given up before it ended. */
+/** Tests how the result of a timed-out operation is interpreted. */
 import { expect, it } from 'vitest';
 import { changesOf, did, PROBED, STARTED, smallCib } from '../small-cib.ts';
 

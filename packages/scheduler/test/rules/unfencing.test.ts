@@ -1,4 +1,4 @@
-/** When nodes are unfenced, and what comes before and after that. */
+/** Tests when nodes are unfenced and how unfencing is ordered relative to other actions. */
 import { describe, expect, it } from 'vitest';
 import { type ClusterModel, schedule, whyNot } from '../../src/index.ts';
 import { member, serviceOn, twoNodes } from '../models.ts';
