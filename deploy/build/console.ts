@@ -1,6 +1,6 @@
 /**
- * Builds the console's files, as they are served: `node deploy/build/console.ts [DIRECTORY [METAFILE]]`. Without a directory, where the sources of the
- * daemon look. The metafile says what the files are made of.
+ * Builds the static files of the web console: `node deploy/build/console.ts [DIRECTORY [METAFILE]]`. The default
+ * directory is the one that the daemon serves when it runs from source. METAFILE receives esbuild's list of inputs.
  */
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -9,10 +9,10 @@ import { build } from 'esbuild';
 import { editorSchema } from '../../packages/crm/src/configuration/index.ts';
 
 const PACKAGE = join(import.meta.dirname, '..', '..', 'packages', 'console');
-/** Smaller files travel as fast as they are. */
+/** Files below this size gain nothing from compression. */
 const COMPRESSED_FROM_BYTES = 500;
 
-/** Writes all files below `directory`, whose former content goes. Rejects where the sources have a mistake. */
+/** Replaces the contents of `directory` with the built console. Rejects if the sources do not compile. */
 export async function buildConsole(directory = join(PACKAGE, 'dist'), metafilePath?: string): Promise<void> {
   const assets = join(directory, 'assets');
   rmSync(directory, { recursive: true, force: true });
@@ -38,7 +38,7 @@ export async function buildConsole(directory = join(PACKAGE, 'dist'), metafilePa
   const [script = '', output] =
     Object.entries(metafile.outputs).find(([, { entryPoint }]) => entryPoint?.endsWith('main.tsx')) ?? [];
   const font = readdirSync(assets).find((name) => name.endsWith('.woff2')) ?? '';
-  // The browser would learn of them only from the script, and ask for them a round trip later.
+  // Preload the script's imports. Otherwise the browser discovers them in the script, one round trip later.
   const preloads = (output?.imports ?? [])
     .filter(({ kind }) => kind === 'import-statement')
     .map(({ path }) => `  <link rel="modulepreload" href="/assets/${basename(path)}" />\n  `);

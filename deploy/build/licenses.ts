@@ -1,10 +1,10 @@
 /**
- * Prints the licence of everything that is installed with Nyx and comes from others: the npm packages in its bundles, and those that are
- * laid beside them.
+ * Prints the licenses of all third-party code that is installed with Nyx: the npm packages in its bundles, and the
+ * packages installed next to the bundles.
  *
- *   node deploy/build/licenses.ts METAFILE.json... PACKAGE_DIRECTORY...
+ * Usage: `node deploy/build/licenses.ts METAFILE.json... PACKAGE_DIRECTORY...`
  *
- * METAFILE is what `esbuild --metafile` has written. Fails where a package names no licence.
+ * METAFILE is the output of `esbuild --metafile`. Fails if a package declares no license.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

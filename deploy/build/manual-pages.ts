@@ -1,7 +1,7 @@
 /**
- * Writes the manual pages of `nyxctl` and `nyxd`, from the same table and text as their help.
+ * Generates the man pages of `nyxctl` and `nyxd` from the same text as their `--help`.
  *
- *   node deploy/build/manual-pages.ts DIRECTORY
+ * Usage: `node deploy/build/manual-pages.ts DIRECTORY`
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,7 +11,7 @@ import { COMMANDS, type TableEntry } from '../../packages/cli/src/command-table.
 import { EXIT } from '../../packages/cli/src/exit-code.ts';
 import { DAEMON_USAGE } from '../../packages/daemon/src/command-line.ts';
 
-/** Text as roff takes it literally: see groff_char(7). A line must not begin with what would be a request. */
+/** Escapes text for roff (see groff_char(7)). A leading `.` or `'` would otherwise start a roff request. */
 const plain = (text: string): string =>
   text
     .replaceAll('\\', '\\e')

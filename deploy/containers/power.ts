@@ -1,9 +1,9 @@
 /**
- * The power switch of nodes in containers: the one program here that may talk to Docker.
+ * The fence device for nodes that run in containers. It is the only program with access to the Docker socket.
  *
- * It speaks that part of Docker's own protocol that the fence agent `fence_docker` needs, to whoever has the certificate of the cluster, and of the
- * containers named on its command line alone: whether they run, and to kill or start one. A node that is taken over by somebody can switch
- * its peers off, as with any power switch, and can do nothing else to this machine.
+ * It proxies the part of the Docker API that `fence_docker` needs (status, kill and start), only for clients with the
+ * cluster's certificate and only for the containers named on its command line. A compromised node can therefore power
+ * off its peers, as with any fence device, but can do nothing else to the Docker host.
  */
 import { readFileSync } from 'node:fs';
 import { type IncomingMessage, request } from 'node:http';
@@ -35,7 +35,7 @@ async function textOf(message: IncomingMessage): Promise<string> {
   return text;
 }
 
-/** Other containers are nobody's business. */
+/** Filters Docker's container list so that clients see only the cluster's containers. */
 const ownOf = (list: string): string =>
   JSON.stringify(
     (JSON.parse(list) as { readonly Names: readonly string[] }[]).filter((container) =>
@@ -44,7 +44,7 @@ const ownOf = (list: string): string =>
   );
 
 createServer(
-  // One certificate serves both sides: whoever has its key is of this cluster.
+  // Server and clients share one certificate. Any client that has its key is treated as a cluster node.
   { cert: certificate, key: readFileSync(`${SHARED}/power.key`), ca: certificate, requestCert: true },
   async ({ method = '', url = '' }, answer) => {
     if (!isAllowed(method, url)) {
@@ -62,5 +62,5 @@ createServer(
   },
 ).listen(PORT);
 
-// The first process of a container heeds no signal that it does not ask for.
+// PID 1 of a container ignores signals for which it has no handler.
 process.on('SIGTERM', () => process.exit(0));

@@ -1,4 +1,7 @@
-/** One lab in which the contenders take turns: each finds nodes as a fresh installation leaves them, and the same client watches. */
+/**
+ * The benchmark's test bed: one lab in which the products run in turn, each on freshly installed nodes and measured by
+ * the same client.
+ */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -15,24 +18,24 @@ import { accountOf, outageTimesOf, type TimePart } from './time-account.ts';
 
 const NODES = 2;
 const SERVICE_FILE = '/srv/service';
-/** Nothing runs on the nodes until a contender has its turn. */
+/** The nodes stay idle until a product's start script has been written to their disks. */
 const SERVICE = `sh -c 'if [ -e ${SERVICE_FILE} ]; then exec sh ${SERVICE_FILE}; fi; exec sleep infinity'`;
 const OUTAGE_DEADLINE_MS = 180_000;
 const JOURNAL_DEADLINE_MS = 20_000;
 const STEADY_MS = 1_000;
-/** Longer than any token or heartbeat needs to be missed. */
+/** How long a link stays cut: longer than the token or heartbeat timeout of every product. */
 const LINK_CUT_MS = 5_000;
 
 export interface Measurement {
   readonly httpOutageMs: number;
   readonly pingOutageMs: number;
-  /** What a failover of Nyx was spent on; empty of everything else. */
+  /** The phases of a Nyx failover. Empty for other events and products. */
   readonly parts: readonly TimePart[];
-  /** What was not as it must be, or null. */
+  /** A description of the safety check that failed, or null. */
   readonly fault: string | null;
 }
 
-/** What power control needs for an answer, whatever it is asked. */
+/** Response times of the normal and the slow fence device, for any request. */
 export interface PowerDevices {
   readonly usualMs: number;
   readonly slowMs: number;
@@ -63,7 +66,10 @@ export class Bed {
     return new Bed(await bringUp(directory, options), devices);
   }
 
-  /** Founds the contender's cluster on fresh nodes and measures it by each of `events`; `tell` hears each figure as it comes. */
+  /**
+   * Creates the contender's cluster on fresh nodes and measures each of `events`. Reports each measurement through the
+   * callback as soon as it is taken.
+   */
   async turn(
     contender: Contender,
     events: readonly EventName[],
@@ -113,7 +119,7 @@ export class Bed {
     if (moves) {
       await waitFor(`a page from ${other}`, OUTAGE_DEADLINE_MS, () => watch.firstPage(other, atMs));
     } else {
-      // Only what comes after these tells whether the service has suffered.
+      // Wait before measuring, because an outage caused by these events may begin only after a delay.
       await pause(event === 'link-cut' ? LINK_CUT_MS : STEADY_MS);
     }
     await watch.untilSteady(STEADY_MS, OUTAGE_DEADLINE_MS);
@@ -130,7 +136,7 @@ export class Bed {
     return { ...outage, parts: times ? accountOf(entries, times) : [], fault: takeover.fault };
   }
 
-  /** Lets the event happen to the `node` with the service; resolves with a time that lies in the outage, or before it. */
+  /** Triggers the event on `node`, which runs the service. Returns a timestamp before or during the outage. */
   async #strike(contender: Contender, running: Running, event: EventName, node: string): Promise<number> {
     switch (event) {
       case 'link-cut': {
@@ -138,7 +144,7 @@ export class Bed {
         return (await this.#lab.request({ command: 'fault', ...cut })).atMs;
       }
       case 'nginx-killed': {
-        // The workers would serve on without the first process.
+        // Kill the workers too: they would keep serving without their parent process.
         const kill = 'first=$(cat /run/nginx.pid) && date +%s%3N && kill -KILL "$first" $(pgrep -P "$first")';
         const { status, stdout, stderr } = await this.#lab.exec(node, ['sh', '-c', kill]);
         if (status !== 0) throw new Error(`nginx was not killed on ${node}: ${stderr}`);

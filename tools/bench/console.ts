@@ -1,7 +1,7 @@
 /**
- * `pnpm bench:console`: how fast the console is, over a real cluster and with a real browser. Prints one JSON line: the bytes of the first load, how long a
- * processor that is four times slower takes until the page is of use, how much later than `nyxctl events --follow` the page shows a failover,
- * and what open pages cost a node.
+ * `pnpm bench:console` measures the web console with a real cluster and a real browser. It prints one JSON line with
+ * the size of the first load, the time until the page is usable with the CPU slowed fourfold, how much later than
+ * `nyxctl events --follow` the page shows a failover, and the CPU that open pages use on a node.
  */
 import { once } from 'node:events';
 import { connect } from 'node:http2';
@@ -14,12 +14,15 @@ import { withOwnLab } from '../lab/ownership.ts';
 
 const SLOWER = 4;
 const LOADS = 7;
-/** By then a window or a page has done all that it does unasked. */
+/** Time for a new browser window or page to finish its startup work. */
 const SETTLED_MS = 2500;
 const PAGES = 50;
 const WATCHED_S = 40;
 
-/** Notes by the page's own clock when the frame with the sentence has been drawn. Asking from outside would take the time that is measured. */
+/**
+ * A page script that records when the status headline has been painted. It runs inside the page because polling from
+ * outside would distort the measurement.
+ */
 const STOPWATCH = `window.usable = new Promise((resolve) => {
   new MutationObserver((_, observer) => {
     if (!document.querySelector('.verdict h1')) return;
@@ -35,14 +38,17 @@ interface Load {
   readonly usableMs: number;
 }
 
-/** Has a browser that knows nothing but the session load the page, or `instead` of it: how much travels, and when the sentence stands there. */
+/**
+ * Loads the console (or the HTML in `instead`) in a signed-in browser with an empty cache. Returns the bytes
+ * transferred and the time until the status headline appears.
+ */
 async function firstLoad(visitor: Visitor, url: string, storageState: Storage, instead?: string): Promise<Load> {
   const context = await visitor.browse({ storageState });
   const page = await context.newPage();
   await page.addInitScript(STOPWATCH);
   if (instead !== undefined)
     await page.route(url, (route) => route.fulfill({ contentType: 'text/html', body: instead }));
-  // A new window is busy with itself at first.
+  // Let the new window finish starting, so that its startup is not measured.
   await delay(SETTLED_MS);
   await (await context.newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate: SLOWER });
   await page.goto(url, { waitUntil: 'commit' });
@@ -55,7 +61,10 @@ async function firstLoad(visitor: Visitor, url: string, storageState: Storage, i
   return { bytes, usableMs };
 }
 
-/** The most bytes of some first loads, and their times in order. In turn with them a page of one sentence, which is what the browser takes by itself. */
+/**
+ * Repeats the first load and returns the largest size and the sorted times. Alternates with a one-line page, which
+ * gives the browser's own overhead.
+ */
 async function firstLoads(visitor: Visitor, node: string) {
   const entered = (await visitor.enter(node)).context();
   const storage = await entered.storageState();
@@ -79,7 +88,7 @@ const shows = (page: Page, node: string): Promise<number> =>
     })`)
     .then(() => performance.now());
 
-/** How much later than the last step of the failover on the command line the page shows that the service runs again. */
+/** Returns how many milliseconds after `nyxctl events --follow` the console shows that a failover is complete. */
 async function behindEvents(session: ClusterSession, visitor: Visitor): Promise<number> {
   const active = await session.activeNode();
   const other = session.nodes.find((name) => name !== active) ?? '';
@@ -92,7 +101,7 @@ async function behindEvents(session: ClusterSession, visitor: Visitor): Promise<
       stdio: ['ignore', 'pipe', 'inherit'],
     },
   );
-  // The last entry of before shows that it follows: its start is no part of what is compared.
+  // Wait for the command to print the last old event, so that its startup time is not measured.
   if (follower.stdout) await once(follower.stdout, 'data');
   const told = new Promise<number>((resolve) => {
     follower.stdout?.on('data', (text) => {
@@ -103,12 +112,12 @@ async function behindEvents(session: ClusterSession, visitor: Visitor): Promise<
   await session.lab.kill(active);
   const behindMs = (await shown) - (await told);
   follower.kill();
-  // Not its streams: what was begun inside the node keeps them until the lab ends.
+  // Wait for `exit`, not `close`: the process inside the node keeps the streams open until the lab shuts down.
   await once(follower, 'exit');
   return behindMs;
 }
 
-/** The percent of a core that the manager and the ring of a node use for a while. */
+/** Samples the CPU use of a node's manager and ring processes, in percent of one core. */
 async function processorUse({ lab }: ClusterSession, node: string): Promise<{ manager: number; ring: number }> {
   const script =
     'm=$(pgrep -of "[n]yx-manager"); cut -d" " -f14,15 /proc/$m/stat /proc/$(cut -d" " -f4 /proc/$m/stat)/stat';
@@ -125,7 +134,10 @@ async function processorUse({ lab }: ClusterSession, node: string): Promise<{ ma
   return { manager, ring };
 }
 
-/** The same while pages are open: each is a connection of its own with the stream that the first screen lives on. */
+/**
+ * Samples CPU use while many console pages are open. Each page is simulated by one connection to the live status
+ * stream.
+ */
 async function useWithPages(session: ClusterSession, visitor: Visitor, node: string) {
   const { token } = await session.lab.api(node).createToken('pages', 'read');
   const url = await visitor.urlOf(node);

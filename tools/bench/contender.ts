@@ -1,15 +1,17 @@
-/** What is measured, and what happens to it: the same of Nyx and of those beside it. */
+/**
+ * The interface that the benchmark uses for Nyx and for the products it is compared with, and the events it measures.
+ */
 import type { ClusterSession } from '../lab/cluster-session.ts';
 import type { Lab } from '../lab/lab-client.ts';
 import type { WatchSession } from '../lab/watch-session.ts';
 
-/** In the order in which they happen to a cluster: what costs it a node comes last. */
+/** The events in the order they are run. Events that power off a node come last. */
 export const EVENTS = ['link-cut', 'nginx-killed', 'switchover', 'failover', 'failover-slow-device'] as const;
 export type EventName = (typeof EVENTS)[number];
 
 export type System = 'nyx' | 'keepalived' | 'pacemaker';
 
-/** A cluster that runs in the lab, and the client that watches its service. */
+/** A cluster running in the lab, and the client that monitors its service. */
 export interface Running {
   readonly lab: Lab;
   readonly watch: WatchSession;
@@ -17,21 +19,21 @@ export interface Running {
 }
 
 export interface Contender {
-  /** What `--only` and the JSON line call it. */
+  /** The name used in `--only` and in the JSON output. */
   readonly name: string;
   readonly system: System;
-  /** What it can be measured by. */
+  /** The events that apply to this product. */
   readonly events: readonly EventName[];
-  /** The command that each node's init keeps running. */
+  /** The command that init keeps running on each node. */
   readonly service: readonly string[];
-  /** The text of /etc/nyx/nyx.yaml, where it reads one. */
+  /** The contents of /etc/nyx/nyx.yaml, if the product reads that file. */
   readonly configuration?: string;
-  /** Resolves once all nodes belong to the cluster, the service runs and nothing is left to do. */
+  /** Resolves once all nodes have joined, the service is running and the cluster is idle. */
   settle(running: Running): Promise<void>;
-  /** Asks the cluster to move the service off a node that lives. */
+  /** Asks the cluster to move the service away from a healthy node. */
   moveOff(running: Running, node: string): Promise<void>;
-  /** Undoes what `event` has left behind on `node`, apart from its power and the network. */
+  /** Reverts the effects of `event` on `node`. The caller restores power and the network. */
   mend(running: Running, event: EventName, node: string): Promise<void>;
-  /** Where the cluster has a journal that tells every step: how to read that. */
+  /** Returns a session for reading the event log, if the product has one. */
   session?(running: Running): ClusterSession;
 }

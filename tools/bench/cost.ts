@@ -1,8 +1,10 @@
 /**
- * `pnpm bench:cost [--resources N,...] [--seconds S]`: what Nyx costs a node as it is installed. For each number of resources, all on one node: processor
- * and memory while nothing happens, the processor time of `nyxctl status`, and how long the other node needs to start them all after a power cut.
+ * `pnpm bench:cost [--resources N,...] [--seconds S]` measures the overhead of an installed Nyx on a node. For each
+ * number of resources, all on one node, it reports idle CPU and memory, the CPU time of `nyxctl status`, and how long
+ * the other node takes to start all resources after a power failure.
  *
- * Prints one JSON object for each. Processor times hold on a busy machine too, roughly; the times of the takeover need a quiet one.
+ * Prints one JSON object per resource count. CPU times are roughly valid on a busy machine too; failover times need an
+ * idle machine.
  */
 import { loadavg } from 'node:os';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -16,9 +18,9 @@ import { requirePackages } from '../lab/packages.ts';
 
 const [ACTIVE, STANDBY] = ['nyx-primary', 'nyx-secondary'];
 const NODES = { nodes: 2, fencingTakesSeconds: 0 };
-/** By then the processes have warmed their code up and given back what their start needed. */
+/** Time for the daemons to warm up the JIT compiler and release the memory they used at startup. */
 const CALM_MS = 45_000;
-/** A status of many resources is work for the node that is being measured. */
+/** Poll rarely, because a status request with many resources adds load to the node being measured. */
 const LOOK_EVERY_MS = 3_000;
 const STATUS_CALLS = 10;
 /** The unit of the times in `/proc/PID/stat`. */
@@ -45,7 +47,7 @@ async function outputOn({ lab }: ClusterSession, node: string, script: string): 
   return stdout;
 }
 
-/** What a daemon has used so far: processor time of its own and of its ended children, and memory. */
+/** Returns a daemon's memory use, and the CPU time used so far by the daemon and by its exited children. */
 async function usageOf(session: ClusterSession, node: string, program: 'nyxd' | 'nyx-manager') {
   const text = await outputOn(session, node, `cd /proc/$(pgrep -of '${program}[.]js'); cat stat smaps_rollup`);
   const fields = text.slice(text.indexOf(') ') + 2).split(' ');
@@ -91,7 +93,7 @@ async function takeoverOf(session: ClusterSession, count: number) {
   return {
     firstStartMs: Math.min(...timesMs),
     allStartedMs: Math.max(...timesMs),
-    // Both with the first monitor of each resource.
+    // Both CPU times include the first monitor operation of each resource.
     managerProcessorMs: after.ownMs - before.ownMs,
     agentsProcessorMs: after.childrenMs - before.childrenMs,
   };

@@ -1,16 +1,16 @@
 /**
- * Draws one failover for the README: the pages that a client got, and beneath them what the time without any was spent on. The
- * result is an SVG with the colours of a light or a dark page. Pure.
+ * Draws one failover as an SVG for the documentation, in a light or dark theme: the HTTP responses that a client
+ * received and, below them, the phases of the outage. Does no I/O.
  */
 
 import type { PageAnswer } from '../lab/outage.ts';
 import type { TimePart } from './time-account.ts';
 
 export interface DrawnFailover {
-  /** The power of this node was cut. */
+  /** The node that lost power. */
   readonly deadNode: string;
   readonly newNode: string;
-  /** The page from which the parts count, and the first one of the other node; milliseconds since the epoch. */
+  /** Times of the last HTTP response before the outage and the first one after it, in milliseconds since the epoch. */
   readonly lastPageMs: number;
   readonly firstPageMs: number;
   readonly pages: readonly PageAnswer[];
@@ -26,7 +26,7 @@ const COLOURS = {
 
 const WIDTH = 860;
 const LABELS_WIDTH = 190;
-/** Room for the figure behind the longest bar. */
+/** Space for the duration label to the right of the longest bar. */
 const RIGHT_MARGIN = 70;
 const ROW_HEIGHT = 24;
 const PAGES_Y = 44;
@@ -44,7 +44,7 @@ function textAt(x: number, y: number, colour: string, text: string, anchor: 'sta
 export function drawFailover(failover: DrawnFailover, page: PageColours): string {
   const colours = COLOURS[page];
   const outageMs = failover.firstPageMs - failover.lastPageMs;
-  // A little of the time before and after shows that there were pages.
+  // Include a margin before and after the outage, so that some responses are visible on both sides.
   const marginMs = outageMs / 10;
   const scale = (WIDTH - LABELS_WIDTH - RIGHT_MARGIN) / (outageMs + 2 * marginMs);
   const xOf = (ms: number): number => LABELS_WIDTH + (ms + marginMs) * scale;

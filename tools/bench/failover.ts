@@ -1,6 +1,6 @@
 /**
- * `pnpm bench:failover`: how long a service is away when something happens to its node, measured by a client, for Nyx and
- * for others in turns, so that a noisy minute hits all of them.
+ * `pnpm bench:failover` measures service downtime, as seen by a client, after various faults. Nyx and the other
+ * products run in alternation, so that background load affects all of them alike.
  */
 import { isNyxError, NyxError } from '@nyx/foundation';
 import { withOwnLab } from '../lab/ownership.ts';
@@ -12,7 +12,10 @@ import { reportLines, summaryOf } from './report.ts';
 
 const EXIT = { done: 0, failed: 1, usage: 2, unavailable: 3 } as const;
 
-/** Only root can install other cluster managers, and give their nodes the users that they run as. */
+/**
+ * Returns the contenders that this user can run. Other cluster managers need root, for installation and for their
+ * system users.
+ */
 function possible(contenders: readonly Contender[]): readonly Contender[] {
   if (process.getuid?.() === 0) return contenders;
   const own = contenders.filter(({ system }) => system === 'nyx');

@@ -1,6 +1,7 @@
 /**
- * `pnpm bench:faults [NAME...]`: what is harder to judge than a power cut, each on the node with the service. Prints how long the service was away and
- * who was switched off. The exit status is 1 where the address was on two nodes, or something was started before the isolation.
+ * `pnpm bench:faults [NAME...]` injects faults that are harder to detect than a power failure into the active node. It
+ * prints the downtime and which node was fenced. Exits with 1 if two nodes had the service address at once, or if a
+ * resource was started before fencing finished.
  */
 import { loadavg } from 'node:os';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -28,7 +29,7 @@ const freeze: Strike = (lab, node) => lab.request({ command: 'pause', node });
 
 const FAULTS: Readonly<Record<string, Strike>> = {
   frozen: freeze,
-  // The first child of the node's init is the ring, and the ring's is the manager.
+  // The oldest child of the node's init is the ring process, and the manager is a child of the ring.
   hanging: (lab, node) => lab.exec(node, ['sh', '-c', 'ring=$(pgrep -o -P 1); kill -STOP $ring $(pgrep -P $ring)']),
   panicked: (lab, node, other) => Promise.all([freeze(lab, node, other), mute(lab, node, NETWORKS)]),
   'mute-on-links': (lab, node) => mute(lab, node, LINKS),
@@ -50,7 +51,10 @@ const FAULTS: Readonly<Record<string, Strike>> = {
   },
 };
 
-/** Strikes, waits until one node serves alone, and prints what came of it. Resolves with whether that was safe. */
+/**
+ * Injects the fault, waits until the surviving node serves, and prints the result. Returns true if the failover was
+ * safe.
+ */
 async function measure(session: ClusterSession, name: string, strike: Strike): Promise<boolean> {
   const { lab, watch, nodes } = session;
   await lab.request({ command: 'power-answers', afterMs: DEVICE_MS });

@@ -1,6 +1,6 @@
 /**
- * keepalived as a contender: VRRP moves the address, nginx and its page are there on both nodes, and nobody is fenced. The ring's
- * links are nothing to it.
+ * Benchmark setup for keepalived. VRRP moves only the address: nginx runs on both nodes, there is no fencing, and the
+ * cluster links are not used.
  */
 import { waitFor } from '../lab/deadline.ts';
 import { SERVICE_ADDRESS } from '../lab/topology.ts';
@@ -9,7 +9,10 @@ import type { Contender, Running } from './contender.ts';
 const SETTLE_DEADLINE_MS = 120_000;
 const STATE_FILE = '/run/vrrp-state';
 
-/** Both nodes are equal, so that the service stays where it is; nginx is looked at as often as keepalived can. */
+/**
+ * Returns keepalived.conf. Both nodes have the same priority, so the service does not fail back. nginx is checked at
+ * the shortest interval that keepalived allows.
+ */
 const configurationOf = (advertisementS: number): string => `global_defs {
   vrrp_version ${Number.isInteger(advertisementS) ? 2 : 3}
   script_user root
@@ -66,7 +69,7 @@ const keepalivedWith = (advertisementS: number): Contender => ({
       return states.includes('BACKUP') && states.filter((state) => state !== 'BACKUP' && state !== '').length === 1;
     });
   },
-  // It takes leave of the other one, as where its host is shut down; its init starts it again.
+  // On SIGTERM keepalived hands over the address, as it does at host shutdown. Init then restarts keepalived.
   moveOff: async ({ lab }, node) =>
     void (await lab.exec(node, ['sh', '-c', 'kill -TERM "$(cat /run/keepalived.pid)"'])),
   async mend({ lab }, event, node) {

@@ -1,4 +1,4 @@
-/** Lets the contenders take turns in one lab, and keeps every figure. */
+/** Runs the benchmarked products in alternation in one lab, and collects every measurement. */
 import { loadavg } from 'node:os';
 import type { LabDirectory } from '../lab/lab-directory.ts';
 import { Bed, type Measurement } from './bed.ts';
@@ -10,11 +10,11 @@ export interface Figure extends Measurement {
   readonly system: System;
   readonly event: EventName;
   readonly run: number;
-  /** How many processes wanted to run on this machine in the minute before. */
+  /** The one-minute load average of this machine at the time of the measurement. */
   readonly load: number;
 }
 
-/** A turn that was not finished, and why: the figures up to then count. */
+/** A run that was aborted, with the reason. Measurements taken before the abort still count. */
 export interface BrokenTurn {
   readonly contender: string;
   readonly system: System;
@@ -37,7 +37,7 @@ export async function measureInTurns(
   const untilMs = performance.now() + options.minutes * 60_000;
   const bed = await Bed.begin(directory, options.devices);
   for (let run = 1; run <= options.runs; run += 1) {
-    // There and back, so that a load that grows or falls is fair to all.
+    // Reverse the order on every other run, so that a rising or falling load affects all products alike.
     for (const contender of run % 2 === 1 ? options.contenders : options.contenders.toReversed()) {
       if (run > 1 && performance.now() > untilMs) return { figures, broken };
       const { name, system } = contender;

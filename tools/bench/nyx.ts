@@ -1,4 +1,7 @@
-/** Nyx as a contender: the lab's own cluster, with each timing profile, and with the agents' scripts where others are built in. */
+/**
+ * Benchmark setups for Nyx: the lab's default cluster with each timing profile, once with built-in agents and once with
+ * the OCF scripts.
+ */
 import { clusterConfiguration } from '../lab/cluster-files.ts';
 import { ClusterSession } from '../lab/cluster-session.ts';
 import { type Contender, EVENTS, type Running } from './contender.ts';
@@ -7,7 +10,7 @@ const SETTLE_DEADLINE_MS = 300_000;
 
 const sessionOf = ({ lab, watch, nodes }: Running): ClusterSession => new ClusterSession(lab, watch, nodes);
 
-/** The REST API of a node that answers, which is cheaper than a command that starts on the nodes. */
+/** Returns a REST client for a responding node. This adds less load than starting `nyxctl` on a node. */
 async function anyApi(running: Running) {
   const status = await sessionOf(running).status();
   return running.lab.api(status?.seenBy ?? running.nodes[0] ?? '');

@@ -1,4 +1,4 @@
-/** The command line of `pnpm bench:failover`: what is allowed, and what `--help` says. */
+/** Option parsing and help text for `pnpm bench:failover`. */
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { NyxError } from '@nyx/foundation';
@@ -45,7 +45,7 @@ export interface BenchOptions {
   readonly minutes: number;
   readonly contenders: readonly Contender[];
   readonly devices: PowerDevices;
-  /** What happens to each contender, as far as it can be measured by that. */
+  /** The events to measure. Each product runs only those that apply to it. */
   readonly events: readonly EventName[];
   readonly strict: boolean;
   readonly json: boolean;
@@ -60,7 +60,7 @@ function wholeNumber(name: string, text: string | undefined, unless: number, min
   throw usage(`--${name} must be a whole number from ${min} to ${max}, not ${text}`);
 }
 
-/** Those that `only` names, by their own name or their system's, in the order of `all`. */
+/** Returns the contenders that `only` selects by name or by product, in the order of `all`. */
 function chosen(all: readonly Contender[], only: string | undefined): readonly Contender[] {
   if (only === undefined) return all;
   const names = only.split(',');
@@ -69,7 +69,10 @@ function chosen(all: readonly Contender[], only: string | undefined): readonly C
   return all.filter(({ name, system }) => names.includes(name) || names.includes(system));
 }
 
-/** With a device that takes as long as it is told to, there is no slow one beside the usual one. */
+/**
+ * Returns the selected events. With `--fencing-takes` there is only one fence device, so `failover-slow-device` is
+ * dropped.
+ */
 function chosenEvents(named: string | undefined, hasOneDevice: boolean): readonly EventName[] {
   const names = named?.split(',') ?? EVENTS;
   const unknown = names.find((name) => !EVENTS.some((event) => event === name));
@@ -79,7 +82,7 @@ function chosenEvents(named: string | undefined, hasOneDevice: boolean): readonl
   return found;
 }
 
-/** Throws NYX_LAB_USAGE, which says what is allowed. */
+/** Parses the arguments. Throws NYX_LAB_USAGE if they are invalid. */
 export function parseOptions(words: readonly string[]): BenchOptions | 'help' {
   const options = {
     runs: { type: 'string' },

@@ -1,4 +1,4 @@
-/** Corosync and Pacemaker as a contender: the lab's group, its monitors and its power control. */
+/** Benchmark setup for Corosync and Pacemaker, with the same resource group, monitors and fence device as Nyx. */
 import { waitFor } from '../lab/deadline.ts';
 import { BEGIN_COROSYNC, type PacemakerOptions, pacemakerFiles } from '../lab/pacemaker.ts';
 import { type Contender, EVENTS, type Running } from './contender.ts';
@@ -9,7 +9,7 @@ const SERVICE = `${BEGIN_COROSYNC}
 exec pacemakerd >/var/log/pacemaker/output 2>&1
 `;
 
-/** Every node is online and every resource started, as one of the nodes sees it. */
+/** True if the first node reports all nodes online and all resources started. */
 async function isServing({ lab, nodes }: Running): Promise<boolean> {
   const { status, stdout } = await lab.exec(nodes[0] ?? '', ['crm_mon', '--one-shot', '--output-as', 'xml']);
   if (status !== 0) return false;
@@ -17,7 +17,7 @@ async function isServing({ lab, nodes }: Running): Promise<boolean> {
   const started = stdout.match(/<resource id="[^"]*"[^>]* role="Started" active="true"[^>]* failed="false"/g) ?? [];
   return online.length === nodes.length && started.length === nodes.length + GROUP_SIZE;
 }
-/** The file system, the address and nginx; with them there is a fence device for each node. */
+/** The group has a file system, an address and nginx. Pacemaker also lists one fence device per node as a resource. */
 const GROUP_SIZE = 3;
 
 const standby = (node: string, value: readonly string[]): readonly string[] => [
@@ -46,7 +46,7 @@ const pacemakerWith = (name: string, options: Pick<PacemakerOptions, 'tokenMs'>)
   };
 };
 
-/** The one that everybody else is compared with. */
+/** The name of the baseline that all other results are compared with. */
 export const PACEMAKER_DEFAULT = 'pacemaker-default';
 
 export const PACEMAKER: readonly Contender[] = [

@@ -1,25 +1,28 @@
-/** What the figures of all turns say, for programs and for people. Pure. */
+/** Summarizes the measurements of all benchmark runs, as data and as text. Does no I/O. */
 import { EVENTS, type EventName } from './contender.ts';
 import type { BrokenTurn, Figure, Figures } from './measure.ts';
 import { PACEMAKER_DEFAULT } from './pacemaker.ts';
 import { type Spread, spreadOf } from './statistics.ts';
 import type { TimePart } from './time-account.ts';
 
-/** One contender and one event, over all turns. */
+/** The result for one product and one event, over all runs. */
 export interface Result {
   readonly contender: string;
   readonly event: EventName;
   readonly httpOutageMs: Spread;
   readonly pingOutageMs: Spread;
-  /** How many times as long Pacemaker with its defaults takes, by the medians; null where that was not measured, or nobody is away. */
+  /**
+   * The median outage of Pacemaker with default settings, divided by this product's. Null if Pacemaker was not measured
+   * or the event causes no outage.
+   */
   readonly pacemakerTakesTimes: number | null;
-  /** What the outage in the middle was spent on; empty for all but failovers of Nyx. */
+  /** The phases of the median outage. Empty except for failovers of Nyx. */
   readonly parts: readonly TimePart[];
-  /** The load of the machine meanwhile: a comparison is worth as much as the two loads are alike. */
+  /** The machine's load average during the runs. Two results are comparable only if their loads are similar. */
   readonly load: Spread;
 }
 
-/** What Nyx promises, and the median that was measured. */
+/** A downtime target for Nyx, with the measured median. */
 export interface PromisedTime {
   readonly contender: string;
   readonly event: EventName;
@@ -35,21 +38,21 @@ export interface Summary {
   readonly load: Spread;
   readonly figures: readonly Figure[];
   readonly broken: readonly BrokenTurn[];
-  /** Whether every takeover of Nyx was as it must be. */
+  /** True if every Nyx run finished and passed its safety checks. */
   readonly ok: boolean;
 }
 
 type Promised = Pick<PromisedTime, 'contender' | 'event' | 'promisedMs' | 'where'>;
 
 const QUIET = 'on a quiet machine';
-/** With power control that answers in 20 ms. */
+/** Downtime targets with a fence device that responds in 20 ms. */
 const ON_A_QUIET_MACHINE: readonly Promised[] = [
   { contender: 'nyx-default', event: 'failover', promisedMs: 500, where: QUIET },
   { contender: 'nyx-fast', event: 'failover', promisedMs: 250, where: QUIET },
   { contender: 'nyx-default', event: 'switchover', promisedMs: 250, where: QUIET },
   { contender: 'nyx-default', event: 'nginx-killed', promisedMs: 250, where: QUIET },
 ];
-/** However busy the machine is, a failover takes at most this part of what it takes Pacemaker with its defaults. */
+/** Target at any load: a Nyx failover takes at most this fraction of the time of Pacemaker with default settings. */
 const PART_OF_PACEMAKER = 1 / 10;
 
 function resultOf(contender: string, event: EventName, figures: readonly Figure[]): Result | null {
@@ -71,7 +74,7 @@ function resultOf(contender: string, event: EventName, figures: readonly Figure[
 
 type MedianOf = (contender: string, event: EventName) => number | null;
 
-/** Every promise for which there is a figure. */
+/** Returns the targets for which a measurement exists. */
 function promisesOf(medianOf: MedianOf): readonly PromisedTime[] {
   const pacemakerMs = medianOf(PACEMAKER_DEFAULT, 'failover');
   const beside: readonly Promised[] =
@@ -91,7 +94,7 @@ function promisesOf(medianOf: MedianOf): readonly PromisedTime[] {
   });
 }
 
-/** `figures` holds at least one turn's. */
+/** Summarizes the measurements. `figures` must contain at least one run. */
 export function summaryOf({ figures, broken }: Figures): Summary {
   const contenders = [...new Set(figures.map(({ contender }) => contender))];
   const found = contenders.flatMap((contender) => EVENTS.flatMap((event) => resultOf(contender, event, figures) ?? []));
@@ -99,7 +102,8 @@ export function summaryOf({ figures, broken }: Figures): Summary {
     found.find((result) => result.contender === contender && result.event === event)?.httpOutageMs.median ?? null;
   const results = found.map((result) => {
     const { median } = result.httpOutageMs;
-    // Nobody's service goes away with one link: what is left are moments in which the client had no processor.
+    // Losing one link causes no outage in any product. The measured gaps are only scheduling delays of the client, so a
+    // ratio would be meaningless.
     const pacemakerMs = result.event === 'link-cut' ? null : medianOf(PACEMAKER_DEFAULT, result.event);
     return {
       ...result,
@@ -133,8 +137,8 @@ function cellOf({ httpOutageMs: { min, median, max }, pacemakerTakesTimes }: Res
 }
 
 /**
- * The table, its first line the headings: a row for each contender, a column for each event that was measured, and the load of the
- * machine at the turns of each.
+ * Returns the results table, headings first: one row per product, one column per measured event, and a last column with
+ * the machine's load during that product's runs.
  */
 export function tableOf({ results }: Pick<Summary, 'results'>, writeCell = cellOf): readonly (readonly string[])[] {
   const events = EVENTS.filter((event) => results.some((result) => result.event === event));

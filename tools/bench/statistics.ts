@@ -1,11 +1,14 @@
-/** Minimum, median and maximum of a measurement. Pure. */
+/** Minimum, median and maximum of a series of measurements. */
 export interface Spread {
   readonly min: number;
   readonly median: number;
   readonly max: number;
 }
 
-/** Of an even number of values the median is the mean of the two in the middle. `values` is not empty. */
+/**
+ * Returns the spread of `values`, which must not be empty. For an even count, the median is the rounded mean of the two
+ * middle values.
+ */
 export function spreadOf(values: readonly number[]): Spread {
   const ordered = values.toSorted((one, other) => one - other);
   const at = (index: number): number => ordered[index] ?? Number.NaN;

@@ -7,7 +7,7 @@ const CUT_MS = 1_000_000;
 
 type Told = readonly [atMs: number, kind: JournalEntry['kind'], resource?: string | null, data?: JournalEntry['data']];
 
-/** A journal of what happened so many milliseconds after the power cut; what is about no resource is about the dead node. */
+/** Builds an event log from times relative to the power failure. Events without a resource refer to the failed node. */
 const journalOf = (told: readonly Told[]): readonly JournalEntry[] =>
   told.map(([atMs, kind, resource = null, data = {}], index) => ({
     seq: index + 1,

@@ -1,5 +1,5 @@
 /**
- * What the time of one failover of Nyx was spent on, out of the cluster's journal and the client's pages. Pure.
+ * Splits the outage of one Nyx failover into phases, using the event log and the client's HTTP responses. Does no I/O.
  */
 import type { JournalEntry } from '@nyx/crm/contract';
 import { PAGE_RESOURCE } from '../lab/cluster-session.ts';
@@ -7,20 +7,23 @@ import type { PageAnswer } from '../lab/outage.ts';
 
 export interface TimePart {
   readonly name: string;
-  /** When it began, counted from the last page before the outage; null for what lies between the others. */
+  /** Start of the phase, relative to the last response before the outage. Null for the time between phases. */
   readonly fromMs: number | null;
   readonly ms: number;
 }
 
-/** One outage, in milliseconds since the epoch. */
+/** The start and end of one outage, in milliseconds since the epoch. */
 export interface OutageTimes {
   readonly deadNode: string;
   readonly lastPageMs: number;
-  /** The first page that another node served. */
+  /** Time of the first HTTP response from another node. */
   readonly firstPageMs: number;
 }
 
-/** The outage that the client's `pages` show of a node whose power was cut; null while no other node has served one. */
+/**
+ * Finds the outage after `deadNode` lost power in the client's responses. Returns null until another node has
+ * responded.
+ */
 export function outageTimesOf(pages: readonly PageAnswer[], deadNode: string, powerCutMs: number): OutageTimes | null {
   const ordered = pages.toSorted((one, other) => one.atMs - other.atMs);
   const first = ordered.findIndex(({ atMs, node }) => atMs > powerCutMs && node !== deadNode);
@@ -34,14 +37,14 @@ interface Step {
   readonly toMs: number;
 }
 
-/** What no step covers: plans, messages between the nodes, and the processes that had to wait for a processor. */
+/** The label for time outside all phases: scheduling, messages between nodes, and waiting for a CPU. */
 export const NOT_EXPLAINED = 'between these steps';
 
 const timeOf = (entry: JournalEntry): number => Date.parse(entry.at);
 
 /**
- * The starts of resources on other nodes than the dead one that had ended when the first page came, or were under way. What is started
- * after the web server, no page waits for.
+ * Returns the resource starts on surviving nodes that began before the first HTTP response. Starts after the web
+ * server's are left out, because they do not delay the response.
  */
 function startsOf(entries: readonly JournalEntry[], { deadNode, firstPageMs }: OutageTimes): readonly Step[] {
   const ofStart = entries.filter(({ node, data }) => node !== deadNode && data.operation === 'start');
@@ -64,18 +67,23 @@ const OF_LOSS: readonly JournalEntry['kind'][] = [
   'fencing-succeeded',
 ];
 
-/** Until anybody noticed, from there to the fence agent, and the agent itself. */
+/**
+ * Returns the phases up to the end of fencing: failure detection, the wait before the fence agent starts, and the
+ * agent's run.
+ */
 function isolationOf(entries: readonly JournalEntry[], { deadNode, lastPageMs }: OutageTimes): readonly Step[] {
   const ofLoss = entries.filter(({ kind, node }) => node === deadNode && OF_LOSS.includes(kind));
   const find = (wanted: JournalEntry['kind']) => ofLoss.find(({ kind }) => kind === wanted);
   const [noticed, delayed, done] = [ofLoss[0], find('fencing-delayed'), find('fencing-succeeded')];
   if (!noticed || !done) return [];
   const started = find('fencing-started');
-  // What the device says of the power may be the isolation already: an agent that is started after that, nobody waits for.
+  // A power query that reports "off" already completes the fencing. A fence agent started after that does not delay the
+  // failover.
   const beginMs = timeOf(started && started.seq < done.seq ? started : done);
-  // A delay that was cut short was ended by what the device said of the power.
+  // If the fencing delay ended early, a power query ended it, so the time counts as the query's.
   const wasHeldBack = delayed !== undefined && beginMs - timeOf(delayed) >= Number(delayed.data.delayMs);
-  // The device is asked before the node counts as lost, and the journal tells only how long it took.
+  // The power query is sent before the node is declared lost. The event log has only its duration, so derive its start
+  // time.
   const askedMs = done.data.action === 'status' ? beginMs - Math.round(Number(done.data.agentMs)) : beginMs;
   const noticedMs = Math.min(timeOf(noticed), askedMs);
   return [
@@ -86,8 +94,8 @@ function isolationOf(entries: readonly JournalEntry[], { deadNode, lastPageMs }:
 }
 
 /**
- * The parts of the outage, in the order in which they began; together they are exactly as long as it. Time that two steps share
- * counts for the one that began first.
+ * Returns the phases of the outage in start order. Their durations add up to exactly the outage. Where two phases
+ * overlap, the time counts toward the earlier one.
  */
 export function accountOf(entries: readonly JournalEntry[], times: OutageTimes): readonly TimePart[] {
   const { lastPageMs, firstPageMs } = times;

@@ -1,7 +1,7 @@
 /**
- * `pnpm demo`: one command shows a failover. Brings up two nodes and a client, lets the active node lose its
- * power, brings it back, moves the service by hand, and hands over the keys. Leaves nothing behind but
- * installed packages.
+ * `pnpm demo` demonstrates a failover. It starts two nodes and a client, cuts the power of the active node, boots it
+ * again, moves the service with standby, and then accepts keyboard commands. On exit it removes everything except the
+ * packages it installed.
  */
 import { isNyxError, NyxError } from '@nyx/foundation';
 import { ClusterSession } from '../lab/cluster-session.ts';
@@ -102,5 +102,5 @@ async function main(words: readonly string[]): Promise<number> {
 }
 
 const status = await main(process.argv.slice(2));
-// Watches and timers of an unfinished story must not hold the process.
+// Exit explicitly: if the demo was interrupted, its watchers and timers would keep the process alive.
 process.exit(status);

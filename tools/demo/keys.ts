@@ -1,6 +1,6 @@
 /**
- * The keys that the demo hands over: each acts on the cluster, shows the command that it stands for, and
- * says in one sentence why the service went where it went.
+ * The interactive part of the demo. Each key acts on the cluster, shows the equivalent command, and explains in one
+ * sentence where the service runs afterward.
  */
 import type { StatusView } from '@nyx/crm/contract';
 import { isNyxError } from '@nyx/foundation';
@@ -13,7 +13,7 @@ const CHANGE_DEADLINE_MS = 60_000;
 const STEADY_MS = 500;
 const CTRL_C = '\x03';
 
-/** Serves keys until `q`. A key pressed while another is at work is ignored. */
+/** Handles key presses until `q`. Keys pressed while an action is running are ignored. */
 export async function serveKeys(session: ClusterSession, stage: Stage, keyboard: NodeJS.ReadStream): Promise<void> {
   const desk = new Desk(session, stage);
   stage.title('it is yours');
@@ -43,7 +43,7 @@ export async function serveKeys(session: ClusterSession, stage: Stage, keyboard:
   keyboard.pause();
 }
 
-/** How often the web server has failed, on all nodes together. */
+/** Returns the web server's fail count, summed over all nodes. */
 function failuresOf(status: StatusView | null): number {
   const counts = status?.resources.find(({ id }) => id === PAGE_RESOURCE)?.failCounts ?? {};
   return Object.values(counts).reduce((sum, count) => sum + count, 0);

@@ -1,6 +1,6 @@
 /**
- * The demo's live screen on a terminal: draws ten times a second what the cluster and the client say, and
- * reads keys. The terminal is left as it was found.
+ * The demo's full-screen terminal view. It redraws the cluster status and the client's responses ten times per second,
+ * and restores the terminal on exit.
  */
 import type { StatusView } from '@nyx/crm/contract';
 import type { ClusterSession } from '../lab/cluster-session.ts';
@@ -79,7 +79,7 @@ export class LiveScreen implements Stage {
 
   readonly #clear = (): void => void this.#terminal.write('\x1b[2J');
 
-  /** Asks the cluster and the lab; what does not answer is shown as it was last. */
+  /** Polls the cluster and the lab. If either does not respond, its last known state stays on the screen. */
   async #ask(): Promise<void> {
     const session = this.#session;
     if (!session || this.#closed) return;

@@ -1,4 +1,4 @@
-/** The colours of the demo: few, with one meaning each, and none where the terminal has none. */
+/** The demo's colors. Each has one meaning, and all are disabled on a terminal without color. */
 import picocolors from 'picocolors';
 
 export interface Palette {
@@ -9,7 +9,7 @@ export interface Palette {
   readonly warn: (text: string) => string;
   readonly bad: (text: string) => string;
   readonly accent: (text: string) => string;
-  /** The colour of the node at `index`, the same everywhere. */
+  /** Applies the color of the node at `index`. A node has the same color throughout the screen. */
   readonly node: (text: string, index: number) => string;
 }
 

@@ -1,10 +1,10 @@
 /**
- * Why a resource is where it is now, in one sentence, from the journal: every entry there names its cause.
- * Pure.
+ * Explains in one sentence why a resource runs on its current node, by following the causes in the event log. Does no
+ * I/O.
  */
 import type { JournalEntry } from '@nyx/crm/contract';
 
-/** The entry that led to `entry` through a transition, or null where the journal does not reach back to it. */
+/** Returns the event that triggered the transition containing `entry`, or null if that event is not in `entries`. */
 function origin(entry: JournalEntry, entries: readonly JournalEntry[]): JournalEntry | null {
   const causeOf = ({ cause }: JournalEntry) => entries.find(({ seq }) => seq === cause) ?? null;
   let at: JournalEntry | null = entry;
@@ -12,10 +12,13 @@ function origin(entry: JournalEntry, entries: readonly JournalEntry[]): JournalE
   return at && causeOf(at);
 }
 
-/** The message without the version that it led to. */
+/** Returns the event's message without its trailing configuration version. */
 const plain = ({ message }: JournalEntry): string => message.replace(/ \(version [^)]*\)$/, '');
 
-/** `entries` are those since the change, in ascending order; `node` is where the resource is now. */
+/**
+ * Returns the explanation. `entries` are the events since the change, oldest first. `node` is the resource's current
+ * node.
+ */
 export function reasonFor(resource: string, node: string, entries: readonly JournalEntry[]): string {
   const moved = entries.findLast((entry) => entry.kind === 'failover' && entry.resource === resource);
   const started = entries.findLast(

@@ -43,7 +43,10 @@ const status = {
   })),
 } as unknown as StatusView;
 
-/** Answers every 10 ms, but for a silence that ended half a second ago; nyx-primary before it, nyx-secondary after. */
+/**
+ * A response every 10 ms, except for an outage that ended 500 ms ago. nyx-primary responds before the outage,
+ * nyx-secondary after it.
+ */
 const times = Array.from({ length: 400 }, (_unused, index) => NOW - 4000 + index * 10);
 const heard = times.filter((time) => time < NOW - 1500 || time > NOW - 500);
 

@@ -1,7 +1,7 @@
 /**
- * The demo's screen: lines of text from what is known at a moment. Pure; knows no terminal.
+ * Renders the demo's screen as lines of text. Does no I/O.
  *
- * At most {@link SCREEN_ROWS} rows and never wider than the width given, so that it stands still at 80x24.
+ * The output has at most {@link SCREEN_ROWS} rows and fits the given width, so an 80x24 terminal does not scroll.
  */
 import type { ResourceStatus, StatusView } from '@nyx/crm/contract';
 import type { PageAnswer } from '../lab/outage.ts';
@@ -10,9 +10,9 @@ import { wrap } from './wrap.ts';
 
 export const SCREEN_ROWS = 24;
 const WIDTH_MIN = 60;
-/** One cell of the client's strip. */
+/** The time that one character of the ping and HTTP timelines represents. */
 const CELL_MS = 100;
-/** How many answers make a full cell: half of what is asked in its time. */
+/** A timeline cell is drawn full at this many responses, which is half of the requests sent during the cell. */
 const CELL_FULL = 5;
 const STORY_ROWS = 6;
 
@@ -20,16 +20,16 @@ export interface ScreenModel {
   readonly title: string;
   readonly nowMs: number;
   readonly status: StatusView | null;
-  /** Nodes that are switched off in the lab. */
+  /** The nodes that are powered off in the lab. */
   readonly poweredOff: readonly string[];
   readonly nodes: readonly string[];
-  /** Since when the client asks; nothing is drawn before. */
+  /** When the client started sending requests. The timelines are blank before this time. */
   readonly watchedSinceMs: number;
   readonly pings: readonly number[];
   readonly pages: readonly PageAnswer[];
-  /** What has happened, newest last. */
+  /** The demo's log lines, newest last. */
   readonly story: readonly StoryLine[];
-  /** The bottom row: the keys, or what is awaited. */
+  /** The bottom row: the available keys, or a progress message. */
   readonly footer: string;
 }
 
@@ -38,7 +38,7 @@ export interface StoryLine {
   readonly text: string;
 }
 
-/** The rows of the screen, each at most `width` characters beside their colours. */
+/** Returns the screen's rows. Each has at most `width` visible characters. */
 export function renderScreen(model: ScreenModel, width: number, palette: Palette): readonly string[] {
   const columns = Math.max(WIDTH_MIN, width);
   const fit = (text: string, room: number) => (text.length <= room ? text : `${text.slice(0, Math.max(0, room - 1))}…`);
@@ -68,7 +68,10 @@ export function renderScreen(model: ScreenModel, width: number, palette: Palette
   return [...rows.slice(0, SCREEN_ROWS - 1), palette.faint(` ${fit(model.footer, columns - 2)}`)];
 }
 
-/** `left` and `right` at the two ends of a row, whose visible lengths are given because colours have none. */
+/**
+ * Aligns `left` and `right` to the two ends of a row. The caller passes their visible lengths, which exclude color
+ * codes.
+ */
 function spread(left: string, right: string, leftLength: number, rightLength: number, columns: number): string {
   return `${left}${' '.repeat(Math.max(1, columns - leftLength - rightLength))}${right}`;
 }
@@ -84,7 +87,7 @@ function nodeRows(model: ScreenModel, columns: number, palette: Palette): readon
   });
 }
 
-/** The links to a node, as the node whose status this is sees them. */
+/** Formats the state of the links to a node, as seen by the node that reported the status. */
 function linksOf(model: ScreenModel, name: string, room: number, palette: Palette): string {
   const links = model.status?.nodes.find((node) => node.name === name)?.links ?? [];
   const texts = links.map(({ link, state, roundTripUs }) => {
@@ -112,7 +115,7 @@ function resourceRows(resources: readonly ResourceStatus[], columns: number, pal
 }
 
 function cellsOf(times: readonly number[], nowMs: number, cells: number): readonly number[] {
-  // Cells are fixed in time, so that the strip runs without flickering.
+  // Align the cells to fixed points in time, so that the timeline scrolls without flickering.
   const end = Math.floor(nowMs / CELL_MS) - 1;
   const counts = new Array<number>(cells).fill(0);
   for (let index = times.length - 1; index >= 0; index -= 1) {
@@ -123,7 +126,7 @@ function cellsOf(times: readonly number[], nowMs: number, cells: number): readon
   return counts;
 }
 
-/** For each cell of the strip whether the client asked all through it. */
+/** Returns, for each timeline cell, whether the client was sending requests for the cell's whole duration. */
 function watchedCells(model: ScreenModel, cells: number): readonly boolean[] {
   const first = Math.floor(model.nowMs / CELL_MS) - cells;
   return Array.from({ length: cells }, (_unused, cell) => (first + cell) * CELL_MS >= model.watchedSinceMs);
@@ -139,7 +142,7 @@ function pingStrip(model: ScreenModel, cells: number, palette: Palette): string 
     .join('');
 }
 
-/** In the colour of the node that served the page; without colours its number. */
+/** Draws the HTTP timeline. Each cell has the color of the responding node, or its number if color is disabled. */
 function pageStrip(model: ScreenModel, cells: number, palette: Palette): string {
   const watched = watchedCells(model, cells);
   const byNode = model.nodes.map((name) => {

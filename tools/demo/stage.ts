@@ -1,23 +1,26 @@
-/** Where the demo tells its story: a screen that lives, or lines that stay. */
+/** The demo's output: either a live screen or plain lines. */
 import type { ClusterSession } from '../lab/cluster-session.ts';
 
 export interface Stage {
-  /** What is going on now. */
+  /** Shows the name of the current step. */
   title(text: string): void;
-  /** A command that someone could have typed. */
+  /** Shows the shell command that is equivalent to the current step. */
   command(text: string): void;
   event(text: string): void;
   result(text: string): void;
   footer(text: string): void;
-  /** From now on there is a cluster to look at. */
+  /** Starts displaying the status of this cluster. */
   show(session: ClusterSession): void;
-  /** Gives the terminal back. Nothing is shown afterwards. */
+  /** Restores the terminal. Nothing is shown afterward. */
   close(): void;
 }
 
 const SILENCE_MS = 10_000;
 
-/** One line each, without colours and without a cursor that moves. After a while without news a line says that it goes on. */
+/**
+ * Returns a stage that prints plain lines, without color or cursor movement. It prints a progress line after 10 s
+ * without output.
+ */
 export function lineStage(print: (line: string) => void): Stage {
   let doing = '';
   let saidMs = performance.now();

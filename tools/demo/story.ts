@@ -1,6 +1,6 @@
 /**
- * The demo's story: a cluster comes up, the active node loses its power, comes back, and an operator
- * moves the service by hand. Each step is shown with the command that it stands for.
+ * The demo's scenario: the cluster starts, the active node loses power and rejoins, and an operator moves the service.
+ * Each step is shown with its equivalent command.
  */
 import { NyxError } from '@nyx/foundation';
 import { type ClusterSession, isServing, PAGE_RESOURCE } from '../lab/cluster-session.ts';
@@ -17,9 +17,9 @@ export interface StoryFigures {
   readonly takeover: Takeover;
   readonly takeoverOutage: Outage;
   readonly switchover: Outage;
-  /** The command that the switchover stands for. */
+  /** The command that triggered the switchover. */
   readonly switchoverCommand: string;
-  /** Why the service is where it ended, in the cluster's own words. */
+  /** Why the service ended up on its final node, according to the event log. */
   readonly why: string;
   readonly ok: boolean;
   readonly fault: string | null;
@@ -27,7 +27,7 @@ export interface StoryFigures {
 
 export const seconds = (milliseconds: number): string => `${(milliseconds / 1000).toFixed(2)} s`;
 
-/** Tells the whole story once. Rejects where a step does not come about in time. */
+/** Runs the whole scenario once. Rejects if a step times out. */
 export async function tellStory(session: ClusterSession, stage: Stage): Promise<StoryFigures> {
   stage.title('the cluster comes up');
   stage.event(
@@ -54,7 +54,7 @@ export async function tellStory(session: ClusterSession, stage: Stage): Promise<
   };
 }
 
-/** Cuts the power of the active node and shows how the service comes back. */
+/** Cuts the power of the active node and shows the failover. */
 export async function losePower(session: ClusterSession, stage: Stage, active: string) {
   stage.title(`${active} loses its power`);
   stage.command(`pnpm lab kill ${active}`);
@@ -74,7 +74,7 @@ export async function comeBack(session: ClusterSession, stage: Stage, node: stri
   stage.result(`${node} is a member again; the service stays on ${await session.activeNode()}`);
 }
 
-/** Standby of the active node, and back to normal; the service must not move back by itself. */
+/** Puts the active node in standby, then ends the standby. Checks that the service moves and does not fail back. */
 async function moveByStandby(session: ClusterSession, stage: Stage) {
   const from = await session.activeNode();
   const command = `nyxctl standby ${from}`;
@@ -96,7 +96,7 @@ async function moveByStandby(session: ClusterSession, stage: Stage) {
   return { outage, command, why, fault };
 }
 
-/** Puts the active node on standby and measures until another one serves steadily. */
+/** Puts the active node in standby and measures the outage until another node responds steadily. */
 export async function standby(
   session: ClusterSession,
   stage: Stage,
@@ -115,7 +115,7 @@ export async function standby(
   return { outage, to: page.node };
 }
 
-/** Runs nyxctl on a node; rejects with what it printed where it fails. */
+/** Runs nyxctl on a node and returns its output. If the command fails, rejects with its last output lines. */
 export async function operate(session: ClusterSession, node: string, ...words: readonly string[]): Promise<string> {
   const { status, stdout, stderr } = await session.nyxctl(node, ...words);
   if (status !== 0) {
@@ -125,12 +125,12 @@ export async function operate(session: ClusterSession, node: string, ...words: r
   return stdout;
 }
 
-/** The number of the newest event, to ask later what happened since. */
+/** Returns the sequence number of the newest event, for fetching later events. */
 export async function newestEvent(session: ClusterSession): Promise<number> {
   return (await session.status())?.lastEvent ?? 0;
 }
 
-/** Why the service is where it is, from what happened after event `since`. */
+/** Explains why the service is on its current node, using the events after `since`. */
 export async function whyThere(session: ClusterSession, since: number): Promise<string> {
   return reasonFor(PAGE_RESOURCE, await session.activeNode(), await session.eventsAfter(since));
 }

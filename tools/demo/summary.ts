@@ -1,4 +1,4 @@
-/** What the demo leaves on the terminal or in a pipe: the figures, the slowest part, and what to try next. Pure. */
+/** Formats the demo's final summary: the measured times, the slowest phase, and commands to try next. Does no I/O. */
 import { slowestPart } from '../lab/takeover.ts';
 import type { Outage } from '../lab/watch-session.ts';
 import type { Palette } from './palette.ts';
@@ -7,7 +7,7 @@ import { wrap } from './wrap.ts';
 
 const BAR_CELLS = 24;
 
-/** The line of `--json`: milliseconds, whole numbers. */
+/** Returns the `--json` output line. Times are whole milliseconds. */
 export function figuresAsJson(figures: StoryFigures): string {
   const { detectionMs, fencingMs, startMs } = figures.takeover;
   return JSON.stringify({
@@ -17,7 +17,7 @@ export function figuresAsJson(figures: StoryFigures): string {
   });
 }
 
-/** At most `width` characters a line, as far as single words allow. */
+/** Returns the summary as text, with paragraphs wrapped to `width` characters. */
 export function summaryLines(figures: StoryFigures, width: number, palette: Palette): readonly string[] {
   const { takeover, takeoverOutage, switchover } = figures;
   const total = takeover.detectionMs + takeover.fencingMs + takeover.startMs;

@@ -1,4 +1,4 @@
-/** `text` in lines of at most `width` characters, broken between words where that is possible. */
+/** Splits `text` into lines of at most `width` characters, breaking between words where possible. */
 export function wrap(text: string, width: number): readonly string[] {
   const lines: string[] = [];
   let rest = text;

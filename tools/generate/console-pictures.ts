@@ -1,6 +1,6 @@
 /**
- * `pnpm gen:pictures`: runs a cluster in the lab, lets its active node die, and takes the pictures of the console that the documentation shows: each
- * screen in both colours, on a desk and on a phone beside it.
+ * `pnpm gen:pictures` takes the console screenshots for the documentation. It runs a lab cluster through a failover and
+ * captures each screen in the light and dark themes, at desktop and phone width side by side.
  */
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
@@ -19,7 +19,7 @@ const WIDTHS = [1200, 390];
 const MARGIN = 24;
 const GROUNDS = { light: '#dedde4', dark: '#2b2c3d' } as const;
 
-/** Brings a page to where it shows what its picture is about. */
+/** Navigates a page to the state that its screenshot should show. */
 type Scene = (page: Page) => Promise<unknown>;
 
 const at =
@@ -42,7 +42,7 @@ const SCENES: Readonly<Record<string, Scene>> = {
     await at('#/configuration', '.cm-content')(page);
     await page.locator('.cm-content').focus();
     const line = page.locator('.cm-line', { hasText: 'cidr_netmask' });
-    // The editor draws only the lines near those that are seen.
+    // The editor renders only the lines near the viewport, so scroll until the line exists.
     for (let step = 0; step < 10 && (await line.count()) === 0; step++) await page.keyboard.press('PageDown');
     await line.evaluate((element) => element.scrollIntoView({ block: 'center' }));
     await line.getByText('ip', { exact: true }).click({ position: { x: 1, y: 4 } });
@@ -63,7 +63,7 @@ const SCENES: Readonly<Record<string, Scene>> = {
   },
 };
 
-/** The pages side by side, as a picture that the browser itself packs. */
+/** Combines screenshots side by side into one WebP image, using the browser as the encoder. */
 async function sideBySide(easel: Page, shots: readonly Buffer[], ground: string): Promise<Buffer> {
   const images = shots.map(
     (shot) => `<img style="border-radius:16px" src="data:image/png;base64,${shot.toString('base64')}">`,
@@ -90,7 +90,7 @@ async function take(easel: Page, pages: readonly Page[], name: string, scene: Sc
   }
 }
 
-/** Gives the cluster a past: a failover, and what people have set up. */
+/** Gives the console something to show: a node attribute, a token, an alert recipient and a past failover. */
 async function liveThrough(session: ClusterSession): Promise<void> {
   await untilWhole(session);
   const active = await session.activeNode();
@@ -100,7 +100,7 @@ async function liveThrough(session: ClusterSession): Promise<void> {
   const alerts = 'alerts:\n  chat: { to: mattermost, webhook: { secret: mattermost } }\n';
   await session.lab.exec(active, ['nyxctl', 'config', 'apply', '-'], document + alerts);
   await session.lab.kill(active);
-  // The story of an outage is whole once it is known how long clients were without.
+  // The incident is complete only once its downtime has been recorded.
   await waitFor('the end of the outage', DEADLINE_MS, async () =>
     (await session.eventsAfter(0)).some(({ kind }) => kind === 'service-back'),
   );
@@ -130,7 +130,7 @@ async function takeAll(session: ClusterSession, visitor: Visitor): Promise<void>
   const knowsAddresses = "performance.getEntriesByType('resource').some(({ name }) => name.endsWith('/addresses'))";
   for (const page of orphans)
     await waitFor('the addresses of the other node', DEADLINE_MS, () => page.evaluate<boolean>(knowsAddresses));
-  // Without power control the outage lasts, and can be looked at.
+  // Break fencing so that the outage lasts long enough for a screenshot.
   await session.lab.request({ command: 'fencing', works: false });
   await session.lab.kill(active);
   await take(easel, pages, 'outage', at('#/cluster', '.clock'));
@@ -142,7 +142,7 @@ async function takeAll(session: ClusterSession, visitor: Visitor): Promise<void>
   });
 }
 
-// The browser would draw empty boxes, and say nothing.
+// Without a Japanese font, the browser would silently draw empty boxes.
 const fontList = findProgram('fc-list');
 if (fontList === null || execFileSync(fontList, [':lang=ja']).length === 0)
   throw new Error('there is no Japanese font: apt install fonts-ipafont-gothic');

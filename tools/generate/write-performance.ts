@@ -26,11 +26,11 @@ import { figuresSection } from './figures-section.ts';
 const PAGE = fileURLToPath(new URL('../../docs/reference/performance.md', import.meta.url));
 const graphOf = (page: PageColours): string => `failover-${page}.svg`;
 const SETTLE_DEADLINE_MS = 30_000;
-/** A manager has compiled what a takeover needs by then. */
+/** Time for the manager to warm up (JIT-compile) its failover code. */
 const WARM_MS = 15_000;
 const LINE_WIDTH = 96;
 
-/** Replaces what stands between the two marks of `section`. Throws where the marks are missing. */
+/** Replaces the text between the begin and end markers of `section`. Throws if the markers are missing. */
 export function replaceSection(document: string, section: string, lines: readonly string[]): string {
   const [begin, end] = [`<!-- ${section}: begin -->`, `<!-- ${section}: end -->`];
   const [from, to] = [document.indexOf(begin), document.indexOf(end)];
@@ -40,7 +40,7 @@ export function replaceSection(document: string, section: string, lines: readonl
 
 const asText = (lines: readonly string[]): readonly string[] => ['```text', ...lines, '```'];
 
-/** The story's entries, with the time since the power was cut. */
+/** Formats the events of the failover, each with its time since the power failure. */
 function transcript(entries: readonly JournalEntry[], cutAtMs: number): readonly string[] {
   const story = entries.filter(({ kind, data }) => kind !== 'link-down' && !(data.operation === 'monitor'));
   return story.flatMap(({ seq, at, message, cause }) => {
@@ -53,7 +53,7 @@ function transcript(entries: readonly JournalEntry[], cutAtMs: number): readonly
   });
 }
 
-/** Draws the failover from `deadNode`, and returns how the page shows the drawing. */
+/** Writes the SVG graphs of the failover from `deadNode`, and returns the HTML that embeds them. */
 async function writeGraph(
   session: ClusterSession,
   deadNode: string,

@@ -1,6 +1,6 @@
 /**
- * Watches on which nodes the service's address is, by the kernel's own notifications, so that two holders at
- * one moment cannot go unseen between two looks.
+ * Tracks which nodes have the service address. It uses kernel notifications instead of polling, so it cannot miss a
+ * short period in which two nodes have the address.
  */
 import type { ChildProcess, SpawnOptions } from 'node:child_process';
 import { createInterface } from 'node:readline';
@@ -9,18 +9,21 @@ import type { ClusterSession } from './cluster-session.ts';
 import { endCommand } from './lab-client.ts';
 import { SERVICE_ADDRESS } from './topology.ts';
 
-/** A time during which a node had the address, in milliseconds since the epoch. */
+/** A period during which a node had the address, in milliseconds since the epoch. */
 export interface Holding {
   readonly node: string;
   readonly fromMs: number;
   toMs: number | null;
 }
 
-/** Where commands run among the network interfaces of a node. */
+/** The nodes to watch, and a way to run commands in their network namespaces. */
 export interface WatchedNodes {
   readonly nodes: readonly string[];
   spawnIn(node: string, command: readonly string[], options: SpawnOptions): Promise<ChildProcess> | ChildProcess;
-  /** When the power of the node was last cut without anybody taking its addresses away, in milliseconds since the epoch. */
+  /**
+   * Returns when the node last lost power, in milliseconds since the epoch. A power loss produces no address
+   * notification.
+   */
   offAtMs(node: string): Promise<number | null>;
 }
 
@@ -33,7 +36,7 @@ export class AddressWatch {
     this.#watched = watched;
   }
 
-  /** Watches every node of the lab that is on; a node that boots later is not watched. */
+  /** Watches every lab node that is powered on. Nodes that boot later are not watched. */
   static begin({ lab, nodes }: ClusterSession): Promise<AddressWatch> {
     return AddressWatch.on({
       nodes,
@@ -51,11 +54,14 @@ export class AddressWatch {
     return watch;
   }
 
-  /** The pairs of holdings on two nodes that overlapped in time: empty where all is well. Ends the watch. */
+  /**
+   * Stops watching, and returns each pair of periods in which two nodes had the address at once. The result should be
+   * empty.
+   */
   async overlaps(): Promise<readonly (readonly [Holding, Holding])[]> {
     for (const holding of this.#holdings) {
       const offAtMs = await this.#watched.offAtMs(holding.node);
-      // What a node had when its power was cut it has no more, although its kernel told nobody.
+      // A node loses the address when it loses power, although the kernel sends no notification.
       if (holding.toMs === null && offAtMs !== null && offAtMs >= holding.fromMs) holding.toMs = offAtMs;
     }
     for (const child of this.#children) endCommand(child);

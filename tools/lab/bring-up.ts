@@ -1,6 +1,4 @@
-/**
- * Brings a lab up: its directory, what lies on its nodes' disks, its keeper, and the first boot.
- */
+/** Starts a lab: creates its directory and node disks, starts its keeper process, and boots the machines. */
 import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import {
@@ -31,19 +29,22 @@ const REPOSITORY = realpathSync(join(import.meta.dirname, '..', '..'));
 const CONTROLLER_DEADLINE_MS = 60_000;
 
 export interface BringUpOptions extends ClusterOptions {
-  /** The text of /etc/nyx/nyx.yaml on every node; the lab's own unless given. */
+  /** The contents of /etc/nyx/nyx.yaml on every node. Default: the lab's own configuration. */
   readonly configuration?: string;
-  /** The shell command that each node's init keeps running; `nyxd` unless given. */
+  /** The shell command that init keeps running on each node. Default: `nyxd`. */
   readonly service?: string;
-  /** The directory of the `nyxd` and `nyxctl` that nodes run (`installed-form.ts`); they run the sources unless it is given. */
+  /**
+   * The directory with the `nyxd` and `nyxctl` that the nodes run (see `installed-form.ts`). By default they run from
+   * source.
+   */
   readonly installed?: string;
-  /** Whether the lab ends when this process ends. */
+  /** If true, the lab shuts down when this process exits. */
   readonly owned: boolean;
 }
 
 /**
- * Resolves once every machine has booted. Clears what a killed run left in the directory; rejects with
- * NYX_LAB_ALREADY_UP where a lab runs there, and leaves nothing behind where it fails.
+ * Starts a lab and resolves once every machine has booted. First removes any leftovers of a killed run. Rejects with
+ * NYX_LAB_ALREADY_UP if a lab is running in the directory. Cleans up on failure.
  */
 export async function bringUp(directory: LabDirectory, options: BringUpOptions): Promise<Lab> {
   const lab = new Lab(directory);
@@ -74,7 +75,8 @@ function specify(directory: LabDirectory, options: BringUpOptions): LabSpecifica
   const group = cgroupMount === null ? null : makeControlGroup(cgroupMount, name);
   if (group === null) missing.push('control groups: the death of a resource is noticed by its monitor alone');
   directory.make();
-  // Known before anything runs: whoever clears this directory also removes the group.
+  // Record the control group before starting anything, so that a later cleanup of this directory also removes the
+  // group.
   directory.writeRecord({ keeper: { pid: 0, startTime: 0 }, owner: null, controlGroup: group });
   return {
     nodes: options.nodes,
@@ -95,7 +97,7 @@ function writeFiles(directory: LabDirectory, options: BringUpOptions, specificat
   writeNodeDisks(directory, options);
 }
 
-/** Gives every node an empty disk with the files of a new cluster. No node may be on. */
+/** Replaces each node's disk with one that has only the files of a new cluster. All nodes must be powered off. */
 export function writeNodeDisks(
   directory: LabDirectory,
   options: ClusterOptions & Pick<BringUpOptions, 'configuration'>,
@@ -114,7 +116,7 @@ export function writeNodeDisks(
   }
 }
 
-/** The programs in /usr/local/sbin of the machines: Nyx from these sources, and the lab's own. */
+/** Writes the programs for the machines' /usr/local/sbin: launchers for Nyx from source, and the lab's own tools. */
 function writePrograms(directory: LabDirectory, { mode }: LabSpecification): void {
   const executable = (path: string, text: string) => {
     writeFileSync(path, text);
@@ -125,7 +127,7 @@ function writePrograms(directory: LabDirectory, { mode }: LabSpecification): voi
     const programs = directory.programsOf(kind);
     copyFileSync(join(import.meta.dirname, 'machine', 'init.sh'), join(programs, 'machine-init'));
     if (mode === 'root') continue;
-    // A copy is without the file capabilities that keep these from running in a user namespace.
+    // Copying drops the file capabilities that prevent these programs from running in a user namespace.
     for (const name of ['ping', 'arping']) {
       const original = findProgram(name);
       if (original) copyFileSync(realpathSync(original), join(programs, name));
@@ -135,7 +137,7 @@ function writePrograms(directory: LabDirectory, { mode }: LabSpecification): voi
   executable(join(node, 'nyxd'), launcher('packages/daemon/src/nyxd.ts'));
   executable(join(node, 'nyxctl'), launcher('packages/cli/src/nyxctl.ts'));
   executable(join(node, 'machine-ready'), NODE_READY_SCRIPT);
-  // Agents ask for kernel modules; a node of the lab must not load any into this machine's kernel.
+  // Some agents call modprobe. Replace it, because a lab node must not load modules into the host's kernel.
   executable(join(node, 'modprobe'), '#!/bin/sh\necho "the lab loads no kernel modules" >&2\nexit 1\n');
   for (const agent of ['fence_nyx_lab', 'fence_nyx_disk']) {
     copyFileSync(join(import.meta.dirname, 'agents', agent), join(node, agent));
@@ -169,7 +171,7 @@ async function startKeeper(lab: Lab, specification: LabSpecification, owned: boo
   keeper.on('error', () => {});
   keeper.stdin?.on('error', () => {});
   keeper.unref();
-  // The pipe stays open as long as this process lives, and does not keep it alive.
+  // Keep the pipe open while this process runs, but do not let the pipe keep the process alive.
   (keeper.stdin as { unref?: () => void } | null)?.unref?.();
   const name = keeper.pid === undefined ? null : nameOfProcess(keeper.pid);
   const refused = () =>

@@ -1,4 +1,4 @@
-/** Reads the four messages for people out of what a chat was sent. */
+/** Recognizes the four service and redundancy alerts in the webhook bodies sent to a chat server. */
 
 const WORDS = {
   down: / (is|are|may be) down\./,
@@ -7,7 +7,9 @@ const WORDS = {
   'redundancy back': /^Another node could take over again/,
 } as const;
 
-/** Which of the four each of these bodies is, in their order. Others are left out, such as what a resource posts when it starts. */
+/**
+ * Returns the kind of each alert, in order. Skips other messages, such as those that a resource posts when it starts.
+ */
 export function newsIn(bodies: readonly string[]): readonly string[] {
   return bodies.flatMap((body) => {
     const { attachments } = JSON.parse(body) as { attachments?: readonly { text: string }[] };
@@ -16,8 +18,9 @@ export function newsIn(bodies: readonly string[]): readonly string[] {
 }
 
 /**
- * Whether people were told of one fault, each thing once, and that it is over. A beginning is told only of what has lasted, so
- * that depends on the speed of the machine. `outage`: whether the service was away without anybody having asked for that; `null` where either may be.
+ * True if the alerts for one fault were each sent once and ended with a recovery. The "down" and "redundancy lost"
+ * alerts are optional, because they are sent only if the condition lasts, which depends on the machine's speed.
+ * `outage` says whether an unplanned outage is expected; `null` accepts both.
  */
 export function isToldOnce(bodies: readonly string[], outage: boolean | null): boolean {
   const { service = [], redundancy = [] } = Object.groupBy(newsIn(bodies), (news) =>

@@ -15,16 +15,19 @@ import { connect } from 'node:net';
 import { createInterface } from 'node:readline';
 
 const INTERVAL_MS = 10;
-/** `ping` makes 16 ms of it. Below 10 ms it does not sleep between its packets, and takes half a processor from those who are measured. */
+/**
+ * In practice `ping` turns this interval into 16 ms. Below 10 ms it busy-waits and takes half a CPU from the nodes
+ * being measured.
+ */
 const PING_INTERVAL_S = '0.011';
-/** A request that had no answer by then gets none: longer than any outage worth measuring would fill the table of sockets. */
+/** Requests are abandoned after this time. With a longer timeout, a long outage would exhaust the client's sockets. */
 const REQUEST_TIMEOUT_MS = 5_000;
 const ANSWER_CHARACTERS_MAX = 16_384;
 
 const address = process.argv[2] ?? '';
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
 
-/** The node that a complete answer names, or null where it is no right one. */
+/** Returns the node named in a complete HTTP response, or null if the response is invalid. */
 function nodeNamedBy(answer: string): string | null {
   const end = answer.indexOf('\r\n\r\n');
   if (end === -1 || !/^HTTP\/1\.[01] 200 /.test(answer)) return null;
@@ -63,7 +66,7 @@ function watchPings(): void {
   process.on('exit', () => ping.kill('SIGKILL'));
 }
 
-// Whoever started the watch ends it by closing this pipe.
+// The parent process stops this program by closing its stdin.
 process.stdin.on('end', () => process.exit(0)).on('error', () => process.exit(0));
 process.stdin.resume();
 for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => process.exit(0));
