@@ -64,11 +64,11 @@ export { floatingAddresses } from './floating-addresses.ts';
 export {
   instanceCount,
   isPromotable,
+  nameInState,
+  namesInState,
   type Places,
   placesOf,
   primitiveOf,
-  recordedName,
-  recordedNames,
   withoutNumber,
 } from './instances.ts';
 export { parseAddress } from './ip-address.ts';

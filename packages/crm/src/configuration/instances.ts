@@ -23,11 +23,11 @@ export const primitiveOf = (configuration: ClusterConfiguration, resource: strin
   placedPrimitive(configuration, withoutNumber(resource));
 
 /** Converts a scheduler name, in which every clone instance is numbered, to the name used in the cluster state. */
-export const recordedName = (configuration: ClusterConfiguration, resource: string): string =>
+export const nameInState = (configuration: ClusterConfiguration, resource: string): string =>
   primitiveOf(configuration, resource)?.clone?.unique === false ? withoutNumber(resource) : resource;
 
 /** Returns all names that the primitive can have in the cluster state. */
-export const recordedNames = (
+export const namesInState = (
   configuration: ClusterConfiguration,
   { primitive: { id }, clone }: PlacedPrimitive,
 ): readonly string[] =>

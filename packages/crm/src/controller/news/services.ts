@@ -8,9 +8,9 @@ import type { ClusterModel } from '@nyx/scheduler';
 import { floatingAddresses } from '../../configuration/floating-addresses.ts';
 import {
   type ClusterConfiguration,
+  namesInState,
   type PlacedPrimitive,
   placedPrimitives,
-  recordedNames,
 } from '../../configuration/index.ts';
 import type { JournalEntry } from '../../contract/journal.ts';
 import { activityIn, type PrimitiveActivity } from '../planning/activity.ts';
@@ -128,7 +128,7 @@ function seeAbsence(
   mustBePromoted: boolean,
 ): Sight {
   const { state, configuration, epochMs } = view;
-  const names = recordedNames(configuration, placed);
+  const names = namesInState(configuration, placed);
   const mayRunThere = ({ name }: NodeRecord): boolean => names.some((each) => mayRunAt(state, each, name));
   const silent = state.nodes.filter((node) => !counts(node) && mayRunThere(node));
   const lost = silent.find(({ condition }) => condition === 'lost');

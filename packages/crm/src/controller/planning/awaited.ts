@@ -7,10 +7,10 @@
 import { type ClusterModel, hasSurelyStopped, isSurelyUnpromoted, placementWords, type Schedule } from '@nyx/scheduler';
 import {
   type ClusterConfiguration,
+  namesInState,
   placedPrimitives,
   placesOf,
   primitiveOf,
-  recordedNames,
   withoutNumber,
 } from '../../configuration/index.ts';
 import { recordsOf } from '../replica/records.ts';
@@ -24,7 +24,7 @@ export function awaited(state: ClusterState, configuration: ClusterConfiguration
   const back = state.nodes.find(isCatchingUpUncertain);
   if (back) return `it may be running on ${back.name}, which was unreachable and is still synchronizing`;
   const placed = primitiveOf(configuration, resource);
-  const names = placed ? recordedNames(configuration, placed) : [resource];
+  const names = placed ? namesInState(configuration, placed) : [resource];
   for (const node of state.nodes) {
     if (node.condition !== 'lost' || !configuration.fencing.enabled) continue;
     const claim = claimOn(state, configuration, names, node.name);

@@ -5,7 +5,7 @@
  * nothing but pseudo-actions precedes it. Decides nothing about what should run where.
  */
 import type { GraphAction, Schedule, SummaryEntry } from '@nyx/scheduler';
-import { type ClusterConfiguration, recordedName } from '../../configuration/index.ts';
+import { type ClusterConfiguration, nameInState } from '../../configuration/index.ts';
 
 /**
  * The actions of the plan that need work and wait for nothing, in the plan's order. `needsNoFencing`: whether an action may begin although
@@ -92,15 +92,15 @@ export function planInWords(plan: Schedule, configuration: ClusterConfiguration)
     plan.graph.actions.flatMap(({ kind, recordedAs }) => (kind === 'probe' && recordedAs !== null ? [recordedAs] : [])),
   );
   const isUnknown = ({ resource, fromNode }: SummaryEntry): boolean =>
-    resource !== null && fromNode === null && probed.has(recordedName(configuration, resource));
+    resource !== null && fromNode === null && probed.has(nameInState(configuration, resource));
   const changes = plan.summary.filter((entry) => !entry.blocked);
   const unknown = changes.flatMap((entry) =>
-    entry.resource !== null && isUnknown(entry) ? [recordedName(configuration, entry.resource)] : [],
+    entry.resource !== null && isUnknown(entry) ? [nameInState(configuration, entry.resource)] : [],
   );
   const words = changes
     .filter((entry) => !isUnknown(entry))
     .map((entry) => {
-      const what = entry.resource === null ? '' : recordedName(configuration, entry.resource);
+      const what = entry.resource === null ? '' : nameInState(configuration, entry.resource);
       switch (entry.verb) {
         case 'Start':
           return `start ${what} on ${entry.toNode}`;

@@ -10,8 +10,8 @@ import type { GraphAction, Schedule } from '@nyx/scheduler';
 import {
   type CloneConfiguration,
   type ClusterConfiguration,
+  namesInState,
   placedPrimitives,
-  recordedNames,
 } from '../../configuration/index.ts';
 import type { Notice } from '../messages.ts';
 import { mayRun, recordsOf } from '../replica/records.ts';
@@ -56,7 +56,7 @@ export const toldInstances = (
         new Set(
           placedPrimitives(configuration)
             .filter((placed) => placed.clone?.id === clone.id)
-            .flatMap((placed) => recordedNames(configuration, placed)),
+            .flatMap((placed) => namesInState(configuration, placed)),
         ),
       ]),
   );

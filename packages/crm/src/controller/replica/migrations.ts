@@ -9,10 +9,10 @@ import { type EndedOperation, hasSurelyStopped, OCF, recordResult } from '@nyx/s
 import {
   type ClusterConfiguration,
   mayMigrate,
+  namesInState,
   type PlacedPrimitive,
   placedPrimitives,
   primitiveOf,
-  recordedNames,
 } from '../../configuration/index.ts';
 import type { DispatchedOperation, Result } from '../messages.ts';
 import { isUnsought } from '../planning/discovery.ts';
@@ -68,7 +68,7 @@ export function lookAfterSenders(context: ApplyContext, before: Senders): void {
   );
   const adrift = placedPrimitives(configuration)
     .filter((placed) => mayMigrate(configuration, placed))
-    .flatMap((placed) => recordedNames(configuration, placed).map((resource) => ({ resource, placed })))
+    .flatMap((placed) => namesInState(configuration, placed).map((resource) => ({ resource, placed })))
     .filter(({ resource, placed }) => placed.clone?.unique === false || !isInSight(state, resource));
   for (const { resource, placed } of adrift) {
     const closed = closedByFailure(state, configuration, placed, resource);

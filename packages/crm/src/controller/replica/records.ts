@@ -3,7 +3,7 @@
  * where. Where something is active is the scheduler's to say: `planning/activity.ts`.
  */
 import { type GraphAction, hasSurelyStopped, isSurelyUnpromoted, OCF, type OperationRecord } from '@nyx/scheduler';
-import { type ClusterConfiguration, placedPrimitives, recordedNames } from '../../configuration/index.ts';
+import { type ClusterConfiguration, namesInState, placedPrimitives } from '../../configuration/index.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import { startOf } from './starts.ts';
 
@@ -94,7 +94,7 @@ export function mayRunSomething(
   if (!configuration || mayRunOn(state, node).length > 0) return true;
   const stopped = new Set(state.history.filter((entry) => entry.node === node).map((entry) => entry.resource));
   return placedPrimitives(configuration)
-    .flatMap((placed) => recordedNames(configuration, placed))
+    .flatMap((placed) => namesInState(configuration, placed))
     .some((resource) => !stopped.has(resource));
 }
 

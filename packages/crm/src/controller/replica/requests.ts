@@ -4,7 +4,7 @@
  */
 
 import { formatDuration } from '@nyx/foundation';
-import { type ClusterConfiguration, placedPrimitives, recordedNames } from '../../configuration/index.ts';
+import { type ClusterConfiguration, namesInState, placedPrimitives } from '../../configuration/index.ts';
 import type { Requester, TicketState } from '../../contract/commands.ts';
 import type { MessageOf } from '../messages.ts';
 import { activityOf } from '../planning/activity.ts';
@@ -214,7 +214,7 @@ function decideCleanup(
       if (resource === null) trustDevicesAgain(state, configuration);
       for (const placed of primitives) {
         for (const name of node === null ? known : [node]) {
-          for (const recorded of recordedNames(configuration, placed)) lookAnew(state, recorded, name);
+          for (const recorded of namesInState(configuration, placed)) lookAnew(state, recorded, name);
           state.agentAttributes = withoutBan(state.agentAttributes, placed.primitive.id, name);
         }
       }

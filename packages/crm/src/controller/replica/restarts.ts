@@ -2,7 +2,7 @@
  * `restart`: a resource stops and is started again, both by one request, so that it is not left stopped where whoever asked has gone
  * meanwhile. It comes back where it was, if that can run it.
  */
-import { type ClusterConfiguration, isPromotable, recordedNames } from '../../configuration/index.ts';
+import { type ClusterConfiguration, isPromotable, namesInState } from '../../configuration/index.ts';
 import { activityOf } from '../planning/activity.ts';
 import type { RestartRequest } from '../state/cluster-state.ts';
 import { trigger, writeEntry } from '../state/journal.ts';
@@ -49,7 +49,7 @@ export function followRestarts(context: ApplyContext): void {
   const { state, configuration } = context;
   if (state.restarts.length === 0 || !configuration) return;
   const hasStopped = ({ resource }: RestartRequest): boolean => {
-    const names = primitivesNamed(configuration, resource).flatMap((placed) => recordedNames(configuration, placed));
+    const names = primitivesNamed(configuration, resource).flatMap((placed) => namesInState(configuration, placed));
     return (
       !state.operations.some((operation) => names.includes(operation.resource) && operation.kind !== 'monitor') &&
       !state.nodes.some((node) => names.some((name) => mayRunAt(state, name, node.name)))

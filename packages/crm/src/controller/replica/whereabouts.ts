@@ -7,9 +7,9 @@
  */
 import {
   type ClusterConfiguration,
+  namesInState,
   type PlacedPrimitive,
   placedPrimitives,
-  recordedNames,
 } from '../../configuration/index.ts';
 import { activityOf, type PrimitiveActivity } from '../planning/activity.ts';
 import { type ClusterState, counts } from '../state/cluster-state.ts';
@@ -40,7 +40,7 @@ function whereaboutOf(
   placed: PlacedPrimitive,
   { activeOn = [], promotedOn = [] }: Partial<PrimitiveActivity> = {},
 ): Whereabout {
-  const names = recordedNames(configuration, placed);
+  const names = namesInState(configuration, placed);
   const isForgotten = (name: string, node: string): boolean =>
     recordsOf(state, name, node).length === 0 && startOf(state, name, node) !== undefined;
   const present = presentNodes(state);
@@ -79,7 +79,7 @@ export const remainsOf = (
   before: ClusterConfiguration,
   placed: PlacedPrimitive,
 ): readonly string[] =>
-  presentNodes(state).filter((node) => recordedNames(before, placed).some((name) => mayRunAt(state, name, node)));
+  presentNodes(state).filter((node) => namesInState(before, placed).some((name) => mayRunAt(state, name, node)));
 
 /**
  * What a command found, less what it tries again: whoever has failures forgotten, or corrects what has failed, is told where that did not
@@ -91,7 +91,7 @@ export function withoutRetried(before: Whereabouts, state: ClusterState): Wherea
     const { id } = placed.primitive;
     const found = before.of.get(id);
     if (!found) return [];
-    const isRetried = found.hasFailed && !hasFailed(state, recordedNames(configuration, placed));
+    const isRetried = found.hasFailed && !hasFailed(state, namesInState(configuration, placed));
     return [[id, isRetried ? { ...found, idle: null, isBlocked: false } : found]];
   });
   return { configuration, of: new Map(of) };

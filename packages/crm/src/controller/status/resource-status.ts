@@ -10,10 +10,10 @@ import { type ClusterModel, failureWords, intervalWords, placementWords, type Re
 import {
   type CloneConfiguration,
   type ClusterConfiguration,
+  nameInState,
+  namesInState,
   type PlacedPrimitive,
   placedPrimitives,
-  recordedName,
-  recordedNames,
 } from '../../configuration/index.ts';
 import type { Override } from '../../contract/overrides.ts';
 import type { InstanceStatus, ResourceState, ResourceStatus } from '../../contract/status-view.ts';
@@ -51,7 +51,7 @@ export function resourceStatuses(input: StatusInput): ResourceStatus[] {
   const holds = effectiveHolds(state, configuration);
   return placedPrimitives(configuration).map((placed) => {
     const id = placed.primitive.id as string;
-    const names = recordedNames(configuration, placed);
+    const names = namesInState(configuration, placed);
     const activity = activities.get(id);
     const { activeOn = [] } = activity ?? {};
     const watchedOn = activeOn.filter((node) => !maintenanceOf(holds, placed, node));
@@ -130,7 +130,7 @@ const instanceStatuses = (
 ): InstanceStatus[] =>
   instances.flatMap(({ resource, role, activeOn, failure }) =>
     activeOn.filter(isKnown).map((node) => ({
-      id: recordedName(configuration, resource),
+      id: nameInState(configuration, resource),
       node,
       role: promotion === null ? 'Started' : role === 'Promoted' ? role : 'Unpromoted',
       failed: failure !== null,
