@@ -5,7 +5,8 @@ import { LongestFirst } from './test/longest-first.ts';
 import { OmittedFiles } from './test/reporters/omitted-files.ts';
 import { omittedIn } from './test/suites.ts';
 
-// Workers, and the threads and processes that tests start, inherit this. Without it each of them strips the types of the same modules again.
+// Share Node's compile cache with test workers and their threads and child processes. Otherwise each one strips the
+// types from the same modules again.
 process.env.NODE_COMPILE_CACHE ??= join(import.meta.dirname, '.cache', 'compile');
 
 const packages = [
@@ -23,17 +24,17 @@ const packages = [
 ];
 
 /**
- * Files share their worker's modules: loading them anew for each file cost more than many a file itself. No module here has
- * state that one file could leave to the next, which the rule of the cores asks for anyway.
+ * Test files in one worker share loaded modules, because reloading them took longer than many test files take to run.
+ * This is safe because no module keeps state that could leak from one test file to the next.
  */
 const isolate = false;
 
 type Settings = NonNullable<TestProjectInlineConfiguration['test']> & { readonly root: string };
 
 /**
- * One project a package, so that `vitest run --project crm` runs just that one. Tests lie beside the
- * source (`x.test.ts`) or, where they need files of their own, under the package's `test/`.
- * `tidy` checks the repository itself; `namespaces` drives real nodes and needs the lab.
+ * One project per package, so that `vitest run --project crm` runs only that package. Tests are next to the source
+ * (`x.test.ts`), or in the package's `test/` if they need supporting files. `tidy` checks the repository's conventions.
+ * `namespaces` runs real nodes and needs the lab.
  */
 const projects: readonly Settings[] = [
   ...packages.map((name) => ({
@@ -56,12 +57,12 @@ const projects: readonly Settings[] = [
     testTimeout: 180_000,
     hookTimeout: 120_000,
     expect: { poll: { timeout: 120_000 } },
-    // These files mostly wait, so several share the processors. They start after the other projects, which keep the processors busy.
+    // These tests mostly wait, so several can share the CPUs. They start after the other projects, which are CPU-bound.
     sequence: { groupOrder: 1 },
   },
 ];
 
-/** Those of `files` that are in `directory`, relative to it. */
+/** Returns the files that are inside `directory`, as paths relative to it. */
 const below = (directory: string, files: readonly string[]): readonly string[] =>
   files.filter((file) => file.startsWith(`${directory}/`)).map((file) => file.slice(directory.length + 1));
 
@@ -70,7 +71,7 @@ export default defineConfig(({ mode }) => {
   const omitted = omittedIn(mode);
   return {
     test: {
-      // One more than processors: tests of agents, rings and processes mostly wait for them.
+      // One more worker than CPUs, because tests of agents, rings and processes spend most of their time waiting.
       maxWorkers: availableParallelism() + 1,
       sequence: { sequencer: LongestFirst },
       reporters: [

@@ -1,20 +1,20 @@
 /**
- * What the lab puts on its nodes' disks before the first boot: the cluster's configuration, key and
- * secret, and what a node writes for its web server at each boot.
+ * The files that the lab puts on its nodes: the cluster configuration, /etc/hosts, and the boot script that sets up the
+ * web server.
  */
 import { machinesOf, SERVICE_ADDRESS } from './topology.ts';
 
 export interface ClusterOptions {
   readonly nodes: number;
-  /** How many whole seconds power control takes beyond what it needs. */
+  /** Extra time that the fence agent waits after a power action, in whole seconds. */
   readonly fencingTakesSeconds: number;
-  /** The timing profile of the ring; `default` unless given. */
+  /** The ring's timing profile. Default: `default`. */
   readonly timing?: 'default' | 'fast';
-  /** Whether the scripts of the OCF agents run also where Nyx has the agents built in. */
+  /** If true, the resources use the OCF scripts even where Nyx has a built-in agent. */
   readonly scripts?: boolean;
 }
 
-/** A configuration of the lab's nodes, with power control for each, that runs nothing yet. */
+/** Returns a configuration with the lab's nodes and a fence device for each, but no resources. */
 export function nodesConfiguration({ nodes, fencingTakesSeconds, timing = 'default' }: ClusterOptions): string {
   const members = machinesOf(nodes).filter(({ kind }) => kind === 'node');
   const linksOf = (member: (typeof members)[number]) =>
@@ -36,7 +36,9 @@ export function nodesConfiguration({ nodes, fencingTakesSeconds, timing = 'defau
   ].join('\n');
 }
 
-/** The configuration of the lab's cluster: its nodes, and the reference group without its DRBD device. */
+/**
+ * Returns the lab's default configuration: the nodes, and the resource group of the reference deployment without DRBD.
+ */
 export function clusterConfiguration(options: ClusterOptions): string {
   const scripts = options.scripts ? ['        built-in: false'] : [];
   return [
@@ -66,7 +68,10 @@ export function clusterConfiguration(options: ClusterOptions): string {
   ].join('\n');
 }
 
-/** The shell script that a node runs at each boot, before its service: the page, and a web server that names the node. */
+/**
+ * The script that a node runs at each boot before its service starts. It writes a web page and an nginx configuration
+ * that identify the node.
+ */
 export const NODE_READY_SCRIPT = `#!/bin/sh
 set -eu
 node=$(hostname)
@@ -90,7 +95,7 @@ http {
 END
 `;
 
-/** /etc/hosts of every machine. */
+/** Returns the contents of /etc/hosts for all machines. */
 export function hostsFile(nodes: number): string {
   const lines = machinesOf(nodes).map((machine) => `${machine.interfaces[0]?.address ?? ''} ${machine.name}`);
   return ['127.0.0.1 localhost', '::1 localhost', ...lines, ''].join('\n');

@@ -1,6 +1,6 @@
 /**
- * A lab with a running cluster and a client that watches its service: what the demo, the measurement and
- * the tests begin with.
+ * A lab with a running cluster and a client that monitors its service. The demo, the benchmarks and the tests build on
+ * this class.
  */
 import type { JournalEntry, StatusView } from '@nyx/crm/contract';
 import { NyxError } from '@nyx/foundation';
@@ -13,15 +13,15 @@ import { readTakeover, type Takeover } from './takeover.ts';
 import { machinesOf } from './topology.ts';
 import { type Outage, WatchSession } from './watch-session.ts';
 
-/** Generous, because a busy machine is slow and not broken. */
+/** The timeouts are generous so that a busy machine does not cause failures. */
 const FOUNDING_DEADLINE_MS = 180_000;
 const TAKEOVER_DEADLINE_MS = 60_000;
 const REJOIN_DEADLINE_MS = 180_000;
 const STEADY_MS = 1_000;
-/** How long after the page the journal may take to tell of what led to it. */
+/** How long after the first HTTP response the failover may take to appear in the event log. */
 const JOURNAL_DEADLINE_MS = 10_000;
 
-/** The resource whose place is the service's place. */
+/** The web server resource. The node that runs it counts as the active node. */
 export const PAGE_RESOURCE = 'res_nginx';
 
 export interface MeasuredTakeover {
@@ -34,14 +34,14 @@ export class ClusterSession {
   readonly watch: WatchSession;
   readonly nodes: readonly string[];
 
-  /** A session in a lab that is up, with the names of its nodes. `watch` watches the service there. */
+  /** Wraps a lab that is already running. `watch` monitors the service in that lab. */
   constructor(lab: Lab, watch: WatchSession, nodes: readonly string[]) {
     this.lab = lab;
     this.watch = watch;
     this.nodes = nodes;
   }
 
-  /** Brings up a lab and begins to watch. Leaves nothing behind where it fails. */
+  /** Starts a lab and begins monitoring the service. Cleans up on failure. */
   static async begin(directory: LabDirectory, options: BringUpOptions): Promise<ClusterSession> {
     const lab = await bringUp(directory, options);
     try {
@@ -62,13 +62,16 @@ export class ClusterSession {
     await this.lab.down();
   }
 
-  /** The status as each node sees it that answers, in the order of the nodes. */
+  /** Returns the cluster status from each node that responds, in node order. */
   async statuses(): Promise<readonly StatusView[]> {
     const answers = await Promise.allSettled(this.nodes.map((node) => this.lab.api(node).status()));
     return answers.filter((answer) => answer.status === 'fulfilled').map(({ value }) => value);
   }
 
-  /** The status of the node that knows most: the DC's, else one with a manager in the cluster, else any; null for none. */
+  /**
+   * Returns the most authoritative status: the DC's, else a cluster member's, else any node's. Null if no node
+   * responds.
+   */
   async status(): Promise<StatusView | null> {
     const views = await this.statuses();
     const rank = ['dc', 'member', 'joining', 'refused', 'down'];
@@ -77,7 +80,7 @@ export class ClusterSession {
     );
   }
 
-  /** Resolves with the first status for which `holds`; `what` names it in the error at the deadline. */
+  /** Resolves with the first status that satisfies `holds`. `what` describes the condition in the timeout error. */
   untilStatus(what: string, deadlineMs: number, holds: (status: StatusView) => boolean): Promise<StatusView> {
     let last: StatusView | null = null;
     return waitFor(
@@ -91,21 +94,21 @@ export class ClusterSession {
     );
   }
 
-  /** Resolves once every node is online, the service runs and the client gets its pages. */
+  /** Resolves once every node is online, the service is running and the client gets steady responses. */
   async untilServing(deadlineMs = FOUNDING_DEADLINE_MS): Promise<StatusView> {
     const status = await this.untilStatus('all nodes online and the service running', deadlineMs, isServing);
     await this.watch.untilSteady(STEADY_MS, deadlineMs);
     return status;
   }
 
-  /** Where the service runs. */
+  /** Returns the node that runs the service. */
   async activeNode(): Promise<string> {
     const node = nodeOf(await this.status(), PAGE_RESOURCE);
     if (node === null) throw new NyxError('NYX_LAB_DEADLINE', `${PAGE_RESOURCE} runs nowhere`);
     return node;
   }
 
-  /** Journal entries after `seq`, from the first node that answers. */
+  /** Returns the events after `seq`, from the first node that responds. */
   async eventsAfter(seq: number): Promise<readonly JournalEntry[]> {
     for (const node of this.nodes) {
       const answer = await this.lab
@@ -122,7 +125,7 @@ export class ClusterSession {
     return this.lab.exec(node, ['nyxctl', ...words]);
   }
 
-  /** Cuts the power of `node`, on which the service runs, and measures until another node serves it steadily. */
+  /** Cuts the power of the active `node` and measures the failover, until another node responds steadily. */
   async measureTakeover(node: string): Promise<MeasuredTakeover> {
     const before = (await this.status())?.lastEvent ?? 0;
     const { atMs } = await this.lab.kill(node);
@@ -138,20 +141,20 @@ export class ClusterSession {
     return { takeover, outage };
   }
 
-  /** Boots a node that is off and waits until it is a member again and everything has settled. */
+  /** Boots the node if it is off, and waits until it has rejoined and the cluster is idle. */
   async bringBack(node: string): Promise<void> {
     if ((await this.lab.machine(node)).power === 'off') await this.lab.start(node);
     await this.untilServing(REJOIN_DEADLINE_MS);
   }
 }
 
-/** The node of a resource, or null where it runs nowhere or nobody says. */
+/** Returns the node that runs the resource, or null if the resource is not started or there is no status. */
 function nodeOf(status: StatusView | null, resource: string): string | null {
   const found = status?.resources.find(({ id }) => id === resource);
   return found?.state === 'started' ? found.node : null;
 }
 
-/** Every node online, every resource started, nothing in flight. */
+/** True if the cluster is quorate and idle, every node is online, and every resource is started. */
 export function isServing(status: StatusView): boolean {
   return (
     status.settled &&

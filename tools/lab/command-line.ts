@@ -1,6 +1,4 @@
-/**
- * The lab's command line: what is allowed, what it means, and what `--help` says. Decides nothing else.
- */
+/** Argument parsing and help text for `pnpm lab`. */
 import { type ParseArgsConfig, parseArgs } from 'node:util';
 import { NyxError, nearestWord } from '@nyx/foundation';
 import { NETWORKS, type NetworkName, NODES_MAX } from './topology.ts';
@@ -94,7 +92,7 @@ const COMMANDS = [
 const usage = (message: string, remedy?: string): NyxError =>
   new NyxError('NYX_LAB_USAGE', message, remedy === undefined ? {} : { remedy });
 
-/** What the words after `lab` mean; throws NYX_LAB_USAGE, which says what is allowed. */
+/** Parses the arguments after `lab`. Throws NYX_LAB_USAGE if they are invalid. */
 export function parseCommandLine(words: readonly string[]): ParsedCommandLine {
   if (words.length === 0 || words.includes('--help') || words.includes('-h')) {
     if (!words.includes('exec')) return { invocation: { command: 'help' }, json: false };
@@ -111,7 +109,7 @@ export function parseCommandLine(words: readonly string[]): ParsedCommandLine {
   return parseOther(command, rest);
 }
 
-/** Everything after the machine's name belongs to the command, whether a `--` stands before it or not. */
+/** Parses `exec`. All arguments after the machine name form the command to run; the `--` is optional. */
 function parseExec(words: readonly string[]): ParsedCommandLine {
   const [machine, ...after] = words[0] === '--json' ? words.slice(1) : words;
   const argv = after[0] === '--' ? after.slice(1) : after;
@@ -218,7 +216,7 @@ function numberOf(
   throw usage(`${command}: --${name} must be a whole number from ${min} to ${max}, not ${text}`);
 }
 
-/** The networks that `--link` means: both links of the ring where it is not given. */
+/** Returns the networks that `--link` selects. The default is both cluster links. */
 function networksOf(link: string | null): readonly NetworkName[] {
   if (link === null) return ['link-0', 'link-1'];
   const name = link === '0' || link === '1' ? (`link-${link}` as const) : link;

@@ -1,17 +1,17 @@
-/** Somebody who looks at the console with a real browser from where the clients of the lab are. */
+/** Drives the web console in a real browser, which connects through the lab's client machine. */
 import { AxeBuilder } from '@axe-core/playwright';
 import { type Browser, type BrowserContext, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
 import { type ClusterSession, isServing } from './cluster-session.ts';
 import { DEADLINE_MS } from './deadline.ts';
 import { findProgram } from './packages.ts';
 
-/** Without them the browser calls home. */
+/** Chromium flags that stop the browser from contacting outside servers. */
 const QUIET = ['--disable-background-networking', '--disable-component-update', '--disable-sync', '--disable-quic'];
-/** So long the page may take to show what it is to show, on a busy machine. */
+/** How long to wait for a page element. Long enough for a busy machine. */
 const PATIENCE_MS = DEADLINE_MS;
 const PASSWORD = 'a long enough password';
 
-/** Goes to a place of the console, such as `#/incidents`, without loading the page anew. */
+/** Navigates to a console route, such as `#/incidents`, without reloading the page. */
 export const goTo = (page: Page, place: string): Promise<unknown> => page.goto(new URL(place, page.url()).href);
 
 export class Visitor {
@@ -20,7 +20,7 @@ export class Visitor {
   readonly #leave = new AbortController();
   readonly #urls = new Map<string, string>();
   #hasUser = false;
-  /** What the pages have complained of: errors, and what their policy has refused. */
+  /** Errors reported by the pages, including Content Security Policy violations. */
   readonly complaints: string[] = [];
 
   private constructor(session: ClusterSession, browser: Browser) {
@@ -34,14 +34,14 @@ export class Visitor {
     return new Visitor(session, await chromium.launch({ executablePath, args: QUIET }));
   }
 
-  /** Where the console of the node is, for this browser. */
+  /** Returns the URL at which this browser can reach the node's console. */
   async urlOf(node: string): Promise<string> {
     const url = this.#urls.get(node) ?? (await this.#session.lab.consoleUrl(node, this.#leave.signal));
     this.#urls.set(node, url);
     return url;
   }
 
-  /** A browser of its own: nobody is signed in. The certificate is not what these tests are about. */
+  /** Returns a new browser context with no user signed in. Certificate errors are ignored. */
   async browse(options: BrowserContextOptions = {}): Promise<BrowserContext> {
     const viewport = { width: 1280, height: 900 };
     const context = await this.#browser.newContext({ ignoreHTTPSErrors: true, viewport, ...options });
@@ -49,7 +49,7 @@ export class Visitor {
     return context;
   }
 
-  /** Opens the console of the node at `place`, such as `#/incidents`. */
+  /** Opens the node's console at the route `place`, such as `#/incidents`. */
   async open(context: BrowserContext, node: string, place = ''): Promise<Page> {
     const page = await context.newPage();
     page.on('pageerror', (error) => this.complaints.push(error.message));
@@ -60,9 +60,9 @@ export class Visitor {
     return page;
   }
 
-  /** Opens the console and signs in by the link that `nyxctl console` prints. */
+  /** Opens the console and signs in with the link that `nyxctl console` prints. */
   async enter(node: string, options: BrowserContextOptions = {}): Promise<Page> {
-    // A new password would sign out whoever entered before.
+    // Set the password only once, because changing it would end the existing sessions.
     if (!this.#hasUser) await this.#session.lab.exec(node, ['nyxctl', 'passwd'], `${PASSWORD}\n`);
     this.#hasUser = true;
     const { stdout } = await this.#session.nyxctl(node, 'console', '--json');
@@ -72,13 +72,13 @@ export class Visitor {
     return page;
   }
 
-  /** What keeps people with a screen reader or a keyboard from using the page as it is now. */
+  /** Returns the accessibility violations that axe finds on the page in its current state. */
   async barriersOf(page: Page): Promise<readonly string[]> {
     const { violations } = await new AxeBuilder({ page }).analyze();
     return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' ')}`);
   }
 
-  /** Closes every page, and forgets what they have complained of. */
+  /** Closes all pages and clears the recorded errors. */
   async closePages(): Promise<void> {
     await Promise.all(this.#browser.contexts().map((context) => context.close()));
     this.complaints.length = 0;
@@ -90,6 +90,9 @@ export class Visitor {
   }
 }
 
-/** Resolves once all nodes are online and everything runs. Whether clients are answered without a gap is up to the load beside a browser. */
+/**
+ * Resolves once all nodes are online and all resources are started. Does not wait for steady client responses, because
+ * the browser's CPU load can cause gaps.
+ */
 export const untilWhole = (session: ClusterSession): Promise<unknown> =>
   session.untilStatus('all nodes online and the service running', 2 * DEADLINE_MS, isServing);

@@ -1,23 +1,21 @@
-/**
- * What the lab's command line and its controller say to each other, and what `--json` prints.
- */
+/** The messages between the lab's command line and its controller, and the types that `--json` prints. */
 import type { NyxErrorCode } from '@nyx/foundation';
 import type { Fault } from './faults.ts';
 import type { NetworkName } from './topology.ts';
 
-/** What a lab is made with; written once, by `up`. */
+/** The settings of a lab. Written once, by `up`. */
 export interface LabSpecification {
   readonly nodes: number;
-  /** The shell command that each node's init keeps running. */
+  /** The shell command that init keeps running on each node. */
   readonly service: string;
-  /** Paths that must stay visible in every machine: the sources and the Node.js that runs them. */
+  /** Host paths that must stay visible in every machine: the source tree and the Node.js installation. */
   readonly keep: readonly string[];
-  /** Where machines mount cgroup2, or null where they have none. */
+  /** The mount point of cgroup2 in the machines, or null if they have no control groups. */
   readonly cgroupMount: string | null;
-  /** The control group that holds one group a machine, as the lab sees it, or null. */
+  /** The path of the parent of the machines' control groups, as seen by the controller, or null. */
   readonly cgroupDirectory: string | null;
   readonly mode: 'root' | 'user';
-  /** What this machine or this user cannot offer, a sentence each. */
+  /** Descriptions of the features that are unavailable on this host or for this user. */
   readonly missing: readonly string[];
 }
 
@@ -28,18 +26,20 @@ export interface MachineStatus {
   readonly kind: 'node' | 'client';
   readonly power: PowerState;
   readonly paused: boolean;
-  /** How often it was booted since the lab is up. */
+  /** How many times the machine has booted since the lab started. */
   readonly boots: number;
-  /** When its power was last cut or it ended, in milliseconds since the epoch: its ports were down then. */
+  /**
+   * When the machine last lost power or shut down, in milliseconds since the epoch. Its switch ports were down by then.
+   */
   readonly offAtMs: number | null;
-  /** The first process of the machine, as the lab's own PID namespace numbers it; null while it is off. */
+  /** The PID of the machine's init in the lab's PID namespace. Null while the machine is off. */
   readonly pid: number | null;
   readonly processes: number;
   readonly interfaces: readonly {
     readonly network: NetworkName;
     readonly name: string;
     readonly address: string;
-    /** Whether the switch's port is up. */
+    /** The state of the switch port that this interface is connected to. */
     readonly port: 'up' | 'down';
   }[];
 }
@@ -51,11 +51,11 @@ export interface LabStatus {
   readonly missing: readonly string[];
   readonly machines: readonly MachineStatus[];
   readonly faults: readonly Fault[];
-  /** Whether power control works or was told to fail. */
+  /** `broken` after `pnpm lab break-fencing`. */
   readonly fencing: 'working' | 'broken';
 }
 
-/** A link of the ring, by its number, or the network of the service. */
+/** A request to the lab controller. */
 export type LabRequest =
   | { readonly command: 'kill' | 'start' | 'pause' | 'resume'; readonly node: string }
   | { readonly command: 'stop'; readonly node: string; readonly timeoutMs: number }
@@ -67,7 +67,10 @@ export type LabRequest =
       readonly percent: number;
       readonly oneWay: boolean;
     }
-  /** Answered when the cut begins. The kernel ends it after `durationMs`; `heal` does not, and the status does not list it. */
+  /**
+   * The controller replies when the cut begins. The kernel ends the cut after `durationMs`. `heal` does not end it, and
+   * the status does not list it.
+   */
   | {
       readonly command: 'timed-cut';
       readonly node: string;
@@ -76,13 +79,18 @@ export type LabRequest =
     }
   | { readonly command: 'heal' | 'boot' | 'status' }
   | { readonly command: 'fencing'; readonly works: boolean }
-  /** How long power control takes for an answer at least, whatever it is asked. `saysOn`: it says so also of a node that is off. */
+  /**
+   * Sets the power controller's minimum response time for all requests. With `saysOn`, it reports every node as on,
+   * even one that is off.
+   */
   | { readonly command: 'power-answers'; readonly afterMs: number; readonly saysOn?: boolean };
 
-/** The answer to every request but `status`. */
+/** The reply to every request except `status`. */
 export interface LabOutcome {
   readonly done: string;
-  /** When it took effect, in milliseconds since the epoch: for `kill`, when the ports were down. */
+  /**
+   * When the request took effect, in milliseconds since the epoch. For `kill`, when the node's switch ports went down.
+   */
   readonly atMs: number;
 }
 

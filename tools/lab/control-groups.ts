@@ -1,11 +1,11 @@
 /**
- * Control groups for the lab's machines, where the host lets this user make them: one cgroup2 group a
- * machine, which the machine sees as the root of its hierarchy.
+ * Creates control groups for the lab's machines, if this user is permitted to. Each machine gets one cgroup2 group,
+ * which it sees as the root of its hierarchy.
  */
 import { accessSync, constants, mkdirSync, readdirSync, readFileSync, rmdirSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** Where cgroup2 is mounted on this host and may be written, or null. */
+/** Returns the host's cgroup2 mount point if it is writable, otherwise null. */
 export function writableControlGroups(): string | null {
   for (const line of readFileSync('/proc/self/mounts', 'utf8').split('\n')) {
     const [, mountPoint, type] = line.split(' ');
@@ -20,7 +20,7 @@ export function writableControlGroups(): string | null {
   return null;
 }
 
-/** Makes a group of its own for a lab; null where the host refuses. */
+/** Creates the control group for a lab and returns its path, or null if that fails. */
 export function makeControlGroup(mountPoint: string, name: string): string | null {
   const group = join(mountPoint, name);
   try {
@@ -31,7 +31,10 @@ export function makeControlGroup(mountPoint: string, name: string): string | nul
   }
 }
 
-/** Removes a group and those below it as far as no process is in them; false where one is left. */
+/**
+ * Removes a control group and its empty descendants. Returns false if the group remains, for example because it still
+ * has processes.
+ */
 export function removeControlGroup(group: string): boolean {
   try {
     for (const entry of readdirSync(group, { withFileTypes: true })) {

@@ -1,10 +1,10 @@
 /**
- * The lab's controller: the one process that makes the switch, switches the machines on and off and
- * puts faults in force. It runs inside the lab's own namespaces, under the keeper.
+ * The lab controller: the process that creates the virtual switch, powers machines on and off, and applies network
+ * faults. It runs in the lab's namespaces as a child of the keeper (`machine/keeper.sh`).
  *
- * It answers on sockets: `control`, for the lab's command line; and `power/socket`, which every node can
- * reach as hosts reach the BMCs of their peers, and which does nothing but power. The REST API of each node
- * is passed on to a socket in the lab's directory, so that a look at it starts no process.
+ * It listens on two sockets: `control` for the lab's command line, and `power/socket`, which acts as a BMC that all
+ * nodes can reach. It also proxies each node's REST API to a socket in the lab directory, so that API requests need no
+ * new process.
  */
 import { readFileSync, rmSync } from 'node:fs';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
@@ -88,7 +88,7 @@ class Controller {
     };
   }
 
-  /** The body is a {@link LabRequest}, the answer its outcome. */
+  /** Handles a {@link LabRequest} in the request body and responds with its outcome. */
   async #answerControl(request: IncomingMessage, response: ServerResponse): Promise<void> {
     let body = '';
     for await (const chunk of request) body += chunk;
@@ -144,7 +144,7 @@ class Controller {
     }
   }
 
-  /** The power controller's own small protocol, answered in words that a shell script can use. */
+  /** Handles a request from the fence agent. Responses are plain text, so that a shell script can use them. */
   async #answerPower(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const [, , name, action] = (request.url ?? '').split('/');
     const earliest = pause(this.#powerAnswersAfterMs);
@@ -174,7 +174,7 @@ class Controller {
     if (action === 'reboot') await machine.switchOn();
   }
 
-  /** Passes a connection to the lab's socket of a node on to the socket of the node's own REST API. */
+  /** Proxies a connection from the node's socket in the lab directory to the node's REST API socket. */
   #passOn(machine: RunningMachine, connection: Socket): void {
     connection.on('error', () => {});
     if (machine.pid === null) return void connection.destroy();
@@ -209,7 +209,7 @@ const controller = new Controller(
 );
 process.on('SIGTERM', () => process.exit(0));
 if (process.env.NYX_LAB_OWNED === 'yes') {
-  // The owner holds the other end of this pipe: when it is gone, whatever became of it, the lab ends too.
+  // The owning process holds the other end of stdin. When that process exits for any reason, the lab shuts down too.
   process.stdin.on('end', () => process.exit(0)).on('error', () => process.exit(0));
   process.stdin.resume();
 }

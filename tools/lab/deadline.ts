@@ -1,18 +1,25 @@
-/** Waiting for a state, with a deadline: there is no other waiting in the lab, its tests and its measurements. */
+/** Polls for a condition with a timeout. The lab, its tests and the benchmarks all wait this way. */
 import { setTimeout as pause } from 'node:timers/promises';
 import { NyxError } from '@nyx/foundation';
 
-/** How long a state may take to come about: generous, because a slow machine is no failure. `NYX_TEST_PATIENCE` times that on a busier one. */
+/**
+ * The default timeout. It is generous so that a slow machine does not cause failures. `NYX_TEST_PATIENCE` multiplies
+ * it, for very busy machines.
+ */
 export const DEADLINE_MS = 120_000 * Number(process.env.NYX_TEST_PATIENCE ?? 1);
 
 const LOOK_EVERY_MS = 20;
-/** Most looks ask a node or start a process. A long wait therefore looks less often: it pauses for this share of the time waited so far. */
+/**
+ * Most polls query a node or start a process, so long waits back off: the pause is this fraction of the time waited so
+ * far.
+ */
 const BACKOFF_SHARE = 0.1;
 const BACKOFF_MAX_MS = 250;
 
 /**
- * Resolves with the first result of `look` that is neither `null`, `undefined` nor `false`. Rejects with
- * NYX_LAB_DEADLINE after `deadlineMs`; `what` then names what was awaited, and `instead` what was there. `everyMs` is for looks that cost what is looked at its time.
+ * Polls `look` and resolves with its first result other than `null`, `undefined` or `false`. Rejects with
+ * NYX_LAB_DEADLINE after `deadlineMs`; the error names the condition (`what`) and the last observed state (`instead`).
+ * Raise `everyMs` if polling would slow down the system under test.
  */
 export async function waitFor<Result>(
   what: string,

@@ -1,5 +1,6 @@
 /**
- * A program of the client: whoever connects to the socket is connected to the address, until standard input ends. `door-keeper SOCKET HOST PORT`
+ * Runs on the lab's client machine and forwards connections from a Unix socket to a TCP address, until stdin is closed.
+ * Arguments: `SOCKET HOST PORT`.
  */
 import { connect, createServer } from 'node:net';
 

@@ -1,21 +1,24 @@
 /**
- * The faults of the network, as a list and as the nftables rules that make them real.
+ * Network faults, and the nftables rules that implement them.
  *
- * The rules sit in the switch, between its ports: a cut node keeps its carrier and hears nothing, which
- * is harder to notice than a pulled cable. They apply to every frame, ARP included.
+ * The rules apply in the virtual switch, to every frame including ARP. An affected node keeps its carrier but receives
+ * nothing, which is harder to detect than an unplugged cable.
  */
 import type { Machine, NetworkName } from './topology.ts';
 
-/** Frames that `from` sends on `network` are dropped on their way to `to`, or to everyone where `to` is null. */
+/** Drops frames from `from` to `to` on `network`. A null `from` or `to` matches every machine. */
 export interface Fault {
   readonly network: NetworkName;
   readonly from: string | null;
   readonly to: string | null;
-  /** How many of a hundred frames are dropped: 100 is a cut. */
+  /** The percentage of frames to drop. 100 cuts the path completely. */
   readonly percent: number;
 }
 
-/** A fault of one node (`peer` null) or of one pair, in both directions unless `oneWay`: then of what `node` sends. */
+/**
+ * Returns the faults between `node` and `peer`, or all machines if `peer` is null. With `oneWay`, only frames sent by
+ * `node` are affected.
+ */
 export function faultsBetween(
   node: string,
   peer: string | null,
@@ -32,7 +35,7 @@ export function faultsBetween(
 const isSamePath = (one: Fault, other: Fault): boolean =>
   one.network === other.network && one.from === other.from && one.to === other.to;
 
-/** `faults` with `added`: of two faults on one path the later one counts, and 0 percent is none. */
+/** Merges `added` into `faults`. A new fault replaces an older one on the same path, and 0 percent removes it. */
 export function withFaults(faults: readonly Fault[], added: readonly Fault[]): readonly Fault[] {
   const kept = faults.filter((fault) => !added.some((other) => isSamePath(fault, other)));
   return [...kept, ...added].filter((fault) => fault.percent > 0);
@@ -57,8 +60,8 @@ function ruleOf(fault: Fault, machines: readonly Machine[]): string | null {
 }
 
 /**
- * The whole rule set for `nft -f -`, which replaces what was in force in one act. Valid with no fault
- * too, and when run for the first time.
+ * Returns the input for `nft -f -` that atomically replaces the current rules. Also valid with no faults, and on the
+ * first run.
  */
 export function ruleSetOf(faults: readonly Fault[], machines: readonly Machine[]): string {
   const rules = faults.map((fault) => ruleOf(fault, machines)).filter((rule) => rule !== null);
@@ -76,8 +79,9 @@ export function ruleSetOf(faults: readonly Fault[], machines: readonly Machine[]
 }
 
 /**
- * The rule set for `nft -f -` that drops all frames from and to the ports of `node` on `networks` for `durationMs`. The kernel ends the cut,
- * so a busy machine cannot prolong it. It replaces an earlier timed cut and leaves the rules of {@link ruleSetOf} alone.
+ * Returns the input for `nft -f -` that drops all frames to and from `node` on `networks` for `durationMs`. The kernel
+ * ends the cut, so a busy machine cannot prolong it. Replaces an earlier timed cut and does not affect the rules of
+ * {@link ruleSetOf}.
  */
 export function timedCutRuleSet(node: Machine, networks: readonly NetworkName[], durationMs: number): string {
   const ports = node.interfaces.filter(({ network }) => networks.includes(network)).map(({ port }) => `"${port}"`);
@@ -94,7 +98,7 @@ table bridge nyx_lab_timed {
 `;
 }
 
-/** One line for people: `nyx-primary -> everyone on link-0: cut`. */
+/** Formats a fault as one line, such as `nyx-primary -> everyone on link-0: cut`. */
 export function describeFault(fault: Fault): string {
   const effect = fault.percent >= 100 ? 'cut' : `loses ${fault.percent} %`;
   return `${fault.from ?? 'everyone'} -> ${fault.to ?? 'everyone'} on ${fault.network}: ${effect}`;

@@ -1,6 +1,6 @@
 /**
- * Nyx as hosts have it, for nodes of the lab that are measured: in bundles, which need less memory than the sources, and with the options
- * and launchers of `deploy/install`.
+ * Builds Nyx as it is installed in production, for benchmarks: bundled, which uses less memory than running from
+ * source, and with the launchers and options of `deploy/install`.
  */
 import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,7 +8,10 @@ import { requireCommand } from './system-command.ts';
 
 const REPOSITORY = realpathSync(join(import.meta.dirname, '..', '..'));
 
-/** Lays these sources out where nodes see them, until this process ends. Resolves with the directory of `nyxd` and `nyxctl`. */
+/**
+ * Installs Nyx into a temporary directory that the nodes can see and that is removed when this process exits. Returns
+ * the directory that contains `nyxd` and `nyxctl`.
+ */
 export async function layOutInstalled(): Promise<string> {
   const parent = join(REPOSITORY, '.cache');
   mkdirSync(parent, { recursive: true });

@@ -1,6 +1,6 @@
 /**
- * A lab as its users see it: requests to its controller, commands inside its machines, and its end.
- * The command line, the demo, the measurement and the tests are all written against this.
+ * The client for a running lab: sends requests to the controller, runs commands in the machines, and shuts the lab
+ * down. Used by the command line, the demo, the benchmarks and the tests.
  */
 import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
@@ -29,13 +29,16 @@ export class Lab {
     this.directory = directory;
   }
 
-  /** True while the process that keeps the lab runs. */
+  /** True while the lab's keeper process is running. */
   isUp(): boolean {
     const record = this.directory.readRecord();
     return record !== null && isRunning(record.keeper);
   }
 
-  /** Rejects with NYX_LAB_NOT_UP where there is no lab, and with what the controller says where it refuses. */
+  /**
+   * Sends a request to the controller. Rejects with NYX_LAB_NOT_UP if no lab is running, or with the controller's
+   * error.
+   */
   async request(request: Exclude<LabRequest, { command: 'status' }>): Promise<LabOutcome> {
     return (await this.#call(request)) as LabOutcome;
   }
@@ -49,14 +52,14 @@ export class Lab {
   stop = (node: string, timeoutMs = 120_000): Promise<LabOutcome> => this.request({ command: 'stop', node, timeoutMs });
   heal = (): Promise<LabOutcome> => this.request({ command: 'heal' });
 
-  /** The machine's status; rejects where the lab has none of that name. */
+  /** Returns a machine's status. Rejects if the lab has no machine with that name. */
   async machine(name: string): Promise<MachineStatus> {
     const found = (await this.status()).machines.find((machine) => machine.name === name);
     if (!found) throw new NyxError('NYX_LAB_UNKNOWN_NODE', `the lab has no machine ${name}`);
     return found;
   }
 
-  /** Starts a command inside a machine, as root there, with the machine's own search path. Rejects where it is off. */
+  /** Starts a command as root in a machine, with that machine's PATH. Rejects if the machine is off. */
   async spawnIn(machine: string, command: readonly string[], options: SpawnOptions = {}): Promise<ChildProcess> {
     const { pid } = await this.machine(machine);
     if (pid === null) throw new NyxError('NYX_LAB_NODE_OFF', `${machine} is switched off`);
@@ -67,8 +70,9 @@ export class Lab {
     const group = specification.cgroupDirectory === null ? [] : ['--cgroup'];
     const joinGroup = 'echo 0 >"$1/cgroup.procs"; shift; exec "$@"';
     const joined = specification.cgroupMount === null ? [] : ['sh', '-c', joinGroup, 'sh', specification.cgroupMount];
-    // The command's parent stays outside and must reap it even if the command was paused: nsenter itself, were it
-    // the parent, would stop with it, and a machine cannot end before its last process is reaped.
+    // Use a shell as the command's parent. The parent stays outside the machine and must reap the command even after a
+    // pause, because a machine cannot shut down until all its processes are reaped. nsenter would stop itself when its
+    // child is stopped.
     const parent = ['sh', '-c', '"$@"; exit "$?"', 'sh'];
     const toLab = ['--no-fork', '--target', String(inside.pid), ...user, '--mount', '--net', '--pid'];
     const toMachine = [
@@ -97,7 +101,10 @@ export class Lab {
     );
   }
 
-  /** An address of 127.0.0.1 that leads to the node's console as the client reaches it. The door is open until `signal` aborts. */
+  /**
+   * Returns a URL on 127.0.0.1 that is forwarded to the node's console through the client machine. Forwarding stops
+   * when `signal` aborts.
+   */
   async consoleUrl(node: string, signal: AbortSignal): Promise<string> {
     const { interfaces } = await this.machine(node);
     const host = interfaces.find(({ network }) => network === 'service')?.address ?? node;
@@ -125,7 +132,7 @@ export class Lab {
     return `https://127.0.0.1:${(server.address() as AddressInfo).port}/`;
   }
 
-  /** Runs a command inside a machine to its end. */
+  /** Runs a command in a machine and returns its exit status and output. */
   async exec(machine: string, command: readonly string[], input = ''): Promise<CommandResult> {
     const child = await this.spawnIn(machine, command, { stdio: ['pipe', 'pipe', 'pipe'] });
     return new Promise((resolve, reject) => {
@@ -144,12 +151,12 @@ export class Lab {
     });
   }
 
-  /** A client of the REST API of a node. Each call fails while the node is off or its manager is down. */
+  /** Returns a client for a node's REST API. Calls fail while the node is off or its manager is down. */
   api(node: string): ApiClient {
     return createApiClient({ socketPath: this.directory.apiSocketOf(node) });
   }
 
-  /** Ends every process of the lab and removes all it had made. A lab that is not up leaves nothing to do. */
+  /** Kills all processes of the lab and removes everything it created. Also succeeds if the lab is not running. */
   async down(): Promise<void> {
     const record = this.directory.readRecord();
     if (record) await endLab(record);
@@ -169,7 +176,7 @@ export class Lab {
   async #call(request: LabRequest): Promise<unknown> {
     this.#requireRecord();
     const { status, body } = await new Promise<{ status: number; body: string }>((resolve, reject) => {
-      // A connection of its own: one that is kept for the next request may be closed by the controller just then.
+      // Use a new connection for each request. The controller could close a kept-alive connection just as it is reused.
       const outgoing = httpRequest({
         socketPath: this.directory.controlSocket,
         path: '/',
@@ -193,22 +200,22 @@ export class Lab {
     throw new NyxError(code, message, { remedy });
   }
 
-  /** The lines that a machine's boot and service have printed since `up`, as a stream. */
+  /** Returns a stream of a machine's boot and service output since `up`. */
   log(machine: string): NodeJS.ReadableStream {
     return createReadStream(this.directory.logOf(machine));
   }
 }
 
-/** Ends a command that {@link Lab.spawnIn} has started, and its parent outside with it. */
+/** Kills a command started by {@link Lab.spawnIn}, and its parent outside the machine. */
 export function endCommand(child: ChildProcess): void {
   for (const command of childrenOf(child.pid ?? -1)) signalProcess(command, 'SIGKILL');
   child.kill('SIGKILL');
 }
 
-/** Ends the processes of a recorded lab, if they are still the ones recorded, and removes its control groups. */
+/** Kills the processes of a recorded lab, unless their PIDs have been reused, and removes its control groups. */
 export async function endLab(record: LabRecord): Promise<void> {
   if (isRunning(record.keeper)) {
-    // The first process inside: with it the kernel ends every other one of the lab.
+    // Killing PID 1 of the lab's namespace makes the kernel kill all other processes in the lab.
     for (const first of childrenOf(record.keeper.pid)) signalProcess(first, 'SIGKILL');
     await waitFor('the end of the lab', DOWN_DEADLINE_MS, () => !isRunning(record.keeper)).catch(() =>
       signalProcess(record.keeper, 'SIGKILL'),

@@ -1,15 +1,15 @@
 /**
- * The lab's directory: what it is made with, its machines' disks, logs and programs, its sockets, and the
- * name of the process that keeps it. Whoever finds the directory can tell whether its lab still runs.
+ * The layout of a lab directory: settings, machine disks, logs, programs and sockets. It also records the keeper
+ * process, so that any program can check whether the lab is still running.
  */
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ProcessName } from './processes.ts';
 
-/** Who keeps the lab, and what of it lies outside of the directory. */
+/** The processes and the control group that belong to a lab. Needed to clean up outside the lab directory. */
 export interface LabRecord {
   readonly keeper: ProcessName;
-  /** The process that the lab was made for and ends with, such as a demo; null for a lab made by `up`. */
+  /** The process whose exit shuts the lab down, such as the demo. Null for a lab started with `up`. */
   readonly owner: ProcessName | null;
   readonly controlGroup: string | null;
 }
@@ -21,7 +21,7 @@ export class LabDirectory {
     this.path = path;
   }
 
-  /** The lab of this user; `NYX_LAB_DIR` names another, so that several can be up side by side. */
+  /** Returns this user's lab directory. `NYX_LAB_DIR` overrides it, so that several labs can run at once. */
   static default(): LabDirectory {
     const { NYX_LAB_DIR: chosen, XDG_RUNTIME_DIR: runtime } = process.env;
     if (chosen) return new LabDirectory(chosen);
@@ -42,7 +42,7 @@ export class LabDirectory {
     return join(this.powerDirectory, 'socket');
   }
 
-  /** Where the REST API of a node answers while the node runs. */
+  /** Returns the path of the socket that is proxied to the node's REST API. */
   apiSocketOf(node: string): string {
     return join(this.path, 'api', node);
   }
@@ -63,12 +63,15 @@ export class LabDirectory {
     return join(this.path, 'logs', `${machine}.log`);
   }
 
-  /** What persists when the machine is off: `etc-nyx` and `var-lib-nyx`, and once it has booted `etc`, `srv` and `var`. */
+  /**
+   * Returns the directory of a machine's persistent files: `etc-nyx` and `var-lib-nyx`, and after the first boot also
+   * `etc`, `srv` and `var`.
+   */
   diskOf(machine: string): string {
     return join(this.path, 'disks', machine);
   }
 
-  /** Programs that machines of this kind find in /usr/local/sbin. */
+  /** Returns the directory of the programs that machines of this kind get in /usr/local/sbin. */
   programsOf(kind: 'node' | 'client'): string {
     return join(this.path, 'programs', kind);
   }
@@ -94,7 +97,7 @@ export class LabDirectory {
     renameSync(`${file}.new`, file);
   }
 
-  /** The record, or null where there is none or it was never finished. */
+  /** Returns the lab record, or null if it is missing or incomplete. */
   readRecord(): LabRecord | null {
     try {
       return JSON.parse(readFileSync(join(this.path, 'record.json'), 'utf8')) as LabRecord;

@@ -1,6 +1,4 @@
-/**
- * `pnpm lab`: carries out one command on the lab and ends with the exit status that `--help` documents.
- */
+/** `pnpm lab`: runs one lab command. The exit statuses are listed in `--help`. */
 
 import { readFileSync } from 'node:fs';
 import { constants } from 'node:os';
@@ -15,7 +13,7 @@ import { childrenOf, signalProcess } from './processes.ts';
 
 const EXIT = { done: 0, failed: 1, usage: 2, unavailable: 3, notRun: 125 } as const;
 
-/** What a command has to say: a JSON value, and the same in words. */
+/** A command's result, as a JSON value and as text. */
 interface Answer {
   readonly value: unknown;
   readonly words: string;
@@ -59,7 +57,7 @@ async function carryOut(
         invocation.config === null ? {} : { configuration: readFileSync(invocation.config, 'utf8') };
       const service = invocation.service === null ? {} : { service: invocation.service };
       await requirePackages({ ask: true });
-      // Loaded when needed: it brings the ring's sources with it, which would slow every other command down.
+      // Import lazily: this module loads the ring's sources, which would slow down all other commands.
       const { bringUp } = await import('./bring-up.ts');
       const { buildConsole } = await import('../../deploy/build/console.ts');
       const { nodes, fencingTakesSeconds } = invocation;
@@ -109,7 +107,7 @@ async function outcomeOf(request: Promise<{ readonly done: string; readonly atMs
   return said(done, { atMs });
 }
 
-/** The command takes over this terminal and its status becomes this one. */
+/** Runs a command in a machine, attached to this terminal, and returns its exit status. */
 async function runInside(machine: string, argv: readonly string[]): Promise<number> {
   const child = await new Lab(LabDirectory.default()).spawnIn(machine, argv, { stdio: 'inherit' });
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
@@ -123,7 +121,7 @@ async function runInside(machine: string, argv: readonly string[]): Promise<numb
   });
 }
 
-/** Does not end by itself: the door is open for as long as this process lives. */
+/** Forwards a local port to the node's console until this process is killed. Never resolves. */
 async function leadToConsole(node: string): Promise<number> {
   const url = await new Lab(LabDirectory.default()).consoleUrl(node, new AbortController().signal);
   process.stdout.write(`${url}\nSign in as hacluster, after: pnpm lab exec ${node} -- nyxctl passwd\n`);
@@ -165,7 +163,7 @@ async function main(words: readonly string[]): Promise<number> {
   }
 }
 
-/** Words go to standard error; with `--json` standard output says the same in one line. */
+/** Prints an error to stderr. With `--json`, also prints it to stdout as one JSON line. */
 function report(error: unknown, json: boolean): void {
   const { code, message, remedy } =
     error instanceof NyxError ? error : { code: 'NYX_LAB_COMMAND_FAILED', message: String(error), remedy: '' };

@@ -1,15 +1,14 @@
-/** What a client's answers say of an outage. Times are milliseconds since the epoch. */
+/** Computes outages from the times at which a client received responses. Times are milliseconds since the epoch. */
 
-/** A right answer to an HTTP request: when it was complete, and the node that it names. */
+/** A valid HTTP response: when it was received in full, and which node sent it. */
 export interface PageAnswer {
   readonly atMs: number;
   readonly node: string;
 }
 
 /**
- * The longest time between two answers in a row that touches the time from `fromMs` to `toMs`. `times` are in
- * ascending order. Where the answers end before `toMs`, the time from the last one to `toMs` counts too: an
- * outage that is not over is not shorter for it.
+ * Returns the longest gap between consecutive responses that overlaps the window from `fromMs` to `toMs`. `times` must
+ * be sorted. The time from the last response to `toMs` also counts as a gap, so an ongoing outage is included.
  */
 export function longestGapMs(times: readonly number[], fromMs: number, toMs: number): number {
   let longest = 0;
@@ -22,5 +21,5 @@ export function longestGapMs(times: readonly number[], fromMs: number, toMs: num
   return last < toMs ? Math.max(longest, toMs - last) : longest;
 }
 
-/** Of an unordered or nearly ordered list of times, the ordered one that {@link longestGapMs} needs. */
+/** Returns the times in ascending order, as {@link longestGapMs} requires. */
 export const inOrder = (times: readonly number[]): readonly number[] => times.toSorted((one, other) => one - other);

@@ -1,6 +1,6 @@
 /**
- * A lab that belongs to one run of a script: it ends with the script, whatever ends that, and what an
- * earlier run left is cleared first.
+ * Ties a lab to one run of a script. The lab shuts down however the script exits, and leftovers of an earlier run are
+ * removed first.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -13,12 +13,12 @@ import { ancestors, commandLineOf, isRunning, signalProcess } from './processes.
 
 const PREDECESSOR_DEADLINE_MS = 10_000;
 const LOOK_AT_PARENTS_EVERY_MS = 250;
-/** 128 and the number of SIGINT, which is how shells report an interrupted command. */
+/** 128 plus the number of SIGINT, the shell convention for an interrupted command. */
 const EXIT_INTERRUPTED = 130;
 
 /**
- * Ends what an earlier run left in the directory: an earlier script that still runs is asked to end first. A
- * lab that was made with `lab up` belongs to someone: rejects with NYX_LAB_ALREADY_UP.
+ * Removes the lab of an earlier run from the directory, first terminating its script if that is still running. Rejects
+ * with NYX_LAB_ALREADY_UP if the lab was started with `lab up`, because a user may still need it.
  */
 export async function clearPredecessor(directory: LabDirectory): Promise<void> {
   const lab = new Lab(directory);
@@ -38,8 +38,8 @@ export async function clearPredecessor(directory: LabDirectory): Promise<void> {
 }
 
 /**
- * Registers that a signal takes the lab in `directory` down before this process ends. Returns how to take it
- * down in the ordinary way. `first` runs before either, once.
+ * Installs signal handlers that shut down the lab in `directory` before this process exits. Returns a function for a
+ * normal shutdown. In both cases `first` runs before the shutdown.
  */
 export function leaveNothing(directory: LabDirectory, first: () => void): () => Promise<void> {
   let leaving: Promise<void> | null = null;
@@ -61,8 +61,8 @@ export function leaveNothing(directory: LabDirectory, first: () => void): () => 
 }
 
 /**
- * Runs `act` with a directory for a lab of its own, so that a lab that is up goes on beside it, and takes that lab down afterwards,
- * whatever ends this process. `purpose` is a word for the directory's name.
+ * Runs `act` with a temporary lab directory, so that other running labs are not affected. Shuts that lab down
+ * afterward, however this process exits. `purpose` becomes part of the directory name.
  */
 export async function withOwnLab<Result>(
   purpose: string,
@@ -81,8 +81,8 @@ export async function withOwnLab<Result>(
 }
 
 /**
- * Ends this process in order when the package manager that started it is gone: a signal that kills npx or pnpm
- * does not reach the script.
+ * Sends SIGTERM to this process when the package manager that started it exits. A signal that kills npx or pnpm does
+ * not reach the script.
  */
 export function endWithParents(): void {
   const isPackageManager = (pid: number) => commandLineOf(pid).some((word) => /(^|\/)(npx|npm|pnpm)[^/]*$/.test(word));

@@ -1,18 +1,20 @@
-/** Debian's own Corosync and Pacemaker on the nodes of a lab, with the lab's service in their care. */
+/** Configures Debian's Corosync and Pacemaker to run the lab's service on the lab's nodes. */
 import { machinesOf, SERVICE_ADDRESS } from './topology.ts';
 
 export interface PacemakerOptions {
   readonly nodes: number;
-  /** How long the token may be away before it is lost; Corosync's own default unless given. */
+  /** The token timeout. If omitted, Corosync's default applies. */
   readonly tokenMs?: number;
-  /** Whether lost nodes are switched off through the lab's power control. Without it they are believed to be off. */
+  /**
+   * If true, lost nodes are fenced through the lab's power controller. Otherwise Pacemaker assumes that they are off.
+   */
   readonly fencing: boolean;
 }
 
 interface PacemakerFiles {
-  /** The text of /etc/corosync/corosync.conf. */
+  /** The contents of /etc/corosync/corosync.conf. */
   readonly corosync: string;
-  /** The configuration that the cluster is founded with. */
+  /** The cluster's initial CIB. */
   readonly cib: string;
 }
 
@@ -21,7 +23,7 @@ const parametersOf = (id: string, parameters: Readonly<Record<string, string>>):
     .map(([name, value]) => `<nvpair id="${id}-${name}" name="${name}" value="${value}"/>`)
     .join('\n');
 
-/** With the monitors of the lab's own configuration. */
+/** Returns the XML of a primitive with one monitor operation, like those in the lab's Nyx configuration. */
 const primitive = (
   id: string,
   agent: string,
@@ -40,7 +42,7 @@ const fenceDevice = (node: string): string => `
     </instance_attributes>
   </primitive>`;
 
-/** A host does not switch itself off, and its device need not be started elsewhere once it is dead. */
+/** Bans a fence device from its target node, so that the device need not be moved when that node fails. */
 const notOnItself = (node: string): string =>
   `<rsc_location id="power-${node}-elsewhere" rsc="power-${node}" node="${node}" score="-INFINITY"/>`;
 
@@ -105,9 +107,9 @@ export const pacemakerFiles = (options: PacemakerOptions): PacemakerFiles => ({
 });
 
 /**
- * The shell commands that do on a node what the packages and systemd do on a host, up to a Corosync that runs; `pacemakerd` is
- * what follows. Their arguments are the {@link PacemakerFiles}. Pacemaker looks for fence agents in /usr/sbin alone, so a node
- * gets one of its own, which has the lab's agent beside the host's programs.
+ * A shell script that sets up a node as the packages and systemd would, and starts Corosync. Append the command that
+ * starts `pacemakerd`. The script's arguments are the two {@link PacemakerFiles}. Pacemaker looks for fence agents only
+ * in /usr/sbin, so the script mounts a private /usr/sbin that also contains the lab's agent.
  */
 export const BEGIN_COROSYNC = `set -eu
 for directory in /var/lib/pacemaker /var/lib/pacemaker/cib /var/lib/pacemaker/pengine /var/lib/pacemaker/cores \\

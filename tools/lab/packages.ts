@@ -1,6 +1,6 @@
 /**
- * The system programs that the lab is made of: which are missing, and how Debian's packages with them are
- * installed without any service starting or being enabled on this machine.
+ * Checks for the system programs that the lab needs, and installs their Debian packages without starting or enabling
+ * any service on this machine.
  */
 import { spawn } from 'node:child_process';
 import {
@@ -21,7 +21,7 @@ import { NyxError } from '@nyx/foundation';
 
 interface Need {
   readonly package: string;
-  /** Found in the search path, or by its absolute path. */
+  /** Program names to look up in PATH, or absolute paths. */
   readonly programs: readonly string[];
 }
 
@@ -48,35 +48,35 @@ const PACEMAKER: readonly Need[] = [
   { package: 'pacemaker-cli-utils', programs: ['crm_mon', 'crm_resource', 'crm_standby'] },
 ];
 
-/** What the tests run on the nodes beyond the lab's own: see docs/guides/recipes.md. */
+/** Additional software that the tests need. See docs/guides/recipes.md. */
 const SOFTWARE: readonly Need[] = [
   { package: 'redis-server', programs: ['redis-server', 'redis-cli'] },
   { package: 'postgresql-15', programs: ['/usr/lib/postgresql/15/bin/postgres', 'pg_createcluster', 'psql'] },
   { package: 'apache2', programs: ['apache2'] },
   { package: 'pacemaker-resource-agents', programs: ['/usr/lib/ocf/resource.d/pacemaker/ping'] },
   { package: 'bc', programs: ['bc'] },
-  // Whom Nyx takes a running cluster over from.
+  // For tests that migrate a running Pacemaker cluster to Nyx.
   ...PACEMAKER,
-  // Hosts of their own, with power control as in the field.
+  // For tests with full hosts and IPMI fencing.
   { package: 'systemd', programs: ['/lib/systemd/systemd'] },
   { package: 'kmod', programs: ['modprobe'] },
   { package: 'fence-agents', programs: ['fence_ipmilan'] },
   { package: 'ipmitool', programs: ['ipmitool'] },
   { package: 'openipmi', programs: ['ipmi_sim'] },
-  // Who looks at the console.
+  // For the web console tests.
   { package: 'chromium', programs: ['chromium'] },
-  // What reads the metrics and the alert rules.
+  // For checking the metrics and alert rules.
   { package: 'prometheus', programs: ['promtool'] },
-  // What the package of Nyx is built with.
+  // For building the Nyx packages.
   { package: 'debhelper', programs: ['dh'] },
   { package: 'lintian', programs: ['lintian'] },
   { package: 'rpm', programs: ['rpmbuild'] },
-  // Nodes in containers, where there is no registry with an image of Debian.
+  // For container tests. debootstrap builds the Debian image when no registry is available.
   { package: 'docker.io', programs: ['docker', 'dockerd'] },
   { package: 'debootstrap', programs: ['debootstrap'] },
 ];
 
-/** What Nyx is measured beside. */
+/** The products that the benchmark compares Nyx with. */
 const PEERS: readonly Need[] = [{ package: 'keepalived', programs: ['keepalived'] }, ...PACEMAKER];
 
 const SEARCH_PATH = [
@@ -98,7 +98,7 @@ function isExecutable(path: string): boolean {
   }
 }
 
-/** Where a program is, or null where the search path and the directories of system programs have none. */
+/** Returns the path of a program, or null if it is neither in PATH nor in the standard system directories. */
 export function findProgram(name: string): string | null {
   if (name.startsWith('/')) return isExecutable(name) ? name : null;
   for (const directory of SEARCH_PATH) {
@@ -107,14 +107,17 @@ export function findProgram(name: string): string | null {
   return null;
 }
 
-/** The Debian packages with programs that this machine lacks, in a fixed order; with `software`, of what the tests run too. */
+/**
+ * Returns the required Debian packages that are not installed, in a fixed order. `software` adds the packages for the
+ * tests, and `peers` those for the benchmark.
+ */
 export function missingPackages(software = false, peers = false): readonly string[] {
   return [...new Set([...NEEDS, ...(software ? SOFTWARE : []), ...(peers ? PEERS : [])])]
     .filter(({ programs }) => programs.some((program) => findProgram(program) === null))
     .map((need) => need.package);
 }
 
-/** The one line that installs what is missing, for someone who may become root. */
+/** Returns the command line that installs the packages, using sudo or su if needed. */
 function installLine(packages: readonly string[]): string {
   if (findProgram('apt-get') === null) return `install these with your package manager: ${packages.join(' ')}`;
   const software = packages.some((name) => SOFTWARE.some((each) => each.package === name)) ? ' --software' : '';
@@ -123,7 +126,7 @@ function installLine(packages: readonly string[]): string {
   return findProgram('sudo') ? `sudo ${command}` : `su -c '${command}'`;
 }
 
-/** The refusal that names the packages; its remedy is the one line to run. */
+/** Returns the error that lists the missing packages. Its remedy is the command that installs them. */
 export function missingPackagesError(packages: readonly string[]): NyxError {
   return new NyxError('NYX_LAB_MISSING_PACKAGES', `this machine lacks the packages ${packages.join(', ')}`, {
     data: { packages },
@@ -132,9 +135,9 @@ export function missingPackagesError(packages: readonly string[]): NyxError {
 }
 
 /**
- * Makes sure that every package is there, with `peers` those of other cluster managers too. As root on Debian it installs what is missing, after a question
- * where `ask` is set and both ends are a terminal. Otherwise rejects with NYX_LAB_MISSING_PACKAGES, whose remedy is the
- * line to run. Speaks on standard error alone.
+ * Ensures that the lab's packages are installed, and with `peers` also the other cluster managers. As root on Debian,
+ * installs missing packages, after a prompt if `ask` is set and there is a terminal. Otherwise rejects with
+ * NYX_LAB_MISSING_PACKAGES, whose remedy is the install command. Writes only to stderr.
  */
 export async function requirePackages(options: { readonly ask: boolean; readonly peers?: boolean }): Promise<void> {
   const missing = missingPackages(false, options.peers);
@@ -151,8 +154,8 @@ export async function requirePackages(options: { readonly ask: boolean; readonly
 }
 
 /**
- * Installs Debian packages. While that goes on, and for its processes alone, /usr/sbin/policy-rc.d refuses
- * every start of a service; afterwards whatever the new packages enabled for the next boot is disabled.
+ * Installs Debian packages. A /usr/sbin/policy-rc.d that only the installer sees prevents services from starting.
+ * Afterward, disables the services that the new packages enabled at boot.
  */
 export async function installPackages(packages: readonly string[]): Promise<void> {
   const directory = mkdtempSync(join(tmpdir(), 'nyx-packages-'));
@@ -161,7 +164,7 @@ export async function installPackages(packages: readonly string[]): Promise<void
   const before = enabledServices();
   process.stderr.write('Installing; no service is started or enabled ...\n');
   try {
-    // A mount point is needed, and an empty file that cannot be executed is one without effect.
+    // The bind mount needs an existing file. An empty, non-executable policy-rc.d has no effect on the host.
     const script = [
       'set -e',
       'made=',
@@ -223,7 +226,7 @@ function runQuietly(
 
 const RUNLEVELS = ['S', '2', '3', '4', '5'];
 
-/** The links that make a service start at boot: of systemd's targets and of the run levels. */
+/** Returns the symlinks that enable services at boot, for both systemd targets and SysV runlevels. */
 function enabledServices(): ReadonlySet<string> {
   const found = new Set<string>();
   const unitDirectory = '/etc/systemd/system';
@@ -239,10 +242,10 @@ function enabledServices(): ReadonlySet<string> {
 
 const listed = (directory: string): readonly string[] => (existsSync(directory) ? readdirSync(directory) : []);
 
-/** Takes back every link that is not in `before`. */
+/** Disables every service whose symlink is not in `before`. */
 async function disableServices(before: ReadonlySet<string>): Promise<void> {
   const isNew = (link: string) => !before.has(link);
-  // Disabled in its own way, a service of the run levels stays so when its package is upgraded.
+  // Disable SysV services with update-rc.d, so that they stay disabled after a package upgrade.
   const services = new Set([...enabledServices()].filter(isNew).map((link) => /\/rc.\.d\/S\d\d(.+)$/.exec(link)?.[1]));
   for (const service of services) {
     if (service !== undefined) await runQuietly('update-rc.d', [service, 'disable'], {});
@@ -250,7 +253,7 @@ async function disableServices(before: ReadonlySet<string>): Promise<void> {
   for (const link of [...enabledServices()].filter(isNew)) unlinkSync(link);
 }
 
-/** True where something on this machine listens on the TCP port, in the network namespace of this process. */
+/** True if a process listens on the TCP port in this process's network namespace. */
 export function isListening(port: number): boolean {
   const hex = port.toString(16).toUpperCase().padStart(4, '0');
   return ['/proc/net/tcp', '/proc/net/tcp6'].some((file) => {

@@ -1,12 +1,12 @@
 /**
- * What `/proc` says of processes. A process is named by its id and its start time together, because the
- * kernel gives ids out again: nothing is ever signalled on its id alone after a while has passed.
+ * Reads process information from `/proc`. A process is identified by its PID and start time together, so that a signal
+ * never reaches another process that has reused the PID.
  */
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 
 export interface ProcessName {
   readonly pid: number;
-  /** Clock ticks from the boot of the machine to the start of the process. */
+  /** The process's start time, in clock ticks since boot. */
   readonly startTime: number;
 }
 
@@ -20,7 +20,7 @@ interface ProcessStat {
 function statOf(pid: number): ProcessStat | null {
   try {
     const text = readFileSync(`/proc/${pid}/stat`, 'latin1');
-    // The program's name stands in parentheses and may itself hold any character.
+    // The program name is in parentheses and may contain any character, including parentheses.
     const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');
     return { pid, state: fields[0] ?? '?', parent: Number(fields[1]), startTime: Number(fields[19]) };
   } catch {
@@ -28,18 +28,18 @@ function statOf(pid: number): ProcessStat | null {
   }
 }
 
-/** The process as it is now, or null where there is none of that id. */
+/** Returns the PID and start time of a running process, or null if no process has that PID. */
 export function nameOfProcess(pid: number): ProcessName | null {
   const stat = statOf(pid);
   return stat && stat.state !== 'Z' ? { pid, startTime: stat.startTime } : null;
 }
 
-/** True while the very process runs: not one that got its id later, and not its remains. */
+/** True if this exact process is running. False for a zombie, or if the PID has been reused. */
 export function isRunning(name: ProcessName): boolean {
   return nameOfProcess(name.pid)?.startTime === name.startTime;
 }
 
-/** Sends `signal` where the very process still runs; false where it does not. */
+/** Sends `signal` if this exact process is still running. Returns false otherwise. */
 export function signalProcess(name: ProcessName, signal: NodeJS.Signals): boolean {
   if (!isRunning(name)) return false;
   try {
@@ -59,7 +59,7 @@ export function childrenOf(parent: number): readonly ProcessName[] {
     .map((stat) => ({ pid: (stat as ProcessStat).pid, startTime: (stat as ProcessStat).startTime }));
 }
 
-/** The parents of this process, the nearest first. */
+/** Returns the ancestors of this process, starting with its parent. */
 export function ancestors(): readonly ProcessName[] {
   const found: ProcessName[] = [];
   for (let stat = statOf(process.ppid); stat && stat.pid > 1; stat = statOf(stat.parent)) {
@@ -68,7 +68,7 @@ export function ancestors(): readonly ProcessName[] {
   return found;
 }
 
-/** The arguments of a process, program first; empty where it is gone or not ours to read. */
+/** Returns a process's argv. Empty if the process has exited or cannot be read. */
 export function commandLineOf(pid: number): readonly string[] {
   try {
     return readFileSync(`/proc/${pid}/cmdline`, 'utf8').split('\0').slice(0, -1);
@@ -77,7 +77,7 @@ export function commandLineOf(pid: number): readonly string[] {
   }
 }
 
-/** What names the PID namespace of a process, or null where the process is gone. */
+/** Returns the identifier of a process's PID namespace, or null if the process has exited. */
 export function pidNamespaceOf(pid: number): string | null {
   try {
     return readlinkSync(`/proc/${pid}/ns/pid`);
@@ -86,7 +86,7 @@ export function pidNamespaceOf(pid: number): string | null {
   }
 }
 
-/** Every process of a PID namespace that still runs or is stopped, as seen from this one. */
+/** Returns the running and stopped processes of a PID namespace, with their PIDs in the caller's namespace. */
 export function processesOfNamespace(namespace: string): readonly ProcessStat[] {
   return processIds()
     .filter((pid) => pidNamespaceOf(pid) === namespace)

@@ -1,8 +1,8 @@
 /**
- * One machine of the lab: a process tree in namespaces of its own, which is switched on and off.
+ * One lab machine: a process tree in its own namespaces that can be powered on and off.
  *
- * Off means: its ports are down and none of its processes is left. The PID namespace makes that certain: its
- * first process is reaped only after every other one has ended.
+ * A machine is off when its switch ports are down and all its processes have exited. The kernel guarantees the latter
+ * once the machine's init has been reaped, because PID 1 of a namespace is reaped last.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { appendFileSync, mkdirSync } from 'node:fs';
@@ -17,20 +17,20 @@ import { plugIn, portsDown, unplug } from './switchboard.ts';
 import type { Machine } from './topology.ts';
 
 const BOOT_DEADLINE_MS = 90_000;
-/** How many times every process is told to stop: each round catches what the one before had just forked. */
+/** Maximum number of SIGSTOP rounds. Each round catches the processes forked during the previous round. */
 const PAUSE_ROUNDS_MAX = 20;
 
 interface Starting {
   readonly child: ChildProcess;
-  /** Resolves with the signal that ended it, or null, once no process of the machine is left. */
+  /** Resolves once all processes of the machine have exited, with the terminating signal or null. */
   readonly ended: Promise<NodeJS.Signals | null>;
 }
 
 interface Boot {
-  /** The machine's first process, in the numbers of the lab's PID namespace. */
+  /** The PID of the machine's init in the lab's PID namespace. */
   readonly pid: number;
   readonly namespace: string;
-  /** Resolves with the signal that ended it, or null, once no process of the machine is left. */
+  /** Resolves once all processes of the machine have exited, with the terminating signal or null. */
   readonly ended: Promise<NodeJS.Signals | null>;
 }
 
@@ -40,14 +40,14 @@ export class RunningMachine {
   readonly #specification: LabSpecification;
   #starting: Starting | null = null;
   #boot: Boot | null = null;
-  /** The PID namespace of the last boot, also after its end. */
+  /** The PID namespace of the most recent boot. Kept after the machine is off. */
   #namespace: string | null = null;
   #boots = 0;
   #paused = false;
   #offAtMs: number | null = null;
-  /** Set once a cut of the power has taken the ports down, until the next boot; resolves when no process is left. */
+  /** Set from a power cut until the next boot. Resolves when all processes have exited. */
   #cut: Promise<unknown> | null = null;
-  /** One act of switching at a time. */
+  /** Serializes power operations. */
   #switching: Promise<unknown> = Promise.resolve();
 
   constructor(machine: Machine, directory: LabDirectory, specification: LabSpecification) {
@@ -64,7 +64,7 @@ export class RunningMachine {
     return this.#boot?.pid ?? null;
   }
 
-  /** Boots it afresh and resolves once its init runs. Rejects where it is on already. */
+  /** Boots the machine and resolves once its init is running. Rejects if the machine is already on. */
   switchOn(): Promise<void> {
     return this.#inTurn(async () => {
       if (this.#boot) throw new NyxError('NYX_LAB_NODE_ON', `${this.machine.name} is on already`);
@@ -73,12 +73,12 @@ export class RunningMachine {
   }
 
   /**
-   * Cuts the power: the ports go down first, so that no reset or carrier loss of the dying processes gets
-   * out, then every process is killed. Resolves with the time at which the ports were down, once nothing is left.
-   * A machine that is off stays so.
+   * Simulates a power failure. The switch ports go down before the processes are killed, so that peers see no TCP reset
+   * or carrier loss. Resolves after all processes have exited, with the time at which the ports went down. Has no
+   * effect on a machine that is off.
    */
   async cutPower(): Promise<number> {
-    // Not in turn: the power can be cut while the machine boots or stops.
+    // Bypass the queue of power operations, because power can also fail during a boot or shutdown.
     await portsDown(this.machine);
     const at = Date.now();
     if (this.#boot || this.#starting) this.#offAtMs = at;
@@ -96,7 +96,9 @@ export class RunningMachine {
     return at;
   }
 
-  /** Asks the machine's init to stop in order; resolves false where it still runs when the time is up. */
+  /**
+   * Asks the machine's init to shut down gracefully. Returns false if the machine is still running after `timeoutMs`.
+   */
   async stopInOrder(timeoutMs: number): Promise<boolean> {
     const boot = this.#requireOn();
     process.kill(boot.pid, 'SIGTERM');
@@ -123,8 +125,8 @@ export class RunningMachine {
   }
 
   /**
-   * Whether its power was cut and it has not begun to boot since. Waits for the end of its processes, which takes this machine's kernel a moment and a
-   * host none, and starts no program: who asks is being measured.
+   * True if the machine's power was cut and it has not started booting since. Waits for its processes to exit, which
+   * would be instant on real hardware. Starts no program, because the caller's latency is being measured.
    */
   async isCut(): Promise<boolean> {
     const cut = this.#cut;
@@ -132,7 +134,7 @@ export class RunningMachine {
     return cut !== null && cut === this.#cut;
   }
 
-  /** Whether the machine is off as a fact that was looked at: no port of it up, no process of it left. */
+  /** Verifies that the machine is off: none of its ports is up and none of its processes remains. */
   isSeenOff(portsUp: ReadonlySet<string>): boolean {
     const hasProcess = this.#namespace !== null && processesOfNamespace(this.#namespace).length > 0;
     return !hasProcess && this.#starting === null && !this.machine.interfaces.some(({ port }) => portsUp.has(port));
@@ -192,7 +194,10 @@ export class RunningMachine {
     }
   }
 
-  /** Follows the boot: cables once the machine asks for them, and done once it is ready. */
+  /**
+   * Follows the boot script's output: connects the network when the script prints `plug`, and resolves when it prints
+   * `ready`.
+   */
   async #bringUp(
     child: ChildProcess,
     ended: Promise<NodeJS.Signals | null>,
@@ -249,16 +254,16 @@ export class RunningMachine {
     });
   }
 
-  /** Nothing of the machine runs any more; a machine that asked the kernel for a reboot boots afresh. */
+  /** Cleans up after the machine's last process has exited. Boots the machine again if it requested a reboot. */
   #afterEnd(signal: NodeJS.Signals | null): void {
-    // A cut of the power has noted an earlier moment already.
+    // After a power cut, keep the earlier time that `cutPower` recorded.
     if (signal !== 'SIGKILL' || this.#offAtMs === null) this.#offAtMs = Date.now();
     this.#boot = null;
     this.#paused = false;
     void this.#inTurn(async () => {
       if (this.#boot) return;
       await unplug(this.machine);
-      // reboot(2) inside a PID namespace ends its first process with SIGHUP; power-off with SIGINT.
+      // In a PID namespace, reboot(2) terminates PID 1 with SIGHUP for a reboot and with SIGINT for a power-off.
       if (signal === 'SIGHUP') await this.#bootAfresh();
     }).catch((error: unknown) => appendFileSync(this.#directory.logOf(this.machine.name), `${String(error)}\n`));
   }
@@ -301,6 +306,6 @@ function sendQuietly(pid: number, signal: NodeJS.Signals): void {
   try {
     process.kill(pid, signal);
   } catch {
-    // It has ended meanwhile, which is what the caller looks at next.
+    // The process has already exited.
   }
 }

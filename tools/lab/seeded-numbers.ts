@@ -1,4 +1,4 @@
-/** Numbers that follow from a seed alone (xorshift). */
+/** A deterministic pseudorandom number generator (xorshift). */
 export class SeededNumbers {
   #state: number;
 

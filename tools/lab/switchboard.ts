@@ -1,6 +1,6 @@
 /**
- * The lab's switch: one bridge a network, one port a machine's interface, and the faults between them.
- * Runs in the switch's own network namespace.
+ * The lab's virtual switch: one bridge per network, one port per machine interface, and the fault rules. This code runs
+ * in the switch's network namespace.
  */
 import { type Fault, ruleSetOf, timedCutRuleSet } from './faults.ts';
 import { requireCommand, runCommand } from './system-command.ts';
@@ -19,7 +19,7 @@ export async function makeBridges(): Promise<void> {
   ]);
 }
 
-/** Lays a cable from each interface of the machine, whose first process is `pid`, to the switch. */
+/** Connects each interface of the machine to the switch with a veth pair. `pid` is the machine's init. */
 export async function plugIn(machine: Machine, pid: number): Promise<void> {
   await inBatch(
     machine.interfaces.flatMap(({ port, name, mac, network }) => [
@@ -29,9 +29,9 @@ export async function plugIn(machine: Machine, pid: number): Promise<void> {
   );
 }
 
-/** The switch's ports of the machine go down, all at once: from here on nothing of it is heard. */
+/** Takes down all switch ports of the machine at once, so that no further frames from it get through. */
 export async function portsDown(machine: Machine): Promise<void> {
-  // A port that is already gone with its machine is as silent as one that is down.
+  // Ignore errors: a port that disappeared with its machine passes no traffic either.
   await runCommand(
     'ip',
     ['-force', '-batch', '-'],
@@ -39,7 +39,7 @@ export async function portsDown(machine: Machine): Promise<void> {
   );
 }
 
-/** Takes the machine's cables away; none left is no error. */
+/** Deletes the machine's veth pairs. Succeeds if they are already gone. */
 export async function unplug(machine: Machine): Promise<void> {
   await runCommand(
     'ip',
@@ -48,7 +48,7 @@ export async function unplug(machine: Machine): Promise<void> {
   );
 }
 
-/** The names of the switch's ports that are up. */
+/** Returns the names of the switch ports that are up. */
 export async function portsUp(): Promise<ReadonlySet<string>> {
   const links: unknown = JSON.parse(
     (await requireCommand('ip', ['-json', 'link', 'show', 'up', 'type', 'veth'])) || '[]',
@@ -61,7 +61,7 @@ export async function putFaultsInForce(faults: readonly Fault[], machines: reado
   await requireCommand('nft', ['-f', '-'], ruleSetOf(faults, machines));
 }
 
-/** Begins a cut of the machine's networks that ends by itself after `durationMs`. */
+/** Disconnects the machine from `networks`. The kernel ends the cut after `durationMs`. */
 export async function cutFor(machine: Machine, networks: readonly NetworkName[], durationMs: number): Promise<void> {
   await requireCommand('nft', ['-f', '-'], timedCutRuleSet(machine, networks, durationMs));
 }

@@ -1,15 +1,15 @@
-/** Runs a system program to its end and hands back what it printed. */
+/** Runs system programs and collects their output. */
 import { spawn } from 'node:child_process';
 import { NyxError } from '@nyx/foundation';
 
 export interface CommandResult {
-  /** The exit status; 128 and the signal's number are not mixed in: a signal counts as 1. */
+  /** The exit status, or 1 if the program was killed by a signal. */
   readonly status: number;
   readonly stdout: string;
   readonly stderr: string;
 }
 
-/** Never rejects: a program that is not there ends with status 127. */
+/** Runs a program to completion. Never rejects: a missing program gives status 127. */
 export function runCommand(program: string, args: readonly string[], input = ''): Promise<CommandResult> {
   return new Promise((resolve) => {
     const child = spawn(program, args, { stdio: ['pipe', 'pipe', 'pipe'] });
@@ -28,7 +28,7 @@ export function runCommand(program: string, args: readonly string[], input = '')
   });
 }
 
-/** Like {@link runCommand}; rejects where the program fails, quoting what it printed. */
+/** Like {@link runCommand}, but returns stdout, and rejects with the program's output if it fails. */
 export async function requireCommand(program: string, args: readonly string[], input = ''): Promise<string> {
   const result = await runCommand(program, args, input);
   if (result.status !== 0) {

@@ -1,30 +1,33 @@
-/**
- * What the journal and the client say of one takeover after a node's death. Pure: the same entries give
- * the same figures, whoever prints them.
- */
+/** Times and checks one failover after a power failure, using the event log and the client's responses. Does no I/O. */
 import type { JournalEntry } from '@nyx/crm/contract';
 import type { PageAnswer } from './outage.ts';
 
-/** The parts of a takeover, which follow each other without a gap: together the time from death to service. */
+/**
+ * The consecutive phases of a failover. They add up to the time from the power failure until the service responds
+ * again.
+ */
 export interface TakeoverParts {
-  /** From the power cut to the verdict of the survivors that the node is lost. */
+  /** From the power failure until the surviving nodes declare the node lost. */
   readonly detectionMs: number;
-  /** From there to the verified isolation of the node, the delay that favours the holder included. */
+  /** From the node's loss until fencing is verified, including any fencing delay that favors the active node. */
   readonly fencingMs: number;
-  /** From there to the first page that the new node served. */
+  /** From verified fencing until the first HTTP response from the new node. */
   readonly startMs: number;
 }
 
 export interface Takeover extends TakeoverParts {
   readonly from: string;
   readonly to: string;
-  /** How long fencing was held back, and why, as the journal says it; null where it was not. */
+  /** The fencing delay and its reason from the event log. Null if fencing was not delayed. */
   readonly delay: { readonly ms: number; readonly reason: string } | null;
-  /** The time from the verified isolation to the end of each resource's start, in order of their ends. */
+  /** The duration of each resource's start operation, in order of completion. */
   readonly starts: readonly { readonly resource: string; readonly durationMs: number }[];
-  /** True where the node was verified as isolated before the first start elsewhere, and the page names another node. */
+  /**
+   * True if fencing was verified before any resource started on another node, and the HTTP response came from another
+   * node.
+   */
   readonly ok: boolean;
-  /** What is wrong where `ok` is false. */
+  /** The check that failed, if `ok` is false. */
   readonly fault: string | null;
 }
 
@@ -36,9 +39,9 @@ function numberIn(entry: JournalEntry, name: string): number | null {
 }
 
 /**
- * Reads the takeover from `deadNode`, whose power was cut at `deadAtMs`, out of the `entries` written since, in
- * ascending order of `seq`. `page` is the first right page from another node. Null while the journal does not
- * hold the verdict and the fencing yet.
+ * Analyzes the failover from `deadNode`, which lost power at `deadAtMs`. `entries` are the events since then, sorted by
+ * `seq`. `page` is the first valid HTTP response from another node. Returns null until the events include both the
+ * node's loss and its fencing.
  */
 export function readTakeover(
   entries: readonly JournalEntry[],
@@ -87,7 +90,7 @@ function faultOf(
   return null;
 }
 
-/** The part that took longest, with its name for people. */
+/** Returns the name and duration of the longest phase. */
 export function slowestPart(parts: TakeoverParts): { readonly name: string; readonly ms: number } {
   const named = [
     { name: 'detection', ms: parts.detectionMs },

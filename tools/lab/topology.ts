@@ -1,25 +1,25 @@
 /**
- * The lab's machines, networks and addresses: the reference deployment, with further nodes where they
- * are asked for. Pure data; makes nothing.
+ * The lab's machines, networks and addresses. They match the reference deployment, with optional extra nodes. This
+ * module only describes them.
  */
 
-/** The networks, in the order of a node's network interfaces. `link-0` and `link-1` are the ring's links. */
+/** The networks, in the order of a node's interfaces. `link-0` and `link-1` are the cluster links. */
 export const NETWORKS = ['service', 'link-0', 'link-1'] as const;
 export type NetworkName = (typeof NETWORKS)[number];
 
 export const CLIENT_NAME = 'client';
-/** The address that the cluster's service floats on. */
+/** The floating IP address of the cluster's service. */
 export const SERVICE_ADDRESS = '192.168.2.235';
-/** Where the client's machine takes notifications. */
+/** The URL at which the client machine receives webhooks. */
 export const WEBHOOK_URL = 'http://192.168.2.10:8065/hooks/nyx';
-/** More would not fit the one octet that a node's id takes in each address. */
+/** The maximum number of nodes. The node ID must fit in the last octet of each address. */
 export const NODES_MAX = 16;
 
 interface NetworkInterface {
   readonly network: NetworkName;
-  /** The name inside the machine, at most 15 characters. */
+  /** The interface name inside the machine, at most 15 characters. */
   readonly name: string;
-  /** The switch's end, at most 15 characters. */
+  /** The name of the switch's end of the veth pair, at most 15 characters. */
   readonly port: string;
   readonly address: string;
   readonly prefixLength: number;
@@ -29,7 +29,7 @@ interface NetworkInterface {
 export interface Machine {
   readonly name: string;
   readonly kind: 'node' | 'client';
-  /** The node id in the cluster; 0 for the client. */
+  /** The cluster node ID, or 0 for the client. */
   readonly id: number;
   readonly interfaces: readonly NetworkInterface[];
 }
@@ -58,7 +58,7 @@ function interfaceOf(network: NetworkName, id: number, port: string): NetworkInt
         mac: `02:00:0c:00:01:${hex}`,
       };
     case 'link-1':
-      // A USB adapter is named after its hardware address.
+      // This link imitates a USB adapter, whose interface name is derived from its MAC address.
       return {
         network,
         name: `enx00e04c6801${hex}`,
@@ -70,12 +70,12 @@ function interfaceOf(network: NetworkName, id: number, port: string): NetworkInt
   }
 }
 
-/** The name of node `id`, counted from 1. */
+/** Returns the name of node `id`. IDs start at 1. */
 function nodeNameOf(id: number): string {
   return id === 1 ? 'nyx-primary' : id === 2 ? 'nyx-secondary' : `nyx-${id}`;
 }
 
-/** The nodes 1 to `nodes` and the client, the client last. */
+/** Returns nodes 1 to `nodes`, followed by the client. */
 export function machinesOf(nodes: number): readonly Machine[] {
   const machines: Machine[] = [];
   for (let id = 1; id <= nodes; id += 1) {
@@ -95,5 +95,5 @@ export function machinesOf(nodes: number): readonly Machine[] {
   return machines;
 }
 
-/** The switch's bridge that carries `network`. */
+/** Returns the name of the bridge for `network`. */
 export const bridgeOf = (network: NetworkName): string => `br-${network}`;

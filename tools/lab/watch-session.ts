@@ -1,5 +1,5 @@
 /**
- * A running watch of the service: keeps the client's right answers and measures outages from them.
+ * Monitors the service from the client machine: records valid HTTP and ping responses, and computes outages from them.
  */
 import type { ChildProcess } from 'node:child_process';
 import { createInterface } from 'node:readline';
@@ -8,7 +8,7 @@ import type { Lab } from './lab-client.ts';
 import { inOrder, longestGapMs, type PageAnswer } from './outage.ts';
 import { CLIENT_NAME, SERVICE_ADDRESS } from './topology.ts';
 
-/** More than any measurement needs; older answers are forgotten. */
+/** The number of responses to keep, which is more than any measurement needs. Older responses are discarded. */
 const ANSWERS_MAX = 120_000;
 
 export interface Outage {
@@ -17,27 +17,27 @@ export interface Outage {
 }
 
 export class WatchSession {
-  /** When the watch began. */
+  /** When monitoring started. */
   readonly sinceMs = Date.now();
   readonly #child: ChildProcess;
   #pings: number[] = [];
   #pages: PageAnswer[] = [];
   #complaint: string | null = null;
 
-  /** `child` prints what `client-watch.ts` does, until its standard input is closed. */
+  /** `child` must print lines in the format of `client-watch.ts`, and exit when its stdin is closed. */
   constructor(child: ChildProcess) {
     this.#child = child;
     child.stdin?.on('error', () => {});
     if (child.stdout) createInterface({ input: child.stdout }).on('line', (line) => this.#take(line));
   }
 
-  /** Begins to watch the service's address from the lab's client. */
+  /** Starts monitoring the service address from the lab's client. */
   static async begin(lab: Lab): Promise<WatchSession> {
     const command = ['nyx-client-watch', SERVICE_ADDRESS];
     return new WatchSession(await lab.spawnIn(CLIENT_NAME, command, { stdio: ['pipe', 'pipe', 'ignore'] }));
   }
 
-  /** What keeps the watch from working, in words; null while all is well. */
+  /** The last error reported by the monitoring process, or null. */
   get complaint(): string | null {
     return this.#complaint;
   }
@@ -50,12 +50,12 @@ export class WatchSession {
     return this.#pages;
   }
 
-  /** The first page from `node`, or from any node where it is null, that arrived after `sinceMs`. */
+  /** Returns the first HTTP response after `sinceMs` from `node`, or from any node if `node` is null. */
   firstPage(node: string | null, sinceMs: number): PageAnswer | null {
     return this.#pages.find((page) => page.atMs > sinceMs && (node === null || page.node === node)) ?? null;
   }
 
-  /** Resolves once pages and pings have been answered for `forMs` without a gap of a tenth of a second. */
+  /** Resolves once HTTP and ping responses have arrived for `forMs` with no gap of 100 ms or more. */
   async untilSteady(forMs: number, deadlineMs: number): Promise<void> {
     const isSteady = (times: readonly number[]): boolean => {
       const to = Date.now();
@@ -69,7 +69,7 @@ export class WatchSession {
     );
   }
 
-  /** The longest outages that touch the time from `fromMs` to `toMs`. */
+  /** Returns the longest ping and HTTP outages that overlap the window from `fromMs` to `toMs`. */
   outage(fromMs: number, toMs: number): Outage {
     return {
       pingOutageMs: Math.round(longestGapMs(this.#pings, fromMs, toMs)),
@@ -83,7 +83,7 @@ export class WatchSession {
     if (this.#child.exitCode === null && this.#child.signalCode === null) await ended;
   }
 
-  /** What came last, for whoever waited for more in vain. */
+  /** Describes the most recent responses, for a timeout error. */
   #describe(): string {
     const agoOf = (atMs: number | undefined): string =>
       atMs === undefined ? 'never' : `${Math.round(Date.now() - atMs)} ms ago`;

@@ -1,6 +1,5 @@
 /**
- * Stands for a Mattermost server: takes incoming webhooks on the client's machine and prints each, one
- * JSON line, which ends up in the client's log.
+ * A fake Mattermost server on the client machine. It prints each incoming webhook to the client's log as one JSON line.
  */
 import { createServer } from 'node:http';
 import { WEBHOOK_URL } from './topology.ts';

@@ -1,6 +1,6 @@
 /**
- * The bed of the soak: each node in a network namespace of its own, joined by two bridges in one more, and the faults
- * that the kernel can be made to show there.
+ * The network for the membership soak test: one network namespace per node, two bridges in a further namespace, and
+ * methods that inject faults.
  */
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
@@ -19,7 +19,10 @@ export class SoakBed {
   readonly nodeCount: number;
   readonly #prefix: string;
 
-  /** Beds of different processes stand beside each other. What a process that is no more has left is removed. */
+  /**
+   * Creates the namespaces, named by PID so that several soak tests can run at once. Removes namespaces left by
+   * processes that have exited.
+   */
   constructor(nodeCount: number) {
     this.nodeCount = nodeCount;
     this.#prefix = `nyxsoak-${process.pid}-`;
@@ -32,12 +35,12 @@ export class SoakBed {
     for (let index = 0; index < nodeCount; index += 1) this.#plug(index);
   }
 
-  /** Removes the namespaces, and with them every process's network in them. */
+  /** Removes the namespaces, which disconnects any process still running in them. */
   remove(): void {
     for (const name of namespaces()) if (name.startsWith(this.#prefix)) ip('netns', 'delete', name);
   }
 
-  /** By node, then by link. */
+  /** The IP addresses, indexed by node and then by link. */
   get addresses(): readonly (readonly string[])[] {
     return Array.from({ length: this.nodeCount }, (_, index) => LINKS.map((link) => this.#address(index, link)));
   }
@@ -46,20 +49,20 @@ export class SoakBed {
     return `${this.#prefix}node${index + 1}`;
   }
 
-  /** Takes a node's ports at the bridges down, or up again. With `link` only that one. */
+  /** Sets a node's bridge ports up or down: all of them, or only the port of `link`. */
   setPorts(index: number, state: 'up' | 'down', link?: number): void {
     const links = link === undefined ? LINKS : [link];
     this.#onSwitch(links.map((each) => `link set ${this.#port(index, each)} ${state}`));
   }
 
-  /** Nothing, or `percent` of the packets, comes to node `to` from node `from` any more. */
+  /** Drops `percent` of the packets from node `from` to node `to`. */
   lose(from: number, to: number, percent: number): void {
     const some = percent < 100 ? `numgen random mod 100 < ${percent} ` : '';
     const sources = LINKS.map((link) => this.#address(from, link)).join(', ');
     this.#nft(to, `add rule ip soak faults ip saddr { ${sources} } ${some}drop`);
   }
 
-  /** Ends every loss at node `to`. */
+  /** Removes all packet loss rules on node `to`. */
   loseNothing(to: number): void {
     this.#nft(to, 'flush chain ip soak faults');
   }

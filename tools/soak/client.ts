@@ -1,13 +1,13 @@
 /**
- * A client of one node's ring in a process of its own, for the soak. Arguments: the socket, and this client's name.
+ * A ring client process for the soak test. Arguments: the ring's socket path and the client's name.
  *
- * It sends numbered messages all along, every third one as safe, and writes down in their order all that the group
- * delivers. When its ring is gone it waits for the next one and begins a new session there.
+ * It continuously sends numbered messages, every third one with safe delivery, and prints all group events in delivery
+ * order. If its ring process exits, it waits for a restart and begins a new session.
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import { type GroupEvent, type GroupHandle, ringConnections } from '@nyx/membership/client';
 
-/** What a client writes, one a line. Texts name a moment of the group alike at all members. */
+/** One line of a client's output. All members print the same string for the same configuration or message. */
 export type ClientLine =
   | { readonly session: number }
   | { readonly session: number; readonly configuration: string }
@@ -27,7 +27,7 @@ async function send({ multicast }: GroupHandle, isOver: () => boolean): Promise<
   while (!isOver()) {
     sent += 1;
     const guarantee = sent % 3 === 0 ? 'safe' : 'agreed';
-    // Now and then one that must be cut over several datagrams.
+    // Every 50th message is large enough to be fragmented into several datagrams.
     const text = `${name}:${sent}|`.padEnd(sent % 50 === 0 ? 100_000 : 40, '.');
     await multicast(Buffer.from(text), guarantee).catch(() => {});
     await delay(INTERVAL_MS);
@@ -57,6 +57,6 @@ for await (const ring of ringConnections({ socketPath })) {
     void send(group, () => isOver);
     for await (const event of group.events) write(lineOf(present, event));
   } catch {
-    // The ring is gone: the next connection is another session.
+    // The ring process has exited. The next connection starts a new session.
   }
 }

@@ -1,9 +1,10 @@
 /**
- * `pnpm soak:cluster --minutes N --nodes N --seed S --burners N`: whole nodes of the lab under what must not be taken for a death, all at
- * once. The processors are saturated, every link loses a fifth of its frames in each direction, and every few seconds all processes of a node stand
- * still for 200 ms. `--burners` is the number of processes that only compute: two a processor, or 0 on a machine that is busy anyway.
+ * `pnpm soak:cluster --minutes N --nodes N --seed S --burners N` checks that stress is not mistaken for a node failure.
+ * All at once, it saturates the CPUs, drops 20 % of the frames on each cluster link in both directions, and freezes a
+ * node for 200 ms every few seconds. `--burners` is the number of busy-loop processes: two per CPU by default; use 0 on
+ * a machine that is already busy.
  *
- * Needs root. Messages go to standard error; standard output is one JSON object. The exit status is 1 where there was a false alarm.
+ * Requires root. Prints progress to stderr and one JSON object to stdout. Exits with 1 after a false alarm.
  */
 import { spawn } from 'node:child_process';
 import { availableParallelism, cpus, loadavg } from 'node:os';
@@ -20,7 +21,10 @@ import { SeededNumbers } from '../lab/seeded-numbers.ts';
 const LOSS_PERCENT = 20;
 const STANDSTILL_S = 0.2;
 const BETWEEN_STANDSTILLS_MS = [1_000, 5_000] as const;
-/** A link that loses so much may be called down. Whatever else the journal tells of, nothing has happened that could cause it. */
+/**
+ * The events that are expected, because a link with this much loss may be reported as down. Any other event is a false
+ * alarm.
+ */
 const NO_ALARMS: readonly JournalEntry['kind'][] = ['link-down', 'link-up'];
 
 const { values } = parseArgs({
@@ -38,7 +42,10 @@ const options = {
   burners: Number(values.burners),
 };
 
-/** Each burner has a session of its own, because the kernel shares the processors among sessions first. It ends with this process. */
+/**
+ * Starts the busy-loop processes, which exit with this process. Each gets its own session, because the kernel divides
+ * CPU time among sessions first.
+ */
 function startBurners(): void {
   for (let count = 0; count < options.burners; count += 1) {
     spawn('sh', ['-c', `while kill -0 ${process.pid}; do :; done`], { detached: true, stdio: 'ignore' }).unref();
@@ -47,7 +54,10 @@ function startBurners(): void {
 
 const idleMs = (): number => cpus().reduce((sum, { times }) => sum + times.idle, 0) / cpus().length;
 
-/** Stops every process of a node and resolves with how long that lasted. In real time, or the load would lengthen the standstill. */
+/**
+ * Briefly freezes all processes of a node and returns the actual duration in ms. Runs at realtime priority so that the
+ * load does not prolong the freeze.
+ */
 async function standStill({ lab }: ClusterSession, node: string): Promise<number> {
   const script = `from=$EPOCHREALTIME; kill -STOP -1; sleep ${STANDSTILL_S}; kill -CONT -1; echo "$from $EPOCHREALTIME"`;
   const { status, stdout, stderr } = await lab.exec(node, ['chrt', '--fifo', '10', 'bash', '-c', script]);
@@ -85,7 +95,7 @@ async function soak(directory: LabDirectory) {
     }
     isolated = await isolatedNodes(session);
   }
-  // A cluster that has ceased to answer has an empty journal too.
+  // Check that the nodes still respond, because a hung cluster would also report no events.
   const answering = (await session.statuses()).length;
   const falseAlarms = entries.filter(({ kind }) => !NO_ALARMS.includes(kind)).length;
   return {

@@ -1,8 +1,11 @@
-/** The faults of the soak: drawn from a seed, struck one after the other, each made good after a while. */
+/**
+ * Random faults for the membership soak test. They are generated from a seed and applied one at a time, each for a
+ * limited duration.
+ */
 import type { SeededNumbers } from '../lab/seeded-numbers.ts';
 import type { SoakBed } from './bed.ts';
 
-/** A process that can be stopped, let go, killed and started anew. */
+/** A ring process that can be paused, resumed, killed and restarted. */
 export interface SoakNode {
   signal(name: 'SIGSTOP' | 'SIGCONT' | 'SIGKILL'): void;
   start(): void;
@@ -10,13 +13,13 @@ export interface SoakNode {
 
 export interface Fault {
   readonly words: string;
-  /** How long it lasts. */
+  /** The duration of the fault. */
   readonly forMs: number;
   readonly strike: () => void;
   readonly mend: () => void;
 }
 
-/** Draws the next fault. */
+/** Returns the next random fault. */
 export function drawFault(random: SeededNumbers, bed: SoakBed, nodes: readonly SoakNode[]): Fault {
   const index = random.below(nodes.length);
   const other = (index + 1 + random.below(nodes.length - 1)) % nodes.length;

@@ -1,9 +1,10 @@
 /**
- * `pnpm soak:membership --minutes N --nodes N --seed S`: a ring of real processes in network namespaces, under random cuts,
- * one-way cuts, loss, pauses and kills, while three clients send all along and what they are given is compared.
+ * `pnpm soak:membership --minutes N --nodes N --seed S` runs real ring processes in network namespaces under random
+ * partitions, one-way cuts, packet loss, pauses and kills. Three clients send messages throughout, and their deliveries
+ * are compared.
  *
- * Needs root. Messages go to standard error; the last line of standard output is one JSON object. The exit status is 1 where
- * a client was given something wrong, or the ring did not come together again when all faults had ended.
+ * Requires root. Prints progress to stderr, and one JSON object as the last line of stdout. Exits with 1 if a delivery
+ * guarantee was violated or the ring did not re-form after the last fault.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -31,7 +32,7 @@ const nodeCount = Number(values.nodes);
 const seed = Number(values.seed);
 const CLIENTS = 3;
 const REUNION_MS = 60_000;
-/** Each client must be given so many messages of the others once all is mended. */
+/** The number of messages that each client must receive after the last fault has ended. */
 const LAST_MESSAGES = 20;
 
 const pathOf = (name: string): string => fileURLToPath(new URL(name, import.meta.url));
@@ -39,7 +40,7 @@ const directory = mkdtempSync(join(tmpdir(), 'nyx-soak-'));
 const bed = new SoakBed(nodeCount);
 const check = new OrderCheck();
 
-/** Calls `onLine` with every line that the process writes. */
+/** Calls `onLine` for each JSON line that the process prints. */
 function readLines(child: ChildProcess, onLine: (line: string) => void): void {
   let text = '';
   child.stdout?.on('data', (chunk: Buffer) => {
@@ -85,9 +86,9 @@ class RingProcess implements SoakNode {
 
 const rings = Array.from({ length: nodeCount }, (_, index) => new RingProcess(index));
 const clients: ChildProcess[] = [];
-/** The present session of each client. */
+/** The current session of each client. */
 const sessions = new Map<string, string>();
-/** The members of the group that each client was last told of. */
+/** The number of group members in the last configuration that each client received. */
 const membersSeen = new Map<string, number>();
 
 function startClient(name: string, ring: RingProcess): void {
@@ -131,7 +132,7 @@ async function strikeFaults(untilMs: number): Promise<number> {
   return faults;
 }
 
-/** All faults have ended: every client is in one group with all others, and hears from them. */
+/** After the last fault, waits until all clients are in one group and receive messages. Returns false on timeout. */
 async function reunite(): Promise<boolean> {
   const deadlineMs = performance.now() + REUNION_MS;
   const names = [...sessions.keys()];

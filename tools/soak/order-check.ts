@@ -1,36 +1,39 @@
 /**
- * Compares what clients were given: one order for all, each message once and in its sender's order, and the same messages
- * for those that go together from one configuration of the group to the next.
+ * Checks the ring's delivery guarantees: all clients see one total order, each message arrives once and in its sender's
+ * order, and clients that move together from one group configuration to the next receive the same messages in between.
  */
 
-/** Messages of a session that are remembered for comparison; what differs later than that is far too late anyway. */
+/** The number of messages per session that are kept for comparison. Older messages are not checked. */
 const REMEMBERED_MAX = 20_000;
 
 interface Session {
   readonly name: string;
-  /** By message: its number in this session. */
+  /** The position of each message in this session's delivery order. */
   readonly numbers: Map<string, number>;
-  /** By other session: the highest number there of a message that was delivered here. */
+  /** For each other session, the highest position in that session of any message also delivered in this session. */
   readonly highestThere: Map<Session, number>;
   readonly lastOfSender: Map<string, number>;
   count: number;
   configuration: string | null;
-  /** Messages since the configuration. */
+  /** The messages delivered since the last configuration change. */
   segment: string[];
 }
 
-/** Takes what clients write, and keeps every way in which it is wrong. */
+/** Consumes the clients' output and collects violations of the delivery guarantees. */
 export class OrderCheck {
   readonly violations: string[] = [];
   messages = 0;
   configurations = 0;
-  /** Stretches between two configurations that two clients had in common and that were compared. */
+  /** The number of comparisons of two clients' messages between the same two configurations. */
   comparisons = 0;
   readonly #sessions = new Map<string, Session>();
-  /** By a stretch's first and last configuration: who had it first, and its messages. */
+  /**
+   * For each pair of consecutive configurations, the first session that saw the pair and the messages it received in
+   * between.
+   */
   readonly #segments = new Map<string, { readonly session: string; readonly text: string }>();
 
-  /** A client has joined the group anew. */
+  /** Records that a client joined the group in a new session. */
   begin(name: string): void {
     this.#sessions.set(name, {
       name,
@@ -43,7 +46,7 @@ export class OrderCheck {
     });
   }
 
-  /** The session was given a configuration of the group. */
+  /** Records that the session received a group configuration. */
   configured(name: string, configuration: string): void {
     const session = this.#sessions.get(name);
     if (!session) return;
@@ -53,7 +56,7 @@ export class OrderCheck {
     session.segment = [];
   }
 
-  /** The session was given a message, as `sender:number`. */
+  /** Records that the session received a message, given as `sender:number`. */
   delivered(name: string, message: string): void {
     const session = this.#sessions.get(name);
     if (!session) return;
@@ -72,7 +75,7 @@ export class OrderCheck {
     }
   }
 
-  /** Messages that the session was given. */
+  /** Returns the number of messages that the session has received. */
   countOf(name: string): number {
     return this.#sessions.get(name)?.count ?? 0;
   }

@@ -1,11 +1,14 @@
-/** One ring in a process of its own, for the soak: its options come as JSON in the first argument. It writes a line once it serves clients. */
+/**
+ * Runs one ring process for the soak test. The first argument is its options as JSON. Prints one line once it accepts
+ * clients.
+ */
 import { nodeId, nodeName, silentLog } from '@nyx/foundation';
 import { startRing, TIMING_PROFILES } from '@nyx/membership';
 
-/** What the first argument holds. */
+/** The options in the first argument. */
 export interface SoakNodeArguments {
   readonly index: number;
-  /** By node, then by link. */
+  /** The IP addresses, indexed by node and then by link. */
   readonly addresses: readonly (readonly string[])[];
   readonly directory: string;
 }
