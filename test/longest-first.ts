@@ -1,10 +1,10 @@
 /**
- * Starts the longest test files first, so that a run does not end with one long file and idle workers. Vitest does that by itself only
- * within a project, and only where it has the times of an earlier run, which a CI machine has not.
+ * Starts the slowest test files first, so that a run does not end with one long file and idle workers. Vitest does this
+ * only within a project, and only with timings from an earlier run, which a CI machine does not have.
  */
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
-/** The ends of the paths of the longest files, in the order in which they start. */
+/** Path suffixes of the slowest test files, in start order. */
 const LONGEST = [
   'agents/test/builtin-parity',
   'simulator/test/seeds',

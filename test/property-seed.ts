@@ -1,4 +1,7 @@
-/** In CI properties are tried on the same values each time, so that its verdict is about the change. Elsewhere each run draws new ones. */
+/**
+ * In CI, property tests use a fixed seed, so that the result depends only on the change under test. Elsewhere each run
+ * uses a new seed.
+ */
 import fc from 'fast-check';
 
 if (process.env.CI) fc.configureGlobal({ seed: 1 });

@@ -10,7 +10,7 @@ const REPOSITORY = join(import.meta.dirname, '..');
 
 /** Globs relative to the repository. */
 const SLOW: readonly string[] = [
-  // Real nodes. The quick suite keeps one file of them.
+  // Tests with real nodes. One of these files stays in the quick suite.
   'test/namespaces/!(failover).test.ts',
   // Comparisons with the OCF scripts and with Pacemaker.
   'packages/agents/test/builtin-parity.test.ts',

@@ -1,11 +1,12 @@
 /**
- * Random faults in containers, checked from outside after each.
+ * Injects random faults into a cluster of containers, and checks the cluster from outside after each fault.
  *
- *   pnpm test:chaos [--faults N] [--nodes 2,3,5] [--seed N] [--keep]
+ * Usage: `pnpm test:chaos [--faults N] [--nodes 2,3,5] [--seed N] [--keep]`
  *
- * Needs root and what `pnpm lab packages --install --software` installs. The service must never run twice, and after each fault it must be
- * served and every node be back without a person, but for switching on what is off.
- * Ends with status 1 where that does not hold, and says where the logs of the nodes lie then. `--keep` leaves the containers as they are.
+ * Needs root and the packages that `pnpm lab packages --install --software` installs. The service must never run on two
+ * nodes. After each fault, the service and all nodes must recover with no operator action other than powering nodes on.
+ * On a violation, prints the directory with the nodes' logs and exits with status 1. `--keep` leaves the containers
+ * running.
  */
 
 import { join } from 'node:path';
@@ -18,7 +19,7 @@ import { baseImage, DIRECTORY, startEngine } from './engine.ts';
 import { drawFault } from './faults.ts';
 import { OutsideWatch } from './watch.ts';
 
-/** What is not well by then is not well. Machines are busy, and a fenced node boots first. */
+/** The time allowed for recovery. It is long because the host may be busy, and a fenced node has to boot first. */
 const WELL_WITHIN_MS = 180_000;
 const POLL_MS = 1000;
 
@@ -34,14 +35,14 @@ const { values } = parseArgs({
 interface Outcome {
   readonly nodes: number;
   readonly faults: number;
-  /** By kind of fault: the times without a page. */
+  /** The outage durations, by kind of fault. */
   readonly outagesMs: Readonly<Record<string, readonly number[]>>;
   readonly violations: readonly string[];
 }
 
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
 
-/** Why the cluster is not well yet, or `null`. */
+/** Returns the reason why the cluster is not healthy yet, or `null` if it is healthy. */
 async function whatIsMissing(cluster: ContainerCluster): Promise<string | null> {
   if ((await cluster.page()) === null) return 'nobody serves the page';
   const status = await cluster.status();
@@ -50,10 +51,13 @@ async function whatIsMissing(cluster: ContainerCluster): Promise<string | null> 
   return away.length > 0 ? away.join(', ') : status.settled ? null : 'something is still in flight';
 }
 
-/** Waits until all is well, switching on what is off. Resolves with what is still missing after a long time. */
+/**
+ * Waits until the cluster is healthy, and powers on any node that is off. Returns `null`, or the remaining problem on
+ * timeout.
+ */
 async function untilWell(cluster: ContainerCluster): Promise<string | null> {
   for (const startedMs = performance.now(); ; await pause(POLL_MS)) {
-    // Docker says of a container that runs already that nothing was to be done.
+    // Docker rejects a request to start a running container, so errors are ignored.
     await Promise.all(
       cluster.nodes.map((name) =>
         cluster
@@ -110,7 +114,7 @@ function table({ nodes, faults, outagesMs }: Outcome): void {
   }
 }
 
-// What it would remove after a crash of this process, the next run removes first.
+// The testcontainers reaper is not needed: each run first removes any containers that a crashed run left behind.
 process.env.TESTCONTAINERS_RYUK_DISABLED = 'true';
 const endEngine = await startEngine(DIRECTORY);
 const outcomes: Outcome[] = [];

@@ -1,6 +1,6 @@
 /**
- * A cluster of containers as `deploy/docker-compose.yml` has it, of any number of nodes: the same image, the same file with more nodes, the same
- * power switch. What is known of it here is seen from outside: what Docker says, and what a client gets.
+ * A cluster of containers like the one in `deploy/docker-compose.yml`, with any number of nodes. It uses the same
+ * image, configuration file and fence device. Tests observe it from outside, through Docker and as an HTTP client.
  */
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -19,7 +19,7 @@ const DOCKER_SOCKET = '/var/run/docker.sock';
 const FIRST_HOST = 11;
 const PAGE_TIMEOUT_MS = 1000;
 
-/** The networks, in the order of their numbers in `172.28.N.0/24`. */
+/** The networks. The index of each is the N in its subnet `172.28.N.0/24`. */
 export const NETWORKS = ['service', 'link-0', 'link-1', 'power'] as const;
 export type NetworkName = (typeof NETWORKS)[number];
 const nameOf = (network: NetworkName): string => `nyx-chaos-${network}`;
@@ -28,7 +28,7 @@ const addressIn = (network: NetworkName, host: number): string => `172.28.${NETW
 type Engine = Awaited<ReturnType<typeof getContainerRuntimeClient>>['container']['dockerode'];
 type DockerContainer = ReturnType<Engine['getContainer']>;
 
-/** A container with an address of its own in each of several networks, before it begins. */
+/** A container that is connected to several networks, each with a fixed address, before it starts. */
 class NetworkedContainer extends GenericContainer {
   readonly #engine: Engine;
   readonly #places: readonly (readonly [NetworkName, number])[];
@@ -42,7 +42,7 @@ class NetworkedContainer extends GenericContainer {
     if (first) this.withNetworkMode(nameOf(first[0]));
   }
 
-  /** `runtimeUs` of each second; `undefined`: as much as it asks for. */
+  /** Allows `runtimeUs` microseconds of real-time scheduling per second. `undefined` sets no limit. */
   withRealTime(runtimeUs: number | undefined): this {
     if (runtimeUs !== undefined) this.hostConfig.CpuRealtimeRuntime = runtimeUs;
     return this;
@@ -81,9 +81,10 @@ export class ContainerCluster {
     this.nodes = nodes;
   }
 
-  /** Builds the image of the nodes. `base`: what it is built on; `built`: the package. */
+  /** Builds the node image from the base image `base` and the Debian package at the path `built`. */
   static async build(base: string, built: string): Promise<void> {
-    // Not the repository itself: testcontainers walks through all of it, also what is ignored, and fails where a file vanishes meanwhile.
+    // Use a temporary build context. Given the repository, testcontainers scans even ignored files, and fails if one is
+    // deleted during the scan.
     const context = mkdtempSync(join(tmpdir(), 'nyx-image-'));
     try {
       cpSync(join(REPOSITORY, 'deploy/containers'), join(context, 'deploy/containers'), { recursive: true });
@@ -96,7 +97,7 @@ export class ContainerCluster {
     }
   }
 
-  /** `directory`: what all containers share, such as their key. */
+  /** Creates and starts the cluster. `directory` holds the files that all containers share, such as the cluster key. */
   static async begin(nodeCount: number, directory: string): Promise<ContainerCluster> {
     const { dockerode: engine } = (await getContainerRuntimeClient()).container;
     const nodes = Array.from({ length: nodeCount }, (_, index) => `nyx-chaos-${index + 1}`);
@@ -138,7 +139,7 @@ export class ContainerCluster {
     return cluster;
   }
 
-  /** Removes every container and network of such a cluster, also of a run that was cut off. */
+  /** Removes all containers and networks of the cluster, including those left by an interrupted run. */
   async remove(): Promise<void> {
     for (const name of [...Array.from({ length: 9 }, (_, index) => `nyx-chaos-${index + 1}`), POWER]) {
       await this.container(name)
@@ -167,7 +168,7 @@ export class ContainerCluster {
     await connect(this.#engine, network, name, FIRST_HOST + this.nodes.indexOf(name));
   }
 
-  /** Runs a program in a node. Resolves with its output, or `null` where the node is off or the program fails. */
+  /** Runs a program on a node. Returns its output, or `null` if the node is off or the program fails. */
   async run(name: string, words: readonly string[]): Promise<string | null> {
     try {
       const { container } = await getContainerRuntimeClient();
@@ -178,7 +179,7 @@ export class ContainerCluster {
     }
   }
 
-  /** The web server that runs on a node, by its process; `null` where none does, or it stands still. */
+  /** Returns the PID of the web server on a node, or `null` if no server is running or the container is paused. */
   async serverOf(name: string): Promise<string | null> {
     try {
       const { State } = await this.container(name).inspect();
@@ -191,7 +192,7 @@ export class ContainerCluster {
     }
   }
 
-  /** Writes what each node has logged and how it sees the cluster into files of that directory. */
+  /** Saves each node's log and `nyxctl status` output in `directory`. */
   async describe(directory: string): Promise<void> {
     mkdirSync(directory, { recursive: true });
     for (const name of this.nodes) {
@@ -202,7 +203,7 @@ export class ContainerCluster {
     }
   }
 
-  /** Who serves the page at the service's address; `null` where nobody does. */
+  /** Returns the name of the node that serves the page at the service address, or `null` if the request fails. */
   async page(): Promise<string | null> {
     try {
       const answer = await fetch(SERVICE, {
@@ -215,7 +216,7 @@ export class ContainerCluster {
     }
   }
 
-  /** The status as the first node has it that answers. */
+  /** Returns the cluster status from the first node that responds. */
   async status(): Promise<StatusView | null> {
     for (const name of this.nodes) {
       const text = await this.run(name, ['nyxctl', 'status', '--json']);

@@ -1,27 +1,32 @@
-/** The Docker that the containers run in: that of the machine, or one that is started for this run and ends with it. */
+/**
+ * Provides the Docker engine for the containers: the host's running engine, or else one that lives only for this run.
+ */
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 
-/** Docker keeps its images here between runs, where the machine has none of its own. */
+/** Holds the images between runs if the test starts its own Docker engine. */
 export const DIRECTORY = '/var/tmp/nyx-chaos';
 const START_DEADLINE_MS = 120_000;
 const POLL_MS = 250;
 const SOCKET = '/var/run/docker.sock';
 const BASE = 'debian:12';
-/** What a machine without an image registry makes its base of. */
+/** The name of the base image that is built locally if no image registry is reachable. */
 const OWN_BASE = 'nyx-debian:12';
 
-/** Where the kernel hands out processor time by group, in its older way: there all containers together would have the share of one program, and none of real time. */
+/**
+ * The cgroup v1 CPU controller. By default it gives all containers together the CPU share of one process, and no
+ * real-time budget.
+ */
 const CONTROLLER = '/sys/fs/cgroup/cpu';
 const GROUP = 'nyx-chaos';
-/** Of 1024, what a group has by itself. */
+/** The CPU weight of the containers' cgroup. The kernel's default is 1024. */
 const SHARES = 16_384;
 const REAL_TIME_US = 900_000;
 
-/** Makes the group of the containers. Returns what tells Docker of it. */
+/** Creates the containers' cgroup, and returns the `dockerd` arguments that select it. */
 function controlGroup(): readonly string[] {
   if (!existsSync(join(CONTROLLER, 'cpu.shares'))) return [];
   const group = join(CONTROLLER, GROUP);
@@ -32,13 +37,19 @@ function controlGroup(): readonly string[] {
   return ['--cgroup-parent', `/${GROUP}`];
 }
 
-/** How much real time each of `count` containers may have in a second, in microseconds; `undefined` where that needs no permission. */
+/**
+ * Returns the real-time budget of each of `count` containers, in microseconds per second, or `undefined` if the kernel
+ * needs no budget.
+ */
 export const realTimeOfEach = (count: number): number | undefined =>
   existsSync(join(CONTROLLER, GROUP, 'cpu.rt_runtime_us')) ? Math.floor(REAL_TIME_US / count) : undefined;
 
 const docker = (...words: string[]): boolean => spawnSync('docker', words, { stdio: 'ignore' }).status === 0;
 
-/** Resolves with what ends the engine again. Rejects where there is none and none can be started. */
+/**
+ * Starts Docker unless it is running, and returns a function that undoes the start. Rejects if Docker cannot be
+ * started.
+ */
 export async function startEngine(directory: string): Promise<() => Promise<void>> {
   if (docker('info')) return async () => {};
   mkdirSync(directory, { recursive: true });
@@ -69,7 +80,10 @@ export async function startEngine(directory: string): Promise<() => Promise<void
   };
 }
 
-/** The image that nodes are built on: Debian's own, or where no registry has it one made of Debian's packages. */
+/**
+ * Returns the base image for the nodes: the official Debian image, or one built with debootstrap if that cannot be
+ * pulled.
+ */
 export function baseImage(): string {
   for (const image of [BASE, OWN_BASE]) if (docker('image', 'inspect', image)) return image;
   if (docker('pull', BASE)) return BASE;

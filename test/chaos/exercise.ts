@@ -1,9 +1,10 @@
 /**
- * Types the exercise of `docs/guides/containers.md` from the page. Prints a line for each thing that must hold, and exits with 1 where one does not.
+ * Runs the commands of the walkthrough in `docs/guides/containers.md`. Prints one line per check, and exits with status
+ * 1 if any fails.
  *
- *   pnpm test:containers
+ * Usage: `pnpm test:containers`
  *
- * Needs what `pnpm test:chaos` needs, and Docker's plugin `compose`.
+ * Has the same requirements as `pnpm test:chaos`, plus the Docker Compose plugin.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -21,7 +22,7 @@ const COMMANDS = readFileSync('docs/guides/containers.md', 'utf8').match(/(?<=^|
 
 const run = (line: string) => runCommand('sh', ['-c', line]);
 
-/** The command of the page that has these words. */
+/** Returns the first documented command that contains `words`. */
 function documented(words: string): string {
   const line = COMMANDS.find((command) => command.includes(words));
   if (line === undefined) throw new Error(`docs/guides/containers.md has no command with "${words}"`);

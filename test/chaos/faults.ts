@@ -1,11 +1,13 @@
-/** What happens to nodes in containers: drawn from a seed. Each fault says how it is made good. */
+/**
+ * The faults that the chaos test injects into containers, chosen from a seed. Each fault also defines how to undo it.
+ */
 import type { SeededNumbers } from '../../tools/lab/seeded-numbers.ts';
 import type { ContainerCluster, NetworkName } from './container-cluster.ts';
 
 export interface Fault {
   readonly kind: string;
   readonly words: string;
-  /** How long it is left as it is. */
+  /** How long the fault lasts before it is undone. */
   readonly forMs: number;
   strike(): Promise<unknown>;
   mend(): Promise<unknown>;
@@ -13,7 +15,7 @@ export interface Fault {
 
 const LASTS_MS = [100, 15_000] as const;
 
-/** Draws the next fault. Whatever was switched off, by it or by the cluster, a person switches on again later. */
+/** Chooses the next fault. The caller must later power on any node that the fault or the cluster has powered off. */
 export function drawFault(random: SeededNumbers, cluster: ContainerCluster): Fault {
   const name = cluster.nodes[random.below(cluster.nodes.length)] ?? '';
   const container = cluster.container(name);
@@ -49,7 +51,7 @@ export function drawFault(random: SeededNumbers, cluster: ContainerCluster): Fau
     {
       ...{ kind: 'paused', forMs, words: `${name} stands still ${lasting}` },
       strike: () => container.pause(),
-      // It may have been killed meanwhile, which ends a pause too.
+      // Unpausing fails if the node was fenced in the meantime, because killing a container ends its pause.
       mend: () => container.unpause().catch(() => {}),
     },
     unplugged('one link', [random.below(2) === 0 ? 'link-0' : 'link-1']),

@@ -1,4 +1,7 @@
-/** Watches a cluster from outside, all the time: that its service never runs twice, and how long clients are without it. */
+/**
+ * Continuously monitors a cluster from outside. Checks that the service never runs on two nodes, and measures the
+ * downtime that clients see.
+ */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { ContainerCluster } from './container-cluster.ts';
 
@@ -17,7 +20,7 @@ export class OutsideWatch {
     this.#ended = Promise.all([this.#repeat(() => this.#lookForTwo()), this.#repeat(() => this.#ask())]);
   }
 
-  /** The longest time without a page since the last call. */
+  /** Returns the longest outage since the previous call. */
   outageMs(): number {
     const longest = Math.max(this.#longestMs, performance.now() - this.#servedMs);
     this.#longestMs = 0;
@@ -43,7 +46,10 @@ export class OutsideWatch {
     this.#servedMs = nowMs;
   }
 
-  /** One look at several nodes takes a while. So whoever ran a server before the others were looked at must still run the same one afterwards. */
+  /**
+   * Records a violation if two nodes run the web server. Sampling several nodes is not atomic, so a failover could look
+   * like an overlap. A server therefore counts only if it has the same PID in two consecutive samples.
+   */
   async #lookForTwo(): Promise<void> {
     const look = async (): Promise<ReadonlyMap<string, string>> => {
       const servers = await Promise.all(

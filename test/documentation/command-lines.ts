@@ -1,4 +1,4 @@
-/** The command lines with `nyxctl` that the pages show, in blocks of code, in tables and between words. Does not say who runs them. */
+/** Extracts the `nyxctl` command lines from the documentation: from code blocks, tables and inline code. */
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -6,13 +6,16 @@ const ROOT = join(import.meta.dirname, '..', '..');
 
 export const pageAt = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
 
-/** What leads to a command and is none of it: a prompt, the words of an answer, the way into a container or a node of the lab. */
+/**
+ * Matches a prefix that is not part of the command: a shell prompt, a label in program output, `docker exec` or
+ * `lab exec`.
+ */
 const LEAD = /^(?:\$|.*:|docker exec \S+|.*lab exec \S+ --) +(?=nyxctl )/;
 
-/** A comment, or a column of explanations. */
+/** Matches a trailing shell comment or explanation column. */
 const EXPLANATION = /(?: {2}|(?:^| )# ).*/;
 
-/** The command lines of a text in Markdown, in its order, each as a shell takes it. */
+/** Returns the `nyxctl` command lines of a Markdown text, in order and ready to pass to a shell. */
 export function commandLinesIn(text: string): readonly string[] {
   let isFenced = false;
   const code = text.split('\n').flatMap((line) => {
@@ -25,7 +28,7 @@ export function commandLinesIn(text: string): readonly string[] {
     .filter((line) => /\bnyxctl \S/.test(line));
 }
 
-/** Each command line once, with the first page that shows it. */
+/** Returns a map from each documented command line to the first page that contains it. */
 export function documentedLines(): ReadonlyMap<string, string> {
   const pages = globSync(['*.md', 'docs/**/*.md', '{test,tools}/*/README.md'], { cwd: ROOT }).toSorted().toReversed();
   return new Map(pages.flatMap((page) => commandLinesIn(pageAt(page)).map((line) => [line, page] as const)));

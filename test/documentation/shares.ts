@@ -1,10 +1,11 @@
 /**
- * Which test runs which command line of the pages. A line that is new belongs to the tour of a lab unless it is named here, and each test ends
- * by seeing that nothing of its share is left: so no page shows a line that nobody runs, and no test runs one that has left the pages.
+ * Assigns each documented command line to the test that must run it. A line that matches no other pattern goes to the
+ * `tour` test. Each test finally asserts that it has run all its lines. So every documented line is tested, and a test
+ * fails if it runs a line that is no longer documented.
  */
 import { documentedLines } from './command-lines.ts';
 
-/** By the name of their file in `test/namespaces`. */
+/** The lines that each test must run, by the test's file name in `test/namespaces`. */
 const SHARES = {
   'getting-started':
     /^nyxctl (setup web|invite|join \d|failover test|doctor|restart page|fence \w+ power-(primary|secondary) |alert add outages|resource add .* --group site)/,
@@ -18,7 +19,7 @@ export type Runner = keyof typeof SHARES;
 
 export const RUNNERS = Object.keys(SHARES) as readonly Runner[];
 
-/** What no machine of namespaces can give, with the program that types it. */
+/** Commands that cannot run in the namespace tests, each with the package script that runs it instead. */
 export const RUN_APART = [
   {
     lines: /^nyxctl replicate /,
@@ -34,7 +35,7 @@ export const RUN_APART = [
   },
 ] as const;
 
-/** Sentences speak of a command by these words, which lack what it needs to run. */
+/** Command names that the documentation mentions in prose. They lack required arguments, so no test runs them. */
 export const NAMES: readonly string[] = [
   'nyxctl alert add',
   'nyxctl config apply',
@@ -55,7 +56,7 @@ function runnerOf(line: string): Runner | undefined {
   return RUNNERS.find((runner) => SHARES[runner].test(line));
 }
 
-/** The lines of the pages, as one test takes them. */
+/** Tracks which of its documented command lines a test has run. */
 export class Share {
   readonly #pages = documentedLines();
   readonly #left: Set<string>;
@@ -64,7 +65,10 @@ export class Share {
     this.#left = new Set([...this.#pages.keys()].filter((line) => runnerOf(line) === runner));
   }
 
-  /** The line for a shell, with what is here in place of some of its words. Throws where no page has the line, or the line lacks such a word. */
+  /**
+   * Marks `line` as run, and returns it with each key of `here` replaced by its value. Throws if the line is not
+   * documented or does not contain one of the keys.
+   */
   take(line: string, here: Readonly<Record<string, string>> = {}): string {
     if (!this.#pages.has(line)) throw new Error(`no page has this line: ${line}`);
     this.#left.delete(line);
@@ -74,13 +78,13 @@ export class Share {
     }, line);
   }
 
-  /** Notes the lines of a block that was read from a page, and returns it. */
+  /** Marks all lines of a documented code block as run, and returns the block. */
   takeBlock(block: string): string {
     for (const line of block.split('\n')) this.#left.delete(line);
     return block;
   }
 
-  /** What this test has to run and has not taken, each with its page. */
+  /** The lines that this test has not run yet, each prefixed with its page. */
   get left(): readonly string[] {
     return [...this.#left].map((line) => `${this.#pages.get(line)}: ${line}`);
   }

@@ -1,4 +1,7 @@
-/** Records the findings of a run with their times, and saves the state of its machines when a check fails or the run stalls. */
+/**
+ * Logs the check results of a run with timestamps, and saves the state of the machines when a check fails or the run
+ * stalls.
+ */
 import { appendFileSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -35,8 +38,8 @@ async function saveState(machine: VirtualMachine, reason: string): Promise<void>
 }
 
 /**
- * Appends every finding to `findings.log` in the log directory. After a failed check, and after five minutes without a finding, it appends
- * the state of each machine to `NAME.state.log`. `machines` is read each time, so it may grow.
+ * Appends every check result to `findings.log` in the log directory. After a failed check, and after five minutes
+ * without a result, appends the state of each machine to `NAME.state.log`. The caller may add to `machines` later.
  *
  * Returns a function that ends the recording and resolves when all snapshots are written.
  */

@@ -1,6 +1,7 @@
 /**
- * What may happen to two machines with a replicated disk, and what must hold then: one promoted copy, the service beside it, and every line that
- * was acknowledged. Each fault begins and ends with two machines that are well.
+ * Fault scenarios for two machines with a DRBD volume. After each, exactly one replica must be promoted, the service
+ * must run on that node, and no acknowledged write may be lost. Each scenario starts and ends with two healthy
+ * machines.
  */
 import type { JournalEntry } from '@nyx/crm/contract';
 import {
@@ -24,7 +25,10 @@ import { eventually, report } from './findings.ts';
 import { chat } from './onlookers.ts';
 import type { VirtualMachine } from './virtual-machine.ts';
 
-/** Drops what arrives at the machine and matches one of the `rules` of nftables, until it is mended or boots. */
+/**
+ * Drops incoming packets that match any of the nftables `rules`, until `restoreNetwork` is called or the machine
+ * reboots.
+ */
 const cut = (machine: VirtualMachine, ...rules: readonly string[]): Promise<string> =>
   machine.must(
     'nft -f -',
@@ -32,7 +36,7 @@ const cut = (machine: VirtualMachine, ...rules: readonly string[]): Promise<stri
   );
 const mend = (machine: VirtualMachine): Promise<string> => machine.must('nft delete table ip cut');
 
-/** With the replication. */
+/** Link 0 also carries the DRBD replication traffic. */
 const LINK_0 = 'iifname link0';
 const REPLICATION = ['tcp dport 7788', 'tcp sport 7788'];
 
@@ -61,7 +65,7 @@ async function powerCutIsSurvived(holder: VirtualMachine, other: VirtualMachine)
   const isIsolation = ({ kind, node }: JournalEntry): boolean => kind === 'fencing-succeeded' && node === holder.name;
   const events = await eventsSince(other, before);
   report('once the first was isolated through its management board', events.some(isIsolation));
-  // In standby it boots with its disk as the power cut has left it.
+  // In standby the node does not start DRBD, so after booting its disk is still as the power cut left it.
   await ask(other, `standby ${holder.name}`);
   await write(other, 'while the other was off');
   await switchOn(holder, other);
@@ -86,7 +90,7 @@ async function copyIsNotOverwritten(machine: VirtualMachine): Promise<void> {
   report('and destroys nothing', done.includes('drbdadm adjust') && !/wipefs|create-md|mkfs/.test(done));
 }
 
-/** The other disk is copied anew, and that is held up. */
+/** Starts a full resynchronization of the secondary and pauses it, so that its replica stays inconsistent. */
 async function halfCopyIsNoRedundancy(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   const gaps = async (): Promise<string | undefined> =>
     (await statusOf(other))?.takeoverGaps?.map(({ why }) => why).join();
@@ -112,7 +116,9 @@ async function halfCopyIsNoRedundancy(holder: VirtualMachine, other: VirtualMach
   await takesOver(holder, 'the service stayed where it was');
 }
 
-/** Replication alone is cut, and nothing is written meanwhile: afterwards there is nothing to catch up with. */
+/**
+ * Blocks only the replication traffic while nothing is written, so that DRBD reconnects without a resynchronization.
+ */
 async function idleCutIsForgotten(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   const isClaimed = async (): Promise<boolean | undefined> =>
     (await statusOf(other))?.overrides.some(({ kind }) => kind === 'promotion');
@@ -126,13 +132,13 @@ async function idleCutIsForgotten(holder: VirtualMachine, other: VirtualMachine)
   await eventually('and the other node may be promoted again', async () => (await isClaimed()) === false);
 }
 
-/** Whether the machine's status has its links to the other one in these states, and that one as online. */
+/** True if the status on `machine` shows `peer` as online, with its links in the comma-separated `states`. */
 async function hasLinks(machine: VirtualMachine, peer: VirtualMachine, states: string): Promise<boolean> {
   const node = (await statusOf(machine))?.nodes.find(({ name }) => name === peer.name);
   return node?.state === 'online' && node.links.map(({ state }) => state).join() === states;
 }
 
-/** The USB adapter is pulled out, which has the second link, and plugged in again. */
+/** Unplugs the USB network adapter that carries link 1, and plugs it in again. */
 async function usbAdapterIsMissed(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   const before = (await statusOf(holder))?.lastEvent ?? 0;
   await holder.unplugUsb();
@@ -158,7 +164,7 @@ async function usbAdapterIsMissed(holder: VirtualMachine, other: VirtualMachine)
   );
 }
 
-/** A ring that dies and is started again by systemd: the next one takes the watchdog over in time. */
+/** Kills nyxd and lets systemd restart it. The new process must take over the watchdog before it expires. */
 async function killedRingIsFollowed(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   const processes =
     'systemctl show --value --property=MainPID nyxd.service; pidof nginx; cat /proc/sys/kernel/random/boot_id';
@@ -175,12 +181,12 @@ async function killedRingIsFollowed(holder: VirtualMachine, other: VirtualMachin
   report('undisturbed, on a machine that was not reset', ring !== nextRing && untouched.join() === stillThere.join());
 }
 
-/** A ring that dies for good, and nobody else can isolate its machine: the watchdog does. */
+/** Kills nyxd permanently while the peer cannot reach the BMCs. Only the watchdog can then fence the machine. */
 async function deadRingIsReset(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   const bootOf = async (): Promise<string> => (await holder.run('cat /proc/sys/kernel/random/boot_id')).stdout;
   const boot = await bootOf();
   await cutBoards(other);
-  // Until the next boot.
+  // The drop-in is in /run, so it lasts only until the next boot.
   await holder.write('/run/systemd/system/nyxd.service.d/once.conf', '[Service]\nRestart=no\n');
   await holder.must('systemctl daemon-reload; systemctl kill --kill-who=main --signal=KILL nyxd.service');
   await write(holder, 'while no ring looked after the service');
@@ -203,7 +209,7 @@ async function deadRingIsReset(holder: VirtualMachine, other: VirtualMachine): P
   await agrees(next, last);
 }
 
-/** From now on every block of the disk answers with an error, or is there again. */
+/** Makes all I/O on the backing device fail (`error`), or restores the device. */
 async function setDisk(machine: VirtualMachine, table: 'error' | 'linear /dev/vdc 0'): Promise<void> {
   await machine.must(`dmsetup suspend --noflush data-disk
     echo "0 $(blockdev --getsz /dev/vdc) ${table}" | dmsetup load data-disk
@@ -213,7 +219,7 @@ async function setDisk(machine: VirtualMachine, table: 'error' | 'linear /dev/vd
 async function failedDiskIsLeft(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   await write(holder, 'just before the disk failed');
   await setDisk(holder, 'error');
-  // The next write finds it out, and is done on the other disk.
+  // DRBD detects the failure on the next write, and completes that write on the peer's disk.
   await write(holder, 'while one disk was gone');
   await takesOver(other, 'the copy whose disk works is promoted, and runs the service');
   await eventually(
@@ -239,7 +245,7 @@ async function crashIsSurvived(holder: VirtualMachine, other: VirtualMachine): P
   await comesBack(holder, other);
 }
 
-/** Both links are cut. */
+/** Blocks both links, so that the nodes race to fence each other. */
 async function cutIsDecided(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   await write(holder, 'just before the cut');
   await cut(holder, LINK_0, 'iifname link1');
@@ -252,7 +258,7 @@ async function cutIsDecided(holder: VirtualMachine, other: VirtualMachine): Prom
   await comesBack(other, holder);
 }
 
-/** As a person does it, through its management board. */
+/** Powers on `machine` through its BMC, as an operator would, by running ipmitool on `from`. */
 async function switchOn(machine: VirtualMachine, from: VirtualMachine): Promise<void> {
   const board = machine.name === 'nyx-primary' ? '10.0.9.1' : '10.0.9.2';
   await from.must(`ipmitool -I lanplus -H ${board} -U ${BMC_USER} -P ${BOARD_PASSWORD} chassis power on`);
@@ -272,8 +278,9 @@ async function catchesUp(machine: VirtualMachine, holder: VirtualMachine): Promi
 }
 
 /**
- * Powers on the node with the latest data while the service is down. Either node may get the service: if the resynchronization ends before the
- * promotion begins, both replicas are up to date and the scheduler is free to choose. The data that is served shows that the choice was safe.
+ * Powers on the node with the up-to-date data while the service is down. Either node may get the service: if the
+ * resynchronization ends before the promotion begins, both replicas are up to date and the scheduler is free to choose.
+ * The data that is served shows that the choice was safe.
  */
 async function latestDataReturn(latest: VirtualMachine, stale: VirtualMachine): Promise<void> {
   await switchOn(latest, stale);
@@ -283,7 +290,10 @@ async function latestDataReturn(latest: VirtualMachine, stale: VirtualMachine): 
   await agrees(promoted, unpromoted);
 }
 
-/** The service waits for the latest data, whoever else is there with older ones. */
+/**
+ * Powers off the only node with up-to-date data. The service must wait for that node instead of starting on the
+ * outdated replica.
+ */
 async function olderDataWait(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   await ask(other, `standby ${other.name}`);
   await eventually('a disk on standby gets nothing any more', () => isDisk(holder, 'ro:Primary/Unknown'));
@@ -301,7 +311,7 @@ async function olderDataWait(holder: VirtualMachine, other: VirtualMachine): Pro
   await latestDataReturn(holder, other);
 }
 
-/** Link 0 is cut, and with it the replication; then the active machine dies. */
+/** Blocks link 0, which stops replication, and then powers off the active machine. */
 async function staleSideWaits(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   await cut(holder, LINK_0);
   await write(holder, 'while link 0 was cut');
@@ -316,19 +326,23 @@ async function staleSideWaits(holder: VirtualMachine, other: VirtualMachine): Pr
   await latestDataReturn(holder, other);
 }
 
-/** Both links are cut, and it is the machine with the service that cannot reach the boards: it is switched off while its writer goes on. */
+/**
+ * Blocks both links, and the active machine's access to the BMCs. The active machine loses the fence race while a
+ * client is still writing to it.
+ */
 async function cutOffWriterLoses(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   const told = chat.length;
   await cutBoards(holder);
   await cut(holder, LINK_0, 'iifname link1');
   await takesOver(other, 'the machine that can isolate its peer takes over');
-  // Two sides that do not hear each other both tell what they see: one message of the side that lost is not one too many.
+  // In a partition each side sends its own alerts. One alert from the losing side is expected, so do not count it as a
+  // duplicate.
   const ofLoser = chat.findIndex((body, index) => index >= told && body.includes(`frozen on ${holder.name}`));
   if (ofLoser >= 0) chat.splice(ofLoser, 1);
   await comesBack(holder, other);
 }
 
-/** The machine without the service loses its power, and its management board with it. */
+/** The passive machine loses power together with its BMC, so it cannot be fenced. */
 async function deadStandbyFreezes(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   const told = chat.length;
   await cutBoards(holder);
@@ -346,7 +360,10 @@ async function deadStandbyFreezes(holder: VirtualMachine, other: VirtualMachine)
   await comesBack(other, holder);
 }
 
-/** Replication is cut, and the handler that DRBD calls once fails. */
+/**
+ * Blocks replication while DRBD's fence-peer handler is missing. DRBD calls the handler only once, so the manager has
+ * to resume I/O.
+ */
 async function failedHandlerIsMadeUpFor(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   const handler = '/run/nyx/programs/drbd-fence-peer';
   await holder.must(`mv ${handler} /run/handler`);
@@ -359,13 +376,13 @@ async function failedHandlerIsMadeUpFor(holder: VirtualMachine, other: VirtualMa
   await eventually('the other disk catches up', () => isComplete(other));
 }
 
-/** The round of `docs/installation.md`: a host in standby takes the package, though its copy rests. */
+/** Tests the documented rolling upgrade: a node in standby can be upgraded although its replica is stopped. */
 async function standbyIsUpgraded(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   await ask(holder, `standby ${other.name}`);
   await eventually('a disk on standby gets nothing any more', () => isDisk(holder, 'ro:Primary/Unknown'));
   const upgrade = 'apt-get install --yes --reinstall ./nyx_*.deb';
   const refused = await holder.run(upgrade);
-  // apt runs the package's scripts on a terminal of its own, and passes on all that they say as output.
+  // apt runs maintainer scripts on a pseudo-terminal, so their error messages arrive on stdout.
   report('the machine with the only current copy is not upgraded', refused.stdout.includes('not fully replicated'));
   const { status, stderr } = await other.run(upgrade);
   report('the one in standby is', status === 0, status === 0 ? '' : stderr);
@@ -373,7 +390,10 @@ async function standbyIsUpgraded(holder: VirtualMachine, other: VirtualMachine):
   await catchesUp(other, holder);
 }
 
-/** A person writes to the other copy while replication is cut, and DRBD is told not to choose between the two. */
+/**
+ * Causes a split brain by writing to the secondary by hand while replication is blocked, with DRBD's automatic recovery
+ * disabled.
+ */
 async function splitBrainIsMended(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   const parted = async () => (await statusOf(holder))?.warnings.find(({ code }) => code === 'NYX_CLUSTER_DATA_PARTED');
   await cut(holder, ...REPLICATION);
@@ -399,7 +419,7 @@ async function splitBrainIsMended(holder: VirtualMachine, other: VirtualMachine)
   const [, givingUp = '', keeping = ''] =
     /: (drbdadm .+)\. On the other one: (.+)$/.exec((await parted())?.remedy ?? '') ?? [];
   await other.must(givingUp);
-  // It fails where this side is connecting already.
+  // This command fails harmlessly if the node is already trying to connect.
   await holder.run(keeping);
   await eventually('the commands of the status bring the copies together', () => isComplete(other));
   for (const machine of [holder, other]) await machine.must('drbdadm adjust data');
@@ -407,7 +427,10 @@ async function splitBrainIsMended(holder: VirtualMachine, other: VirtualMachine)
   await takesOver(holder, 'the service stayed where it was');
 }
 
-/** The end of `docs/getting-started.md`. Its `doctor` is typed on hosts in namespaces: these machines it takes for overloaded. */
+/**
+ * Runs the failover test from `docs/getting-started.md`. The guide's `nyxctl doctor` step is covered by the namespace
+ * tests instead, because it reports these slow machines as overloaded.
+ */
 async function rehearsalHolds(_: VirtualMachine, other: VirtualMachine): Promise<void> {
   const { status, stdout, stderr } = await other.run(
     `${firstHourLines('on the host that does not run the service')} --yes`,
@@ -417,15 +440,15 @@ async function rehearsalHolds(_: VirtualMachine, other: VirtualMachine): Promise
 }
 
 export interface Fault {
-  /** `holder` runs the service when the fault begins. */
+  /** Runs the scenario. `holder` is the machine that runs the service at the start. */
   strike(holder: VirtualMachine, other: VirtualMachine): Promise<void>;
-  /** Whether people are told of an outage; `null` where that depends on how long a move or a freeze takes. */
+  /** Whether an outage alert is expected; `null` if that depends on how long a move or an I/O freeze takes. */
   readonly outage: boolean | null;
-  /** The fault itself promotes the second copy, by hand. */
+  /** Set if the scenario deliberately promotes the second replica, so that both are primary for a moment. */
   readonly promotesBoth?: true;
 }
 
-/** By the names with which a run may choose some of them. */
+/** The scenarios, by the name that selects them on the command line. */
 export const FAULTS: Readonly<Record<string, Fault>> = {
   rehearsal: { strike: rehearsalHolds, outage: true },
   'failed-handler': { strike: failedHandlerIsMadeUpFor, outage: false },

@@ -1,13 +1,13 @@
 /**
- * Takes what a virtual machine is set up with from the documentation, so that its pages say exactly what was run. Only times are
- * longer here: without hardware acceleration a second of the machine's work may take a minute.
+ * Reads setup commands from the documentation, so that the tests run exactly what the guides say. Only timeouts are
+ * increased: without hardware acceleration, one second of work can take a virtual machine a minute.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isMap, parseDocument, visit } from 'yaml';
 import { REPOSITORY } from './image.ts';
 
-/** The block of code on `page` that begins with a comment, which begins with `title`; without that line. */
+/** Returns the code block of `page` whose first line is a comment starting with `title`, without that line. */
 export function documentedBlock(page: string, title: string): string {
   const text = readFileSync(join(REPOSITORY, 'docs', page), 'utf8');
   const blocks = [...text.matchAll(/^```\w+\n# ([^\n]*)\n(.*?)^```$/gms)];
@@ -16,13 +16,19 @@ export function documentedBlock(page: string, title: string): string {
   return block;
 }
 
-/** The lines of a block of `docs/getting-started.md`, each as a person types it. */
+/**
+ * Returns the command lines of a code block in `docs/getting-started.md`, or in the fencing guide if `title` mentions a
+ * virtual machine.
+ */
 export const firstHourLines = (title: string): readonly string[] =>
   documentedBlock(title.includes('virtual machine') ? 'guides/fencing.md' : 'getting-started.md', title)
     .trim()
     .split('\n');
 
-/** Types a block of that page, and answers what its commands ask: with the secret of that name, or with yes. Returns what they print. */
+/**
+ * Runs the code block with the given `title` on `host`, and returns its output. A command that writes a secret gets
+ * that secret on stdin; any other command gets "y".
+ */
 export async function typeFirstHour(
   host: { must(commands: string): Promise<string> },
   title: string,
@@ -39,7 +45,10 @@ export async function typeFirstHour(
 
 const PATIENCE = '10min';
 
-/** On a machine that is busy besides, a round trip takes seconds, and heartbeats leave no time for anything else. */
+/**
+ * Ring timing for emulated machines. On a busy host a round trip takes seconds, and frequent heartbeats would use all
+ * the CPU time.
+ */
 const PATIENT_TIMING = {
   profile: 'wide-area',
   'heartbeat-interval': '3s',
@@ -51,7 +60,7 @@ const PATIENT_TIMING = {
   'merge-interval': '20s',
 };
 
-/** The same configuration, with times that a slow machine can keep. */
+/** Returns the configuration with timeouts and intervals long enough for an emulated machine. */
 export function withPatience(configuration: string): string {
   const document = parseDocument(configuration);
   document.set('timing', PATIENT_TIMING);

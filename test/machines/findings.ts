@@ -1,8 +1,8 @@
-/** What a run on virtual machines has found: one printed line for each thing that must hold. */
+/** Reports the results of a virtual machine test, one printed line per check. */
 import { EventEmitter } from 'node:events';
 import { until } from './virtual-machine.ts';
 
-/** Machines without hardware acceleration on a busy host are slow; nothing here measures time. */
+/** Generous, because emulated machines on a busy host are slow. These tests do not measure time. */
 export const DEADLINE_MS = 1_800_000;
 
 let failures = 0;
@@ -10,7 +10,7 @@ let failures = 0;
 /** Emits `finding` for each printed line. */
 export const findings = new EventEmitter<{ finding: [line: string, holds: boolean] }>();
 
-/** How many things did not hold. */
+/** Returns the number of failed checks. */
 export const failureCount = (): number => failures;
 
 export function report(sentence: string, holds: boolean, seen = ''): void {
@@ -20,7 +20,7 @@ export function report(sentence: string, holds: boolean, seen = ''): void {
   findings.emit('finding', line, holds);
 }
 
-/** Waits for `probe` to be true and reports whether it came to be. */
+/** Polls `probe` until it returns true, and reports a failed check if the deadline passes first. */
 export async function eventually(sentence: string, probe: () => Promise<boolean>): Promise<void> {
   const holds = await until(sentence, DEADLINE_MS, async () => ((await probe()) ? true : null)).catch(() => false);
   report(sentence, holds);

@@ -1,4 +1,7 @@
-/** Takes two bare machines through `docs/getting-started.md`, to the reference deployment. Only times are longer, and a watchdog is added. */
+/**
+ * Sets up the reference deployment on two fresh machines by following `docs/getting-started.md`, with longer timeouts
+ * and a watchdog.
+ */
 import { parseDocument } from 'yaml';
 import { ask, BOARD_PASSWORD, DISK } from './disk-checks.ts';
 import { documentedBlock, firstHourLines, typeFirstHour, withPatience } from './documented-setup.ts';
@@ -7,7 +10,7 @@ import { bringPackage } from './installed-machine.ts';
 import type { Pair } from './two-machines.ts';
 import type { VirtualMachine } from './virtual-machine.ts';
 
-/** As long as the patient timing needs it. */
+/** Long enough for the slow ring timing that these machines use. */
 const WATCHDOG_TIMEOUT = '240s';
 /**
  * `drbdadm` kills a `drbdsetup` that takes more than 5 s, which an emulated machine can need while it boots. The agent then fails
@@ -18,8 +21,9 @@ const EXTEND_DRBD_TIMEOUTS =
 const SITE = '/etc/nginx/sites-enabled/default';
 
 /**
- * What the machines have otherwise than the hosts of the page: the name of the disk, boards that do not tell their ciphers, and networks
- * that look like common ones, though each machine has its own.
+ * Adapts a documented command to the test machines. The disk has another name, the simulated BMCs do not list their
+ * cipher suites, and the links must be given explicitly because each machine's private QEMU networks look like shared
+ * ones.
  */
 const asHere = (line: string): string =>
   line
@@ -28,7 +32,10 @@ const asHere = (line: string): string =>
     .replace(/^nyxctl setup .*/, '$& --link 12.0.1.1 --link 10.77.1.1')
     .replace(/^nyxctl (setup|join|resource|fence) .*/, '$& --timeout 10min');
 
-/** What a command has added has the times of a quick host. */
+/**
+ * Increases all timeouts in the current configuration. Needed after each command that adds a resource or fence device
+ * with default timeouts.
+ */
 async function bePatient(machine: VirtualMachine): Promise<void> {
   const document = parseDocument(withPatience(await machine.must('nyxctl config show')));
   document.set('watchdog', { timeout: WATCHDOG_TIMEOUT });
@@ -36,7 +43,7 @@ async function bePatient(machine: VirtualMachine): Promise<void> {
   await ask(machine, 'config apply /root/patient.yaml');
 }
 
-/** `webhook`: where the machines reach the chat. */
+/** Runs the guide on both machines. `webhook` is the URL at which they reach the fake chat server. */
 export async function walkFirstHour(machines: Pair, webhook: string): Promise<void> {
   const [first, second] = machines;
   const secrets = { bmc: BOARD_PASSWORD, mattermost: webhook };
@@ -45,7 +52,7 @@ export async function walkFirstHour(machines: Pair, webhook: string): Promise<vo
   await Promise.all(
     machines.map(async (machine) => {
       await bringPackage(machine);
-      // As Debian leaves it.
+      // Debian enables and starts nginx when it installs the package.
       await machine.must('systemctl enable --now nginx');
       await type(machine, 'on both hosts');
       await machine.must(EXTEND_DRBD_TIMEOUTS);

@@ -1,6 +1,7 @@
 /**
- * Makes the nodes of a lab hypervisors of one guest, with the real `libvirtd` and `sshd`, and reads from QEMU's own trace when that guest ran where.
- * The guest has no disk. Its memory is filled with noise, so that it takes as long to send as the bandwidth says.
+ * Turns the lab nodes into hypervisors for one guest, with the real `libvirtd` and `sshd`, and reads from QEMU's trace
+ * when and where the guest ran. The guest has no disk. Its memory is filled with random data, so that the bandwidth
+ * limit determines how long a migration takes.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -23,12 +24,15 @@ const DESCRIPTION = `<domain type="qemu" xmlns:qemu="http://libvirt.org/schemas/
   </qemu:commandline>
 </domain>`;
 
-/** What a node runs at each boot in place of `nyxd` alone: the lab's init knows one service. */
+/**
+ * The command that each node runs at boot. It starts the hypervisor before `nyxd`, because the lab's init supports only
+ * one service.
+ */
 export const SERVICE = `sh -c 'test ! -e /etc/hypervisor || test -e /run/sshd || sh /etc/hypervisor; exec nyxd'`;
 
 const BOOT = 'mkdir -p /run/sshd /var/log/libvirt && /usr/sbin/sshd && libvirtd --daemon';
 
-/** The home of root is this machine's, so the keys lie in /etc. */
+/** The keys are in /etc, because the nodes share root's home directory with the host. */
 const SSH = {
   client: 'IdentityFile /etc/ssh/lab\nStrictHostKeyChecking no\nUserKnownHostsFile /dev/null\nLogLevel ERROR',
   server: 'AuthorizedKeysFile /etc/ssh/lab.pub\nUsePAM no',
@@ -40,10 +44,11 @@ export async function beginHypervisors(session: ClusterSession): Promise<void> {
   const write = (path: string, text: string): string => `install -D -m 600 /dev/stdin ${path} <<'END'\n${text}\nEND`;
   for (const node of session.nodes) {
     const commands = [
-      // Its /etc is a copy of this machine's, whose own guests must not start a second time.
+      // The node's /etc is a copy of the host's. Remove the libvirt configuration so that the host's own guests do not
+      // start here too.
       'rm -rf /etc/libvirt',
       write('/etc/libvirt/qemu.conf', DRIVER_SETTINGS),
-      // All nodes have the firmware of one machine, and libvirt sends no guest to where it is.
+      // All nodes see the host's firmware UUID, and libvirt refuses to migrate between hosts with the same UUID.
       write('/etc/libvirt/libvirtd.conf', `host_uuid = "${crypto.randomUUID()}"`),
       write(`/etc/guests/${GUEST}.xml`, DESCRIPTION),
       write('/etc/ssh/lab', key),
@@ -60,19 +65,22 @@ export async function beginHypervisors(session: ClusterSession): Promise<void> {
   }
 }
 
-/** A time in which the processor of the guest ran on a node. */
+/** An interval during which the guest's CPU ran on a node. */
 export interface Run {
   readonly node: string;
   readonly fromMs: number;
-  /** Infinite while it goes on. */
+  /** `Infinity` if the guest is still running. */
   readonly untilMs: number;
-  /** Whether the guest began with it, and did not come from elsewhere. */
+  /** True if the interval began with a boot of the guest rather than a migration or resume. */
   readonly isBoot: boolean;
 }
 
 const STATE_CHANGE = /@([\d.]+):runstate_set current_run_state \d+ \((\S+)\) new_state \d+ \((\S+)\)/g;
 
-/** All runs on a node, oldest first. A loss of power leaves no trace, so `powerCutsMs` tells of those. All nodes have one clock. */
+/**
+ * Returns the intervals in which the guest ran on `node`, oldest first. A power cut does not appear in the trace, so
+ * the caller passes those times in `powerCutsMs`. All nodes share one clock.
+ */
 export function runsOn({ lab }: ClusterSession, node: string, powerCutsMs: readonly number[]): readonly Run[] {
   const log = join(lab.directory.diskOf(node), 'var/log/libvirt/qemu', `${GUEST}.log`);
   const changes = [...(existsSync(log) ? readFileSync(log, 'utf8') : '').matchAll(STATE_CHANGE)].map(

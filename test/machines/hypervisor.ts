@@ -1,10 +1,10 @@
 /**
- * Tries fencing by a hypervisor, typed from `docs/getting-started.md`: the real `fence_virsh`, over ssh, to a real `libvirtd`.
- * Prints a line for each thing that must hold, and exits with 1 where one does not.
+ * Tests fencing through a hypervisor as described in `docs/guides/fencing.md`, with the real `fence_virsh`, ssh and
+ * `libvirtd`. Prints one line per check, and exits with status 1 if any fails.
  *
- *   node test/machines/hypervisor.ts
+ * Usage: `node test/machines/hypervisor.ts`
  *
- * Needs root, some minutes, and the packages that it names.
+ * Needs root and takes several minutes. Lists any packages that are missing.
  */
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -28,7 +28,10 @@ const TOOLS = {
 };
 const SECRETS = { bmc: BMC_USER.password, mattermost: WEBHOOK_URL };
 
-/** The package lies elsewhere than on the page, and the hosts reach no mirror with newer versions of what they have. */
+/**
+ * Adapts the documented install command: the package is at another path, and the hosts cannot reach a mirror to upgrade
+ * installed packages.
+ */
 const asHere = (line: string): string =>
   line
     .replace('./nyx_*.deb nginx drbd-utils', '/mnt/shared/nyx.deb nginx')
@@ -84,7 +87,7 @@ async function scenario(site: HostSite): Promise<void> {
   await untilServed(site, other);
   report('the active host is frozen: it has no power once the other one serves', !holder.isRunning);
   report('libvirt says that its guest was destroyed', (await virsh('domstate --reason', holder)).includes('destroyed'));
-  // A host that is still frozen would never answer.
+  // If fencing failed, the host is still frozen and the remaining steps would hang.
   if (holder.isRunning) return;
 
   await virsh('start --paused', holder);

@@ -1,7 +1,6 @@
 /**
- * Builds what virtual machines boot from: a Debian root with systemd on a disk image, a kernel, and an initial
- * RAM disk that holds the modules of the disk. Kept under `.cache/machines`, and built anew when something that
- * goes into it has changed.
+ * Builds the boot files for the virtual machines: a disk image with Debian and systemd, a kernel, and an initial RAM
+ * disk with the disk drivers. They are cached in `.cache/machines` and rebuilt when their inputs change.
  */
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -24,23 +23,26 @@ export const REPOSITORY = fileURLToPath(new URL('../..', import.meta.url));
 export const CACHE = join(REPOSITORY, '.cache', 'machines');
 
 const SUITE = 'bookworm';
-/** What the package depends on. */
+/** The dependencies of the Debian package. */
 const DEPENDENCIES =
   /^Depends:(.*?)^\S/ms
     .exec(readFileSync(join(REPOSITORY, 'deploy/debian/control'), 'utf8'))?.[1]
     ?.match(/(?<=^ +)[a-z][^\s,]+/gm) ?? [];
-/** No more than a bare Debian has once `docs/getting-started.md` is followed, so that a missing dependency shows. The machines themselves would unpack for long. */
+/**
+ * Only the packages that a minimal Debian has after following `docs/getting-started.md`, so that an undeclared
+ * dependency causes a failure. They are preinstalled because unpacking them in an emulated machine is slow.
+ */
 const PACKAGES = [
   ...['systemd-sysv', 'udev', 'dbus', 'nftables', 'procps', 'kmod', 'dmsetup', 'e2fsprogs'],
-  // By which the tests look.
+  // Used by the tests to inspect the machines.
   ...['openssh-server', 'curl'],
   ...['nginx', 'drbd-utils', ...DEPENDENCIES],
-  // What fence-agents needs by a name that no package has, which debootstrap does not look up.
+  // fence-agents depends on this through a virtual package, which debootstrap does not resolve.
   'python3-cffi-backend',
 ];
 const ATTEMPTS_MAX = 4;
 const DISK_SIZE = '3G';
-/** The modules between the kernel and its root file system. */
+/** The kernel modules needed to mount the root file system. */
 const BOOT_MODULES = ['virtio_pci', 'virtio_blk', 'crc32c_generic', 'ext4'];
 const TOOLS = {
   'qemu-system-x86_64': 'qemu-system-x86',
@@ -67,25 +69,25 @@ until [ -b /dev/vda ]; do /busybox sleep 0.1; done
 exec /busybox switch_root /root /sbin/init
 `;
 
-/** The parts of an image, as files. */
+/** The paths of the files that make up an image. */
 export interface Image {
   readonly disk: string;
   readonly kernel: string;
   readonly initialRamDisk: string;
-  /** The private key that root of every machine accepts. */
+  /** The private SSH key for logging in as root on any machine. */
   readonly sshKey: string;
 }
 
-/** The networks that a machine may have an adapter for, as its interfaces are called. */
+/** The names of the network interfaces that a machine can have. */
 const INTERFACES = ['management', 'link0', 'link1', 'service', 'boards'] as const;
 
-/** The address of the adapter, by which its interface gets its name. `index` is the machine's. */
+/** Returns the MAC address of machine `index` on `network`. The guest names its interfaces by MAC address. */
 export const macAddress = (network: (typeof INTERFACES)[number], index: 0 | 1): string =>
   `52:54:00:00:0${INTERFACES.indexOf(network)}:0${index + 1}`;
 
 const ERROR_LINES = 15;
 
-/** What the program printed. Throws with the end of its output where it fails. */
+/** Runs a program and returns its stdout. If it fails, throws an error with the last lines of its output. */
 function run(file: string, args: readonly string[], cwd = CACHE): string {
   const { status, stdout, stderr, error } = spawnSync(file, args, { cwd, encoding: 'utf8', maxBuffer: 1 << 26 });
   if (status === 0) return stdout;
@@ -93,14 +95,17 @@ function run(file: string, args: readonly string[], cwd = CACHE): string {
   throw new Error(`${file} failed (${error?.message ?? `status ${status}`}):\n${end}`);
 }
 
-/** The Debian packages whose programs this host lacks. */
+/** Returns the Debian packages that must still be installed on this host. */
 export function missingPackages(): string[] {
   const directories = (process.env.PATH ?? '').split(':').concat('/usr/sbin', '/sbin');
   const isThere = (program: string): boolean => directories.some((directory) => existsSync(join(directory, program)));
   return Object.entries(TOOLS).flatMap(([program, name]) => (isThere(program) ? [] : [name]));
 }
 
-/** Does `build` unless the same has been built before; `describe` is what it is built from. */
+/**
+ * Calls `build` unless `target` was already built from the same inputs. `describe` is a text that identifies the
+ * inputs.
+ */
 function once(target: string, describe: string, build: () => void): void {
   const stamp = `${target}.stamp`;
   const digest = createHash('sha256').update(describe).digest('hex');
@@ -111,7 +116,9 @@ function once(target: string, describe: string, build: () => void): void {
   writeFileSync(stamp, digest);
 }
 
-/** Archives fail now and then; what a first attempt has fetched serves the next. */
+/**
+ * Runs debootstrap with retries, because mirrors fail occasionally. Downloaded packages are reused between attempts.
+ */
 function buildRoot(root: string): void {
   const fetched = join(CACHE, 'packages');
   mkdirSync(fetched, { recursive: true });
@@ -132,7 +139,7 @@ function buildRoot(root: string): void {
   }
 }
 
-/** The kernel's package, unpacked beside the root: nothing of it is installed on the host. */
+/** Downloads the kernel package and unpacks it into `directory`, without installing it on the host. */
 function fetchKernel(directory: string): void {
   mkdirSync(directory, { recursive: true });
   const depends = run('apt-cache', ['depends', '--important', 'linux-image-amd64']);
@@ -151,7 +158,7 @@ const kernelVersion = (kernel: string): string => {
   return version;
 };
 
-/** The files of `names` and of all that they need, each after what it needs. */
+/** Returns the files of the named kernel modules and their dependencies, in load order. */
 function moduleOrder(modules: string, names: readonly string[]): string[] {
   const needs = new Map<string, string[]>();
   for (const line of readFileSync(join(modules, 'modules.dep'), 'utf8').split('\n')) {
@@ -161,7 +168,7 @@ function moduleOrder(modules: string, names: readonly string[]): string[] {
   const order: string[] = [];
   const add = (file: string): void => {
     if (order.includes(file)) return;
-    // modules.dep lists the nearest need first, and the last has none.
+    // modules.dep lists direct dependencies first, so recurse to load the deepest ones first.
     for (const dependency of needs.get(file) ?? []) add(dependency);
     order.push(file);
   };
@@ -186,7 +193,7 @@ function buildInitialRamDisk(target: string, kernel: string): void {
   run('sh', ['-c', `find . | cpio -o -H newc --quiet | gzip -1 > '${target}'`], directory);
 }
 
-/** Lets the root be reached and started without anything of the host: addresses, key, no service of its own. */
+/** Configures networking, SSH access and the enabled units in the root file system. */
 function configureRoot(root: string, publicKey: string): void {
   const write = (path: string, text: string): void => {
     mkdirSync(join(root, path, '..'), { recursive: true });
@@ -197,13 +204,13 @@ function configureRoot(root: string, publicKey: string): void {
     const addresses = `${macAddress(name, 0)} ${macAddress(name, 1)}`;
     write(`etc/systemd/network/50-${name}.link`, `[Match]\nMACAddress=${addresses}\n[Link]\nName=${name}\n`);
   }
-  // The emulated USB adapter is known to two drivers, and this one gives it another address each time.
+  // Two drivers match the emulated USB adapter. Block cdc_subset, which assigns a new MAC address each time.
   write('etc/modprobe.d/usb-adapter.conf', 'blacklist cdc_subset\n');
   write('etc/systemd/network/10-management.network', '[Match]\nName=management\n[Network]\nAddress=10.0.2.15/24\n');
   mkdirSync(join(root, 'root/.ssh'), { recursive: true, mode: 0o700 });
   write('root/.ssh/authorized_keys', publicKey);
   write('etc/ssh/sshd_config.d/machines.conf', 'UseDNS no\nPrintMotd no\n');
-  // Debian's own units: these run on no node, the cluster decides where the web server runs.
+  // Adjust Debian's default units. nginx must not start at boot, because the cluster decides where it runs.
   run('systemctl', [`--root=${root}`, 'disable', '--quiet', 'nginx.service']);
   run('systemctl', [`--root=${root}`, 'enable', '--quiet', 'systemd-networkd.service']);
   run('systemctl', [`--root=${root}`, 'mask', '--quiet', 'systemd-networkd-wait-online.service', 'apt-daily.timer']);
@@ -220,7 +227,10 @@ function buildDisk(target: string, root: string, kernel: string, sshKey: string)
   renameSync(temporary, target);
 }
 
-/** The image, built as far as it is not there. Needs root, Debian's archive and some minutes the first time. */
+/**
+ * Builds any missing parts of the image and returns their paths. The first build needs root and a Debian mirror, and
+ * takes several minutes.
+ */
 export function buildImage(): Image {
   mkdirSync(CACHE, { recursive: true });
   const root = join(CACHE, 'root');
@@ -238,7 +248,7 @@ export function buildImage(): Image {
   return { disk, kernel: vmlinuz, initialRamDisk, sshKey };
 }
 
-/** A disk image with the Debian package of this source tree as it is now. */
+/** Builds a disk image that contains the Debian package of the current source tree, and returns its path. */
 export function buildProductDisk(): string {
   const product = join(CACHE, 'product');
   rmSync(product, { recursive: true, force: true });

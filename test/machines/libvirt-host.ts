@@ -1,10 +1,14 @@
 /**
- * Makes a host of a site the hypervisor of the others, with the real `sshd` and `libvirtd`. Each guest is a QEMU without a disk, and stands for
- * a host: that has power while the guest runs, and has lost it before libvirt says that the guest is off.
+ * Turns one test host into the hypervisor of the others, with the real `sshd` and `libvirtd`. Each guest is a diskless
+ * QEMU process that represents a host. The host has power while its guest runs, and loses power before libvirt reports
+ * the guest as off.
  */
 import type { SystemdHost } from '../namespaces/systemd-host.ts';
 
-/** A host made of namespaces has no devices or controllers to give to a guest. */
+/**
+ * QEMU driver settings for a host that runs in namespaces and so has no devices or cgroup controllers to give to a
+ * guest.
+ */
 export const DRIVER_SETTINGS = `user = "root"
 group = "root"
 security_driver = "none"
@@ -13,7 +17,10 @@ cgroup_controllers = []
 namespaces = []
 remember_owner = 0`;
 
-/** libvirt waits for its hook, and gives it the description of the guest, whose title is the name of the host. */
+/**
+ * A libvirt hook that switches a host's power with its guest. libvirt waits for the hook and passes it the domain XML,
+ * whose title is the host name.
+ */
 const POWER_HOOK = `#!/bin/sh
 host=$(sed -n 's|.*<title>\\(.*\\)</title>.*|\\1|p')
 case $2 in
@@ -30,7 +37,10 @@ const description = (guest: string, host: SystemdHost): string => `<domain type=
   <os><type arch="x86_64">hvm</type></os>
 </domain>`;
 
-/** Boots the hypervisor and defines its guests, by their names there. None of them is started. */
+/**
+ * Boots the hypervisor and defines its guests without starting them. `guests` maps each host to its libvirt domain
+ * name.
+ */
 export async function beginHypervisor(
   hypervisor: SystemdHost,
   guests: ReadonlyMap<SystemdHost, string>,
@@ -39,7 +49,8 @@ export async function beginHypervisor(
     hypervisor.must(`install -D -m ${mode} /dev/stdin ${path} <<'END'\n${text}\nEND`);
   hypervisor.powerOn();
   await hypervisor.until('systemctl is-system-running');
-  // Its disk is a copy of this machine's, whose own guests must not start a second time.
+  // The hypervisor's disk is a copy of this machine's. Remove the libvirt state so that this machine's own guests do
+  // not start there too.
   await hypervisor.must('rm -rf /etc/libvirt /var/lib/libvirt');
   await write('/etc/libvirt/qemu.conf', '644', DRIVER_SETTINGS);
   await write('/etc/libvirt/hooks/qemu', '755', POWER_HOOK);

@@ -1,10 +1,11 @@
 /**
- * Tries live migration with the recipe of `docs/guides/recipes.md`: the agent `VirtualDomain` as it is, and a real libvirt on each of three nodes of the lab.
- * Prints a line for each thing that must hold, and exits with 1 where one does not.
+ * Tests live migration with the recipe in `docs/guides/recipes.md`: the unmodified `VirtualDomain` agent and a real
+ * libvirt on each of three lab nodes. Prints one line per check, and exits with status 1 if any fails.
  *
- *   node test/machines/live-migration.ts [--tell] [STORY...]
+ * Usage: `node test/machines/live-migration.ts [--tell] [SCENARIO...]`
  *
- * Needs root, a quarter of an hour, and the packages that it names. `--tell` prints what people would read.
+ * Needs root and takes about 15 minutes. Lists any packages that are missing. `--tell` prints the status and events
+ * that an operator would see.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -29,30 +30,33 @@ const TOOLS = {
 };
 const LOOK_EVERY_MS = 500;
 
-/** The guest has no system that could shut down, so each stop takes nearly all the time that it is given. Half a minute goes by where libvirt is busy receiving it. */
+/**
+ * The recipe with a shorter stop timeout. The guest has no operating system to shut down, so each stop uses almost the
+ * whole timeout. The timeout must still cover the 30 s for which libvirt can be busy with an incoming migration.
+ */
 const DOCUMENT = recipe('A virtual machine').documents.join().replace('timeout: 90s', 'timeout: 45s');
 
 interface Ends {
   readonly source: string;
   readonly target: string;
-  /** The node that is neither. */
+  /** The node that is neither source nor target. */
   readonly third: string;
 }
 
 interface Story {
-  /** What has the guest leave, where that is not a move. */
+  /** Triggers the migration. The default is a `move` request. */
   readonly begin?: (bed: Bed, ends: Ends) => Promise<unknown>;
-  /** What happens while it is on its way. */
+  /** Runs while the migration is in progress. */
   readonly meanwhile?: (bed: Bed, ends: Ends) => Promise<unknown>;
-  /** It takes longer than a new manager waits for the agents of the former one. */
+  /** Makes the migration last longer than a restarted manager waits for the agents that its predecessor started. */
   readonly isSlow?: true;
-  /** Which part the DC has. */
+  /** Which of the three nodes must be the DC. */
   readonly dc?: keyof Ends;
-  /** Whether the migration is broken off, and the guest runs on where it was. */
+  /** Set if the migration is expected to abort and leave the guest running on the source. */
   readonly stays?: true;
-  /** Whether the guest may be started anew. */
+  /** Set if the guest is allowed to be restarted instead of migrated. */
   readonly mayBoot?: true;
-  /** The operation whose failure is remembered afterwards; no other may be. */
+  /** The only operation that must be listed as failed afterwards. */
   readonly fails?: string;
 }
 
@@ -120,14 +124,14 @@ class Bed {
     return this.session.nodes.filter((node) => machines.some(({ name, power }) => name === node && power === 'on'));
   }
 
-  /** The nodes on which libvirt has the guest, also paused or half received. */
+  /** Returns the nodes on which libvirt lists the guest, even if it is paused or only partly migrated. */
   async holders(): Promise<readonly string[]> {
     const nodes = await this.nodesWithPower();
     const lists = await Promise.all(nodes.map((node) => runOn(this.session, node, 'virsh list --name')));
     return nodes.filter((_, index) => lists[index] === GUEST);
   }
 
-  /** Until all that have power take part and say that nothing is left to do, and nothing is on its way. */
+  /** Waits until every powered-on node is a member and reports a settled cluster with the guest started. */
   async untilAtRest(): Promise<StatusView> {
     const look = async (): Promise<StatusView | undefined> => {
       const [nodes, views] = [await this.nodesWithPower(), await this.session.statuses()];
@@ -142,7 +146,7 @@ class Bed {
     return waitFor('a cluster at rest', 2 * DEADLINE_MS, look, () => this.told(0), LOOK_EVERY_MS);
   }
 
-  /** All nodes are there, nothing is remembered, and the recipe is in force. */
+  /** Powers on all nodes, ends standby, clears failures and applies the recipe again. */
   async reset(): Promise<StatusView> {
     const on = await this.nodesWithPower();
     for (const node of this.session.nodes) if (!on.includes(node)) await this.session.lab.start(node);
@@ -154,7 +158,7 @@ class Bed {
     return this.untilAtRest();
   }
 
-  /** What people would read now, with the journal after an entry where one is given. */
+  /** Returns the output of `nyxctl status` and `nyxctl why`, and the events after sequence number `since` if given. */
   async told(since?: number): Promise<string> {
     const node = (await this.session.status())?.seenBy ?? '';
     const events = since === undefined ? '' : `; nyxctl events --since ${since}`;
@@ -163,7 +167,10 @@ class Bed {
   }
 }
 
-/** Chooses the ends so that the DC has the part which the story gives it; the guest leaves the DC first where it must. */
+/**
+ * Chooses the source and target so that the DC has the role that the scenario requires. Moves the guest off the DC
+ * first if necessary.
+ */
 async function castFor(bed: Bed, { dc: part }: Story): Promise<Ends> {
   let status = await bed.reset();
   const dc = status.dc ?? '';

@@ -1,4 +1,4 @@
-/** Talks to QEMU's own monitor (QMP) over the standard input and output of its process. */
+/** A client for the QEMU Machine Protocol (QMP) over the stdin and stdout of the QEMU process. */
 import type { ChildProcess } from 'node:child_process';
 import { createInterface } from 'node:readline';
 
@@ -22,7 +22,7 @@ export class MachineMonitor {
     const { stdin, stdout } = process;
     if (!stdin || !stdout) throw new Error('the process of a machine needs pipes for its monitor');
     this.#process = process;
-    // A machine that ends says so by its exit.
+    // Ignore write errors: if QEMU has exited, the exit handler rejects the pending commands.
     stdin.on('error', () => {});
     createInterface({ input: stdout }).on('line', (line) => this.#take(JSON.parse(line) as Reply));
     process.once('exit', () => {
@@ -31,7 +31,7 @@ export class MachineMonitor {
     void this.execute('qmp_capabilities').catch(() => {});
   }
 
-  /** Settles once QEMU has done it. Rejects with QEMU's own words, or when the machine ends before that. */
+  /** Runs a QMP command. Rejects with QEMU's error message if the command fails, and also if QEMU exits first. */
   execute(command: string, parameters: Readonly<Record<string, unknown>> = {}): Promise<void> {
     const id = this.#sequence++;
     return new Promise((resolve, reject) => {

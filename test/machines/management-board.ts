@@ -1,6 +1,6 @@
 /**
- * The management board of a virtual machine: OpenIPMI's simulator speaks IPMI over the network, as the boards of hosts do, so that
- * `fence_ipmilan` and `ipmitool` are the real ones. The power itself is switched by the power control.
+ * A simulated BMC for a test machine. OpenIPMI's simulator speaks IPMI over the network, so tests can use the real
+ * `fence_ipmilan` and `ipmitool`. It forwards power commands to `PowerControl`.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
@@ -8,7 +8,7 @@ import { join } from 'node:path';
 
 const CHASSIS_CONTROL = join(import.meta.dirname, 'chassis-control');
 
-/** A board whose only part is its controller. */
+/** The ipmi_sim commands for a minimal BMC: one management controller and no sensors. */
 const CONTROLLER = `mc_setbmc 0x20
 mc_add 0x20 0 no-device-sdrs 0x23 9 8 0x9f 0x1291 0xf02
 mc_enable 0x20
@@ -19,11 +19,11 @@ export interface BoardOptions {
   readonly name: string;
   readonly address: string;
   readonly port: number;
-  /** The power of the machine: options of `curl`, and the address at which the power control knows it. */
+  /** The `curl` options and the URL for this machine at the `PowerControl` server. */
   readonly power: string;
-  /** A directory of its own. */
+  /** A directory for the exclusive use of this BMC. */
   readonly directory: string;
-  /** The words that run what follows them where the address is. */
+  /** A command prefix that runs the simulator in the network namespace that has `address`. */
   readonly enter?: readonly string[];
   readonly user: string;
   readonly password: string;

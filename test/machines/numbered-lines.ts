@@ -1,14 +1,17 @@
-/** A program that writes numbered lines through the mount while a fault strikes, and tells of each once it is on the disk. */
+/**
+ * Writes numbered lines to the DRBD volume during a fault, and acknowledges each line once it is synced, in order to
+ * detect lost writes.
+ */
 import { holderFirst } from './disk-checks.ts';
 import { DEADLINE_MS, report } from './findings.ts';
 import type { Pair } from './two-machines.ts';
 import { until } from './virtual-machine.ts';
 
-/** The directory is on the replicated disk alone, so that the writer ends with the mount. */
+/** This directory exists only on the DRBD volume, so the writer fails and exits when the volume is unmounted. */
 const DIRECTORY = '/srv/nyx/lines';
 const GO_ON = '/run/write-lines';
 
-/** Runs `fault`, and reports whether every line that was acknowledged meanwhile is where the service is afterwards. */
+/** Runs `fault` while writing, and then checks that the active machine has every acknowledged line. */
 export async function whileWriting([holder, other]: Pair, name: string, fault: () => Promise<void>): Promise<void> {
   const file = `${DIRECTORY}/${name}`;
   await holder.must(`mkdir -p ${DIRECTORY} && : >${file} && sync -f ${file} && touch ${GO_ON}`);

@@ -1,4 +1,7 @@
-/** What is seen of two machines from outside while faults strike: what they send to the chat, and whether both are ever active. */
+/**
+ * Observes two machines from outside during a fault: collects their chat alerts, and checks whether both are ever
+ * active at once.
+ */
 import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -8,7 +11,7 @@ import type { VirtualMachine } from './virtual-machine.ts';
 
 const LOOK_EVERY_MS = 3000;
 
-/** The bodies of all messages so far. */
+/** The request bodies of all chat messages received so far. */
 export const chat: string[] = [];
 
 export function listenToChat(port: number): void {
@@ -18,7 +21,7 @@ export function listenToChat(port: number): void {
         chat.push(body);
         response.end('ok');
       },
-      // Its sender has lost its power.
+      // The request was aborted because the sender lost power.
       () => {},
     ),
   );
@@ -28,11 +31,14 @@ export function listenToChat(port: number): void {
 const isActive = async (machine: VirtualMachine): Promise<boolean> =>
   (await machine.run(`grep -qs -e ro:Primary/ -e ${SERVICE_ADDRESS} /proc/drbd /proc/net/fib_trie`)).status === 0;
 
-/** Whether both had the promoted copy or the address at one of the looks that were taken during `fault`. */
+/**
+ * Polls both machines until `fault` resolves. True if both were ever active at once, that is, DRBD primary or holding
+ * the service address.
+ */
 export async function areBothActive([one, other]: Pair, fault: Promise<void>): Promise<boolean> {
   const over = fault.then(() => true);
   let areBoth = false;
-  // The third look tells two at once from a move between the first two.
+  // Check the first machine again, so that a failover between the first two checks is not taken for an overlap.
   const look = async (): Promise<false> => {
     areBoth ||= (await isActive(one)) && (await isActive(other)) && (await isActive(one));
     return pause(LOOK_EVERY_MS, false);

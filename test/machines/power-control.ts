@@ -1,26 +1,26 @@
 /**
- * Switches machines off and on for the fence agents inside them, as a management board does for a host. A machine
- * counts as off once its process has ended: that was seen, not assumed.
+ * An HTTP server through which fence agents power test machines off and on, like a BMC. It reports a machine as off
+ * only after the machine's process has exited.
  */
 import { createServer, type Server } from 'node:http';
 import { setTimeout as pause } from 'node:timers/promises';
 
-/** What has power that can be cut. */
+/** A machine that can be powered off and on. */
 export interface PoweredMachine {
   readonly name: string;
   readonly isRunning: boolean;
   powerOn(): void;
-  /** Settles once nothing of it runs any more. */
+  /** Resolves once all of the machine's processes have exited. */
   powerOff(): Promise<void>;
 }
 
 export class PowerControl {
   readonly #machines = new Map<string, PoweredMachine>();
   readonly #server: Server;
-  /** How long each answer takes: management boards are slow. */
+  /** The delay before each response, to simulate a slow BMC. */
   answersAfterMs = 0;
 
-  /** Answers at a port of the loopback address, or at a path. */
+  /** Listens on a loopback TCP port if `at` is a number, and on a Unix socket if it is a path. */
   constructor(at: number | string) {
     this.#server = createServer(async (request, response) => {
       await pause(this.answersAfterMs);
@@ -35,7 +35,7 @@ export class PowerControl {
     else this.#server.listen(at);
   }
 
-  /** Gives power over a machine, in the place of an earlier one of its name. */
+  /** Registers a machine, replacing any earlier machine with the same name. */
   take(machine: PoweredMachine): void {
     this.#machines.set(machine.name, machine);
   }

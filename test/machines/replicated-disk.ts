@@ -1,10 +1,11 @@
 /**
- * Tries `docs/getting-started.md` and `docs/guides/drbd.md`: two virtual machines with a disk each that DRBD mirrors, the documented commands,
- * and management boards that speak IPMI. Prints a line for each thing that must hold, and exits with 1 where one does not.
+ * Tests `docs/getting-started.md` and `docs/guides/drbd.md` on two virtual machines with DRBD and simulated IPMI BMCs,
+ * and then injects faults. Prints one line per check, and exits with status 1 if any fails.
  *
- *   node test/machines/replicated-disk.ts [--keep] [FAULT...]
+ * Usage: `node test/machines/replicated-disk.ts [--keep] [FAULT...]`
  *
- * Needs root, some minutes, and the packages that it names. `--keep` leaves failed machines running. Without the name of a fault, all of them are tried.
+ * Needs root, and lists any packages that are missing. `--keep` leaves the machines running after a failure. By default
+ * all faults are run, which takes about an hour.
  */
 import { closeSync, ftruncateSync, mkdirSync, openSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -23,11 +24,14 @@ import { until, type VirtualMachine } from './virtual-machine.ts';
 const PORT_BASE = 22_520;
 const BOARD_PORTS = [PORT_BASE + 30, PORT_BASE + 31] as const;
 const CHAT_PORT = PORT_BASE + 32;
-/** The end of a trouble is told once it has lasted for some seconds. */
+/** How long to wait for alerts. A recovery alert is sent only after the recovery has lasted for several seconds. */
 const NEWS_DEADLINE_MS = 120_000;
 const DISK_BYTES = 96 * 1024 * 1024;
 
-/** The addresses as the documented configuration has them, and the name of the service's interface. */
+/**
+ * Returns the address of each interface of a machine. The addresses and the name of the service interface match the
+ * documentation.
+ */
 const networks = (index: number): Readonly<Record<string, string>> => ({
   link0: `12.0.1.${1 + index}`,
   link1: `10.77.1.${1 + index}`,
@@ -45,7 +49,10 @@ ExecStart=/bin/sh -euc 'modprobe dm_mod; echo "0 $(blockdev --getsz /dev/vdc) li
 WantedBy=multi-user.target
 `;
 
-/** The boards answer at the documented addresses, though all that a machine sees of its host has one. */
+/**
+ * NAT rules that map the two documented BMC addresses to two ports on the QEMU host, which a guest sees at a single
+ * address.
+ */
 const BOARD_RULES = `table ip boards {
   chain output {
     type nat hook output priority -100;
@@ -55,7 +62,10 @@ const BOARD_RULES = `table ip boards {
 }
 `;
 
-/** A disk, a way to the boards, and a watchdog that resets the machine as it does a host: it boots again. */
+/**
+ * Returns the QEMU arguments for a data disk, a network to the BMCs, and a watchdog that reboots the machine when it
+ * expires.
+ */
 const devices = (index: 0 | 1): string[] => [
   ...['-drive', `file=${emptyDisk(index)},if=virtio,format=raw,cache=unsafe`],
   ...['-netdev', 'user,id=boards,net=10.0.9.0/24,host=10.0.9.254'],
@@ -63,7 +73,7 @@ const devices = (index: 0 | 1): string[] => [
   ...['-device', 'i6300esb', '-action', 'watchdog=reset,reboot=reset'],
 ];
 
-/** An empty disk that outlives its machine's power. */
+/** Creates an empty disk image that persists across power cycles, and returns its path. */
 function emptyDisk(index: number): string {
   mkdirSync(join(CACHE, 'run'), { recursive: true });
   const path = join(CACHE, 'run', `data-${index}-${process.pid}`);
@@ -94,7 +104,10 @@ async function equip(machine: VirtualMachine, index: 0 | 1): Promise<void> {
   await machine.must('systemctl enable --now data-disk.service');
 }
 
-/** Waits until either machine could take over, and says what the chat was told after its first `told` messages. */
+/**
+ * Waits until failover is possible again, and then checks the alerts received after the first `alertsBefore` chat
+ * messages.
+ */
 async function isOver([machine]: Pair, told: number, outage: Fault['outage']): Promise<void> {
   await eventually('the other machine could take over', async () => {
     const status = await statusOf(machine);

@@ -1,10 +1,10 @@
 /**
- * Tries `deploy/nyxd.service` under a real systemd: two virtual machines, the group of the example configuration,
- * and what people do with a service. Prints a line for each thing that must hold, and exits with 1 where one does not.
+ * Tests `deploy/nyxd.service` under a real systemd, on two virtual machines that run the example resource group: start,
+ * stop, restart, kill and power-off. Prints one line per check, and exits with status 1 if any fails.
  *
- *   node test/machines/systemd-service.ts [--keep]
+ * Usage: `node test/machines/systemd-service.ts [--keep]`
  *
- * Needs root, some minutes, and the packages that it names. `--keep` leaves failed machines running.
+ * Needs root, and lists any packages that are missing. `--keep` leaves the machines running after a failure.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -69,7 +69,7 @@ const property = (machine: VirtualMachine, name: string): Promise<string> =>
 const nginxMaster = async (machine: VirtualMachine): Promise<string> =>
   (await machine.run('cat /run/nginx.pid')).stdout.trim();
 
-/** What runs on the machine, as the machine's kernel and not the cluster tells it. */
+/** True if the machine has the service address and serves its own page there. Does not rely on the cluster status. */
 async function runsService(machine: VirtualMachine): Promise<boolean> {
   const probe = `ip -o -4 address show | grep -q ' ${SERVICE_ADDRESS}/' && curl -sf -m 5 http://${SERVICE_ADDRESS}/`;
   const { status, stdout } = await machine.run(probe);
@@ -181,7 +181,7 @@ async function watchdogRevives(machine: VirtualMachine): Promise<void> {
   report('and the web server was left alone', (await nginxMaster(machine)) === nginx);
 }
 
-/** A restart beside a peer that could take over and does not. */
+/** Restarts nyxd while the peer is online. The peer must neither take over nor fence the node. */
 async function restartsBesidePeer(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   await keepsResources(holder, 'systemctl restart beside a peer', 'systemctl restart nyxd.service');
   await bothMembers(other);
@@ -189,7 +189,10 @@ async function restartsBesidePeer(holder: VirtualMachine, other: VirtualMachine)
   report('nobody was fenced', !(await other.must('nyxctl events --since 0 --json')).includes('fencing-started'));
 }
 
-/** Both rings are one, and both managers have the state: one that has not waits for the other before it does anything alone. */
+/**
+ * Waits until both nodes are in one ring and both managers have the cluster state. A manager without the state would
+ * wait for its peer instead of taking over.
+ */
 const bothMembers = (machine: VirtualMachine): Promise<void> =>
   eventually('both are members', async () => {
     const { status, stdout } = await machine.run('nyxctl status --json');
@@ -199,7 +202,7 @@ const bothMembers = (machine: VirtualMachine): Promise<void> =>
     return takesPart && nodes.length === 2 && nodes.every(({ state }) => state === 'online');
   });
 
-/** A machine that stands still is fenced, and its service is taken over; the journal tells of both. */
+/** Freezes the active machine. The peer must fence it, log the fencing and take over the service. */
 async function hangIsFenced(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   holder.freeze();
   await eventually('the other machine takes over from one that hangs', () => runsService(other));
@@ -210,7 +213,7 @@ async function hangIsFenced(holder: VirtualMachine, other: VirtualMachine): Prom
   });
 }
 
-/** A new machine with an empty disk in the place of one that is gone. */
+/** Replaces a lost machine with a freshly installed one of the same name. */
 async function replace(bed: TwoMachines, gone: VirtualMachine): Promise<VirtualMachine> {
   const index = gone.name === 'nyx-primary' ? 0 : 1;
   const machine = bed.boot(index);

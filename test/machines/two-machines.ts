@@ -1,4 +1,7 @@
-/** One run on two virtual machines: boots them, has their power at hand, and saves their state after a failure or a stall. */
+/**
+ * Runs a test on two virtual machines: boots them, controls their power, and saves their state after a failure or a
+ * stall.
+ */
 import { once } from 'node:events';
 import { recordDiagnostics } from './diagnostics.ts';
 import { failureCount, report } from './findings.ts';
@@ -7,20 +10,20 @@ import { clusterKey } from './installed-machine.ts';
 import { PowerControl } from './power-control.ts';
 import { VirtualMachine } from './virtual-machine.ts';
 
-/** From the first port of a run to the one where its power control listens. */
+/** The offset of the power control server's port from the first port of the run. */
 const POWER_PORT_OFFSET = 20;
 
 export type Pair = readonly [VirtualMachine, VirtualMachine];
 
 export interface TwoMachines {
   readonly key: Buffer;
-  /** Where the power control listens on the loopback address. */
+  /** The loopback port of the power control server. */
   readonly powerPort: number;
-  /** Boots the machine of that place, a new one each time; `devices` are words of QEMU's command line. */
+  /** Boots a fresh machine as the first or second node. `devices` are additional QEMU arguments. */
   boot(index: 0 | 1, devices?: readonly string[]): VirtualMachine;
 }
 
-/** The exit code of a program that consists of `scenario`: 0, 1 where something did not hold, 3 where something is missing. */
+/** Runs `scenario` and returns the exit code: 0 on success, 1 if a check failed, 3 if a prerequisite is missing. */
 export async function runOnTwoMachines(
   portBase: number,
   scenario: (machines: TwoMachines) => Promise<void>,

@@ -1,39 +1,39 @@
-/** Boots virtual machines from an image, joins them by networks of their own, and runs commands in them. */
+/** Boots QEMU virtual machines from an image, connects them through private networks, and runs commands in them. */
 import { type ChildProcess, execFile, execFileSync, spawn } from 'node:child_process';
 import { closeSync, mkdirSync, openSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { CACHE, type Image, macAddress } from './image.ts';
 import { MachineMonitor } from './machine-monitor.ts';
 
-/** The networks that join the machines: two links and the service's. */
+/** The networks between the machines: two cluster links and the service network. */
 const NETWORKS = ['link0', 'link1', 'service'] as const;
-/** The second link's adapter is on USB, and may be pulled out. */
+/** The second link uses a USB adapter, so that tests can unplug it. */
 const USB_NETWORK = 'link1';
 
-/** Where a machine finds its power control, on its management network. */
+/** The address of the power control server on a machine's management network. */
 export const POWER_ADDRESS = '10.0.2.100';
 
-/** The logs of this run. They are never removed, so they also outlast a run that was killed. */
+/** The log directory of this run. Logs are never removed automatically, so they survive a run that was killed. */
 export const LOG_DIRECTORY = join(CACHE, 'logs', `${new Date().toISOString().slice(0, 19)}-${process.pid}`);
 
 const MEMORY_MB = 768;
 const BOOT_DEADLINE_MS = 900_000;
 const COMMAND_DEADLINE_MS = 1_200_000;
-/** Each look costs a slow machine what it needs for its work. */
+/** Poll rarely, because each poll takes CPU time from an already slow machine. */
 const POLL_MS = 3000;
 
 export interface MachineOptions {
   readonly name: string;
-  /** Which of the two ends of each network is this machine's. */
+  /** Whether this is the first or the second machine of the pair. */
   readonly index: 0 | 1;
   readonly image: Image;
-  /** Mounted read-only by whoever wants it, as `/dev/vdb`. */
+  /** A disk image that is attached read-only as `/dev/vdb`. */
   readonly secondDisk: string;
-  /** The first of the ports on the loopback address that the machines use. */
+  /** The first of the loopback ports that the machines use. */
   readonly portBase: number;
-  /** Where the power control listens on the loopback address. */
+  /** The loopback port of the power control server. */
   readonly powerPort: number;
-  /** What else the machine has, as words of QEMU's command line. */
+  /** Additional QEMU arguments. */
   readonly devices?: readonly string[];
 }
 
@@ -45,7 +45,7 @@ export interface CommandOutcome {
 
 const pause = (durationMs: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, durationMs));
 
-/** Waits until `probe` gives something else than `null`. */
+/** Polls `probe` and returns its first result that is not `null`. Throws after `deadlineMs`. */
 export async function until<T>(what: string, deadlineMs: number, probe: () => Promise<T | null>): Promise<T> {
   const startMs = performance.now();
   for (;;) {
@@ -58,14 +58,14 @@ export async function until<T>(what: string, deadlineMs: number, probe: () => Pr
 
 let sequence = 0;
 
-/** From one power-on to the next. */
+/** The QEMU process and its connections, which are replaced at each power-on. */
 interface Boot {
   readonly process: ChildProcess;
   readonly monitor: MachineMonitor;
   readonly sshArguments: readonly string[];
 }
 
-/** A machine that is switched on as soon as it exists. */
+/** A QEMU virtual machine. The constructor powers it on. */
 export class VirtualMachine {
   readonly name: string;
   readonly #options: MachineOptions;
@@ -91,7 +91,7 @@ export class VirtualMachine {
       stdio: ['pipe', 'pipe', console],
     });
     closeSync(console);
-    // However this process ends, no machine outlives it.
+    // Kill QEMU when the test process exits.
     const end = (): boolean => child.kill('SIGKILL');
     process.once('exit', end);
     child.once('exit', () => process.off('exit', end));
@@ -100,7 +100,7 @@ export class VirtualMachine {
       'ConnectTimeout=300',
       'StrictHostKeyChecking=no',
       'UserKnownHostsFile=/dev/null',
-      // One connection for all commands: each handshake costs the machine seconds of arithmetic.
+      // Share one SSH connection between all commands, because each handshake takes the machine seconds.
       'ControlMaster=auto',
       `ControlPath=/tmp/nyx-machine-${process.pid}-${sequence++}`,
       'ControlPersist=60',
@@ -118,13 +118,13 @@ export class VirtualMachine {
     return join(LOG_DIRECTORY, `${this.name}.console.log`);
   }
 
-  /** Whether the machine runs, as far as its host can see. */
+  /** True if the QEMU process has not exited. */
   get isRunning(): boolean {
     const { exitCode, signalCode } = this.#boot.process;
     return exitCode === null && signalCode === null;
   }
 
-  /** Settles when the machine has booted far enough to be talked to. */
+  /** Resolves when the machine accepts SSH connections and systemd has finished booting. */
   async booted(): Promise<void> {
     await until(`${this.name} boots`, BOOT_DEADLINE_MS, async () => {
       if (!this.isRunning) throw new Error(`${this.name} ended while booting: see ${this.consoleLog}`);
@@ -134,7 +134,7 @@ export class VirtualMachine {
     });
   }
 
-  /** Runs shell `script` as root. Never rejects; 255 says that the machine did not answer. */
+  /** Runs a shell script as root. Never rejects; status 255 means that the machine did not respond. */
   run(script: string, input?: string): Promise<CommandOutcome> {
     return new Promise((resolve) => {
       const child = execFile(
@@ -146,13 +146,13 @@ export class VirtualMachine {
           resolve({ status, stdout, stderr });
         },
       );
-      // A script that ends without reading its input has said all there is to say by its status.
+      // Ignore EPIPE from a script that exits without reading its input. Its exit status reports any failure.
       child.stdin?.on('error', () => {});
       child.stdin?.end(input ?? '');
     });
   }
 
-  /** The output of `script`, which must succeed. */
+  /** Runs a shell script as root and returns its trimmed stdout. Throws if the script fails. */
   async must(script: string, input?: string): Promise<string> {
     const { status, stdout, stderr } = await this.run(script, input);
     if (status !== 0) throw new Error(`${this.name}: status ${status} of: ${script}\n${stdout}${stderr}`);
@@ -163,22 +163,22 @@ export class VirtualMachine {
     await this.must(`install -D -m ${mode} /dev/stdin ${path}`, text);
   }
 
-  /** Lets the machine stand still: it answers nothing any more, and forgets nothing. */
+  /** Simulates a hang by stopping the QEMU process with SIGSTOP. */
   freeze(): void {
     this.#boot.process.kill('SIGSTOP');
   }
 
-  /** Pulls the adapter of the second link out. */
+  /** Unplugs the USB adapter of the second link. */
   async unplugUsb(): Promise<void> {
     await this.#boot.monitor.execute('device_del', { id: USB_NETWORK });
   }
 
-  /** Plugs the same adapter in again. */
+  /** Plugs the USB adapter back in. */
   async plugUsbIn(): Promise<void> {
     await this.#boot.monitor.execute('device_add', usbAdapter(this.#options.index));
   }
 
-  /** Ends the machine as a power cut does; settles once its process is gone. */
+  /** Simulates a power cut. Resolves once the QEMU process has exited. */
   async powerOff(): Promise<void> {
     if (!this.isRunning) return;
     const gone = new Promise((resolve) => this.#boot.process.once('exit', resolve));
@@ -186,12 +186,12 @@ export class VirtualMachine {
     await gone;
   }
 
-  /** Boots a machine that is off, with its disks as they were left. */
+  /** Boots the machine from its existing disks. Does nothing if it is running. */
   powerOn(): void {
     if (!this.isRunning) this.#boot = this.#start();
   }
 
-  /** Ends the machine and removes its root disk. */
+  /** Powers off the machine and removes its root disk. */
   async destroy(): Promise<void> {
     await this.powerOff();
     rmSync(this.#directory, { recursive: true, force: true });
@@ -204,13 +204,14 @@ const usbAdapter = (index: 0 | 1): Readonly<Record<string, string>> => ({
 
 function qemuArguments(options: MachineOptions, overlay: string, sshPort: number, consoleLog: string): string[] {
   const { name, index, image, secondDisk, portBase } = options;
-  // With random addresses QEMU translates each program anew at each start, which makes it three times as slow.
+  // With address space randomization, QEMU has to translate a program again each time it starts, which is three times
+  // slower.
   const speed = 'norandmaps mitigations=off';
   // The console log survives a power cut, and can be read when ssh does not answer.
   const logging = 'console=ttyS0,115200 systemd.journald.forward_to_console=1 systemd.show_status=0';
   const kernelLine = `${speed} ${logging} net.ifnames=0 systemd.hostname=${name}`;
   const networks = NETWORKS.flatMap((network, position) => {
-    // Datagrams need no connection: either side may come, go and be replaced.
+    // UDP needs no connection, so either machine can be restarted or replaced at any time.
     const port = (side: number): string => `127.0.0.1:${portBase + 10 + 2 * position + side}`;
     const sides = `udp=${port(1 - index)},localaddr=${port(index)}`;
     const adapter =

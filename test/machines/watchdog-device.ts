@@ -1,11 +1,11 @@
 /**
- * Tries a watchdog device with its driver: one virtual machine with an `i6300esb`, and a cluster of that machine alone.
- * Prints a line for each thing that must hold, and exits with 1 where one does not.
+ * Tests the hardware watchdog with a real kernel driver, on a one-node cluster in a virtual machine with an `i6300esb`.
+ * Prints one line per check, and exits with status 1 if any fails.
  *
- *   node test/machines/watchdog-device.ts
+ * Usage: `node test/machines/watchdog-device.ts`
  *
- * Needs root, some minutes, and the packages that it names. A machine that its watchdog resets ends here instead of booting
- * again, so that a reset cannot be overlooked.
+ * Needs root, and lists any packages that are missing. When the watchdog fires, QEMU exits instead of rebooting, so
+ * that a reset cannot go unnoticed.
  */
 import type { RingStatus } from '@nyx/membership/client';
 import { recordDiagnostics } from './diagnostics.ts';
@@ -16,7 +16,7 @@ import { until, VirtualMachine } from './virtual-machine.ts';
 
 const PORT_BASE = 22_460;
 const TIMEOUT_S = 40;
-/** Long enough for a device that nobody feeds to have fired. */
+/** Long enough for an unfed watchdog to expire. */
 const WELL_BEYOND_S = 2 * TIMEOUT_S;
 const RESET_DEADLINE_MS = 600_000;
 
@@ -28,7 +28,7 @@ timing: wide-area
 watchdog: { timeout: ${TIMEOUT_S}s }
 `;
 
-/** Nothing but the device is to notice a ring that hangs. */
+/** Disables systemd's service watchdog, so that only the hardware watchdog detects a hung nyxd. */
 const NO_SERVICE_WATCHDOG = '[Service]\nWatchdogSec=0\n';
 
 const ofDevice = (machine: VirtualMachine, name: string): Promise<string> =>
@@ -41,7 +41,7 @@ async function ringOf(machine: VirtualMachine): Promise<RingStatus | null> {
 
 const isFed = async (machine: VirtualMachine): Promise<boolean> => (await ringOf(machine))?.watchdog.state === 'fed';
 
-/** Lets so much of the machine's own time pass that a device without food would have fired. */
+/** Checks that the machine is still running after twice the watchdog timeout, measured on the machine's own clock. */
 async function outlives(machine: VirtualMachine, sentence: string): Promise<void> {
   const { status } = await machine.run(`sleep ${WELL_BEYOND_S}`);
   report(sentence, status === 0 && machine.isRunning);

@@ -1,8 +1,8 @@
 /**
- * Prints `N passed, N failed[, N skipped]` as the very last line of a test run, whatever else prints at its end.
+ * Prints `N passed, N failed[, N skipped]` as the very last line of a test run, after all other output.
  *
- * A module that fails to load, or a suite whose hook fails, counts as one failed test, and so does an error outside of any test, so
- * that a run which could not run its tests never looks like one that passed.
+ * A module that fails to load, a failed suite hook and an error outside any test each count as one failed test. A run
+ * that could not execute its tests therefore never looks successful.
  */
 import type { Reporter, TestModule } from 'vitest/node';
 
@@ -10,7 +10,7 @@ type Failure = { readonly message?: string };
 
 const MESSAGE_MAX = 400;
 
-/** Whoever sees only the end of a long log still learns of every failure. */
+/** Formats a failure as one line, so that the tail of a long log lists every failure. */
 const failureLine = (where: string, [first]: readonly Failure[]): string =>
   `FAILED ${where}: ${first?.message?.replace(/\s+/g, ' ').slice(0, MESSAGE_MAX)}\n`;
 

@@ -1,4 +1,7 @@
-/** Names the test files that `pnpm test` leaves to `pnpm test:all`, one line per directory, after the summary of the run. */
+/**
+ * After the summary of a run, lists the test files that `pnpm test` skips and only `pnpm test:all` runs, one line per
+ * directory.
+ */
 import { basename, dirname } from 'node:path';
 import type { Reporter } from 'vitest/node';
 

@@ -1,4 +1,7 @@
-/** The command lines of the pages and of the help are understood, and each line of a page has a test that runs it: `test/documentation/shares.ts`. */
+/**
+ * Checks that `nyxctl` can parse every command line in the documentation and the help, and that each documented line is
+ * assigned to a test in `test/documentation/shares.ts`.
+ */
 import { describe, expect, test } from 'vitest';
 import { findCommand, GLOBAL_OPTIONS, splitCommandLine } from '../../packages/cli/src/command-line.ts';
 import { ENTRIES } from '../../packages/cli/src/command-table.ts';
@@ -7,13 +10,16 @@ import { NAMES, RUN_APART, RUNNERS, Share } from '../documentation/shares.ts';
 
 const LINES = [...documentedLines().keys()];
 
-/** What a shell gives to `nyxctl`. */
+/** Returns the arguments that a shell would pass to `nyxctl` for this line. */
 function argumentsOf(line: string): readonly string[] {
   const [, own = ''] = /nyxctl ((?:[^'"<>|&;)]|'[^']*'|"[^"]*")*)/.exec(line) ?? [];
   return [...own.matchAll(/(?:[^\s'"]|'[^']*'|"[^"]*")+/g)].map(([word]) => word.replaceAll(/['"]/g, ''));
 }
 
-/** Whether it names a command, with options that it has and as many arguments as it takes. Rejects with the reason where `nyxctl` has one. */
+/**
+ * True if the line names a command and has a valid number of arguments. Rejects with the parser's error if an option is
+ * invalid.
+ */
 async function isComplete(line: string): Promise<boolean> {
   const found = findCommand(argumentsOf(line));
   if (found === null) return false;

@@ -1,4 +1,7 @@
-/** Documents refer to what exists: files by their paths, pages by their links, and the import table as it is enforced. */
+/**
+ * Checks that the paths and links in the documentation exist, and that the documented import table matches the enforced
+ * one.
+ */
 import { posix } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { repositoryFiles } from './repository.ts';

@@ -1,4 +1,4 @@
-/** The catalogue has no code that nothing gives: a code is a promise of what may happen. */
+/** Checks that the error catalog has no unused codes, because operators expect that every documented code can occur. */
 import { ERROR_CATALOGUE } from '@nyx/foundation';
 import { expect, test } from 'vitest';
 import { repositoryFiles } from './repository.ts';

@@ -1,4 +1,4 @@
-/** The files of the repository: what git knows, and what it would take if it were added now. */
+/** Lists the files of the repository: tracked files, and untracked files that git does not ignore. */
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -21,7 +21,10 @@ export function repositoryFiles(): readonly RepositoryFile[] {
     });
 }
 
-/** `null` where the file has been removed since git was asked, or is about to be. Of a picture the rules see its name alone. */
+/**
+ * Returns the file's text, or `null` if the file was deleted. For a binary file, returns the file name as a
+ * placeholder.
+ */
 function textOf(path: string): string | null {
   try {
     const content = readFileSync(path);
@@ -31,14 +34,14 @@ function textOf(path: string): string | null {
   }
 }
 
-/** The file as the rules see it. Golden files are text to them. */
+/** Returns a file in the form that the rules take. Golden files are treated as plain text and are not parsed. */
 export function repositoryFile(path: string, text: string): RepositoryFile {
   const isWritten = /\.tsx?$/.test(path) && !path.includes('/golden/');
   let source: SourceFile | null = null;
   return {
     path,
     text,
-    // Parsing all of them takes seconds, and not everybody needs it.
+    // Parse lazily: parsing all files takes seconds, and not every test needs syntax trees.
     get source() {
       if (isWritten) source ??= parseSource(path, text);
       return source;

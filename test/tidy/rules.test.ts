@@ -1,4 +1,4 @@
-/** Each rule catches what it is there for, and lets pass what looks like it. */
+/** Checks that each repository rule reports real violations and accepts similar code that is valid. */
 import { describe, expect, test } from 'vitest';
 import { repositoryFile } from './repository.ts';
 import { importCircles } from './rules/import-circles.ts';
@@ -14,7 +14,7 @@ const lines = (count: number): string => 'x();\n'.repeat(count);
 
 type Case = readonly [rule: string, what: string, path: string, text: string, line?: number];
 
-/** A case as an object, so that the names of its parts reach the titles of the tests. */
+/** Converts the cases to objects, so that test titles can refer to their fields by name. */
 const asObjects = (cases: readonly Case[]) =>
   cases.map(([rule, what, path, text, line = 1]) => ({ rule, what, path, text, line }));
 

@@ -1,7 +1,7 @@
 /**
- * A file of the repository, and for TypeScript its syntax tree.
+ * Represents a repository file and, for TypeScript, its syntax tree.
  *
- * The tree is walked as plain data, so that a rule names just the kinds of nodes that it is about.
+ * The tree is walked as plain data, so that a rule only has to name the node types that it checks.
  */
 import { type Comment, parseSync } from 'oxc-parser';
 
@@ -14,16 +14,16 @@ export interface SyntaxNode {
 }
 
 export interface SourceFile {
-  /** From the root of the repository, with `/`. */
+  /** The path relative to the repository root, with `/` as the separator. */
   readonly path: string;
   readonly text: string;
   readonly root: SyntaxNode;
   readonly comments: readonly Comment[];
-  /** The line of an offset, from 1. */
+  /** Returns the 1-based line number of a character offset. */
   lineAt(offset: number): number;
 }
 
-/** Any file of the repository. `source` is there for TypeScript that people wrote. */
+/** Any file in the repository. `source` is `null` unless the file is TypeScript source code. */
 export interface RepositoryFile {
   readonly path: string;
   readonly text: string;
@@ -51,7 +51,7 @@ export function parseSource(path: string, text: string): SourceFile {
 export const isNode = (value: unknown): value is SyntaxNode =>
   typeof value === 'object' && value !== null && typeof (value as { type?: unknown }).type === 'string';
 
-/** Calls `visit` for every node, parents first. `property` is where in its parent the node stands. */
+/** Calls `visit` for every node, parents first. `property` is the key under which the parent holds the node. */
 export function walk(
   node: SyntaxNode,
   visit: (node: SyntaxNode, parent: SyntaxNode | null, property: string) => void,
@@ -65,11 +65,14 @@ export function walk(
   }
 }
 
-/** Tests and what only tests use. */
+/** True for test files and test support code. */
 export const isTest = (path: string): boolean =>
   path.endsWith('.test.ts') || /^packages\/[^/]+\/test\//.test(path) || path.startsWith('test/');
 
-/** Where everything is decided and nothing is done: no clock, no chance, no promises, nothing of Node. */
+/**
+ * True for core code, which makes decisions but performs no I/O: it may not use clocks, random numbers, promises or
+ * Node.js APIs.
+ */
 export const isCore = (path: string): boolean =>
   !path.endsWith('.test.ts') &&
   (/^packages\/[^/]+\/src\/(.*\/)?(core|protobuf|protocol)\//.test(path) ||
@@ -78,7 +81,7 @@ export const isCore = (path: string): boolean =>
     path.startsWith('packages/crm/src/configuration/') ||
     path.startsWith('packages/crm/src/joining/'));
 
-/** The import and export statements with a module's name, types only or not, and `import()`. */
+/** A reference to a module in an import statement, a re-export or an `import()`. */
 export interface ModuleReference {
   readonly specifier: string;
   readonly offset: number;

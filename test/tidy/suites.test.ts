@@ -1,4 +1,7 @@
-/** CI runs the quick suite and the slow suite. Vitest itself is asked which files that covers. */
+/**
+ * Checks that the quick and slow suites, which CI runs, together cover every test file. The file lists come from Vitest
+ * itself.
+ */
 import { execFileSync } from 'node:child_process';
 import { join, relative } from 'node:path';
 import { expect, test } from 'vitest';

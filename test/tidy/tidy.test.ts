@@ -1,4 +1,4 @@
-/** The rules that no compiler checks, for every file of the repository. */
+/** Applies the repository rules, which the compiler cannot check, to every file. */
 import { describe, expect, test } from 'vitest';
 import { repositoryFiles } from './repository.ts';
 import { COMMON_RULES, RULES } from './rules/index.ts';

@@ -1,18 +1,18 @@
-/** What the rules of the repository find. */
+/** A violation of a repository rule. */
 
 export interface Violation {
-  /** From the root of the repository. */
+  /** The path relative to the repository root. */
   readonly path: string;
-  /** From 1. */
+  /** The 1-based line number. */
   readonly line: number;
-  /** The name of the rule: that of its file. */
+  /** The name of the rule, which is also the name of its file. */
   readonly rule: string;
-  /** What is wrong, in one sentence. */
+  /** The problem, in one sentence. */
   readonly message: string;
-  /** What to do. */
+  /** How to fix the problem. */
   readonly remedy: string;
 }
 
-/** One line, as editors and terminals make it clickable. */
+/** Formats a violation as one `path:line:` line, which editors and terminals turn into a link. */
 export const showViolation = ({ path, line, rule, message, remedy }: Violation): string =>
   `${path}:${line}: ${rule}: ${message}. ${remedy}`;

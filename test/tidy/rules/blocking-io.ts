@@ -1,6 +1,7 @@
 /**
- * Agents run in the thread that makes the manager's decisions. A synchronous call on a FIFO or a hung file system stops that thread, and four
- * asynchronous ones exhaust libuv's thread pool. So only the files listed here, whose paths neither hang nor belong to a user, call `node:fs`.
+ * Restricts file I/O in the agents package. Built-in agents run on the manager's main thread. A synchronous call on a
+ * FIFO or a hung file system blocks that thread, and four asynchronous calls exhaust libuv's thread pool. So `node:fs`
+ * is allowed only in the files listed here, whose paths cannot hang and are not chosen by a user.
  */
 import { isTest, moduleReferences, type RepositoryFile, walk } from '../source-file.ts';
 import type { Violation } from '../violation.ts';
@@ -10,17 +11,20 @@ const AGENTS = 'packages/agents/src/';
 /** The part of the daemon that starts the agents' processes. */
 const PROCESS_STARTER = 'packages/daemon/src/kernel/light-processes.ts';
 
-/** These use only `/proc`, `/sys` and `/run`, which are in memory, and may do so synchronously. */
+/** Files that access only the in-memory file systems `/proc`, `/sys` and `/run`. They may use synchronous calls. */
 const IN_MEMORY: ReadonlySet<string> = new Set(
   [
     ...['kernel-files', 'control-group-root', 'resource-groups'],
     ...['agent-process', 'pipe-pool', 'operation-records', 'mounted-devices'],
-    // Its temporary directory is for `nyxctl`, not for the manager.
+    // This file creates a temporary directory only when it runs in `nyxctl`, never in the manager.
     'create-agents',
   ].map((name) => `${AGENTS}io/${name}.ts`),
 );
 
-/** These use only Nyx's own directories and installed programs, or limit the threads that they occupy. */
+/**
+ * Files that may use asynchronous calls, because they access only Nyx's own directories and installed programs, or
+ * limit how many threads they occupy.
+ */
 const ASYNCHRONOUS: ReadonlySet<string> = new Set([
   ...['host-files', 'agent-files', 'script-state', 'metadata-reader', 'systemd-units'].map(
     (name) => `${AGENTS}io/${name}.ts`,

@@ -1,6 +1,6 @@
 /**
- * What decides is synchronous and deterministic: in the cores there is no clock, no chance, no promise,
- * nothing of Node and nothing of the shells, so that the simulator runs what runs in production.
+ * Keeps core (decision-making) code synchronous and deterministic, so that the simulator can run the production code.
+ * Core code must not use clocks, random numbers, promises, Node.js APIs or the I/O layer.
  */
 import { posix } from 'node:path';
 import {
@@ -14,10 +14,10 @@ import {
 } from '../source-file.ts';
 import type { Violation } from '../violation.ts';
 
-/** Libraries that compute and do nothing else. */
+/** Libraries without side effects. */
 const PURE_LIBRARIES: readonly string[] = ['xstate', 'yaml', 'typebox', 'saxes', 'protobufjs/minimal.js'];
 
-/** Globals that tell the time, draw lots, wait, or reach the outside. */
+/** Globals that read the time, produce random numbers, wait or perform I/O. */
 const FORBIDDEN_GLOBALS: ReadonlySet<string> = new Set([
   ...['Date', 'performance', 'Temporal', 'crypto', 'fetch', 'WebSocket', 'console', 'process', 'globalThis', 'Promise'],
   ...['setTimeout', 'setInterval', 'setImmediate', 'clearTimeout', 'clearInterval', 'clearImmediate', 'queueMicrotask'],
@@ -71,7 +71,7 @@ const isMathRandom = (node: SyntaxNode): boolean =>
   node.object.name === 'Math' &&
   node.property.name === 'random';
 
-/** A property, member or key of that name is not the global. */
+/** True if the identifier is a property, member or key name, and so does not refer to a global. */
 function isMerelyNamed(parent: SyntaxNode | null, property: string): boolean {
   if (!parent) return false;
   if (parent.type === 'MemberExpression') return property === 'property' && parent.computed === false;
@@ -79,7 +79,7 @@ function isMerelyNamed(parent: SyntaxNode | null, property: string): boolean {
   return /^TS(PropertySignature|MethodSignature|QualifiedName|EnumMember)$/.test(parent.type) && property !== 'left';
 }
 
-/** Names that the file gives to something of its own. */
+/** Returns the names that the file declares or imports. These shadow globals. */
 function declaredNames(root: SyntaxNode): ReadonlySet<string> {
   const names = new Set<string>();
   const addPattern = (pattern: unknown): void => {

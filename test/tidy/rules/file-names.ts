@@ -1,10 +1,10 @@
-/** Files and folders are named in kebab-case, so that a name is typed and found without guessing its capitals. */
+/** Requires kebab-case file and directory names, so that readers never have to guess the capitalization. */
 import type { RepositoryFile } from '../source-file.ts';
 import type { Violation } from '../violation.ts';
 
 const KEBAB = /^\.?[a-z0-9]+(-[a-z0-9]+)*(\.[a-z0-9]+(-[a-z0-9]+)*)*$/;
 
-/** Names that readers and programs look for as they are. */
+/** Conventional names that readers and tools expect in exactly this spelling. */
 const CUSTOMARY: ReadonlySet<string> = new Set(['README.md', 'CONTRIBUTING.md', 'LICENSE', 'Dockerfile', 'NOTICE']);
 
 export function fileNames({ path }: RepositoryFile): readonly Violation[] {
@@ -19,5 +19,8 @@ export function fileNames({ path }: RepositoryFile): readonly Violation[] {
   }));
 }
 
-/** Golden files may be named after what they show; agents have the names that configurations call them by. */
+/**
+ * True for exempt paths: golden files may be named after their content, and an agent's file name is the name used in
+ * configurations.
+ */
 const isForeignName = (path: string): boolean => /\/(golden|agents|resource\.d)\//.test(path);

@@ -1,12 +1,12 @@
 /**
- * No file imports itself by way of others, not even for its types: of two files in a circle neither can be understood, tested or
- * moved without the other.
+ * Forbids import cycles, even through type-only imports. A file in a cycle cannot be understood, tested or moved
+ * without the others.
  */
 import { posix } from 'node:path';
 import { moduleReferences, type RepositoryFile, type SourceFile } from '../source-file.ts';
 import type { Violation } from '../violation.ts';
 
-/** Circles that are yet to be removed, each by its first file. */
+/** Known cycles that still have to be removed, each identified by its alphabetically first file. */
 const KNOWN: readonly string[] = ['packages/simulator/src/checkers/checker.ts'];
 
 interface Import {
@@ -43,7 +43,7 @@ function importsOf(source: SourceFile, sources: ReadonlyMap<string, SourceFile>)
   });
 }
 
-/** The imports that lead from the file back to it, as few as possible; `null` where none do. */
+/** Returns the shortest chain of imports from `start` back to itself, or `null` if there is none. */
 function shortestCircle(imports: ReadonlyMap<string, readonly Import[]>, start: string): readonly Import[] | null {
   const seen = new Set<string>();
   let ways: readonly (readonly Import[])[] = [[]];

@@ -1,9 +1,9 @@
-/** Who may import whom: `docs/architecture.md` tells why. Tests may import anything. */
+/** Enforces which packages may import which. `docs/architecture.md` gives the reasons. Tests may import anything. */
 import { posix } from 'node:path';
 import { isTest, type ModuleReference, moduleReferences, type RepositoryFile } from '../source-file.ts';
 import type { Violation } from '../violation.ts';
 
-/** For each package the modules of others that it may import. A trailing `*` stands for any ending. */
+/** The modules that each package may import from other packages. A trailing `*` matches any suffix. */
 export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   foundation: [],
   membership: ['@nyx/foundation*'],
@@ -24,7 +24,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     '@nyx/foundation*',
     '@nyx/api/client',
     '@nyx/membership/client',
-    // What works without a cluster: making a key, checking a file, planning on a file.
+    // For commands that work without a cluster: generating a key, validating a file, planning from a file.
     '@nyx/membership/key-file',
     '@nyx/crm/configuration',
     '@nyx/crm/contract',
@@ -32,10 +32,10 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     '@nyx/crm/joining',
     '@nyx/crm/planning',
     '@nyx/scheduler',
-    // Looking at a host where nothing of Nyx runs.
+    // For inspecting a host on which Nyx is not running.
     '@nyx/agents',
     '@nyx/doctor',
-    // What exit codes mean.
+    // For the meanings of agent exit codes.
     '@nyx/agents/contract',
   ],
   daemon: [
@@ -53,13 +53,13 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   simulator: ['@nyx/foundation', '@nyx/membership/core/*', '@nyx/scheduler', '@nyx/crm*'],
 };
 
-/** Types of these modules may be imported where their values may not: a type runs nothing. */
+/** Modules that a package may use in type-only imports, which run no code. */
 const TYPES_TOO: Readonly<Record<string, readonly string[]>> = {
-  // What an agent is asked to do and how that ended has one form, from the manager's decision to the agent.
-  // The configuration names the ring's own settings.
+  // The manager and the agents share the types for agent requests and results.
+  // The configuration includes the ring's settings.
   crm: ['@nyx/agents/contract', '@nyx/membership'],
   simulator: ['@nyx/membership'],
-  // What the API tells; of its code nothing is in the page.
+  // The types of API responses. No API code is bundled into the console.
   console: ['@nyx/crm/contract', '@nyx/api/client'],
 };
 
@@ -83,7 +83,7 @@ export function importTable(file: RepositoryFile): readonly Violation[] {
 }
 
 function packageProblem(from: string, { specifier, typeOnly }: ModuleReference) {
-  // Examples know their package as others do: by its name.
+  // A package may import itself by name, as its examples do.
   if (!specifier.startsWith('@nyx/') || matches(specifier, [`@nyx/${from}`, `@nyx/${from}/*`])) return null;
   const allowed = MAY_IMPORT[from];
   if (!allowed) return { message: `the package ${from} is not in the import table`, remedy: 'Add it to the table.' };

@@ -1,4 +1,4 @@
-/** The rules of the repository, each in a file of its own. */
+/** The list of repository rules. Each rule is implemented in its own file. */
 import type { RepositoryFile } from '../source-file.ts';
 import type { Violation } from '../violation.ts';
 import { blockingIo } from './blocking-io.ts';
@@ -14,7 +14,7 @@ import { strayFiles } from './stray-files.ts';
 import { testsWithoutTime } from './tests-without-time.ts';
 import { words } from './words.ts';
 
-/** What a rule finds wrong in one file. */
+/** A rule that returns the violations in one file. */
 export type Rule = (file: RepositoryFile) => readonly Violation[];
 
 export const RULES: Readonly<Record<string, Rule>> = {
@@ -30,7 +30,7 @@ export const RULES: Readonly<Record<string, Rule>> = {
   leftovers,
 };
 
-/** What a rule finds wrong among all files together. */
+/** A rule that needs to see all files at once. */
 export type CommonRule = (files: readonly RepositoryFile[]) => readonly Violation[];
 
 export const COMMON_RULES: Readonly<Record<string, CommonRule>> = {

@@ -1,4 +1,7 @@
-/** What is meant to go before a change is committed: notes to oneself, switched-off tests, paths of one machine. */
+/**
+ * Rejects leftovers from development: TODO notes, suppressed checks, skipped or focused tests, and machine-specific
+ * paths.
+ */
 import { isNode, type RepositoryFile, type SourceFile, walk } from '../source-file.ts';
 import type { Violation } from '../violation.ts';
 
@@ -7,7 +10,7 @@ const SILENCED = /@ts-(ignore|nocheck|expect-error)|biome-ignore|eslint-disable/
 const MACHINE_PATH = /(^|[\s"'`(=:])\/(work|home|Users)\/[A-Za-z0-9_.]/;
 const RULE = 'leftovers';
 
-/** The rules name what they forbid, and so does their test. */
+/** True for the rules and their tests, which are exempt because they must spell out the forbidden patterns. */
 const isRule = (path: string): boolean => path.startsWith('test/tidy/');
 
 export function leftovers(file: RepositoryFile): readonly Violation[] {

@@ -1,6 +1,6 @@
 /**
- * A name that a package exports is declared in no other package: who reads it in one place knows it in all. A package that needs
- * the thing of another imports it, or exports it again from there.
+ * Requires exported names to be unique across packages, so that a name means the same thing everywhere. A package may
+ * still import and re-export another package's declaration.
  */
 import { isNode, isTest, type RepositoryFile, type SourceFile, type SyntaxNode } from '../source-file.ts';
 import type { Violation } from '../violation.ts';

@@ -1,4 +1,7 @@
-/** A function fits on a screen, and a file has one subject. Tests are lists of cases and may be longer. */
+/**
+ * Limits the length of functions and files, so that a function fits on a screen and a file covers one subject. Tests
+ * are lists of cases and are exempt.
+ */
 import { type RepositoryFile, walk } from '../source-file.ts';
 import type { Violation } from '../violation.ts';
 

@@ -1,4 +1,7 @@
-/** Everything has its place: what lies elsewhere was left behind. */
+/**
+ * Rejects files that were probably added by accident: temporary files, empty files, and files outside the known
+ * locations.
+ */
 import type { RepositoryFile } from '../source-file.ts';
 import type { Violation } from '../violation.ts';
 
@@ -29,9 +32,9 @@ const PLACES: readonly RegExp[] = [
   /^packages\/[^/]+\/src\/.+\.(ts|tsx|css|svg)$/,
   /^packages\/[^/]+\/(tools|bench|examples)\/.+\.(ts|c)$/,
   /^packages\/[^/]+\/test\/.+$/,
-  // Programs that are run as they are, in a language that every host has.
+  // Scripts that are installed without a build step, in a language that every host can run.
   /^packages\/(cli|daemon)\/programs\/[a-z-]+$/,
-  // Faults put into the sources on purpose, to see that they are found.
+  // Mutation tests: deliberate bugs that the tests must detect.
   /^packages\/[^/]+\/mutants\/[^/]+\.yaml$/,
   /^(test|tools)\/.+$/,
 ];

@@ -1,13 +1,13 @@
 /**
- * Tests wait for a state, with a deadline, and never for a time to pass: on a slow machine a time is too short, and on
- * every machine it is wasted. How long something took is measured by benchmarks and asserted by nobody.
+ * Forbids sleeps and timing assertions in tests. A fixed sleep is too short on a slow machine and wastes time on a fast
+ * one, so tests wait for a condition with a deadline. Durations are measured only by benchmarks.
  */
 import { isCore, isNode, moduleReferences, type RepositoryFile, type SyntaxNode, walk } from '../source-file.ts';
 import type { Violation } from '../violation.ts';
 
 const WAITING: ReadonlySet<string> = new Set(['setTimeout', 'setInterval', 'sleep', 'delay']);
 const COMPARISON = /^toBe(LessThan|GreaterThan)(OrEqual)?$/;
-/** Names of what was measured, in tests that run in real time. */
+/** Matches variable names that suggest a measured duration. */
 const MEASURED = /(elapsed|duration|took|outage|latency)(Ms)?$/i;
 const RULE = 'tests-without-time';
 
@@ -43,8 +43,8 @@ function calledName(callee: SyntaxNode): string {
 }
 
 /**
- * Whether what is compared is real time: the result of a clock, or a name as of something measured. In the tests of a
- * core the time is virtual, and how much of it passes is what the core decides.
+ * True if the asserted value is real time: a clock reading, or a variable named like a measured duration. Such names
+ * are allowed in tests of core code, where time is virtual and deterministic.
  */
 function measuresTime(callee: SyntaxNode, path: string): boolean {
   const expectation = isNode(callee.object) ? callee.object : null;

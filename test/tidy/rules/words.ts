@@ -2,7 +2,7 @@
 import { isNode, type RepositoryFile, type SyntaxNode, walk } from '../source-file.ts';
 import type { Violation } from '../violation.ts';
 
-/** Words that no identifier has, with what to write instead. */
+/** Words that are forbidden in identifiers, each with its replacement. */
 const FORBIDDEN_WORDS: Readonly<Record<string, string>> = {
   master: 'promoted',
   slave: 'unpromoted',
@@ -21,14 +21,14 @@ const FORBIDDEN_WORDS: Readonly<Record<string, string>> = {
   stuff: 'what the things are',
 };
 
-/** Where names of others are read or written: Pacemaker's documents, and the environment of agents. */
+/** Code that is exempt because it reads or writes external names: Pacemaker's configuration and the OCF environment. */
 const FOREIGN_NAMES: readonly RegExp[] = [
   /^packages\/scheduler\/src\/cib\//,
   /^packages\/agents\/src\/core\/ocf-/,
   /^packages\/crm\/src\/import\//,
 ];
 
-/** Terms of the operating system that have such a word. */
+/** Operating system terms that are allowed although they contain a forbidden word. */
 const TERMS = /sessionLeader|groupLeader/gi;
 
 export function words(file: RepositoryFile): readonly Violation[] {
@@ -61,17 +61,17 @@ export const wordsOf = (name: string): readonly string[] =>
     .map((word) => word.toLowerCase())
     .filter((word) => word !== '');
 
-/** Whether the identifier gives a name, and does not just use one that was given elsewhere. */
+/** True if the identifier declares a name, rather than referring to a name declared elsewhere. */
 function isNaming(parent: SyntaxNode | null, property: string): boolean {
   if (!parent) return false;
   if (property === 'id' || property === 'params' || property === 'local') return parent.type !== 'TSTypeReference';
   if (property === 'key') return parent.computed !== true && !isPattern(parent) && !isTranslation(parent);
-  // `const { theirs: ours } = …` names ours.
+  // `const { theirs: ours } = …` declares `ours`.
   if (property === 'value') return parent.type === 'Property';
   return property === 'elements' && parent.type === 'ArrayPattern';
 }
 
-/** `{ theirs: 'ours' }` translates a word of others. */
+/** True for a property such as `{ theirs: 'ours' }`, which maps an external term to Nyx's term. */
 const isTranslation = ({ type, value }: SyntaxNode): boolean =>
   type === 'Property' && isNode(value) && (value.type === 'Literal' || value.type === 'MemberExpression');
 
