@@ -9,7 +9,7 @@
  */
 import { closeSync, ftruncateSync, mkdirSync, openSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { isToldOnce, newsIn } from '../../tools/lab/chat-news.ts';
+import { alertKindsIn, isAlertedOnce } from '../../tools/lab/chat-news.ts';
 import { agrees, BMC_USER, BOARD_PASSWORD, holderFirst, isComplete, statusOf, write } from './disk-checks.ts';
 import { FAULTS, type Fault } from './disk-faults.ts';
 import { eventually, report } from './findings.ts';
@@ -36,7 +36,7 @@ const networks = (index: number): Readonly<Record<string, string>> => ({
   link0: `12.0.1.${1 + index}`,
   link1: `10.77.1.${1 + index}`,
   enp2s0: `192.168.2.${121 + index}`,
-  boards: `10.0.9.${11 + index}`,
+  bmc: `10.0.9.${11 + index}`,
 });
 
 const DISK_UNIT = `[Unit]
@@ -53,7 +53,7 @@ WantedBy=multi-user.target
  * NAT rules that map the two documented BMC addresses to two ports on the QEMU host, which a guest sees at a single
  * address.
  */
-const BOARD_RULES = `table ip boards {
+const BOARD_RULES = `table ip bmc {
   chain output {
     type nat hook output priority -100;
     ip daddr 10.0.9.1 udp dport 623 dnat to 10.0.9.254:${BOARD_PORTS[0]}
@@ -68,8 +68,8 @@ const BOARD_RULES = `table ip boards {
  */
 const devices = (index: 0 | 1): string[] => [
   ...['-drive', `file=${emptyDisk(index)},if=virtio,format=raw,cache=unsafe`],
-  ...['-netdev', 'user,id=boards,net=10.0.9.0/24,host=10.0.9.254'],
-  ...['-device', `virtio-net-pci,netdev=boards,mac=${macAddress('boards', index)}`],
+  ...['-netdev', 'user,id=bmc,net=10.0.9.0/24,host=10.0.9.254'],
+  ...['-device', `virtio-net-pci,netdev=bmc,mac=${macAddress('bmc', index)}`],
   ...['-device', 'i6300esb', '-action', 'watchdog=reset,reboot=reset'],
 ];
 
@@ -109,19 +109,19 @@ async function equip(machine: VirtualMachine, index: 0 | 1): Promise<void> {
  * messages.
  */
 async function isOver([machine]: Pair, told: number, outage: Fault['outage']): Promise<void> {
-  await eventually('the other machine could take over', async () => {
+  await eventually('failover is possible', async () => {
     const status = await statusOf(machine);
     return status?.settled === true && status.takeoverGaps?.length === 0 && status.overrides.length === 0;
   });
   const isTold = await until(
-    'the news',
+    'the expected alerts arrive',
     NEWS_DEADLINE_MS,
-    async () => isToldOnce(chat.slice(told), outage) || null,
+    async () => isAlertedOnce(chat.slice(told), outage) || null,
   ).catch(() => false);
   report(
-    'the chat was told each thing once',
+    'each alert was sent exactly once',
     isTold,
-    isTold ? newsIn(chat.slice(told)).join(', ') : chat.slice(told).join('\n'),
+    isTold ? alertKindsIn(chat.slice(told)).join(', ') : chat.slice(told).join('\n'),
   );
 }
 
@@ -131,7 +131,7 @@ async function undergo(machines: Pair, name: string, { strike, outage, promotesB
   const pair = await holderFirst(machines);
   const fault = name === 'idle-cut' ? strike(...pair) : whileWriting(pair, name, () => strike(...pair));
   if (promotesBoth) await fault;
-  else report('both were never seen active', !(await areBothActive(machines, fault)));
+  else report('the two machines were never seen active at once', !(await areBothActive(machines, fault)));
   await isOver(machines, told, outage);
 }
 
@@ -140,7 +140,7 @@ async function scenario(bed: TwoMachines): Promise<void> {
   const boards = machines.map(({ name }, index) => {
     const port = BOARD_PORTS[index] ?? 0;
     const power = `http://127.0.0.1:${bed.powerPort}/machines/${name}`;
-    const directory = join(CACHE, 'run', `board-${name}-${process.pid}`);
+    const directory = join(CACHE, 'run', `bmc-${name}-${process.pid}`);
     return new ManagementBoard({
       ...{ name, address: '127.0.0.1', port, power, directory },
       ...{ user: BMC_USER, password: BOARD_PASSWORD },
@@ -151,8 +151,8 @@ async function scenario(bed: TwoMachines): Promise<void> {
   await walkFirstHour(machines, `http://10.0.9.254:${CHAT_PORT}/hooks/nyx`);
   const [holder, other] = await holderFirst(machines);
   report('one machine is promoted and runs the service', true, holder.name);
-  await write(holder, 'at first');
-  await eventually('the other has a complete copy', () => isComplete(other));
+  await write(holder, 'before the first fault');
+  await eventually('the other replica is up to date', () => isComplete(other));
   await agrees(holder, other);
   await isOver(machines, 0, null);
   for (const [name, fault] of Object.entries(FAULTS)) if (chosen.includes(name)) await undergo(machines, name, fault);
@@ -162,7 +162,7 @@ async function scenario(bed: TwoMachines): Promise<void> {
 const chosen = process.argv.slice(2).filter((word) => word !== '--keep');
 const unknown = chosen.filter((name) => !(name in FAULTS));
 if (unknown.length > 0) {
-  process.stderr.write(`there is no fault ${unknown.join(', ')}, but these: ${Object.keys(FAULTS).join(' ')}\n`);
+  process.stderr.write(`Unknown fault ${unknown.join(', ')}. Choose from: ${Object.keys(FAULTS).join(' ')}\n`);
   process.exit(2);
 }
 if (chosen.length === 0) chosen.push(...Object.keys(FAULTS));

@@ -6,7 +6,7 @@
 import type { JournalEntry } from '@nyx/crm/contract';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { AddressWatch } from '../../tools/lab/address-watch.ts';
-import { isToldOnce, newsIn } from '../../tools/lab/chat-news.ts';
+import { alertKindsIn, isAlertedOnce } from '../../tools/lab/chat-news.ts';
 import { DEADLINE_MS, waitFor } from '../../tools/lab/deadline.ts';
 import { useHosts } from './bed.ts';
 import {
@@ -64,7 +64,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('two installed hosts with a sh
         await waitFor(
           'each alert exactly once',
           DEADLINE_MS,
-          () => isToldOnce(told(), outage),
+          () => isAlertedOnce(told(), outage),
           () => told().join('\n'),
         );
       } finally {
@@ -188,7 +188,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('two installed hosts with a sh
       const told = site().chat.length;
       await site().plugBmcs(false);
       await holder.freeze();
-      await waitFor('the outage alert', DEADLINE_MS, () => newsIn(site().chat.slice(told)).includes('down'));
+      await waitFor('the outage alert', DEADLINE_MS, () => alertKindsIn(site().chat.slice(told)).includes('down'));
       await untilStatus(other, 'the pending fencing', ({ fencing }) =>
         fencing.pending.some(({ target }) => target === holder.name),
       );

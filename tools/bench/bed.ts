@@ -73,7 +73,7 @@ export class Bed {
   async turn(
     contender: Contender,
     events: readonly EventName[],
-    tell: (event: EventName, measurement: Measurement) => void,
+    onMeasurement: (event: EventName, measurement: Measurement) => void,
   ): Promise<void> {
     await this.#found(contender);
     const watch = await WatchSession.begin(this.#lab);
@@ -83,7 +83,7 @@ export class Bed {
         await contender.settle(running);
         await watch.untilSteady(STEADY_MS, OUTAGE_DEADLINE_MS);
         const node = watch.pages.at(-1)?.node ?? '';
-        tell(event, await this.#measure(contender, running, event, node));
+        onMeasurement(event, await this.#measure(contender, running, event, node));
         if (index < events.length - 1) await this.#mend(contender, running, event, node);
       }
     } finally {
@@ -117,7 +117,7 @@ export class Bed {
     const moves = event === 'switchover' || event.startsWith('failover');
     const other = this.#nodes.find((each) => each !== node) ?? '';
     if (moves) {
-      await waitFor(`a page from ${other}`, OUTAGE_DEADLINE_MS, () => watch.firstPage(other, atMs));
+      await waitFor(`an HTTP response from ${other}`, OUTAGE_DEADLINE_MS, () => watch.firstPage(other, atMs));
     } else {
       // Wait before measuring, because an outage caused by these events may begin only after a delay.
       await pause(event === 'link-cut' ? LINK_CUT_MS : STEADY_MS);
@@ -126,11 +126,11 @@ export class Bed {
     const outage = watch.outage(atMs, Date.now());
     if (!session) return { ...outage, parts: [], fault: null };
     const page = watch.firstPage(other, atMs);
-    if (!page) throw new Error(`the client has forgotten the first page of ${other}`);
-    const { entries, takeover } = await waitFor('the journal of the takeover', JOURNAL_DEADLINE_MS, async () => {
-      const told = await session.eventsAfter(before);
-      const read = readTakeover(told, node, atMs, page);
-      return read && { entries: told, takeover: read };
+    if (!page) throw new Error(`the first HTTP response from ${other} is no longer in the client's history`);
+    const { entries, takeover } = await waitFor('the failover in the event log', JOURNAL_DEADLINE_MS, async () => {
+      const logged = await session.eventsAfter(before);
+      const read = readTakeover(logged, node, atMs, page);
+      return read && { entries: logged, takeover: read };
     });
     const times = outageTimesOf(watch.pages, node, atMs);
     return { ...outage, parts: times ? accountOf(entries, times) : [], fault: takeover.fault };
@@ -147,7 +147,7 @@ export class Bed {
         // Kill the workers too: they would keep serving without their parent process.
         const kill = 'first=$(cat /run/nginx.pid) && date +%s%3N && kill -KILL "$first" $(pgrep -P "$first")';
         const { status, stdout, stderr } = await this.#lab.exec(node, ['sh', '-c', kill]);
-        if (status !== 0) throw new Error(`nginx was not killed on ${node}: ${stderr}`);
+        if (status !== 0) throw new Error(`could not kill nginx on ${node}: ${stderr}`);
         return Number(stdout);
       }
       case 'switchover': {
@@ -167,6 +167,6 @@ export class Bed {
       await this.#powerAnswersAfter(this.#devices.usualMs);
       if ((await this.#lab.machine(node)).power === 'off') await this.#lab.start(node);
     }
-    await contender.mend(running, event, node);
+    await contender.restore(running, event, node);
   }
 }

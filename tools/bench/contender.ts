@@ -33,7 +33,7 @@ export interface Contender {
   /** Asks the cluster to move the service away from a healthy node. */
   moveOff(running: Running, node: string): Promise<void>;
   /** Reverts the effects of `event` on `node`. The caller restores power and the network. */
-  mend(running: Running, event: EventName, node: string): Promise<void>;
+  restore(running: Running, event: EventName, node: string): Promise<void>;
   /** Returns a session for reading the event log, if the product has one. */
   session?(running: Running): ClusterSession;
 }

@@ -17,9 +17,9 @@ export interface DrawnFailover {
   readonly parts: readonly TimePart[];
 }
 
-export type PageColours = 'light' | 'dark';
+export type ColorScheme = 'light' | 'dark';
 
-const COLOURS = {
+const COLORS = {
   light: { text: '#1f2328', quiet: '#59636e', line: '#d1d9e0', old: '#8250df', new: '#1a7f37', part: '#0969da' },
   dark: { text: '#f0f6fc', quiet: '#9198a1', line: '#3d444d', old: '#ab7df8', new: '#3fb950', part: '#4493f8' },
 } as const;
@@ -41,8 +41,8 @@ function textAt(x: number, y: number, colour: string, text: string, anchor: 'sta
   return `<text x="${rounded(x)}" y="${rounded(y)}" fill="${colour}" text-anchor="${anchor}">${escaped(text)}</text>`;
 }
 
-export function drawFailover(failover: DrawnFailover, page: PageColours): string {
-  const colours = COLOURS[page];
+export function drawFailover(failover: DrawnFailover, page: ColorScheme): string {
+  const colours = COLORS[page];
   const outageMs = failover.firstPageMs - failover.lastPageMs;
   // Include a margin before and after the outage, so that some responses are visible on both sides.
   const marginMs = outageMs / 10;
@@ -81,14 +81,14 @@ export function drawFailover(failover: DrawnFailover, page: PageColours): string
   const height = axisY + 30;
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${height}" width="${WIDTH}" height="${height}" font-family="system-ui, sans-serif" font-size="13">`,
-    `<title>What the ${outageMs} ms of a failover were spent on</title>`,
+    `<title>Phases of a ${outageMs} ms failover</title>`,
     `<path d="M${rounded(xOf(-marginMs))} ${axisY}H${rounded(xOf(outageMs + marginMs))}" stroke="${colours.line}"/>`,
     ...axis,
-    textAt(LABELS_WIDTH - 12, PAGES_Y + 5, colours.text, 'pages that a client got', 'end'),
+    textAt(LABELS_WIDTH - 12, PAGES_Y + 5, colours.text, 'HTTP responses', 'end'),
     ...answers,
     textAt(xOf(-marginMs), PAGES_Y + 24, colours.old, failover.deadNode),
     textAt(xOf(outageMs), PAGES_Y + 24, colours.new, failover.newNode),
-    textAt(xOf(outageMs / 2), PAGES_Y - 22, colours.text, `${outageMs} ms without a page`, 'middle'),
+    textAt(xOf(outageMs / 2), PAGES_Y - 22, colours.text, `${outageMs} ms outage`, 'middle'),
     ...bars,
     '</svg>',
     '',

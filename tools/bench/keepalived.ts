@@ -64,7 +64,7 @@ const keepalivedWith = (advertisementS: number): Contender => ({
   events: ['nginx-killed', 'switchover', 'failover'],
   service: ['sh', '-c', SERVICE, 'sh', configurationOf(advertisementS)],
   async settle(running) {
-    await waitFor('one node with the address and one that waits for it', SETTLE_DEADLINE_MS, async () => {
+    await waitFor('one VRRP node to be active and the other to be backup', SETTLE_DEADLINE_MS, async () => {
       const states = await Promise.all(running.nodes.map((node) => stateOf(running, node)));
       return states.includes('BACKUP') && states.filter((state) => state !== 'BACKUP' && state !== '').length === 1;
     });
@@ -72,7 +72,7 @@ const keepalivedWith = (advertisementS: number): Contender => ({
   // On SIGTERM keepalived hands over the address, as it does at host shutdown. Init then restarts keepalived.
   moveOff: async ({ lab }, node) =>
     void (await lab.exec(node, ['sh', '-c', 'kill -TERM "$(cat /run/keepalived.pid)"'])),
-  async mend({ lab }, event, node) {
+  async restore({ lab }, event, node) {
     if (event === 'nginx-killed') await lab.exec(node, ['nginx', '-c', '/etc/nyx-lab/nginx.conf']);
   },
 });

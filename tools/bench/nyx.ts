@@ -24,7 +24,7 @@ export const nyxWith = (name: string, configuration: string): Contender => ({
   configuration,
   settle: async (running) => void (await sessionOf(running).untilServing(SETTLE_DEADLINE_MS)),
   moveOff: async (running, node) => void (await (await anyApi(running)).standby([node], false, null)),
-  async mend(running, event, node) {
+  async restore(running, event, node) {
     if (event === 'switchover') await (await anyApi(running)).unstandby([node], null);
   },
   session: sessionOf,

@@ -39,7 +39,7 @@ const pacemakerWith = (name: string, options: Pick<PacemakerOptions, 'tokenMs'>)
       await running.lab.exec(running.nodes[0] ?? '', ['crm_resource', '--wait']);
     },
     moveOff: async ({ lab }, node) => void (await lab.exec(node, standby(node, ['--update', 'on']))),
-    async mend({ lab }, event, node) {
+    async restore({ lab }, event, node) {
       if (event === 'switchover') await lab.exec(node, standby(node, ['--delete']));
       if (event === 'nginx-killed') await lab.exec(node, ['crm_resource', '--cleanup', '--resource', 'server']);
     },

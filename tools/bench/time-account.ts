@@ -38,7 +38,7 @@ interface Step {
 }
 
 /** The label for time outside all phases: scheduling, messages between nodes, and waiting for a CPU. */
-export const NOT_EXPLAINED = 'between these steps';
+export const NOT_EXPLAINED = 'between phases';
 
 const timeOf = (entry: JournalEntry): number => Date.parse(entry.at);
 
@@ -71,7 +71,7 @@ const OF_LOSS: readonly JournalEntry['kind'][] = [
  * Returns the phases up to the end of fencing: failure detection, the wait before the fence agent starts, and the
  * agent's run.
  */
-function isolationOf(entries: readonly JournalEntry[], { deadNode, lastPageMs }: OutageTimes): readonly Step[] {
+function fencingPhasesOf(entries: readonly JournalEntry[], { deadNode, lastPageMs }: OutageTimes): readonly Step[] {
   const ofLoss = entries.filter(({ kind, node }) => node === deadNode && OF_LOSS.includes(kind));
   const find = (wanted: JournalEntry['kind']) => ofLoss.find(({ kind }) => kind === wanted);
   const [noticed, delayed, done] = [ofLoss[0], find('fencing-delayed'), find('fencing-succeeded')];
@@ -87,8 +87,8 @@ function isolationOf(entries: readonly JournalEntry[], { deadNode, lastPageMs }:
   const askedMs = done.data.action === 'status' ? beginMs - Math.round(Number(done.data.agentMs)) : beginMs;
   const noticedMs = Math.min(timeOf(noticed), askedMs);
   return [
-    { name: 'silence', fromMs: lastPageMs, toMs: noticedMs },
-    { name: wasHeldBack ? 'hold-back' : 'power query', fromMs: noticedMs, toMs: beginMs },
+    { name: 'detection', fromMs: lastPageMs, toMs: noticedMs },
+    { name: wasHeldBack ? 'fencing delay' : 'power query', fromMs: noticedMs, toMs: beginMs },
     { name: 'fencing', fromMs: beginMs, toMs: timeOf(done) },
   ];
 }
@@ -102,9 +102,9 @@ export function accountOf(entries: readonly JournalEntry[], times: OutageTimes):
   const starts = startsOf(entries, times);
   const lastEndMs = Math.max(...starts.map(({ toMs }) => toMs).filter((toMs) => toMs <= firstPageMs));
   const steps: readonly Step[] = [
-    ...isolationOf(entries, times),
+    ...fencingPhasesOf(entries, times),
     ...starts,
-    ...(Number.isFinite(lastEndMs) ? [{ name: 'first page', fromMs: lastEndMs, toMs: firstPageMs }] : []),
+    ...(Number.isFinite(lastEndMs) ? [{ name: 'first response', fromMs: lastEndMs, toMs: firstPageMs }] : []),
   ];
   const parts: TimePart[] = [];
   let coveredToMs = lastPageMs;

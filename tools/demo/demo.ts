@@ -6,21 +6,21 @@
 import { isNyxError, NyxError } from '@nyx/foundation';
 import { ClusterSession } from '../lab/cluster-session.ts';
 import { LabDirectory } from '../lab/lab-directory.ts';
-import { clearPredecessor, endWithParents, leaveNothing } from '../lab/ownership.ts';
+import { cleanUpOnExit, clearPredecessor, endWithParents } from '../lab/ownership.ts';
 import { requirePackages } from '../lab/packages.ts';
 import { serveKeys } from './keys.ts';
 import { LiveScreen } from './live-screen.ts';
 import { paletteOf } from './palette.ts';
 import { lineStage, type Stage } from './stage.ts';
-import { tellStory } from './story.ts';
+import { runScenario } from './story.ts';
 import { figuresAsJson, summaryLines } from './summary.ts';
 
-const HELP = `pnpm demo: one command shows a failover
+const HELP = `pnpm demo: run a two-node cluster on this machine and show a failover
 
-  --once   without pauses and without the keys at the end; installs missing packages without asking
-  --json   one JSON line on standard output, numbers in milliseconds
+  --once   Run once and exit, and install missing packages without asking
+  --json   Print the results as one JSON line, with times in milliseconds
 
-Exit status: 0 all as it must be, 1 not, 2 usage, 3 packages are missing.
+Exit status: 0 success, 1 failure, 2 usage error, 3 missing packages.
 `;
 const EXIT = { done: 0, failed: 1, usage: 2, unavailable: 3 } as const;
 
@@ -33,7 +33,7 @@ function parse(words: readonly string[]): DemoOptions | 'help' {
   if (words.includes('--help') || words.includes('-h')) return 'help';
   const unknown = words.find((word) => word !== '--once' && word !== '--json');
   if (unknown !== undefined) {
-    throw new NyxError('NYX_LAB_USAGE', `the demo does not know ${unknown}`, { remedy: 'See pnpm demo --help' });
+    throw new NyxError('NYX_LAB_USAGE', `unknown option ${unknown}`, { remedy: 'See pnpm demo --help' });
   }
   return { once: words.includes('--once'), json: words.includes('--json') };
 }
@@ -49,14 +49,14 @@ async function show(options: DemoOptions): Promise<number> {
   const directory = LabDirectory.default();
   await clearPredecessor(directory);
   const stage = stageFor(options);
-  const leave = leaveNothing(directory, () => stage.close());
+  const leave = cleanUpOnExit(directory, () => stage.close());
   try {
-    stage.title('bringing up two nodes and a client');
+    stage.title('starting two nodes and a client');
     stage.command('pnpm lab up');
     const session = await ClusterSession.begin(directory, { nodes: 2, fencingTakesSeconds: 0, owned: true });
     stage.show(session);
-    for (const sentence of (await session.lab.status()).missing) stage.event(`missing here: ${sentence}`);
-    const figures = await tellStory(session, stage);
+    for (const sentence of (await session.lab.status()).missing) stage.event(`not available in this lab: ${sentence}`);
+    const figures = await runScenario(session, stage);
     if (!options.once && !options.json && process.stdin.isTTY && process.stdout.isTTY) {
       await serveKeys(session, stage, process.stdin);
     }

@@ -6,7 +6,7 @@ import type { StatusView } from '@nyx/crm/contract';
 import { isNyxError } from '@nyx/foundation';
 import { type ClusterSession, isServing, PAGE_RESOURCE } from '../lab/cluster-session.ts';
 import type { Stage } from './stage.ts';
-import { comeBack, losePower, newestEvent, operate, seconds, standby, whyThere } from './story.ts';
+import { explainPlacement, newestEvent, operate, seconds, showFailover, showRejoin, standby } from './story.ts';
 
 const KEYS_FOOTER = 'k kill the active node   l cut a link   n kill nginx   s standby   q quit';
 const CHANGE_DEADLINE_MS = 60_000;
@@ -15,8 +15,8 @@ const CTRL_C = '\x03';
 
 /** Handles key presses until `q`. Keys pressed while an action is running are ignored. */
 export async function serveKeys(session: ClusterSession, stage: Stage, keyboard: NodeJS.ReadStream): Promise<void> {
-  const desk = new Desk(session, stage);
-  stage.title('it is yours');
+  const desk = new KeyActions(session, stage);
+  stage.title('your turn: press a key');
   stage.footer(KEYS_FOOTER);
   keyboard.setRawMode(true);
   keyboard.resume();
@@ -34,7 +34,7 @@ export async function serveKeys(session: ClusterSession, stage: Stage, keyboard:
         .catch((error: unknown) => stage.event(isNyxError(error) ? error.message : String(error)))
         .finally(() => {
           busy = false;
-          stage.title('it is yours');
+          stage.title('your turn: press a key');
           stage.footer(KEYS_FOOTER);
         });
     });
@@ -49,7 +49,7 @@ function failuresOf(status: StatusView | null): number {
   return Object.values(counts).reduce((sum, count) => sum + count, 0);
 }
 
-class Desk {
+class KeyActions {
   readonly #session: ClusterSession;
   readonly #stage: Stage;
   #linkIsCut = false;
@@ -78,16 +78,16 @@ class Desk {
     const active = await this.#session.activeNode();
     const status = await this.#session.status();
     if (!status?.nodes.some(({ name, state }) => name !== active && state === 'online')) {
-      this.#stage.event('No other node may run the service now: nothing could take over. Press s first.');
+      this.#stage.event('No other node is available to take over. Press s to end standby first.');
       return;
     }
-    await losePower(this.#session, this.#stage, active);
-    await comeBack(this.#session, this.#stage, active);
+    await showFailover(this.#session, this.#stage, active);
+    await showRejoin(this.#session, this.#stage, active);
   }
 
   async #cutLink(): Promise<void> {
     const [node = '', peer = ''] = this.#session.nodes;
-    this.#stage.title('one of two links is cut');
+    this.#stage.title('cutting one of the two cluster links');
     this.#stage.command(`pnpm lab cut ${node}:${peer} --link 0`);
     const startMs = Date.now();
     await this.#session.lab.request({
@@ -101,44 +101,44 @@ class Desk {
     this.#linkIsCut = true;
     await this.#untilLinks('down');
     this.#stage.result(
-      `seen after ${Date.now() - startMs} ms; the longest gap between pages was ${this.#gap(startMs)} ms`,
+      `detected after ${Date.now() - startMs} ms; longest gap between HTTP responses: ${this.#gap(startMs)} ms`,
     );
-    this.#stage.event('The other link still carries the ring, so the service stays where it is.');
+    this.#stage.event('The nodes still communicate over the other link, so the service does not move.');
   }
 
   async #healLinks(): Promise<void> {
-    this.#stage.title('the link is healed');
+    this.#stage.title('restoring the link');
     this.#stage.command('pnpm lab heal');
     await this.#session.lab.heal();
     this.#linkIsCut = false;
     await this.#untilLinks('up');
-    this.#stage.result('both links carry the ring again');
+    this.#stage.result('both cluster links are up again');
   }
 
   #untilLinks(state: 'up' | 'down') {
-    return this.#session.untilStatus(`link 0 shown as ${state}`, CHANGE_DEADLINE_MS, (status) =>
+    return this.#session.untilStatus(`link 0 to be reported as ${state}`, CHANGE_DEADLINE_MS, (status) =>
       status.nodes.some(({ links }) => links.some((link) => link.link === 0 && link.state === state)),
     );
   }
 
   async #killWebServer(): Promise<void> {
     const active = await this.#session.activeNode();
-    this.#stage.title('nginx dies');
+    this.#stage.title('killing nginx');
     this.#stage.command(`pnpm lab exec ${active} -- pkill -9 nginx`);
     const startMs = Date.now();
     const since = await newestEvent(this.#session);
     const before = failuresOf(await this.#session.status());
     await this.#session.lab.exec(active, ['pkill', '-9', 'nginx']);
     const status = await this.#session.untilStatus(
-      'the failure counted and everything settled',
+      'the cluster to recover nginx',
       CHANGE_DEADLINE_MS,
       (each) => each.settled && failuresOf(each) > before && each.resources.every(({ state }) => state === 'started'),
     );
     await this.#session.watch.untilSteady(STEADY_MS, CHANGE_DEADLINE_MS);
     const where = status.resources.find(({ id }) => id === PAGE_RESOURCE)?.node;
-    const how = where === active ? 'recovered in place' : `moved to ${where}`;
-    this.#stage.result(`${how}, ${seconds(this.#gap(startMs))} without a page; failures so far: ${failuresOf(status)}`);
-    this.#stage.event(await whyThere(this.#session, since));
+    const how = where === active ? 'restarted on the same node' : `moved to ${where}`;
+    this.#stage.result(`nginx ${how}; HTTP downtime ${seconds(this.#gap(startMs))}; fail count ${failuresOf(status)}`);
+    this.#stage.event(await explainPlacement(this.#session, since));
   }
 
   async #toggleStandby(): Promise<void> {
@@ -147,17 +147,21 @@ class Desk {
     const onStandby = status?.nodes.some(({ standby: isOnStandby }) => isOnStandby) ?? false;
     const active = await this.#session.activeNode();
     if (onStandby) {
-      this.#stage.title('back to normal');
+      this.#stage.title('ending standby');
       this.#stage.command('nyxctl unstandby --all');
       await operate(this.#session, active, 'unstandby', '--all');
-      await this.#session.untilStatus('all nodes online and everything settled', CHANGE_DEADLINE_MS, isServing);
+      await this.#session.untilStatus(
+        'all nodes to be online and the cluster to be idle',
+        CHANGE_DEADLINE_MS,
+        isServing,
+      );
     } else if (!status?.nodes.some(({ name, state }) => name !== active && state === 'online')) {
-      this.#stage.event('No other node may run the service now.');
+      this.#stage.event('No other node is available to take over.');
     } else {
-      this.#stage.title('the service is moved by hand');
+      this.#stage.title('moving the service with standby');
       await standby(this.#session, this.#stage, active);
     }
-    this.#stage.event(await whyThere(this.#session, since));
+    this.#stage.event(await explainPlacement(this.#session, since));
   }
 
   #gap(sinceMs: number): number {

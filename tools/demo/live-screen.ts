@@ -5,12 +5,12 @@
 import type { StatusView } from '@nyx/crm/contract';
 import type { ClusterSession } from '../lab/cluster-session.ts';
 import type { Palette } from './palette.ts';
-import { renderScreen, type StoryLine } from './screen.ts';
+import { type LogLine, renderScreen } from './screen.ts';
 import type { Stage } from './stage.ts';
 
 const DRAW_EVERY_MS = 100;
 const ASK_EVERY_MS = 250;
-const STORY_MAX = 50;
+const LOG_LINES_MAX = 50;
 
 const ENTER = '\x1b[?1049h\x1b[?25l';
 const LEAVE = '\x1b[?25h\x1b[?1049l';
@@ -18,12 +18,12 @@ const LEAVE = '\x1b[?25h\x1b[?1049l';
 export class LiveScreen implements Stage {
   readonly #terminal: NodeJS.WriteStream;
   readonly #palette: Palette;
-  readonly #story: StoryLine[] = [];
+  readonly #story: LogLine[] = [];
   readonly #timers: NodeJS.Timeout[] = [];
   #session: ClusterSession | null = null;
   #status: StatusView | null = null;
   #poweredOff: readonly string[] = [];
-  #title = 'bringing up two nodes and a client';
+  #title = 'starting two nodes and a client';
   #footer = '';
   #closed = false;
 
@@ -71,9 +71,9 @@ export class LiveScreen implements Stage {
     this.#terminal.write(LEAVE);
   }
 
-  #tell(line: StoryLine): void {
+  #tell(line: LogLine): void {
     this.#story.push(line);
-    if (this.#story.length > STORY_MAX) this.#story.shift();
+    if (this.#story.length > LOG_LINES_MAX) this.#story.shift();
     this.#draw();
   }
 

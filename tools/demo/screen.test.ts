@@ -51,7 +51,7 @@ const times = Array.from({ length: 400 }, (_unused, index) => NOW - 4000 + index
 const heard = times.filter((time) => time < NOW - 1500 || time > NOW - 500);
 
 const model: ScreenModel = {
-  title: 'nyx-primary loses its power',
+  title: 'power failure on nyx-primary',
   nowMs: NOW,
   status,
   poweredOff: ['nyx-primary'],
@@ -59,16 +59,16 @@ const model: ScreenModel = {
   watchedSinceMs: NOW - 4000,
   pings: heard,
   pages: heard.map((atMs) => ({ atMs, node: atMs < NOW - 1500 ? 'nyx-primary' : 'nyx-secondary' })),
-  story: [
+  log: [
     { kind: 'command', text: 'pnpm lab kill nyx-primary' },
-    { kind: 'result', text: 'nyx-secondary serves it after 1.00 s without a page' },
+    { kind: 'result', text: 'nyx-secondary took over; HTTP downtime 1.00 s' },
     { kind: 'event', text: 'a very long sentence '.repeat(20) },
   ],
   footer: 'k kill the active node',
 };
 
-describe('the screen of the demo', () => {
-  it.each([60, 80, 120, 200])('fits into %i columns and 24 rows, with colours and without', (width) => {
+describe('the demo screen', () => {
+  it.each([60, 80, 120, 200])('fits in %i columns and 24 rows, with and without color', (width) => {
     for (const colours of [true, false]) {
       const rows = renderScreen(model, width, paletteOf(colours));
       expect(rows.length).toBeLessThanOrEqual(SCREEN_ROWS);
@@ -76,18 +76,18 @@ describe('the screen of the demo', () => {
     }
   });
 
-  it('has no control character where there are no colours', () => {
+  it('contains no control characters when color is disabled', () => {
     const text = renderScreen(model, 80, paletteOf(false)).join('\n');
     expect(stripVTControlCharacters(text)).toBe(text);
   });
 
-  it('shows who served the pages, and the silence between', () => {
+  it('shows which node sent the HTTP responses, and the outage between them', () => {
     const row = renderScreen(model, 80, paletteOf(false)).find((each) => each.startsWith(' http'));
     expect(row).toMatch(/^ http {2} *1{15,}·{9,10}2{4,5}$/);
   });
 
-  it('stands before anything is known', () => {
-    const rows = renderScreen({ ...model, status: null, pings: [], pages: [], story: [] }, 80, paletteOf(false));
-    expect(rows.join('\n')).toContain('nothing is known yet');
+  it('renders before the first status arrives', () => {
+    const rows = renderScreen({ ...model, status: null, pings: [], pages: [], log: [] }, 80, paletteOf(false));
+    expect(rows.join('\n')).toContain('waiting for the cluster status');
   });
 });

@@ -14,7 +14,7 @@ const WIDTH_MIN = 60;
 const CELL_MS = 100;
 /** A timeline cell is drawn full at this many responses, which is half of the requests sent during the cell. */
 const CELL_FULL = 5;
-const STORY_ROWS = 6;
+const LOG_ROWS = 6;
 
 export interface ScreenModel {
   readonly title: string;
@@ -28,12 +28,12 @@ export interface ScreenModel {
   readonly pings: readonly number[];
   readonly pages: readonly PageAnswer[];
   /** The demo's log lines, newest last. */
-  readonly story: readonly StoryLine[];
+  readonly log: readonly LogLine[];
   /** The bottom row: the available keys, or a progress message. */
   readonly footer: string;
 }
 
-export interface StoryLine {
+export interface LogLine {
   readonly kind: 'command' | 'event' | 'result';
   readonly text: string;
 }
@@ -62,8 +62,8 @@ export function renderScreen(model: ScreenModel, width: number, palette: Palette
     ` ping  ${pingStrip(model, columns - 8, palette)}`,
     ` http  ${pageStrip(model, columns - 8, palette)}`,
     '',
-    heading(' STORY'),
-    ...storyRows(model, columns, palette),
+    heading(' EVENTS'),
+    ...logRows(model, columns, palette),
   ];
   return [...rows.slice(0, SCREEN_ROWS - 1), palette.faint(` ${fit(model.footer, columns - 2)}`)];
 }
@@ -82,7 +82,7 @@ function nodeRows(model: ScreenModel, columns: number, palette: Palette): readon
     const off = model.poweredOff.includes(name);
     const state = known?.state ?? (model.status ? 'unknown' : 'starting');
     const mark = state === 'online' ? palette.good('●') : state === 'standby' ? palette.warn('◐') : palette.bad('○');
-    const words = [state, ...(off ? ['power off'] : []), ...(known?.dc ? ['DC'] : [])].join(', ');
+    const words = [state, ...(off ? ['powered off'] : []), ...(known?.dc ? ['DC'] : [])].join(', ');
     return ` ${mark} ${palette.node(name, model.nodes.indexOf(name))}${' '.repeat(Math.max(1, 16 - name.length))}${words.padEnd(24)}${linksOf(model, name, columns - 44, palette)}`;
   });
 }
@@ -101,7 +101,7 @@ function linksOf(model: ScreenModel, name: string, room: number, palette: Palett
 }
 
 function resourceRows(resources: readonly ResourceStatus[], columns: number, palette: Palette): readonly string[] {
-  if (resources.length === 0) return [palette.faint('   nothing is known yet')];
+  if (resources.length === 0) return [palette.faint('   waiting for the cluster status')];
   return resources.slice(0, 4).map((resource) => {
     const started = resource.state === 'started';
     const mark = started ? palette.good('●') : resource.state === 'stopped' ? '○' : palette.warn('◐');
@@ -161,13 +161,13 @@ function pageStrip(model: ScreenModel, cells: number, palette: Palette): string 
     .join('');
 }
 
-function storyRows(model: ScreenModel, columns: number, palette: Palette): readonly string[] {
-  const lines = model.story.slice(-STORY_ROWS).flatMap(({ kind, text }) =>
+function logRows(model: ScreenModel, columns: number, palette: Palette): readonly string[] {
+  const lines = model.log.slice(-LOG_ROWS).flatMap(({ kind, text }) =>
     wrap(text, columns - 4).map((part, index) => {
       if (kind === 'command') return ` ${palette.accent(index === 0 ? '$' : ' ')} ${palette.bold(part)}`;
       return kind === 'result' ? `   ${palette.good(part)}` : `   ${part}`;
     }),
   );
-  const shown = lines.slice(-STORY_ROWS);
-  return [...shown, ...new Array<string>(STORY_ROWS - shown.length).fill('')];
+  const shown = lines.slice(-LOG_ROWS);
+  return [...shown, ...new Array<string>(LOG_ROWS - shown.length).fill('')];
 }

@@ -13,7 +13,7 @@ import type { Stage } from './stage.ts';
 const MOVE_DEADLINE_MS = 60_000;
 const STEADY_MS = 1_000;
 
-export interface StoryFigures {
+export interface DemoResults {
   readonly takeover: Takeover;
   readonly takeoverOutage: Outage;
   readonly switchover: Outage;
@@ -28,19 +28,17 @@ export interface StoryFigures {
 export const seconds = (milliseconds: number): string => `${(milliseconds / 1000).toFixed(2)} s`;
 
 /** Runs the whole scenario once. Rejects if a step times out. */
-export async function tellStory(session: ClusterSession, stage: Stage): Promise<StoryFigures> {
-  stage.title('the cluster comes up');
-  stage.event(
-    'The nodes have booted and start nyxd. Once they have met, the cluster is founded from /etc/nyx/nyx.yaml.',
-  );
+export async function runScenario(session: ClusterSession, stage: Stage): Promise<DemoResults> {
+  stage.title('starting the cluster');
+  stage.event('Both nodes are starting nyxd. Once connected, they create the cluster from /etc/nyx/nyx.yaml.');
   await session.untilServing();
   const active = await session.activeNode();
-  stage.result(`the service runs on ${active}, and the client sees it`);
+  stage.result(`the service is running on ${active} and responding to the client`);
 
-  const { takeover, outage } = await losePower(session, stage, active);
-  await comeBack(session, stage, active);
+  const { takeover, outage } = await showFailover(session, stage, active);
+  await showRejoin(session, stage, active);
 
-  stage.title('an operator moves the service');
+  stage.title('moving the service with standby');
   const moved = await moveByStandby(session, stage);
   const fault = takeover.fault ?? moved.fault;
   return {
@@ -55,23 +53,23 @@ export async function tellStory(session: ClusterSession, stage: Stage): Promise<
 }
 
 /** Cuts the power of the active node and shows the failover. */
-export async function losePower(session: ClusterSession, stage: Stage, active: string) {
-  stage.title(`${active} loses its power`);
+export async function showFailover(session: ClusterSession, stage: Stage, active: string) {
+  stage.title(`power failure on ${active}`);
   stage.command(`pnpm lab kill ${active}`);
   const since = await newestEvent(session);
   const measured = await session.measureTakeover(active);
   const { takeover, outage } = measured;
-  stage.result(`${takeover.to} serves it after ${seconds(outage.httpOutageMs)} without a page`);
+  stage.result(`${takeover.to} took over; HTTP downtime ${seconds(outage.httpOutageMs)}`);
   stage.event(`detection ${takeover.detectionMs} ms, fencing ${takeover.fencingMs} ms, start ${takeover.startMs} ms`);
-  stage.event(await whyThere(session, since));
+  stage.event(await explainPlacement(session, since));
   return measured;
 }
 
-export async function comeBack(session: ClusterSession, stage: Stage, node: string): Promise<void> {
-  stage.title(`${node} comes back`);
+export async function showRejoin(session: ClusterSession, stage: Stage, node: string): Promise<void> {
+  stage.title(`powering on ${node}`);
   stage.command(`pnpm lab start ${node}`);
   await session.bringBack(node);
-  stage.result(`${node} is a member again; the service stays on ${await session.activeNode()}`);
+  stage.result(`${node} rejoined the cluster; the service stays on ${await session.activeNode()}`);
 }
 
 /** Puts the active node in standby, then ends the standby. Checks that the service moves and does not fail back. */
@@ -80,19 +78,19 @@ async function moveByStandby(session: ClusterSession, stage: Stage) {
   const command = `nyxctl standby ${from}`;
   const since = await newestEvent(session);
   const { outage, to } = await standby(session, stage, from);
-  const why = await whyThere(session, since);
+  const why = await explainPlacement(session, since);
   stage.event(why);
   stage.command('nyxctl unstandby --all');
   await operate(session, to, 'unstandby', '--all');
-  await session.untilStatus('all nodes online and everything settled', MOVE_DEADLINE_MS, isServing);
+  await session.untilStatus('all nodes to be online and the cluster to be idle', MOVE_DEADLINE_MS, isServing);
   const stayed = await session.activeNode();
   const fault =
     to === from
-      ? `the service did not leave ${from}`
+      ? `the service did not move away from ${from}`
       : stayed === to
         ? null
-        : `the service went back to ${stayed} by itself`;
-  stage.result(`${from} may run it again; it stays on ${stayed}`);
+        : `the service unexpectedly moved back to ${stayed}`;
+  stage.result(`${from} is out of standby; the service stays on ${stayed}`);
   return { outage, command, why, fault };
 }
 
@@ -105,13 +103,13 @@ export async function standby(
   const startMs = Date.now();
   stage.command(`nyxctl standby ${from}`);
   await operate(session, from, 'standby', from);
-  const page = await waitFor('a page from another node', MOVE_DEADLINE_MS, () => {
+  const page = await waitFor('an HTTP response from another node', MOVE_DEADLINE_MS, () => {
     const last = session.watch.pages.at(-1);
     return last && last.atMs > startMs && last.node !== from ? last : null;
   });
   await session.watch.untilSteady(STEADY_MS, MOVE_DEADLINE_MS);
   const outage = session.watch.outage(startMs, Date.now());
-  stage.result(`${page.node} serves it after ${seconds(outage.httpOutageMs)} without a page`);
+  stage.result(`${page.node} took over; HTTP downtime ${seconds(outage.httpOutageMs)}`);
   return { outage, to: page.node };
 }
 
@@ -120,7 +118,7 @@ export async function operate(session: ClusterSession, node: string, ...words: r
   const { status, stdout, stderr } = await session.nyxctl(node, ...words);
   if (status !== 0) {
     const said = (stderr.trim() || stdout.trim()).split('\n').slice(-4).join('; ');
-    throw new NyxError('NYX_LAB_COMMAND_FAILED', `nyxctl ${words.join(' ')} ended with status ${status}: ${said}`);
+    throw new NyxError('NYX_LAB_COMMAND_FAILED', `nyxctl ${words.join(' ')} exited with status ${status}: ${said}`);
   }
   return stdout;
 }
@@ -131,6 +129,6 @@ export async function newestEvent(session: ClusterSession): Promise<number> {
 }
 
 /** Explains why the service is on its current node, using the events after `since`. */
-export async function whyThere(session: ClusterSession, since: number): Promise<string> {
+export async function explainPlacement(session: ClusterSession, since: number): Promise<string> {
   return reasonFor(PAGE_RESOURCE, await session.activeNode(), await session.eventsAfter(since));
 }

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { paletteOf } from './palette.ts';
-import type { StoryFigures } from './story.ts';
+import type { DemoResults } from './story.ts';
 import { figuresAsJson, summaryLines } from './summary.ts';
 import { wrap } from './wrap.ts';
 
-const figures: StoryFigures = {
+const figures: DemoResults = {
   takeover: {
     from: 'nyx-primary',
     to: 'nyx-secondary',
@@ -28,29 +28,29 @@ const figures: StoryFigures = {
   fault: null,
 };
 
-describe('the figures of the demo', () => {
-  it('are one JSON line of the documented shape', () => {
+describe('the demo summary', () => {
+  it('is one JSON line with the documented fields', () => {
     expect(figuresAsJson(figures)).toBe(
       '{"failover":{"detectionMs":300,"fencingMs":400,"startMs":350,"pingOutageMs":900,"httpOutageMs":1050},' +
         '"switchover":{"pingOutageMs":300,"httpOutageMs":1400},"ok":true}',
     );
   });
 
-  it('fit into 80 columns in words, name the slowest part, and end with three commands', () => {
+  it('fits in 80 columns as text, names the slowest phase, and ends with three commands', () => {
     const lines = summaryLines(figures, 80, paletteOf(false));
     for (const line of lines) expect(line.length).toBeLessThanOrEqual(80);
-    expect(lines).toContain('  The slowest part: fencing, 400 ms.');
+    expect(lines).toContain('  Slowest phase: fencing, 400 ms.');
     expect(lines.slice(lines.indexOf('Try next')).filter((line) => line.startsWith('  npx '))).toHaveLength(3);
   });
 
-  it('say what is wrong where something is', () => {
+  it('reports a failed check', () => {
     const lines = summaryLines({ ...figures, ok: false, fault: 'it was started twice' }, 80, paletteOf(false));
-    expect(lines).toContain('Not as it must be: it was started twice');
+    expect(lines).toContain('Check failed: it was started twice');
   });
 });
 
-describe('wrapping', () => {
-  it('keeps every word and no line too long', () => {
+describe('wrap', () => {
+  it('keeps every word and never exceeds the width', () => {
     const words = fc.array(fc.stringMatching(/^[a-z]{1,12}$/), { minLength: 1, maxLength: 40 });
     fc.assert(
       fc.property(words, fc.integer({ min: 12, max: 60 }), (list, width) => {

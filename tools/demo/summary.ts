@@ -2,13 +2,13 @@
 import { slowestPart } from '../lab/takeover.ts';
 import type { Outage } from '../lab/watch-session.ts';
 import type { Palette } from './palette.ts';
-import { type StoryFigures, seconds } from './story.ts';
+import { type DemoResults, seconds } from './story.ts';
 import { wrap } from './wrap.ts';
 
 const BAR_CELLS = 24;
 
 /** Returns the `--json` output line. Times are whole milliseconds. */
-export function figuresAsJson(figures: StoryFigures): string {
+export function figuresAsJson(figures: DemoResults): string {
   const { detectionMs, fencingMs, startMs } = figures.takeover;
   return JSON.stringify({
     failover: { detectionMs, fencingMs, startMs, ...figures.takeoverOutage },
@@ -18,7 +18,7 @@ export function figuresAsJson(figures: StoryFigures): string {
 }
 
 /** Returns the summary as text, with paragraphs wrapped to `width` characters. */
-export function summaryLines(figures: StoryFigures, width: number, palette: Palette): readonly string[] {
+export function summaryLines(figures: DemoResults, width: number, palette: Palette): readonly string[] {
   const { takeover, takeoverOutage, switchover } = figures;
   const total = takeover.detectionMs + takeover.fencingMs + takeover.startMs;
   const row = (name: string, ms: number, words: string) => {
@@ -28,34 +28,34 @@ export function summaryLines(figures: StoryFigures, width: number, palette: Pale
   const paragraph = (text: string) => wrap(text, width - 2).map((line) => `  ${line}`);
   const starts = takeover.starts.map(({ resource, durationMs }) => `${resource} ${Math.round(durationMs)} ms`);
   const slowest = slowestPart(takeover);
-  const held = takeover.delay === null ? [] : paragraph(`Held back: ${takeover.delay.reason}.`);
+  const held = takeover.delay === null ? [] : paragraph(`Fencing delay: ${takeover.delay.reason}.`);
   return [
-    palette.bold(`${takeover.from} lost its power; ${takeover.to} took over.`),
-    ...paragraph(awayFor(takeoverOutage)),
+    palette.bold(`Failover: ${takeover.from} lost power and ${takeover.to} took over.`),
+    ...paragraph(describeDowntime(takeoverOutage)),
     '',
-    row('detection', takeover.detectionMs, 'until it was known to be lost'),
-    row('fencing', takeover.fencingMs, 'until it was verified to be off'),
-    row('start', takeover.startMs, 'until the first page'),
+    row('detection', takeover.detectionMs, 'until the node was declared lost'),
+    row('fencing', takeover.fencingMs, 'until power-off was verified'),
+    row('start', takeover.startMs, 'until the first HTTP response'),
     '',
-    ...paragraph(`The slowest part: ${slowest.name}, ${slowest.ms} ms.`),
-    ...paragraph(`Starts: ${starts.join(', ')}.`),
+    ...paragraph(`Slowest phase: ${slowest.name}, ${slowest.ms} ms.`),
+    ...paragraph(`Resource start times: ${starts.join(', ')}.`),
     ...held,
     '',
-    palette.bold(`${figures.switchoverCommand} moved it by hand.`),
-    ...paragraph(awayFor(switchover)),
+    palette.bold(`Switchover: ${figures.switchoverCommand} moved the service.`),
+    ...paragraph(describeDowntime(switchover)),
     ...paragraph(figures.why),
-    ...(figures.fault === null ? [] : ['', palette.bad(`Not as it must be: ${figures.fault}`)]),
+    ...(figures.fault === null ? [] : ['', palette.bad(`Check failed: ${figures.fault}`)]),
     '',
     palette.bold('Try next'),
     ...NEXT.flatMap(({ command, words }) => [`  ${command}`, palette.faint(`      ${words}`)]),
   ];
 }
 
-const awayFor = ({ httpOutageMs, pingOutageMs }: Outage): string =>
-  `Without a page for ${seconds(httpOutageMs)}, without a ping for ${seconds(pingOutageMs)}.`;
+const describeDowntime = ({ httpOutageMs, pingOutageMs }: Outage): string =>
+  `Downtime seen by the client: ${seconds(httpOutageMs)} for HTTP, ${seconds(pingOutageMs)} for ping.`;
 
 const NEXT = [
-  { command: 'npx -y pnpm@12 lab up', words: 'the same nodes, to keep' },
-  { command: 'npx -y pnpm@12 lab exec nyx-primary -- nyxctl status --watch', words: 'the cluster on one screen' },
-  { command: 'npx -y pnpm@12 bench:failover --runs 10', words: 'the takeover, ten times' },
+  { command: 'npx -y pnpm@12 lab up', words: 'Start the same cluster and leave it running' },
+  { command: 'npx -y pnpm@12 lab exec nyx-primary -- nyxctl status --watch', words: 'Watch the cluster status' },
+  { command: 'npx -y pnpm@12 bench:failover --runs 10', words: 'Run the failover benchmark ten times' },
 ];

@@ -91,7 +91,7 @@ async function take(easel: Page, pages: readonly Page[], name: string, scene: Sc
 }
 
 /** Gives the console something to show: a node attribute, a token, an alert recipient and a past failover. */
-async function liveThrough(session: ClusterSession): Promise<void> {
+async function createHistory(session: ClusterSession): Promise<void> {
   await untilWhole(session);
   const active = await session.activeNode();
   await session.nyxctl(active, 'node', 'set', active, 'attributes.rack=left');
@@ -145,14 +145,14 @@ async function takeAll(session: ClusterSession, visitor: Visitor): Promise<void>
 // Without a Japanese font, the browser would silently draw empty boxes.
 const fontList = findProgram('fc-list');
 if (fontList === null || execFileSync(fontList, [':lang=ja']).length === 0)
-  throw new Error('there is no Japanese font: apt install fonts-ipafont-gothic');
+  throw new Error('No Japanese font is installed. Run: apt install fonts-ipafont-gothic');
 await buildConsole();
 mkdirSync(DIRECTORY, { recursive: true });
 await withOwnLab('pictures', async (directory) => {
   const session = await ClusterSession.begin(directory, { nodes: 2, fencingTakesSeconds: 0, owned: true });
   const visitor = await Visitor.begin(session);
   try {
-    await liveThrough(session);
+    await createHistory(session);
     await takeAll(session, visitor);
   } finally {
     await visitor.end();

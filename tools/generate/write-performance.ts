@@ -10,7 +10,7 @@ import { availableParallelism } from 'node:os';
 import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import type { JournalEntry } from '@nyx/crm/contract';
-import { drawFailover, type PageColours } from '../bench/failover-drawing.ts';
+import { type ColorScheme, drawFailover } from '../bench/failover-drawing.ts';
 import { measureInTurns } from '../bench/measure.ts';
 import { DEVICES, parseOptions } from '../bench/options.ts';
 import { reportLines, summaryOf } from '../bench/report.ts';
@@ -24,7 +24,7 @@ import { requirePackages } from '../lab/packages.ts';
 import { figuresSection } from './figures-section.ts';
 
 const PAGE = fileURLToPath(new URL('../../docs/reference/performance.md', import.meta.url));
-const graphOf = (page: PageColours): string => `failover-${page}.svg`;
+const graphOf = (page: ColorScheme): string => `failover-${page}.svg`;
 const SETTLE_DEADLINE_MS = 30_000;
 /** Time for the manager to warm up (JIT-compile) its failover code. */
 const WARM_MS = 15_000;
@@ -42,8 +42,8 @@ const asText = (lines: readonly string[]): readonly string[] => ['```text', ...l
 
 /** Formats the events of the failover, each with its time since the power failure. */
 function transcript(entries: readonly JournalEntry[], cutAtMs: number): readonly string[] {
-  const story = entries.filter(({ kind, data }) => kind !== 'link-down' && !(data.operation === 'monitor'));
-  return story.flatMap(({ seq, at, message, cause }) => {
+  const shown = entries.filter(({ kind, data }) => kind !== 'link-down' && !(data.operation === 'monitor'));
+  return shown.flatMap(({ seq, at, message, cause }) => {
     const seconds = ((Date.parse(at) - cutAtMs) / 1000).toFixed(3);
     const head = `${`+${seconds}`.padStart(8)} s  ${String(seq).padStart(3)}  `;
     const sentence = cause === null ? message : `${message}  ← ${cause}`;
@@ -80,7 +80,7 @@ async function writeGraph(
 
 async function measureFigures(words: readonly string[]): Promise<void> {
   const options = parseOptions(words);
-  if (options === 'help') throw new Error('the options are those of pnpm bench:failover');
+  if (options === 'help') throw new Error('For the options, see pnpm bench:failover --help');
   await requirePackages({ ask: false, peers: true });
   const say = (line: string): void => void process.stderr.write(`${line}\n`);
   const figures = await withOwnLab('performance', (directory) => measureInTurns(directory, options, say));
@@ -101,7 +101,7 @@ async function observe(directory: LabDirectory): Promise<void> {
 
   const active = await session.activeNode();
   const { outage } = await session.measureTakeover(active);
-  await session.untilStatus('everything settled', SETTLE_DEADLINE_MS, ({ settled }) => settled);
+  await session.untilStatus('the cluster to be idle', SETTLE_DEADLINE_MS, ({ settled }) => settled);
   const entries = await session.eventsAfter(status.lastEvent);
   const journal = transcript(entries, (await session.lab.machine(active)).offAtMs ?? 0);
   const result = `The client got no HTTP response for ${outage.httpOutageMs} ms and no ping reply for ${outage.pingOutageMs} ms.`;

@@ -2,15 +2,15 @@
 
 const WORDS = {
   down: / (is|are|may be) down\./,
-  back: / (is|are) back\b|did all the time/,
-  'redundancy lost': /^No other node could take /,
-  'redundancy back': /^Another node could take over again/,
+  back: / (is|are) running again\b|There was no outage\./,
+  'redundancy lost': /^No failover is possible for /,
+  'redundancy back': /^Failover is possible again/,
 } as const;
 
 /**
  * Returns the kind of each alert, in order. Skips other messages, such as those that a resource posts when it starts.
  */
-export function newsIn(bodies: readonly string[]): readonly string[] {
+export function alertKindsIn(bodies: readonly string[]): readonly string[] {
   return bodies.flatMap((body) => {
     const { attachments } = JSON.parse(body) as { attachments?: readonly { text: string }[] };
     return Object.entries(WORDS).find(([, words]) => words.test(attachments?.[0]?.text ?? ''))?.[0] ?? [];
@@ -22,10 +22,10 @@ export function newsIn(bodies: readonly string[]): readonly string[] {
  * alerts are optional, because they are sent only if the condition lasts, which depends on the machine's speed.
  * `outage` says whether an unplanned outage is expected; `null` accepts both.
  */
-export function isToldOnce(bodies: readonly string[], outage: boolean | null): boolean {
-  const { service = [], redundancy = [] } = Object.groupBy(newsIn(bodies), (news) =>
-    news.startsWith('redundancy') ? 'redundancy' : 'service',
+export function isAlertedOnce(bodies: readonly string[], outage: boolean | null): boolean {
+  const { service = [], redundancy = [] } = Object.groupBy(alertKindsIn(bodies), (alert) =>
+    alert.startsWith('redundancy') ? 'redundancy' : 'service',
   );
-  const stories = [...(outage === true ? [] : ['']), ...(outage === false ? [] : ['back', 'down,back'])];
-  return stories.includes(service.join()) && ['', 'redundancy lost,redundancy back'].includes(redundancy.join());
+  const expected = [...(outage === true ? [] : ['']), ...(outage === false ? [] : ['back', 'down,back'])];
+  return expected.includes(service.join()) && ['', 'redundancy lost,redundancy back'].includes(redundancy.join());
 }

@@ -14,7 +14,7 @@ import { machinesOf } from './topology.ts';
 import { type Outage, WatchSession } from './watch-session.ts';
 
 /** The timeouts are generous so that a busy machine does not cause failures. */
-const FOUNDING_DEADLINE_MS = 180_000;
+const BOOTSTRAP_DEADLINE_MS = 180_000;
 const TAKEOVER_DEADLINE_MS = 60_000;
 const REJOIN_DEADLINE_MS = 180_000;
 const STEADY_MS = 1_000;
@@ -90,12 +90,12 @@ export class ClusterSession {
         last = await this.status();
         return last !== null && holds(last) ? last : null;
       },
-      () => (last === null ? 'no node answers' : describeStatus(last)),
+      () => (last === null ? 'no node responds' : describeStatus(last)),
     );
   }
 
   /** Resolves once every node is online, the service is running and the client gets steady responses. */
-  async untilServing(deadlineMs = FOUNDING_DEADLINE_MS): Promise<StatusView> {
+  async untilServing(deadlineMs = BOOTSTRAP_DEADLINE_MS): Promise<StatusView> {
     const status = await this.untilStatus('all nodes online and the service running', deadlineMs, isServing);
     await this.watch.untilSteady(STEADY_MS, deadlineMs);
     return status;
@@ -104,7 +104,7 @@ export class ClusterSession {
   /** Returns the node that runs the service. */
   async activeNode(): Promise<string> {
     const node = nodeOf(await this.status(), PAGE_RESOURCE);
-    if (node === null) throw new NyxError('NYX_LAB_DEADLINE', `${PAGE_RESOURCE} runs nowhere`);
+    if (node === null) throw new NyxError('NYX_LAB_DEADLINE', `${PAGE_RESOURCE} is not running on any node`);
     return node;
   }
 
@@ -129,13 +129,13 @@ export class ClusterSession {
   async measureTakeover(node: string): Promise<MeasuredTakeover> {
     const before = (await this.status())?.lastEvent ?? 0;
     const { atMs } = await this.lab.kill(node);
-    const page = await waitFor('a page from another node', TAKEOVER_DEADLINE_MS, () => {
+    const page = await waitFor('an HTTP response from another node', TAKEOVER_DEADLINE_MS, () => {
       const other = this.nodes.find((each) => each !== node && this.watch.firstPage(each, atMs));
       return other === undefined ? null : this.watch.firstPage(other, atMs);
     });
     await this.watch.untilSteady(STEADY_MS, TAKEOVER_DEADLINE_MS);
     const outage = this.watch.outage(atMs, Date.now());
-    const takeover = await waitFor('the journal of the takeover', JOURNAL_DEADLINE_MS, async () =>
+    const takeover = await waitFor('the failover in the event log', JOURNAL_DEADLINE_MS, async () =>
       readTakeover(await this.eventsAfter(before), node, atMs, page),
     );
     return { takeover, outage };
@@ -170,5 +170,5 @@ function describeStatus(status: StatusView): string {
   const resources = status.resources.map(({ id, state, node }) => `${id} ${state}${node ? ` on ${node}` : ''}`);
   const warnings = status.warnings.map(({ message }) => message);
   const settled = status.settled ? 'settled' : 'not settled';
-  return `${status.seenBy} says (${status.manager.state}, ${settled}): ${[...nodes, ...resources, ...warnings].join(', ')}`;
+  return `status from ${status.seenBy} (${status.manager.state}, ${settled}): ${[...nodes, ...resources, ...warnings].join(', ')}`;
 }

@@ -8,7 +8,7 @@ import { findProgram } from './packages.ts';
 /** Chromium flags that stop the browser from contacting outside servers. */
 const QUIET = ['--disable-background-networking', '--disable-component-update', '--disable-sync', '--disable-quic'];
 /** How long to wait for a page element. Long enough for a busy machine. */
-const PATIENCE_MS = DEADLINE_MS;
+const PAGE_TIMEOUT_MS = DEADLINE_MS;
 const PASSWORD = 'a long enough password';
 
 /** Navigates to a console route, such as `#/incidents`, without reloading the page. */
@@ -30,7 +30,8 @@ export class Visitor {
 
   static async begin(session: ClusterSession): Promise<Visitor> {
     const executablePath = findProgram('chromium');
-    if (executablePath === null) throw new Error('chromium is not installed: pnpm lab packages --install --software');
+    if (executablePath === null)
+      throw new Error('Chromium is not installed. Run: pnpm lab packages --install --software');
     return new Visitor(session, await chromium.launch({ executablePath, args: QUIET }));
   }
 
@@ -45,7 +46,7 @@ export class Visitor {
   async browse(options: BrowserContextOptions = {}): Promise<BrowserContext> {
     const viewport = { width: 1280, height: 900 };
     const context = await this.#browser.newContext({ ignoreHTTPSErrors: true, viewport, ...options });
-    context.setDefaultTimeout(PATIENCE_MS);
+    context.setDefaultTimeout(PAGE_TIMEOUT_MS);
     return context;
   }
 

@@ -94,7 +94,7 @@ export interface LabOutcome {
   readonly atMs: number;
 }
 
-export interface LabRefusal {
+export interface LabErrorReply {
   readonly code: NyxErrorCode;
   readonly message: string;
   readonly remedy: string;

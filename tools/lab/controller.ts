@@ -11,11 +11,11 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import { connect, createServer as createSocketServer, type Socket } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
 import { NyxError } from '@nyx/foundation';
-import type { LabOutcome, LabRefusal, LabRequest, LabSpecification, LabStatus } from './contract.ts';
+import type { LabErrorReply, LabOutcome, LabRequest, LabSpecification, LabStatus } from './contract.ts';
 import { type Fault, faultsBetween, withFaults } from './faults.ts';
 import { LabDirectory } from './lab-directory.ts';
 import { RunningMachine } from './running-machine.ts';
-import { cutFor, makeBridges, portsUp, putFaultsInForce } from './switchboard.ts';
+import { applyFaults, cutFor, makeBridges, portsUp } from './switchboard.ts';
 import { machinesOf } from './topology.ts';
 
 class Controller {
@@ -64,11 +64,11 @@ class Controller {
     const found = this.#machines.find(({ machine }) => machine.name === name);
     if (found) return found;
     const names = this.#machines.map(({ machine }) => machine.name).join(', ');
-    throw new NyxError('NYX_LAB_UNKNOWN_NODE', `the lab has no machine ${name}; it has ${names}`);
+    throw new NyxError('NYX_LAB_UNKNOWN_NODE', `unknown machine ${name}; this lab has ${names}`);
   }
 
   async #changeFaults(faults: readonly Fault[]): Promise<void> {
-    await putFaultsInForce(
+    await applyFaults(
       faults,
       this.#machines.map(({ machine }) => machine),
     );
@@ -105,15 +105,15 @@ class Controller {
         return outcome(`booted ${this.#machines.length} machines`);
       case 'kill': {
         const machine = this.#find(request.node);
-        return { done: `cut the power of ${request.node}`, atMs: await machine.cutPower() };
+        return { done: `powered off ${request.node}`, atMs: await machine.cutPower() };
       }
       case 'start':
         await this.#find(request.node).switchOn();
         return outcome(`started ${request.node}`);
       case 'stop':
-        if (!(await this.#find(request.node).stopInOrder(request.timeoutMs))) {
+        if (!(await this.#find(request.node).shutDownGracefully(request.timeoutMs))) {
           const seconds = request.timeoutMs / 1000;
-          throw new NyxError('NYX_LAB_STOP_TIMED_OUT', `${request.node} has not stopped within ${seconds} s`);
+          throw new NyxError('NYX_LAB_STOP_TIMED_OUT', `${request.node} did not shut down within ${seconds} s`);
         }
         return outcome(`stopped ${request.node}`);
       case 'pause':
@@ -133,14 +133,14 @@ class Controller {
         return outcome(`cut ${request.node} for ${request.durationMs} ms`);
       case 'heal':
         await this.#changeFaults([]);
-        return outcome('healed the network');
+        return outcome('removed all network faults');
       case 'fencing':
         this.#fencingWorks = request.works;
-        return outcome(request.works ? 'power control works again' : 'power control fails from now on');
+        return outcome(request.works ? 'fencing works again' : 'fencing will fail from now on');
       case 'power-answers':
         this.#powerAnswersAfterMs = request.afterMs;
         this.#powerSaysOn = request.saysOn === true;
-        return outcome(`power control takes ${request.afterMs} ms for an answer`);
+        return outcome(`the power controller now responds after ${request.afterMs} ms`);
     }
   }
 
@@ -152,13 +152,14 @@ class Controller {
       await earliest;
       response.writeHead(status, { 'content-type': 'text/plain' }).end(`${text}\n`);
     };
-    if (!this.#fencingWorks) return say(503, 'the power controller does not answer (pnpm lab mend-fencing)');
+    if (!this.#fencingWorks)
+      return say(503, 'the power controller is disabled (enable it with: pnpm lab mend-fencing)');
     if (name === undefined) {
       const nodes = this.#machines.filter(({ machine }) => machine.kind === 'node');
       return say(200, nodes.map(({ machine }) => `${machine.name},${machine.id}`).join('\n'));
     }
     const machine = this.#machines.find((each) => each.machine.name === name && each.machine.kind === 'node');
-    if (!machine) return say(404, `there is no plug ${name}`);
+    if (!machine) return say(404, `unknown plug ${name}`);
     if (request.method === 'GET') {
       const isOff = (await machine.isCut()) || machine.isSeenOff(await portsUp());
       return say(200, isOff && !this.#powerSaysOn ? 'OFF' : 'ON');
@@ -167,10 +168,10 @@ class Controller {
       if (machine.power === 'off') await machine.switchOn();
       return say(200, `${name} is on`);
     }
-    if (action !== 'off' && action !== 'reboot') return say(404, `there is no action ${action}`);
+    if (action !== 'off' && action !== 'reboot') return say(404, `unknown action ${action}`);
     await machine.cutPower();
-    if (!machine.isSeenOff(await portsUp())) return say(500, `${name} is not seen to be off`);
-    await say(200, `${name} is off: its ports are down and none of its processes is left`);
+    if (!machine.isSeenOff(await portsUp())) return say(500, `could not verify that ${name} is off`);
+    await say(200, `${name} is off: its ports are down and all its processes have exited`);
     if (action === 'reboot') await machine.switchOn();
   }
 
@@ -192,14 +193,18 @@ function describe(request: Extract<LabRequest, { command: 'fault' }>): string {
   const { node, peer, networks, percent, oneWay } = request;
   const where = networks.join(' and ');
   const whose = oneWay
-    ? `what ${node} sends to ${peer ?? 'anyone'}`
-    : `everything between ${node} and ${peer ?? 'anyone'}`;
-  return percent >= 100 ? `cut ${whose} on ${where}` : `${percent} % of ${whose} on ${where} is lost`;
+    ? `traffic from ${node} to ${peer ?? 'all machines'}`
+    : `traffic between ${node} and ${peer ?? 'all machines'}`;
+  return percent >= 100 ? `dropping all ${whose} on ${where}` : `dropping ${percent} % of ${whose} on ${where}`;
 }
 
-function refusalOf(error: unknown): LabRefusal {
+function refusalOf(error: unknown): LabErrorReply {
   if (error instanceof NyxError) return { code: error.code, message: error.message, remedy: error.remedy };
-  return { code: 'NYX_LAB_COMMAND_FAILED', message: String(error), remedy: 'Read the log of the controller.' };
+  return {
+    code: 'NYX_LAB_COMMAND_FAILED',
+    message: String(error),
+    remedy: 'See logs/controller.log in the lab directory.',
+  };
 }
 
 const directory = new LabDirectory(process.argv[2] ?? '');

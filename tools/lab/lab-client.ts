@@ -11,7 +11,7 @@ import { type AddressInfo, connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { type ApiClient, createApiClient } from '@nyx/api/client';
 import { NyxError } from '@nyx/foundation';
-import type { LabOutcome, LabRefusal, LabRequest, LabSpecification, LabStatus, MachineStatus } from './contract.ts';
+import type { LabErrorReply, LabOutcome, LabRequest, LabSpecification, LabStatus, MachineStatus } from './contract.ts';
 import { removeControlGroup } from './control-groups.ts';
 import { waitFor } from './deadline.ts';
 import type { LabDirectory, LabRecord } from './lab-directory.ts';
@@ -55,14 +55,14 @@ export class Lab {
   /** Returns a machine's status. Rejects if the lab has no machine with that name. */
   async machine(name: string): Promise<MachineStatus> {
     const found = (await this.status()).machines.find((machine) => machine.name === name);
-    if (!found) throw new NyxError('NYX_LAB_UNKNOWN_NODE', `the lab has no machine ${name}`);
+    if (!found) throw new NyxError('NYX_LAB_UNKNOWN_NODE', `unknown machine ${name}`);
     return found;
   }
 
   /** Starts a command as root in a machine, with that machine's PATH. Rejects if the machine is off. */
   async spawnIn(machine: string, command: readonly string[], options: SpawnOptions = {}): Promise<ChildProcess> {
     const { pid } = await this.machine(machine);
-    if (pid === null) throw new NyxError('NYX_LAB_NODE_OFF', `${machine} is switched off`);
+    if (pid === null) throw new NyxError('NYX_LAB_NODE_OFF', `${machine} is powered off`);
     const inside = childrenOf(this.#requireRecord().keeper.pid)[0];
     if (!inside) throw this.#notUp();
     const specification = JSON.parse(readFileSync(this.directory.specificationFile, 'utf8')) as LabSpecification;
@@ -164,7 +164,7 @@ export class Lab {
   }
 
   #notUp(): NyxError {
-    return new NyxError('NYX_LAB_NOT_UP', `no lab is up in ${this.directory.path}`);
+    return new NyxError('NYX_LAB_NOT_UP', `no lab is running in ${this.directory.path}`);
   }
 
   #requireRecord(): LabRecord {
@@ -196,7 +196,7 @@ export class Lab {
     });
     const answer: unknown = JSON.parse(body);
     if (status === 200) return answer;
-    const { code, message, remedy } = answer as LabRefusal;
+    const { code, message, remedy } = answer as LabErrorReply;
     throw new NyxError(code, message, { remedy });
   }
 
@@ -217,12 +217,12 @@ export async function endLab(record: LabRecord): Promise<void> {
   if (isRunning(record.keeper)) {
     // Killing PID 1 of the lab's namespace makes the kernel kill all other processes in the lab.
     for (const first of childrenOf(record.keeper.pid)) signalProcess(first, 'SIGKILL');
-    await waitFor('the end of the lab', DOWN_DEADLINE_MS, () => !isRunning(record.keeper)).catch(() =>
+    await waitFor('the lab to shut down', DOWN_DEADLINE_MS, () => !isRunning(record.keeper)).catch(() =>
       signalProcess(record.keeper, 'SIGKILL'),
     );
   }
   const { controlGroup } = record;
   if (controlGroup !== null) {
-    await waitFor('the removal of the control groups', DOWN_DEADLINE_MS, () => removeControlGroup(controlGroup));
+    await waitFor('the control groups to be removed', DOWN_DEADLINE_MS, () => removeControlGroup(controlGroup));
   }
 }

@@ -25,14 +25,14 @@ export async function clearPredecessor(directory: LabDirectory): Promise<void> {
   const record = directory.readRecord();
   if (record?.owner) {
     if (signalProcess(record.owner, 'SIGTERM')) {
-      process.stderr.write('An earlier run is still there; it is asked to end.\n');
+      process.stderr.write('Stopping an earlier run that is still active.\n');
     }
     const { owner } = record;
-    await waitFor('the end of an earlier run', PREDECESSOR_DEADLINE_MS, () => !isRunning(owner) && !lab.isUp()).catch(
+    await waitFor('the earlier run to exit', PREDECESSOR_DEADLINE_MS, () => !isRunning(owner) && !lab.isUp()).catch(
       () => signalProcess(owner, 'SIGKILL'),
     );
   } else if (lab.isUp()) {
-    throw new NyxError('NYX_LAB_ALREADY_UP', `a lab is up already in ${directory.path}`);
+    throw new NyxError('NYX_LAB_ALREADY_UP', `a lab is already running in ${directory.path}`);
   }
   await lab.down();
 }
@@ -41,7 +41,7 @@ export async function clearPredecessor(directory: LabDirectory): Promise<void> {
  * Installs signal handlers that shut down the lab in `directory` before this process exits. Returns a function for a
  * normal shutdown. In both cases `first` runs before the shutdown.
  */
-export function leaveNothing(directory: LabDirectory, first: () => void): () => Promise<void> {
+export function cleanUpOnExit(directory: LabDirectory, first: () => void): () => Promise<void> {
   let leaving: Promise<void> | null = null;
   const leave = (): Promise<void> => {
     leaving ??= (async () => {
@@ -71,7 +71,7 @@ export async function withOwnLab<Result>(
   endWithParents();
   const parent = mkdtempSync(join(tmpdir(), `nyx-${purpose}-`));
   const directory = new LabDirectory(join(parent, 'lab'));
-  const leave = leaveNothing(directory, () => {});
+  const leave = cleanUpOnExit(directory, () => {});
   process.on('exit', () => rmSync(parent, { recursive: true, force: true }));
   try {
     return await act(directory);

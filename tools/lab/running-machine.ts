@@ -67,7 +67,7 @@ export class RunningMachine {
   /** Boots the machine and resolves once its init is running. Rejects if the machine is already on. */
   switchOn(): Promise<void> {
     return this.#inTurn(async () => {
-      if (this.#boot) throw new NyxError('NYX_LAB_NODE_ON', `${this.machine.name} is on already`);
+      if (this.#boot) throw new NyxError('NYX_LAB_NODE_ON', `${this.machine.name} is already powered on`);
       await this.#bootAfresh();
     });
   }
@@ -99,7 +99,7 @@ export class RunningMachine {
   /**
    * Asks the machine's init to shut down gracefully. Returns false if the machine is still running after `timeoutMs`.
    */
-  async stopInOrder(timeoutMs: number): Promise<boolean> {
+  async shutDownGracefully(timeoutMs: number): Promise<boolean> {
     const boot = this.#requireOn();
     process.kill(boot.pid, 'SIGTERM');
     const deadline = new Promise<'late'>((resolve) => setTimeout(resolve, timeoutMs, 'late').unref());
@@ -166,7 +166,7 @@ export class RunningMachine {
   }
 
   #requireOn(): Boot {
-    if (!this.#boot) throw new NyxError('NYX_LAB_NODE_OFF', `${this.machine.name} is switched off`);
+    if (!this.#boot) throw new NyxError('NYX_LAB_NODE_OFF', `${this.machine.name} is powered off`);
     return this.#boot;
   }
 
@@ -223,9 +223,9 @@ export class RunningMachine {
       else output(`${line}\n`);
     });
     const tooLate = new Promise<never>((_resolve, reject) => {
-      setTimeout(() => reject(this.#bootFailed('it was not ready in time')), BOOT_DEADLINE_MS).unref();
+      setTimeout(() => reject(this.#bootFailed('the boot timed out')), BOOT_DEADLINE_MS).unref();
     });
-    const died = ended.then(() => Promise.reject(this.#bootFailed('its boot ended early')));
+    const died = ended.then(() => Promise.reject(this.#bootFailed('the boot script exited early')));
     const within = <Result>(step: Promise<Result>) => Promise.race([step, died, tooLate]);
     tooLate.catch(() => {});
     died.catch(() => {});
@@ -233,7 +233,7 @@ export class RunningMachine {
     await within(hasAsked);
     const first = childrenOf(parent)[0];
     const namespace = first ? pidNamespaceOf(first.pid) : null;
-    if (!first || namespace === null) throw this.#bootFailed('its first process is gone');
+    if (!first || namespace === null) throw this.#bootFailed('its init process has exited');
     await within(plugIn(this.machine, first.pid));
     const addresses = this.machine.interfaces.map(
       ({ name, address, prefixLength }) => `${name} ${address} ${prefixLength}\n`,
@@ -249,8 +249,8 @@ export class RunningMachine {
   }
 
   #bootFailed(why: string): NyxError {
-    return new NyxError('NYX_LAB_BOOT_FAILED', `${this.machine.name} did not boot: ${why}`, {
-      remedy: `Read what it printed in ${this.#directory.logOf(this.machine.name)}`,
+    return new NyxError('NYX_LAB_BOOT_FAILED', `${this.machine.name} failed to boot: ${why}`, {
+      remedy: `See the boot log: ${this.#directory.logOf(this.machine.name)}`,
     });
   }
 

@@ -57,7 +57,7 @@ export async function portsUp(): Promise<ReadonlySet<string>> {
   return new Set(links.map((link: { ifname?: unknown }) => String(link.ifname)));
 }
 
-export async function putFaultsInForce(faults: readonly Fault[], machines: readonly Machine[]): Promise<void> {
+export async function applyFaults(faults: readonly Fault[], machines: readonly Machine[]): Promise<void> {
   await requireCommand('nft', ['-f', '-'], ruleSetOf(faults, machines));
 }
 

@@ -61,12 +61,12 @@ const idleMs = (): number => cpus().reduce((sum, { times }) => sum + times.idle,
 async function standStill({ lab }: ClusterSession, node: string): Promise<number> {
   const script = `from=$EPOCHREALTIME; kill -STOP -1; sleep ${STANDSTILL_S}; kill -CONT -1; echo "$from $EPOCHREALTIME"`;
   const { status, stdout, stderr } = await lab.exec(node, ['chrt', '--fifo', '10', 'bash', '-c', script]);
-  if (status !== 0) throw new Error(`${node} was not stopped: ${stderr}`);
+  if (status !== 0) throw new Error(`could not freeze ${node}: ${stderr}`);
   const [from = 0, to = 0] = stdout.split(' ').map(Number);
   return Math.round(1000 * (to - from));
 }
 
-async function isolatedNodes({ lab }: ClusterSession): Promise<readonly string[]> {
+async function fencedNodes({ lab }: ClusterSession): Promise<readonly string[]> {
   const { machines } = await lab.status();
   return machines.filter(({ power, boots }) => power === 'off' || boots > 1).map(({ name }) => name);
 }
@@ -93,7 +93,7 @@ async function soak(directory: LabDirectory) {
       entries.push(entry);
       process.stderr.write(`${entry.at}  ${entry.kind}: ${entry.message}\n`);
     }
-    isolated = await isolatedNodes(session);
+    isolated = await fencedNodes(session);
   }
   // Check that the nodes still respond, because a hung cluster would also report no events.
   const answering = (await session.statuses()).length;

@@ -16,7 +16,7 @@ export interface Fault {
   /** The duration of the fault. */
   readonly forMs: number;
   readonly strike: () => void;
-  readonly mend: () => void;
+  readonly revert: () => void;
 }
 
 /** Returns the next random fault. */
@@ -29,10 +29,10 @@ export function drawFault(random: SeededNumbers, bed: SoakBed, nodes: readonly S
   switch (random.below(7)) {
     case 0:
       return {
-        words: `${name} is cut off for ${forMs} ms`,
+        words: `${name} loses all links for ${forMs} ms`,
         forMs,
         strike: () => bed.setPorts(index, 'down'),
-        mend: () => bed.setPorts(index, 'up'),
+        revert: () => bed.setPorts(index, 'up'),
       };
     case 1: {
       const link = random.below(2);
@@ -40,7 +40,7 @@ export function drawFault(random: SeededNumbers, bed: SoakBed, nodes: readonly S
         words: `${name} loses link ${link} for ${forMs} ms`,
         forMs,
         strike: () => bed.setPorts(index, 'down', link),
-        mend: () => bed.setPorts(index, 'up', link),
+        revert: () => bed.setPorts(index, 'up', link),
       };
     }
     case 2:
@@ -56,7 +56,7 @@ export function drawFault(random: SeededNumbers, bed: SoakBed, nodes: readonly S
         strike: () => {
           for (const to of all) for (const from of all) if (from !== to) bed.lose(from, to, percent);
         },
-        mend: () => {
+        revert: () => {
           for (const to of all) bed.loseNothing(to);
         },
       };
@@ -64,27 +64,27 @@ export function drawFault(random: SeededNumbers, bed: SoakBed, nodes: readonly S
     case 5: {
       const pauseMs = random.between(20, 1500);
       return {
-        words: `${name} stands still for ${pauseMs} ms`,
+        words: `${name} is frozen for ${pauseMs} ms`,
         forMs: pauseMs,
         strike: () => node.signal('SIGSTOP'),
-        mend: () => node.signal('SIGCONT'),
+        revert: () => node.signal('SIGCONT'),
       };
     }
     default:
       return {
-        words: `${name} is killed for ${forMs} ms`,
+        words: `${name} is killed and restarted after ${forMs} ms`,
         forMs,
         strike: () => node.signal('SIGKILL'),
-        mend: () => node.start(),
+        revert: () => node.start(),
       };
   }
 }
 
 function losing(bed: SoakBed, from: number, to: number, percent: number, forMs: number): Fault {
   return {
-    words: `${percent} % from node ${from + 1} to node ${to + 1} are lost for ${forMs} ms`,
+    words: `${percent} % of packets from node ${from + 1} to node ${to + 1} are lost for ${forMs} ms`,
     forMs,
     strike: () => bed.lose(from, to, percent),
-    mend: () => bed.loseNothing(to),
+    revert: () => bed.loseNothing(to),
   };
 }

@@ -74,7 +74,7 @@ class RingProcess implements SoakNode {
       this.unexpectedEnds += 1;
       const name = `node ${this.#arguments.index + 1}`;
       console.error(
-        `${(performance.now() / 1000).toFixed(1)} s: ${name} ended by itself, with ${signal ?? `status ${code}`}`,
+        `${(performance.now() / 1000).toFixed(1)} s: ${name} exited unexpectedly with ${signal ?? `status ${code}`}`,
       );
     });
   }
@@ -127,7 +127,7 @@ async function strikeFaults(untilMs: number): Promise<number> {
     console.error(`${(performance.now() / 1000).toFixed(1)} s: ${fault.words}`);
     fault.strike();
     await delay(fault.forMs);
-    fault.mend();
+    fault.revert();
   }
   return faults;
 }
