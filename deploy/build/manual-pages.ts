@@ -62,7 +62,11 @@ async function manualOfCommand(): Promise<string[]> {
     '.SH GLOBAL OPTIONS',
     ...optionLines(GLOBAL_OPTIONS),
     '.SH EXIT STATUS',
-    ...Object.entries(EXIT).flatMap(([meaning, code]) => ['.TP', bold(String(code)), plain(meaning)]),
+    ...Object.entries(EXIT).flatMap(([meaning, code]) => [
+      '.TP',
+      bold(String(code)),
+      plain(meaning.replace('timedOut', 'timed out')),
+    ]),
     '.SH SEE ALSO',
     '.BR nyxd (8)',
   ];
@@ -85,7 +89,7 @@ const manualOfDaemon = (): string[] => {
 };
 
 const [directory] = process.argv.slice(2);
-if (directory === undefined) throw new Error('it needs the directory where the pages belong');
+if (directory === undefined) throw new Error('missing argument: the output directory for the man pages');
 mkdirSync(directory, { recursive: true });
 writeFileSync(join(directory, 'nyxctl.8'), `${(await manualOfCommand()).join('\n')}\n`);
 writeFileSync(join(directory, 'nyxd.8'), `${manualOfDaemon().join('\n')}\n`);

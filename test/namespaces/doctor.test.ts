@@ -50,8 +50,8 @@ const IN_THE_LAB: readonly (readonly Problem[])[] = [
 
 const WITH_SYSTEMD: readonly Problem[] = [
   { kind: 'nyx-not-enabled', cause: 'systemctl disable nyxd.service' },
-  { kind: 'rival-enabled', cause: 'systemctl enable pcsd.service' },
-  { kind: 'rival-runs', cause: 'systemctl start keepalived.service' },
+  { kind: 'other-manager-enabled', cause: 'systemctl enable pcsd.service' },
+  { kind: 'other-manager-runs', cause: 'systemctl start keepalived.service' },
   { kind: 'NYX_CONFIG_STARTED_AT_BOOT', cause: 'systemctl enable squid.service' },
   { kind: 'NYX_CONFIG_PROGRAM_MISSING', cause: 'true' },
 ].map((problem) => ({ ...problem, node: PRIMARY }));

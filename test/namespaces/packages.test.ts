@@ -19,7 +19,7 @@ describe.skipIf(!canMakeNodes || !isRootOnDebian)('installing the system package
     expect(stderr).toBe('');
     expect(status).toBe(0);
     expect(stdout.trim().split('\n')).toEqual([
-      'named: 3 NYX_LAB_MISSING_PACKAGES: this machine lacks the packages nftables, nginx, iputils-ping, iputils-arping',
+      'named: 3 NYX_LAB_MISSING_PACKAGES: required packages are not installed: nftables, nginx, iputils-ping, iputils-arping',
       'installed: 0',
       'nothing enabled',
       'no policy left',

@@ -18,7 +18,7 @@ const SERVICE = ['res_filesystem', 'res_ip', 'res_nginx', 'res_mattermost'];
 
 const primary = (change: Partial<UnconfirmedNode> = {}): UnconfirmedNode => ({
   name: 'nyx-primary',
-  how: 'nyx-primary stopped answering; it may be dead, partitioned or frozen',
+  how: 'nyx-primary stopped responding; it may be down, unreachable or hung',
   at: '2026-01-01T12:00:00.000Z',
   addresses: ['12.0.1.1', '10.77.1.1', '192.168.2.235'],
   answers: null,

@@ -59,7 +59,7 @@ export const ringStatus = (): Awaited<ReturnType<RingOperations['status']>> => (
     datagramsReceived: 3900,
     sendErrors: { EHOSTUNREACH: 3 },
     clients: [{ client: 1, groups: ['nyx.manager'], multicasts: 12, unreadBytes: 0, throttled: false }],
-    clientsGone: { farewell: 3 },
+    clientsGone: { clean: 3 },
     refusals: { NYX_RING_REQUEST_INVALID: 1 },
   },
   supervised: [

@@ -116,7 +116,7 @@ export const lostUnfencedStatus = (): StatusView =>
       expectedVotes: 2,
       twoNode: true,
       waitingFor: [],
-      reason: '1 of 2 votes, enough by two-node after both were seen.',
+      reason: '1 of 2 expected votes is present, and two-node needs only 1.',
     },
     settled: true,
     fencing: {
@@ -128,7 +128,7 @@ export const lostUnfencedStatus = (): StatusView =>
           target: 'nyx-secondary',
           attempt: 0,
           state: 'no-device',
-          reason: 'it stopped answering while it held nyx-service',
+          reason: 'nyx-secondary stopped responding and may still be running resources',
           lastError: null,
         },
       ],
@@ -141,7 +141,7 @@ export const lostUnfencedStatus = (): StatusView =>
           link(0, { state: 'down', sinceMs: 42_000, roundTripUs: null, flaps: 1 }),
           link(1, { state: 'down', sinceMs: 42_000, roundTripUs: null, flaps: 1 }),
         ],
-        pending: 'Its fencing: no fence device has it as a target.',
+        pending: 'failover is blocked: no fence device is configured for nyx-secondary',
       }),
     ],
     resources: service({
@@ -154,7 +154,7 @@ export const lostUnfencedStatus = (): StatusView =>
     warnings: [
       {
         code: 'NYX_CLUSTER_NO_FENCE_DEVICE',
-        message: 'nyx-secondary is lost and no fence device has it as a target: nothing of it is taken over.',
+        message: 'Failover is blocked: nyx-secondary is lost and has no fence device.',
         remedy: 'Make sure that it is off, then: nyxctl fence nyx-secondary --confirm=nyx-secondary',
       },
     ],
@@ -245,7 +245,7 @@ export const divergedStatus = (): StatusView =>
       {
         code: 'NYX_CLUSTER_DIVERGED',
         message:
-          'nyx-secondary had changed the configuration apart from the others (version 5 there, version 5 here); that is kept on nyx-secondary',
+          'nyx-secondary changed the configuration while it was partitioned (version 5 there, version 5 here); its copy is saved on nyx-secondary',
         remedy: 'Compare, then on nyx-secondary: nyxctl config apply /var/lib/nyx/diverged/5-81b03d0c2f11.yaml',
       },
     ],
@@ -263,7 +263,7 @@ export const failoverStatus = (): StatusView =>
       expectedVotes: 2,
       twoNode: true,
       waitingFor: [],
-      reason: '1 of 2 votes, enough by two-node after both were seen.',
+      reason: '1 of 2 expected votes is present, and two-node needs only 1.',
     },
     fencing: {
       enabled: true,
@@ -283,7 +283,7 @@ export const failoverStatus = (): StatusView =>
           target: 'nyx-primary',
           attempt: 2,
           state: 'retrying',
-          reason: 'it stopped answering on every link',
+          reason: 'nyx-primary stopped responding and may still be running resources',
           lastError: 'fence_ipmilan: connection to 10.0.9.1 timed out',
         },
       ],
@@ -296,7 +296,7 @@ export const failoverStatus = (): StatusView =>
           link(0, { peer: 'nyx-primary', state: 'down', sinceMs: 3100, roundTripUs: null, flaps: 1 }),
           link(1, { peer: 'nyx-primary', state: 'down', sinceMs: 3100, roundTripUs: null, flaps: 1 }),
         ],
-        pending: 'Its fencing by power-primary, attempt 2.',
+        pending: 'nyx-primary is being fenced with power-primary (attempt 2)',
       }),
       secondary({ dc: true, links: [] }),
     ],

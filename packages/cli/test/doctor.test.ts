@@ -18,7 +18,7 @@ const well: Examination = {
   passed: [`${alpha} and ${beta} are connected on links 0 and 1`],
 };
 const hint = {
-  kind: 'never-rehearsed',
+  kind: 'failover-untested',
   severity: 'hint',
   nodes: [],
   message: 'failover has never been tested',

@@ -118,8 +118,9 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
   },
   'node-refused': ({ alpha }) => alpha.ring?.refused.push({ peer: 'beta', reason: 'its cluster key is different' }),
   'host-half-seen': ({ beta }) => beta.missed.push('its services', 'its free disk space'),
-  'rival-runs': ({ beta }) => beta.units?.push({ unit: 'pacemaker.service', isEnabled: true, isActive: true }),
-  'rival-enabled': ({ beta }) => beta.units?.push({ unit: 'corosync.service', isEnabled: true, isActive: false }),
+  'other-manager-runs': ({ beta }) => beta.units?.push({ unit: 'pacemaker.service', isEnabled: true, isActive: true }),
+  'other-manager-enabled': ({ beta }) =>
+    beta.units?.push({ unit: 'corosync.service', isEnabled: true, isActive: false }),
   'nyx-not-enabled': ({ alpha }) => {
     of(alpha.units).isEnabled = false;
   },
@@ -177,10 +178,10 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
   'watchdog-unused': ({ alpha }) => {
     alpha.hasWatchdogDevice = true;
   },
-  'never-rehearsed': (cluster) => {
+  'failover-untested': (cluster) => {
     cluster.lastFailoverTest = null;
   },
-  'rehearsal-failed': (cluster) => {
+  'failover-test-failed': (cluster) => {
     const failure = 'alpha could not be powered off: insufficient privilege level';
     cluster.lastFailoverTest = {
       node: 'alpha',

@@ -199,7 +199,7 @@ export interface StatisticsView {
   readonly sendErrors: Readonly<Record<string, number>>;
   readonly clients: readonly ClientView[];
   /**
-   * Number of disconnected clients by cause: `farewell` (clean disconnect), `process-died`, `too-slow` or `malformed`.
+   * Number of disconnected clients by cause: `clean`, `process-died`, `too-slow` or `malformed`.
    */
   readonly clientsGone: Readonly<Record<string, number>>;
   /** Number of rejected client requests, by error code. */

@@ -102,7 +102,7 @@ export const importCommand: Command = {
     const { isComplete, account, validationErrors, failures } = imported;
     if (options.has('json')) {
       const errors = validationErrors.map(({ line, message, remedy }) => ({ line, message, remedy }));
-      terminal.print(JSON.stringify({ isComplete, ...account, mistakes: errors, failures }, null, 2));
+      terminal.print(JSON.stringify({ isComplete, ...account, errors, failures }, null, 2));
     } else for (const line of importLines(imported, directory, terminal.styles)) terminal.print(line);
     return isComplete ? EXIT.done : EXIT.failed;
   },

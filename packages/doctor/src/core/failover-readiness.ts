@@ -227,8 +227,8 @@ export const FAILOVER_READINESS = {
   'secret-differs': secretDiffers,
   'watchdog-unusable': watchdogUnusable,
   'disk-nearly-full': diskNearlyFull,
-  'rehearsal-failed': failoverTestFailed,
+  'failover-test-failed': failoverTestFailed,
   'fencing-slow': fencingSlow,
   'watchdog-unused': watchdogUnused,
-  'never-rehearsed': failoverUntested,
+  'failover-untested': failoverUntested,
 } as const satisfies Readonly<Record<string, FindingKind>>;

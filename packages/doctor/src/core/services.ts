@@ -170,8 +170,8 @@ export const SERVICES = {
   'node-mute': nodeMute,
   'node-refused': nodeRefused,
   'host-half-seen': hostHalfSeen,
-  'rival-runs': conflictingUnitRuns,
-  'rival-enabled': conflictingUnitEnabled,
+  'other-manager-runs': conflictingUnitRuns,
+  'other-manager-enabled': conflictingUnitEnabled,
   'nyx-not-enabled': nyxNotEnabled,
   'version-differs': versionDiffers,
 } as const satisfies Readonly<Record<string, FindingKind>>;

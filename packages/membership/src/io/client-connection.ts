@@ -18,7 +18,7 @@ export const UNREAD_THROTTLE_BYTES = 4 * 1024 * 1024;
 /** A client that has more unread bytes than this is disconnected as too slow. */
 export const UNREAD_BYTES_MAX = 64 * 1024 * 1024;
 
-export type GoneReason = 'farewell' | 'process-died' | 'too-slow' | 'malformed';
+export type GoneReason = 'clean' | 'process-died' | 'too-slow' | 'malformed';
 
 /** Callbacks from a connection to the ring process. */
 export interface ConnectionOwner {
@@ -57,7 +57,7 @@ export class ClientConnection {
       this.#read();
     });
     socket.on('drain', () => this.#checkCongestion());
-    const onEnded = (): void => this.#end(this.#sentDisconnect ? 'farewell' : 'process-died');
+    const onEnded = (): void => this.#end(this.#sentDisconnect ? 'clean' : 'process-died');
     socket.on('error', onEnded);
     socket.on('close', onEnded);
   }

@@ -141,9 +141,9 @@ export class ClientService implements ConnectionOwner {
     this.#options.supervision.onClient({
       type: 'gone',
       client: connection.number,
-      isClean: reason === 'farewell',
+      isClean: reason === 'clean',
     });
-    if (reason === 'farewell') {
+    if (reason === 'clean') {
       for (const group of client.groups) this.#options.step({ type: 'client-leave', client: connection.number, group });
     }
     const said = reason === 'too-slow' ? 'too-slow' : 'process-died';
