@@ -44,11 +44,11 @@ const say = (line: string): void => void process.stdout.write(`${line}\n`);
 
 /** Returns the reason why the cluster is not healthy yet, or `null` if it is healthy. */
 async function whatIsMissing(cluster: ContainerCluster): Promise<string | null> {
-  if ((await cluster.page()) === null) return 'nobody serves the page';
+  if ((await cluster.page()) === null) return 'no node serves the page';
   const status = await cluster.status();
-  if (status === null) return 'no node tells the status';
+  if (status === null) return 'no node returns the status';
   const away = status.nodes.filter(({ state }) => state !== 'online').map(({ name, state }) => `${name} is ${state}`);
-  return away.length > 0 ? away.join(', ') : status.settled ? null : 'something is still in flight';
+  return away.length > 0 ? away.join(', ') : status.settled ? null : 'the cluster has not settled';
 }
 
 /**
@@ -77,7 +77,7 @@ async function run(nodeCount: number, faultCount: number, seed: number): Promise
   const outagesMs: Record<string, number[]> = {};
   const violations: string[] = [];
   const atFirst = await untilWell(cluster);
-  if (atFirst !== null) violations.push(`the cluster does not come up: ${atFirst}`);
+  if (atFirst !== null) violations.push(`the cluster did not start: ${atFirst}`);
   const watch = new OutsideWatch(cluster);
   for (let count = 1; count <= faultCount && violations.length === 0; count += 1) {
     const fault = drawFault(random, cluster);
@@ -87,16 +87,16 @@ async function run(nodeCount: number, faultCount: number, seed: number): Promise
     await fault.mend();
     const missing = await untilWell(cluster);
     const outageMs = watch.outageMs();
-    say(`${String(count).padStart(4)}  ${fault.words}: ${(outageMs / 1000).toFixed(1)} s without a page`);
+    say(`${String(count).padStart(4)}  ${fault.words}: ${(outageMs / 1000).toFixed(1)} s of downtime`);
     outagesMs[fault.kind] = [...(outagesMs[fault.kind] ?? []), outageMs];
-    if (missing !== null) violations.push(`after "${fault.words}" all is not well again: ${missing}`);
+    if (missing !== null) violations.push(`the cluster did not recover after "${fault.words}": ${missing}`);
     violations.push(...watch.violations.splice(0));
   }
   await watch.end();
   if (violations.length > 0) {
     const evidence = join(DIRECTORY, `${nodeCount}-nodes-seed-${seed}`);
     await cluster.describe(evidence);
-    say(`What the nodes have logged is in ${evidence}.`);
+    say(`The logs of the nodes are in ${evidence}.`);
   }
   for (const violation of violations) say(`VIOLATION ${violation} (${nodeCount} nodes, seed ${seed})`);
   if (violations.length === 0 || !values.keep) await cluster.remove();
@@ -107,7 +107,7 @@ const median = (figures: readonly number[]): number =>
   figures.toSorted((one, other) => one - other)[figures.length >> 1] ?? 0;
 
 function table({ nodes, faults, outagesMs }: Outcome): void {
-  say(`${nodes} nodes, ${faults} faults. Seconds without a page, median and longest:`);
+  say(`${nodes} nodes, ${faults} faults. Downtime in seconds, median and maximum:`);
   for (const [kind, figures] of Object.entries(outagesMs)) {
     const [middle, longest] = [median(figures), Math.max(...figures)].map((ms) => (ms / 1000).toFixed(1).padStart(6));
     say(`  ${kind.padEnd(16)} ${String(figures.length).padStart(4)} times ${middle} ${longest}`);

@@ -199,7 +199,7 @@ export class ContainerCluster {
       const log = await this.container(name).logs({ stdout: true, stderr: true, timestamps: true });
       writeFileSync(join(directory, `${name}.log`), log);
       const status = await this.run(name, ['nyxctl', 'status']);
-      writeFileSync(join(directory, `${name}.status`), status ?? 'no answer\n');
+      writeFileSync(join(directory, `${name}.status`), status ?? 'no response\n');
     }
   }
 

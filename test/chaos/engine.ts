@@ -65,13 +65,13 @@ export async function startEngine(directory: string): Promise<() => Promise<void
   );
   const ended = new Promise<string>((resolve) => {
     daemon.once('error', (error) => resolve(error.message));
-    daemon.once('exit', (status) => resolve(`it ended with status ${status}`));
+    daemon.once('exit', (status) => resolve(`it exited with status ${status}`));
   });
   for (const startedMs = performance.now(); !docker('info'); ) {
     const reason = await Promise.race([ended, pause(POLL_MS, null)]);
     if (reason !== null || performance.now() - startedMs > START_DEADLINE_MS)
       throw new Error(
-        `dockerd does not run (package docker.io): ${reason ?? 'it does not answer'}; see ${directory}/dockerd.log`,
+        `cannot start dockerd (package docker.io): ${reason ?? 'no response'}; see ${directory}/dockerd.log`,
       );
   }
   return async () => {

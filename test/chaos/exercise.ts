@@ -31,7 +31,7 @@ function documented(words: string): string {
 
 async function type(words: string): Promise<string> {
   const { status, stdout, stderr } = await run(documented(words));
-  if (status !== 0) throw new Error(`status ${status} of: ${documented(words)}\n${stdout}${stderr}`);
+  if (status !== 0) throw new Error(`command exited with status ${status}: ${documented(words)}\n${stdout}${stderr}`);
   return stdout;
 }
 
@@ -49,11 +49,11 @@ async function serves(node: string): Promise<void> {
     (await run(`${documented('curl')} -m 2`)).stdout.includes(`served by ${node}`),
   );
   const before = await answeredPings();
-  await comes('and the ping goes on', async () => (await answeredPings()) > before);
+  await comes('the client still gets ping replies', async () => (await answeredPings()) > before);
 }
 
-const bothThere = (links = 'up,up'): Promise<void> =>
-  comes(`both are there, with links ${links}`, async () => {
+const untilBothOnline = (links = 'up,up'): Promise<void> =>
+  comes(`both nodes are online, with links ${links}`, async () => {
     const { status, stdout } = await run('docker exec primary nyxctl status --json');
     if (status !== 0) return false;
     const { nodes, settled } = JSON.parse(stdout) as StatusView;
@@ -63,30 +63,30 @@ const bothThere = (links = 'up,up'): Promise<void> =>
 
 async function exercise(): Promise<void> {
   await type('up --build');
-  await bothThere();
+  await untilBothOnline();
   await serves('primary');
   await type('kill primary');
   await serves('secondary');
   const events = await type('nyxctl events');
-  report('the events say why', /primary.*(isolated|fenced|off)/.test(events));
+  report('the event log shows that primary was fenced', /primary\s+(was|counts\s+as)\s+fenced/.test(events));
   await type('start primary');
-  await bothThere();
+  await untilBothOnline();
   await type('network disconnect');
-  await bothThere('down,up');
+  await untilBothOnline('down,up');
   await type('network connect');
-  await bothThere();
+  await untilBothOnline();
   await serves('secondary');
   await type('docker pause');
   await serves('primary');
   await type('start secondary');
-  await bothThere();
+  await untilBothOnline();
   await type('nyxctl standby');
   await type('stop secondary');
   await serves('primary');
 }
 
 if ((await run('docker compose version')).status !== 0) {
-  process.stderr.write("install Docker's plugin compose first\n");
+  process.stderr.write('Docker Compose is missing. Install the compose plugin.\n');
   process.exit(3);
 }
 currentPackage();
@@ -95,7 +95,7 @@ try {
   process.env.BASE = baseImage();
   await exercise();
 } catch (error) {
-  report('the exercise came to its end', false, String(error));
+  report('the walkthrough completed', false, String(error));
 } finally {
   await type('down --volumes').finally(endEngine);
 }

@@ -23,7 +23,7 @@ export function drawFault(random: SeededNumbers, cluster: ContainerCluster): Fau
   const lasting = `for ${forMs} ms`;
   const nothing = async (): Promise<void> => {};
   const unplugged = (kind: string, networks: readonly NetworkName[]): Fault => ({
-    ...{ kind, forMs, words: `${name} is without ${networks.join(' and ')} ${lasting}` },
+    ...{ kind, forMs, words: `${name} is disconnected from ${networks.join(' and ')} ${lasting}` },
     strike: () => Promise.all(networks.map((network) => cluster.unplug(name, network))),
     mend: () => Promise.all(networks.map((network) => cluster.plug(name, network))),
   });
@@ -37,19 +37,19 @@ export function drawFault(random: SeededNumbers, cluster: ContainerCluster): Fau
     {
       kind: 'stopped',
       forMs,
-      words: `${name} is stopped in order`,
+      words: `${name} is shut down gracefully`,
       strike: () => container.stop({ t: 60 }),
       mend: nothing,
     },
     {
       kind: 'restarted',
       forMs,
-      words: `${name} is killed and starts at once`,
+      words: `${name} is killed and restarted immediately`,
       strike: () => container.restart({ t: 0 }),
       mend: nothing,
     },
     {
-      ...{ kind: 'paused', forMs, words: `${name} stands still ${lasting}` },
+      ...{ kind: 'paused', forMs, words: `${name} is paused ${lasting}` },
       strike: () => container.pause(),
       // Unpausing fails if the node was fenced in the meantime, because killing a container ends its pause.
       mend: () => container.unpause().catch(() => {}),

@@ -25,13 +25,13 @@ export const RUN_APART = [
     lines: /^nyxctl replicate /,
     page: 'docs/getting-started.md',
     by: 'test:drbd',
-    because: 'DRBD needs a kernel of its own',
+    because: 'DRBD needs a separate kernel',
   },
   {
     lines: /^nyxctl fence add hypervisor /,
     page: 'docs/guides/fencing.md',
     by: 'test:hypervisor',
-    because: 'it needs a libvirt with guests',
+    because: 'it needs libvirt with guests',
   },
 ] as const;
 
@@ -70,10 +70,10 @@ export class Share {
    * documented or does not contain one of the keys.
    */
   take(line: string, here: Readonly<Record<string, string>> = {}): string {
-    if (!this.#pages.has(line)) throw new Error(`no page has this line: ${line}`);
+    if (!this.#pages.has(line)) throw new Error(`this command line is not in the documentation: ${line}`);
     this.#left.delete(line);
     return Object.entries(here).reduce((text, [word, value]) => {
-      if (!text.includes(word)) throw new Error(`there is no ${word} in: ${line}`);
+      if (!text.includes(word)) throw new Error(`cannot replace ${word}, which does not occur in: ${line}`);
       return text.replaceAll(word, value);
     }, line);
   }

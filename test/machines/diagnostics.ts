@@ -30,7 +30,7 @@ async function saveState(machine: VirtualMachine, reason: string): Promise<void>
       ? await Promise.race([machine.run(command), pause(ANSWER_DEADLINE_MS, null, { ref: false })])
       : null;
     if (outcome === null) {
-      appendFileSync(file, `${machine.name} ${machine.isRunning ? 'does not answer' : 'is powered off'}\n`);
+      appendFileSync(file, `${machine.name} ${machine.isRunning ? 'is not responding' : 'is powered off'}\n`);
       return;
     }
     appendFileSync(file, `--- ${command} (exit code ${outcome.status})\n${outcome.stdout}${outcome.stderr}`);

@@ -11,7 +11,7 @@ export const DISK = '/dev/mapper/data-disk';
 
 /** The login for the simulated BMCs. */
 export const BMC_USER = 'nyx';
-export const BOARD_PASSWORD = 'of-the-boards';
+export const BOARD_PASSWORD = 'bmc-password';
 
 /**
  * True if `/proc/drbd` contains `words`, such as `ro:Secondary/Primary`. In such a pair, the local machine comes first.
@@ -59,7 +59,7 @@ export async function write(machine: VirtualMachine, line: string): Promise<void
 export async function takesOver(machine: VirtualMachine, sentence: string): Promise<void> {
   await eventually(sentence, () => runsService(machine));
   const { stdout } = await machine.run(`curl -sf -m 60 http://${SERVICE_ADDRESS}/notes`);
-  report('with everything that was written', stdout === written.map((line) => `${line}\n`).join(''), stdout.trim());
+  report('no written data is missing', stdout === written.map((line) => `${line}\n`).join(''), stdout.trim());
 }
 
 /** Polling uses curl, because starting `nyxctl` takes seconds on these machines. */
@@ -81,21 +81,21 @@ export async function isGuarded(machine: VirtualMachine): Promise<boolean> {
  * no operation has failed.
  */
 export async function agrees(promoted: VirtualMachine, unpromoted: VirtualMachine): Promise<void> {
-  await eventually(`the cluster knows that ${promoted.name} is promoted and ${unpromoted.name} is not`, async () => {
+  await eventually(`the status shows ${promoted.name} as promoted and ${unpromoted.name} as unpromoted`, async () => {
     const data = (await statusOf(promoted))?.resources.find(({ id }) => id === 'data');
     const roles = data?.instances?.map(({ node, role }) => `${node} ${role}`).toSorted();
     return roles?.join() === [`${promoted.name} Promoted`, `${unpromoted.name} Unpromoted`].toSorted().join();
   });
-  await eventually('the status has both copies as up to date', async () => {
+  await eventually('the status shows both replicas as up to date', async () => {
     const copies = (await statusOf(unpromoted))?.replicas.map(({ disk, connection }) => `${disk} ${connection}`);
     return copies?.join() === 'UpToDate Connected,UpToDate Connected';
   });
   await eventually(
-    'the watchdogs of both are armed',
+    'both watchdogs are armed',
     async () => (await isGuarded(promoted)) && (await isGuarded(unpromoted)),
   );
   const failures = (await statusOf(promoted))?.failures ?? [];
-  report('and nothing has failed', failures.length === 0, JSON.stringify(failures));
+  report('no operation has failed', failures.length === 0, JSON.stringify(failures));
 }
 
 export async function eventsSince(machine: VirtualMachine, seq: number): Promise<readonly JournalEntry[]> {
@@ -108,7 +108,7 @@ export async function eventsSince(machine: VirtualMachine, seq: number): Promise
  * idempotent.
  */
 export async function ask(machine: VirtualMachine, change: string, answer = ''): Promise<void> {
-  await until(`accepted: ${change}`, DEADLINE_MS, async () =>
+  await until(`nyxctl ${change} is accepted`, DEADLINE_MS, async () =>
     (await machine.run(`nyxctl ${change} --no-wait ${answer}`)).status === 0 ? true : null,
   );
 }

@@ -50,10 +50,10 @@ const isFrozen = async (machine: VirtualMachine): Promise<boolean> =>
 
 async function standbyMoves(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   await ask(holder, `standby ${holder.name}`);
-  await takesOver(other, 'standby moves the promotion and the service');
-  await write(other, 'while the other was on standby');
+  await takesOver(other, 'standby moves the promoted role and the service');
+  await write(other, 'while the peer was in standby');
   await ask(other, `unstandby ${holder.name}`);
-  await eventually('after unstandby the other disk catches up', () => isComplete(holder));
+  await eventually('the replica resynchronizes after unstandby', () => isComplete(holder));
   await agrees(other, holder);
 }
 
@@ -64,10 +64,10 @@ async function powerCutIsSurvived(holder: VirtualMachine, other: VirtualMachine)
   await takesOver(other, 'after a power cut the other machine is promoted and runs the service');
   const isIsolation = ({ kind, node }: JournalEntry): boolean => kind === 'fencing-succeeded' && node === holder.name;
   const events = await eventsSince(other, before);
-  report('once the first was isolated through its management board', events.some(isIsolation));
+  report('the failed machine was fenced through its BMC', events.some(isIsolation));
   // In standby the node does not start DRBD, so after booting its disk is still as the power cut left it.
   await ask(other, `standby ${holder.name}`);
-  await write(other, 'while the other was off');
+  await write(other, 'while the peer was off');
   await switchOn(holder, other);
   await copyIsNotOverwritten(holder);
   await ask(other, `unstandby ${holder.name}`);
@@ -75,19 +75,22 @@ async function powerCutIsSurvived(holder: VirtualMachine, other: VirtualMachine)
 }
 
 async function copyIsNotOverwritten(machine: VirtualMachine): Promise<void> {
-  await eventually('the machine is back, in standby', async () => {
+  await eventually('the machine rejoins in standby', async () => {
     const status = await statusOf(machine);
     return status?.settled === true && status.nodes.some(({ state }) => state === 'standby');
   });
   const { stderr } = await machine.run('drbdadm dump-md data');
-  report('its metadata are unclean', stderr.includes('unclean'), stderr.split('\n')[0]);
+  report('its DRBD metadata is unclean', stderr.includes('unclean'), stderr.split('\n')[0]);
   let done = '';
   await eventually('replicate --overwrite brings the disk up', async () => {
     const { status, stdout } = await machine.run(`nyxctl replicate ${DISK} /srv/nyx --overwrite --yes`);
     done += stdout;
     return status === 0;
   });
-  report('and destroys nothing', done.includes('drbdadm adjust') && !/wipefs|create-md|mkfs/.test(done));
+  report(
+    'replicate --overwrite does not erase the existing replica',
+    done.includes('drbdadm adjust') && !/wipefs|create-md|mkfs/.test(done),
+  );
 }
 
 /** Starts a full resynchronization of the secondary and pauses it, so that its replica stays inconsistent. */
@@ -98,22 +101,22 @@ async function halfCopyIsNoRedundancy(holder: VirtualMachine, other: VirtualMach
     (await eventsSince(other, 0)).findLast(({ kind }) => kind.startsWith('redundancy-'))?.kind;
   await other.must('drbdsetup pause-sync 0 && drbdsetup invalidate 0');
   await eventually(
-    'the status says that half a copy could not take over',
-    async () => (await gaps()) === `the copy of data on ${other.name} is not complete yet`,
+    'the status shows that the inconsistent replica cannot take over',
+    async () => (await gaps()) === `the replica of data on ${other.name} is not fully synchronized`,
   );
   for (const [command, words] of [
-    [`standby ${holder.name}`, 'would run nowhere'],
+    [`standby ${holder.name}`, 'could not run on any node'],
     ['failover test --yes', 'no other node can take over'],
   ] as const) {
     await eventually(`${command} is refused`, async () =>
       (await other.run(`nyxctl ${command}`)).stderr.replace(/\s+/g, ' ').includes(words),
     );
   }
-  await eventually('people are told', async () => (await news()) === 'redundancy-lost');
+  await eventually('a redundancy-lost event is logged', async () => (await news()) === 'redundancy-lost');
   await other.must('drbdsetup resume-sync 0');
-  await eventually('they are told that redundancy is back', async () => (await news()) === 'redundancy-back');
-  report('once the copy is complete', await isComplete(other));
-  await takesOver(holder, 'the service stayed where it was');
+  await eventually('a redundancy-back event is logged', async () => (await news()) === 'redundancy-back');
+  report('the replica is up to date when redundancy is reported as restored', await isComplete(other));
+  await takesOver(holder, 'the service did not move');
 }
 
 /**
@@ -124,12 +127,12 @@ async function idleCutIsForgotten(holder: VirtualMachine, other: VirtualMachine)
     (await statusOf(other))?.overrides.some(({ kind }) => kind === 'promotion');
   await cut(holder, ...REPLICATION);
   await eventually(
-    'the cluster knows that the latest data are on one node alone',
+    'the cluster records that only one node has up-to-date data',
     async () => (await isClaimed()) === true,
   );
   await mend(holder);
-  await eventually('after a cut without a write the two copies are equal again', () => isComplete(other));
-  await eventually('and the other node may be promoted again', async () => (await isClaimed()) === false);
+  await eventually('both replicas are up to date after reconnecting', () => isComplete(other));
+  await eventually('the other node may be promoted again', async () => (await isClaimed()) === false);
 }
 
 /** True if the status on `machine` shows `peer` as online, with its links in the comma-separated `states`. */
@@ -143,22 +146,22 @@ async function usbAdapterIsMissed(holder: VirtualMachine, other: VirtualMachine)
   const before = (await statusOf(holder))?.lastEvent ?? 0;
   await holder.unplugUsb();
   await eventually(
-    'without its USB adapter the machine has one link, and the status of both says so',
+    'both nodes report link 1 as down while the USB adapter is unplugged',
     async () => (await hasLinks(holder, other, 'up,down')) && (await hasLinks(other, holder, 'up,down')),
   );
-  await write(holder, 'while the USB adapter was out');
-  await takesOver(holder, 'the service stays where it is');
-  report('and replication goes on', await isComplete(other));
+  await write(holder, 'while the USB adapter was unplugged');
+  await takesOver(holder, 'the service does not move');
+  report('replication continues', await isComplete(other));
   await holder.plugUsbIn();
   await eventually(
-    'plugged in again, the link is known by its name',
+    'link 1 comes back up when the adapter is plugged in',
     async () => (await hasLinks(holder, other, 'up,up')) && (await hasLinks(other, holder, 'up,up')),
   );
   await agrees(holder, other);
   const kinds = (await eventsSince(holder, before)).map(({ kind }) => kind);
   const unwanted = kinds.filter((kind) => ['node-lost', 'fencing-started', 'failover', 'failure'].includes(kind));
   report(
-    'nobody was isolated, and nothing moved',
+    'no node was fenced and no resource moved',
     kinds.includes('link-down') && unwanted.length === 0,
     unwanted.join(),
   );
@@ -172,13 +175,16 @@ async function killedRingIsFollowed(holder: VirtualMachine, other: VirtualMachin
   const [ring, ...untouched] = (await holder.must(processes)).split('\n');
   await holder.must('systemctl kill --kill-who=main --signal=KILL nyxd.service');
   const watchdog = await holder.must('cat /sys/class/watchdog/watchdog0/state');
-  report('a ring that is killed leaves its watchdog armed', watchdog === 'active', watchdog);
-  await eventually('the ring that follows feeds it', () => isGuarded(holder));
+  report('the watchdog stays armed after nyxd is killed', watchdog === 'active', watchdog);
+  await eventually('the restarted nyxd feeds the watchdog', () => isGuarded(holder));
   await agrees(holder, other);
-  await eventually('nothing is left to do', async () => (await statusOf(other))?.settled === true);
-  await takesOver(holder, 'the service stays where it is');
+  await eventually('the cluster settles', async () => (await statusOf(other))?.settled === true);
+  await takesOver(holder, 'the service does not move');
   const [nextRing, ...stillThere] = (await holder.must(processes)).split('\n');
-  report('undisturbed, on a machine that was not reset', ring !== nextRing && untouched.join() === stillThere.join());
+  report(
+    'nginx was not restarted and the machine was not reset',
+    ring !== nextRing && untouched.join() === stillThere.join(),
+  );
 }
 
 /** Kills nyxd permanently while the peer cannot reach the BMCs. Only the watchdog can then fence the machine. */
@@ -189,23 +195,23 @@ async function deadRingIsReset(holder: VirtualMachine, other: VirtualMachine): P
   // The drop-in is in /run, so it lasts only until the next boot.
   await holder.write('/run/systemd/system/nyxd.service.d/once.conf', '[Service]\nRestart=no\n');
   await holder.must('systemctl daemon-reload; systemctl kill --kill-who=main --signal=KILL nyxd.service');
-  await write(holder, 'while no ring looked after the service');
-  await eventually('its peer misses it', async () => {
+  await write(holder, 'while nyxd was dead');
+  await eventually('the peer reports the node as lost', async () => {
     const state = (await statusOf(other))?.nodes.find(({ name }) => name === holder.name)?.state;
     return state === 'lost' || state === 'fencing';
   });
   let taken = '';
-  await eventually('a machine whose ring is gone is reset by its watchdog', async () => {
+  await eventually('the watchdog resets the machine on which nyxd died', async () => {
     const traces = await tracesOn(other);
     const now = await bootOf();
     if (now === boot) taken += traces;
     return now !== '' && now !== boot;
   });
-  report('and until then nobody took anything over', taken === '', taken);
+  report('the peer started no resource before the reset', taken === '', taken);
   const [next, last] = await holderFirst([other, holder]);
-  await takesOver(next, 'the service runs again, though no management board was reached');
+  await takesOver(next, 'the service recovers although no BMC was reachable');
   await mend(other);
-  await eventually('the other disk catches up', () => isComplete(last));
+  await eventually('the other replica resynchronizes', () => isComplete(last));
   await agrees(next, last);
 }
 
@@ -220,41 +226,38 @@ async function failedDiskIsLeft(holder: VirtualMachine, other: VirtualMachine): 
   await write(holder, 'just before the disk failed');
   await setDisk(holder, 'error');
   // DRBD detects the failure on the next write, and completes that write on the peer's disk.
-  await write(holder, 'while one disk was gone');
-  await takesOver(other, 'the copy whose disk works is promoted, and runs the service');
+  await write(holder, 'while one disk was failing');
+  await takesOver(other, 'the node with the working disk is promoted and runs the service');
   await eventually(
-    'the status says which disk has failed',
+    'the status shows which disk has failed',
     async () =>
       (await statusOf(other))?.warnings.some(
         ({ code, message }) => code === 'NYX_CLUSTER_DATA_DISK_LOST' && message.startsWith(holder.name),
       ) === true,
   );
   await eventually(
-    'and that the latest data are on the other one',
+    'the status shows that only the other node has up-to-date data',
     async () => (await statusOf(other))?.overrides.some(({ node }) => node === other.name) === true,
   );
   await setDisk(holder, 'linear /dev/vdc 0');
   await holder.must('drbdadm attach data');
-  await eventually('a disk that works again catches up', () => isComplete(holder));
+  await eventually('the repaired disk resynchronizes', () => isComplete(holder));
 }
 
 async function crashIsSurvived(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   await write(holder, 'just before the kernel crashed');
   void holder.run('echo 1 >/proc/sys/kernel/sysrq; echo c >/proc/sysrq-trigger');
-  await takesOver(other, 'after a crash of the kernel the other machine runs the service');
+  await takesOver(other, 'the other machine runs the service after a kernel panic');
   await comesBack(holder, other);
 }
 
 /** Blocks both links, so that the nodes race to fence each other. */
 async function cutIsDecided(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
-  await write(holder, 'just before the cut');
+  await write(holder, 'just before the partition');
   await cut(holder, LINK_0, 'iifname link1');
-  await eventually(
-    'of two that are cut off from each other, the one without the service is switched off',
-    async () => !other.isRunning,
-  );
+  await eventually('in a partition, the node without the service is fenced', async () => !other.isRunning);
   await mend(holder);
-  await takesOver(holder, 'and the service stays where it was');
+  await takesOver(holder, 'the service did not move');
   await comesBack(other, holder);
 }
 
@@ -266,15 +269,15 @@ async function switchOn(machine: VirtualMachine, from: VirtualMachine): Promise<
 }
 
 async function comesBack(machine: VirtualMachine, holder: VirtualMachine): Promise<void> {
-  await write(holder, 'while the other was off');
+  await write(holder, 'while the peer was off');
   await switchOn(machine, holder);
   await catchesUp(machine, holder);
 }
 
 async function catchesUp(machine: VirtualMachine, holder: VirtualMachine): Promise<void> {
-  await eventually('the machine that was off comes back, and its disk catches up', () => isComplete(machine));
+  await eventually('the machine rejoins and its replica resynchronizes', () => isComplete(machine));
   await agrees(holder, machine);
-  await takesOver(holder, 'the service stayed where it was');
+  await takesOver(holder, 'the service did not move');
 }
 
 /**
@@ -285,7 +288,7 @@ async function catchesUp(machine: VirtualMachine, holder: VirtualMachine): Promi
 async function latestDataReturn(latest: VirtualMachine, stale: VirtualMachine): Promise<void> {
   await switchOn(latest, stale);
   const [promoted, unpromoted] = await holderFirst([latest, stale]);
-  await takesOver(promoted, `the service runs again once the latest data are back, on ${promoted.name}`);
+  await takesOver(promoted, `the service runs on ${promoted.name} once the node with the up-to-date data is back`);
   await eventually('both replicas are up to date', () => isComplete(unpromoted));
   await agrees(promoted, unpromoted);
 }
@@ -296,33 +299,37 @@ async function latestDataReturn(latest: VirtualMachine, stale: VirtualMachine): 
  */
 async function olderDataWait(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   await ask(other, `standby ${other.name}`);
-  await eventually('a disk on standby gets nothing any more', () => isDisk(holder, 'ro:Primary/Unknown'));
-  await write(holder, 'while the other copy was older');
+  await eventually('replication to the standby node stops', () => isDisk(holder, 'ro:Primary/Unknown'));
+  await write(holder, 'while the other replica was outdated');
   await holder.powerOff();
   await eventually(
-    'the machine with the latest data is isolated',
+    'the node with the up-to-date data is fenced',
     async () =>
       (await statusOf(other))?.nodes.some(({ name, state }) => name === holder.name && state === 'fenced') === true,
   );
   await ask(other, `unstandby ${other.name}`);
-  await eventually('the older copy is there', () => isDisk(other, 'ro:Secondary/Unknown'));
-  await eventually('and the cluster leaves it unpromoted', async () => (await statusOf(other))?.settled === true);
-  report('the older copy was not promoted', await isDisk(other, 'ro:Secondary/Unknown'));
+  await eventually('the outdated replica starts as secondary', () => isDisk(other, 'ro:Secondary/Unknown'));
+  await eventually('the cluster settles', async () => (await statusOf(other))?.settled === true);
+  report('the outdated replica was not promoted', await isDisk(other, 'ro:Secondary/Unknown'));
   await latestDataReturn(holder, other);
 }
 
 /** Blocks link 0, which stops replication, and then powers off the active machine. */
 async function staleSideWaits(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   await cut(holder, LINK_0);
-  await write(holder, 'while link 0 was cut');
+  await write(holder, 'while link 0 was down');
   await holder.powerOff();
-  await eventually('the machine with the latest data is isolated, and nothing is left to do', async () => {
+  await eventually('the node with the up-to-date data is fenced and the cluster settles', async () => {
     const status = await statusOf(other);
     return status?.settled === true && status.nodes.some(({ state }) => state === 'fenced');
   });
-  report('the stale side is not promoted', await isDisk(other, 'ro:Secondary/Unknown'));
+  report('the outdated replica is not promoted', await isDisk(other, 'ro:Secondary/Unknown'));
   const why = (await other.must('nyxctl why site')).replace(/\s+/g, ' ');
-  report('and says why', why.includes('latest data') && why.includes(holder.name), why);
+  report(
+    'nyxctl why names the node with the up-to-date data',
+    why.includes('up-to-date data') && why.includes(holder.name),
+    why,
+  );
   await latestDataReturn(holder, other);
 }
 
@@ -334,10 +341,10 @@ async function cutOffWriterLoses(holder: VirtualMachine, other: VirtualMachine):
   const told = chat.length;
   await cutBoards(holder);
   await cut(holder, LINK_0, 'iifname link1');
-  await takesOver(other, 'the machine that can isolate its peer takes over');
+  await takesOver(other, 'the machine that can fence its peer takes over');
   // In a partition each side sends its own alerts. One alert from the losing side is expected, so do not count it as a
   // duplicate.
-  const ofLoser = chat.findIndex((body, index) => index >= told && body.includes(`frozen on ${holder.name}`));
+  const ofLoser = chat.findIndex((body, index) => index >= told && body.includes(`is suspended on ${holder.name}`));
   if (ofLoser >= 0) chat.splice(ofLoser, 1);
   await comesBack(holder, other);
 }
@@ -347,15 +354,17 @@ async function deadStandbyFreezes(holder: VirtualMachine, other: VirtualMachine)
   const told = chat.length;
   await cutBoards(holder);
   await other.powerOff();
-  await eventually('the first line of the status says that the disk is frozen', async () =>
-    /^.*data is frozen/.test((await holder.run('nyxctl status')).stdout.trim()),
+  await eventually('the first line of the status says that I/O is frozen', async () =>
+    /^.*I\/O on data is frozen/.test((await holder.run('nyxctl status')).stdout.trim()),
   );
-  await eventually('and so does the chat', async () => chat.slice(told).some((body) => body.includes('is frozen')));
+  await eventually('an alert says that I/O is suspended', async () =>
+    chat.slice(told).some((body) => body.includes(`is suspended on ${holder.name}`)),
+  );
   await eventually(
-    'a person says that the machine is off',
+    'the operator confirms that the machine is off',
     async () => (await holder.run(`nyxctl recover --confirm=${other.name}`)).status === 0,
   );
-  await write(holder, 'after the word of a person');
+  await write(holder, 'after the operator confirmed');
   await mend(holder);
   await comesBack(other, holder);
 }
@@ -368,24 +377,24 @@ async function failedHandlerIsMadeUpFor(holder: VirtualMachine, other: VirtualMa
   const handler = '/run/nyx/programs/drbd-fence-peer';
   await holder.must(`mv ${handler} /run/handler`);
   await cut(holder, ...REPLICATION);
-  await write(holder, 'though the handler had failed');
+  await write(holder, 'after the handler failed');
   const claim = (await statusOf(other))?.overrides.find(({ kind }) => kind === 'promotion');
-  report('the disk goes on, under a claim', claim?.node === holder.name && !(await isFrozen(holder)));
+  report('I/O resumes, and only this node may be promoted', claim?.node === holder.name && !(await isFrozen(holder)));
   await holder.must(`mv /run/handler ${handler}`);
   await mend(holder);
-  await eventually('the other disk catches up', () => isComplete(other));
+  await eventually('the other replica resynchronizes', () => isComplete(other));
 }
 
 /** Tests the documented rolling upgrade: a node in standby can be upgraded although its replica is stopped. */
 async function standbyIsUpgraded(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   await ask(holder, `standby ${other.name}`);
-  await eventually('a disk on standby gets nothing any more', () => isDisk(holder, 'ro:Primary/Unknown'));
+  await eventually('replication to the standby node stops', () => isDisk(holder, 'ro:Primary/Unknown'));
   const upgrade = 'apt-get install --yes --reinstall ./nyx_*.deb';
   const refused = await holder.run(upgrade);
   // apt runs maintainer scripts on a pseudo-terminal, so their error messages arrive on stdout.
-  report('the machine with the only current copy is not upgraded', refused.stdout.includes('not fully replicated'));
+  report('the upgrade is refused on the only up-to-date node', refused.stdout.includes('not fully replicated'));
   const { status, stderr } = await other.run(upgrade);
-  report('the one in standby is', status === 0, status === 0 ? '' : stderr);
+  report('the upgrade succeeds on the standby node', status === 0, status === 0 ? '' : stderr);
   await ask(other, `unstandby ${other.name}`);
   await catchesUp(other, holder);
 }
@@ -397,8 +406,8 @@ async function standbyIsUpgraded(holder: VirtualMachine, other: VirtualMachine):
 async function splitBrainIsMended(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   const parted = async () => (await statusOf(holder))?.warnings.find(({ code }) => code === 'NYX_CLUSTER_DATA_PARTED');
   await cut(holder, ...REPLICATION);
-  await write(holder, 'while the copies were apart');
-  await eventually('the other copy misses its peer', () => isDisk(other, 'ro:Secondary/Unknown'));
+  await write(holder, 'while replication was blocked');
+  await eventually('the secondary is disconnected from its peer', () => isDisk(other, 'ro:Secondary/Unknown'));
   await ask(holder, 'maintenance on data');
   for (const machine of [holder, other]) await machine.must('drbdadm net-options --after-sb-1pri=disconnect data');
   await other.must(`set -e
@@ -408,23 +417,23 @@ async function splitBrainIsMended(holder: VirtualMachine, other: VirtualMachine)
     drbdsetup secondary 0`);
   await ask(holder, 'maintenance off data');
   await mend(holder);
-  await eventually('the status says that the copies have parted, and what each would lose', async () => {
+  await eventually('the status reports the split brain and the changes on each node', async () => {
     const { message = '' } = (await parted()) ?? {};
     return (
-      message.includes(`${other.name} has changed 256 KiB alone`) &&
-      new RegExp(`${holder.name} has changed [1-9]\\d* KiB alone`).test(message)
+      message.includes(`${other.name} has 256 KiB of unreplicated changes`) &&
+      new RegExp(`${holder.name} has [1-9]\\d* KiB of unreplicated changes`).test(message)
     );
   });
-  await takesOver(holder, 'the service goes on');
+  await takesOver(holder, 'the service keeps running');
   const [, givingUp = '', keeping = ''] =
-    /: (drbdadm .+)\. On the other one: (.+)$/.exec((await parted())?.remedy ?? '') ?? [];
+    /run: (drbdadm .+)\. On the other node, run: (.+)$/.exec((await parted())?.remedy ?? '') ?? [];
   await other.must(givingUp);
   // This command fails harmlessly if the node is already trying to connect.
   await holder.run(keeping);
-  await eventually('the commands of the status bring the copies together', () => isComplete(other));
+  await eventually('the commands shown in the status resolve the split brain', () => isComplete(other));
   for (const machine of [holder, other]) await machine.must('drbdadm adjust data');
   await agrees(holder, other);
-  await takesOver(holder, 'the service stayed where it was');
+  await takesOver(holder, 'the service did not move');
 }
 
 /**
@@ -435,7 +444,7 @@ async function rehearsalHolds(_: VirtualMachine, other: VirtualMachine): Promise
   const { status, stdout, stderr } = await other.run(
     `${firstHourLines('on the host that does not run the service')} --yes`,
   );
-  report('the rehearsal succeeds', status === 0, `\n${stdout}${stderr}`);
+  report('the failover test succeeds', status === 0, `\n${stdout}${stderr}`);
   await takesOver(other, 'the service has moved');
 }
 
@@ -450,7 +459,7 @@ export interface Fault {
 
 /** The scenarios, by the name that selects them on the command line. */
 export const FAULTS: Readonly<Record<string, Fault>> = {
-  rehearsal: { strike: rehearsalHolds, outage: true },
+  'failover-test': { strike: rehearsalHolds, outage: true },
   'failed-handler': { strike: failedHandlerIsMadeUpFor, outage: false },
   'idle-cut': { strike: idleCutIsForgotten, outage: false },
   'cut-off-writer': { strike: cutOffWriterLoses, outage: true },

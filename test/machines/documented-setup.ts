@@ -12,7 +12,7 @@ export function documentedBlock(page: string, title: string): string {
   const text = readFileSync(join(REPOSITORY, 'docs', page), 'utf8');
   const blocks = [...text.matchAll(/^```\w+\n# ([^\n]*)\n(.*?)^```$/gms)];
   const [, , block] = blocks.find(([, first]) => first?.startsWith(title)) ?? [];
-  if (block === undefined) throw new Error(`docs/${page} has no block of code with the title "${title}"`);
+  if (block === undefined) throw new Error(`docs/${page} has no code block with the title "${title}"`);
   return block;
 }
 

@@ -39,8 +39,8 @@ const asHere = (line: string): string =>
 async function bePatient(machine: VirtualMachine): Promise<void> {
   const document = parseDocument(withPatience(await machine.must('nyxctl config show')));
   document.set('watchdog', { timeout: WATCHDOG_TIMEOUT });
-  await machine.write('/root/patient.yaml', document.toString());
-  await ask(machine, 'config apply /root/patient.yaml');
+  await machine.write('/root/long-timeouts.yaml', document.toString());
+  await ask(machine, 'config apply /root/long-timeouts.yaml');
 }
 
 /** Runs the guide on both machines. `webhook` is the URL at which they reach the fake chat server. */
@@ -60,8 +60,8 @@ export async function walkFirstHour(machines: Pair, webhook: string): Promise<vo
   );
   const [invitation] = /^\S{20,}$/m.exec(await type(first, 'on nyx-primary')) ?? [];
   await bePatient(first);
-  await first.must('cp /root/patient.yaml /etc/nyx/nyx.yaml && systemctl restart nyxd');
-  await eventually('the cluster is founded', async () =>
+  await first.must('cp /root/long-timeouts.yaml /etc/nyx/nyx.yaml && systemctl restart nyxd');
+  await eventually('the cluster is created', async () =>
     (await first.run('nyxctl config show')).stdout.includes('watchdog'),
   );
   const joined = await second.must(asHere(firstHourLines('on nyx-secondary').join()), `${invitation}\n`);

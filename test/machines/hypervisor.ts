@@ -58,11 +58,11 @@ async function addFenceDevice({ first, second }: HostSite, hypervisor: SystemdHo
   const [add = '', doctor = ''] = firstHourLines('on either virtual machine');
   await first.must(add);
   await first.until(doctor);
-  report('the hypervisor is the fence device, and the doctor finds no fault', true);
+  report('the hypervisor is the fence device, and nyxctl doctor passes', true);
 }
 
 const untilRedundant = (host: SystemdHost): Promise<unknown> =>
-  untilStatus(host, 'a node could take over', ({ settled, takeoverGaps }) => settled && takeoverGaps?.length === 0);
+  untilStatus(host, 'failover is possible', ({ settled, takeoverGaps }) => settled && takeoverGaps?.length === 0);
 
 async function scenario(site: HostSite): Promise<void> {
   const { first, second } = site;
@@ -85,14 +85,14 @@ async function scenario(site: HostSite): Promise<void> {
   const addresses = await watchAddresses(site);
   await holder.freeze();
   await untilServed(site, other);
-  report('the active host is frozen: it has no power once the other one serves', !holder.isRunning);
-  report('libvirt says that its guest was destroyed', (await virsh('domstate --reason', holder)).includes('destroyed'));
+  report('the hung host is powered off by the time the other host serves', !holder.isRunning);
+  report('libvirt reports the guest as destroyed', (await virsh('domstate --reason', holder)).includes('destroyed'));
   // If fencing failed, the host is still frozen and the remaining steps would hang.
   if (holder.isRunning) return;
 
   await virsh('start --paused', holder);
   await untilRedundant(holder);
-  report('started again, it joins and takes nothing back', (await untilServed(site)) === other);
+  report('the restarted host rejoins, and the service does not fail back', (await untilServed(site)) === other);
   report('the address was never on both hosts', (await addresses.overlaps()).length === 0);
 }
 
@@ -100,7 +100,7 @@ async function main(): Promise<number> {
   const missing = Object.entries(TOOLS).flatMap(([program, name]) => (findProgram(program) === null ? [name] : []));
   const reason =
     missing.length > 0
-      ? `install first: apt-get install --no-install-recommends ${missing.join(' ')}`
+      ? `Packages are missing. Run: apt-get install --no-install-recommends ${missing.join(' ')}`
       : skipReasonForHosts();
   if (reason !== null) {
     process.stderr.write(`${reason}\n`);
@@ -112,7 +112,7 @@ async function main(): Promise<number> {
     copyFileSync(built, join(site.shared, 'nyx.deb'));
     await scenario(site);
   } catch (error) {
-    report('the run came to its end', false, String(error));
+    report('the test completed', false, String(error));
   }
   await site.end();
   return failureCount() > 0 ? 1 : 0;

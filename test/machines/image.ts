@@ -79,7 +79,7 @@ export interface Image {
 }
 
 /** The names of the network interfaces that a machine can have. */
-const INTERFACES = ['management', 'link0', 'link1', 'service', 'boards'] as const;
+const INTERFACES = ['management', 'link0', 'link1', 'service', 'bmc'] as const;
 
 /** Returns the MAC address of machine `index` on `network`. The guest names its interfaces by MAC address. */
 export const macAddress = (network: (typeof INTERFACES)[number], index: 0 | 1): string =>
@@ -144,17 +144,17 @@ function fetchKernel(directory: string): void {
   mkdirSync(directory, { recursive: true });
   const depends = run('apt-cache', ['depends', '--important', 'linux-image-amd64']);
   const name = /Depends: (linux-image-[0-9]\S*)/.exec(depends)?.[1];
-  if (name === undefined) throw new Error('apt knows no package linux-image-amd64: run apt-get update');
+  if (name === undefined) throw new Error('apt cannot find the package linux-image-amd64; run apt-get update');
   run('apt-get', ['download', name], directory);
   const archive = readdirSync(directory).find((file) => file.endsWith('.deb'));
-  if (archive === undefined) throw new Error(`apt-get download left no package of ${name}`);
+  if (archive === undefined) throw new Error(`apt-get download produced no .deb file for ${name}`);
   run('dpkg-deb', ['-x', archive, '.'], directory);
   run('depmod', ['--basedir', directory, kernelVersion(directory)]);
 }
 
 const kernelVersion = (kernel: string): string => {
   const [version] = readdirSync(join(kernel, 'lib', 'modules'));
-  if (version === undefined) throw new Error('the kernel package holds no modules');
+  if (version === undefined) throw new Error('the kernel package contains no modules');
   return version;
 };
 

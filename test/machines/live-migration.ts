@@ -143,7 +143,7 @@ class Bed {
         );
       return views.length === nodes.length && views.every(isAtRest) ? views[0] : undefined;
     };
-    return waitFor('a cluster at rest', 2 * DEADLINE_MS, look, () => this.told(0), LOOK_EVERY_MS);
+    return waitFor('a settled cluster', 2 * DEADLINE_MS, look, () => this.told(0), LOOK_EVERY_MS);
   }
 
   /** Powers on all nodes, ends standby, clears failures and applies the recipe again. */
@@ -195,7 +195,8 @@ async function play(bed: Bed, name: string, story: Story, tells: boolean): Promi
     /Data processed: +[1-9]/.test(await runOn(bed.session, source, `virsh domjobinfo ${GUEST}`));
   await waitFor('a migration', DEADLINE_MS, isSending, () => bed.told(since), LOOK_EVERY_MS);
   await story.meanwhile?.(bed, ends);
-  if (tells) process.stdout.write(`\n== ${name}, from ${source} to ${target}: meanwhile\n${await bed.told()}`);
+  if (tells)
+    process.stdout.write(`\n== ${name}, from ${source} to ${target}: during the migration\n${await bed.told()}`);
   const powered = await bed.nodesWithPower();
   await waitFor(
     'the end of the migration',
@@ -217,20 +218,20 @@ async function play(bed: Bed, name: string, story: Story, tells: boolean): Promi
   ];
   const said = guestIn(status)?.node;
   report(
-    `${name}: it runs on one, which the status names`,
+    `${name}: the guest runs only on the node that the status shows`,
     places.every((each) => each?.join() === said),
     said ?? '',
   );
   const later = runs.slice(runsBefore);
-  if (!story.mayBoot) report(`${name}: it was not started anew`, !later.some(({ isBoot }) => isBoot));
-  if (!story.mayBoot && !story.stays) report(`${name}: it has migrated`, later.length > 0);
+  if (!story.mayBoot) report(`${name}: the guest was not restarted`, !later.some(({ isBoot }) => isBoot));
+  if (!story.mayBoot && !story.stays) report(`${name}: the guest migrated`, later.length > 0);
   const failed = status.failures.map(({ operation }) => operation).join();
   report(
     `${name}: the status has ${story.fails ? `a failed ${story.fails}` : 'no failure'}`,
     failed === (story.fails ?? ''),
     failed,
   );
-  report(`${name}: no node was switched off for it`, (await bed.nodesWithPower()).length === powered.length);
+  report(`${name}: no additional node was powered off`, (await bed.nodesWithPower()).length === powered.length);
 }
 
 async function main(): Promise<number> {
@@ -238,9 +239,13 @@ async function main(): Promise<number> {
   const tools = Object.entries(TOOLS).flatMap(([program, name]) => (findProgram(program) === null ? [name] : []));
   const missing = [...missingPackages(), ...tools];
   const refusals = [
-    ...(process.getuid?.() === 0 ? [] : ['it needs root']),
-    ...(missing.length > 0 ? [`install first: apt-get install --no-install-recommends ${missing.join(' ')}`] : []),
-    ...(positionals.every((name) => name in STORIES) ? [] : [`the stories are: ${Object.keys(STORIES).join(' ')}`]),
+    ...(process.getuid?.() === 0 ? [] : ['This test must be run as root.']),
+    ...(missing.length > 0
+      ? [`Packages are missing. Run: apt-get install --no-install-recommends ${missing.join(' ')}`]
+      : []),
+    ...(positionals.every((name) => name in STORIES)
+      ? []
+      : [`Unknown scenario. Choose from: ${Object.keys(STORIES).join(' ')}`]),
   ];
   if (refusals.length > 0) {
     process.stderr.write(`${refusals.join('\n')}\n`);
@@ -266,7 +271,7 @@ async function main(): Promise<number> {
       if (positionals.length === 0 || positionals.includes(name)) await play(bed, name, story, values.tell === true);
     }
   } catch (error) {
-    report('the run came to its end', false, String(error));
+    report('the test completed', false, String(error));
   }
   await session.end();
   rmSync(parent, { recursive: true, force: true });

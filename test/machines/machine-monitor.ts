@@ -20,13 +20,13 @@ export class MachineMonitor {
   /** The process must have been started with `-qmp stdio`. */
   constructor(process: ChildProcess) {
     const { stdin, stdout } = process;
-    if (!stdin || !stdout) throw new Error('the process of a machine needs pipes for its monitor');
+    if (!stdin || !stdout) throw new Error('the QEMU process needs stdin and stdout pipes for QMP');
     this.#process = process;
     // Ignore write errors: if QEMU has exited, the exit handler rejects the pending commands.
     stdin.on('error', () => {});
     createInterface({ input: stdout }).on('line', (line) => this.#take(JSON.parse(line) as Reply));
     process.once('exit', () => {
-      for (const { reject } of this.#waiting.values()) reject(new Error('the machine has ended'));
+      for (const { reject } of this.#waiting.values()) reject(new Error('the QEMU process has exited'));
     });
     void this.execute('qmp_capabilities').catch(() => {});
   }

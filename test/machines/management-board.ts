@@ -50,7 +50,7 @@ export class ManagementBoard {
   constructor(options: BoardOptions) {
     const { directory, enter = [] } = options;
     mkdirSync(directory, { recursive: true });
-    const [settings, parts] = [join(directory, 'board.conf'), join(directory, 'board.emu')];
+    const [settings, parts] = [join(directory, 'bmc.conf'), join(directory, 'bmc.emu')];
     writeFileSync(settings, configuration(options));
     writeFileSync(parts, CONTROLLER);
     const words = ['ipmi_sim', '--nostdio', '--nopersist', '-c', settings, '-f', parts, '-s', directory];

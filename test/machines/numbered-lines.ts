@@ -18,11 +18,15 @@ export async function whileWriting([holder, other]: Pair, name: string, fault: (
   const writer = holder.run(
     `n=1; while [ -e ${GO_ON} ] && echo $n >>${file} && sync ${file}; do echo $n; n=$((n + 1)); sleep 1; done`,
   );
-  await until('the writer has begun', DEADLINE_MS, async () => (await holder.run(`grep -x 3 ${file}`)).stdout || null);
+  await until(
+    'the writer has started',
+    DEADLINE_MS,
+    async () => (await holder.run(`grep -x 3 ${file}`)).stdout || null,
+  );
   await fault();
   await holder.must(`rm -f ${GO_ON}`);
   const acknowledged = (await writer).stdout.trim();
   const [next] = await holderFirst([holder, other]);
   const isWhole = acknowledged !== '' && (await next.must(`cat ${file}`)).startsWith(acknowledged);
-  report('no line of the writer is missing', isWhole, `${acknowledged.split('\n').length} were acknowledged`);
+  report('no acknowledged write was lost', isWhole, `${acknowledged.split('\n').length} lines acknowledged`);
 }

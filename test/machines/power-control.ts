@@ -41,14 +41,14 @@ export class PowerControl {
   }
 
   async #answer(first: string, name: string, action: string): Promise<{ status: number; text: string }> {
-    if (first !== 'machines') return { status: 404, text: 'nothing is here' };
+    if (first !== 'machines') return { status: 404, text: 'not found' };
     if (name === '') return { status: 200, text: [...this.#machines.keys()].join('\n') };
     const machine = this.#machines.get(name);
-    if (!machine) return { status: 404, text: `there is no machine ${name}` };
+    if (!machine) return { status: 404, text: `unknown machine ${name}` };
     if (action === '') return { status: 200, text: machine.isRunning ? 'ON' : 'OFF' };
     if (action === 'off') await machine.powerOff();
     else if (action === 'on') machine.powerOn();
-    else return { status: 400, text: `${action} is nothing that can be done here` };
+    else return { status: 400, text: `unknown action ${action}` };
     return { status: 200, text: `${name} is ${action}` };
   }
 

@@ -100,7 +100,7 @@ async function setUp(machine: VirtualMachine, index: number, key: Buffer): Promi
 
 async function starts(machines: readonly VirtualMachine[]): Promise<void> {
   const verified = await machines[0]?.run('systemd-analyze verify nyxd.service 2>&1');
-  report('systemd finds nothing wrong with the unit', verified?.stdout === '', verified?.stdout.trim());
+  report('systemd-analyze verify accepts the unit', verified?.stdout === '', verified?.stdout.trim());
   const started = await Promise.all(machines.map((machine) => machine.run('systemctl start nyxd.service')));
   report(
     'systemctl start returns once the ring is up',
@@ -140,14 +140,14 @@ async function stopMoves(holder: VirtualMachine, other: VirtualMachine): Promise
   report('systemctl stop succeeds', status === 0);
   const result = await holder.must('systemctl show --property=ActiveState,Result nyxd.service | tr "\\n" " "');
   report(
-    'the unit ended in order',
+    'the unit stopped cleanly',
     result.includes('ActiveState=inactive') && result.includes('Result=success'),
     result,
   );
-  report('nothing is left on the machine that stopped', await runsNothing(holder));
+  report('no resource is left on the stopped node', await runsNothing(holder));
   await eventually('the other machine runs the service', () => runsService(other));
   const ring = await other.must('nyxctl ring --json');
-  report('the peer knows that it left', /"state":\s*"left"/.test(ring));
+  report('the peer reports that the node left gracefully', /"state":\s*"left"/.test(ring));
 }
 
 async function keepsResources(machine: VirtualMachine, how: string, script: string): Promise<void> {
@@ -166,27 +166,27 @@ async function keepsResources(machine: VirtualMachine, how: string, script: stri
     const { resources } = JSON.parse(stdout) as { resources: { id: string; state: string; node: string | null }[] };
     return resources.some(({ id, state, node }) => id === 'res_nginx' && state === 'started' && node === machine.name);
   });
-  report(`${how} left the web server alone`, nginx !== '' && (await nginxMaster(machine)) === nginx);
-  report(`${how} left the service alone`, await runsService(machine));
+  report(`${how} did not restart the web server`, nginx !== '' && (await nginxMaster(machine)) === nginx);
+  report(`the service still runs after ${how}`, await runsService(machine));
 }
 
 async function watchdogRevives(machine: VirtualMachine): Promise<void> {
   const nginx = await nginxMaster(machine);
   const main = await property(machine, 'MainPID');
   await machine.must(`kill -STOP ${main}`);
-  await eventually('a ring that hangs is ended by the watchdog and started again', async () => {
+  await eventually("systemd's watchdog kills and restarts a hung nyxd", async () => {
     const now = await machine.must('systemctl show --property=SubState,MainPID nyxd.service | tr "\\n" " "');
     return now.includes('SubState=running') && !now.includes(`MainPID=${main} `);
   });
-  report('and the web server was left alone', (await nginxMaster(machine)) === nginx);
+  report('the web server was not restarted', (await nginxMaster(machine)) === nginx);
 }
 
 /** Restarts nyxd while the peer is online. The peer must neither take over nor fence the node. */
 async function restartsBesidePeer(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
-  await keepsResources(holder, 'systemctl restart beside a peer', 'systemctl restart nyxd.service');
+  await keepsResources(holder, 'systemctl restart with the peer online', 'systemctl restart nyxd.service');
   await bothMembers(other);
   report('the peer did not take over', await runsNothing(other));
-  report('nobody was fenced', !(await other.must('nyxctl events --since 0 --json')).includes('fencing-started'));
+  report('no node was fenced', !(await other.must('nyxctl events --since 0 --json')).includes('fencing-started'));
 }
 
 /**
@@ -194,7 +194,7 @@ async function restartsBesidePeer(holder: VirtualMachine, other: VirtualMachine)
  * wait for its peer instead of taking over.
  */
 const bothMembers = (machine: VirtualMachine): Promise<void> =>
-  eventually('both are members', async () => {
+  eventually('both nodes are members', async () => {
     const { status, stdout } = await machine.run('nyxctl status --json');
     if (status !== 0) return false;
     const { manager, nodes } = JSON.parse(stdout) as StatusView;
@@ -205,9 +205,9 @@ const bothMembers = (machine: VirtualMachine): Promise<void> =>
 /** Freezes the active machine. The peer must fence it, log the fencing and take over the service. */
 async function hangIsFenced(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   holder.freeze();
-  await eventually('the other machine takes over from one that hangs', () => runsService(other));
-  report('which was switched off first', !holder.isRunning);
-  await eventually('and the journal says so', async () => {
+  await eventually('the other machine takes over from the hung machine', () => runsService(other));
+  report('the hung machine was powered off first', !holder.isRunning);
+  await eventually('the event log shows the fencing', async () => {
     const { stdout } = await other.run('nyxctl events --since 0 --json');
     return stdout.includes('fencing-succeeded');
   });
@@ -220,7 +220,7 @@ async function replace(bed: TwoMachines, gone: VirtualMachine): Promise<VirtualM
   await machine.booted();
   await setUp(machine, index, bed.key);
   const { status } = await machine.run('systemctl start nyxd.service');
-  report('a new machine with an empty disk starts in its place', status === 0);
+  report('nyxd starts on a freshly installed replacement machine', status === 0);
   await bothMembers(machine);
   return machine;
 }
@@ -235,22 +235,22 @@ async function scenario(bed: TwoMachines): Promise<void> {
   const detection = await holder.must(
     'cat /sys/fs/cgroup/system.slice/nyxd.service/nyx-resources/resource-res_nginx/cgroup.events',
   );
-  report('the web server has a control group of its own', detection.includes('populated 1'));
+  report('the web server has its own cgroup', detection.includes('populated 1'));
   await restartsBesidePeer(holder, other);
   await stopMoves(holder, other);
-  await keepsResources(other, 'systemctl restart of a lone node', 'systemctl restart nyxd.service');
+  await keepsResources(other, 'systemctl restart with the peer offline', 'systemctl restart nyxd.service');
   await keepsResources(other, 'kill -9 of nyxd', 'systemctl kill --kill-who=main --signal=KILL nyxd.service');
   await watchdogRevives(other);
   const { status } = await holder.run('systemctl start nyxd.service');
-  report('the machine that had stopped starts again', status === 0);
+  report('nyxd starts again on the stopped node', status === 0);
   await bothMembers(holder);
-  report('the service stayed where it was', await runsService(other));
+  report('the service did not move', await runsService(other));
   await hangIsFenced(other, holder);
   const replacement = await replace(bed, other);
   await holder.run('systemctl poweroff');
-  await eventually('switching the holder off in order moves the service', () => runsService(replacement));
+  await eventually('a graceful power-off of the active machine moves the service', () => runsService(replacement));
   const ring = await replacement.must('nyxctl ring --json');
-  report('and the peer knows that it left', /"state":\s*"left"/.test(ring));
+  report('the peer reports that the node left gracefully', /"state":\s*"left"/.test(ring));
 }
 
 process.exit(await runOnTwoMachines(PORT_BASE, scenario));

@@ -31,7 +31,9 @@ export async function runOnTwoMachines(
   const missing = missingPackages();
   if (process.getuid?.() !== 0 || missing.length > 0) {
     process.stderr.write(
-      missing.length > 0 ? `install first: apt-get install ${missing.join(' ')}\n` : 'this needs to be run as root\n',
+      missing.length > 0
+        ? `Packages are missing. Run: apt-get install ${missing.join(' ')}\n`
+        : 'This test must be run as root.\n',
     );
     return 3;
   }
@@ -49,15 +51,15 @@ export async function runOnTwoMachines(
   };
   const stopRecording = recordDiagnostics(booted);
   const interrupted = Promise.race([once(process, 'SIGINT'), once(process, 'SIGTERM')]);
-  const interruption = interrupted.then(() => Promise.reject(new Error('it was interrupted')));
+  const interruption = interrupted.then(() => Promise.reject(new Error('interrupted by a signal')));
   try {
     await Promise.race([scenario({ key: clusterKey(), powerPort, boot }), interruption]);
   } catch (error) {
-    report('the run came to its end', false, String(error));
+    report('the test completed', false, String(error));
   }
   await stopRecording();
   if (failureCount() > 0 && process.argv.includes('--keep')) {
-    process.stderr.write('the machines are kept until this is interrupted\n');
+    process.stderr.write('The machines are still running. Press Ctrl-C to stop them.\n');
     await interrupted;
   }
   await Promise.all(booted.map((each) => each.destroy()));

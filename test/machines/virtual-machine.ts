@@ -51,7 +51,8 @@ export async function until<T>(what: string, deadlineMs: number, probe: () => Pr
   for (;;) {
     const found = await probe();
     if (found !== null) return found;
-    if (performance.now() - startMs > deadlineMs) throw new Error(`waited ${deadlineMs} ms in vain for this: ${what}`);
+    if (performance.now() - startMs > deadlineMs)
+      throw new Error(`timed out after ${deadlineMs} ms waiting for: ${what}`);
     await pause(POLL_MS);
   }
 }
@@ -127,7 +128,7 @@ export class VirtualMachine {
   /** Resolves when the machine accepts SSH connections and systemd has finished booting. */
   async booted(): Promise<void> {
     await until(`${this.name} boots`, BOOT_DEADLINE_MS, async () => {
-      if (!this.isRunning) throw new Error(`${this.name} ended while booting: see ${this.consoleLog}`);
+      if (!this.isRunning) throw new Error(`${this.name} exited while booting; see ${this.consoleLog}`);
       const { status, stdout } = await this.run('systemctl is-system-running');
       const isUp = stdout.trim() === 'running' || stdout.trim() === 'degraded';
       return status === 255 || !isUp ? null : true;
@@ -155,7 +156,8 @@ export class VirtualMachine {
   /** Runs a shell script as root and returns its trimmed stdout. Throws if the script fails. */
   async must(script: string, input?: string): Promise<string> {
     const { status, stdout, stderr } = await this.run(script, input);
-    if (status !== 0) throw new Error(`${this.name}: status ${status} of: ${script}\n${stdout}${stderr}`);
+    if (status !== 0)
+      throw new Error(`${this.name}: command exited with status ${status}: ${script}\n${stdout}${stderr}`);
     return stdout.trim();
   }
 

@@ -48,14 +48,14 @@ async function outlives(machine: VirtualMachine, sentence: string): Promise<void
 }
 
 async function isArmed(machine: VirtualMachine): Promise<void> {
-  await eventually('the ring arms the device and feeds it', () => isFed(machine));
-  report('the driver says that it is active', (await ofDevice(machine, 'state')) === 'active');
+  await eventually('nyxd arms and feeds the watchdog', () => isFed(machine));
+  report('the driver reports the watchdog as active', (await ofDevice(machine, 'state')) === 'active');
   const timeout = await ofDevice(machine, 'timeout');
   report('the driver has the configured timeout', timeout === String(TIMEOUT_S), `${timeout} s`);
   const ring = await ringOf(machine);
   const guard = ring?.membership.guards.find(({ node }) => node === ring.membership.self.node);
   report(
-    'the timeout in force is published to the members',
+    'the effective timeout is published to the members',
     guard?.watchdogTimeoutMs === TIMEOUT_S * 1000,
     `${guard?.watchdogTimeoutMs} ms`,
   );
@@ -64,38 +64,40 @@ async function isArmed(machine: VirtualMachine): Promise<void> {
 async function scenario(machine: VirtualMachine): Promise<void> {
   await machine.booted();
   await machine.must('modprobe i6300esb; test -c /dev/watchdog');
-  report('the driver is there', true, await ofDevice(machine, 'identity'));
+  report('the driver is loaded', true, await ofDevice(machine, 'identity'));
   await installNyx(machine, CONFIGURATION, clusterKey());
   await machine.write('/etc/systemd/system/nyxd.service.d/no-watchdog.conf', NO_SERVICE_WATCHDOG);
   await machine.must('systemctl daemon-reload; ip link set link0 up; ip address add 12.0.1.1/24 dev link0');
   const { status, stderr } = await machine.run('systemctl start nyxd.service');
   report('the service starts', status === 0, stderr.trim());
   await isArmed(machine);
-  await outlives(machine, 'a machine whose device is fed goes on');
+  await outlives(machine, 'the machine is not reset while the watchdog is fed');
 
   await machine.must('systemctl stop nyxd.service');
-  report('an orderly stop disarms the device', (await ofDevice(machine, 'state')) === 'inactive');
-  await outlives(machine, 'and the machine goes on without anybody who feeds it');
+  report('a graceful stop disarms the watchdog', (await ofDevice(machine, 'state')) === 'inactive');
+  await outlives(machine, 'the machine is not reset while nyxd is stopped');
 
   await machine.must('systemctl start nyxd.service');
-  await eventually('the ring arms it again', () => isFed(machine));
+  await eventually('nyxd arms the watchdog again', () => isFed(machine));
   await machine.must('systemctl kill --kill-who=main --signal=KILL nyxd.service');
-  report('a ring that is killed leaves the device armed', (await ofDevice(machine, 'state')) === 'active');
-  await eventually('the ring that follows takes it over', () => isFed(machine));
-  await outlives(machine, 'and the machine goes on');
+  report('the watchdog stays armed after nyxd is killed', (await ofDevice(machine, 'state')) === 'active');
+  await eventually('the restarted nyxd takes over the watchdog', () => isFed(machine));
+  await outlives(machine, 'the machine is not reset after the restart');
 
   await machine.must('kill -STOP "$(systemctl show --value --property=MainPID nyxd.service)"');
   const isReset = await until('the reset', RESET_DEADLINE_MS, async () => (machine.isRunning ? null : true)).catch(
     () => false,
   );
-  report('a ring that hangs has its machine reset', isReset);
+  report('the watchdog resets the machine when nyxd hangs', isReset);
 }
 
 async function main(): Promise<number> {
   const missing = missingPackages();
   if (process.getuid?.() !== 0 || missing.length > 0) {
     const words =
-      missing.length > 0 ? `install first: apt-get install ${missing.join(' ')}` : 'this needs to be run as root';
+      missing.length > 0
+        ? `Packages are missing. Run: apt-get install ${missing.join(' ')}`
+        : 'This test must be run as root.';
     process.stderr.write(`${words}\n`);
     return 3;
   }
@@ -112,7 +114,7 @@ async function main(): Promise<number> {
   try {
     await scenario(machine);
   } catch (error) {
-    report('the run came to its end', false, String(error));
+    report('the test completed', false, String(error));
   }
   await stopRecording();
   await machine.destroy();

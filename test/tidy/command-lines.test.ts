@@ -28,7 +28,7 @@ async function isComplete(line: string): Promise<boolean> {
   return length >= argumentCount[0] && length <= argumentCount[1];
 }
 
-test('command lines are found wherever a page can have them', () => {
+test('extracts command lines from inline code, tables and code blocks', () => {
   const page = [
     'Type `nyxctl a`, or `nyxctl` alone.',
     '| `nyxctl b NODE` | `docker exec one nyxctl c` |',
@@ -47,8 +47,8 @@ test('command lines are found wherever a page can have them', () => {
   ]);
 });
 
-describe('the pages', () => {
-  test('show lines that are understood, and the names of commands pass for no more than that', async () => {
+describe('the documentation', () => {
+  test('has only valid command lines, apart from the listed bare command names', async () => {
     for (const line of LINES.filter((each) => !each.endsWith(' --help'))) {
       const isName = NAMES.includes(line);
       const verdict = await isComplete(line).catch((error) => (isName ? false : String(error)));
@@ -58,13 +58,13 @@ describe('the pages', () => {
     expect(NAMES.filter((name) => findCommand(argumentsOf(name)) === null)).toEqual([]);
   });
 
-  test('have a line for every command', () => {
+  test('has an example of every command', () => {
     const complete = LINES.filter((line) => !NAMES.includes(line) && !line.endsWith(' --help'));
     const shown = complete.map((line) => findCommand(argumentsOf(line))?.entry.words);
     expect(ENTRIES.map(({ words }) => words).filter((words) => !shown.includes(words))).toEqual([]);
   });
 
-  test('of errors name commands and options that there are', async () => {
+  test('of error codes mentions only commands and options that exist', async () => {
     for (const [line] of pageAt('docs/reference/errors.md').matchAll(/(?<=: )nyxctl [a-z][^.,;|]+/g)) {
       const verdict = await isComplete(line).then(() => true, String);
       expect.soft(verdict, line).toBe(true);
@@ -72,13 +72,13 @@ describe('the pages', () => {
   });
 });
 
-test('the examples of the help are understood', async () => {
+test('every example in the help is a valid command line', async () => {
   for (const { load } of ENTRIES) {
     for (const line of (await load()).examples) expect.soft(await isComplete(line).catch(String), line).toBe(true);
   }
 });
 
-test.each(RUNNERS)('the test %s has lines to run, and sees that none is left', (runner) => {
+test.each(RUNNERS)('the %s test has documented lines to run and asserts that it ran them all', (runner) => {
   expect(new Share(runner).left).not.toEqual([]);
   const source = pageAt(`test/namespaces/${runner}.test.ts`);
   expect(source).toContain(`const pages = new Share('${runner}');`);
@@ -86,7 +86,7 @@ test.each(RUNNERS)('the test %s has lines to run, and sees that none is left', (
 });
 
 test.each(RUN_APART)(
-  'the command that only $by runs, because $because, is on the page that this test follows',
+  'the command that only $by runs, because $because, is on the page that this script follows',
   ({ lines, page, by }) => {
     const typed = commandLinesIn(pageAt(page)).filter((line) => lines.test(line));
     expect(typed).toHaveLength(1);

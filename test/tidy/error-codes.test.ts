@@ -3,7 +3,7 @@ import { ERROR_CATALOGUE } from '@nyx/foundation';
 import { expect, test } from 'vitest';
 import { repositoryFiles } from './repository.ts';
 
-test('every code of the catalogue is given somewhere', () => {
+test('every error code in the catalog is used in the source', () => {
   const sources = repositoryFiles().filter(
     ({ path }) =>
       path.endsWith('.ts') && !path.endsWith('.test.ts') && !path.startsWith('packages/foundation/src/errors/'),

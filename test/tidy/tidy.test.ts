@@ -6,7 +6,7 @@ import { showViolation } from './violation.ts';
 
 const files = repositoryFiles();
 
-describe('the repository keeps its rules', () => {
+describe('repository rules', () => {
   test.each(Object.entries(RULES))('%s', (_, rule) => {
     expect(files.flatMap(rule).map(showViolation)).toEqual([]);
   });
@@ -15,7 +15,7 @@ describe('the repository keeps its rules', () => {
     expect(rule(files).map(showViolation)).toEqual([]);
   });
 
-  test('the rules have seen the sources of every package', () => {
+  test('cover the sources of every package', () => {
     const seen = new Set(files.filter(({ source }) => source).map(({ path }) => path.split('/').slice(0, 2).join('/')));
     const packages = files.filter(({ path }) => /^packages\/[^/]+\/package\.json$/.test(path));
     expect(packages.map(({ path }) => path.split('/').slice(0, 2).join('/')).filter((path) => !seen.has(path))).toEqual(

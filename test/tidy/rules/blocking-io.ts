@@ -48,8 +48,7 @@ export function blockingIo({ path, source }: RepositoryFile): readonly Violation
   }
   walk(source.root, ({ type, name, start }) => {
     if (type !== 'Identifier' || !/[a-z]Sync$/.test(String(name))) return;
-    if (!isInMemory || /^(exec|spawn)/.test(String(name)))
-      report(start, `${name} blocks the thread that makes decisions`);
+    if (!isInMemory || /^(exec|spawn)/.test(String(name))) report(start, `${name} blocks the manager's main thread`);
   });
   return violations;
 }

@@ -39,13 +39,21 @@ export function coreRule(file: RepositoryFile): readonly Violation[] {
       node.async === true ||
       (node.type === 'ForOfStatement' && node.await === true)
     ) {
-      report(node.start, 'a core is synchronous', 'Return an effect and take its result as an input.');
+      report(node.start, 'core code must be synchronous', 'Return an effect and take its result as an input.');
     }
     if (isMathRandom(node))
-      report(node.start, 'a core draws no lots', 'Take a random number as an input, or use the port.');
+      report(
+        node.start,
+        'core code must not call Math.random',
+        'Pass the random number in as an input, or use the port.',
+      );
     if (node.type !== 'Identifier' || typeof node.name !== 'string' || !FORBIDDEN_GLOBALS.has(node.name)) return;
     if (declared.has(node.name) || isMerelyNamed(parent, property)) return;
-    report(node.start, `a core knows no ${node.name}`, 'Time and results come in as inputs; work goes out as effects.');
+    report(
+      node.start,
+      `core code must not use ${node.name}`,
+      'Pass time and results in as inputs, and return work as effects.',
+    );
   });
   return violations;
 }
@@ -57,9 +65,17 @@ function checkImports(source: SourceFile, report: Report): void {
     if (specifier.startsWith('.')) {
       const target = posix.join(posix.dirname(source.path), specifier);
       if (!/\/(io|daemon)\//.test(target)) continue;
-      report(offset, `a core does not import ${specifier}, which acts`, 'Declare a port that the shell implements.');
+      report(
+        offset,
+        `core code must not import the I/O module ${specifier}`,
+        'Declare a port (an interface) and implement it in the I/O layer.',
+      );
     } else if (!specifier.startsWith('@nyx/') && !PURE_LIBRARIES.includes(specifier)) {
-      report(offset, `a core does not import ${specifier}`, 'Take what it gives as an input, or declare a port.');
+      report(
+        offset,
+        `core code must not import ${specifier}`,
+        'Pass the data in as an input, or declare a port (an interface).',
+      );
     }
   }
 }

@@ -15,7 +15,7 @@ export function fileNames({ path }: RepositoryFile): readonly Violation[] {
     line: 1,
     rule: 'file-names',
     message: `the name ${part} is not in kebab-case`,
-    remedy: 'Write it in small letters with hyphens.',
+    remedy: 'Use lowercase letters and hyphens.',
   }));
 }
 

@@ -28,9 +28,9 @@ export function importCircles(files: readonly RepositoryFile[]): readonly Violat
       {
         path,
         line: first.line,
-        rule: 'import-circles',
-        message: `it imports itself: ${circle.map((each) => each.path).join(' -> ')}`,
-        remedy: 'Move what both ends need into a file that imports neither, or join files that are one subject.',
+        rule: 'import-cycles',
+        message: `the file is part of an import cycle: ${circle.map((each) => each.path).join(' -> ')}`,
+        remedy: 'Move the shared code into a file that imports neither side, or merge files that cover one subject.',
       },
     ];
   });

@@ -90,14 +90,17 @@ function packageProblem(from: string, { specifier, typeOnly }: ModuleReference) 
   if (matches(specifier, allowed) || (typeOnly && matches(specifier, TYPES_TOO[from] ?? []))) return null;
   return {
     message: `${from} may not import ${specifier}`,
-    remedy: `It may import ${allowed.join(', ') || 'no other package'}; have the daemon join what must not know each other.`,
+    remedy: `It may import ${allowed.join(', ') || 'no other package'}. Connect independent packages in the daemon.`,
   };
 }
 
 function relativeProblem(path: string, from: string, { specifier }: ModuleReference) {
   const target = posix.join(posix.dirname(path), specifier);
   if (!target.startsWith(`packages/${from}/`)) {
-    return { message: `${specifier} leaves the package`, remedy: 'Import the other package by its name.' };
+    return {
+      message: `the relative import ${specifier} points outside the package`,
+      remedy: 'Import the other package by its name.',
+    };
   }
   return null;
 }

@@ -34,6 +34,6 @@ export const RULES: Readonly<Record<string, Rule>> = {
 export type CommonRule = (files: readonly RepositoryFile[]) => readonly Violation[];
 
 export const COMMON_RULES: Readonly<Record<string, CommonRule>> = {
-  'import-circles': importCircles,
+  'import-cycles': importCircles,
   'shared-names': sharedNames,
 };

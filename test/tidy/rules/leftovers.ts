@@ -23,9 +23,11 @@ export function leftovers(file: RepositoryFile): readonly Violation[] {
 function lineViolations(path: string, line: string, number: number): readonly Violation[] {
   const at = { path, line: number, rule: RULE };
   return [
-    ...(NOTE.test(line) ? [{ ...at, message: 'a note to oneself', remedy: 'Do it, or open an issue.' }] : []),
+    ...(NOTE.test(line)
+      ? [{ ...at, message: 'unfinished-work marker', remedy: 'Finish the work, or open an issue.' }]
+      : []),
     ...(MACHINE_PATH.test(line)
-      ? [{ ...at, message: 'a path of one machine', remedy: 'Derive the path, or use one of the system.' }]
+      ? [{ ...at, message: 'machine-specific path', remedy: 'Compute the path, or use a standard system path.' }]
       : []),
   ];
 }
@@ -37,8 +39,8 @@ const silencedComments = (source: SourceFile): readonly Violation[] =>
       path: source.path,
       line: source.lineAt(start),
       rule: RULE,
-      message: 'a check is silenced',
-      remedy: 'Write it so that the check passes.',
+      message: 'a type or lint check is suppressed',
+      remedy: 'Change the code so that the check passes.',
     }));
 
 function switchedOff(source: SourceFile): readonly Violation[] {
@@ -53,8 +55,8 @@ function switchedOff(source: SourceFile): readonly Violation[] {
       path: source.path,
       line: source.lineAt(node.start),
       rule: RULE,
-      message: off ? `a test is switched off or alone (${object}.${property})` : 'a breakpoint',
-      remedy: off ? 'Let every test run, or remove it.' : 'Remove it.',
+      message: off ? `a test is disabled or focused (${object}.${property})` : 'debugger statement',
+      remedy: off ? 'Remove the modifier, or delete the test.' : 'Remove it.',
     });
   });
   return violations;

@@ -27,8 +27,8 @@ export function sharedNames(files: readonly RepositoryFile[]): readonly Violatio
           path,
           line,
           rule: 'shared-names',
-          message: `${name} is also what ${known.path} exports`,
-          remedy: 'Import that one where it is the same thing, else give this one a name of its own.',
+          message: `${name} is also exported by ${known.path}`,
+          remedy: 'Import the existing declaration if it is the same thing. Otherwise rename one of them.',
         },
       ];
     });

@@ -14,16 +14,16 @@ export function sizes(file: RepositoryFile): readonly Violation[] {
   const violations: Violation[] = [];
   const lines = source.lineAt(source.text.trimEnd().length);
   if (lines > FILE_LINES_MAX) {
-    const message = `the file has ${lines} lines, and ${FILE_LINES_MAX} are the most`;
-    violations.push({ path, line: FILE_LINES_MAX + 1, rule: 'sizes', message, remedy: 'Give each subject a file.' });
+    const message = `the file has ${lines} lines, but the limit is ${FILE_LINES_MAX}`;
+    violations.push({ path, line: FILE_LINES_MAX + 1, rule: 'sizes', message, remedy: 'Split the file by subject.' });
   }
   walk(source.root, (node) => {
     if (!/^(FunctionDeclaration|FunctionExpression|ArrowFunctionExpression)$/.test(node.type)) return;
     const line = source.lineAt(node.start);
     const length = source.lineAt(node.end) - line + 1;
     if (length <= FUNCTION_LINES_MAX) return;
-    const message = `the function has ${length} lines, and ${FUNCTION_LINES_MAX} are the most`;
-    violations.push({ path, line, rule: 'sizes', message, remedy: 'Give its parts names of their own.' });
+    const message = `the function has ${length} lines, but the limit is ${FUNCTION_LINES_MAX}`;
+    violations.push({ path, line, rule: 'sizes', message, remedy: 'Split it into smaller functions.' });
   });
   return violations;
 }

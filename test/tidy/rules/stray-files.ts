@@ -45,9 +45,9 @@ export function strayFiles({ path, text }: RepositoryFile): readonly Violation[]
   const report = (message: string, remedy: string): readonly Violation[] => [
     { path, line: 1, rule: 'stray-files', message, remedy },
   ];
-  if (LEFT_BEHIND.test(path)) return report('the file was left behind by a program', 'Remove it.');
+  if (LEFT_BEHIND.test(path)) return report('this is a temporary or backup file', 'Remove it.');
   if (!PLACES.some((place) => place.test(path))) {
-    return report('nothing of that kind belongs there', 'Move it to its package, or remove it.');
+    return report('this type of file is not allowed in this directory', 'Move it to its package, or remove it.');
   }
   const mayBeEmpty = path.includes('/golden/');
   return text.trim() === '' && !mayBeEmpty ? report('the file is empty', 'Remove it.') : [];

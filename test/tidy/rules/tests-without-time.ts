@@ -19,18 +19,19 @@ export function testsWithoutTime({ path, source }: RepositoryFile): readonly Vio
   };
   for (const { specifier, offset } of moduleReferences(source)) {
     if (/^(node:)?timers(\/promises)?$/.test(specifier)) {
-      report(offset, 'a test does not wait for a time', 'Wait for a state, with a deadline.');
+      report(offset, 'a test must not sleep or set timers', 'Wait for a condition, with a deadline.');
     }
   }
   walk(source.root, (node) => {
     if (node.type !== 'CallExpression' || !isNode(node.callee)) return;
     const name = calledName(node.callee);
-    if (WAITING.has(name)) report(node.start, 'a test does not wait for a time', 'Wait for a state, with a deadline.');
+    if (WAITING.has(name))
+      report(node.start, 'a test must not sleep or set timers', 'Wait for a condition, with a deadline.');
     if (COMPARISON.test(name) && measuresTime(node.callee, path)) {
       report(
         node.start,
-        'a test does not assert how long something took',
-        'Assert what happened; let a benchmark measure.',
+        'a test must not assert how long something took',
+        'Assert the outcome, and measure the duration in a benchmark.',
       );
     }
   });

@@ -8,17 +8,17 @@ const FORBIDDEN_WORDS: Readonly<Record<string, string>> = {
   slave: 'unpromoted',
   stonith: 'fencing',
   suicide: 'self-fencing',
-  leader: 'DC, or representative of a ring',
+  leader: 'DC, or representative for a ring',
   baton: 'token',
   wish: 'score',
   lease: 'token',
   nack: 'retransmit list',
-  util: 'what the functions are about',
-  utils: 'what the functions are about',
-  helper: 'what the thing does',
-  helpers: 'what the things do',
-  misc: 'what the things are about',
-  stuff: 'what the things are',
+  util: 'a name for the subject of the functions',
+  utils: 'a name for the subject of the functions',
+  helper: 'a name that says what the code does',
+  helpers: 'a name that says what the code does',
+  misc: 'a name for the subject of the code',
+  stuff: 'a name that describes the contents',
 };
 
 /** Code that is exempt because it reads or writes external names: Pacemaker's configuration and the OCF environment. */
@@ -50,7 +50,9 @@ export function words(file: RepositoryFile): readonly Violation[] {
 function violationOf(path: string, line: number, name: string, word: string): readonly Violation[] {
   const instead = Object.hasOwn(FORBIDDEN_WORDS, word) ? FORBIDDEN_WORDS[word] : undefined;
   if (instead === undefined) return [];
-  return [{ path, line, rule: 'words', message: `${name} has the word "${word}"`, remedy: `Say ${instead}.` }];
+  return [
+    { path, line, rule: 'words', message: `${name} contains the forbidden word "${word}"`, remedy: `Use ${instead}.` },
+  ];
 }
 
 /** Splits a name into lower-case words: `startOfRing2` gives `start`, `of`, `ring`. */
