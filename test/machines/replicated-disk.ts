@@ -9,7 +9,7 @@
  */
 import { closeSync, ftruncateSync, mkdirSync, openSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { alertKindsIn, isAlertedOnce } from '../../tools/lab/chat-news.ts';
+import { alertKindsIn, isAlertedOnce } from '../../tools/lab/chat-alerts.ts';
 import { agrees, BMC_USER, BOARD_PASSWORD, holderFirst, isComplete, statusOf, write } from './disk-checks.ts';
 import { FAULTS, type Fault } from './disk-faults.ts';
 import { eventually, report } from './findings.ts';

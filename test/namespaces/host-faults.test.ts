@@ -6,7 +6,7 @@
 import type { JournalEntry } from '@nyx/crm/contract';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { AddressWatch } from '../../tools/lab/address-watch.ts';
-import { alertKindsIn, isAlertedOnce } from '../../tools/lab/chat-news.ts';
+import { alertKindsIn, isAlertedOnce } from '../../tools/lab/chat-alerts.ts';
 import { DEADLINE_MS, waitFor } from '../../tools/lab/deadline.ts';
 import { useHosts } from './bed.ts';
 import {

@@ -11,8 +11,8 @@ import { requirePackages } from '../lab/packages.ts';
 import { serveKeys } from './keys.ts';
 import { LiveScreen } from './live-screen.ts';
 import { paletteOf } from './palette.ts';
+import { runScenario } from './scenario.ts';
 import { lineStage, type Stage } from './stage.ts';
-import { runScenario } from './story.ts';
 import { figuresAsJson, summaryLines } from './summary.ts';
 
 const HELP = `pnpm demo: run a two-node cluster on this machine and show a failover

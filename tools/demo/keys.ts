@@ -5,8 +5,8 @@
 import type { StatusView } from '@nyx/crm/contract';
 import { isNyxError } from '@nyx/foundation';
 import { type ClusterSession, isServing, PAGE_RESOURCE } from '../lab/cluster-session.ts';
+import { explainPlacement, newestEvent, operate, seconds, showFailover, showRejoin, standby } from './scenario.ts';
 import type { Stage } from './stage.ts';
-import { explainPlacement, newestEvent, operate, seconds, showFailover, showRejoin, standby } from './story.ts';
 
 const KEYS_FOOTER = 'k kill the active node   l cut a link   n kill nginx   s standby   q quit';
 const CHANGE_DEADLINE_MS = 60_000;

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { paletteOf } from './palette.ts';
-import type { DemoResults } from './story.ts';
+import type { DemoResults } from './scenario.ts';
 import { figuresAsJson, summaryLines } from './summary.ts';
 import { wrap } from './wrap.ts';
 

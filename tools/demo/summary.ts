@@ -2,7 +2,7 @@
 import { slowestPart } from '../lab/takeover.ts';
 import type { Outage } from '../lab/watch-session.ts';
 import type { Palette } from './palette.ts';
-import { type DemoResults, seconds } from './story.ts';
+import { type DemoResults, seconds } from './scenario.ts';
 import { wrap } from './wrap.ts';
 
 const BAR_CELLS = 24;
