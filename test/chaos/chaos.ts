@@ -20,7 +20,7 @@ import { drawFault } from './faults.ts';
 import { OutsideWatch } from './watch.ts';
 
 /** The time allowed for recovery. It is long because the host may be busy, and a fenced node has to boot first. */
-const WELL_WITHIN_MS = 180_000;
+const RECOVERY_DEADLINE_MS = 180_000;
 const POLL_MS = 1000;
 
 const { values } = parseArgs({
@@ -43,7 +43,7 @@ interface Outcome {
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
 
 /** Returns the reason why the cluster is not healthy yet, or `null` if it is healthy. */
-async function whatIsMissing(cluster: ContainerCluster): Promise<string | null> {
+async function healthProblem(cluster: ContainerCluster): Promise<string | null> {
   if ((await cluster.page()) === null) return 'no node serves the page';
   const status = await cluster.status();
   if (status === null) return 'no node returns the status';
@@ -55,7 +55,7 @@ async function whatIsMissing(cluster: ContainerCluster): Promise<string | null> 
  * Waits until the cluster is healthy, and powers on any node that is off. Returns `null`, or the remaining problem on
  * timeout.
  */
-async function untilWell(cluster: ContainerCluster): Promise<string | null> {
+async function untilHealthy(cluster: ContainerCluster): Promise<string | null> {
   for (const startedMs = performance.now(); ; await pause(POLL_MS)) {
     // Docker rejects a request to start a running container, so errors are ignored.
     await Promise.all(
@@ -66,8 +66,8 @@ async function untilWell(cluster: ContainerCluster): Promise<string | null> {
           .catch(() => {}),
       ),
     );
-    const missing = await whatIsMissing(cluster);
-    if (missing === null || performance.now() - startedMs > WELL_WITHIN_MS) return missing;
+    const missing = await healthProblem(cluster);
+    if (missing === null || performance.now() - startedMs > RECOVERY_DEADLINE_MS) return missing;
   }
 }
 
@@ -76,16 +76,16 @@ async function run(nodeCount: number, faultCount: number, seed: number): Promise
   const cluster = await ContainerCluster.begin(nodeCount, join(DIRECTORY, 'cluster'));
   const outagesMs: Record<string, number[]> = {};
   const violations: string[] = [];
-  const atFirst = await untilWell(cluster);
+  const atFirst = await untilHealthy(cluster);
   if (atFirst !== null) violations.push(`the cluster did not start: ${atFirst}`);
   const watch = new OutsideWatch(cluster);
   for (let count = 1; count <= faultCount && violations.length === 0; count += 1) {
     const fault = drawFault(random, cluster);
     watch.outageMs();
-    await fault.strike();
+    await fault.inject();
     await pause(fault.forMs);
-    await fault.mend();
-    const missing = await untilWell(cluster);
+    await fault.undo();
+    const missing = await untilHealthy(cluster);
     const outageMs = watch.outageMs();
     say(`${String(count).padStart(4)}  ${fault.words}: ${(outageMs / 1000).toFixed(1)} s of downtime`);
     outagesMs[fault.kind] = [...(outagesMs[fault.kind] ?? []), outageMs];

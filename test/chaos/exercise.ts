@@ -15,7 +15,7 @@ import { failureCount, report } from '../machines/findings.ts';
 import { currentPackage } from '../namespaces/nyx-package.ts';
 import { baseImage, DIRECTORY, startEngine } from './engine.ts';
 
-const LOOK_EVERY_MS = 1000;
+const POLL_INTERVAL_MS = 1000;
 
 process.chdir(join(import.meta.dirname, '..', '..'));
 const COMMANDS = readFileSync('docs/guides/containers.md', 'utf8').match(/(?<=^|`)(docker|curl) [^#`\n]+/gm) ?? [];
@@ -35,25 +35,25 @@ async function type(words: string): Promise<string> {
   return stdout;
 }
 
-async function comes(sentence: string, look: () => Promise<boolean>): Promise<void> {
+async function waitAndReport(sentence: string, look: () => Promise<boolean>): Promise<void> {
   const seen = async (): Promise<string> =>
     (await run('for node in primary secondary; do docker exec $node nyxctl status; done')).stdout;
-  await waitFor(sentence, DEADLINE_MS, look, seen, LOOK_EVERY_MS);
+  await waitFor(sentence, DEADLINE_MS, look, seen, POLL_INTERVAL_MS);
   report(sentence, true);
 }
 
 const answeredPings = async (): Promise<number> => (await run('docker logs client')).stdout.split('bytes from').length;
 
 async function serves(node: string): Promise<void> {
-  await comes(`${node} serves the page`, async () =>
+  await waitAndReport(`${node} serves the page`, async () =>
     (await run(`${documented('curl')} -m 2`)).stdout.includes(`served by ${node}`),
   );
   const before = await answeredPings();
-  await comes('the client still gets ping replies', async () => (await answeredPings()) > before);
+  await waitAndReport('the client still gets ping replies', async () => (await answeredPings()) > before);
 }
 
 const untilBothOnline = (links = 'up,up'): Promise<void> =>
-  comes(`both nodes are online, with links ${links}`, async () => {
+  waitAndReport(`both nodes are online, with links ${links}`, async () => {
     const { status, stdout } = await run('docker exec primary nyxctl status --json');
     if (status !== 0) return false;
     const { nodes, settled } = JSON.parse(stdout) as StatusView;

@@ -9,8 +9,8 @@ export interface Fault {
   readonly words: string;
   /** How long the fault lasts before it is undone. */
   readonly forMs: number;
-  strike(): Promise<unknown>;
-  mend(): Promise<unknown>;
+  inject(): Promise<unknown>;
+  undo(): Promise<unknown>;
 }
 
 const LASTS_MS = [100, 15_000] as const;
@@ -24,43 +24,43 @@ export function drawFault(random: SeededNumbers, cluster: ContainerCluster): Fau
   const nothing = async (): Promise<void> => {};
   const unplugged = (kind: string, networks: readonly NetworkName[]): Fault => ({
     ...{ kind, forMs, words: `${name} is disconnected from ${networks.join(' and ')} ${lasting}` },
-    strike: () => Promise.all(networks.map((network) => cluster.unplug(name, network))),
-    mend: () => Promise.all(networks.map((network) => cluster.plug(name, network))),
+    inject: () => Promise.all(networks.map((network) => cluster.unplug(name, network))),
+    undo: () => Promise.all(networks.map((network) => cluster.plug(name, network))),
   });
   const program = (kind: string, words: readonly string[]): Fault => ({
     ...{ kind, forMs, words: `on ${name}: ${words.join(' ')}` },
-    strike: () => cluster.run(name, words),
-    mend: nothing,
+    inject: () => cluster.run(name, words),
+    undo: nothing,
   });
   const faults: readonly Fault[] = [
-    { kind: 'killed', forMs, words: `${name} is killed`, strike: () => container.kill(), mend: nothing },
+    { kind: 'killed', forMs, words: `${name} is killed`, inject: () => container.kill(), undo: nothing },
     {
       kind: 'stopped',
       forMs,
       words: `${name} is shut down gracefully`,
-      strike: () => container.stop({ t: 60 }),
-      mend: nothing,
+      inject: () => container.stop({ t: 60 }),
+      undo: nothing,
     },
     {
       kind: 'restarted',
       forMs,
       words: `${name} is killed and restarted immediately`,
-      strike: () => container.restart({ t: 0 }),
-      mend: nothing,
+      inject: () => container.restart({ t: 0 }),
+      undo: nothing,
     },
     {
       ...{ kind: 'paused', forMs, words: `${name} is paused ${lasting}` },
-      strike: () => container.pause(),
+      inject: () => container.pause(),
       // Unpausing fails if the node was fenced in the meantime, because killing a container ends its pause.
-      mend: () => container.unpause().catch(() => {}),
+      undo: () => container.unpause().catch(() => {}),
     },
     unplugged('one link', [random.below(2) === 0 ? 'link-0' : 'link-1']),
     unplugged('both links', ['link-0', 'link-1']),
     unplugged('service network', ['service']),
     {
       ...{ kind: 'web server', forMs, words: 'the web server is killed' },
-      strike: () => Promise.all(cluster.nodes.map((each) => cluster.run(each, ['pkill', '-KILL', 'nginx']))),
-      mend: nothing,
+      inject: () => Promise.all(cluster.nodes.map((each) => cluster.run(each, ['pkill', '-KILL', 'nginx']))),
+      undo: nothing,
     },
     program('manager', ['pkill', '-KILL', '-f', 'nyx-manager']),
   ];

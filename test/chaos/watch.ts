@@ -5,7 +5,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { ContainerCluster } from './container-cluster.ts';
 
-const LOOK_EVERY_MS = 200;
+const POLL_INTERVAL_MS = 200;
 
 export class OutsideWatch {
   readonly violations: string[] = [];
@@ -35,7 +35,7 @@ export class OutsideWatch {
   async #repeat(look: () => Promise<void>): Promise<void> {
     while (!this.#isOver) {
       await look();
-      await pause(LOOK_EVERY_MS);
+      await pause(POLL_INTERVAL_MS);
     }
   }
 

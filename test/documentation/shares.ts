@@ -20,7 +20,7 @@ export type Runner = keyof typeof SHARES;
 export const RUNNERS = Object.keys(SHARES) as readonly Runner[];
 
 /** Commands that cannot run in the namespace tests, each with the package script that runs it instead. */
-export const RUN_APART = [
+export const RUN_SEPARATELY = [
   {
     lines: /^nyxctl replicate /,
     page: 'docs/getting-started.md',
@@ -52,7 +52,7 @@ export const NAMES: readonly string[] = [
 ];
 
 function runnerOf(line: string): Runner | undefined {
-  if (NAMES.includes(line) || RUN_APART.some(({ lines }) => lines.test(line))) return undefined;
+  if (NAMES.includes(line) || RUN_SEPARATELY.some(({ lines }) => lines.test(line))) return undefined;
   return RUNNERS.find((runner) => SHARES[runner].test(line));
 }
 

@@ -55,10 +55,10 @@ export function recordDiagnostics(machines: readonly VirtualMachine[]): () => Pr
     process.stdout.write(`--    ${reason}; saving the state of the machines\n`);
     save(reason);
   }, STALL_MS);
-  const record = (line: string, holds: boolean): void => {
+  const record = (line: string, passed: boolean): void => {
     appendFileSync(join(LOG_DIRECTORY, 'findings.log'), `${new Date().toISOString()} ${line}\n`);
     stall.refresh();
-    if (!holds) save(line);
+    if (!passed) save(line);
   };
   findings.on('finding', record);
   return async () => {

@@ -11,35 +11,35 @@ export const DISK = '/dev/mapper/data-disk';
 
 /** The login for the simulated BMCs. */
 export const BMC_USER = 'nyx';
-export const BOARD_PASSWORD = 'bmc-password';
+export const BMC_PASSWORD = 'bmc-password';
 
 /**
  * True if `/proc/drbd` contains `words`, such as `ro:Secondary/Primary`. In such a pair, the local machine comes first.
  */
-export const isDisk = async (machine: VirtualMachine, words: string): Promise<boolean> =>
+export const hasDrbdState = async (machine: VirtualMachine, words: string): Promise<boolean> =>
   (await machine.run(`grep -q '${words}' /proc/drbd`)).status === 0;
 
 /** True if the machine is the DRBD primary, has the volume mounted, and serves the page at the service address. */
 async function runsService(machine: VirtualMachine): Promise<boolean> {
-  if (!(await isDisk(machine, 'ro:Primary/'))) return false;
+  if (!(await hasDrbdState(machine, 'ro:Primary/'))) return false;
   const probe = `grep -q '^/dev/drbd0 /srv/nyx ext4 ' /proc/mounts && pidof nginx && curl -s -m 60 http://${SERVICE_ADDRESS}/`;
   return (await machine.run(probe)).status === 0;
 }
 
 /** True if the machine is an up-to-date DRBD secondary and runs no part of the service. */
-export async function isComplete(machine: VirtualMachine): Promise<boolean> {
-  if (!(await isDisk(machine, 'ro:Secondary/Primary ds:UpToDate/UpToDate'))) return false;
-  return (await tracesOn(machine)) === '';
+export async function isSyncedSecondary(machine: VirtualMachine): Promise<boolean> {
+  if (!(await hasDrbdState(machine, 'ro:Secondary/Primary ds:UpToDate/UpToDate'))) return false;
+  return (await servicePartsOn(machine)) === '';
 }
 
 /** Returns the parts of the service found on the machine (IP address, nginx PIDs, mount), or an empty string. */
-export async function tracesOn(machine: VirtualMachine): Promise<string> {
+export async function servicePartsOn(machine: VirtualMachine): Promise<string> {
   const traces = `ip -o -4 address show | grep ' ${SERVICE_ADDRESS}/'; pidof nginx; grep ' /srv/nyx ' /proc/mounts; :`;
   return (await machine.run(traces)).stdout;
 }
 
 /** Waits until the service runs, and returns both machines with the active one first. */
-export async function holderFirst(machines: Pair): Promise<Pair> {
+export async function activeFirst(machines: Pair): Promise<Pair> {
   const holder = await until('the service runs', DEADLINE_MS, async () => {
     for (const machine of machines) if (await runsService(machine)) return machine;
     return null;
@@ -56,7 +56,7 @@ export async function write(machine: VirtualMachine, line: string): Promise<void
 }
 
 /** Checks that the service runs on the machine and serves every line written so far. */
-export async function takesOver(machine: VirtualMachine, sentence: string): Promise<void> {
+export async function checkServes(machine: VirtualMachine, sentence: string): Promise<void> {
   await eventually(sentence, () => runsService(machine));
   const { stdout } = await machine.run(`curl -sf -m 60 http://${SERVICE_ADDRESS}/notes`);
   report('no written data is missing', stdout === written.map((line) => `${line}\n`).join(''), stdout.trim());
@@ -71,7 +71,7 @@ export async function statusOf(machine: VirtualMachine): Promise<StatusView | nu
 }
 
 /** True if the ring process is feeding the machine's watchdog. */
-export async function isGuarded(machine: VirtualMachine): Promise<boolean> {
+export async function isWatchdogFed(machine: VirtualMachine): Promise<boolean> {
   const { status, stdout } = await machine.run(`${GET}/ring`);
   return status === 0 && (JSON.parse(stdout) as RingStatus).watchdog.state === 'fed';
 }
@@ -80,7 +80,7 @@ export async function isGuarded(machine: VirtualMachine): Promise<boolean> {
  * Checks that the cluster status shows the given roles and up-to-date replicas, that both watchdogs are armed, and that
  * no operation has failed.
  */
-export async function agrees(promoted: VirtualMachine, unpromoted: VirtualMachine): Promise<void> {
+export async function checkRoles(promoted: VirtualMachine, unpromoted: VirtualMachine): Promise<void> {
   await eventually(`the status shows ${promoted.name} as promoted and ${unpromoted.name} as unpromoted`, async () => {
     const data = (await statusOf(promoted))?.resources.find(({ id }) => id === 'data');
     const roles = data?.instances?.map(({ node, role }) => `${node} ${role}`).toSorted();
@@ -92,7 +92,7 @@ export async function agrees(promoted: VirtualMachine, unpromoted: VirtualMachin
   });
   await eventually(
     'both watchdogs are armed',
-    async () => (await isGuarded(promoted)) && (await isGuarded(unpromoted)),
+    async () => (await isWatchdogFed(promoted)) && (await isWatchdogFed(unpromoted)),
   );
   const failures = (await statusOf(promoted))?.failures ?? [];
   report('no operation has failed', failures.length === 0, JSON.stringify(failures));
@@ -107,7 +107,7 @@ export async function eventsSince(machine: VirtualMachine, seq: number): Promise
  * Runs `nyxctl <change>` until it succeeds, because requests can time out on these slow machines. The change must be
  * idempotent.
  */
-export async function ask(machine: VirtualMachine, change: string, answer = ''): Promise<void> {
+export async function submitChange(machine: VirtualMachine, change: string, answer = ''): Promise<void> {
   await until(`nyxctl ${change} is accepted`, DEADLINE_MS, async () =>
     (await machine.run(`nyxctl ${change} --no-wait ${answer}`)).status === 0 ? true : null,
   );

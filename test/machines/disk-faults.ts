@@ -5,22 +5,22 @@
  */
 import type { JournalEntry } from '@nyx/crm/contract';
 import {
-  agrees,
-  ask,
+  activeFirst,
+  BMC_PASSWORD,
   BMC_USER,
-  BOARD_PASSWORD,
+  checkRoles,
+  checkServes,
   DISK,
   eventsSince,
-  holderFirst,
-  isComplete,
-  isDisk,
-  isGuarded,
+  hasDrbdState,
+  isSyncedSecondary,
+  isWatchdogFed,
+  servicePartsOn,
   statusOf,
-  takesOver,
-  tracesOn,
+  submitChange,
   write,
 } from './disk-checks.ts';
-import { firstHourLines } from './documented-setup.ts';
+import { guideLines } from './documented-setup.ts';
 import { eventually, report } from './findings.ts';
 import { chat } from './onlookers.ts';
 import type { VirtualMachine } from './virtual-machine.ts';
@@ -29,18 +29,18 @@ import type { VirtualMachine } from './virtual-machine.ts';
  * Drops incoming packets that match any of the nftables `rules`, until `restoreNetwork` is called or the machine
  * reboots.
  */
-const cut = (machine: VirtualMachine, ...rules: readonly string[]): Promise<string> =>
+const dropIncoming = (machine: VirtualMachine, ...rules: readonly string[]): Promise<string> =>
   machine.must(
     'nft -f -',
     `table ip cut {\n chain in {\n type filter hook input priority 200\n${rules.map((rule) => `${rule} drop\n`).join('')}}\n}\n`,
   );
-const mend = (machine: VirtualMachine): Promise<string> => machine.must('nft delete table ip cut');
+const restoreNetwork = (machine: VirtualMachine): Promise<string> => machine.must('nft delete table ip cut');
 
 /** Link 0 also carries the DRBD replication traffic. */
 const LINK_0 = 'iifname link0';
 const REPLICATION = ['tcp dport 7788', 'tcp sport 7788'];
 
-const cutBoards = (machine: VirtualMachine): Promise<string> =>
+const blockBmcs = (machine: VirtualMachine): Promise<string> =>
   machine.must(`nft add table ip cut
     nft 'add chain ip cut out { type filter hook output priority -200; }'
     nft 'add rule ip cut out ip daddr { 10.0.9.1, 10.0.9.2 } drop'`);
@@ -49,32 +49,32 @@ const isFrozen = async (machine: VirtualMachine): Promise<boolean> =>
   (await machine.run('drbdsetup events2 --now all')).stdout.includes('suspended:fencing');
 
 async function standbyMoves(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
-  await ask(holder, `standby ${holder.name}`);
-  await takesOver(other, 'standby moves the promoted role and the service');
+  await submitChange(holder, `standby ${holder.name}`);
+  await checkServes(other, 'standby moves the promoted role and the service');
   await write(other, 'while the peer was in standby');
-  await ask(other, `unstandby ${holder.name}`);
-  await eventually('the replica resynchronizes after unstandby', () => isComplete(holder));
-  await agrees(other, holder);
+  await submitChange(other, `unstandby ${holder.name}`);
+  await eventually('the replica resynchronizes after unstandby', () => isSyncedSecondary(holder));
+  await checkRoles(other, holder);
 }
 
 async function powerCutIsSurvived(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   const before = (await statusOf(other))?.lastEvent ?? 0;
   await write(holder, 'just before the power cut');
   await holder.powerOff();
-  await takesOver(other, 'after a power cut the other machine is promoted and runs the service');
-  const isIsolation = ({ kind, node }: JournalEntry): boolean => kind === 'fencing-succeeded' && node === holder.name;
+  await checkServes(other, 'after a power cut the other machine is promoted and runs the service');
+  const isFencing = ({ kind, node }: JournalEntry): boolean => kind === 'fencing-succeeded' && node === holder.name;
   const events = await eventsSince(other, before);
-  report('the failed machine was fenced through its BMC', events.some(isIsolation));
+  report('the failed machine was fenced through its BMC', events.some(isFencing));
   // In standby the node does not start DRBD, so after booting its disk is still as the power cut left it.
-  await ask(other, `standby ${holder.name}`);
+  await submitChange(other, `standby ${holder.name}`);
   await write(other, 'while the peer was off');
-  await switchOn(holder, other);
-  await copyIsNotOverwritten(holder);
-  await ask(other, `unstandby ${holder.name}`);
+  await powerOnViaBmc(holder, other);
+  await replicaIsNotOverwritten(holder);
+  await submitChange(other, `unstandby ${holder.name}`);
   await catchesUp(holder, other);
 }
 
-async function copyIsNotOverwritten(machine: VirtualMachine): Promise<void> {
+async function replicaIsNotOverwritten(machine: VirtualMachine): Promise<void> {
   await eventually('the machine rejoins in standby', async () => {
     const status = await statusOf(machine);
     return status?.settled === true && status.nodes.some(({ state }) => state === 'standby');
@@ -94,10 +94,10 @@ async function copyIsNotOverwritten(machine: VirtualMachine): Promise<void> {
 }
 
 /** Starts a full resynchronization of the secondary and pauses it, so that its replica stays inconsistent. */
-async function halfCopyIsNoRedundancy(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
+async function inconsistentReplicaCannotTakeOver(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   const gaps = async (): Promise<string | undefined> =>
     (await statusOf(other))?.takeoverGaps?.map(({ why }) => why).join();
-  const news = async (): Promise<string | undefined> =>
+  const lastRedundancyEvent = async (): Promise<string | undefined> =>
     (await eventsSince(other, 0)).findLast(({ kind }) => kind.startsWith('redundancy-'))?.kind;
   await other.must('drbdsetup pause-sync 0 && drbdsetup invalidate 0');
   await eventually(
@@ -112,26 +112,32 @@ async function halfCopyIsNoRedundancy(holder: VirtualMachine, other: VirtualMach
       (await other.run(`nyxctl ${command}`)).stderr.replace(/\s+/g, ' ').includes(words),
     );
   }
-  await eventually('a redundancy-lost event is logged', async () => (await news()) === 'redundancy-lost');
+  await eventually(
+    'a redundancy-lost event is logged',
+    async () => (await lastRedundancyEvent()) === 'redundancy-lost',
+  );
   await other.must('drbdsetup resume-sync 0');
-  await eventually('a redundancy-back event is logged', async () => (await news()) === 'redundancy-back');
-  report('the replica is up to date when redundancy is reported as restored', await isComplete(other));
-  await takesOver(holder, 'the service did not move');
+  await eventually(
+    'a redundancy-back event is logged',
+    async () => (await lastRedundancyEvent()) === 'redundancy-back',
+  );
+  report('the replica is up to date when redundancy is reported as restored', await isSyncedSecondary(other));
+  await checkServes(holder, 'the service did not move');
 }
 
 /**
  * Blocks only the replication traffic while nothing is written, so that DRBD reconnects without a resynchronization.
  */
-async function idleCutIsForgotten(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
+async function idleDisconnectHeals(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   const isClaimed = async (): Promise<boolean | undefined> =>
     (await statusOf(other))?.overrides.some(({ kind }) => kind === 'promotion');
-  await cut(holder, ...REPLICATION);
+  await dropIncoming(holder, ...REPLICATION);
   await eventually(
     'the cluster records that only one node has up-to-date data',
     async () => (await isClaimed()) === true,
   );
-  await mend(holder);
-  await eventually('both replicas are up to date after reconnecting', () => isComplete(other));
+  await restoreNetwork(holder);
+  await eventually('both replicas are up to date after reconnecting', () => isSyncedSecondary(other));
   await eventually('the other node may be promoted again', async () => (await isClaimed()) === false);
 }
 
@@ -142,7 +148,7 @@ async function hasLinks(machine: VirtualMachine, peer: VirtualMachine, states: s
 }
 
 /** Unplugs the USB network adapter that carries link 1, and plugs it in again. */
-async function usbAdapterIsMissed(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
+async function usbUnplugIsSurvived(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   const before = (await statusOf(holder))?.lastEvent ?? 0;
   await holder.unplugUsb();
   await eventually(
@@ -150,14 +156,14 @@ async function usbAdapterIsMissed(holder: VirtualMachine, other: VirtualMachine)
     async () => (await hasLinks(holder, other, 'up,down')) && (await hasLinks(other, holder, 'up,down')),
   );
   await write(holder, 'while the USB adapter was unplugged');
-  await takesOver(holder, 'the service does not move');
-  report('replication continues', await isComplete(other));
+  await checkServes(holder, 'the service does not move');
+  report('replication continues', await isSyncedSecondary(other));
   await holder.plugUsbIn();
   await eventually(
     'link 1 comes back up when the adapter is plugged in',
     async () => (await hasLinks(holder, other, 'up,up')) && (await hasLinks(other, holder, 'up,up')),
   );
-  await agrees(holder, other);
+  await checkRoles(holder, other);
   const kinds = (await eventsSince(holder, before)).map(({ kind }) => kind);
   const unwanted = kinds.filter((kind) => ['node-lost', 'fencing-started', 'failover', 'failure'].includes(kind));
   report(
@@ -168,7 +174,7 @@ async function usbAdapterIsMissed(holder: VirtualMachine, other: VirtualMachine)
 }
 
 /** Kills nyxd and lets systemd restart it. The new process must take over the watchdog before it expires. */
-async function killedRingIsFollowed(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
+async function killedRingIsRestarted(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   const processes =
     'systemctl show --value --property=MainPID nyxd.service; pidof nginx; cat /proc/sys/kernel/random/boot_id';
   await write(holder, 'just before nyxd was killed');
@@ -176,10 +182,10 @@ async function killedRingIsFollowed(holder: VirtualMachine, other: VirtualMachin
   await holder.must('systemctl kill --kill-who=main --signal=KILL nyxd.service');
   const watchdog = await holder.must('cat /sys/class/watchdog/watchdog0/state');
   report('the watchdog stays armed after nyxd is killed', watchdog === 'active', watchdog);
-  await eventually('the restarted nyxd feeds the watchdog', () => isGuarded(holder));
-  await agrees(holder, other);
+  await eventually('the restarted nyxd feeds the watchdog', () => isWatchdogFed(holder));
+  await checkRoles(holder, other);
   await eventually('the cluster settles', async () => (await statusOf(other))?.settled === true);
-  await takesOver(holder, 'the service does not move');
+  await checkServes(holder, 'the service does not move');
   const [nextRing, ...stillThere] = (await holder.must(processes)).split('\n');
   report(
     'nginx was not restarted and the machine was not reset',
@@ -191,7 +197,7 @@ async function killedRingIsFollowed(holder: VirtualMachine, other: VirtualMachin
 async function deadRingIsReset(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   const bootOf = async (): Promise<string> => (await holder.run('cat /proc/sys/kernel/random/boot_id')).stdout;
   const boot = await bootOf();
-  await cutBoards(other);
+  await blockBmcs(other);
   // The drop-in is in /run, so it lasts only until the next boot.
   await holder.write('/run/systemd/system/nyxd.service.d/once.conf', '[Service]\nRestart=no\n');
   await holder.must('systemctl daemon-reload; systemctl kill --kill-who=main --signal=KILL nyxd.service');
@@ -202,17 +208,17 @@ async function deadRingIsReset(holder: VirtualMachine, other: VirtualMachine): P
   });
   let taken = '';
   await eventually('the watchdog resets the machine on which nyxd died', async () => {
-    const traces = await tracesOn(other);
+    const traces = await servicePartsOn(other);
     const now = await bootOf();
     if (now === boot) taken += traces;
     return now !== '' && now !== boot;
   });
   report('the peer started no resource before the reset', taken === '', taken);
-  const [next, last] = await holderFirst([other, holder]);
-  await takesOver(next, 'the service recovers although no BMC was reachable');
-  await mend(other);
-  await eventually('the other replica resynchronizes', () => isComplete(last));
-  await agrees(next, last);
+  const [next, last] = await activeFirst([other, holder]);
+  await checkServes(next, 'the service recovers although no BMC was reachable');
+  await restoreNetwork(other);
+  await eventually('the other replica resynchronizes', () => isSyncedSecondary(last));
+  await checkRoles(next, last);
 }
 
 /** Makes all I/O on the backing device fail (`error`), or restores the device. */
@@ -222,12 +228,12 @@ async function setDisk(machine: VirtualMachine, table: 'error' | 'linear /dev/vd
     dmsetup resume data-disk`);
 }
 
-async function failedDiskIsLeft(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
+async function failedDiskMovesService(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   await write(holder, 'just before the disk failed');
   await setDisk(holder, 'error');
   // DRBD detects the failure on the next write, and completes that write on the peer's disk.
   await write(holder, 'while one disk was failing');
-  await takesOver(other, 'the node with the working disk is promoted and runs the service');
+  await checkServes(other, 'the node with the working disk is promoted and runs the service');
   await eventually(
     'the status shows which disk has failed',
     async () =>
@@ -241,43 +247,43 @@ async function failedDiskIsLeft(holder: VirtualMachine, other: VirtualMachine): 
   );
   await setDisk(holder, 'linear /dev/vdc 0');
   await holder.must('drbdadm attach data');
-  await eventually('the repaired disk resynchronizes', () => isComplete(holder));
+  await eventually('the repaired disk resynchronizes', () => isSyncedSecondary(holder));
 }
 
 async function crashIsSurvived(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   await write(holder, 'just before the kernel crashed');
   void holder.run('echo 1 >/proc/sys/kernel/sysrq; echo c >/proc/sysrq-trigger');
-  await takesOver(other, 'the other machine runs the service after a kernel panic');
+  await checkServes(other, 'the other machine runs the service after a kernel panic');
   await comesBack(holder, other);
 }
 
 /** Blocks both links, so that the nodes race to fence each other. */
-async function cutIsDecided(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
+async function partitionFencesPassiveNode(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   await write(holder, 'just before the partition');
-  await cut(holder, LINK_0, 'iifname link1');
+  await dropIncoming(holder, LINK_0, 'iifname link1');
   await eventually('in a partition, the node without the service is fenced', async () => !other.isRunning);
-  await mend(holder);
-  await takesOver(holder, 'the service did not move');
+  await restoreNetwork(holder);
+  await checkServes(holder, 'the service did not move');
   await comesBack(other, holder);
 }
 
 /** Powers on `machine` through its BMC, as an operator would, by running ipmitool on `from`. */
-async function switchOn(machine: VirtualMachine, from: VirtualMachine): Promise<void> {
-  const board = machine.name === 'nyx-primary' ? '10.0.9.1' : '10.0.9.2';
-  await from.must(`ipmitool -I lanplus -H ${board} -U ${BMC_USER} -P ${BOARD_PASSWORD} chassis power on`);
+async function powerOnViaBmc(machine: VirtualMachine, from: VirtualMachine): Promise<void> {
+  const bmc = machine.name === 'nyx-primary' ? '10.0.9.1' : '10.0.9.2';
+  await from.must(`ipmitool -I lanplus -H ${bmc} -U ${BMC_USER} -P ${BMC_PASSWORD} chassis power on`);
   await machine.booted();
 }
 
 async function comesBack(machine: VirtualMachine, holder: VirtualMachine): Promise<void> {
   await write(holder, 'while the peer was off');
-  await switchOn(machine, holder);
+  await powerOnViaBmc(machine, holder);
   await catchesUp(machine, holder);
 }
 
 async function catchesUp(machine: VirtualMachine, holder: VirtualMachine): Promise<void> {
-  await eventually('the machine rejoins and its replica resynchronizes', () => isComplete(machine));
-  await agrees(holder, machine);
-  await takesOver(holder, 'the service did not move');
+  await eventually('the machine rejoins and its replica resynchronizes', () => isSyncedSecondary(machine));
+  await checkRoles(holder, machine);
+  await checkServes(holder, 'the service did not move');
 }
 
 /**
@@ -285,21 +291,21 @@ async function catchesUp(machine: VirtualMachine, holder: VirtualMachine): Promi
  * resynchronization ends before the promotion begins, both replicas are up to date and the scheduler is free to choose.
  * The data that is served shows that the choice was safe.
  */
-async function latestDataReturn(latest: VirtualMachine, stale: VirtualMachine): Promise<void> {
-  await switchOn(latest, stale);
-  const [promoted, unpromoted] = await holderFirst([latest, stale]);
-  await takesOver(promoted, `the service runs on ${promoted.name} once the node with the up-to-date data is back`);
-  await eventually('both replicas are up to date', () => isComplete(unpromoted));
-  await agrees(promoted, unpromoted);
+async function restoreUpToDateNode(latest: VirtualMachine, stale: VirtualMachine): Promise<void> {
+  await powerOnViaBmc(latest, stale);
+  const [promoted, unpromoted] = await activeFirst([latest, stale]);
+  await checkServes(promoted, `the service runs on ${promoted.name} once the node with the up-to-date data is back`);
+  await eventually('both replicas are up to date', () => isSyncedSecondary(unpromoted));
+  await checkRoles(promoted, unpromoted);
 }
 
 /**
  * Powers off the only node with up-to-date data. The service must wait for that node instead of starting on the
  * outdated replica.
  */
-async function olderDataWait(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
-  await ask(other, `standby ${other.name}`);
-  await eventually('replication to the standby node stops', () => isDisk(holder, 'ro:Primary/Unknown'));
+async function outdatedReplicaWaits(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
+  await submitChange(other, `standby ${other.name}`);
+  await eventually('replication to the standby node stops', () => hasDrbdState(holder, 'ro:Primary/Unknown'));
   await write(holder, 'while the other replica was outdated');
   await holder.powerOff();
   await eventually(
@@ -307,65 +313,67 @@ async function olderDataWait(holder: VirtualMachine, other: VirtualMachine): Pro
     async () =>
       (await statusOf(other))?.nodes.some(({ name, state }) => name === holder.name && state === 'fenced') === true,
   );
-  await ask(other, `unstandby ${other.name}`);
-  await eventually('the outdated replica starts as secondary', () => isDisk(other, 'ro:Secondary/Unknown'));
+  await submitChange(other, `unstandby ${other.name}`);
+  await eventually('the outdated replica starts as secondary', () => hasDrbdState(other, 'ro:Secondary/Unknown'));
   await eventually('the cluster settles', async () => (await statusOf(other))?.settled === true);
-  report('the outdated replica was not promoted', await isDisk(other, 'ro:Secondary/Unknown'));
-  await latestDataReturn(holder, other);
+  report('the outdated replica was not promoted', await hasDrbdState(other, 'ro:Secondary/Unknown'));
+  await restoreUpToDateNode(holder, other);
 }
 
 /** Blocks link 0, which stops replication, and then powers off the active machine. */
 async function staleSideWaits(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
-  await cut(holder, LINK_0);
+  await dropIncoming(holder, LINK_0);
   await write(holder, 'while link 0 was down');
   await holder.powerOff();
   await eventually('the node with the up-to-date data is fenced and the cluster settles', async () => {
     const status = await statusOf(other);
     return status?.settled === true && status.nodes.some(({ state }) => state === 'fenced');
   });
-  report('the outdated replica is not promoted', await isDisk(other, 'ro:Secondary/Unknown'));
+  report('the outdated replica is not promoted', await hasDrbdState(other, 'ro:Secondary/Unknown'));
   const why = (await other.must('nyxctl why site')).replace(/\s+/g, ' ');
   report(
     'nyxctl why names the node with the up-to-date data',
     why.includes('up-to-date data') && why.includes(holder.name),
     why,
   );
-  await latestDataReturn(holder, other);
+  await restoreUpToDateNode(holder, other);
 }
 
 /**
  * Blocks both links, and the active machine's access to the BMCs. The active machine loses the fence race while a
  * client is still writing to it.
  */
-async function cutOffWriterLoses(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
-  const told = chat.length;
-  await cutBoards(holder);
-  await cut(holder, LINK_0, 'iifname link1');
-  await takesOver(other, 'the machine that can fence its peer takes over');
+async function partitionedWriterIsFenced(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
+  const alertsBefore = chat.length;
+  await blockBmcs(holder);
+  await dropIncoming(holder, LINK_0, 'iifname link1');
+  await checkServes(other, 'the machine that can fence its peer takes over');
   // In a partition each side sends its own alerts. One alert from the losing side is expected, so do not count it as a
   // duplicate.
-  const ofLoser = chat.findIndex((body, index) => index >= told && body.includes(`is suspended on ${holder.name}`));
+  const ofLoser = chat.findIndex(
+    (body, index) => index >= alertsBefore && body.includes(`is suspended on ${holder.name}`),
+  );
   if (ofLoser >= 0) chat.splice(ofLoser, 1);
   await comesBack(holder, other);
 }
 
 /** The passive machine loses power together with its BMC, so it cannot be fenced. */
 async function deadStandbyFreezes(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
-  const told = chat.length;
-  await cutBoards(holder);
+  const alertsBefore = chat.length;
+  await blockBmcs(holder);
   await other.powerOff();
   await eventually('the first line of the status says that I/O is frozen', async () =>
     /^.*I\/O on data is frozen/.test((await holder.run('nyxctl status')).stdout.trim()),
   );
   await eventually('an alert says that I/O is suspended', async () =>
-    chat.slice(told).some((body) => body.includes(`is suspended on ${holder.name}`)),
+    chat.slice(alertsBefore).some((body) => body.includes(`is suspended on ${holder.name}`)),
   );
   await eventually(
     'the operator confirms that the machine is off',
     async () => (await holder.run(`nyxctl recover --confirm=${other.name}`)).status === 0,
   );
   await write(holder, 'after the operator confirmed');
-  await mend(holder);
+  await restoreNetwork(holder);
   await comesBack(other, holder);
 }
 
@@ -373,29 +381,29 @@ async function deadStandbyFreezes(holder: VirtualMachine, other: VirtualMachine)
  * Blocks replication while DRBD's fence-peer handler is missing. DRBD calls the handler only once, so the manager has
  * to resume I/O.
  */
-async function failedHandlerIsMadeUpFor(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
+async function failedHandlerIsSurvived(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   const handler = '/run/nyx/programs/drbd-fence-peer';
   await holder.must(`mv ${handler} /run/handler`);
-  await cut(holder, ...REPLICATION);
+  await dropIncoming(holder, ...REPLICATION);
   await write(holder, 'after the handler failed');
   const claim = (await statusOf(other))?.overrides.find(({ kind }) => kind === 'promotion');
   report('I/O resumes, and only this node may be promoted', claim?.node === holder.name && !(await isFrozen(holder)));
   await holder.must(`mv /run/handler ${handler}`);
-  await mend(holder);
-  await eventually('the other replica resynchronizes', () => isComplete(other));
+  await restoreNetwork(holder);
+  await eventually('the other replica resynchronizes', () => isSyncedSecondary(other));
 }
 
 /** Tests the documented rolling upgrade: a node in standby can be upgraded although its replica is stopped. */
 async function standbyIsUpgraded(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
-  await ask(holder, `standby ${other.name}`);
-  await eventually('replication to the standby node stops', () => isDisk(holder, 'ro:Primary/Unknown'));
+  await submitChange(holder, `standby ${other.name}`);
+  await eventually('replication to the standby node stops', () => hasDrbdState(holder, 'ro:Primary/Unknown'));
   const upgrade = 'apt-get install --yes --reinstall ./nyx_*.deb';
   const refused = await holder.run(upgrade);
   // apt runs maintainer scripts on a pseudo-terminal, so their error messages arrive on stdout.
   report('the upgrade is refused on the only up-to-date node', refused.stdout.includes('not fully replicated'));
   const { status, stderr } = await other.run(upgrade);
   report('the upgrade succeeds on the standby node', status === 0, status === 0 ? '' : stderr);
-  await ask(other, `unstandby ${other.name}`);
+  await submitChange(other, `unstandby ${other.name}`);
   await catchesUp(other, holder);
 }
 
@@ -403,54 +411,55 @@ async function standbyIsUpgraded(holder: VirtualMachine, other: VirtualMachine):
  * Causes a split brain by writing to the secondary by hand while replication is blocked, with DRBD's automatic recovery
  * disabled.
  */
-async function splitBrainIsMended(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
-  const parted = async () => (await statusOf(holder))?.warnings.find(({ code }) => code === 'NYX_CLUSTER_DATA_PARTED');
-  await cut(holder, ...REPLICATION);
+async function splitBrainIsResolved(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
+  const splitBrainWarning = async () =>
+    (await statusOf(holder))?.warnings.find(({ code }) => code === 'NYX_CLUSTER_DATA_PARTED');
+  await dropIncoming(holder, ...REPLICATION);
   await write(holder, 'while replication was blocked');
-  await eventually('the secondary is disconnected from its peer', () => isDisk(other, 'ro:Secondary/Unknown'));
-  await ask(holder, 'maintenance on data');
+  await eventually('the secondary is disconnected from its peer', () => hasDrbdState(other, 'ro:Secondary/Unknown'));
+  await submitChange(holder, 'maintenance on data');
   for (const machine of [holder, other]) await machine.must('drbdadm net-options --after-sb-1pri=disconnect data');
   await other.must(`set -e
     drbdsetup disk-options 0 --fencing=dont-care
     drbdsetup primary 0 --force
     dd if=/dev/urandom of=/dev/drbd0 bs=64K seek=1024 count=4 oflag=direct
     drbdsetup secondary 0`);
-  await ask(holder, 'maintenance off data');
-  await mend(holder);
+  await submitChange(holder, 'maintenance off data');
+  await restoreNetwork(holder);
   await eventually('the status reports the split brain and the changes on each node', async () => {
-    const { message = '' } = (await parted()) ?? {};
+    const { message = '' } = (await splitBrainWarning()) ?? {};
     return (
       message.includes(`${other.name} has 256 KiB of unreplicated changes`) &&
       new RegExp(`${holder.name} has [1-9]\\d* KiB of unreplicated changes`).test(message)
     );
   });
-  await takesOver(holder, 'the service keeps running');
-  const [, givingUp = '', keeping = ''] =
-    /run: (drbdadm .+)\. On the other node, run: (.+)$/.exec((await parted())?.remedy ?? '') ?? [];
-  await other.must(givingUp);
+  await checkServes(holder, 'the service keeps running');
+  const [, discardCommand = '', reconnectCommand = ''] =
+    /run: (drbdadm .+)\. On the other node, run: (.+)$/.exec((await splitBrainWarning())?.remedy ?? '') ?? [];
+  await other.must(discardCommand);
   // This command fails harmlessly if the node is already trying to connect.
-  await holder.run(keeping);
-  await eventually('the commands shown in the status resolve the split brain', () => isComplete(other));
+  await holder.run(reconnectCommand);
+  await eventually('the commands shown in the status resolve the split brain', () => isSyncedSecondary(other));
   for (const machine of [holder, other]) await machine.must('drbdadm adjust data');
-  await agrees(holder, other);
-  await takesOver(holder, 'the service did not move');
+  await checkRoles(holder, other);
+  await checkServes(holder, 'the service did not move');
 }
 
 /**
  * Runs the failover test from `docs/getting-started.md`. The guide's `nyxctl doctor` step is covered by the namespace
  * tests instead, because it reports these slow machines as overloaded.
  */
-async function rehearsalHolds(_: VirtualMachine, other: VirtualMachine): Promise<void> {
+async function failoverTestSucceeds(_: VirtualMachine, other: VirtualMachine): Promise<void> {
   const { status, stdout, stderr } = await other.run(
-    `${firstHourLines('on the host that does not run the service')} --yes`,
+    `${guideLines('on the host that does not run the service')} --yes`,
   );
   report('the failover test succeeds', status === 0, `\n${stdout}${stderr}`);
-  await takesOver(other, 'the service has moved');
+  await checkServes(other, 'the service has moved');
 }
 
 export interface Fault {
   /** Runs the scenario. `holder` is the machine that runs the service at the start. */
-  strike(holder: VirtualMachine, other: VirtualMachine): Promise<void>;
+  inject(holder: VirtualMachine, other: VirtualMachine): Promise<void>;
   /** Whether an outage alert is expected; `null` if that depends on how long a move or an I/O freeze takes. */
   readonly outage: boolean | null;
   /** Set if the scenario deliberately promotes the second replica, so that both are primary for a moment. */
@@ -459,22 +468,22 @@ export interface Fault {
 
 /** The scenarios, by the name that selects them on the command line. */
 export const FAULTS: Readonly<Record<string, Fault>> = {
-  'failover-test': { strike: rehearsalHolds, outage: true },
-  'failed-handler': { strike: failedHandlerIsMadeUpFor, outage: false },
-  'idle-cut': { strike: idleCutIsForgotten, outage: false },
-  'cut-off-writer': { strike: cutOffWriterLoses, outage: true },
-  'dead-standby': { strike: deadStandbyFreezes, outage: true },
-  'stale-side': { strike: staleSideWaits, outage: true },
-  usb: { strike: usbAdapterIsMissed, outage: false },
-  'killed-ring': { strike: killedRingIsFollowed, outage: false },
-  'dead-ring': { strike: deadRingIsReset, outage: true },
-  crash: { strike: crashIsSurvived, outage: true },
-  'power-cut': { strike: powerCutIsSurvived, outage: true },
-  disk: { strike: failedDiskIsLeft, outage: null },
-  cut: { strike: cutIsDecided, outage: null },
-  'half-copy': { strike: halfCopyIsNoRedundancy, outage: false },
-  standby: { strike: standbyMoves, outage: null },
-  upgrade: { strike: standbyIsUpgraded, outage: false },
-  'split-brain': { strike: splitBrainIsMended, outage: false, promotesBoth: true },
-  'older-data': { strike: olderDataWait, outage: true },
+  'failover-test': { inject: failoverTestSucceeds, outage: true },
+  'failed-handler': { inject: failedHandlerIsSurvived, outage: false },
+  'idle-cut': { inject: idleDisconnectHeals, outage: false },
+  'cut-off-writer': { inject: partitionedWriterIsFenced, outage: true },
+  'dead-standby': { inject: deadStandbyFreezes, outage: true },
+  'stale-side': { inject: staleSideWaits, outage: true },
+  usb: { inject: usbUnplugIsSurvived, outage: false },
+  'killed-ring': { inject: killedRingIsRestarted, outage: false },
+  'dead-ring': { inject: deadRingIsReset, outage: true },
+  crash: { inject: crashIsSurvived, outage: true },
+  'power-cut': { inject: powerCutIsSurvived, outage: true },
+  disk: { inject: failedDiskMovesService, outage: null },
+  dropIncoming: { inject: partitionFencesPassiveNode, outage: null },
+  'half-copy': { inject: inconsistentReplicaCannotTakeOver, outage: false },
+  standby: { inject: standbyMoves, outage: null },
+  upgrade: { inject: standbyIsUpgraded, outage: false },
+  'split-brain': { inject: splitBrainIsResolved, outage: false, promotesBoth: true },
+  'older-data': { inject: outdatedReplicaWaits, outage: true },
 };

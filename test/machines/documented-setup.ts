@@ -20,7 +20,7 @@ export function documentedBlock(page: string, title: string): string {
  * Returns the command lines of a code block in `docs/getting-started.md`, or in the fencing guide if `title` mentions a
  * virtual machine.
  */
-export const firstHourLines = (title: string): readonly string[] =>
+export const guideLines = (title: string): readonly string[] =>
   documentedBlock(title.includes('virtual machine') ? 'guides/fencing.md' : 'getting-started.md', title)
     .trim()
     .split('\n');
@@ -29,27 +29,27 @@ export const firstHourLines = (title: string): readonly string[] =>
  * Runs the code block with the given `title` on `host`, and returns its output. A command that writes a secret gets
  * that secret on stdin; any other command gets "y".
  */
-export async function typeFirstHour(
+export async function runGuideBlock(
   host: { must(commands: string): Promise<string> },
   title: string,
   secrets: Readonly<Record<string, string>>,
-  asHere: (line: string) => string,
+  adaptCommand: (line: string) => string,
 ): Promise<string> {
   let output = '';
-  for (const line of firstHourLines(title)) {
+  for (const line of guideLines(title)) {
     const [, secret] = /secrets\/(\w+)$/.exec(line) ?? [];
-    output += `${await host.must(`echo '${secret === undefined ? 'y' : secrets[secret]}' | ${asHere(line)}`)}\n`;
+    output += `${await host.must(`echo '${secret === undefined ? 'y' : secrets[secret]}' | ${adaptCommand(line)}`)}\n`;
   }
   return output;
 }
 
-const PATIENCE = '10min';
+const LONG_TIMEOUT = '10min';
 
 /**
  * Ring timing for emulated machines. On a busy host a round trip takes seconds, and frequent heartbeats would use all
  * the CPU time.
  */
-const PATIENT_TIMING = {
+const SLOW_TIMING = {
   profile: 'wide-area',
   'heartbeat-interval': '3s',
   'suspicion-timeout': '60s',
@@ -61,22 +61,22 @@ const PATIENT_TIMING = {
 };
 
 /** Returns the configuration with timeouts and intervals long enough for an emulated machine. */
-export function withPatience(configuration: string): string {
+export function withLongTimeouts(configuration: string): string {
   const document = parseDocument(configuration);
-  document.set('timing', PATIENT_TIMING);
+  document.set('timing', SLOW_TIMING);
   visit(document, {
     Map(_, map) {
       const agent = map.get('agent');
       if (typeof agent !== 'string') return;
       if (agent.startsWith('fence_')) {
-        map.set('timeout', PATIENCE);
+        map.set('timeout', LONG_TIMEOUT);
         const parameters = map.get('parameters');
         if (isMap(parameters))
           for (const name of ['power_timeout', 'shell_timeout', 'login_timeout']) parameters.set(name, '300');
       } else {
         map.set(
           'operations',
-          document.createNode(patientOperations(agent === 'ocf:linbit:drbd'), { aliasDuplicateObjects: false }),
+          document.createNode(slowOperations(agent === 'ocf:linbit:drbd'), { aliasDuplicateObjects: false }),
         );
       }
     },
@@ -84,13 +84,13 @@ export function withPatience(configuration: string): string {
   return document.toString();
 }
 
-function patientOperations(isPromotable: boolean): Record<string, unknown> {
-  const patient = { timeout: PATIENCE };
-  const operations = { start: patient, stop: patient };
-  if (!isPromotable) return { ...operations, monitor: { interval: '30s', ...patient } };
+function slowOperations(isPromotable: boolean): Record<string, unknown> {
+  const longTimeout = { timeout: LONG_TIMEOUT };
+  const operations = { start: longTimeout, stop: longTimeout };
+  if (!isPromotable) return { ...operations, monitor: { interval: '30s', ...longTimeout } };
   const monitor = [
-    { role: 'Promoted', interval: '30s', ...patient },
-    { role: 'Unpromoted', interval: '31s', ...patient },
+    { role: 'Promoted', interval: '30s', ...longTimeout },
+    { role: 'Unpromoted', interval: '31s', ...longTimeout },
   ];
-  return { ...operations, promote: patient, demote: patient, notify: patient, monitor };
+  return { ...operations, promote: longTimeout, demote: longTimeout, notify: longTimeout, monitor };
 }

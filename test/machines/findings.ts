@@ -8,20 +8,20 @@ export const DEADLINE_MS = 1_800_000;
 let failures = 0;
 
 /** Emits `finding` for each printed line. */
-export const findings = new EventEmitter<{ finding: [line: string, holds: boolean] }>();
+export const findings = new EventEmitter<{ finding: [line: string, passed: boolean] }>();
 
 /** Returns the number of failed checks. */
 export const failureCount = (): number => failures;
 
-export function report(sentence: string, holds: boolean, seen = ''): void {
-  if (!holds) failures++;
-  const line = `${holds ? 'ok  ' : 'FAIL'}  ${sentence}${seen === '' ? '' : `: ${seen}`}`;
+export function report(sentence: string, passed: boolean, seen = ''): void {
+  if (!passed) failures++;
+  const line = `${passed ? 'ok  ' : 'FAIL'}  ${sentence}${seen === '' ? '' : `: ${seen}`}`;
   process.stdout.write(`${line}\n`);
-  findings.emit('finding', line, holds);
+  findings.emit('finding', line, passed);
 }
 
 /** Polls `probe` until it returns true, and reports a failed check if the deadline passes first. */
 export async function eventually(sentence: string, probe: () => Promise<boolean>): Promise<void> {
-  const holds = await until(sentence, DEADLINE_MS, async () => ((await probe()) ? true : null)).catch(() => false);
-  report(sentence, holds);
+  const passed = await until(sentence, DEADLINE_MS, async () => ((await probe()) ? true : null)).catch(() => false);
+  report(sentence, passed);
 }

@@ -3,10 +3,10 @@
  * and a watchdog.
  */
 import { parseDocument } from 'yaml';
-import { ask, BOARD_PASSWORD, DISK } from './disk-checks.ts';
-import { documentedBlock, firstHourLines, typeFirstHour, withPatience } from './documented-setup.ts';
+import { BMC_PASSWORD, DISK, submitChange } from './disk-checks.ts';
+import { documentedBlock, guideLines, runGuideBlock, withLongTimeouts } from './documented-setup.ts';
 import { eventually, report } from './findings.ts';
-import { bringPackage } from './installed-machine.ts';
+import { copyPackage } from './installed-machine.ts';
 import type { Pair } from './two-machines.ts';
 import type { VirtualMachine } from './virtual-machine.ts';
 
@@ -25,7 +25,7 @@ const SITE = '/etc/nginx/sites-enabled/default';
  * cipher suites, and the links must be given explicitly because each machine's private QEMU networks look like shared
  * ones.
  */
-const asHere = (line: string): string =>
+const adaptCommand = (line: string): string =>
   line
     .replace('/dev/sdb', DISK)
     .replace('lanplus=1', 'lanplus=1 cipher=3')
@@ -36,22 +36,22 @@ const asHere = (line: string): string =>
  * Increases all timeouts in the current configuration. Needed after each command that adds a resource or fence device
  * with default timeouts.
  */
-async function bePatient(machine: VirtualMachine): Promise<void> {
-  const document = parseDocument(withPatience(await machine.must('nyxctl config show')));
+async function extendTimeouts(machine: VirtualMachine): Promise<void> {
+  const document = parseDocument(withLongTimeouts(await machine.must('nyxctl config show')));
   document.set('watchdog', { timeout: WATCHDOG_TIMEOUT });
   await machine.write('/root/long-timeouts.yaml', document.toString());
-  await ask(machine, 'config apply /root/long-timeouts.yaml');
+  await submitChange(machine, 'config apply /root/long-timeouts.yaml');
 }
 
 /** Runs the guide on both machines. `webhook` is the URL at which they reach the fake chat server. */
-export async function walkFirstHour(machines: Pair, webhook: string): Promise<void> {
+export async function followGettingStarted(machines: Pair, webhook: string): Promise<void> {
   const [first, second] = machines;
-  const secrets = { bmc: BOARD_PASSWORD, mattermost: webhook };
+  const secrets = { bmc: BMC_PASSWORD, mattermost: webhook };
   const type = (machine: VirtualMachine, title: string): Promise<string> =>
-    typeFirstHour(machine, title, secrets, asHere);
+    runGuideBlock(machine, title, secrets, adaptCommand);
   await Promise.all(
     machines.map(async (machine) => {
-      await bringPackage(machine);
+      await copyPackage(machine);
       // Debian enables and starts nginx when it installs the package.
       await machine.must('systemctl enable --now nginx');
       await type(machine, 'on both hosts');
@@ -59,19 +59,19 @@ export async function walkFirstHour(machines: Pair, webhook: string): Promise<vo
     }),
   );
   const [invitation] = /^\S{20,}$/m.exec(await type(first, 'on nyx-primary')) ?? [];
-  await bePatient(first);
+  await extendTimeouts(first);
   await first.must('cp /root/long-timeouts.yaml /etc/nyx/nyx.yaml && systemctl restart nyxd');
   await eventually('the cluster is created', async () =>
     (await first.run('nyxctl config show')).stdout.includes('watchdog'),
   );
-  const joined = await second.must(asHere(firstHourLines('on nyx-secondary').join()), `${invitation}\n`);
+  const joined = await second.must(adaptCommand(guideLines('on nyx-secondary').join()), `${invitation}\n`);
   report('the second machine joins', joined.includes('are connected over 2 links'));
   for (const machine of machines) await type(machine, 'on both hosts, secrets');
   await type(first, 'on either host, fence devices');
   await type(second, 'on either host, the service');
-  await bePatient(first);
+  await extendTimeouts(first);
   for (const machine of machines) await machine.write(SITE, documentedBlock('guides/drbd.md', SITE));
-  const replicate = asHere(firstHourLines('on both hosts, one after the other').join());
-  for (const machine of machines) await ask(machine, replicate.replace('nyxctl ', ''), '--yes');
-  await bePatient(first);
+  const replicate = adaptCommand(guideLines('on both hosts, one after the other').join());
+  for (const machine of machines) await submitChange(machine, replicate.replace('nyxctl ', ''), '--yes');
+  await extendTimeouts(first);
 }

@@ -38,7 +38,7 @@ const SSH = {
   server: 'AuthorizedKeysFile /etc/ssh/lab.pub\nUsePAM no',
 };
 
-export async function beginHypervisors(session: ClusterSession): Promise<void> {
+export async function startHypervisors(session: ClusterSession): Promise<void> {
   const [first = ''] = session.nodes;
   const key = await runOn(session, first, `ssh-keygen -q -t ed25519 -N '' -f /tmp/key && cat /tmp/key`);
   const write = (path: string, text: string): string => `install -D -m 600 /dev/stdin ${path} <<'END'\n${text}\nEND`;

@@ -14,9 +14,9 @@ import { BMC_USER, HostSite } from '../namespaces/host-site.ts';
 import { skipReasonForHosts, untilServed, untilStatus, watchAddresses } from '../namespaces/installed-hosts.ts';
 import { currentPackage } from '../namespaces/nyx-package.ts';
 import type { SystemdHost } from '../namespaces/systemd-host.ts';
-import { firstHourLines, typeFirstHour } from './documented-setup.ts';
+import { guideLines, runGuideBlock } from './documented-setup.ts';
 import { failureCount, report } from './findings.ts';
-import { beginHypervisor } from './libvirt-host.ts';
+import { startHypervisor } from './libvirt-host.ts';
 
 const TOOLS = {
   libvirtd: 'libvirt-daemon',
@@ -32,12 +32,12 @@ const SECRETS = { bmc: BMC_USER.password, mattermost: WEBHOOK_URL };
  * Adapts the documented install command: the package is at another path, and the hosts cannot reach a mirror to upgrade
  * installed packages.
  */
-const asHere = (line: string): string =>
+const adaptCommand = (line: string): string =>
   line
     .replace('./nyx_*.deb nginx drbd-utils', '/mnt/shared/nyx.deb nginx')
     .replace('apt install', 'apt install --no-upgrade');
 
-const type = (host: SystemdHost, title: string): Promise<string> => typeFirstHour(host, title, SECRETS, asHere);
+const type = (host: SystemdHost, title: string): Promise<string> => runGuideBlock(host, title, SECRETS, adaptCommand);
 
 async function formCluster({ first, second }: HostSite): Promise<void> {
   for (const host of [first, second]) {
@@ -46,7 +46,7 @@ async function formCluster({ first, second }: HostSite): Promise<void> {
     await host.must('echo "served by $(hostname)" >/var/www/html/index.html');
   }
   const [invitation] = /^\S{20,}$/m.exec(await type(first, 'on nyx-primary')) ?? [];
-  await second.must(`echo '${invitation}' | ${firstHourLines('on nyx-secondary').join()}`);
+  await second.must(`echo '${invitation}' | ${guideLines('on nyx-secondary').join()}`);
   for (const host of [first, second]) await type(host, 'on both hosts, secrets');
 }
 
@@ -55,7 +55,7 @@ async function addFenceDevice({ first, second }: HostSite, hypervisor: SystemdHo
     const [key] = /^ssh-ed25519 .*$/m.exec(await type(host, 'on both virtual machines')) ?? [];
     await hypervisor.must(`mkdir -p /root/.ssh && echo '${key}' >>/root/.ssh/authorized_keys`);
   }
-  const [add = '', doctor = ''] = firstHourLines('on either virtual machine');
+  const [add = '', doctor = ''] = guideLines('on either virtual machine');
   await first.must(add);
   await first.until(doctor);
   report('the hypervisor is the fence device, and nyxctl doctor passes', true);
@@ -73,7 +73,7 @@ async function scenario(site: HostSite): Promise<void> {
   ]);
   const virsh = (command: string, host: SystemdHost): Promise<string> =>
     hypervisor.must(`virsh ${command} ${guests.get(host)}`);
-  await beginHypervisor(hypervisor, guests);
+  await startHypervisor(hypervisor, guests);
   for (const host of guests.keys()) await virsh('start --paused', host);
   await formCluster(site);
   await addFenceDevice(site, hypervisor);

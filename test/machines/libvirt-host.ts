@@ -41,7 +41,7 @@ const description = (guest: string, host: SystemdHost): string => `<domain type=
  * Boots the hypervisor and defines its guests without starting them. `guests` maps each host to its libvirt domain
  * name.
  */
-export async function beginHypervisor(
+export async function startHypervisor(
   hypervisor: SystemdHost,
   guests: ReadonlyMap<SystemdHost, string>,
 ): Promise<void> {

@@ -20,7 +20,7 @@ import { LabDirectory } from '../../tools/lab/lab-directory.ts';
 import { findProgram, missingPackages } from '../../tools/lab/packages.ts';
 import { applyResources, recipe, runOn } from '../namespaces/recipes.ts';
 import { failureCount, report } from './findings.ts';
-import { beginHypervisors, GUEST, type Run, runsOn, SERVICE } from './guest-nodes.ts';
+import { GUEST, type Run, runsOn, SERVICE, startHypervisors } from './guest-nodes.ts';
 
 const TOOLS = {
   libvirtd: 'libvirt-daemon',
@@ -28,7 +28,7 @@ const TOOLS = {
   sshd: 'openssh-server',
   'qemu-system-x86_64': 'qemu-system-x86',
 };
-const LOOK_EVERY_MS = 500;
+const POLL_INTERVAL_MS = 500;
 
 /**
  * The recipe with a shorter stop timeout. The guest has no operating system to shut down, so each stop uses almost the
@@ -43,11 +43,11 @@ interface Ends {
   readonly third: string;
 }
 
-interface Story {
+interface Scenario {
   /** Triggers the migration. The default is a `move` request. */
-  readonly begin?: (bed: Bed, ends: Ends) => Promise<unknown>;
+  readonly begin?: (bed: MigrationCluster, ends: Ends) => Promise<unknown>;
   /** Runs while the migration is in progress. */
-  readonly meanwhile?: (bed: Bed, ends: Ends) => Promise<unknown>;
+  readonly meanwhile?: (bed: MigrationCluster, ends: Ends) => Promise<unknown>;
   /** Makes the migration last longer than a restarted manager waits for the agents that its predecessor started. */
   readonly isSlow?: true;
   /** Which of the three nodes must be the DC. */
@@ -60,7 +60,7 @@ interface Story {
   readonly fails?: string;
 }
 
-const STORIES: Readonly<Record<string, Story>> = {
+const SCENARIOS: Readonly<Record<string, Scenario>> = {
   move: {},
   standby: { begin: (bed, { source, third }) => bed.api(third).standby([source], false, null) },
   shutdown: { begin: async (bed, { source }) => void bed.shutDown(source), meanwhile: (bed) => bed.shuttingDown },
@@ -90,7 +90,7 @@ const STORIES: Readonly<Record<string, Story>> = {
 
 const guestIn = ({ resources }: StatusView) => resources.find(({ id }) => id === GUEST);
 
-class Bed {
+class MigrationCluster {
   readonly session: ClusterSession;
   shuttingDown: Promise<unknown> = Promise.resolve();
   readonly #powerCuts: { readonly node: string; readonly atMs: number }[] = [];
@@ -132,34 +132,34 @@ class Bed {
   }
 
   /** Waits until every powered-on node is a member and reports a settled cluster with the guest started. */
-  async untilAtRest(): Promise<StatusView> {
+  async untilSettled(): Promise<StatusView> {
     const look = async (): Promise<StatusView | undefined> => {
       const [nodes, views] = [await this.nodesWithPower(), await this.session.statuses()];
-      const isAtRest = (view: StatusView): boolean =>
+      const isSettled = (view: StatusView): boolean =>
         view.settled &&
         guestIn(view)?.state === 'started' &&
         view.nodes.every(({ name, state }) =>
           (nodes.includes(name) ? ['online', 'standby'] : ['fenced', 'left']).includes(state),
         );
-      return views.length === nodes.length && views.every(isAtRest) ? views[0] : undefined;
+      return views.length === nodes.length && views.every(isSettled) ? views[0] : undefined;
     };
-    return waitFor('a settled cluster', 2 * DEADLINE_MS, look, () => this.told(0), LOOK_EVERY_MS);
+    return waitFor('a settled cluster', 2 * DEADLINE_MS, look, () => this.operatorView(0), POLL_INTERVAL_MS);
   }
 
   /** Powers on all nodes, ends standby, clears failures and applies the recipe again. */
   async reset(): Promise<StatusView> {
     const on = await this.nodesWithPower();
     for (const node of this.session.nodes) if (!on.includes(node)) await this.session.lab.start(node);
-    const { seenBy } = await this.untilAtRest();
+    const { seenBy } = await this.untilSettled();
     const wait = { timeoutMs: DEADLINE_MS };
     await this.api(seenBy).unstandby('all', wait);
     await this.api(seenBy).cleanup(null, null, wait);
     await applyResources(this.session, DOCUMENT);
-    return this.untilAtRest();
+    return this.untilSettled();
   }
 
   /** Returns the output of `nyxctl status` and `nyxctl why`, and the events after sequence number `since` if given. */
-  async told(since?: number): Promise<string> {
+  async operatorView(since?: number): Promise<string> {
     const node = (await this.session.status())?.seenBy ?? '';
     const events = since === undefined ? '' : `; nyxctl events --since ${since}`;
     const { stdout, stderr } = await this.session.lab.exec(node, ['sh'], `nyxctl status; nyxctl why ${GUEST}${events}`);
@@ -171,42 +171,44 @@ class Bed {
  * Chooses the source and target so that the DC has the role that the scenario requires. Moves the guest off the DC
  * first if necessary.
  */
-async function castFor(bed: Bed, { dc: part }: Story): Promise<Ends> {
+async function chooseNodes(bed: MigrationCluster, { dc: part }: Scenario): Promise<Ends> {
   let status = await bed.reset();
   const dc = status.dc ?? '';
   const others = (node: string) => bed.session.nodes.filter((each) => each !== node);
   if (part === 'third' && guestIn(status)?.node === dc) {
     await runOn(bed.session, dc, `virsh migrate-setspeed ${GUEST} 1000`);
     await bed.api(dc).move(GUEST, others(dc)[0] ?? '', { timeoutMs: DEADLINE_MS });
-    status = await bed.untilAtRest();
+    status = await bed.untilSettled();
   }
   const source = guestIn(status)?.node ?? '';
   const [one = '', other = ''] = others(source);
   return part === 'third' && one === dc ? { source, target: other, third: one } : { source, target: one, third: other };
 }
 
-async function play(bed: Bed, name: string, story: Story, tells: boolean): Promise<void> {
-  const ends = await castFor(bed, story);
+async function runScenario(bed: MigrationCluster, name: string, scenario: Scenario, isVerbose: boolean): Promise<void> {
+  const ends = await chooseNodes(bed, scenario);
   const { source, target, third } = ends;
   const [runsBefore, since] = [bed.runs.length, (await bed.api(third).status()).lastEvent];
-  await runOn(bed.session, source, `virsh migrate-setspeed ${GUEST} ${story.isSlow ? 1 : 4}`);
-  await (story.begin?.(bed, ends) ?? bed.api(third).move(GUEST, target, null));
+  await runOn(bed.session, source, `virsh migrate-setspeed ${GUEST} ${scenario.isSlow ? 1 : 4}`);
+  await (scenario.begin?.(bed, ends) ?? bed.api(third).move(GUEST, target, null));
   const isSending = async () =>
     /Data processed: +[1-9]/.test(await runOn(bed.session, source, `virsh domjobinfo ${GUEST}`));
-  await waitFor('a migration', DEADLINE_MS, isSending, () => bed.told(since), LOOK_EVERY_MS);
-  await story.meanwhile?.(bed, ends);
-  if (tells)
-    process.stdout.write(`\n== ${name}, from ${source} to ${target}: during the migration\n${await bed.told()}`);
+  await waitFor('a migration', DEADLINE_MS, isSending, () => bed.operatorView(since), POLL_INTERVAL_MS);
+  await scenario.meanwhile?.(bed, ends);
+  if (isVerbose)
+    process.stdout.write(
+      `\n== ${name}, from ${source} to ${target}: during the migration\n${await bed.operatorView()}`,
+    );
   const powered = await bed.nodesWithPower();
   await waitFor(
     'the end of the migration',
     DEADLINE_MS,
     async () => (await bed.holders()).length < 2,
-    () => bed.told(since),
-    LOOK_EVERY_MS,
+    () => bed.operatorView(since),
+    POLL_INTERVAL_MS,
   );
-  const status = await bed.untilAtRest();
-  if (tells) process.stdout.write(`== ${name}: afterwards\n${await bed.told(since)}`);
+  const status = await bed.untilSettled();
+  if (isVerbose) process.stdout.write(`== ${name}: afterwards\n${await bed.operatorView(since)}`);
 
   const { runs } = bed;
   const overlaps = runs.filter((run, index) => runs.slice(0, index).some(({ untilMs }) => untilMs > run.fromMs));
@@ -223,12 +225,12 @@ async function play(bed: Bed, name: string, story: Story, tells: boolean): Promi
     said ?? '',
   );
   const later = runs.slice(runsBefore);
-  if (!story.mayBoot) report(`${name}: the guest was not restarted`, !later.some(({ isBoot }) => isBoot));
-  if (!story.mayBoot && !story.stays) report(`${name}: the guest migrated`, later.length > 0);
+  if (!scenario.mayBoot) report(`${name}: the guest was not restarted`, !later.some(({ isBoot }) => isBoot));
+  if (!scenario.mayBoot && !scenario.stays) report(`${name}: the guest migrated`, later.length > 0);
   const failed = status.failures.map(({ operation }) => operation).join();
   report(
-    `${name}: the status has ${story.fails ? `a failed ${story.fails}` : 'no failure'}`,
-    failed === (story.fails ?? ''),
+    `${name}: the status has ${scenario.fails ? `a failed ${scenario.fails}` : 'no failure'}`,
+    failed === (scenario.fails ?? ''),
     failed,
   );
   report(`${name}: no additional node was powered off`, (await bed.nodesWithPower()).length === powered.length);
@@ -243,9 +245,9 @@ async function main(): Promise<number> {
     ...(missing.length > 0
       ? [`Packages are missing. Run: apt-get install --no-install-recommends ${missing.join(' ')}`]
       : []),
-    ...(positionals.every((name) => name in STORIES)
+    ...(positionals.every((name) => name in SCENARIOS)
       ? []
-      : [`Unknown scenario. Choose from: ${Object.keys(STORIES).join(' ')}`]),
+      : [`Unknown scenario. Choose from: ${Object.keys(SCENARIOS).join(' ')}`]),
   ];
   if (refusals.length > 0) {
     process.stderr.write(`${refusals.join('\n')}\n`);
@@ -261,14 +263,15 @@ async function main(): Promise<number> {
     owned: true,
   });
   try {
-    await beginHypervisors(session);
+    await startHypervisors(session);
     await session.untilStatus('all nodes online', DEADLINE_MS, ({ nodes }) =>
       nodes.every(({ state }) => state === 'online'),
     );
     await applyResources(session, DOCUMENT);
-    const bed = new Bed(session);
-    for (const [name, story] of Object.entries(STORIES)) {
-      if (positionals.length === 0 || positionals.includes(name)) await play(bed, name, story, values.tell === true);
+    const bed = new MigrationCluster(session);
+    for (const [name, scenario] of Object.entries(SCENARIOS)) {
+      if (positionals.length === 0 || positionals.includes(name))
+        await runScenario(bed, name, scenario, values.tell === true);
     }
   } catch (error) {
     report('the test completed', false, String(error));

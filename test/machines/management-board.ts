@@ -14,7 +14,7 @@ mc_add 0x20 0 no-device-sdrs 0x23 9 8 0x9f 0x1291 0xf02
 mc_enable 0x20
 `;
 
-export interface BoardOptions {
+export interface BmcOptions {
   /** The name of the machine. */
   readonly name: string;
   readonly address: string;
@@ -29,7 +29,7 @@ export interface BoardOptions {
   readonly password: string;
 }
 
-const configuration = ({ name, address, port, power, user, password }: BoardOptions): string => `name "${name}"
+const configuration = ({ name, address, port, power, user, password }: BmcOptions): string => `name "${name}"
 set_working_mc 0x20
   startlan 1
     addr ${address} ${port}
@@ -45,9 +45,9 @@ set_working_mc 0x20
   user 2 true "${user}" "${password}" admin 10 none md2 md5 straight
 `;
 
-export class ManagementBoard {
+export class SimulatedBmc {
   readonly #process: ChildProcess;
-  constructor(options: BoardOptions) {
+  constructor(options: BmcOptions) {
     const { directory, enter = [] } = options;
     mkdirSync(directory, { recursive: true });
     const [settings, parts] = [join(directory, 'bmc.conf'), join(directory, 'bmc.emu')];

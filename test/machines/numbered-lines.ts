@@ -2,7 +2,7 @@
  * Writes numbered lines to the DRBD volume during a fault, and acknowledges each line once it is synced, in order to
  * detect lost writes.
  */
-import { holderFirst } from './disk-checks.ts';
+import { activeFirst } from './disk-checks.ts';
 import { DEADLINE_MS, report } from './findings.ts';
 import type { Pair } from './two-machines.ts';
 import { until } from './virtual-machine.ts';
@@ -26,7 +26,7 @@ export async function whileWriting([holder, other]: Pair, name: string, fault: (
   await fault();
   await holder.must(`rm -f ${GO_ON}`);
   const acknowledged = (await writer).stdout.trim();
-  const [next] = await holderFirst([holder, other]);
+  const [next] = await activeFirst([holder, other]);
   const isWhole = acknowledged !== '' && (await next.must(`cat ${file}`)).startsWith(acknowledged);
   report('no acknowledged write was lost', isWhole, `${acknowledged.split('\n').length} lines acknowledged`);
 }

@@ -9,7 +9,7 @@ import { SERVICE_ADDRESS } from '../../tools/lab/topology.ts';
 import type { Pair } from './two-machines.ts';
 import type { VirtualMachine } from './virtual-machine.ts';
 
-const LOOK_EVERY_MS = 3000;
+const POLL_INTERVAL_MS = 3000;
 
 /** The request bodies of all chat messages received so far. */
 export const chat: string[] = [];
@@ -41,7 +41,7 @@ export async function areBothActive([one, other]: Pair, fault: Promise<void>): P
   // Check the first machine again, so that a failover between the first two checks is not taken for an overlap.
   const look = async (): Promise<false> => {
     areBoth ||= (await isActive(one)) && (await isActive(other)) && (await isActive(one));
-    return pause(LOOK_EVERY_MS, false);
+    return pause(POLL_INTERVAL_MS, false);
   };
   while (!(await Promise.race([over, look()])));
   return areBoth;

@@ -10,22 +10,22 @@
 import { closeSync, ftruncateSync, mkdirSync, openSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { alertKindsIn, isAlertedOnce } from '../../tools/lab/chat-alerts.ts';
-import { agrees, BMC_USER, BOARD_PASSWORD, holderFirst, isComplete, statusOf, write } from './disk-checks.ts';
+import { activeFirst, BMC_PASSWORD, BMC_USER, checkRoles, isSyncedSecondary, statusOf, write } from './disk-checks.ts';
 import { FAULTS, type Fault } from './disk-faults.ts';
 import { eventually, report } from './findings.ts';
-import { walkFirstHour } from './first-hour.ts';
+import { followGettingStarted } from './first-hour.ts';
 import { CACHE, macAddress } from './image.ts';
-import { ManagementBoard } from './management-board.ts';
+import { SimulatedBmc } from './management-board.ts';
 import { whileWriting } from './numbered-lines.ts';
 import { areBothActive, chat, listenToChat } from './onlookers.ts';
 import { type Pair, runOnTwoMachines, type TwoMachines } from './two-machines.ts';
 import { until, type VirtualMachine } from './virtual-machine.ts';
 
 const PORT_BASE = 22_520;
-const BOARD_PORTS = [PORT_BASE + 30, PORT_BASE + 31] as const;
+const BMC_PORTS = [PORT_BASE + 30, PORT_BASE + 31] as const;
 const CHAT_PORT = PORT_BASE + 32;
 /** How long to wait for alerts. A recovery alert is sent only after the recovery has lasted for several seconds. */
-const NEWS_DEADLINE_MS = 120_000;
+const ALERT_DEADLINE_MS = 120_000;
 const DISK_BYTES = 96 * 1024 * 1024;
 
 /**
@@ -53,11 +53,11 @@ WantedBy=multi-user.target
  * NAT rules that map the two documented BMC addresses to two ports on the QEMU host, which a guest sees at a single
  * address.
  */
-const BOARD_RULES = `table ip bmc {
+const BMC_NAT_RULES = `table ip bmc {
   chain output {
     type nat hook output priority -100;
-    ip daddr 10.0.9.1 udp dport 623 dnat to 10.0.9.254:${BOARD_PORTS[0]}
-    ip daddr 10.0.9.2 udp dport 623 dnat to 10.0.9.254:${BOARD_PORTS[1]}
+    ip daddr 10.0.9.1 udp dport 623 dnat to 10.0.9.254:${BMC_PORTS[0]}
+    ip daddr 10.0.9.2 udp dport 623 dnat to 10.0.9.254:${BMC_PORTS[1]}
   }
 }
 `;
@@ -92,12 +92,12 @@ async function configureNetworks(machine: VirtualMachine, index: 0 | 1): Promise
     await machine.write(`${directory}/20-${name}.network`, `[Match]\nName=${name}\n[Network]\nAddress=${address}/24\n`);
   }
   await machine.write('/etc/hosts', '127.0.0.1 localhost\n12.0.1.1 nyx-primary\n12.0.1.2 nyx-secondary\n');
-  await machine.write('/etc/nftables.conf', BOARD_RULES);
+  await machine.write('/etc/nftables.conf', BMC_NAT_RULES);
   await machine.must('ip link set service down; ip link set service name enp2s0; networkctl reload');
   await machine.must('systemctl enable --now nftables.service');
 }
 
-async function equip(machine: VirtualMachine, index: 0 | 1): Promise<void> {
+async function prepareMachine(machine: VirtualMachine, index: 0 | 1): Promise<void> {
   await machine.booted();
   await configureNetworks(machine, index);
   await machine.write('/etc/systemd/system/data-disk.service', DISK_UNIT);
@@ -108,55 +108,55 @@ async function equip(machine: VirtualMachine, index: 0 | 1): Promise<void> {
  * Waits until failover is possible again, and then checks the alerts received after the first `alertsBefore` chat
  * messages.
  */
-async function isOver([machine]: Pair, told: number, outage: Fault['outage']): Promise<void> {
+async function checkRecovery([machine]: Pair, alertsBefore: number, outage: Fault['outage']): Promise<void> {
   await eventually('failover is possible', async () => {
     const status = await statusOf(machine);
     return status?.settled === true && status.takeoverGaps?.length === 0 && status.overrides.length === 0;
   });
-  const isTold = await until(
+  const wereSentOnce = await until(
     'the expected alerts arrive',
-    NEWS_DEADLINE_MS,
-    async () => isAlertedOnce(chat.slice(told), outage) || null,
+    ALERT_DEADLINE_MS,
+    async () => isAlertedOnce(chat.slice(alertsBefore), outage) || null,
   ).catch(() => false);
   report(
     'each alert was sent exactly once',
-    isTold,
-    isTold ? alertKindsIn(chat.slice(told)).join(', ') : chat.slice(told).join('\n'),
+    wereSentOnce,
+    wereSentOnce ? alertKindsIn(chat.slice(alertsBefore)).join(', ') : chat.slice(alertsBefore).join('\n'),
   );
 }
 
-async function undergo(machines: Pair, name: string, { strike, outage, promotesBoth }: Fault): Promise<void> {
+async function runFault(machines: Pair, name: string, { inject, outage, promotesBoth }: Fault): Promise<void> {
   process.stdout.write(`--    ${name}\n`);
-  const told = chat.length;
-  const pair = await holderFirst(machines);
-  const fault = name === 'idle-cut' ? strike(...pair) : whileWriting(pair, name, () => strike(...pair));
+  const alertsBefore = chat.length;
+  const pair = await activeFirst(machines);
+  const fault = name === 'idle-cut' ? inject(...pair) : whileWriting(pair, name, () => inject(...pair));
   if (promotesBoth) await fault;
   else report('the two machines were never seen active at once', !(await areBothActive(machines, fault)));
-  await isOver(machines, told, outage);
+  await checkRecovery(machines, alertsBefore, outage);
 }
 
 async function scenario(bed: TwoMachines): Promise<void> {
   const machines: Pair = [bed.boot(0, devices(0)), bed.boot(1, devices(1))];
-  const boards = machines.map(({ name }, index) => {
-    const port = BOARD_PORTS[index] ?? 0;
+  const bmcs = machines.map(({ name }, index) => {
+    const port = BMC_PORTS[index] ?? 0;
     const power = `http://127.0.0.1:${bed.powerPort}/machines/${name}`;
     const directory = join(CACHE, 'run', `bmc-${name}-${process.pid}`);
-    return new ManagementBoard({
+    return new SimulatedBmc({
       ...{ name, address: '127.0.0.1', port, power, directory },
-      ...{ user: BMC_USER, password: BOARD_PASSWORD },
+      ...{ user: BMC_USER, password: BMC_PASSWORD },
     });
   });
   listenToChat(CHAT_PORT);
-  await Promise.all(([0, 1] as const).map((index) => equip(machines[index], index)));
-  await walkFirstHour(machines, `http://10.0.9.254:${CHAT_PORT}/hooks/nyx`);
-  const [holder, other] = await holderFirst(machines);
+  await Promise.all(([0, 1] as const).map((index) => prepareMachine(machines[index], index)));
+  await followGettingStarted(machines, `http://10.0.9.254:${CHAT_PORT}/hooks/nyx`);
+  const [holder, other] = await activeFirst(machines);
   report('one machine is promoted and runs the service', true, holder.name);
   await write(holder, 'before the first fault');
-  await eventually('the other replica is up to date', () => isComplete(other));
-  await agrees(holder, other);
-  await isOver(machines, 0, null);
-  for (const [name, fault] of Object.entries(FAULTS)) if (chosen.includes(name)) await undergo(machines, name, fault);
-  for (const board of boards) board.close();
+  await eventually('the other replica is up to date', () => isSyncedSecondary(other));
+  await checkRoles(holder, other);
+  await checkRecovery(machines, 0, null);
+  for (const [name, fault] of Object.entries(FAULTS)) if (chosen.includes(name)) await runFault(machines, name, fault);
+  for (const bmc of bmcs) bmc.close();
 }
 
 const chosen = process.argv.slice(2).filter((word) => word !== '--keep');

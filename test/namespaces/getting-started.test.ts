@@ -8,7 +8,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { DEADLINE_MS, waitFor } from '../../tools/lab/deadline.ts';
 import { WEBHOOK_URL } from '../../tools/lab/topology.ts';
 import { Share } from '../documentation/shares.ts';
-import { firstHourLines, typeFirstHour } from '../machines/documented-setup.ts';
+import { guideLines, runGuideBlock } from '../machines/documented-setup.ts';
 import { useHosts } from './bed.ts';
 import { BMC_USER } from './host-site.ts';
 import { untilServed, untilStatus, webServer } from './installed-hosts.ts';
@@ -31,9 +31,9 @@ const asHere = (line: string): string =>
 const pages = new Share('getting-started');
 
 const type = (host: SystemdHost, title: string): Promise<string> =>
-  typeFirstHour(host, title, SECRETS, (line) => asHere(pages.takeBlock(line)));
+  runGuideBlock(host, title, SECRETS, (line) => asHere(pages.takeBlock(line)));
 
-const linesOf = (title: string): readonly string[] => firstHourLines(title).map((line) => pages.takeBlock(line));
+const linesOf = (title: string): readonly string[] => guideLines(title).map((line) => pages.takeBlock(line));
 
 describe.skipIf(!canMakeNodes || reason !== null)('the getting-started guide', () => {
   const site = useHosts();

@@ -15,7 +15,7 @@ import { childrenOf } from '../../tools/lab/processes.ts';
 import { requireCommand, runCommand } from '../../tools/lab/system-command.ts';
 import { CLIENT_NAME, type Machine, machinesOf, SERVICE_ADDRESS } from '../../tools/lab/topology.ts';
 import { WatchSession } from '../../tools/lab/watch-session.ts';
-import { ManagementBoard } from '../machines/management-board.ts';
+import { SimulatedBmc } from '../machines/management-board.ts';
 import { PowerControl } from '../machines/power-control.ts';
 import { SystemdHost } from './systemd-host.ts';
 
@@ -129,7 +129,7 @@ export class HostSite {
     await site.#network([], cables(machines));
     site.#listenToChat();
     for (const { name, id } of machines) {
-      new ManagementBoard({
+      new SimulatedBmc({
         ...{ name, address: bmcAddress(id), port: IPMI_PORT, ...BMC_USER, enter: site.#enter },
         power: `--unix-socket ${join(shared, POWER)} http://power/machines/${name}`,
         directory: join(shared, `bmc-${name}`),

@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { findCommand, GLOBAL_OPTIONS, splitCommandLine } from '../../packages/cli/src/command-line.ts';
 import { ENTRIES } from '../../packages/cli/src/command-table.ts';
 import { commandLinesIn, documentedLines, pageAt } from '../documentation/command-lines.ts';
-import { NAMES, RUN_APART, RUNNERS, Share } from '../documentation/shares.ts';
+import { NAMES, RUN_SEPARATELY, RUNNERS, Share } from '../documentation/shares.ts';
 
 const LINES = [...documentedLines().keys()];
 
@@ -85,7 +85,7 @@ test.each(RUNNERS)('the %s test has documented lines to run and asserts that it 
   expect(source).toContain('expect(pages.left).toEqual([]);');
 });
 
-test.each(RUN_APART)(
+test.each(RUN_SEPARATELY)(
   'the command that only $by runs, because $because, is on the page that this script follows',
   ({ lines, page, by }) => {
     const typed = commandLinesIn(pageAt(page)).filter((line) => lines.test(line));

@@ -1,7 +1,7 @@
 /** Checks that each repository rule reports real violations and accepts similar code that is valid. */
 import { describe, expect, test } from 'vitest';
 import { repositoryFile } from './repository.ts';
-import { importCircles } from './rules/import-circles.ts';
+import { importCycles } from './rules/import-circles.ts';
 import { RULES } from './rules/index.ts';
 import { sharedNames } from './rules/shared-names.ts';
 
@@ -120,7 +120,7 @@ const CAUGHT: readonly Case[] = [
   ['leftovers', 'a machine-specific path', SHELL, "const path = '/home/nyx/key';"],
 ];
 
-const LET_PASS: readonly Case[] = [
+const ACCEPTED: readonly Case[] = [
   [
     'import-table',
     'an import that the table allows',
@@ -194,19 +194,19 @@ describe('each rule', () => {
     expect(others.filter((other) => other.line !== line)).toEqual([]);
   });
 
-  test.each(asObjects(LET_PASS))('$rule accepts $what', ({ rule, path, text }) => {
+  test.each(asObjects(ACCEPTED))('$rule accepts $what', ({ rule, path, text }) => {
     expect(named(rule)(repositoryFile(path, text))).toEqual([]);
   });
 
   test('import-cycles reports a cycle once, including type imports and re-exports, and accepts acyclic imports', () => {
-    const circle = [
+    const cycle = [
       repositoryFile('packages/crm/src/a.ts', "import { z } from './z.ts';\nimport type { B } from './b.ts';"),
       repositoryFile('packages/crm/src/b.ts', "export { c } from './inner/c.ts';"),
       repositoryFile('packages/crm/src/inner/c.ts', "import { a } from '../a.ts';"),
       repositoryFile('packages/crm/src/z.ts', "import { x } from '@nyx/foundation';"),
     ];
-    expect(importCircles(circle)).toMatchObject([{ path: 'packages/crm/src/a.ts', line: 2, rule: 'import-cycles' }]);
-    expect(importCircles(circle.slice(0, 2))).toEqual([]);
+    expect(importCycles(cycle)).toMatchObject([{ path: 'packages/crm/src/a.ts', line: 2, rule: 'import-cycles' }]);
+    expect(importCycles(cycle.slice(0, 2))).toEqual([]);
   });
 
   test('shared-names reports any name that two packages declare and export, and accepts re-exports', () => {

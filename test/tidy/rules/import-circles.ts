@@ -14,22 +14,22 @@ interface Import {
   readonly line: number;
 }
 
-export function importCircles(files: readonly RepositoryFile[]): readonly Violation[] {
+export function importCycles(files: readonly RepositoryFile[]): readonly Violation[] {
   const sources = new Map(files.flatMap(({ path, source }) => (source ? [[path, source] as const] : [])));
   const imports = new Map([...sources].map(([path, source]) => [path, importsOf(source, sources)]));
   const reported = new Set<string>();
   return [...imports.keys()].sort().flatMap((path) => {
-    const circle = reported.has(path) ? null : shortestCircle(imports, path);
-    const first = circle?.[0];
-    if (!circle || !first) return [];
-    for (const each of circle) reported.add(each.path);
+    const cycle = reported.has(path) ? null : shortestCycle(imports, path);
+    const first = cycle?.[0];
+    if (!cycle || !first) return [];
+    for (const each of cycle) reported.add(each.path);
     if (KNOWN.includes(path)) return [];
     return [
       {
         path,
         line: first.line,
         rule: 'import-cycles',
-        message: `the file is part of an import cycle: ${circle.map((each) => each.path).join(' -> ')}`,
+        message: `the file is part of an import cycle: ${cycle.map((each) => each.path).join(' -> ')}`,
         remedy: 'Move the shared code into a file that imports neither side, or merge files that cover one subject.',
       },
     ];
@@ -44,7 +44,7 @@ function importsOf(source: SourceFile, sources: ReadonlyMap<string, SourceFile>)
 }
 
 /** Returns the shortest chain of imports from `start` back to itself, or `null` if there is none. */
-function shortestCircle(imports: ReadonlyMap<string, readonly Import[]>, start: string): readonly Import[] | null {
+function shortestCycle(imports: ReadonlyMap<string, readonly Import[]>, start: string): readonly Import[] | null {
   const seen = new Set<string>();
   let ways: readonly (readonly Import[])[] = [[]];
   while (ways.length > 0) {

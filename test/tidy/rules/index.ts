@@ -4,7 +4,7 @@ import type { Violation } from '../violation.ts';
 import { blockingIo } from './blocking-io.ts';
 import { coreRule } from './core-rule.ts';
 import { fileNames } from './file-names.ts';
-import { importCircles } from './import-circles.ts';
+import { importCycles } from './import-circles.ts';
 import { importTable } from './import-table.ts';
 import { leftovers } from './leftovers.ts';
 import { retiredTerms } from './retired-terms.ts';
@@ -34,6 +34,6 @@ export const RULES: Readonly<Record<string, Rule>> = {
 export type CommonRule = (files: readonly RepositoryFile[]) => readonly Violation[];
 
 export const COMMON_RULES: Readonly<Record<string, CommonRule>> = {
-  'import-cycles': importCircles,
+  'import-cycles': importCycles,
   'shared-names': sharedNames,
 };
