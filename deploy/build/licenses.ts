@@ -17,7 +17,7 @@ interface Manifest {
 
 const given = process.argv.slice(2);
 const metafiles = given.filter((path) => path.endsWith('.json'));
-if (metafiles.length === 0) throw new Error('it needs the metafiles of the bundles');
+if (metafiles.length === 0) throw new Error('missing argument: the esbuild metafiles of the bundles');
 const inputsOf = (metafile: string): readonly string[] =>
   Object.keys(JSON.parse(readFileSync(metafile, 'utf8')).inputs);
 
@@ -26,10 +26,10 @@ const packageOf = (file: string): string[] => {
   return directory === undefined ? [] : [directory];
 };
 
-function licenceOf(directory: string): readonly [title: string, text: string] {
+function licenseOf(directory: string): readonly [title: string, text: string] {
   const { name, version, license } = JSON.parse(readFileSync(join(directory, 'package.json'), 'utf8')) as Manifest;
   const files = readdirSync(directory).filter((file) => /^(?:licen[cs]e|copying)/iu.test(file));
-  if (license === undefined && files.length === 0) throw new Error(`${name} ${version} names no licence`);
+  if (license === undefined && files.length === 0) throw new Error(`${name} ${version} declares no license`);
   const texts = files.map((file) => readFileSync(join(directory, file), 'utf8').trim());
   return [`${name} ${version} (${license ?? 'see below'})`, texts.join('\n\n')];
 }
@@ -38,7 +38,7 @@ const directories = new Set([
   ...metafiles.flatMap(inputsOf).flatMap(packageOf),
   ...given.filter((path) => !metafiles.includes(path)),
 ]);
-const licences = new Map([...directories].filter((each) => existsSync(join(each, 'package.json'))).map(licenceOf));
-for (const [title, text] of [...licences].toSorted(([left], [right]) => (left < right ? -1 : 1))) {
+const licenses = new Map([...directories].filter((each) => existsSync(join(each, 'package.json'))).map(licenseOf));
+for (const [title, text] of [...licenses].toSorted(([left], [right]) => (left < right ? -1 : 1))) {
   process.stdout.write(`${'='.repeat(80)}\n${title}\n\n${text}\n\n`);
 }

@@ -75,7 +75,7 @@ export class Bed {
     events: readonly EventName[],
     onMeasurement: (event: EventName, measurement: Measurement) => void,
   ): Promise<void> {
-    await this.#found(contender);
+    await this.#createCluster(contender);
     const watch = await WatchSession.begin(this.#lab);
     const running: Running = { lab: this.#lab, watch, nodes: this.#nodes };
     try {
@@ -84,7 +84,7 @@ export class Bed {
         await watch.untilSteady(STEADY_MS, OUTAGE_DEADLINE_MS);
         const node = watch.pages.at(-1)?.node ?? '';
         onMeasurement(event, await this.#measure(contender, running, event, node));
-        if (index < events.length - 1) await this.#mend(contender, running, event, node);
+        if (index < events.length - 1) await this.#restore(contender, running, event, node);
       }
     } finally {
       await watch.end();
@@ -92,7 +92,7 @@ export class Bed {
     }
   }
 
-  async #found({ service, configuration }: Contender): Promise<void> {
+  async #createCluster({ service, configuration }: Contender): Promise<void> {
     await this.#powerAnswersAfter(this.#devices.usualMs);
     await Promise.all(this.#nodes.map(this.#lab.kill));
     const options = { nodes: NODES, fencingTakesSeconds: 0 };
@@ -161,7 +161,7 @@ export class Bed {
     }
   }
 
-  async #mend(contender: Contender, running: Running, event: EventName, node: string): Promise<void> {
+  async #restore(contender: Contender, running: Running, event: EventName, node: string): Promise<void> {
     if (event === 'link-cut') await this.#lab.heal();
     if (event.startsWith('failover')) {
       await this.#powerAnswersAfter(this.#devices.usualMs);

@@ -5,7 +5,9 @@
  */
 import { once } from 'node:events';
 import { connect } from 'node:http2';
+import { createInterface } from 'node:readline';
 import { setTimeout as delay } from 'node:timers/promises';
+import type { JournalEntry } from '@nyx/crm/contract';
 import type { BrowserContext, Page } from 'playwright-core';
 import { buildConsole } from '../../deploy/build/console.ts';
 import { ClusterSession } from '../lab/cluster-session.ts';
@@ -103,14 +105,16 @@ async function behindEvents(session: ClusterSession, visitor: Visitor): Promise<
   );
   // Wait for the command to print the last old event, so that its startup time is not measured.
   if (follower.stdout) await once(follower.stdout, 'data');
-  const told = new Promise<number>((resolve) => {
-    follower.stdout?.on('data', (text) => {
-      if (String(text).includes('"message":"res_mattermost runs on')) resolve(performance.now());
+  const reported = new Promise<number>((resolve) => {
+    if (!follower.stdout) return;
+    createInterface({ input: follower.stdout }).on('line', (line) => {
+      const { kind, resource } = JSON.parse(line) as JournalEntry;
+      if (kind === 'failover' && resource === 'res_mattermost') resolve(performance.now());
     });
   });
   const shown = shows(page, other);
   await session.lab.kill(active);
-  const behindMs = (await shown) - (await told);
+  const behindMs = (await shown) - (await reported);
   follower.kill();
   // Wait for `exit`, not `close`: the process inside the node keeps the streams open until the lab shuts down.
   await once(follower, 'exit');

@@ -43,7 +43,7 @@ function configurationOf(count: number): string {
 
 async function outputOn({ lab }: ClusterSession, node: string, script: string): Promise<string> {
   const { status, stdout, stderr } = await lab.exec(node, ['bash', '-ec', script]);
-  if (status !== 0) throw new Error(`${script} has failed on ${node}: ${stderr}`);
+  if (status !== 0) throw new Error(`${script} failed on ${node}: ${stderr}`);
   return stdout;
 }
 
@@ -87,7 +87,7 @@ async function takeoverOf(session: ClusterSession, count: number) {
     const starts = events.filter(({ kind, data }) => kind === 'operation-finished' && data.operation === 'start');
     return starts.length === count && events.some(({ kind }) => kind === 'settled') && events;
   };
-  const events = await waitFor('the start of all resources', DEADLINE_MS, look, () => '', LOOK_EVERY_MS);
+  const events = await waitFor('all resources to start', DEADLINE_MS, look, () => '', LOOK_EVERY_MS);
   const after = await usageOf(session, STANDBY, 'nyx-manager');
   const timesMs = events.filter(({ data }) => data.operation === 'start').map(({ at }) => Date.parse(at) - atMs);
   return {
@@ -107,7 +107,7 @@ for (const resources of values.resources.split(',').map(Number)) {
     const session = await ClusterSession.begin(directory, { ...NODES, owned: true, installed, configuration });
     await session.watch.end();
     const look = async () => (await session.statuses()).some(isServing);
-    await waitFor('a cluster that runs everything', DEADLINE_MS, look, () => '', LOOK_EVERY_MS);
+    await waitFor('the cluster to run all resources', DEADLINE_MS, look, () => '', LOOK_EVERY_MS);
     await pause(CALM_MS);
     const [ring, manager] = await Promise.all([idleOf(session, 'nyxd'), idleOf(session, 'nyx-manager')]);
     const statusProcessorMs = {

@@ -5,8 +5,8 @@ import { type DrawnFailover, drawFailover } from './failover-drawing.ts';
 const numbersIn = (svg: string, pattern: RegExp): readonly number[] =>
   [...svg.matchAll(pattern)].map(([, x]) => Number(x));
 
-describe('the graph of a failover', () => {
-  it('has a bar for each part that took time, all within the drawing, however long the outage was', () => {
+describe('the failover graph', () => {
+  it('draws a bar for each nonzero phase and keeps all bars inside the image, for any outage length', () => {
     const lengths = fc.array(fc.integer({ min: 0, max: 30_000 }), { minLength: 1, maxLength: 9 });
     const property = fc.property(lengths, (lengthsMs) => {
       let fromMs = 0;

@@ -37,12 +37,12 @@ const TICKS_MAX = 8;
 const escaped = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
 const rounded = (value: number): number => Math.round(10 * value) / 10;
 
-function textAt(x: number, y: number, colour: string, text: string, anchor: 'start' | 'middle' | 'end' = 'start') {
-  return `<text x="${rounded(x)}" y="${rounded(y)}" fill="${colour}" text-anchor="${anchor}">${escaped(text)}</text>`;
+function textAt(x: number, y: number, color: string, text: string, anchor: 'start' | 'middle' | 'end' = 'start') {
+  return `<text x="${rounded(x)}" y="${rounded(y)}" fill="${color}" text-anchor="${anchor}">${escaped(text)}</text>`;
 }
 
 export function drawFailover(failover: DrawnFailover, page: ColorScheme): string {
-  const colours = COLORS[page];
+  const colors = COLORS[page];
   const outageMs = failover.firstPageMs - failover.lastPageMs;
   // Include a margin before and after the outage, so that some responses are visible on both sides.
   const marginMs = outageMs / 10;
@@ -54,27 +54,27 @@ export function drawFailover(failover: DrawnFailover, page: ColorScheme): string
   const step = TICK_STEPS_MS.find((each) => outageMs / each <= TICKS_MAX) ?? outageMs;
   const ticks = Array.from({ length: Math.floor((outageMs + marginMs) / step) + 1 }, (_, index) => index * step);
   const axis = ticks.flatMap((ms) => [
-    `<path d="M${rounded(xOf(ms))} ${axisY}v5" stroke="${colours.line}"/>`,
-    textAt(xOf(ms), axisY + 18, colours.quiet, `${ms} ms`, 'middle'),
+    `<path d="M${rounded(xOf(ms))} ${axisY}v5" stroke="${colors.line}"/>`,
+    textAt(xOf(ms), axisY + 18, colors.quiet, `${ms} ms`, 'middle'),
   ]);
 
   const answers = failover.pages
     .map(({ atMs, node }) => ({ ms: atMs - failover.lastPageMs, node }))
     .filter(({ ms }) => ms >= -marginMs && ms <= outageMs + marginMs)
     .map(({ ms, node }) => {
-      const colour = node === failover.deadNode ? colours.old : colours.new;
-      return `<path d="M${rounded(xOf(ms))} ${PAGES_Y - 8}v16" stroke="${colour}" stroke-width="2"/>`;
+      const color = node === failover.deadNode ? colors.old : colors.new;
+      return `<path d="M${rounded(xOf(ms))} ${PAGES_Y - 8}v16" stroke="${color}" stroke-width="2"/>`;
     });
 
   const bars = rows.flatMap(({ name, fromMs, ms }, row) => {
     const y = FIRST_ROW_Y + row * ROW_HEIGHT;
-    const label = textAt(LABELS_WIDTH - 12, y + 12, colours.text, name, 'end');
-    if (fromMs === null) return [label, textAt(LABELS_WIDTH, y + 12, colours.quiet, `${ms} ms`)];
+    const label = textAt(LABELS_WIDTH - 12, y + 12, colors.text, name, 'end');
+    if (fromMs === null) return [label, textAt(LABELS_WIDTH, y + 12, colors.quiet, `${ms} ms`)];
     const width = Math.max(1, ms * scale);
     return [
       label,
-      `<rect x="${rounded(xOf(fromMs))}" y="${y}" width="${rounded(width)}" height="16" rx="2" fill="${colours.part}"/>`,
-      textAt(xOf(fromMs) + width + 6, y + 12, colours.quiet, `${ms} ms`),
+      `<rect x="${rounded(xOf(fromMs))}" y="${y}" width="${rounded(width)}" height="16" rx="2" fill="${colors.part}"/>`,
+      textAt(xOf(fromMs) + width + 6, y + 12, colors.quiet, `${ms} ms`),
     ];
   });
 
@@ -82,13 +82,13 @@ export function drawFailover(failover: DrawnFailover, page: ColorScheme): string
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${height}" width="${WIDTH}" height="${height}" font-family="system-ui, sans-serif" font-size="13">`,
     `<title>Phases of a ${outageMs} ms failover</title>`,
-    `<path d="M${rounded(xOf(-marginMs))} ${axisY}H${rounded(xOf(outageMs + marginMs))}" stroke="${colours.line}"/>`,
+    `<path d="M${rounded(xOf(-marginMs))} ${axisY}H${rounded(xOf(outageMs + marginMs))}" stroke="${colors.line}"/>`,
     ...axis,
-    textAt(LABELS_WIDTH - 12, PAGES_Y + 5, colours.text, 'HTTP responses', 'end'),
+    textAt(LABELS_WIDTH - 12, PAGES_Y + 5, colors.text, 'HTTP responses', 'end'),
     ...answers,
-    textAt(xOf(-marginMs), PAGES_Y + 24, colours.old, failover.deadNode),
-    textAt(xOf(outageMs), PAGES_Y + 24, colours.new, failover.newNode),
-    textAt(xOf(outageMs / 2), PAGES_Y - 22, colours.text, `${outageMs} ms outage`, 'middle'),
+    textAt(xOf(-marginMs), PAGES_Y + 24, colors.old, failover.deadNode),
+    textAt(xOf(outageMs), PAGES_Y + 24, colors.new, failover.newNode),
+    textAt(xOf(outageMs / 2), PAGES_Y - 22, colors.text, `${outageMs} ms outage`, 'middle'),
     ...bars,
     '</svg>',
     '',

@@ -20,9 +20,9 @@ function possible(contenders: readonly Contender[]): readonly Contender[] {
   if (process.getuid?.() === 0) return contenders;
   const own = contenders.filter(({ system }) => system === 'nyx');
   if (own.length === contenders.length) return own;
-  const why = 'only root can install keepalived and Pacemaker and run them on nodes';
-  if (own.length === 0) throw new NyxError('NYX_LAB_NOT_PERMITTED', why, { remedy: 'Run it as root.' });
-  process.stderr.write(`Nyx is measured alone: ${why}.\n`);
+  const why = 'installing and running keepalived and Pacemaker requires root';
+  if (own.length === 0) throw new NyxError('NYX_LAB_NOT_PERMITTED', why, { remedy: 'Run the benchmark as root.' });
+  process.stderr.write(`Measuring only Nyx: ${why}.\n`);
   return own;
 }
 

@@ -65,36 +65,36 @@ async function measure(session: ClusterSession, name: string, strike: Strike): P
   const atMs = Date.now();
   await strike(lab, active, otherThan(active));
   const look = async () => (await lab.status()).machines.find(({ power }) => power === 'off')?.name;
-  const off = await waitFor('a node that is off', DEADLINE_MS, look, () => name, STEADY_MS);
-  const isolation = await waitFor('its isolation in the journal', DEADLINE_MS, async () =>
+  const off = await waitFor('a node to be powered off', DEADLINE_MS, look, () => name, STEADY_MS);
+  const fencing = await waitFor('the fencing in the event log', DEADLINE_MS, async () =>
     (await session.eventsAfter(lastEvent)).find(({ kind, node }) => kind === 'fencing-succeeded' && node === off),
   );
-  await waitFor('a page from the other node', DEADLINE_MS, () => watch.firstPage(otherThan(off), atMs));
+  await waitFor('an HTTP response from the other node', DEADLINE_MS, () => watch.firstPage(otherThan(off), atMs));
   await watch.untilSteady(STEADY_MS, DEADLINE_MS);
   const { httpOutageMs } = watch.outage(atMs, Date.now());
   const entries = await session.eventsAfter(lastEvent);
-  const wrongs = [
+  const violations = [
     ...entries
-      .filter(({ seq, data }) => data.operation === 'start' && seq < isolation.seq)
-      .map(({ message }) => `before the isolation: ${message}`),
-    ...(await addresses.overlaps()).map(() => 'both nodes had the address'),
+      .filter(({ seq, data }) => data.operation === 'start' && seq < fencing.seq)
+      .map(({ message }) => `before fencing: ${message}`),
+    ...(await addresses.overlaps()).map(() => 'both nodes had the service address'),
   ];
   const columns = [
     name.padEnd(20),
-    `${String(httpOutageMs).padStart(6)} ms without a page`,
+    `${String(httpOutageMs).padStart(6)} ms HTTP outage`,
     `the ${off === active ? 'active' : 'idle'} node is off`.padEnd(22),
     `load ${loadavg()[0]?.toFixed(1)}`,
-    wrongs.join('; ') || 'safe',
+    violations.join('; ') || 'safe',
   ];
   process.stdout.write(`${columns.join('  ')}\n`);
   await lab.heal();
   await lab.start(off);
-  return wrongs.length === 0;
+  return violations.length === 0;
 }
 
 const named = process.argv.slice(2);
 if (!named.every((name) => Object.hasOwn(FAULTS, name))) {
-  process.stderr.write(`pnpm bench:faults [NAME...], of: ${Object.keys(FAULTS).join(', ')}\n`);
+  process.stderr.write(`Usage: pnpm bench:faults [NAME...]\nFaults: ${Object.keys(FAULTS).join(', ')}\n`);
   process.exit(2);
 }
 await requirePackages({ ask: false });

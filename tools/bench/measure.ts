@@ -42,19 +42,19 @@ export async function measureInTurns(
       if (run > 1 && performance.now() > untilMs) return { figures, broken };
       const { name, system } = contender;
       const events = contender.events.filter((event) => options.events.includes(event));
-      const tell = (event: EventName, measurement: Measurement) => {
+      const onMeasurement = (event: EventName, measurement: Measurement) => {
         const load = Math.round(10 * (loadavg()[0] ?? 0)) / 10;
         figures.push({ contender: name, system, event, run, load, ...measurement });
         const fault = measurement.fault === null ? '' : `  ${measurement.fault}`;
-        const outage = `${String(measurement.httpOutageMs).padStart(7)} ms without a page`;
+        const outage = `${String(measurement.httpOutageMs).padStart(7)} ms HTTP outage`;
         say(`${String(run).padStart(3)}  ${name.padEnd(22)}${event.padEnd(22)}${outage}  load ${load}${fault}`);
       };
       try {
-        await bed.turn(contender, events, tell);
+        await bed.turn(contender, events, onMeasurement);
       } catch (error) {
         const reason = error instanceof Error ? error.message : String(error);
         broken.push({ contender: name, system, run, reason });
-        say(`${String(run).padStart(3)}  ${name.padEnd(22)}the turn was not finished: ${reason}`);
+        say(`${String(run).padStart(3)}  ${name.padEnd(22)}run aborted: ${reason}`);
       }
     }
   }

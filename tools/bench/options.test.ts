@@ -3,19 +3,19 @@ import { type BenchOptions, parseOptions } from './options.ts';
 
 function optionsOf(...words: readonly string[]): BenchOptions {
   const options = parseOptions(words);
-  if (options === 'help') throw new Error('that asks for help');
+  if (options === 'help') throw new Error('expected options, but got a request for help');
   return options;
 }
 const namesOf = (...words: readonly string[]) => optionsOf(...words).contenders.map(({ name }) => name);
 
-describe('the command line of the benchmark', () => {
-  it('chooses systems and single contenders', () => {
+describe('the benchmark command line', () => {
+  it('selects whole products and single configurations with --only', () => {
     const systems = optionsOf('--only', 'nyx,keepalived').contenders.map(({ system }) => system);
     expect(new Set(systems)).toEqual(new Set(['nyx', 'keepalived']));
     expect(namesOf('--only', 'pacemaker-default,nyx-fast')).toEqual(['nyx-fast', 'pacemaker-default']);
   });
 
-  it('has one device where it is told how long that takes', () => {
+  it('uses a single fence device when --fencing-takes is given', () => {
     const { devices, events } = optionsOf('--fencing-takes', '3');
     expect(devices.usualMs).toBe(3000);
     expect(events).not.toContain('failover-slow-device');
@@ -24,10 +24,10 @@ describe('the command line of the benchmark', () => {
 
   it.each([
     [['--runs', '0'], '--runs must be a whole number from 1 to 1000, not 0'],
-    [['--only', 'heartbeat'], '--only: there is no heartbeat'],
-    [['--events', 'failover,fire'], '--events: there is no fire'],
+    [['--only', 'heartbeat'], '--only: unknown product or configuration heartbeat'],
+    [['--events', 'failover,fire'], '--events: unknown event fire'],
     [['--fast'], "Unknown option '--fast'"],
-  ])('refuses %j', (words, message) => {
+  ])('rejects %j', (words, message) => {
     expect(() => parseOptions(words)).toThrow(message);
   });
 });

@@ -17,27 +17,27 @@ export const DEVICES: PowerDevices = { usualMs: 20, slowMs: 2_000 };
 const namesIn = (contenders: readonly Contender[]): string =>
   `                      ${contenders.map(({ name }) => name).join(', ')}`;
 
-export const HELP = `pnpm bench:failover: how long a service is away, with Nyx and with others on the same nodes
+export const HELP = `pnpm bench:failover: measure service downtime with Nyx, keepalived and Pacemaker
 
-  --runs N            how many turns everybody has (${RUNS})
-  --minutes N         no turn begins after so many minutes, once everybody has had one
-  --only NAME,...     nyx, keepalived, pacemaker, or single ones of
+  --runs N            Number of runs per configuration (default: ${RUNS})
+  --minutes N         Start no new run after N minutes; every configuration still runs at least once
+  --only NAME,...     Measure only these products (nyx, keepalived, pacemaker) or configurations:
 ${[NYX, KEEPALIVED, PACEMAKER].map(namesIn).join(',\n')}
-  --events NAME,...   not all of link-cut, nginx-killed, switchover, failover and failover-slow-device
-  --config FILE       another cluster configuration for Nyx than the lab's own
-  --fencing-takes S   one power device that takes S whole seconds, instead of one with 20 ms and one with 2 s
-  --strict            fail where a promise is not kept: for a quiet machine
-  --json              one JSON line on standard output, numbers in milliseconds
+  --events NAME,...   Measure only these events: link-cut, nginx-killed, switchover, failover, failover-slow-device
+  --config FILE       Use this Nyx configuration instead of the lab's default
+  --fencing-takes S   Use one fence device that takes S whole seconds (default: one of 20 ms and one of 2 s)
+  --strict            Fail if a downtime target is missed; use on an idle machine
+  --json              Print the results as one JSON line, with times in milliseconds
 
-In each turn one link of the ring is cut, nginx is killed, the service is moved, and the power of its node is cut.
-An outage is the longest gap between right answers to HTTP requests, each a new connection, one every 10 ms,
-none waiting for another, a right answer naming the node that served it; and between answers to pings.
+Each run cuts one cluster link, kills nginx, moves the service, and cuts the power of the active node.
+Downtime is the longest gap between valid HTTP responses. The client sends a request every 10 ms on a new
+connection, without waiting for earlier ones. A valid response names the node that served it. Ping is measured too.
 
-On a busy machine with two processors a turn of everybody takes a quarter of an hour, and one of nyx-default two minutes;
-on a quiet one much less. keepalived, Corosync and Pacemaker are installed from Debian's packages where they are
-missing; nothing of them is started or enabled on this machine.
+On a busy 2-CPU machine, one run of all configurations takes about 15 minutes, and one run of nyx-default about
+2 minutes. An idle machine is much faster. If keepalived, Corosync or Pacemaker is missing, its Debian package is
+installed, but its service is not started or enabled on this machine.
 
-Exit status: 0 every takeover of Nyx was as it must be, 1 not, 2 usage, 3 packages are missing.
+Exit status: 0 every Nyx failover passed its checks, 1 failure, 2 usage error, 3 missing packages.
 `;
 
 export interface BenchOptions {
@@ -65,7 +65,7 @@ function chosen(all: readonly Contender[], only: string | undefined): readonly C
   if (only === undefined) return all;
   const names = only.split(',');
   const unknown = names.find((name) => !all.some((each) => each.name === name || each.system === name));
-  if (unknown !== undefined) throw usage(`--only: there is no ${unknown}`);
+  if (unknown !== undefined) throw usage(`--only: unknown product or configuration ${unknown}`);
   return all.filter(({ name, system }) => names.includes(name) || names.includes(system));
 }
 
@@ -76,9 +76,10 @@ function chosen(all: readonly Contender[], only: string | undefined): readonly C
 function chosenEvents(named: string | undefined, hasOneDevice: boolean): readonly EventName[] {
   const names = named?.split(',') ?? EVENTS;
   const unknown = names.find((name) => !EVENTS.some((event) => event === name));
-  if (unknown !== undefined) throw usage(`--events: there is no ${unknown}`);
+  if (unknown !== undefined) throw usage(`--events: unknown event ${unknown}`);
   const found = EVENTS.filter((event) => names.includes(event) && !(hasOneDevice && event === 'failover-slow-device'));
-  if (found.length === 0) throw usage('--fencing-takes leaves no slow device beside its own: name another event');
+  if (found.length === 0)
+    throw usage('failover-slow-device cannot be combined with --fencing-takes; select another event');
   return found;
 }
 

@@ -15,7 +15,7 @@ const figure = (contender: string, event: EventName, httpOutageMs: number, fault
   fault,
 });
 
-describe('the summary of a benchmark', () => {
+describe('the benchmark summary', () => {
   const figures = [
     figure('nyx-default', 'failover', 400),
     figure('nyx-default', 'failover', 600),
@@ -26,7 +26,7 @@ describe('the summary of a benchmark', () => {
     figure('pacemaker-default', 'link-cut', 24),
   ];
 
-  it('compares medians with those of Pacemaker, but not where nobody was away', () => {
+  it("compares each median with Pacemaker's, except for a cut link, which causes no outage", () => {
     expect(tableOf(summaryOf({ figures, broken: [] }))).toEqual([
       ['', 'one link cut', 'power cut', 'load'],
       ['nyx-default', '12', '20x 450 (400-600)', '1'],
@@ -35,7 +35,7 @@ describe('the summary of a benchmark', () => {
     ]);
   });
 
-  it('holds what was promised against the median', () => {
+  it('compares each target with the median', () => {
     const { promises } = summaryOf({ figures: [...figures, figure('nyx-fast', 'failover', 251)], broken: [] });
     expect(promises.map(({ contender, measuredMs, kept }) => [contender, measuredMs, kept])).toEqual([
       ['nyx-default', 450, true],
@@ -45,13 +45,17 @@ describe('the summary of a benchmark', () => {
   });
 
   it.each([
-    { what: 'a fault of Nyx', fault: figure('nyx-fast', 'failover', 1, 'it ran twice'), ok: false },
-    { what: 'a fault of another', fault: figure('pacemaker-default', 'failover', 1, 'no page'), ok: true },
-  ])('$what decides whether all was well: $ok', ({ fault, ok }) => {
+    { what: 'a failed check of Nyx', fault: figure('nyx-fast', 'failover', 1, 'it ran twice'), ok: false },
+    {
+      what: 'a failed check of another product',
+      fault: figure('pacemaker-default', 'failover', 1, 'no page'),
+      ok: true,
+    },
+  ])('sets ok to $ok after $what', ({ fault, ok }) => {
     expect(summaryOf({ figures: [...figures, fault], broken: [] }).ok).toBe(ok);
   });
 
-  it('counts a turn of Nyx that broke off as a failure', () => {
+  it('counts an aborted run of Nyx as a failure', () => {
     const broken = [{ contender: 'nyx-default', system: 'nyx', run: 1, reason: 'no page' }] as const;
     expect(summaryOf({ figures, broken }).ok).toBe(false);
   });

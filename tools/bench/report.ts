@@ -44,7 +44,7 @@ export interface Summary {
 
 type Promised = Pick<PromisedTime, 'contender' | 'event' | 'promisedMs' | 'where'>;
 
-const QUIET = 'on a quiet machine';
+const QUIET = 'on an idle machine';
 /** Downtime targets with a fence device that responds in 20 ms. */
 const ON_A_QUIET_MACHINE: readonly Promised[] = [
   { contender: 'nyx-default', event: 'failover', promisedMs: 500, where: QUIET },
@@ -85,7 +85,7 @@ function promisesOf(medianOf: MedianOf): readonly PromisedTime[] {
             contender: 'nyx-default',
             event: 'failover',
             promisedMs: Math.round(pacemakerMs * PART_OF_PACEMAKER),
-            where: 'on any machine: a tenth of what Pacemaker needs',
+            where: "on any machine: a tenth of Pacemaker's time",
           },
         ];
   return [...ON_A_QUIET_MACHINE, ...beside].flatMap((promise) => {
@@ -169,26 +169,27 @@ function inColumns(rows: readonly (readonly string[])[]): readonly string[] {
 export function reportLines(summary: Summary): readonly string[] {
   const { results, promises, load, broken } = summary;
   const hasPacemaker = results.some(({ pacemakerTakesTimes }) => pacemakerTakesTimes !== null);
-  const lines = ['', 'How long the service was away, in ms: the median (least to most).'];
+  const lines = ['', 'Downtime in ms: median (minimum-maximum).'];
   if (hasPacemaker) {
-    lines.push(
-      '12x: Pacemaker with its defaults takes twelve times as long. That says little where its load was another.',
-    );
+    lines.push('12x means that default Pacemaker takes 12 times as long. Compare only rows with a similar load.');
   }
-  lines.push(`The load of this machine was ${load.min} to ${load.max}.`, '', ...inColumns(tableOf(summary)));
+  lines.push(`The load average of this machine was ${load.min} to ${load.max}.`, '', ...inColumns(tableOf(summary)));
   for (const { contender, event, parts, httpOutageMs } of results) {
     if (parts.length === 0) continue;
     const totalMs = parts.reduce((sum, { ms }) => sum + ms, 0);
-    lines.push('', `${contender}, ${TITLES[event]}: where ${totalMs} ms went (the median is ${httpOutageMs.median})`);
+    lines.push(
+      '',
+      `${contender}, ${TITLES[event]}: phases of a ${totalMs} ms outage (median ${httpOutageMs.median} ms)`,
+    );
     lines.push(...parts.map(({ name, ms }) => `${String(ms).padStart(7)}  ${name}`));
   }
-  if (promises.length > 0) lines.push('', 'Promised, and measured:');
+  if (promises.length > 0) lines.push('', 'Target and measured median:');
   for (const { contender, event, promisedMs, measuredMs, kept, where } of promises) {
     const what = `${contender}, ${TITLES[event]}`.padEnd(28);
     lines.push(
-      `  ${what}${String(promisedMs).padStart(5)} ms ${String(measuredMs).padStart(6)} ms  ${kept ? 'kept    ' : 'not kept'}  ${where}`,
+      `  ${what}${String(promisedMs).padStart(5)} ms ${String(measuredMs).padStart(6)} ms  ${kept ? 'met   ' : 'missed'}  ${where}`,
     );
   }
-  for (const { contender, run, reason } of broken) lines.push('', `Turn ${run} of ${contender} broke off: ${reason}`);
+  for (const { contender, run, reason } of broken) lines.push('', `Run ${run} of ${contender} was aborted: ${reason}`);
   return lines;
 }

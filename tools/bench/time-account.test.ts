@@ -5,11 +5,16 @@ import { accountOf, NOT_EXPLAINED, outageTimesOf } from './time-account.ts';
 
 const CUT_MS = 1_000_000;
 
-type Told = readonly [atMs: number, kind: JournalEntry['kind'], resource?: string | null, data?: JournalEntry['data']];
+type EventRow = readonly [
+  atMs: number,
+  kind: JournalEntry['kind'],
+  resource?: string | null,
+  data?: JournalEntry['data'],
+];
 
 /** Builds an event log from times relative to the power failure. Events without a resource refer to the failed node. */
-const journalOf = (told: readonly Told[]): readonly JournalEntry[] =>
-  told.map(([atMs, kind, resource = null, data = {}], index) => ({
+const journalOf = (rows: readonly EventRow[]): readonly JournalEntry[] =>
+  rows.map(([atMs, kind, resource = null, data = {}], index) => ({
     seq: index + 1,
     at: new Date(CUT_MS + atMs).toISOString(),
     by: 'beta',
@@ -23,10 +28,10 @@ const journalOf = (told: readonly Told[]): readonly JournalEntry[] =>
 
 const TIMES = { deadNode: 'alpha', lastPageMs: CUT_MS - 4, firstPageMs: CUT_MS + 1000 };
 
-const partsOf = (told: readonly Told[]) => accountOf(journalOf(told), TIMES).map(({ name, ms }) => [name, ms]);
+const partsOf = (rows: readonly EventRow[]) => accountOf(journalOf(rows), TIMES).map(({ name, ms }) => [name, ms]);
 
-describe('what the time of a failover was spent on', () => {
-  it('names each step, and what lies between them', () => {
+describe('the phases of a failover', () => {
+  it('lists each phase and the time between phases', () => {
     const parts = partsOf([
       [300, 'node-lost'],
       [305, 'fencing-delayed', null, { delayMs: 650 }],
@@ -39,56 +44,56 @@ describe('what the time of a failover was spent on', () => {
       [970, 'operation-started', 'chat'],
     ]);
     expect(parts).toEqual([
-      ['silence', 304],
+      ['detection', 304],
       ['power query', 50],
       ['fencing', 50],
       ['start of address', 180],
       ['start of res_nginx', 350],
-      ['first page', 40],
+      ['first response', 40],
       [NOT_EXPLAINED, 30],
     ]);
   });
 
-  it('calls it a hold-back where the delay went by', () => {
-    const told: Told[] = [
+  it('reports a fencing delay if the delay ran to its end', () => {
+    const rows: EventRow[] = [
       [300, 'node-lost'],
       [300, 'fencing-delayed', null, { delayMs: 500 }],
       [810, 'fencing-started'],
       [900, 'fencing-succeeded'],
     ];
-    expect(partsOf(told)).toContainEqual(['hold-back', 510]);
+    expect(partsOf(rows)).toContainEqual(['fencing delay', 510]);
   });
 
-  it('counts a power query from when it was put, although the node was lost later', () => {
-    const told: Told[] = [
+  it('measures a power query from when it was sent, even if the node was declared lost later', () => {
+    const rows: EventRow[] = [
       [195, 'node-lost'],
       [200, 'fencing-succeeded', null, { action: 'status', agentMs: 50.2 }],
     ];
-    expect(partsOf(told).slice(0, 2)).toEqual([
-      ['silence', 154],
+    expect(partsOf(rows).slice(0, 2)).toEqual([
+      ['detection', 154],
       ['power query', 50],
     ]);
   });
 
-  it('waits for no agent where the power query was the isolation', () => {
-    const told: Told[] = [
+  it('counts no fence agent time if the power query already confirmed that the node is off', () => {
+    const rows: EventRow[] = [
       [150, 'node-lost'],
       [200, 'fencing-succeeded'],
       [210, 'operation-started', 'web'],
       [260, 'fencing-started'],
       [990, 'operation-finished', 'web'],
     ];
-    expect(partsOf(told)).toEqual([
-      ['silence', 154],
+    expect(partsOf(rows)).toEqual([
+      ['detection', 154],
       ['power query', 50],
       ['fencing', 0],
       ['start of web', 780],
-      ['first page', 10],
+      ['first response', 10],
       [NOT_EXPLAINED, 10],
     ]);
   });
 
-  it('counts no millisecond twice and leaves none out, whatever overlaps', () => {
+  it('adds up to exactly the outage, even if phases overlap', () => {
     const time = fc.integer({ min: -50, max: 1500 });
     const kind = fc.constantFrom<JournalEntry['kind'][]>(
       'node-lost',
@@ -100,10 +105,10 @@ describe('what the time of a failover was spent on', () => {
     );
     const entry = fc.tuple(time, kind, fc.constantFrom('address', 'web'));
     const property = fc.property(fc.array(entry, { maxLength: 14 }), (entries) => {
-      const told = entries
+      const rows = entries
         .toSorted(([one], [other]) => one - other)
-        .map(([at, what, resource]): Told => [at, what, what.startsWith('operation') ? resource : null]);
-      const parts = accountOf(journalOf(told), TIMES);
+        .map(([at, what, resource]): EventRow => [at, what, what.startsWith('operation') ? resource : null]);
+      const parts = accountOf(journalOf(rows), TIMES);
       expect(parts.reduce((sum, { ms }) => sum + ms, 0)).toBe(TIMES.firstPageMs - TIMES.lastPageMs);
       expect(parts.every(({ ms }) => ms >= 0)).toBe(true);
     });
@@ -111,8 +116,8 @@ describe('what the time of a failover was spent on', () => {
   });
 });
 
-describe('the outage in the pages of a client', () => {
-  it('lies between the last page of the dead node and the first one of another', () => {
+describe('the outage seen by the client', () => {
+  it('lasts from the last response of the failed node to the first response of another node', () => {
     const pages = [
       { atMs: 90, node: 'alpha' },
       { atMs: 700, node: 'beta' },

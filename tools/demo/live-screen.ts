@@ -18,7 +18,7 @@ const LEAVE = '\x1b[?25h\x1b[?1049l';
 export class LiveScreen implements Stage {
   readonly #terminal: NodeJS.WriteStream;
   readonly #palette: Palette;
-  readonly #story: LogLine[] = [];
+  readonly #log: LogLine[] = [];
   readonly #timers: NodeJS.Timeout[] = [];
   #session: ClusterSession | null = null;
   #status: StatusView | null = null;
@@ -43,15 +43,15 @@ export class LiveScreen implements Stage {
   }
 
   command(text: string): void {
-    this.#tell({ kind: 'command', text });
+    this.#append({ kind: 'command', text });
   }
 
   event(text: string): void {
-    this.#tell({ kind: 'event', text });
+    this.#append({ kind: 'event', text });
   }
 
   result(text: string): void {
-    this.#tell({ kind: 'result', text });
+    this.#append({ kind: 'result', text });
   }
 
   footer(text: string): void {
@@ -71,9 +71,9 @@ export class LiveScreen implements Stage {
     this.#terminal.write(LEAVE);
   }
 
-  #tell(line: LogLine): void {
-    this.#story.push(line);
-    if (this.#story.length > LOG_LINES_MAX) this.#story.shift();
+  #append(line: LogLine): void {
+    this.#log.push(line);
+    if (this.#log.length > LOG_LINES_MAX) this.#log.shift();
     this.#draw();
   }
 
@@ -101,7 +101,7 @@ export class LiveScreen implements Stage {
       watchedSinceMs: this.#session?.watch.sinceMs ?? Date.now(),
       pings: this.#session?.watch.pings ?? [],
       pages: this.#session?.watch.pages ?? [],
-      story: this.#story,
+      story: this.#log,
       footer: this.#footer,
     };
     const rows = renderScreen(model, this.#terminal.columns ?? 80, this.#palette);

@@ -2,7 +2,7 @@
 import picocolors from 'picocolors';
 
 export interface Palette {
-  readonly colours: boolean;
+  readonly colors: boolean;
   readonly bold: (text: string) => string;
   readonly faint: (text: string) => string;
   readonly good: (text: string) => string;
@@ -13,17 +13,17 @@ export interface Palette {
   readonly node: (text: string, index: number) => string;
 }
 
-export function paletteOf(colours: boolean): Palette {
-  const colour = picocolors.createColors(colours);
-  const ofNodes = [colour.cyan, colour.magenta, colour.blue];
+export function paletteOf(colors: boolean): Palette {
+  const color = picocolors.createColors(colors);
+  const ofNodes = [color.cyan, color.magenta, color.blue];
   return {
-    colours,
-    bold: colour.bold,
-    faint: colour.dim,
-    good: colour.green,
-    warn: colour.yellow,
-    bad: colour.red,
-    accent: colour.cyan,
-    node: (text, index) => (ofNodes[index % ofNodes.length] ?? colour.cyan)(text),
+    colors,
+    bold: color.bold,
+    faint: color.dim,
+    good: color.green,
+    warn: color.yellow,
+    bad: color.red,
+    accent: color.cyan,
+    node: (text, index) => (ofNodes[index % ofNodes.length] ?? color.cyan)(text),
   };
 }

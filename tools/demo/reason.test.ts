@@ -25,32 +25,36 @@ const start = entry(12, 11, 'operation-started', { resource: 'res_nginx', data: 
 const done = entry(13, 12, 'operation-finished', { resource: 'res_nginx', data: { operation: 'start' } });
 const moved = entry(14, 13, 'failover', { resource: 'res_nginx' });
 
-describe('the reason why a resource is where it is', () => {
-  it('is what led to the transition that moved it', () => {
-    const fenced = entry(10, 9, 'fencing-succeeded', { message: 'nyx-primary was isolated, and that was verified' });
+describe('the explanation of where the service runs', () => {
+  it('names the event that triggered the move', () => {
+    const fenced = entry(10, 9, 'fencing-succeeded', {
+      message: 'nyx-primary was fenced using power-nyx-primary (verified)',
+    });
     expect(reasonFor('res_nginx', 'nyx-secondary', [fenced, transition, start, done, moved])).toBe(
-      'It went to nyx-secondary, because nyx-primary was isolated, and that was verified.',
+      'The service moved to nyx-secondary because nyx-primary was fenced using power-nyx-primary (verified).',
     );
   });
 
-  it('is a command without the version that it led to', () => {
+  it('omits the configuration version from a command event', () => {
     const command = entry(10, null, 'command', {
-      message: 'nyx-primary may run no resources (version 2, by nyx-primary)',
+      message: 'nyx-primary is now in standby (version 2, by nyx-primary)',
     });
     expect(reasonFor('res_nginx', 'nyx-secondary', [command, transition, start, done, moved])).toBe(
-      'It went to nyx-secondary, because nyx-primary may run no resources.',
+      'The service moved to nyx-secondary because nyx-primary is now in standby.',
     );
   });
 
-  it('is the failure of one that was started again where it was', () => {
+  it('names the failure of a resource that was restarted on the same node', () => {
     const failure = entry(10, null, 'failure', { message: 'res_nginx failed on nyx-secondary' });
     expect(reasonFor('res_nginx', 'nyx-secondary', [failure, transition, start, done])).toBe(
-      'It was started again on nyx-secondary, because res_nginx failed on nyx-secondary.',
+      'The service was restarted on nyx-secondary because res_nginx failed on nyx-secondary.',
     );
   });
 
-  it('says that nothing happened where nothing did, and does not invent a cause', () => {
-    expect(reasonFor('res_nginx', 'nyx-primary', [])).toBe('It stayed on nyx-primary, because nothing made it leave.');
-    expect(reasonFor('res_nginx', 'nyx-secondary', [start, done, moved])).toBe('It went to nyx-secondary.');
+  it('gives no cause if nothing happened or the cause is not in the event log', () => {
+    expect(reasonFor('res_nginx', 'nyx-primary', [])).toBe(
+      'The service stayed on nyx-primary; it had no reason to move.',
+    );
+    expect(reasonFor('res_nginx', 'nyx-secondary', [start, done, moved])).toBe('The service moved to nyx-secondary.');
   });
 });

@@ -25,8 +25,8 @@ export function reasonFor(resource: string, node: string, entries: readonly Jour
     (entry) => entry.kind === 'operation-finished' && entry.resource === resource && entry.data.operation === 'start',
   );
   const change = moved ?? started;
-  if (!change) return `It stayed on ${node}, because nothing made it leave.`;
+  if (!change) return `The service stayed on ${node}; it had no reason to move.`;
   const because = origin(change, entries);
-  const what = moved ? `It went to ${node}` : `It was started again on ${node}`;
-  return because ? `${what}, because ${plain(because)}.` : `${what}.`;
+  const what = moved ? `The service moved to ${node}` : `The service was restarted on ${node}`;
+  return because ? `${what} because ${plain(because)}.` : `${what}.`;
 }

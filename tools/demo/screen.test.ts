@@ -69,8 +69,8 @@ const model: ScreenModel = {
 
 describe('the demo screen', () => {
   it.each([60, 80, 120, 200])('fits in %i columns and 24 rows, with and without color', (width) => {
-    for (const colours of [true, false]) {
-      const rows = renderScreen(model, width, paletteOf(colours));
+    for (const colors of [true, false]) {
+      const rows = renderScreen(model, width, paletteOf(colors));
       expect(rows.length).toBeLessThanOrEqual(SCREEN_ROWS);
       for (const row of rows) expect(stripVTControlCharacters(row).length).toBeLessThanOrEqual(width);
     }

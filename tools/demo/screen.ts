@@ -156,7 +156,7 @@ function pageStrip(model: ScreenModel, cells: number, palette: Palette): string 
       const count = counts[most] ?? 0;
       if (!isWatched) return ' ';
       if (count === 0) return palette.bad('·');
-      return palette.colours ? palette.node(count >= CELL_FULL ? '▇' : '▃', most) : String(most + 1);
+      return palette.colors ? palette.node(count >= CELL_FULL ? '▇' : '▃', most) : String(most + 1);
     })
     .join('');
 }

@@ -28,11 +28,11 @@ export function lineStage(print: (line: string) => void): Stage {
     saidMs = performance.now();
     print(line);
   };
-  const patience = setInterval(() => {
+  const progressTimer = setInterval(() => {
     const silentMs = performance.now() - saidMs;
-    if (silentMs >= SILENCE_MS) print(`  (no news for ${Math.round(silentMs / 1000)} s: ${doing})`);
+    if (silentMs >= SILENCE_MS) print(`  (still working after ${Math.round(silentMs / 1000)} s: ${doing})`);
   }, SILENCE_MS);
-  patience.unref();
+  progressTimer.unref();
   return {
     title: (text) => {
       doing = text;
@@ -43,6 +43,6 @@ export function lineStage(print: (line: string) => void): Stage {
     result: (text) => write(`  ${text}`),
     footer: () => {},
     show: () => {},
-    close: () => clearInterval(patience),
+    close: () => clearInterval(progressTimer),
   };
 }

@@ -48,7 +48,7 @@ export interface BringUpOptions extends ClusterOptions {
  */
 export async function bringUp(directory: LabDirectory, options: BringUpOptions): Promise<Lab> {
   const lab = new Lab(directory);
-  if (lab.isUp()) throw new NyxError('NYX_LAB_ALREADY_UP', `a lab is up already in ${directory.path}`);
+  if (lab.isUp()) throw new NyxError('NYX_LAB_ALREADY_UP', `a lab is already running in ${directory.path}`);
   await lab.down();
   const specification = specify(directory, options);
   try {
@@ -66,14 +66,14 @@ function specify(directory: LabDirectory, options: BringUpOptions): LabSpecifica
   const isRoot = process.getuid?.() === 0;
   const missing: string[] = [];
   if (!isRoot) {
-    missing.push('realtime scheduling: a user namespace may not set it, so the ring runs without');
-    missing.push('block devices and real file systems: only bind mounts and memory');
-    missing.push('more than one user id: every process of a node runs as its root');
+    missing.push('realtime scheduling (not permitted in a user namespace)');
+    missing.push('block devices and disk file systems (only bind mounts and tmpfs work)');
+    missing.push("multiple user IDs (every process runs as the node's root user)");
   }
   const cgroupMount = isRoot ? writableControlGroups() : null;
   const name = `nyx-lab-${process.pid}-${randomBytes(3).toString('hex')}`;
   const group = cgroupMount === null ? null : makeControlGroup(cgroupMount, name);
-  if (group === null) missing.push('control groups: the death of a resource is noticed by its monitor alone');
+  if (group === null) missing.push('control groups (only the monitor operation detects that a resource has died)');
   directory.make();
   // Record the control group before starting anything, so that a later cleanup of this directory also removes the
   // group.
@@ -177,13 +177,13 @@ async function startKeeper(lab: Lab, specification: LabSpecification, owned: boo
   const refused = () =>
     new NyxError(
       'NYX_LAB_NOT_PERMITTED',
-      `the lab's namespaces could not be made: ${readFileSync(directory.controllerLog, 'utf8').trim()}`,
+      `could not create the lab's namespaces: ${readFileSync(directory.controllerLog, 'utf8').trim()}`,
     );
   if (!name) throw refused();
   const owner = owned ? nameOfProcess(process.pid) : null;
   const record = { keeper: name, owner, controlGroup: specification.cgroupDirectory };
   directory.writeRecord(record);
-  await waitFor('the controller of the lab', CONTROLLER_DEADLINE_MS, async () => {
+  await waitFor('the lab controller to start', CONTROLLER_DEADLINE_MS, async () => {
     if (!lab.isUp()) throw refused();
     return lab.status().catch(() => null);
   }).catch(async (error: unknown) => {

@@ -1,14 +1,13 @@
 /**
- * Watches the service as a client does, from the client's machine, and prints one line for each right answer:
+ * Monitors the service from the client machine, and prints one line for each valid response or error:
  *
- *     P AT          a ping was answered
- *     H AT NODE     a web page arrived that names NODE
- *     E SENTENCE    something that keeps the watch from working
+ *     P AT          a ping reply arrived
+ *     H AT NODE     an HTTP response arrived from NODE
+ *     E MESSAGE     an error prevents monitoring
  *
- * with AT in milliseconds since the epoch, as this machine's clock shows them at that moment: where the clock is set
- * during the watch, the times still agree with those of everybody else. A ping goes out every 16 ms and an HTTP request
- * every 10 ms, each on a connection of its own; none waits for another. A right page has status 200 and names in its
- * text the node that its header names.
+ * AT is wall-clock time in milliseconds since the epoch, so it stays comparable with the times of other processes even
+ * if the clock is set. A ping is sent every 16 ms. An HTTP request is sent every 10 ms on a new connection, without
+ * waiting for earlier requests. A valid response has status 200 and names the same node in its header and its body.
  */
 import { spawn } from 'node:child_process';
 import { connect } from 'node:net';
@@ -61,8 +60,8 @@ function watchPings(): void {
     const received = /^\[(\d+\.\d+)\] \d+ bytes from .* time=/.exec(line)?.[1];
     if (received !== undefined) say(`P ${(Number(received) * 1000).toFixed(1)}`);
   });
-  ping.on('error', (error) => say(`E ping does not run: ${error.message}`));
-  ping.on('exit', (status) => say(`E ping has ended with status ${status}`));
+  ping.on('error', (error) => say(`E could not start ping: ${error.message}`));
+  ping.on('exit', (status) => say(`E ping exited with status ${status}`));
   process.on('exit', () => ping.kill('SIGKILL'));
 }
 

@@ -4,7 +4,7 @@ import { parseCommandLine } from './command-line.ts';
 
 const invocationOf = (line: string) => parseCommandLine(line.split(' ')).invocation;
 
-function refusalOf(line: string): string {
+function usageErrorOf(line: string): string {
   try {
     parseCommandLine(line === '' ? [] : line.split(' '));
   } catch (error) {
@@ -14,7 +14,7 @@ function refusalOf(line: string): string {
   return 'accepted';
 }
 
-describe('the command line of the lab', () => {
+describe('the lab command line', () => {
   it.each([
     ['up', { command: 'up', nodes: 2, config: null, service: null, fencingTakesSeconds: 0 }],
     [
@@ -46,31 +46,34 @@ describe('the command line of the lab', () => {
     ['exec nyx-primary ls --help', { command: 'exec', machine: 'nyx-primary', argv: ['ls', '--help'] }],
     ['--help', { command: 'help' }],
     ['status', { command: 'status' }],
-  ])('understands: %s', (line, expected) => {
+  ])('parses: %s', (line, expected) => {
     expect(invocationOf(line)).toEqual(expected);
   });
 
   it.each([
-    ['statsu', 'there is no command statsu; did you mean status?'],
-    ['kill', 'kill needs the name of one node'],
-    ['kill a b', 'kill needs the name of one node'],
-    ['down now', 'down takes no further words'],
+    ['statsu', 'unknown command statsu; did you mean status?'],
+    ['kill', 'kill requires exactly one node name'],
+    ['kill a b', 'kill requires exactly one node name'],
+    ['down now', 'down takes no arguments'],
     ['up --nodes two', 'up: --nodes must be a whole number from 1 to 16, not two'],
     ['up --nodes 17', 'up: --nodes must be a whole number from 1 to 16, not 17'],
     ['cut a --link 2', '--link must be 0, 1 or service, not 2'],
-    ['lose a --link 0', 'lose needs --percent P'],
-    ['lose a --percent 5', 'lose needs --link N'],
+    ['lose a --link 0', 'lose requires --percent P'],
+    ['lose a --percent 5', 'lose requires --link N'],
     ['lose a --link 0 --percent 101', 'lose: --percent must be a whole number from 0 to 100, not 101'],
-    ['exec nyx-primary --', 'exec needs a machine and a command: pnpm lab exec nyx-primary -- ip address'],
-  ])('refuses: %s', (line, message) => {
-    expect(refusalOf(line)).toBe(message);
+    [
+      'exec nyx-primary --',
+      'exec requires a machine and a command, for example: pnpm lab exec nyx-primary -- ip address',
+    ],
+  ])('rejects: %s', (line, message) => {
+    expect(usageErrorOf(line)).toBe(message);
   });
 
-  it('refuses an option that the command does not know', () => {
-    expect(refusalOf('kill a --link 0')).toContain("'--link'");
+  it('rejects an option that belongs to another command', () => {
+    expect(usageErrorOf('kill a --link 0')).toContain("'--link'");
   });
 
-  it('notices --json before and after the command', () => {
+  it('accepts --json before and after the command', () => {
     expect(parseCommandLine(['--json', 'status']).json).toBe(true);
     expect(parseCommandLine(['status', '--json']).json).toBe(true);
     expect(parseCommandLine(['exec', 'a', '--', 'b', '--json']).json).toBe(false);

@@ -3,39 +3,39 @@ import { type ParseArgsConfig, parseArgs } from 'node:util';
 import { NyxError, nearestWord } from '@nyx/foundation';
 import { NETWORKS, type NetworkName, NODES_MAX } from './topology.ts';
 
-export const LAB_HELP = `pnpm lab: nodes made of namespaces on this machine, for people and for scripts
+export const LAB_HELP = `pnpm lab: run a test cluster in Linux namespaces on this machine
 
   up [--nodes N] [--config FILE] [--service CMD] [--fencing-takes S]
-                          bring up N nodes (2), a client and three networks, and boot them all
-  down                    end it all and leave nothing behind
-  status                  machines, networks and faults
-  exec MACHINE -- CMD     run a command inside a node, or inside "client"
-  logs MACHINE            what its service has printed since "up"
-  console NODE            an address on this machine that leads to the console of the node, until Ctrl-C
+                          Start N nodes (default: 2), a client and three networks
+  down                    Shut down the lab and delete its files
+  status                  Show machines, networks and faults
+  exec MACHINE -- CMD     Run a command on a node, or on "client"
+  logs MACHINE            Show the output of a machine's service since "up"
+  console NODE            Forward a local port to a node's web console, until Ctrl-C
 
-  kill NODE               cut the power: ports down and every process gone in one act
-  stop NODE [--timeout S] ask nyxd to leave in order, then switch the node off
-  start NODE              boot it: /etc, /var and /srv are as they were, the rest is new
-  pause NODE              stop all its processes where they are; "resume NODE" lets them go on
+  kill NODE               Cut the power: take the node's ports down and kill all its processes
+  stop NODE [--timeout S] Stop nyxd gracefully, then power off the node
+  start NODE              Boot a node; only /etc, /var and /srv persist across boots
+  pause NODE              Freeze all processes of a node; undo with "resume NODE"
 
   cut NODE|A:B [--link N] [--oneway]
-                          drop everything on the ring's links of a node or of a pair; with --link only on
-                          link 0 or 1, or on the network of the service (--link service); with
-                          --oneway only what NODE sends, or what A sends to B
+                          Drop all traffic on the cluster links of a node, or between two nodes.
+                          --link selects one network: 0, 1 or service.
+                          --oneway drops only traffic from NODE, or from A to B.
   lose NODE|A:B --link N --percent P [--oneway]
-                          drop P of a hundred frames, in each direction
-  heal                    undo every cut and loss
+                          Drop P percent of the frames in each direction
+  heal                    Undo all "cut" and "lose" commands
 
-  break-fencing           let the power controller fail until "mend-fencing"
+  break-fencing           Make fencing fail; undo with "mend-fencing"
   packages [--install] [--software]
-                          name the system packages that are missing, or install them; none of their services
-                          is started or enabled; with --software also what tests run on the nodes
+                          List missing system packages, or install them without starting or enabling
+                          their services. --software includes the packages that the tests need.
 
-  --json                  one JSON line on standard output instead of words
-  NYX_LAB_DIR             where the lab lives; another directory is another lab, side by side
+  --json                  Print the result as one JSON line
+  NYX_LAB_DIR             The lab's directory; use different directories to run several labs at once
 
-Exit status: 0 done, 1 failed, 2 usage, 3 no lab is up or packages are missing.
-"exec" ends with the status of CMD, with 125 where it could not be run.
+Exit status: 0 success, 1 failure, 2 usage error, 3 no lab is running or packages are missing.
+"exec" exits with the status of CMD, or with 125 if CMD could not be run.
 `;
 
 export type Invocation =
@@ -104,7 +104,7 @@ export function parseCommandLine(words: readonly string[]): ParsedCommandLine {
   if (command === 'exec') return parseExec(rest);
   if (!COMMANDS.includes(command)) {
     const nearest = nearestWord(command, COMMANDS);
-    throw usage(`there is no command ${command}${nearest ? `; did you mean ${nearest}?` : ''}`);
+    throw usage(`unknown command ${command}${nearest ? `; did you mean ${nearest}?` : ''}`);
   }
   return parseOther(command, rest);
 }
@@ -114,7 +114,7 @@ function parseExec(words: readonly string[]): ParsedCommandLine {
   const [machine, ...after] = words[0] === '--json' ? words.slice(1) : words;
   const argv = after[0] === '--' ? after.slice(1) : after;
   if (machine === undefined || machine.startsWith('-') || argv.length === 0) {
-    throw usage('exec needs a machine and a command: pnpm lab exec nyx-primary -- ip address');
+    throw usage('exec requires a machine and a command, for example: pnpm lab exec nyx-primary -- ip address');
   }
   return { invocation: { command: 'exec', machine, argv }, json: words[0] === '--json' };
 }
@@ -152,7 +152,7 @@ function parseOther(command: string, words: readonly string[]): ParsedCommandLin
   const json = values.json === true;
   const takesMachine = ['logs', 'console', 'kill', 'stop', 'start', 'pause', 'resume', 'cut', 'lose'].includes(command);
   if (positionals.length !== (takesMachine ? 1 : 0)) {
-    throw usage(takesMachine ? `${command} needs the name of one node` : `${command} takes no further words`);
+    throw usage(takesMachine ? `${command} requires exactly one node name` : `${command} takes no arguments`);
   }
   const machine = positionals[0] ?? '';
   switch (command) {
@@ -174,8 +174,8 @@ function parseOther(command: string, words: readonly string[]): ParsedCommandLin
       return { invocation: { command, install: values.install === true, software: values.software === true }, json };
     case 'cut':
     case 'lose': {
-      if (command === 'lose' && text('percent') === null) throw usage('lose needs --percent P');
-      if (command === 'lose' && text('link') === null) throw usage('lose needs --link N');
+      if (command === 'lose' && text('percent') === null) throw usage('lose requires --percent P');
+      if (command === 'lose' && text('link') === null) throw usage('lose requires --link N');
       const [node = '', peer = null] = machine.split(':');
       const percent = command === 'cut' ? 100 : number('percent', 0, 0, 100);
       const oneWay = values.oneway === true;

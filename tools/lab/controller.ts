@@ -51,9 +51,9 @@ class Controller {
     rmSync(path, { force: true });
     const server = createServer((request, response) => {
       answer(request, response).catch((error: unknown) => {
-        const refusal = refusalOf(error);
-        if (response.headersSent) return void console.error(refusal.message);
-        response.writeHead(409, { 'content-type': 'application/json' }).end(JSON.stringify(refusal));
+        const reply = errorReplyOf(error);
+        if (response.headersSent) return void console.error(reply.message);
+        response.writeHead(409, { 'content-type': 'application/json' }).end(JSON.stringify(reply));
       });
     });
     server.requestTimeout = 0;
@@ -198,7 +198,7 @@ function describe(request: Extract<LabRequest, { command: 'fault' }>): string {
   return percent >= 100 ? `dropping all ${whose} on ${where}` : `dropping ${percent} % of ${whose} on ${where}`;
 }
 
-function refusalOf(error: unknown): LabErrorReply {
+function errorReplyOf(error: unknown): LabErrorReply {
   if (error instanceof NyxError) return { code: error.code, message: error.message, remedy: error.remedy };
   return {
     code: 'NYX_LAB_COMMAND_FAILED',

@@ -35,7 +35,10 @@ export async function waitFor<Result>(
     const waitedMs = performance.now() - startedMs;
     if (waitedMs > deadlineMs) {
       const seen = await instead();
-      throw new NyxError('NYX_LAB_DEADLINE', `${what}: not within ${deadlineMs / 1000} s${seen ? `; ${seen}` : ''}`);
+      throw new NyxError(
+        'NYX_LAB_DEADLINE',
+        `timed out after ${deadlineMs / 1000} s waiting for ${what}${seen ? `; ${seen}` : ''}`,
+      );
     }
     await pause(Math.max(everyMs, Math.min(BACKOFF_SHARE * waitedMs, BACKOFF_MAX_MS)));
   }

@@ -9,8 +9,8 @@ const rulesOf = (faults: Parameters<typeof ruleSetOf>[0]): readonly string[] =>
     .filter((line) => line.includes('drop'))
     .map((line) => line.trim());
 
-describe('the rules of the faults', () => {
-  it('cuts a node in both directions on each network named', () => {
+describe('the nftables rules for network faults', () => {
+  it('cuts off a node in both directions on each given network', () => {
     expect(rulesOf(faultsBetween('nyx-primary', null, ['link-0', 'link-1'], 100, false))).toEqual([
       'iifname "n1-link-0" counter drop',
       'oifname "n1-link-0" counter drop',
@@ -19,14 +19,14 @@ describe('the rules of the faults', () => {
     ]);
   });
 
-  it('cuts a pair only between its two ports', () => {
+  it('drops only the traffic between the two nodes of a pair', () => {
     expect(rulesOf(faultsBetween('nyx-primary', 'nyx-secondary', ['link-0'], 100, false))).toEqual([
       'iifname "n1-link-0" oifname "n2-link-0" counter drop',
       'iifname "n2-link-0" oifname "n1-link-0" counter drop',
     ]);
   });
 
-  it('drops only what the first one sends when one-way', () => {
+  it("drops only the first node's outgoing traffic for a one-way fault", () => {
     expect(rulesOf(faultsBetween('nyx-primary', 'nyx-secondary', ['link-0'], 100, true))).toEqual([
       'iifname "n1-link-0" oifname "n2-link-0" counter drop',
     ]);
@@ -35,25 +35,25 @@ describe('the rules of the faults', () => {
     ]);
   });
 
-  it('drops a share by a random number', () => {
+  it('drops a random percentage of frames', () => {
     expect(rulesOf(faultsBetween('nyx-secondary', null, ['link-1'], 30, true))).toEqual([
       'iifname "n2-link-1" numgen random mod 100 < 30 counter drop',
     ]);
   });
 
-  it('replaces the whole table, so that what is not listed is healed', () => {
+  it('replaces the whole table, which removes faults that are no longer listed', () => {
     const text = ruleSetOf([], machines);
     expect(text.indexOf('delete table')).toBeGreaterThan(text.indexOf('table bridge nyx_lab'));
     expect(rulesOf([])).toEqual([]);
   });
 
-  it('makes no rule for a machine that has no port on the network', () => {
+  it('creates no rule for a machine that is not on the network', () => {
     expect(rulesOf(faultsBetween('client', null, ['link-0'], 100, false))).toEqual([]);
   });
 });
 
-describe('the list of faults', () => {
-  it('keeps one fault a path: the later one counts, and none percent ends it', () => {
+describe('the fault list', () => {
+  it('replaces an earlier fault on the same path, and removes it at 0 percent', () => {
     const cut = faultsBetween('nyx-primary', null, ['link-0'], 100, false);
     const loss = faultsBetween('nyx-primary', null, ['link-0'], 20, false);
     expect(withFaults(cut, loss)).toEqual(loss);
@@ -61,7 +61,7 @@ describe('the list of faults', () => {
     expect(withFaults(cut, faultsBetween('nyx-primary', null, ['link-1'], 100, false))).toHaveLength(4);
   });
 
-  it('reads as a sentence', () => {
+  it('formats a fault as one line', () => {
     const [fault] = faultsBetween('nyx-primary', null, ['link-0'], 100, false);
     expect(fault && describeFault(fault)).toBe('nyx-primary -> everyone on link-0: cut');
   });

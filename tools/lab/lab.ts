@@ -28,7 +28,7 @@ function exitStatusOf(error: unknown): number {
 }
 
 function describeStatus(status: LabStatus): string {
-  const lines = [`lab in ${status.directory}, as ${status.mode === 'root' ? 'root' : 'an ordinary user'}`];
+  const lines = [`lab in ${status.directory}, running as ${status.mode === 'root' ? 'root' : 'an unprivileged user'}`];
   for (const machine of status.machines) {
     const state = machine.power === 'off' ? 'off' : machine.paused ? 'paused' : `on, ${machine.processes} processes`;
     const addresses = machine.interfaces.map(
@@ -38,11 +38,11 @@ function describeStatus(status: LabStatus): string {
   }
   lines.push(
     ...(status.faults.length === 0
-      ? ['  no fault on the network']
+      ? ['  no network faults']
       : status.faults.map((fault) => `  fault: ${describeFault(fault)}`)),
   );
-  if (status.fencing === 'broken') lines.push('  power control fails, as asked (pnpm lab mend-fencing)');
-  for (const sentence of status.missing) lines.push(`  missing here: ${sentence}`);
+  if (status.fencing === 'broken') lines.push('  fencing is set to fail (undo with: pnpm lab mend-fencing)');
+  for (const sentence of status.missing) lines.push(`  not available in this lab: ${sentence}`);
   return lines.join('\n');
 }
 
@@ -66,13 +66,13 @@ async function carryOut(
       const status = await lab.status();
       return {
         value: status,
-        words: `${describeStatus(status)}\nin a few seconds: pnpm lab exec nyx-primary -- nyxctl status`,
+        words: `${describeStatus(status)}\nIn a few seconds, run: pnpm lab exec nyx-primary -- nyxctl status`,
       };
     }
     case 'down': {
       const wasUp = lab.isUp();
       await lab.down();
-      return said(wasUp ? 'the lab is down' : 'there was no lab; nothing is left of any');
+      return said(wasUp ? 'the lab is down' : 'no lab was running; any leftover files were removed');
     }
     case 'status': {
       const status = await lab.status();
@@ -80,10 +80,10 @@ async function carryOut(
     }
     case 'packages': {
       const missing = missingPackages(invocation.software);
-      if (missing.length === 0) return said('no package is missing', { missing });
+      if (missing.length === 0) return said('all required packages are installed', { missing });
       if (!invocation.install) throw missingPackagesError(missing);
       await installPackages(missing);
-      return said(`installed ${missing.join(', ')}; none of their services is started or enabled`, { missing: [] });
+      return said(`installed ${missing.join(', ')} without starting or enabling their services`, { missing: [] });
     }
     case 'stop':
       return outcomeOf(lab.stop(invocation.machine, invocation.timeoutMs));
@@ -124,7 +124,9 @@ async function runInside(machine: string, argv: readonly string[]): Promise<numb
 /** Forwards a local port to the node's console until this process is killed. Never resolves. */
 async function leadToConsole(node: string): Promise<number> {
   const url = await new Lab(LabDirectory.default()).consoleUrl(node, new AbortController().signal);
-  process.stdout.write(`${url}\nSign in as hacluster, after: pnpm lab exec ${node} -- nyxctl passwd\n`);
+  process.stdout.write(
+    `${url}\nSign in as hacluster. To set the password, run: pnpm lab exec ${node} -- nyxctl passwd\n`,
+  );
   return new Promise(() => {});
 }
 

@@ -2,18 +2,18 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { inOrder, longestGapMs } from './outage.ts';
 
-describe('the longest gap between answers', () => {
+describe('the longest gap between responses', () => {
   it.each([
     { times: [0, 10, 20, 520, 530], from: 0, to: 540, gap: 500 },
     { times: [0, 10, 20, 520, 530], from: 521, to: 530, gap: 10 },
     { times: [0, 10, 20, 520, 530], from: 100, to: 200, gap: 500 },
     { times: [0, 10], from: 5, to: 1000, gap: 990 },
     { times: [], from: 5, to: 1000, gap: 995 },
-  ])('of $times from $from to $to is $gap', ({ times, from, to, gap }) => {
+  ])('is $gap for $times in the window from $from to $to', ({ times, from, to, gap }) => {
     expect(longestGapMs(times, from, to)).toBe(gap);
   });
 
-  it('is never shorter than a silence inside the window, and never longer than the time observed', () => {
+  it('is at least as long as every gap inside the window, and at most the observed time', () => {
     const answers = fc.array(fc.integer({ min: 0, max: 10_000 }), { minLength: 2, maxLength: 50 });
     fc.assert(
       fc.property(answers, fc.nat(10_000), fc.nat(10_000), (unordered, one, other) => {

@@ -128,7 +128,7 @@ function installLine(packages: readonly string[]): string {
 
 /** Returns the error that lists the missing packages. Its remedy is the command that installs them. */
 export function missingPackagesError(packages: readonly string[]): NyxError {
-  return new NyxError('NYX_LAB_MISSING_PACKAGES', `this machine lacks the packages ${packages.join(', ')}`, {
+  return new NyxError('NYX_LAB_MISSING_PACKAGES', `required packages are not installed: ${packages.join(', ')}`, {
     data: { packages },
     remedy: installLine(packages),
   });
@@ -146,7 +146,7 @@ export async function requirePackages(options: { readonly ask: boolean; readonly
   process.stderr.write(`The lab needs these Debian packages: ${missing.join(' ')}\n`);
   if (options.ask && process.stdin.isTTY && process.stderr.isTTY) {
     const terminal = createInterface({ input: process.stdin, output: process.stderr });
-    const answer = await terminal.question('Install them now? None of their services is started or enabled. [Y/n] ');
+    const answer = await terminal.question('Install them now? Their services will not be started or enabled. [Y/n] ');
     terminal.close();
     if (!/^(y|yes)?$/i.test(answer.trim())) throw missingPackagesError(missing);
   }
@@ -162,7 +162,7 @@ export async function installPackages(packages: readonly string[]): Promise<void
   const policy = join(directory, 'policy-rc.d');
   writeFileSync(policy, '#!/bin/sh\nexit 101\n', { mode: 0o755 });
   const before = enabledServices();
-  process.stderr.write('Installing; no service is started or enabled ...\n');
+  process.stderr.write('Installing packages without starting or enabling their services ...\n');
   try {
     // The bind mount needs an existing file. An empty, non-executable policy-rc.d has no effect on the host.
     const script = [
@@ -171,7 +171,7 @@ export async function installPackages(packages: readonly string[]): Promise<void
       'if ! [ -e /usr/sbin/policy-rc.d ]; then made=yes; : >/usr/sbin/policy-rc.d; fi',
       'mount --bind "$POLICY" /usr/sbin/policy-rc.d',
       'status=0',
-      'apt-get -q update || echo "the package lists could not all be refreshed"',
+      'apt-get -q update || echo "some package lists could not be updated"',
       'apt-get -q -y --no-install-recommends -o DPkg::Lock::Timeout=120 install "$@" || status=$?',
       'umount /usr/sbin/policy-rc.d',
       'if [ -n "$made" ]; then rm -f /usr/sbin/policy-rc.d; fi',

@@ -33,7 +33,7 @@ export async function requireCommand(program: string, args: readonly string[], i
   const result = await runCommand(program, args, input);
   if (result.status !== 0) {
     const said = result.stderr.trim() || result.stdout.trim() || 'nothing';
-    throw new NyxError('NYX_LAB_COMMAND_FAILED', `${program} ${args.join(' ')} failed: it printed ${said}`, {
+    throw new NyxError('NYX_LAB_COMMAND_FAILED', `${program} ${args.join(' ')} failed: ${said}`, {
       data: { program, status: result.status },
     });
   }

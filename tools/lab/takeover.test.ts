@@ -32,8 +32,8 @@ const entries = [
   start(14, 500, 'operation-finished'),
 ];
 
-describe('the parts of a takeover', () => {
-  it('follow each other from the death to the first page', () => {
+describe('the phases of a failover', () => {
+  it('cover the time from the power failure to the first HTTP response without gaps', () => {
     const takeover = readTakeover(entries, 'nyx-primary', 1_000_000, page);
     expect(takeover).toEqual({
       from: 'nyx-primary',
@@ -49,25 +49,25 @@ describe('the parts of a takeover', () => {
     expect(takeover && slowestPart(takeover)).toEqual({ name: 'start', ms: 450 });
   });
 
-  it('are not known before the journal tells of the fencing', () => {
+  it('are unknown until the event log contains the fencing', () => {
     expect(readTakeover(entries.slice(0, 2), 'nyx-primary', 1_000_000, page)).toBeNull();
   });
 });
 
-describe('a takeover is not ok', () => {
-  it('where a start elsewhere came before the verified fencing', () => {
+describe('a failover fails its checks', () => {
+  it('if a resource was started on another node before fencing was verified', () => {
     const early = [...entries.slice(0, 2), start(12, 320, 'operation-started'), entry(13, 450, 'fencing-succeeded')];
     expect(readTakeover(early, 'nyx-primary', 1_000_000, page)).toMatchObject({
       ok: false,
-      fault: 'res_ip was started (entry 12) before nyx-primary was fenced (entry 13)',
+      fault: 'res_ip was started (event 12) before nyx-primary was fenced (event 13)',
     });
   });
 
-  it('where the page names the dead node', () => {
+  it('if the HTTP response comes from the failed node', () => {
     expect(readTakeover(entries, 'nyx-primary', 1_000_000, { ...page, node: 'nyx-primary' })?.ok).toBe(false);
   });
 
-  it('where the journal names no start', () => {
+  it('if the event log contains no resource start', () => {
     expect(readTakeover(entries.slice(0, 3), 'nyx-primary', 1_000_000, page)?.ok).toBe(false);
   });
 });

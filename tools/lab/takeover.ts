@@ -82,10 +82,10 @@ function faultOf(
   page: PageAnswer,
   deadNode: string,
 ): string | null {
-  if (page.node === deadNode) return `the page names ${deadNode}, which is dead`;
-  if (!firstStart) return 'the journal names no start on another node';
+  if (page.node === deadNode) return `the HTTP response came from the failed node ${deadNode}`;
+  if (!firstStart) return 'the event log contains no resource start on another node';
   if (firstStart.seq < fenced.seq) {
-    return `${firstStart.resource} was started (entry ${firstStart.seq}) before ${deadNode} was fenced (entry ${fenced.seq})`;
+    return `${firstStart.resource} was started (event ${firstStart.seq}) before ${deadNode} was fenced (event ${fenced.seq})`;
   }
   return null;
 }

@@ -62,7 +62,7 @@ export class WatchSession {
       return longestGapMs(times, to - forMs, to) < Math.min(100, forMs) && (times[0] ?? to) < to - forMs;
     };
     await waitFor(
-      'steady answers from the service',
+      'steady responses from the service',
       deadlineMs,
       () => isSteady(this.#times()) && isSteady(this.#pings),
       () => this.#describe(),
@@ -88,7 +88,7 @@ export class WatchSession {
     const agoOf = (atMs: number | undefined): string =>
       atMs === undefined ? 'never' : `${Math.round(Date.now() - atMs)} ms ago`;
     const page = this.#pages.at(-1);
-    const answers = `last ping ${agoOf(this.#pings.at(-1))}, last page ${agoOf(page?.atMs)} from ${page?.node ?? 'nobody'}`;
+    const answers = `last ping ${agoOf(this.#pings.at(-1))}, last HTTP response ${agoOf(page?.atMs)} from ${page?.node ?? 'no node'}`;
     return this.#complaint === null ? answers : `${answers}; ${this.#complaint}`;
   }
 

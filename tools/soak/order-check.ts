@@ -65,7 +65,7 @@ export class OrderCheck {
     const [sender = '', digits] = message.split(':');
     const number = Number(digits);
     if (number <= (session.lastOfSender.get(sender) ?? 0))
-      this.violations.push(`${name} was given ${message} after number ${session.lastOfSender.get(sender)}`);
+      this.violations.push(`${name} received ${message} after number ${session.lastOfSender.get(sender)}`);
     session.lastOfSender.set(sender, number);
     for (const other of this.#sessions.values()) if (other !== session) this.#order(session, other, message);
     session.numbers.set(message, session.count++);
@@ -86,7 +86,7 @@ export class OrderCheck {
     const highest = session.highestThere.get(other) ?? -1;
     if (there < highest)
       this.violations.push(
-        `${session.name} and ${other.name} were given ${message} and an earlier one in opposite orders`,
+        `${session.name} and ${other.name} received ${message} and an earlier message in opposite orders`,
       );
     session.highestThere.set(other, Math.max(there, highest));
   }
@@ -100,6 +100,6 @@ export class OrderCheck {
     }
     this.comparisons++;
     if (known.text === text) return;
-    this.violations.push(`${session.name} and ${known.session} were given different messages in ${key}`);
+    this.violations.push(`${session.name} and ${known.session} received different messages in ${key}`);
   }
 }

@@ -29,7 +29,7 @@ const ring = await startRing({
   stateDirectory: `${directory}/state-${index}`,
   runDirectory: `${directory}/run-${index}`,
   log: silentLog,
-  realtime: { active: false, reason: 'the soak runs beside others' },
-  manager: () => ({ state: 'down', restarts: 0, reason: 'the soak has none' }),
+  realtime: { active: false, reason: 'the soak test shares the machine with other processes' },
+  manager: () => ({ state: 'down', restarts: 0, reason: 'the soak test runs no manager' }),
 });
 process.stdout.write(`${JSON.stringify({ up: ring.socketPath })}\n`);

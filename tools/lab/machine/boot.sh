@@ -1,14 +1,20 @@
 #!/bin/sh
-# Boots one machine of the lab. It is started in new mount, network, PID, UTS and IPC namespaces as
-# their first process, makes the machine's file system out of the host's, and becomes the machine's init.
+# Boots one lab machine. The script runs as PID 1 in new mount, network, PID, UTS and IPC namespaces, builds the
+# machine's file system on top of the host's, and then executes the machine's init.
 #
-# A machine sees the host's programs. Private to it: /run, /tmp and /dev, fresh at each boot, and its disk: /var, /srv and
-# a copy of /etc, made at the first boot. The host's devices are hidden, so that nothing in the lab can arm
-# the host's watchdog or touch its disks.
+# A machine sees the host's programs. It has a private /run, /tmp and /dev, recreated at each boot, and a persistent
+# disk with /var, /srv and a copy of /etc made at the first boot. The host's devices are hidden, so that the lab cannot
+# arm the host's watchdog or touch its disks.
 #
-# The environment: MACHINE, DISK (directory of what persists), LAB (the lab's directory), POWER (directory
-# of the power controller's socket), PROGRAMS (directory of the lab's programs), KEEP (paths, one a
-# line, that must stay visible), CGROUP (where to mount cgroup2, or empty), SERVICE (what init keeps running).
+# Environment:
+#   MACHINE   the host name
+#   DISK      the directory of the machine's persistent files
+#   LAB       the lab directory
+#   POWER     the directory of the power controller's socket
+#   PROGRAMS  the directory of the lab's programs
+#   KEEP      host paths that must stay visible, one per line
+#   CGROUP    the mount point for cgroup2, or empty
+#   SERVICE   the command that init keeps running
 set -eu
 umask 022
 
@@ -22,19 +28,19 @@ mkdir -m 1777 "$stage/tmp"
 mount -n --bind "$POWER" "$stage/run/nyx-lab/power"
 
 if ! [ -e "$DISK/formatted" ]; then
-  # Owners are kept where users other than this one exist.
+  # Preserve file ownership only if the user namespace maps more than one user.
   owners=,ownership same_owner=--same-owner
   if [ "$(awk '{ sum += $3 } END { print sum }' /proc/self/uid_map)" -le 1 ]; then
     owners='' same_owner=--no-same-owner
   fi
   mkdir -p "$DISK/etc" "$DISK/srv/nyx" "$DISK/var"
-  # The directories that packages have made there, empty.
+  # Recreate the directories that packages created in /var, without their files.
   (cd / && find var -maxdepth 2 -type d -print0 2>/dev/null) |
     tar -C / --null --no-recursion -T - -cf - 2>/dev/null | tar -C "$DISK" $same_owner -xpf -
   mkdir -p "$DISK/var/log/nginx" "$DISK/var/lib/nginx" "$DISK/var/lib/nyx" "$DISK/var/lib/dpkg"
   ln -sfn /run "$DISK/var/run"
   ln -sfn /run/lock "$DISK/var/lock"
-  # Files that this user may not read stay out of the copy.
+  # Skip files that this user cannot read.
   cp -dR "--preserve=mode,timestamps$owners" /etc/. "$DISK/etc" 2>/dev/null || true
   mkdir -p "$DISK/etc/nyx"
   echo "$MACHINE" >"$DISK/etc/hostname"
@@ -78,8 +84,8 @@ done
 for directory in run tmp etc var srv dev; do mount -n --rbind "$stage/$directory" "/$directory"; done
 mount -n --bind "$stage/usr-local-sbin" /usr/local/sbin
 
-# Only a fresh /sys shows this machine's own network interfaces. It comes without control groups: they are the
-# machine's own where it has some, and else those of the host, which this user may not change.
+# Mount a new /sys, because the host's does not show this machine's network interfaces. A new /sys has no control
+# groups, so mount the machine's own if it has any, and otherwise the host's, which this user cannot modify.
 mkdir "$stage/cgroup"
 mount -n --rbind /sys/fs/cgroup "$stage/cgroup"
 if mount -n -t sysfs sysfs /sys 2>/dev/null; then
@@ -95,7 +101,7 @@ if mount -n -t sysfs sysfs /sys 2>/dev/null; then
 fi
 umount -n -l "$stage"
 
-# The switch plugs the cables in once it hears this, and answers with one line an interface.
+# On reading "plug", the controller connects the network and replies with one line per interface.
 echo plug
 ip link set lo up
 while read -r interface address prefix; do

@@ -1,6 +1,6 @@
 #!/bin/sh
-# A machine's init: keeps the service running (as systemd's Restart=always does), reaps, and on SIGTERM asks
-# the service to end, waits for it, ends the rest and switches the machine off.
+# The init process of a lab machine. It restarts the service whenever it exits (like systemd's Restart=always) and reaps
+# orphans. On SIGTERM it stops the service, waits for it, terminates all other processes and exits.
 stopping=
 service=
 trap 'stopping=yes; [ -z "$service" ] || kill -TERM "$service" 2>/dev/null' TERM

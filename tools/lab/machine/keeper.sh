@@ -1,7 +1,6 @@
 #!/bin/sh
-# The first process of the lab's own PID namespace. When it ends, for whatever reason, the kernel ends
-# every process of the lab, and with them go the network namespaces and the mounts: a lab cannot be
-# left behind. It only runs the controller and reaps what the machines leave.
+# The keeper is PID 1 of the lab's PID namespace. It only runs the controller and reaps orphans. When it exits for any
+# reason, the kernel kills all processes of the lab, which also removes their network namespaces and mounts.
 exec 3<&0
 "$@" <&3 3<&- &
 controller=$!
