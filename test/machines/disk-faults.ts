@@ -22,7 +22,7 @@ import {
 } from './disk-checks.ts';
 import { guideLines } from './documented-setup.ts';
 import { eventually, report } from './findings.ts';
-import { chat } from './onlookers.ts';
+import { chat } from './observers.ts';
 import type { VirtualMachine } from './virtual-machine.ts';
 
 /**

@@ -10,14 +10,14 @@
 import { closeSync, ftruncateSync, mkdirSync, openSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { alertKindsIn, isAlertedOnce } from '../../tools/lab/chat-alerts.ts';
+import { SimulatedBmc } from './bmc.ts';
 import { activeFirst, BMC_PASSWORD, BMC_USER, checkRoles, isSyncedSecondary, statusOf, write } from './disk-checks.ts';
 import { FAULTS, type Fault } from './disk-faults.ts';
 import { eventually, report } from './findings.ts';
-import { followGettingStarted } from './first-hour.ts';
+import { followGettingStarted } from './getting-started.ts';
 import { CACHE, macAddress } from './image.ts';
-import { SimulatedBmc } from './management-board.ts';
 import { whileWriting } from './numbered-lines.ts';
-import { areBothActive, chat, listenToChat } from './onlookers.ts';
+import { areBothActive, chat, listenToChat } from './observers.ts';
 import { type Pair, runOnTwoMachines, type TwoMachines } from './two-machines.ts';
 import { until, type VirtualMachine } from './virtual-machine.ts';
 

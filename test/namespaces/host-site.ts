@@ -15,7 +15,7 @@ import { childrenOf } from '../../tools/lab/processes.ts';
 import { requireCommand, runCommand } from '../../tools/lab/system-command.ts';
 import { CLIENT_NAME, type Machine, machinesOf, SERVICE_ADDRESS } from '../../tools/lab/topology.ts';
 import { WatchSession } from '../../tools/lab/watch-session.ts';
-import { SimulatedBmc } from '../machines/management-board.ts';
+import { SimulatedBmc } from '../machines/bmc.ts';
 import { PowerControl } from '../machines/power-control.ts';
 import { SystemdHost } from './systemd-host.ts';
 

@@ -1,7 +1,7 @@
 /** Checks that each repository rule reports real violations and accepts similar code that is valid. */
 import { describe, expect, test } from 'vitest';
 import { repositoryFile } from './repository.ts';
-import { importCycles } from './rules/import-circles.ts';
+import { importCycles } from './rules/import-cycles.ts';
 import { RULES } from './rules/index.ts';
 import { sharedNames } from './rules/shared-names.ts';
 

@@ -4,7 +4,7 @@ import type { Violation } from '../violation.ts';
 import { blockingIo } from './blocking-io.ts';
 import { coreRule } from './core-rule.ts';
 import { fileNames } from './file-names.ts';
-import { importCycles } from './import-circles.ts';
+import { importCycles } from './import-cycles.ts';
 import { importTable } from './import-table.ts';
 import { leftovers } from './leftovers.ts';
 import { retiredTerms } from './retired-terms.ts';
