@@ -1,13 +1,16 @@
 /**
- * Measures the scheduler beside Pacemaker's `crm_simulate` on the same CIBs, from the file to the transition graph, parsing
- * included on both sides: `node packages/scheduler/tools/bench.ts [--json] [--only PART] [--limit SECONDS]`.
+ * Benchmarks the scheduler against Pacemaker's `crm_simulate` on the same CIBs. Both are timed from reading the file to
+ * the finished transition graph.
  *
- * The last line of stdout is one JSON object. Its `runs` are the reference deployment, then clusters that grow from 4
- * nodes and 125 primitives to 32 and 2,000. Nyx's time is that of a process that has planned before; the start of a process
- * is not in it (`firstMs` is the first plan of a process). That of `crm_simulate` holds its start, which `crmSimulateStartMs`
- * tells. Exit status 2: `crm_simulate` cannot be had, so that its figures are null. Where it does not end within the
- * limit its figure is null too, and `crmSimulateMissing` says so; that is a finding, not a failure, and leaves the exit
- * status alone. Every size is there in any case.
+ * Usage: `node packages/scheduler/tools/bench.ts [--json] [--only PART] [--limit SECONDS]`.
+ *
+ * The last line of stdout is a JSON object. Its `runs` cover the reference deployment, a three-node control plane, and
+ * clusters from 4 nodes with 125 primitives to 32 nodes with 2,000. Nyx's `ms` is measured in a warm process and
+ * `firstMs` is the first run in a process; neither includes process startup. The `crm_simulate` time includes its
+ * startup, which is reported as `crmSimulateStartMs`.
+ *
+ * If `crm_simulate` is unavailable, its results are null and the exit status is 2. If it exceeds the time limit, that
+ * result is null, `crmSimulateMissing` gives the reason, and the exit status is not affected.
  */
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -41,7 +44,7 @@ interface Subject {
 
 const SITUATIONS: readonly Situation[] = ['empty', 'running', 'node-lost'];
 const MIXTURES: readonly Mixture[] = ['plain', 'mixed'];
-/** Nodes and primitives. */
+/** Cluster sizes, as [nodes, primitives]. */
 const GROWTH = [
   [4, 125],
   [8, 250],
@@ -51,7 +54,7 @@ const GROWTH = [
 ] as const;
 const LARGE = [GROWTH[2], GROWTH[4]] as const;
 
-/** Primitives of the reference deployment, an instance of the clone on each node among them. */
+/** The number of primitives in the reference deployment, counting one clone instance per node. */
 const REFERENCE_RESOURCES = 8;
 
 const subjects: readonly Subject[] = [
@@ -118,7 +121,7 @@ function run(subject: Subject, withCrm: boolean) {
   };
 }
 
-/** Why there is no figure of `crm_simulate`, or `null` where there is one. */
+/** Returns why there is no `crm_simulate` result, or `null` if there is one. */
 function whyMissing(crm: number | null, withCrm: boolean): string | null {
   if (crm !== null) return null;
   return withCrm ? `crm_simulate has not ended within ${limitSeconds} s` : 'crm_simulate is not installed';

@@ -1,6 +1,4 @@
-/**
- * Puts a plan into the shape that the comparator of the conformance cases reads.
- */
+/** Converts a plan to the format that the comparator of the conformance cases reads. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readCib } from '../src/cib/read-cib.ts';
@@ -11,10 +9,10 @@ import { applyPlan } from '../src/simulate/apply-plan.ts';
 import { describeStatus } from '../src/status/describe-status.ts';
 import { statusForComparison } from './status-shape.ts';
 
-/** The clock of a case that tells none. */
+/** The current time for a case that does not specify one. */
 const PINNED_CLOCK_MS = Date.UTC(2026, 6, 1);
 
-/** The clock of the case in a folder. Nothing else is read of what the case expects. */
+/** Returns the current time that the case in `folder` specifies. Does not read the expected results. */
 export function caseClockMs(folder: string | null): number {
   for (const file of folder === null ? [] : ['case.json', 'expected.json']) {
     const path = join(folder ?? '', file);
@@ -25,7 +23,7 @@ export function caseClockMs(folder: string | null): number {
   return PINNED_CLOCK_MS;
 }
 
-/** In milliseconds; a clock is told in seconds since 1970, or as a date. */
+/** Converts a case's time, given as Unix seconds or a date string, to milliseconds. */
 export const clockMs = (value: number | string): number =>
   typeof value === 'number' ? value * 1000 : (parseMoment(value) ?? 0);
 
@@ -60,7 +58,7 @@ function summaryEntry(entry: SummaryEntry) {
   };
 }
 
-/** The name under which the comparator knows an action. */
+/** Returns the name of an action in the comparator's format. */
 export function actionName(action: GraphAction): string {
   switch (action.kind) {
     case 'pseudo':

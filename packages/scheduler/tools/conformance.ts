@@ -1,8 +1,8 @@
 /**
- * Runs the scheduler over a directory of cases and compares its plans with what each case expects.
+ * Runs the scheduler on a directory of conformance cases and compares each plan with the expected result.
  *
- * `node packages/scheduler/tools/conformance.ts [--cases DIR] [--out DIR] [--json]`. Of a case's `expected.json` nothing
- * but the clock is read; the comparison is made by the comparator beside the cases.
+ * Usage: `node packages/scheduler/tools/conformance.ts [--cases DIR] [--out DIR] [--json]`. This script reads only the
+ * current time from `expected.json`. The comparison is done by `compare.mjs`, next to the cases directory.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

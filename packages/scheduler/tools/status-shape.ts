@@ -1,6 +1,4 @@
-/**
- * Puts a cluster's status into the shape that the comparator of the conformance cases reads.
- */
+/** Converts a cluster status to the format that the comparator of the conformance cases reads. */
 import type { ClusterStatus, DescribedNode, DescribedResource } from '../src/status/cluster-status.ts';
 
 const KIND_WORDS: Readonly<Record<DescribedNode['kind'], string>> = { member: '', remote: 'Remote', guest: 'Guest' };

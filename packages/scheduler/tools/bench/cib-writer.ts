@@ -1,17 +1,14 @@
-/**
- * Writes the parts of a CIB that the benchmark's clusters are made of. What a cluster consists of is decided by its
- * generator; nothing here is random.
- */
+/** Writes the CIB XML for the benchmark clusters. The output is deterministic. */
 import { digestOf } from '../../src/actions/digests.ts';
 
 export interface CibParts {
   readonly nodes: readonly string[];
-  /** XML of the `crm_config` name-value pairs. */
+  /** Cluster options, written to `crm_config`. */
   readonly options: Readonly<Record<string, string>>;
   readonly defaults: Readonly<Record<string, string>>;
   readonly resources: readonly string[];
   readonly constraints: readonly string[];
-  /** By node: whether it is in the cluster, its attributes, and what its history tells of each resource. */
+  /** The status of each node, by name: membership, transient attributes and resource history. */
   readonly status: ReadonlyMap<string, NodeStatus>;
 }
 
@@ -21,13 +18,13 @@ export interface NodeStatus {
   readonly history: readonly ResourceRecord[];
 }
 
-/** What a node's history tells of one resource: that it was found stopped, or that it runs and is monitored. */
+/** The state of one resource on one node: probed as stopped, or running and monitored. */
 export interface ResourceRecord {
   readonly resource: string;
   readonly agent: Agent;
   readonly parameters: Readonly<Record<string, string>>;
   readonly state: 'stopped' | 'started' | 'unpromoted' | 'promoted';
-  /** Seconds between monitors while it runs. */
+  /** The monitor interval while the resource is running. */
   readonly monitorSeconds: number;
 }
 
@@ -44,7 +41,7 @@ export function agentAttributes(agent: Agent): string {
     : `class="${agentClass}" provider="${providerOrType}" type="${type}"`;
 }
 
-/** Name-value pairs in an element of that name, or nothing where there are none. */
+/** Returns an `element` that contains `values` as nvpairs, or an empty string if there are no values. */
 export function pairs(element: string, id: string, values: Readonly<Record<string, string>>): string {
   const entries = Object.entries(values);
   if (entries.length === 0) return '';
@@ -77,7 +74,7 @@ export function primitive(
 const UUID = '5b9d3c1e-0000-4000-8000-000000000001';
 const CHANGED_AT = 1_700_000_000;
 
-/** Writes history entries with call ids that rise over the whole document. */
+/** Writes operation history entries, with call ids that increase across the whole CIB. */
 class HistoryWriter {
   private calls = 0;
 
@@ -117,7 +114,7 @@ class HistoryWriter {
   }
 }
 
-/** The document, one line an element of the lists. */
+/** Returns the CIB as XML, with each node, resource, constraint and history entry on its own line. */
 export function writeCib({ nodes, options, defaults, resources, constraints, status }: CibParts): string {
   const history = new HistoryWriter();
   const lines = [

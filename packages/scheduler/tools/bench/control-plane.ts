@@ -1,6 +1,6 @@
 /**
- * Makes the benchmark's control plane: what OpenStack and its like ask of three nodes. Every service is a clone, many need each other, and
- * each has an address that is with the clone that balances the load.
+ * Generates a three-node benchmark cluster that resembles an OpenStack control plane. Every service is a clone, many
+ * services depend on each other, and every IP address is colocated with the load balancer clone.
  */
 import { type Agent, type NodeStatus, pairs, primitive, type ResourceRecord, writeCib } from './cib-writer.ts';
 import type { Situation } from './synthetic-cluster.ts';
@@ -10,9 +10,9 @@ export const CONTROL_PLANE = { nodes: NODES.length, clones: 26, addresses: 21 } 
 
 const AGENT: Agent = 'ocf:pacemaker:Dummy';
 const ADDRESS: Agent = 'ocf:heartbeat:IPaddr2';
-/** The clone that all addresses are with. */
+/** The clone that all IP addresses are colocated with. */
 const BALANCER = 'service-0-clone';
-/** Clones that every later one waits for. */
+/** The number of base services, which start before all other clones. */
 const BASICS = 4;
 
 const service = (index: number): string => `service-${index}`;
@@ -25,7 +25,10 @@ const order = (first: string, then: string): string =>
 const together = (dependent: string, primary: string): string =>
   `<rsc_colocation id="${dependent}-with-${primary}" rsc="${dependent}" with-rsc="${primary}" score="INFINITY"/>`;
 
-/** Services wait for the basic ones, and go in threes of which each needs the one before it. */
+/**
+ * Services form chains of three. The first starts after the base services; the others are ordered after and colocated
+ * with their predecessor.
+ */
 function constraintsOf(index: number): readonly string[] {
   const clone = `${service(index)}-clone`;
   if (index < BASICS) return [];

@@ -1,6 +1,4 @@
-/**
- * Runs Pacemaker's `crm_simulate` on a CIB and takes its time, from the start of the process to the graph it has written.
- */
+/** Times Pacemaker's `crm_simulate` on a CIB, from process startup until the transition graph is written. */
 import { execFileSync, spawnSync } from 'node:child_process';
 
 const PROGRAM = 'crm_simulate';
@@ -10,7 +8,10 @@ const MEASURED_MS = 10_000;
 
 const isInstalled = (): boolean => spawnSync(PROGRAM, ['--version'], { stdio: 'ignore' }).status === 0;
 
-/** Whether the program is there; as root on Debian it is installed where it is not. */
+/**
+ * True if `crm_simulate` is available. If it is missing and this process runs as root, tries to install it with
+ * apt-get.
+ */
 export function haveCrmSimulate(say: (words: string) => void): boolean {
   if (isInstalled()) return true;
   if (process.getuid?.() !== 0) {
@@ -18,7 +19,7 @@ export function haveCrmSimulate(say: (words: string) => void): boolean {
     return false;
   }
   say(`installing ${PACKAGE}`);
-  // Its daemons must not start: only the command is wanted.
+  // Only the command is needed. RUNLEVEL=1 keeps the package from starting its daemons.
   const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive', RUNLEVEL: '1' };
   const run = (...words: readonly string[]): void => {
     execFileSync('apt-get', [...words], { stdio: 'ignore', env });
@@ -52,9 +53,11 @@ function measure(words: readonly string[], limitMs: number): number | null {
   return median(took);
 }
 
-/** How long the program takes to start and do nothing: what its figures hold beside the planning. */
+/** Returns the startup time of `crm_simulate`, which is included in each of its measurements. */
 export const startMs = (): number | null => measure(['--version'], 10_000);
 
-/** The median time of planning for the CIB in `file`; `null` where it has not ended within `limitMs`. */
+/**
+ * Returns the median time that `crm_simulate` takes for the CIB in `file`, or `null` if it fails or exceeds `limitMs`.
+ */
 export const crmSimulateMs = (file: string, limitMs: number): number | null =>
   measure(['--run', '--quiet', '--xml-file', file, '--save-graph', '/dev/null'], limitMs);

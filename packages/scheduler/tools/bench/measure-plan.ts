@@ -1,10 +1,12 @@
 /**
- * Measures the way from a CIB's file to its transition graph in a process of its own, so that its memory is nobody
- * else's: `node packages/scheduler/tools/bench/measure-plan.ts FILE`. Prints one line of JSON.
+ * Times the scheduler on one CIB and prints one line of JSON. Runs as a separate process so that its memory use can be
+ * measured.
  *
- * A run reads the file, parses it, and plans. The start of the process is no part of it. `ms` is the median of runs after
- * the first, as a manager that keeps running sees them; `firstMs` is the first run, whose code is not yet
- * compiled. `rssMiB` is the largest resident size up to the end of the first run.
+ * Usage: `node packages/scheduler/tools/bench/measure-plan.ts FILE`.
+ *
+ * A run reads, parses and schedules the file; process startup is excluded. `firstMs` is the first run, before JIT
+ * compilation. `ms` is the median of the later runs, which is what a long-running daemon sees. `rssMiB` is the peak
+ * resident set size at the end of the first run.
  */
 import { readFileSync } from 'node:fs';
 import { readCib } from '../../src/cib/read-cib.ts';

@@ -1,6 +1,6 @@
 /**
- * The reference deployment as a CIB: two nodes, replicated storage with its promoted side, the service's group on top of
- * it, power control for each node.
+ * The reference deployment as a CIB: two nodes, a promotable DRBD clone, a service group on the promoted node, and a
+ * fence device for each node.
  */
 import { type Agent, type NodeStatus, pairs, primitive, type ResourceRecord, writeCib } from './cib-writer.ts';
 import type { Situation } from './synthetic-cluster.ts';
@@ -54,7 +54,7 @@ function resources(): readonly string[] {
   ];
 }
 
-/** The first node holds the service; storage runs on both, power control of each node on the other. */
+/** The first node runs the service. DRBD runs on both nodes, and each node's fence device runs on the other node. */
 function statusOf(index: number, present: boolean): NodeStatus {
   const holds = index === 0;
   const record = (part: Part, state: ResourceRecord['state'], monitorSeconds = 10): ResourceRecord => ({
@@ -75,7 +75,7 @@ function statusOf(index: number, present: boolean): NodeStatus {
   };
 }
 
-/** The CIB of the reference deployment in that situation. */
+/** Returns the CIB of the reference deployment in the given situation. */
 export function referenceCib(situation: Situation): string {
   const status = new Map<string, NodeStatus>();
   if (situation !== 'empty') {

@@ -1,17 +1,20 @@
 /**
- * Makes clusters of any size for the benchmark: how many nodes and primitives, which kinds of resources and constraints,
- * and whether the cluster starts for the first time, rests, or has just lost a node.
+ * Generates benchmark clusters of any size. The parameters are the number of nodes and primitives, the mix of resources
+ * and constraints, and whether the cluster is starting for the first time, is stable, or has just lost a node.
  */
 import { type Agent, type NodeStatus, type Operation, primitive, type ResourceRecord, writeCib } from './cib-writer.ts';
 
-/** `plain`: primitives alone. `mixed`: groups, clones, colocations, orders and locations too. */
+/** `plain`: only primitives. `mixed`: also groups, clones, and colocation, ordering and location constraints. */
 export type Mixture = 'plain' | 'mixed';
-/** `empty`: nothing is known of any node. `running`: everything runs where it should. `node-lost`: as that, and the first node is gone. */
+/**
+ * `empty`: no node has any history. `running`: all resources run on their assigned nodes. `node-lost`: like `running`,
+ * but the first node is lost.
+ */
 export type Situation = 'empty' | 'running' | 'node-lost';
 
 export interface ClusterSize {
   readonly nodes: number;
-  /** Primitives that are no instances of clones. */
+  /** The number of primitives, not counting clone instances. */
   readonly primitives: number;
   readonly mixture: Mixture;
   readonly situation: Situation;
@@ -25,14 +28,14 @@ const CLONES = 10;
 interface Layout {
   readonly resources: string[];
   readonly constraints: string[];
-  /** The node on which each primitive is active where anything is. */
+  /** The node on which each primitive is active, unless the situation is `empty`. */
   readonly homes: Map<string, string>;
   readonly cloned: string[];
 }
 
 const dummy = (id: string): string => primitive(id, AGENT, MONITOR);
 
-/** A quarter of the primitives in groups, and clones that some of the others need. */
+/** Puts a quarter of the primitives in groups and adds the clones. Returns the number of grouped primitives. */
 function addCollectives(layout: Layout, nodes: readonly string[], primitives: number): number {
   const groups = Math.floor(primitives / 4 / GROUP_SIZE);
   for (let group = 0; group < groups; group += 1) {
@@ -47,7 +50,10 @@ function addCollectives(layout: Layout, nodes: readonly string[], primitives: nu
   return groups * GROUP_SIZE;
 }
 
-/** In every ten primitives the second goes with and after the first; some prefer a node, some wait for a clone. */
+/**
+ * Colocates and orders every tenth primitive with its predecessor. Some primitives also prefer a node or start after a
+ * clone.
+ */
 function addConstraints(layout: Layout, singles: readonly string[]): void {
   singles.forEach((id, index) => {
     const home = layout.homes.get(id) as string;
@@ -98,7 +104,7 @@ function statusOf(node: string, { homes, cloned }: Layout, present: boolean): No
   };
 }
 
-/** The CIB of a cluster of that size. Equal sizes give equal documents. */
+/** Returns the CIB of a cluster with the given parameters. The result is deterministic. */
 export function syntheticCib(size: ClusterSize): string {
   const nodes = Array.from({ length: size.nodes }, (_, index) => `node${index + 1}`);
   const layout = layOut(nodes, size);

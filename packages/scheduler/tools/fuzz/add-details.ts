@@ -1,8 +1,8 @@
 /**
- * Details that real configurations have and plain ones lack, added to a random cluster once it is laid out: templates,
- * tags, rules in blocks of attributes, old names, what a node's status tells beside its history.
+ * Adds less common features to a generated cluster: templates, tags, attribute sets with rules, legacy role names and
+ * additional node status.
  *
- * They are drawn last, so that a seed's cluster is the same apart from them.
+ * These are drawn last, so they do not change the rest of the cluster for a given seed.
  */
 import type { Draw } from './draw.ts';
 import { type Element, element, walk } from './element.ts';
@@ -15,7 +15,7 @@ interface Document {
   readonly nowSeconds: number;
 }
 
-/** Every element of that name, parents first. */
+/** Returns all elements with the given name, in document order. */
 const all = (root: Element, name: string): readonly Element[] => [...walk(root)].filter((each) => each.name === name);
 
 export function addDetails(document: Document): void {
@@ -50,7 +50,7 @@ function makeRule({ draw, configuration, nowSeconds }: Document, onlyDates: bool
   return element('rule', { id, score: 'INFINITY' }, [onlyDates || draw.chance(50) ? byDate : byNode]);
 }
 
-/** Blocks of which the one with the higher score counts, if its rule holds. */
+/** Adds attribute sets with rules. Among the sets whose rule matches, the one with the highest score wins. */
 function addRuledBlocks(document: Document): void {
   const { draw, configuration } = document;
   for (const primitive of all(configuration, 'primitive')) {
@@ -123,7 +123,7 @@ function addHealthOptions({ draw, configuration }: Document): void {
   }
 }
 
-/** What the status tells of remote nodes beside their history, and probes that a node refuses. */
+/** Sets the fenced and maintenance flags of remote nodes, and disables resource discovery on some nodes. */
 function addNodeDetails({ draw, configuration, status }: Document): void {
   for (const state of all(status, 'node_state')) {
     if (state.attributes.remote_node !== 'true') continue;
@@ -144,7 +144,7 @@ function addShutdownLocks({ draw, status, nowSeconds }: Document): void {
   }
 }
 
-/** Constraints on several resources at once, by a name for them. */
+/** Adds a tag for two resources and a location constraint on that tag. */
 function addTags({ draw, configuration }: Document): void {
   const resources = all(configuration, 'resources')[0]?.children ?? [];
   const constraints = all(configuration, 'constraints')[0];
@@ -156,7 +156,7 @@ function addTags({ draw, configuration }: Document): void {
   constraints.children.push(element('rsc_location', { id: 'loc-tagged', rsc: 'tagged', node, score }));
 }
 
-/** Moves what a primitive is into a template, which it then refers to. */
+/** Moves the agent and some settings of a primitive into a template that the primitive references. */
 function makeTemplates({ draw, configuration }: Document): void {
   const section = all(configuration, 'resources')[0];
   const bundled = new Set(all(configuration, 'bundle').flatMap((bundle) => bundle.children));
@@ -177,7 +177,7 @@ function makeTemplates({ draw, configuration }: Document): void {
   }
 }
 
-/** Names that older documents have for the same things. */
+/** Replaces the role names Promoted and Unpromoted with their legacy equivalents. */
 function useOldNames({ draw, configuration }: Document): void {
   if (!draw.feature('old names of roles', 10, 100)) return;
   const old: Readonly<Record<string, string>> = { Promoted: 'Master', Unpromoted: 'Slave' };

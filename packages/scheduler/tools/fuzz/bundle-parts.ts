@@ -1,12 +1,12 @@
 /**
- * The resources that a generated bundle's replica consists of, with the parameters that Pacemaker gives them: a history
- * with other parameters would restart every replica.
+ * The implicit resources of a generated bundle replica, with the parameters that Pacemaker gives them. A history with
+ * different parameters would restart every replica.
  */
 import type { LaidMonitor, LaidPrimitive, LaidResource, Layout } from './layout.ts';
 
 const PORT = '3121';
 
-/** Address, container and connection of one replica, as far as it has them. */
+/** Returns the container of one replica, and its IP address and remote connection if it has them. */
 export function replicaParts(
   layout: Layout,
   bundle: LaidResource,

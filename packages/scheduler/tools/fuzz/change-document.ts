@@ -1,14 +1,14 @@
 /**
- * Random changes of a cluster's document, each the kind of thing that happens to a cluster: a node changes its state, an
- * operation ends otherwise, an administrator changes, adds or removes something.
+ * Applies realistic random mutations to a CIB: a node changes state, an operation has a different result, or an
+ * administrator edits the configuration.
  */
 import type { Draw } from './draw.ts';
 import { copyOf, type Element, element, walk } from './element.ts';
 
-/** A name and the value that it gets. */
+/** A name-value pair. */
 type Setting = readonly [string, string];
 
-/** Changes the document; tells what was changed, `null` where there is nothing of the kind. */
+/** Mutates the CIB and returns a description of the change, or `null` if the CIB has nothing to apply it to. */
 type Change = (root: Element, draw: Draw) => string | null;
 
 const named = (root: Element, ...names: readonly string[]): Element[] =>
@@ -18,11 +18,11 @@ const RESOURCES = ['primitive', 'group', 'clone', 'master', 'bundle'] as const;
 const resourcesOf = (root: Element): Element[] =>
   named(root, ...RESOURCES).filter(({ attributes }) => attributes.id !== undefined && attributes.class !== 'stonith');
 
-/** The resources that constraints may name. */
+/** Returns the top-level resources, which constraints may reference. */
 const outerResources = (root: Element): Element[] =>
   (named(root, 'resources')[0]?.children ?? []).filter(({ name }) => RESOURCES.some((each) => each === name));
 
-/** Sets a name-value pair in the first plain block of that kind, which is made where there is none. */
+/** Sets an nvpair in the first `block` child that has no rule or id-ref, creating that child if necessary. */
 function setPair(owner: Element, block: string, name: string, value: string, draw: Draw): void {
   const isPlain = ({ name: kind, attributes, children }: Element): boolean =>
     kind === block && attributes['id-ref'] === undefined && children.every((child) => child.name === 'nvpair');
@@ -72,7 +72,7 @@ const changeResult: Change = (root, draw) => {
   const code = draw.pick(EXIT_CODES);
   const status = draw.pick(STATUSES);
   const { 'transition-magic': magic, id } = operation.attributes;
-  // A failure is on record a second time.
+  // A failed operation is recorded twice, with the same transition-magic. Update both records.
   const records = named(root, 'lrm_rsc_op').filter(
     (record) => record === operation || (magic !== undefined && record.attributes['transition-magic'] === magic),
   );
@@ -127,7 +127,7 @@ const META: readonly [Setting, ...Setting[]] = [
   ['critical', 'false'],
 ];
 
-/** Without `clone-node-max`: that it makes a clone unique is newer. */
+/** Omits `clone-node-max`, because only newer Pacemaker versions let it make a clone globally unique. */
 const CLONE_META: readonly [Setting, ...Setting[]] = [
   ['interleave', 'true'],
   ['interleave', 'false'],
@@ -235,7 +235,7 @@ const addConstraint: Change = (root, draw) => {
   }
 };
 
-/** What a document needs to be one, and what a change of its own removes. */
+/** Elements that are never removed, because the CIB requires them or another mutation covers them. */
 const KEPT = new Set([
   ...['cib', 'configuration', 'crm_config', 'nodes', 'resources', 'constraints', 'status', 'lrm', 'lrm_resources'],
   ...['cluster_property_set', 'node', 'resource_set', 'primitive'],
@@ -250,7 +250,7 @@ const removeSomething: Change = (root, draw) => {
   return `${gone.name} ${gone.attributes.id ?? gone.attributes.uname ?? ''}`;
 };
 
-/** A second resource like one that is there, without history. */
+/** Duplicates a top-level resource under a new id, without history. */
 const doubleResource: Change = (root, draw) => {
   const resource = draw.one(outerResources(root));
   if (!resource) return null;
@@ -258,7 +258,7 @@ const doubleResource: Change = (root, draw) => {
   const suffix = draw.id('-again');
   for (const { attributes } of walk(copy)) {
     if (attributes.id !== undefined) attributes.id += suffix;
-    // Two guests cannot have one name.
+    // Guest node names must be unique.
     if (attributes.name === 'remote-node') attributes.value += suffix;
   }
   named(root, 'resources')[0]?.children.push(copy);
@@ -283,7 +283,7 @@ const CHANGES: readonly [readonly [string, Change], ...(readonly [string, Change
 ];
 const ATTEMPTS_MAX = 12;
 
-/** Makes `count` changes where the document offers that many, and tells them. The draw notes their kinds as features. */
+/** Applies up to `count` mutations and returns their descriptions. Records the kind of each as a feature in `draw`. */
 export function changeDocument(root: Element, draw: Draw, count: number): readonly string[] {
   const made: string[] = [];
   for (let attempt = 0; attempt < ATTEMPTS_MAX && made.length < count; attempt += 1) {

@@ -1,6 +1,6 @@
 /**
- * Documents of real or published clusters as beginnings for random changes: each is put into words that an older
- * Pacemaker knows as well, so that both programs plan the same cluster.
+ * Loads real or published CIBs as inputs for random mutation. Each CIB is converted to syntax that older Pacemaker
+ * versions also accept, so that both schedulers see the same cluster.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -20,7 +20,7 @@ export interface ClusterDocument {
   readonly nowMs: number;
 }
 
-/** The documents in `directory`: files that end in `.xml`, and each subdirectory's `cib.xml`, by name. */
+/** Returns the sorted paths of the CIBs in `directory`: all `.xml` files, and `cib.xml` in each subdirectory. */
 export function findDocuments(directory: string): readonly string[] {
   const found = readdirSync(directory).flatMap((name) => {
     const inside = join(directory, name, 'cib.xml');
@@ -34,7 +34,7 @@ export function readDocument(path: string): ClusterDocument {
   const folder = path.endsWith('/cib.xml') ? path.slice(0, -'/cib.xml'.length) : null;
   const nowMs = caseClockMs(folder);
   const root = ownedCopy(parseXml(readFileSync(path, 'utf8')));
-  // The older program takes the clock from the document.
+  // The older Pacemaker version reads the current time from this attribute.
   root.attributes['execution-date'] = String(Math.floor(nowMs / 1000));
   useOlderWords(root);
   return { name: (folder ?? path.slice(0, -'.xml'.length)).split('/').at(-1) ?? path, root, nowMs };
@@ -46,7 +46,7 @@ const ownedCopy = ({ name, attributes, children }: XmlElement): Element => ({
   children: children.map(ownedCopy),
 });
 
-/** Cluster options by the names that they had. */
+/** Maps current cluster option names to their older names. */
 const OLDER_OPTIONS = new Map([
   ['fencing-enabled', 'stonith-enabled'],
   ['fencing-action', 'stonith-action'],
@@ -65,7 +65,7 @@ function useOlderWords(root: Element): void {
       const older = OLDER_OPTIONS.get(pair.attributes.name ?? '');
       if (older !== undefined) pair.attributes.name = older;
     }
-    // Its default is a matter of how the program was built.
+    // The default of concurrent-fencing depends on Pacemaker's build options, so set it explicitly.
     if (!options.children.some(({ attributes }) => attributes.name === 'concurrent-fencing')) {
       const attributes = { id: 'documents-concurrent-fencing', name: 'concurrent-fencing', value: false };
       options.children.push(element('nvpair', attributes));
@@ -73,7 +73,7 @@ function useOlderWords(root: Element): void {
   }
   for (const { name, attributes } of walk(root)) {
     if (name !== 'node_state') continue;
-    // Since when a node is there; it used to be whether.
+    // Newer versions store a timestamp in these attributes; older versions store a boolean or a state name.
     if (/^\d+$/.test(attributes.in_ccm ?? '')) attributes.in_ccm = String(attributes.in_ccm !== '0');
     if (/^\d+$/.test(attributes.crmd ?? '')) attributes.crmd = attributes.crmd === '0' ? 'offline' : 'online';
   }
@@ -81,11 +81,11 @@ function useOlderWords(root: Element): void {
   if (schema && (Number(schema[1]) > 3 || (schema[1] === '3' && Number(schema[2]) > SCHEMA.minorMax))) {
     root.attributes['validate-with'] = SCHEMA.name;
   }
-  // Fail counts are read by operation or by resource, as the feature set says.
+  // The feature set determines whether Pacemaker reads fail counts per operation or per resource.
   root.attributes.crm_feature_set = FEATURES;
 }
 
-/** A document with random changes: equal seeds change equally, and each document has its turn. */
+/** A randomly mutated CIB. The seed selects the input CIB, round-robin, and determines the mutations. */
 export interface ChangedCluster extends GeneratedCluster {
   readonly original: ClusterDocument;
   readonly changes: readonly string[];

@@ -1,10 +1,8 @@
-/**
- * Seeded choices, and the record of which features they brought into a cluster.
- */
+/** A seeded random number generator that also records which features a generated cluster uses. */
 
 import { rateOf, THEMES, type Theme } from './themes.ts';
 
-/** One generated cluster's source of choices: equal seeds choose equally. */
+/** The source of random choices for one generated cluster. The same seed gives the same sequence. */
 export class Draw {
   readonly features = new Set<string>();
   readonly #rates = new Map<string, number>();
@@ -13,13 +11,13 @@ export class Draw {
 
   readonly #theme: Theme | null;
 
-  /** With a theme its features are frequent, and others rare. */
+  /** A theme makes its own features frequent and all other features rare. */
   constructor(seed: number, theme: Theme | null = null) {
     this.#theme = theme;
     this.#state = Math.imul(seed + 1, 0x9e37_79b1) >>> 0;
   }
 
-  /** A whole number of 32 bits (SplitMix). */
+  /** Returns an unsigned 32-bit integer (SplitMix). */
   next(): number {
     this.#state = (this.#state + 0x9e37_79b9) >>> 0;
     let mixed = this.#state;
@@ -44,12 +42,12 @@ export class Draw {
     return choices[this.below(choices.length)] ?? choices[0];
   }
 
-  /** One of `choices`, undefined where there is none. */
+  /** Returns a random element, or undefined if `choices` is empty. */
   one<T>(choices: readonly T[]): T | undefined {
     return choices.length === 0 ? undefined : choices[this.below(choices.length)];
   }
 
-  /** Up to `count` different ones, in an order of their own. */
+  /** Returns up to `count` distinct elements in random order. */
   some<T>(choices: readonly T[], count: number): readonly T[] {
     const left = [...choices];
     const taken: T[] = [];
@@ -58,8 +56,9 @@ export class Draw {
   }
 
   /**
-   * Whether a feature appears here. In most clusters a feature is absent altogether, in others frequent: so few meet at
-   * once and each meets every other one some time.
+   * Decides whether to use a feature at this point. The feature is enabled in `percentOfClusters` percent of clusters,
+   * and in those it is used at `percentHere` percent of opportunities. Each cluster thus combines only a few features,
+   * and every pair of features occurs in some cluster.
    */
   feature(name: string, percentOfClusters: number, percentHere = 40): boolean {
     let rate = this.#rates.get(name);
@@ -72,7 +71,10 @@ export class Draw {
     return true;
   }
 
-  /** As {@link feature}, of a feature that only clusters with a certain theme have: the clusters without a theme stay as they are. */
+  /**
+   * Like {@link feature}, for a feature that only a theme enables. Draws no random number otherwise, so other clusters
+   * are unaffected.
+   */
   special(name: string, percentHere = 40): boolean {
     return this.#theme !== null && name in THEMES[this.#theme] && this.feature(name, 0, percentHere);
   }
@@ -81,7 +83,7 @@ export class Draw {
     this.features.add(name);
   }
 
-  /** An id that nothing else in the document has. */
+  /** Returns an id that is unique within the CIB. */
   id(stem: string): string {
     this.#ids += 1;
     return `${stem}-${this.#ids}`;

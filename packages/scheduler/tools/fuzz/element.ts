@@ -1,15 +1,13 @@
-/**
- * An XML document under construction: elements that can be built, walked, cut and written. Knows nothing of clusters.
- */
+/** A minimal mutable XML tree, with functions to build, traverse, copy and serialize it. */
 
-/** An element that owns its children. */
+/** A mutable XML element. Children are not shared with other elements. */
 export interface Element {
   readonly name: string;
   attributes: Record<string, string>;
   children: Element[];
 }
 
-/** An element; attributes whose value is undefined are left out. */
+/** Creates an element, omitting attributes whose value is undefined. */
 export function element(
   name: string,
   attributes: Readonly<Record<string, string | number | boolean | undefined>> = {},
@@ -23,7 +21,7 @@ export function element(
 const ESCAPES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
 const escaped = (text: string): string => text.replace(/[&<>"]/g, (character) => ESCAPES[character] ?? character);
 
-/** The document's text, two blanks a level. */
+/** Serializes the tree as XML, indented by two spaces per level. */
 export function write(root: Element, indent = ''): string {
   const attributes = Object.entries(root.attributes).map(([key, value]) => ` ${key}="${escaped(value)}"`);
   const open = `${indent}<${root.name}${attributes.join('')}`;
@@ -32,14 +30,14 @@ export function write(root: Element, indent = ''): string {
   return `${open}>\n${inside}${indent}</${root.name}>\n`;
 }
 
-/** A copy that shares nothing with the original. */
+/** Returns a deep copy. */
 export const copyOf = (root: Element): Element => ({
   name: root.name,
   attributes: { ...root.attributes },
   children: root.children.map(copyOf),
 });
 
-/** The element and everything in it, parents first. */
+/** Yields the element and all its descendants in document order. */
 export function* walk(root: Element): Generator<Element> {
   yield root;
   for (const child of root.children) yield* walk(child);

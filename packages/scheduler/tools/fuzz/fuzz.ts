@@ -1,15 +1,22 @@
 /**
- * Compares Nyx's plans with those of Pacemaker's `crm_simulate` over random clusters.
+ * Differential fuzzer: compares Nyx's plans with those of Pacemaker's `crm_simulate` on random clusters.
  *
- * `node packages/scheduler/tools/fuzz/fuzz.ts [--documents DIR | --theme NAME] [--seeds N] [--from S] [--min-agreement PERCENT] [--shrink N] [--orders] [--keep DIR] [--json]`.
- * With `--documents` the clusters are not made up: each is a document of that directory (`DIR/*.xml` or `DIR/NAME/cib.xml`)
- * with one to four random changes. Documents that the two programs plan differently as they are would say nothing about
- * the changes; they are left out and counted (`leftOut`). With `--theme` the clusters are all about one thing (`themes.ts`). With `--keep` each shrunk cluster is written to `DIR/SEED.xml`.
- * Prints each disagreement, the first ones with the smallest cluster that shows it. `--orders` counts a different order of
- * equal actions as a disagreement too. The last line of stdout is one JSON object: `strictAgreement` counts every
- * disagreement, `agreement` leaves out those that are due to rules which have changed since the installed version alone
- * (`version-differences.ts`). Exit status 1 where `agreement` is below `--min-agreement` (98) per cent, 2 where
- * `crm_simulate` is not installed.
+ * Usage: `node packages/scheduler/tools/fuzz/fuzz.ts [OPTION...]`
+ *
+ * - `--seeds N`, `--from S`: run N seeds, starting at S.
+ * - `--documents DIR`: instead of generating clusters, apply one to four random mutations to each CIB in DIR (`*.xml`
+ *   or `NAME/cib.xml`). CIBs on which the schedulers already disagree are skipped and counted in `leftOut`.
+ * - `--theme NAME`: generate clusters that focus on one area (see `themes.ts`).
+ * - `--shrink N`: reduce the first N disagreements to a minimal CIB.
+ * - `--keep DIR`: write each reduced CIB to `DIR/SEED.xml`.
+ * - `--orders`: also count differences in action ordering as disagreements.
+ * - `--min-agreement PERCENT`: the minimum `agreement` to pass (default 98).
+ * - `--json`: print only the final JSON object.
+ *
+ * Prints each disagreement, then a JSON object on the last line. `strictAgreement` counts all disagreements.
+ * `agreement` excludes those caused only by rules that Pacemaker has changed since the installed version (see
+ * `version-differences.ts`). The exit status is 1 if `agreement` is below the minimum, and 2 if `crm_simulate` is not
+ * installed.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -56,7 +63,9 @@ type Verdict =
 
 const pacemaker = new Pacemaker();
 const version = await pacemaker.version();
-/** From 3.0 on Pacemaker has the rules that Nyx follows, so that older ones excuse nothing. */
+/**
+ * Nyx follows the rules of Pacemaker 3.0, so version differences can explain a disagreement only with an older version.
+ */
 const isOlder = Number.parseInt(version ?? '', 10) < 3;
 
 async function judge(root: Element, cib: string, nowMs: number): Promise<Verdict> {
@@ -80,7 +89,7 @@ const isBad = (verdict: Verdict): boolean =>
 const documents = values.documents === undefined ? null : findDocuments(values.documents);
 const comparable = new Map<string, Promise<boolean>>();
 
-/** The cluster of a seed; `null` where it is a changed document that already differs without the changes. */
+/** Returns the cluster for a seed, or `null` if the schedulers already disagree on the unmutated input CIB. */
 async function clusterOf(seed: number): Promise<GeneratedCluster | ChangedCluster | null> {
   if (!documents) return generateCluster(seed, theme);
   const cluster = changedCluster(documents, seed);
@@ -111,7 +120,7 @@ function printVerdict(verdict: Verdict): void {
   if (verdict.kind === 'order') printDifference('order  ', verdict.difference.orders);
 }
 
-/** What kind of thing the plans differ in: shrinking must not wander from one fault to another. */
+/** Classifies a disagreement, so that shrinking keeps reproducing the same bug instead of a different one. */
 function signature(verdict: Verdict): string {
   if (!('difference' in verdict)) return verdict.kind;
   const { summary, actions } = verdict.difference;
@@ -203,7 +212,7 @@ async function main(): Promise<number> {
 interface Findings {
   readonly disagreeing: readonly number[];
   readonly features: ReadonlyMap<string, { readonly clusters: number; readonly different: number }>;
-  /** How many disagreements each changed rule has a part in. */
+  /** The number of disagreements that each changed rule contributes to. */
   readonly changedRules: ReadonlyMap<ChangedRule, number>;
   readonly leftOut: number;
 }

@@ -1,6 +1,4 @@
-/**
- * How one resource instance came to be on one node: probes, starts, monitors, and what went wrong with them.
- */
+/** Generates the operation history of one resource instance on one node: probes, starts, monitors and failures. */
 import type { Draw } from './draw.ts';
 import { digestOf, NodeHistory, type Outcome } from './history.ts';
 import type { LaidNode, LaidPrimitive, Layout } from './layout.ts';
@@ -9,7 +7,7 @@ type Role = 'Promoted' | 'Unpromoted';
 
 export interface Activity {
   readonly layout: Layout;
-  /** Nodes that have a history, connections that are up included. */
+  /** The nodes that have a history, including connected remote, guest and bundle nodes. */
   readonly hosts: readonly LaidNode[];
   run(id: string, primitive: LaidPrimitive, node: LaidNode, role?: Role): void;
   runPlainly(id: string, primitive: LaidPrimitive, node: LaidNode): void;
@@ -58,7 +56,7 @@ class Histories implements Activity {
     this.#closed.delete(node);
   }
 
-  /** The node that `primitive` provides is connected, through `home`. */
+  /** Connects the remote or guest node that `primitive` provides, with the connection running on `home`. */
   provide(primitive: LaidPrimitive, home: LaidNode): void {
     const node = primitive.provides;
     if (node?.state !== 'online') return;
@@ -152,7 +150,7 @@ class Histories implements Activity {
     if (stage === 'stopped') this.#record(home, id, primitive, 'stop', { secondsAgo: 30 });
   }
 
-  /** Records an operation as the executor does: with the digest of the parameters that it ran with. */
+  /** Records an operation with the digest of its parameters, as the executor does. */
   #record(node: LaidNode, id: string, primitive: LaidPrimitive, operation: string, outcome: Outcome = {}): void {
     const draw = this.#draw;
     const history = this.#history(node);

@@ -1,13 +1,11 @@
-/**
- * Random constraints of every kind between what has been laid out.
- */
+/** Generates random constraints of every kind for the generated nodes and resources. */
 import { type Element, element } from './element.ts';
 import { makeRule } from './generate-rules.ts';
 import type { LaidResource, Layout } from './layout.ts';
 
 const SCORES = ['1', '10', '50', '100', '1000', 'INFINITY', '-1', '-50', '-1000', '-INFINITY'] as const;
 
-/** Location, colocation, order and ticket constraints; `tickets` are those that some constraint names. */
+/** Returns location, colocation, ordering and ticket constraints, and the names of the tickets that they reference. */
 export function makeConstraints(
   layout: Layout,
   symmetric: boolean,
@@ -49,7 +47,7 @@ function prefer(layout: Layout, rsc: string, node: string, score: string): Eleme
   return element('rsc_location', { id: layout.draw.id('loc'), rsc, node, score });
 }
 
-/** Something a constraint can name: mostly what is at the top, sometimes a member. */
+/** Picks a resource for a constraint: usually a top-level resource, sometimes a group member. */
 function target(layout: Layout): string | undefined {
   const { draw } = layout;
   const resource = draw.one(layout.resources);
@@ -107,7 +105,9 @@ function makeColocation(layout: Layout): Element | undefined {
   });
 }
 
-/** Each promotable clone is promoted after, with or without the one before it. */
+/**
+ * Chains the promotable clones: each is randomly ordered after, colocated with or anti-colocated with the previous one.
+ */
 function chainPromotions(layout: Layout): readonly Element[] {
   const { draw } = layout;
   const clones = layout.resources.filter((resource) => resource.clone?.promotable);
@@ -138,7 +138,7 @@ function chainPromotions(layout: Layout): readonly Element[] {
   });
 }
 
-/** Connections of remote nodes, and containers of guests, leave a node where they may be now. */
+/** Adds negative location scores that force remote connections and guest containers to move. */
 function moveConnections(layout: Layout): readonly Element[] {
   const { draw } = layout;
   const members = layout.nodes.filter((node) => node.kind === 'member' && node.state === 'online');
@@ -237,7 +237,7 @@ function makeTicket(layout: Layout, ticket: string): Element | undefined {
   });
 }
 
-/** Fencing levels: an order in which devices are tried. */
+/** Returns a random fencing topology, which sets the order in which fence devices are tried. */
 export function makeTopology(layout: Layout): readonly Element[] {
   const { draw } = layout;
   const devices = layout.resources.filter((resource) => resource.members[0]?.agent.class === 'stonith');

@@ -1,6 +1,4 @@
-/**
- * Random cluster nodes: how many, in which state, with which attributes.
- */
+/** Generates random cluster nodes with their states and attributes. */
 import type { Draw } from './draw.ts';
 import { type Element, element } from './element.ts';
 import { type LaidNode, type NodeState, pairs } from './layout.ts';
@@ -10,7 +8,7 @@ export interface NodesMade {
   readonly nodes: Element;
 }
 
-/** Between two and eight nodes, fewer more often; the first is always online. */
+/** Generates two to eight nodes, favoring small clusters. The first node is always online. */
 export function makeNodes(draw: Draw, placement: boolean): NodesMade {
   const count = draw.pick([2, 2, 2, 3, 3, 3, 4, 4, 5, 6, 8]);
   draw.note(`${count} nodes`);
@@ -43,7 +41,7 @@ function stateOf(draw: Draw): NodeState {
   return 'online';
 }
 
-/** Permanent attributes; the transient ones go to `node.transient`. */
+/** Returns random permanent attributes for the node, and adds transient attributes to `node.transient`. */
 export function attributesOf(draw: Draw, node: LaidNode): Record<string, string> {
   const values: Record<string, string> = {};
   if (draw.feature('node attributes', 30, 70)) values.site = draw.pick(['east', 'west']);
@@ -59,7 +57,7 @@ export function attributesOf(draw: Draw, node: LaidNode): Record<string, string>
 
 export const capacityOf = (draw: Draw): Record<string, string> => {
   draw.note('node capacity');
-  // The same kinds on every node: otherwise "more free capacity" is no order.
+  // Give every node the same kinds of capacity. Otherwise nodes cannot be consistently ordered by free capacity.
   const ram = draw.feature('second kind of capacity', 50, 100) ? { ram: String(draw.between(512, 4096)) } : {};
   return { cpu: String(draw.between(1, 8)), ...ram };
 };

@@ -1,6 +1,4 @@
-/**
- * Random operations of a primitive: recurring monitors by role, and what a failure of each leads to.
- */
+/** Generates random operations for a primitive, including monitors for each role and on-fail settings. */
 import type { Draw } from './draw.ts';
 import { type Element, element } from './element.ts';
 import type { LaidMonitor } from './layout.ts';

@@ -1,6 +1,4 @@
-/**
- * Random cluster options and the defaults of resources and operations.
- */
+/** Generates random cluster options, resource defaults and operation defaults. */
 import type { Draw } from './draw.ts';
 import { type Element, element } from './element.ts';
 import { pairs } from './layout.ts';
@@ -12,11 +10,11 @@ export interface OptionsMade {
   readonly fencing: boolean;
   readonly placement: boolean;
   readonly symmetric: boolean;
-  /** Of operations that have none of their own. */
+  /** The default operation timeout. */
   readonly timeoutMs: number;
 }
 
-/** Options that an older and a newer Pacemaker give different defaults are always written. */
+/** Returns random options. Options whose default differs between Pacemaker versions are always set explicitly. */
 export function makeOptions(draw: Draw): OptionsMade {
   const fencing = draw.chance(60);
   draw.note(fencing ? 'fencing' : 'no fencing');

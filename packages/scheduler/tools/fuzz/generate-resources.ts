@@ -1,6 +1,4 @@
-/**
- * Random resources: primitives, groups, clones, bundles, and the connections of remote and guest nodes.
- */
+/** Generates random resources: primitives, groups, clones, bundles, and connections for remote and guest nodes. */
 
 import { type Element, element } from './element.ts';
 import { attributesOf, capacityOf } from './generate-nodes.ts';
@@ -9,7 +7,7 @@ import { type LaidNode, type LaidPrimitive, type Layout, type NodeState, pairs }
 
 type Wanted = 'plain' | 'stateful' | 'unique';
 
-/** Lays out resources and the nodes that they provide; the result are the configuration's elements. */
+/** Adds resources, and any nodes that they provide, to `layout`. Returns the XML elements of the resources. */
 export function makeResources(layout: Layout, placement: boolean): readonly Element[] {
   const { draw } = layout;
   if (layout.fencing && !draw.feature('no fence device', 5, 100)) makeFenceDevices(layout);

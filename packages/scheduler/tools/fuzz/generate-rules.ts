@@ -1,10 +1,8 @@
-/**
- * Random rules: node attributes, numbers, dates.
- */
+/** Generates random rules with attribute, numeric and date expressions. */
 import { type Element, element } from './element.ts';
 import type { Layout } from './layout.ts';
 
-/** A rule of one to three expressions, with `options` as its further attributes. */
+/** Returns a rule with one to three expressions and the given score and role. */
 export function makeRule(
   layout: Layout,
   options: { readonly score: string; readonly role?: string | undefined },

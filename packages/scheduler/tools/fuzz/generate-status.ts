@@ -1,6 +1,4 @@
-/**
- * A random status: which nodes are there, and a history for every resource on them.
- */
+/** Generates a random status section: node membership and the operation history of each resource. */
 
 import { replicaParts } from './bundle-parts.ts';
 import { type Element, element } from './element.ts';
@@ -20,7 +18,7 @@ const PRESENCE: Readonly<Record<LaidNode['state'], Readonly<Record<string, strin
 export function makeStatus(layout: Layout, tickets: readonly string[]): Element {
   const histories = new Map<string, NodeHistory>();
   for (const node of layout.nodes) {
-    // A node that was there before it left may have a history while it joins.
+    // A node that is rejoining may still have history from before it left.
     const isKnown = node.state === 'joining' && layout.draw.chance(50);
     if (node.state === 'online' || node.state === 'unclean' || isKnown) {
       histories.set(node.name, new NodeHistory(node.name, layout.nowSeconds));
@@ -48,7 +46,10 @@ function stateOf(layout: Layout, node: LaidNode, histories: ReadonlyMap<string, 
   return [element('node_state', { id: node.id, uname: node.name, ...presence }, children)];
 }
 
-/** On its way in or out a node passes through states that have no name. */
+/**
+ * Returns the membership attributes of a node. Some themes use arbitrary combinations, as seen while a node joins or
+ * leaves.
+ */
 function presenceOf({ draw }: Layout, { state }: LaidNode): Readonly<Record<string, string | undefined>> {
   if (state === 'online' || !draw.special('any presence', 70)) return PRESENCE[state];
   return {
@@ -71,7 +72,7 @@ function ticketStates(layout: Layout, tickets: readonly string[]): readonly Elem
   return states.length > 0 ? [element('tickets', {}, states)] : [];
 }
 
-/** Nodes on which something may have run. */
+/** Returns the nodes on which the primitive may have history. */
 const hostsOf = (activity: Activity, primitive: LaidPrimitive): readonly LaidNode[] =>
   activity.hosts.filter((node) => primitive.provides === undefined || node.kind === 'member');
 
@@ -179,7 +180,7 @@ function placeBundle(activity: Activity, resource: LaidResource): void {
   }
 }
 
-/** What runs although the configuration does not have it. */
+/** Adds history for an orphan: a running resource that is not in the configuration. */
 function placeOrphans(activity: Activity): void {
   const { draw } = activity.layout;
   if (!draw.feature('orphan', 15, 100)) return;

@@ -1,7 +1,7 @@
 /**
- * Random clusters as documents in Pacemaker's format: equal seeds give equal documents.
+ * Generates random clusters as Pacemaker CIBs. The same seed gives the same CIB.
  *
- * Made for two readers: the comparison with another scheduler, and tests of properties that must hold in every cluster.
+ * Used by the differential fuzzer and by the property tests.
  */
 import { addDetails } from './add-details.ts';
 import { Draw } from './draw.ts';
@@ -14,20 +14,20 @@ import { makeStatus } from './generate-status.ts';
 import type { Layout } from './layout.ts';
 import type { Theme } from './themes.ts';
 
-/** The clock of every generated cluster. */
+/** The current time in every generated cluster. */
 export const GENERATED_NOW_MS = Date.UTC(2026, 6, 1);
 
 export interface GeneratedCluster {
   readonly seed: number;
-  /** The document as a tree; `write` gives its text. */
+  /** The CIB as a tree, which `write` serializes. */
   readonly root: Element;
   readonly cib: string;
   readonly nowMs: number;
-  /** Names of what the cluster exercises, sorted. */
+  /** The sorted names of the features that the cluster uses. */
   readonly features: readonly string[];
 }
 
-/** The cluster of a seed: between two and eight nodes with a configuration and a status of its own. */
+/** Returns the cluster for a seed: two to eight nodes with a random configuration and status. */
 export function generateCluster(seed: number, theme: Theme | null = null): GeneratedCluster {
   const draw = new Draw(seed, theme);
   const options = makeOptions(draw);

@@ -1,6 +1,4 @@
-/**
- * The operation history of one node while it is being made: records in the format of Pacemaker's status section.
- */
+/** Builds the operation history of one node, in the format of the CIB status section. */
 import { createHash } from 'node:crypto';
 import { type Element, element } from './element.ts';
 import type { LaidPrimitive } from './layout.ts';
@@ -12,19 +10,19 @@ const PENDING = -1;
 export interface Outcome {
   /** The operation's exit code. */
   readonly code?: number;
-  /** What the plan that ordered it expected; 0 unless told. */
+  /** The exit code that the scheduler expected. Defaults to 0. */
   readonly expected?: number;
   /** `-1` pending, `0` done, `2` timed out, `4` error. */
   readonly status?: number;
   readonly intervalMs?: number;
   readonly secondsAgo?: number;
   readonly extra?: Readonly<Record<string, string>>;
-  /** `last` replaces the record of what was done before, `last_failure` stands beside it. */
+  /** `last` replaces the previous record; `last_failure` is stored in addition to it. */
   readonly slot?: 'last' | 'last_failure';
   readonly digest?: string;
 }
 
-/** The digest under which an agent's parameters are recorded. */
+/** Returns the `op-digest` value for an agent's parameters. */
 export function digestOf(parameters: Readonly<Record<string, string>>): string {
   const sorted = Object.entries(parameters).sort(([left], [right]) => (left < right ? -1 : 1));
   const text = ` <parameters${sorted.map(([name, value]) => ` ${name}="${value}"`).join('')}/>\n`;

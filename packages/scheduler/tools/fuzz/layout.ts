@@ -1,6 +1,4 @@
-/**
- * What the generator has laid out so far: the nodes and resources that constraints and status refer to.
- */
+/** The nodes and resources generated so far, which the constraint and status generators refer to. */
 import type { Draw } from './draw.ts';
 import { type Element, element } from './element.ts';
 
@@ -11,7 +9,7 @@ export interface LaidNode {
   readonly name: string;
   readonly kind: 'member' | 'remote' | 'guest' | 'bundle';
   readonly state: NodeState;
-  /** Transient attributes, filled while the status is made. */
+  /** Transient attributes, filled in during generation. */
   readonly transient: Map<string, string>;
 }
 
@@ -25,10 +23,10 @@ export interface LaidPrimitive {
   readonly id: string;
   readonly agent: { readonly class: string; readonly provider?: string; readonly type: string };
   readonly parameters: Readonly<Record<string, string>>;
-  /** Intervals in milliseconds of its monitors, by role. */
+  /** The recurring monitors of the primitive. */
   readonly monitors: readonly LaidMonitor[];
   readonly migratable: boolean;
-  /** The node that it provides: a remote connection or a guest's container. */
+  /** The remote or guest node that the primitive provides, if any. */
   readonly provides?: LaidNode;
 }
 
@@ -38,7 +36,7 @@ export interface LaidClone {
   readonly max: number;
 }
 
-/** A resource at the top of the configuration. */
+/** A top-level resource. */
 export interface LaidResource {
   readonly id: string;
   readonly kind: 'primitive' | 'group' | 'clone' | 'bundle';
@@ -54,11 +52,13 @@ export interface Layout {
   readonly nodes: LaidNode[];
   readonly resources: LaidResource[];
   readonly fencing: boolean;
-  /** Of operations that have none of their own. */
+  /** The default operation timeout. */
   readonly timeoutMs: number;
 }
 
-/** A block of name-value pairs, undefined where there is no pair. */
+/**
+ * Returns a list with one `kind` element that contains `values` as nvpairs, or an empty list if there are no values.
+ */
 export function pairs(draw: Draw, kind: string, values: Readonly<Record<string, string>>): readonly Element[] {
   const entries = Object.entries(values);
   if (entries.length === 0) return [];

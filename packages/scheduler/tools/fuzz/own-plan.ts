@@ -1,6 +1,4 @@
-/**
- * Nyx's plan for a document, as facts to compare.
- */
+/** Runs Nyx's scheduler on a CIB and normalizes the plan for comparison. */
 import { readCib, schedule } from '../../src/index.ts';
 import type { PlacementRules } from '../../src/state/cluster.ts';
 import { actionName } from '../comparison-shape.ts';

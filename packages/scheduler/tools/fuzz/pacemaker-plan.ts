@@ -1,6 +1,4 @@
-/**
- * Pacemaker's plan for a document: runs `crm_simulate` as a separate program and reads its summary and its graph.
- */
+/** Runs `crm_simulate` on a CIB as a subprocess, and normalizes its transition summary and graph for comparison. */
 import { execFile } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -16,12 +14,12 @@ export type PacemakerPlan =
 
 const DEADLINE_MS = 20_000;
 
-/** Runs in a directory of its own, which `close` removes. */
+/** Runs `crm_simulate` in a temporary directory, which `close` removes. */
 export class Pacemaker {
   readonly #directory = mkdtempSync(join(tmpdir(), 'nyx-fuzz-'));
   #runs = 0;
 
-  /** Whether the program is installed, and which version. */
+  /** Returns the installed Pacemaker version, or `null` if `crm_simulate` is not installed. */
   version(): Promise<string | null> {
     return new Promise((resolve) => {
       execFile('crm_simulate', ['--version'], (error, stdout) =>
@@ -64,7 +62,7 @@ function simulate(input: string, graph: string, directory: string): Promise<Run>
   };
   return new Promise((resolve) => {
     execFile('crm_simulate', ['-x', input, '-R', '-G', graph], options, (error, stdout, stderr) => {
-      // Without an exit code a signal ended it: an assertion of its own.
+      // No exit code means that a signal killed the process, usually after a failed assertion.
       if (error && typeof error.code !== 'number')
         resolve({ stdout, failure: { kind: 'crashed', message: stderr.trim().split('\n')[0] ?? '' } });
       else if (error) resolve({ stdout, failure: { kind: 'refused', message: stderr.trim() } });
@@ -93,7 +91,7 @@ function readFacts(root: Element, output: string, graph: string): PlanFacts {
   };
 }
 
-/** `Move  vm ( Promoted n1 -> Unpromoted n2 )  due to ... (blocked)` in the common form. */
+/** Normalizes a summary line such as `Move  vm ( Promoted n1 -> Unpromoted n2 )  due to ... (blocked)`. */
 function readSummaryLine(line: string, anonymous: (id: string) => string): string {
   const fence = /^Fence \((\w+)\) (\S+)/.exec(line);
   if (fence) return `Fence (${fence[1]}) ${fence[2]}`;
@@ -116,7 +114,8 @@ function sides(verb: string, place: string): readonly [string, string] {
   const text = (end: { role: string; node: string }): string => `${end.role} ${end.node}`.trim();
   const [left = { role: '', node: '' }, right] = ends;
   if (right) {
-    // Roles that change in place are written `Unpromoted -> Promoted node`, one that stays `node -> Unpromoted node`.
+    // Pacemaker omits the part that does not change: `Unpromoted -> Promoted node` has one node, and
+    // `node -> Unpromoted node` has one role.
     if (left.role === 'Stopped') return [left.role, text(right)];
     return [text({ role: left.role || right.role, node: left.node || right.node }), text(right)];
   }
@@ -169,7 +168,10 @@ function nameOf(action: XmlElement, anonymous: (id: string) => string): string {
   return `rsc ${resource} ${operation}${interval > 0 ? `=${interval}` : ''} @${node}`;
 }
 
-/** The instance an action is about: its key has the number, which the resource's own element may lack. */
+/**
+ * Returns the resource or clone instance of an action. Prefers the operation key, because the `primitive` element may
+ * lack the instance number.
+ */
 function resourceOf(action: XmlElement, key: string, operation: string): string {
   const primitive = childOf(action, 'primitive')?.attributes;
   const long = primitive?.['long-id'];

@@ -1,6 +1,7 @@
 /**
- * What two schedulers must agree on: the summary, the actions that do something, and their order. Pseudo-actions are one
- * program's bookkeeping and left out; instances of anonymous clones have no identity, so their numbers are dropped.
+ * The normalized form in which plans are compared: the summary, the actions and their ordering. Pseudo-actions are
+ * omitted because they are specific to each scheduler. Instances of anonymous clones are interchangeable, so their
+ * numbers are dropped.
  */
 import type { SummaryEntry } from '../../src/index.ts';
 import type { Element } from './element.ts';
@@ -9,9 +10,9 @@ import { walk } from './element.ts';
 export interface PlanFacts {
   readonly summary: readonly string[];
   readonly actions: readonly string[];
-  /** `first < then` for every pair of actions that the graph orders, over any number of steps. */
+  /** `first < then` for every pair of actions that the graph orders, directly or transitively. */
   readonly orders: readonly string[];
-  /** Whether the graph has a loop, so that it cannot be carried out. */
+  /** True if the graph has a cycle and therefore cannot be executed. */
   readonly looped: boolean;
 }
 
@@ -28,7 +29,7 @@ export interface Difference {
 
 type Anonymous = (id: string) => string;
 
-/** How an instance is called: without its number where its clone is anonymous. */
+/** Returns a function that strips the instance number from the id of an anonymous clone instance. */
 export function anonymousNames(root: Element): Anonymous {
   const unique = new Set<string>();
   for (const clone of walk(root)) {
@@ -44,7 +45,7 @@ export function anonymousNames(root: Element): Anonymous {
   };
 }
 
-/** A line of the summary in one form for both schedulers. */
+/** Formats a summary entry in the normalized form used for both schedulers. */
 export function summaryLine(entry: SummaryEntry, anonymous: Anonymous): string {
   if (entry.verb === 'Fence') return `Fence (${entry.fenceOperation}) ${entry.node}`;
   const from = `${entry.fromRole ?? ''} ${entry.fromNode ?? ''}`.trim();
@@ -54,8 +55,8 @@ export function summaryLine(entry: SummaryEntry, anonymous: Anonymous): string {
 }
 
 /**
- * Every pair that `edges` (places in `names`) order, over any number of steps, without pairs that involve a pseudo-action;
- * `looped` where something comes before itself.
+ * Returns the transitive closure of `edges`, which are pairs of indexes into `names`, without the pairs that involve a
+ * pseudo-action. `looped` is true if the edges form a cycle.
  */
 export function impliedOrders(
   names: readonly string[],
@@ -83,7 +84,7 @@ export function impliedOrders(
   return { orders: orders.sort(), looped };
 }
 
-/** What `wanted` has and `found` lacks, and the other way round, counting repetitions. */
+/** Returns the lines that are only in `wanted` (`missing`) and only in `found` (`extra`), counting duplicates. */
 export function differenceOf(wanted: readonly string[], found: readonly string[]): Difference {
   const left = [...found];
   const missing = wanted.filter((line) => {
@@ -97,7 +98,8 @@ export function differenceOf(wanted: readonly string[], found: readonly string[]
 export const comparePlans = (wanted: PlanFacts, found: PlanFacts): PlanDifference => ({
   summary: differenceOf(wanted.summary, found.summary),
   actions: differenceOf(wanted.actions, found.actions),
-  // Where orders contradict each other, Pacemaker's graph has them all and never ends: no order in it is one to follow.
+  // With contradictory orderings, Pacemaker emits a cyclic graph that can never complete, so its ordering is not
+  // compared.
   orders: wanted.looped ? { missing: [], extra: [] } : orderDifference(wanted.orders, found.orders),
 });
 
@@ -112,6 +114,6 @@ function orderDifference(wanted: readonly string[], found: readonly string[]): D
 
 export const isEmpty = ({ missing, extra }: Difference): boolean => missing.length === 0 && extra.length === 0;
 
-/** Whether summary and actions are the same. */
+/** True if both plans have the same summary and actions. Ordering is ignored. */
 export const agrees = (difference: PlanDifference): boolean =>
   isEmpty(difference.summary) && isEmpty(difference.actions);

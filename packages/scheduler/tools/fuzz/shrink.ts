@@ -1,15 +1,13 @@
-/**
- * Makes a document smaller while something about it stays true.
- */
+/** Reduces a CIB to a minimal one that still reproduces a failure. */
 import { copyOf, type Element, write } from './element.ts';
 
 const ATTEMPTS_MAX = 600;
-/** What a document needs to be one. */
+/** The elements that every CIB requires. */
 const KEPT = new Set(['cib', 'configuration', 'crm_config', 'nodes', 'resources', 'constraints', 'status']);
 
 /**
- * A document from which no single element can be taken without losing what `holds` says. Elements go in halves first,
- * so that large ones shrink fast; at most `ATTEMPTS_MAX` documents are tried.
+ * Removes elements until no single element can be removed without making `holds` false, or `ATTEMPTS_MAX` candidates
+ * have been tried. Starts by removing half of the elements at a time, so that large CIBs shrink quickly.
  */
 export async function shrink(root: Element, holds: (root: Element, cib: string) => Promise<boolean>): Promise<Element> {
   let best = root;
@@ -35,7 +33,7 @@ export async function shrink(root: Element, holds: (root: Element, cib: string) 
 
 type Path = readonly number[];
 
-/** Places of all elements that may go, deepest last within each branch. */
+/** Returns the paths of all removable elements, in document order. */
 function paths(root: Element, path: Path = []): Path[] {
   return root.children.flatMap((child, place) => {
     const here = [...path, place];

@@ -1,16 +1,17 @@
 /**
- * What a generated cluster can be about: features that are frequent in it, while others are rare. So few things meet that hardly ever do.
+ * Fuzzer themes. A theme makes a few related features frequent and the others rare, which exercises combinations that
+ * seldom occur otherwise.
  */
 
-/** Percent of the clusters that have each feature. */
+/** The percentage of clusters that have each feature. */
 type Rates = Readonly<Record<string, number>>;
 
 const PROMOTION: Rates = { 'promotable clone': 100, 'chain of promotions': 100, 'target role': 30, failure: 20 };
 
 export const THEMES = {
-  /** Promotable clones of which each is promoted after, or with, the one before it. */
+  /** Chains of promotable clones, each ordered after or colocated with the previous one. */
   promotion: { ...PROMOTION, 'long chain': 50, interleave: 70, notify: 30, 'node offline': 20, unmanaged: 20 },
-  /** Operations without a result, recurring ones too. */
+  /** Pending operations, including recurring ones. */
   pending: {
     'operation in flight': 100,
     'pending anywhere': 100,
@@ -23,7 +24,7 @@ export const THEMES = {
     notify: 30,
     'remote node': 20,
   },
-  /** Nodes that are about to join, or to be fenced, and devices that must unfence them. */
+  /** Nodes that are joining or must be fenced, and devices that provide unfencing. */
   joining: {
     'node pending': 80,
     'node about to join': 60,
@@ -34,7 +35,7 @@ export const THEMES = {
     requires: 30,
     clone: 50,
   },
-  /** Capacity of nodes, and what bundles need of it. */
+  /** Node capacity and the utilization of bundles. */
   capacity: {
     'placement strategy': 100,
     bundle: 100,
@@ -43,7 +44,7 @@ export const THEMES = {
     'several replicas a host': 40,
     colocation: 70,
   },
-  /** Remote nodes whose connection moves while instances run there. */
+  /** Remote nodes whose connection moves while clone instances run on them. */
   remote: {
     ...PROMOTION,
     'remote node': 100,
@@ -59,10 +60,10 @@ export const THEMES = {
 
 export type Theme = keyof typeof THEMES;
 
-/** How much rarer a feature is in a cluster that is about something else. */
+/** The factor by which a theme reduces the rate of features that it does not list. */
 const OTHERS_RARER = 3;
 
-/** The percentage of clusters with that feature, which is `usual` in a cluster without a theme. */
+/** Returns the percentage of clusters that have the feature. `usual` is the percentage without a theme. */
 export function rateOf(theme: Theme | null, feature: string, usual: number): number {
   if (theme === null) return usual;
   const rates: Rates = THEMES[theme];

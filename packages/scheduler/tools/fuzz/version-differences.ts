@@ -1,27 +1,30 @@
 /**
- * Attributes a disagreement with an older Pacemaker to rules that are known to have changed since.
+ * Attributes a disagreement with an older Pacemaker version to placement rules that have changed since.
  *
- * A plan with older rules is made by the same scheduler, with these rules in the place of its own. Only where that plan is the older
- * program's plan, action by action, is the disagreement due to the rules.
+ * Nyx's scheduler is rerun with the older rules. The disagreement is attributed to those rules only if the result
+ * matches the older Pacemaker's plan, action by action.
  */
 import type { PlacementRules } from '../../src/state/cluster.ts';
 import { PLACEMENT_RULES } from '../../src/state/placement-rules.ts';
 import { OLDER_RULES } from './older-rules.ts';
 
-/** A rule that the older program decides otherwise, with a class of `docs/internals/scheduler/version-differences.md`. */
+/**
+ * A placement rule that differs in the older Pacemaker version. `docs/internals/scheduler/version-differences.md` lists
+ * them.
+ */
 export type ChangedRule = keyof PlacementRules;
 
 const CHANGED_RULES = Object.keys(OLDER_RULES) as readonly ChangedRule[];
 
-/** The rules of the present, but for those named, which are as they were. */
+/** Returns the current placement rules, with the named rules replaced by their older versions. */
 export const withOlder = (names: readonly ChangedRule[]): PlacementRules => ({
   ...PLACEMENT_RULES,
   ...Object.fromEntries(names.map((name) => [name, OLDER_RULES[name]])),
 });
 
 /**
- * The rules to which a disagreement is due, none of which can be left out, or `null` where it is due to something else.
- * `agrees` tells whether the scheduler makes the older program's plan by these rules.
+ * Returns a minimal set of changed rules that explains a disagreement, or `null` if the changed rules do not explain
+ * it. `agrees` returns whether Nyx reproduces the older Pacemaker's plan with the given rules.
  */
 export function changedRulesBehind(agrees: (rules: PlacementRules) => boolean): readonly ChangedRule[] | null {
   let names = CHANGED_RULES;
