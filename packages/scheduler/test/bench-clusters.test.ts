@@ -11,24 +11,24 @@ const plan = (cib: string): Schedule => schedule(readCib(cib, { nowMs: Date.UTC(
 const synthetic = (mixture: Mixture, situation: Situation): Schedule =>
   plan(syntheticCib({ nodes: 4, primitives: 60, mixture, situation }));
 
-test.each(['plain', 'mixed'] as const)('a %s cluster at rest needs nothing', (mixture) => {
+test.each(['plain', 'mixed'] as const)('a stable %s cluster needs no actions', (mixture) => {
   expect(synthetic(mixture, 'running').graph.actions).toEqual([]);
 });
 
-test.each(['plain', 'mixed'] as const)('in a %s cluster whatever the lost node ran gets a place', (mixture) => {
+test.each(['plain', 'mixed'] as const)('a %s cluster assigns a node to every resource of the lost node', (mixture) => {
   const { assignment, summary } = synthetic(mixture, 'node-lost');
-  const homeless = assignment.resources.filter(
+  const unassigned = assignment.resources.filter(
     ({ resource, nextNode }) => resource.startsWith('service-') && nextNode === null,
   );
-  expect(homeless).toEqual([]);
+  expect(unassigned).toEqual([]);
   expect(summary.some(({ verb }) => verb === 'Start')).toBe(true);
 });
 
-test('the reference deployment at rest needs nothing', () => {
+test('the stable reference deployment needs no actions', () => {
   expect(plan(referenceCib('running')).graph.actions).toEqual([]);
 });
 
-test('the reference deployment fences the holder that it lost and starts the service on the other node', () => {
+test('the reference deployment fences the lost active node and starts the service on the other node', () => {
   const { summary } = plan(referenceCib('node-lost'));
   expect(summary.filter(({ verb }) => verb === 'Fence').map(({ node }) => node)).toEqual(['nyx-primary']);
   const moved = summary.filter(({ resource }) => resource === 'res_mattermost').map(({ toNode }) => toNode);

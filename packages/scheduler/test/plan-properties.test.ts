@@ -15,13 +15,13 @@ import { generateCluster } from '../tools/fuzz/generate.ts';
 import { serviceOn, twoNodes } from './models.ts';
 import {
   constraintsContradict,
-  doublyActive,
+  convergenceViolations,
   interrupted,
+  multipleActiveViolations,
   needlessMoves,
   recoveredTooEarly,
-  startedBesideOthers,
+  startsDuringInFlight,
   stickyAndSettled,
-  unsettled,
 } from './plan-properties.ts';
 
 const asked = Number(process.env.NYX_PLANS ?? 0);
@@ -45,7 +45,7 @@ function inGeneratedClusters(violations: (model: ClusterModel) => readonly strin
 
 const suite = resolve(import.meta.dirname, '../../../../shared/scheduler-conformance/cases');
 const hasCases = existsSync(suite);
-if (!hasCases) console.log(`The conformance cases are not in ${suite}; they are left out.`);
+if (!hasCases) console.log(`The conformance cases were not found in ${suite}; skipping them.`);
 const EVERY = asked ? 1 : 6;
 
 /**
@@ -66,24 +66,24 @@ const moves = (model: ClusterModel): readonly string[] => {
 };
 
 const PROPERTIES: readonly [string, (model: ClusterModel) => readonly string[]][] = [
-  ['nothing starts while it is active elsewhere', (model) => doublyActive(schedule(model))],
+  ['no resource starts while it is active on another node', (model) => multipleActiveViolations(schedule(model))],
   [
-    'nothing starts beside its own operations under way, or while it is active elsewhere',
+    'no resource starts while it has operations in flight or is active on another node',
     (model) =>
       interrupted(model)
         .map((each) => schedule(each))
-        .flatMap((plan) => [...doublyActive(plan), ...startedBesideOthers(plan)]),
+        .flatMap((plan) => [...multipleActiveViolations(plan), ...startsDuringInFlight(plan)]),
   ],
-  ['nothing is recovered before its node is fenced', (model) => recoveredTooEarly(model, schedule(model))],
-  ['what wants to stay moves for nothing that does not force it', moves],
+  ['no resource is recovered before its node is fenced', (model) => recoveredTooEarly(model, schedule(model))],
+  ['a resource with infinite stickiness moves only when forced to', moves],
 ];
 
 describe('in generated clusters', () => {
   it.each(PROPERTIES)('%s', (_words, violations) => inGeneratedClusters(violations), LIMIT_MS);
 
   it(
-    'plans carried out come to an end, unless what is wanted contradicts itself',
-    () => inGeneratedClusters((model) => (constraintsContradict(model) ? [] : unsettled(model))),
+    'repeated scheduling converges unless the constraints contradict each other',
+    () => inGeneratedClusters((model) => (constraintsContradict(model) ? [] : convergenceViolations(model))),
     LIMIT_MS,
   );
 });
@@ -92,16 +92,16 @@ describe.skipIf(!hasCases)('in the conformance cases', () => {
   it.each(PROPERTIES)('%s', (_words, violations) => expect(inCases(violations)).toEqual([]), LIMIT_MS);
 
   it(
-    'plans carried out come to an end',
+    'repeated scheduling converges',
     () => {
       // One case never converges: a clone that can never fully start keeps restarting the resources ordered after it.
-      expect(inCases(unsettled).length).toBeLessThanOrEqual(1);
+      expect(inCases(convergenceViolations).length).toBeLessThanOrEqual(1);
     },
     LIMIT_MS,
   );
 });
 
-describe('where the configuration says so, nothing waits for the fencing of a lost node', () => {
+describe('starting resources after a node is lost', () => {
   const lost = (overrides: Partial<ClusterModel>): ClusterModel =>
     inject(twoNodes({ history: serviceOn('nyx-primary'), ...overrides }), [
       { kind: 'node', node: 'nyx-primary', state: 'unclean' },
@@ -118,25 +118,25 @@ describe('where the configuration says so, nothing waits for the fencing of a lo
     return !before.has('fence_reboot@nyx-primary');
   };
 
-  it('by default everything waits', () => {
+  it('waits for fencing by default', () => {
     expect(startsBeforeFencing(lost({}))).toBe(false);
     expect(recoveredTooEarly(lost({}), schedule(lost({})))).toEqual([]);
   });
 
-  it('without fencing', () => {
+  it('does not wait if fencing is disabled', () => {
     const { options } = twoNodes();
     const model = lost({ options: { ...options, fencingEnabled: false } });
     expect(schedule(model).graph.actions.filter(({ kind }) => kind === 'fence')).toEqual([]);
     expect(startsBeforeFencing(model)).toBe(true);
   });
 
-  it.each(['quorum', 'nothing'])('with requires=%s of what is stopped', (requires) => {
+  it.each(['quorum', 'nothing'])('follows requires=%s for a resource that was stopped', (requires) => {
     const model = lost({ history: [], resourceDefaults: { requires } });
     expect(startsBeforeFencing(model)).toBe(requires === 'nothing');
   });
 });
 
-describe('a resource that is active twice', () => {
+describe('a multiple-active resource', () => {
   const twice = (policy: string): ClusterModel =>
     twoNodes({
       resourceDefaults: { 'multiple-active': policy },
@@ -147,17 +147,17 @@ describe('a resource that is active twice', () => {
     });
   const kinds = (policy: string): readonly string[] => {
     const plan = schedule(twice(policy));
-    expect(doublyActive(plan)).toEqual([]);
+    expect(multipleActiveViolations(plan)).toEqual([]);
     return [
       ...new Set(plan.graph.actions.filter(({ kind }) => kind === 'start' || kind === 'stop').map((a) => a.kind)),
     ];
   };
 
-  it('stops everywhere and starts once, by default', () =>
+  it('is stopped on all nodes and started on one by default', () =>
     expect([...kinds('stop_start')].sort()).toEqual(['start', 'stop']));
-  it('only stops with stop_only', () => expect(kinds('stop_only')).toEqual(['stop']));
-  it('is left alone with block', () => expect(kinds('block')).toEqual([]));
-  it('stops where it is not expected with stop_unexpected', () => {
+  it('is only stopped with stop_only', () => expect(kinds('stop_only')).toEqual(['stop']));
+  it('is neither stopped nor started with block', () => expect(kinds('block')).toEqual([]));
+  it('is stopped only on the unexpected node with stop_unexpected', () => {
     const plan = schedule(twice('stop_unexpected'));
     const stopped = plan.graph.actions.filter(({ id }) => id.startsWith('res_filesystem_stop'));
     expect(stopped.map(({ node }) => node)).toHaveLength(1);

@@ -39,18 +39,18 @@ const stateOf = (model: ClusterModel): string =>
 /**
  * Checks convergence: applying successive plans must reach an empty plan within five rounds, without repeating a state.
  */
-export function unsettled(model: ClusterModel): readonly string[] {
+export function convergenceViolations(model: ClusterModel): readonly string[] {
   let now = model;
   const seen = new Set<string>();
   for (let round = 0; round <= ROUNDS_MAX; round += 1) {
     const state = stateOf(now);
     const step = settle(now, {}, 1);
     if (step.rounds.length === 0) return [];
-    if (seen.has(state)) return [`round ${round} begins where an earlier one began`];
+    if (seen.has(state)) return [`round ${round} starts from the same state as an earlier round`];
     seen.add(state);
     now = step.model;
   }
-  return [`still work after ${ROUNDS_MAX} rounds`];
+  return [`actions are still scheduled after ${ROUNDS_MAX} rounds`];
 }
 
 /** Returns a function that lists all direct and indirect predecessors of an action. */
@@ -78,7 +78,7 @@ const actionsOf = (plan: Schedule, resource: string): readonly GraphAction[] =>
  * Checks that a resource starts on a node only after it has stopped on every other node where it is active. Live
  * migration is not covered.
  */
-export function doublyActive(plan: Schedule): readonly string[] {
+export function multipleActiveViolations(plan: Schedule): readonly string[] {
   const before = ancestors(plan);
   return plan.assignment.resources.flatMap((assigned) => {
     const own = actionsOf(plan, assigned.resource);
@@ -100,7 +100,7 @@ export function doublyActive(plan: Schedule): readonly string[] {
  * start could make it multiple-active, or an in-flight probe could find it already active. Recurring monitors are
  * exempt.
  */
-export function startedBesideOthers(plan: Schedule): readonly string[] {
+export function startsDuringInFlight(plan: Schedule): readonly string[] {
   const before = ancestors(plan);
   const underWay = plan.graph.actions.filter(({ inFlight, kind }) => inFlight && kind !== 'monitor');
   return plan.graph.actions
@@ -108,7 +108,7 @@ export function startedBesideOthers(plan: Schedule): readonly string[] {
     .flatMap((start) =>
       underWay
         .filter(({ id, resource }) => resource === start.resource && !before(start.id).has(id))
-        .map(({ id }) => `${start.id} does not wait for ${id}, which is under way`),
+        .map(({ id }) => `${start.id} does not wait for ${id}, which is in flight`),
     );
 }
 
@@ -230,7 +230,7 @@ export function stickyAndSettled(model: ClusterModel): ClusterModel | null {
  * Gives resources an incentive to move: brings all offline nodes back and makes each top-level primitive prefer every
  * node but its current one.
  */
-export function tempted(settled: ClusterModel): ClusterModel {
+export function withMoveIncentives(settled: ClusterModel): ClusterModel {
   const away = settled.nodes.filter(({ presence, kind }) => presence === 'left' && kind !== 'remote');
   const invited = inject(
     settled,
@@ -255,7 +255,7 @@ export function tempted(settled: ClusterModel): ClusterModel {
  * only if the current node scores -INFINITY, for example because it lacks capacity.
  */
 export function needlessMoves(settled: ClusterModel): readonly string[] {
-  const { summary, assignment } = schedule(tempted(settled));
+  const { summary, assignment } = schedule(withMoveIncentives(settled));
   const isExcluded = (resource: string | null, node: string | null): boolean =>
     assignment.resources
       .find((assigned) => assigned.resource === resource)

@@ -5,7 +5,7 @@
 import { applyPlan, type ClusterModel, type Injection, inject, schedule } from '../../src/index.ts';
 import { PRIMARY, REFERENCE_CLUSTER, SECONDARY } from './cluster.ts';
 
-export interface Moment {
+export interface LifecycleScenario {
   readonly name: string;
   /** The intended behavior, in one sentence. */
   readonly intent: string;
@@ -16,7 +16,7 @@ export interface Moment {
 const IN_SYNC = '10000';
 const NO_DISK = '5';
 
-const fitness = (node: string, value: string): Injection => ({
+const promotionScore = (node: string, value: string): Injection => ({
   kind: 'attribute',
   node,
   name: 'master-res_drbd_nyx',
@@ -42,18 +42,21 @@ const nginxDied: Injection = {
 };
 
 /** DRBD is running on both nodes, and its agent has set both promotion scores. */
-const replicating = inject(carriedOut(REFERENCE_CLUSTER), [fitness(PRIMARY, IN_SYNC), fitness(SECONDARY, IN_SYNC)]);
+const replicating = inject(carriedOut(REFERENCE_CLUSTER), [
+  promotionScore(PRIMARY, IN_SYNC),
+  promotionScore(SECONDARY, IN_SYNC),
+]);
 /** The service is running on the primary node. */
 const serving = carriedOut(replicating);
 const primaryLost = inject(serving, [nodeIs(PRIMARY, 'unclean')]);
 const takenOver = carriedOut(primaryLost);
 const restarted = carriedOut(inject(serving, [nginxDied]));
-const diskGone = inject(serving, [fitness(PRIMARY, NO_DISK)]);
+const diskGone = inject(serving, [promotionScore(PRIMARY, NO_DISK)]);
 const inStandby = inject(serving, [nodeIs(PRIMARY, 'standby')]);
 const movedAway = carriedOut(inStandby);
-const backInSync = inject(carriedOut(inject(takenOver, [nodeIs(PRIMARY, 'up')])), [fitness(PRIMARY, IN_SYNC)]);
+const backInSync = inject(carriedOut(inject(takenOver, [nodeIs(PRIMARY, 'up')])), [promotionScore(PRIMARY, IN_SYNC)]);
 
-export const LIFE: readonly Moment[] = [
+export const LIFECYCLE: readonly LifecycleScenario[] = [
   {
     name: '01-first-start',
     intent: 'Nothing is known: every node is probed for everything, then DRBD starts on both.',

@@ -8,16 +8,16 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { schedule } from '../../src/index.ts';
-import { LIFE } from './life.ts';
+import { LIFECYCLE } from './life.ts';
 import { render } from './render.ts';
 
-describe('the life of the reference deployment', () => {
-  it.each(LIFE)('$name: $intent', async (moment) => {
+describe('the lifecycle of the reference deployment', () => {
+  it.each(LIFECYCLE)('$name: $intent', async (moment) => {
     await expect(render(moment)).toMatchFileSnapshot(join(import.meta.dirname, 'golden', `${moment.name}.txt`));
   });
 
-  it('never has two promoted copies, and never the service where no copy is promoted', () => {
-    for (const { name, model } of LIFE) {
+  it('never promotes two DRBD instances, and runs the service only where DRBD is promoted', () => {
+    for (const { name, model } of LIFECYCLE) {
       const { resources } = schedule(model).assignment;
       const promoted = resources.filter(({ nextRole }) => nextRole === 'Promoted').map(({ nextNode }) => nextNode);
       const service = resources.filter(({ top, nextNode }) => top === 'nyx-service' && nextNode !== null);

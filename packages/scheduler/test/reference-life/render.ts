@@ -3,10 +3,10 @@
 import { changeWords } from '../../src/explain/words.ts';
 import type { ClusterModel, GraphAction, Schedule } from '../../src/index.ts';
 import { schedule, why } from '../../src/index.ts';
-import type { Moment } from './life.ts';
+import type { LifecycleScenario } from './life.ts';
 
 /** Returns the contents of the golden file for a scenario. */
-export function render({ intent, model }: Moment): string {
+export function render({ intent, model }: LifecycleScenario): string {
   const plan = schedule(model);
   return [
     intent,

@@ -6,16 +6,16 @@ const WEB = '<primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/>
 const running = (more: string): readonly string[] =>
   changesOf(smallCib({ nodes: ['n1'], resources: WEB, history: { n1: did('web', [PROBED, { ...STARTED, more }]) } }));
 
-describe('a resource that runs', () => {
-  it('stays where the digest is that of the configured parameters', () => {
+describe('a running resource', () => {
+  it('keeps running if the digest matches the configured parameters', () => {
     expect(running('')).toEqual([]);
   });
 
-  it('restarts where the digest is another one', () => {
+  it('restarts if the digest differs', () => {
     expect(running('op-digest="0"')).toEqual(['Restart web n1']);
   });
 
-  it('restarts where history in a document has no digest, for nothing shows that it runs as configured', () => {
+  it('restarts if its history in the CIB has no digest', () => {
     const cib = smallCib({ nodes: ['n1'], resources: WEB, history: { n1: did('web', [PROBED, STARTED]) } });
     expect(changesOf(cib.replace(/op-digest="[^"]*"/g, ''))).toEqual(['Restart web n1']);
   });
@@ -26,21 +26,21 @@ describe('a resource that runs', () => {
       </meta_attributes><primitive id="web" ${agent}/></clone>`;
     return changesOf(smallCib({ nodes: ['n1'], resources, history: { n1: did('web', operations, agent) } }));
   };
-  const promotedOtherwise: Done = { operation: 'promote', parameters: { old: '1' } };
+  const promotedWithOldParameters: Done = { operation: 'promote', parameters: { old: '1' } };
 
-  it('restarts where it was promoted with other parameters, for only a start brings in the present ones', () => {
-    expect(promotedWith([STARTED, promotedOtherwise])).toEqual(['Restart web:0 Promoted n1 Unpromoted']);
+  it('restarts if it was promoted with different parameters, because only a start applies new parameters', () => {
+    expect(promotedWith([STARTED, promotedWithOldParameters])).toEqual(['Restart web:0 Promoted n1 Unpromoted']);
   });
 
-  it('is judged by its latest promotion where no start is on record', () => {
+  it('is compared with its latest promote if no start is recorded', () => {
     const promoted: Done = { operation: 'promote' };
-    expect(promotedWith([promoted, promotedOtherwise])).toEqual(['Restart web:0 Promoted n1 Unpromoted']);
-    expect(promotedWith([promotedOtherwise, promoted])).toEqual(['Demote web:0 Promoted n1 Unpromoted']);
+    expect(promotedWith([promoted, promotedWithOldParameters])).toEqual(['Restart web:0 Promoted n1 Unpromoted']);
+    expect(promotedWith([promotedWithOldParameters, promoted])).toEqual(['Demote web:0 Promoted n1 Unpromoted']);
   });
 });
 
-describe('an anonymous clone with another agent than before', () => {
-  it('has its history deleted once on each node that has one', () => {
+describe('an anonymous clone whose agent has changed', () => {
+  it('has its history deleted once on each node that has history', () => {
     const before = 'class="lsb" type="web"';
     const cib = smallCib({
       nodes: ['n1', 'n2'],
@@ -51,7 +51,7 @@ describe('an anonymous clone with another agent than before', () => {
   });
 });
 
-it('an instance restarts where anything on record under its own number had other parameters', () => {
+it('a clone instance restarts if any operation recorded under its instance number had different parameters', () => {
   const restarts = (parameters: Readonly<Record<string, string>>): readonly string[] =>
     changesOf(
       smallCib({

@@ -6,7 +6,7 @@ const WEB = `<primitive id="web" class="ocf" provider="heartbeat" type="Dummy"><
   <nvpair id="t" name="migration-threshold" value="3"/></meta_attributes>
   <operations><op id="m" name="monitor" interval="10s"/></operations></primitive>`;
 const FAILED: Done = { operation: 'monitor', code: 1, intervalMs: 10_000 };
-const OTHERWISE: Done = { ...FAILED, parameters: { old: '1' } };
+const FAILED_WITH_OLD_PARAMETERS: Done = { ...FAILED, parameters: { old: '1' } };
 
 const cib = (failure: Done): string =>
   smallCib({
@@ -19,18 +19,18 @@ const cib = (failure: Done): string =>
     transient: { n1: { 'fail-count-web_monitor_10000': '3' } },
   }).replace('name="fail-count-web_monitor_10000"', 'name="fail-count-web#monitor_10000"');
 
-describe('a resource whose failures reached the threshold', () => {
-  it('leaves the node', () => {
+describe('a resource that has reached its migration threshold', () => {
+  it('moves to another node', () => {
     expect(changesOf(cib(FAILED))).toEqual(['Recover web n1 n2']);
   });
 
-  it('recovers on the node, and its fail count is cleared, where its parameters have changed since', () => {
-    expect(changesOf(cib(OTHERWISE))).toEqual(['Recover web n1']);
-    expect(actionsOf(cib(OTHERWISE))).toContain('web_clear_failcount_0@n1');
+  it('recovers in place and has its fail count cleared if its parameters have changed', () => {
+    expect(changesOf(cib(FAILED_WITH_OLD_PARAMETERS))).toEqual(['Recover web n1']);
+    expect(actionsOf(cib(FAILED_WITH_OLD_PARAMETERS))).toContain('web_clear_failcount_0@n1');
   });
 });
 
-it('the failure of something removed is not cleared on a node that is to be fenced for it', () => {
+it('does not clear the failure of an orphaned resource on a node that will be fenced for that failure', () => {
   const device = '<primitive id="power" class="stonith" type="fence_dummy"/>';
   const stuck: Done = { operation: 'stop', code: 1 };
   const document = smallCib({
@@ -44,20 +44,20 @@ it('the failure of something removed is not cleared on a node that is to be fenc
   expect(actionsOf(document).filter((action) => action.includes('clear_failcount'))).toEqual([]);
 });
 
-it('the failure of something with other parameters is not cleared on a node that a lost ticket fences', () => {
+it('does not clear the failure of a reconfigured resource on a node that will be fenced for a lost ticket', () => {
   const device = '<primitive id="power" class="stonith" type="fence_dummy"/>';
   const document = smallCib({
     nodes: ['n1'],
     options: { 'stonith-enabled': 'true' },
     resources: device + WEB,
     constraints: '<rsc_ticket id="t" ticket="site" rsc="web" loss-policy="fence"/>',
-    history: { n1: did('web', [STARTED, OTHERWISE]).replace('id="web-1"', 'id="web_last_failure_0"') },
+    history: { n1: did('web', [STARTED, FAILED_WITH_OLD_PARAMETERS]).replace('id="web-1"', 'id="web_last_failure_0"') },
   });
   expect(changesOf(document)).toContain('Fence reboot n1');
   expect(actionsOf(document)).not.toContain('web_clear_failcount_0@n1');
 });
 
-describe('an operation that has no result yet', () => {
+describe('a pending operation', () => {
   const web = `<primitive id="web" class="ocf" provider="heartbeat" type="Dummy"><meta_attributes id="meta">
     <nvpair id="t" name="failure-timeout" value="10min"/></meta_attributes></primitive>`;
   const begun = (secondsAgo: number): string =>
@@ -70,11 +70,11 @@ describe('an operation that has no result yet', () => {
       },
     });
 
-  it('is taken for one that is still going on', () => {
+  it('is treated as still running', () => {
     expect(actionsOf(begun(60))).toEqual(['web_start_0@n1']);
   });
 
-  it('tells nothing once a failure of it would have expired', () => {
+  it('is ignored once it is older than failure-timeout', () => {
     expect(actionsOf(begun(3600))).toEqual(['web_monitor_0@n1', 'web_start_0@n1']);
   });
 });

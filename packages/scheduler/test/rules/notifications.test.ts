@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest';
 import { actionsOf, changesOf, did, PROBED, STARTED, smallCib } from '../small-cib.ts';
 
-it('nobody is told of a start that does not come to its end because a member of the group cannot start', () => {
-  const told = (targetRole: string): readonly string[] =>
+it('sends no start notifications if a member of the cloned group cannot start', () => {
+  const notifications = (targetRole: string): readonly string[] =>
     actionsOf(
       smallCib({
         nodes: ['n1'],
@@ -17,11 +17,13 @@ it('nobody is told of a start that does not come to its end because a member of 
         history: { n1: did('first', [PROBED]) + did('last', [PROBED]) },
       }),
     ).filter((action) => action.includes('notify'));
-  expect(told('Started')).toEqual(expect.arrayContaining([expect.stringMatching(/^first.*post_notify_start/)]));
-  expect(told('Stopped')).toEqual([]);
+  expect(notifications('Started')).toEqual(
+    expect.arrayContaining([expect.stringMatching(/^first.*post_notify_start/)]),
+  );
+  expect(notifications('Stopped')).toEqual([]);
 });
 
-it('a clone that notifies keeps back what must start after it where none of its groups starts', () => {
+it('blocks a resource ordered after a notifying clone if no instance of the cloned group starts', () => {
   const notify = '<meta_attributes id="n"><nvpair id="notify" name="notify" value="true"/></meta_attributes>';
   const never = '<meta_attributes id="m"><nvpair id="t" name="target-role" value="Stopped"/></meta_attributes>';
   const agent = 'class="ocf" provider="heartbeat" type="Dummy"';
@@ -34,10 +36,10 @@ it('a clone that notifies keeps back what must start after it where none of its 
   expect(changesOf(cib)).toEqual(['Start b n1 blocked']);
 });
 
-it('nobody is told of a demotion that only some members of a group take part in', () => {
+it('sends no post-demote notification if only some group members are demoted', () => {
   const agent = 'class="ocf" provider="pacemaker" type="Stateful"';
   const failed = { operation: 'monitor', intervalMs: 10_000, code: 8 };
-  const told = (history: string): readonly string[] =>
+  const notifications = (history: string): readonly string[] =>
     actionsOf(
       smallCib({
         nodes: ['n1'],
@@ -47,11 +49,11 @@ it('nobody is told of a demotion that only some members of a group take part in'
         history: { n1: history },
       }),
     ).filter((action) => action.includes('post_notify_demote'));
-  expect(told(did('a', [PROBED], agent) + did('b', [STARTED, failed], agent))).toEqual([]);
-  expect(told(did('a', [STARTED, failed], agent) + did('b', [STARTED, failed], agent)).length).toBe(2);
+  expect(notifications(did('a', [PROBED], agent) + did('b', [STARTED, failed], agent))).toEqual([]);
+  expect(notifications(did('a', [STARTED, failed], agent) + did('b', [STARTED, failed], agent)).length).toBe(2);
 });
 
-it('an instance whose own start is blocked is told of the starts of others', () => {
+it('notifies an instance whose own start is blocked of the starts of other instances', () => {
   const agent = 'class="ocf" provider="pacemaker" type="Stateful"';
   const meta = (id: string, name: string): string =>
     `<meta_attributes id="${id}"><nvpair id="${id}-v" name="${name}" value="true"/></meta_attributes>`;
@@ -69,12 +71,12 @@ it('an instance whose own start is blocked is told of the starts of others', () 
   ]);
 });
 
-it('nobody is told on a remote node whose connection ends', () => {
+it('sends no notification to a remote node whose connection is stopping', () => {
   const agent = 'class="ocf" provider="pacemaker" type="Stateful"';
   const remote = 'class="ocf" provider="pacemaker" type="remote"';
   const meta = (id: string, name: string, value: string): string =>
     `<meta_attributes id="${id}"><nvpair id="${id}-v" name="${name}" value="${value}"/></meta_attributes>`;
-  const told = (targetRole: string): readonly string[] =>
+  const notifications = (targetRole: string): readonly string[] =>
     actionsOf(
       smallCib({
         nodes: ['n1'],
@@ -86,6 +88,6 @@ it('nobody is told on a remote node whose connection ends', () => {
           ${did('a', [STARTED], agent)}</lrm_resources></lrm></node_state>`,
       }),
     ).filter((action) => action.includes('post_notify_promote'));
-  expect(told('Started').map((action) => action.split('@')[1])).toEqual(['n1', 'far']);
-  expect(told('Stopped').map((action) => action.split('@')[1])).toEqual(['n1']);
+  expect(notifications('Started').map((action) => action.split('@')[1])).toEqual(['n1', 'far']);
+  expect(notifications('Stopped').map((action) => action.split('@')[1])).toEqual(['n1']);
 });

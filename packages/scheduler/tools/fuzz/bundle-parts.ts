@@ -2,17 +2,17 @@
  * The implicit resources of a generated bundle replica, with the parameters that Pacemaker gives them. A history with
  * different parameters would restart every replica.
  */
-import type { LaidMonitor, LaidPrimitive, LaidResource, Layout } from './layout.ts';
+import type { GeneratedMonitor, GeneratedPrimitive, GeneratedResource, Layout } from './layout.ts';
 
 const PORT = '3121';
 
 /** Returns the container of one replica, and its IP address and remote connection if it has them. */
 export function replicaParts(
   layout: Layout,
-  bundle: LaidResource,
+  bundle: GeneratedResource,
   replica: number,
   home: string,
-): readonly LaidPrimitive[] {
+): readonly GeneratedPrimitive[] {
   const hasAddress = bundle.element.children.some((child) => child.attributes['ip-range-start'] !== undefined);
   const hasNode = (bundle.bundle?.nodes.length ?? 0) > 0;
   const address = hasAddress ? `192.168.122.${131 + replica}` : null;
@@ -42,8 +42,8 @@ function part(
   id: string,
   type: string,
   parameters: Readonly<Record<string, string>>,
-  monitors: readonly LaidMonitor[],
-): LaidPrimitive {
+  monitors: readonly GeneratedMonitor[],
+): GeneratedPrimitive {
   const provider = type === 'remote' ? 'pacemaker' : 'heartbeat';
   return { id, agent: { class: 'ocf', provider, type }, parameters, monitors, migratable: false };
 }

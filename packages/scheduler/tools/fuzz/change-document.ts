@@ -288,9 +288,9 @@ export function changeDocument(root: Element, draw: Draw, count: number): readon
   const made: string[] = [];
   for (let attempt = 0; attempt < ATTEMPTS_MAX && made.length < count; attempt += 1) {
     const [kind, change] = draw.pick(CHANGES);
-    const told = change(root, draw);
-    if (told === null) continue;
-    made.push(`${kind}: ${told}`);
+    const description = change(root, draw);
+    if (description === null) continue;
+    made.push(`${kind}: ${description}`);
     draw.note(kind);
   }
   return made;

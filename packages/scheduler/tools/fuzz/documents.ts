@@ -36,7 +36,7 @@ export function readDocument(path: string): ClusterDocument {
   const root = ownedCopy(parseXml(readFileSync(path, 'utf8')));
   // The older Pacemaker version reads the current time from this attribute.
   root.attributes['execution-date'] = String(Math.floor(nowMs / 1000));
-  useOlderWords(root);
+  useOlderSyntax(root);
   return { name: (folder ?? path.slice(0, -'.xml'.length)).split('/').at(-1) ?? path, root, nowMs };
 }
 
@@ -58,7 +58,7 @@ const OLDER_OPTIONS = new Map([
 const SCHEMA = { minorMax: 9, name: 'pacemaker-3.9' };
 const FEATURES = '3.16.1';
 
-function useOlderWords(root: Element): void {
+function useOlderSyntax(root: Element): void {
   const options = [...walk(root)].find(({ name }) => name === 'cluster_property_set');
   if (options) {
     for (const pair of options.children) {

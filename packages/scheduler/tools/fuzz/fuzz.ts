@@ -68,7 +68,7 @@ const version = await pacemaker.version();
  */
 const isOlder = Number.parseInt(version ?? '', 10) < 3;
 
-async function judge(root: Element, cib: string, nowMs: number): Promise<Verdict> {
+async function compareSchedulers(root: Element, cib: string, nowMs: number): Promise<Verdict> {
   const theirs = await pacemaker.plan(root, cib);
   if (theirs.kind !== 'plan') return theirs;
   try {
@@ -94,7 +94,7 @@ async function clusterOf(seed: number): Promise<GeneratedCluster | ChangedCluste
   if (!documents) return generateCluster(seed, theme);
   const cluster = changedCluster(documents, seed);
   const { name, root, nowMs } = cluster.original;
-  const same = comparable.get(name) ?? judge(root, write(root), nowMs).then(isAgreed);
+  const same = comparable.get(name) ?? compareSchedulers(root, write(root), nowMs).then(isAgreed);
   comparable.set(name, same);
   return (await same) ? cluster : null;
 }
@@ -134,7 +134,7 @@ function signature(verdict: Verdict): string {
 async function printShrunk(cluster: GeneratedCluster, verdict: Verdict): Promise<void> {
   const parts = new Set(signature(verdict).split(' '));
   const small = await shrink(cluster.root, async (root, cib) => {
-    const next = await judge(root, cib, cluster.nowMs);
+    const next = await compareSchedulers(root, cib, cluster.nowMs);
     return (
       isBad(next) &&
       next.kind === verdict.kind &&
@@ -144,7 +144,7 @@ async function printShrunk(cluster: GeneratedCluster, verdict: Verdict): Promise
     );
   });
   log(`  shrunk:`);
-  printVerdict(await judge(small, write(small), cluster.nowMs));
+  printVerdict(await compareSchedulers(small, write(small), cluster.nowMs));
   log(write(small, '    '));
   if (values.keep !== undefined) writeFileSync(join(values.keep, `${cluster.seed}.xml`), write(small));
 }
@@ -179,7 +179,7 @@ async function main(): Promise<number> {
         leftOut += 1;
         continue;
       }
-      const verdict = await judge(cluster.root, cluster.cib, cluster.nowMs);
+      const verdict = await compareSchedulers(cluster.root, cluster.cib, cluster.nowMs);
       counts[verdict.kind] += 1;
       const bad = isBad(verdict);
       for (const feature of cluster.features) {
@@ -202,7 +202,7 @@ async function main(): Promise<number> {
     }
   };
   await Promise.all(Array.from({ length: AT_ONCE }, work));
-  log('\nfeature: clusters with it, of these not agreeing');
+  log('\nfeature: clusters that use it, disagreements among them');
   for (const [name, row] of [...features].sort(([left], [right]) => left.localeCompare(right))) {
     log(`  ${name.padEnd(34)} ${String(row.clusters).padStart(6)} ${String(row.different).padStart(6)}`);
   }

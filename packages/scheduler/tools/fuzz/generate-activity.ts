@@ -1,21 +1,21 @@
 /** Generates the operation history of one resource instance on one node: probes, starts, monitors and failures. */
 import type { Draw } from './draw.ts';
 import { digestOf, NodeHistory, type Outcome } from './history.ts';
-import type { LaidNode, LaidPrimitive, Layout } from './layout.ts';
+import type { GeneratedNode, GeneratedPrimitive, Layout } from './layout.ts';
 
 type Role = 'Promoted' | 'Unpromoted';
 
 export interface Activity {
   readonly layout: Layout;
   /** The nodes that have a history, including connected remote, guest and bundle nodes. */
-  readonly hosts: readonly LaidNode[];
-  run(id: string, primitive: LaidPrimitive, node: LaidNode, role?: Role): void;
-  runPlainly(id: string, primitive: LaidPrimitive, node: LaidNode): void;
-  runPromoted(id: string, primitive: LaidPrimitive, node: LaidNode): void;
-  rest(id: string, primitive: LaidPrimitive, node: LaidNode): void;
-  migrate(id: string, primitive: LaidPrimitive, home: LaidNode, hosts: readonly LaidNode[]): void;
-  provide(primitive: LaidPrimitive, home: LaidNode): void;
-  open(node: LaidNode): void;
+  readonly hosts: readonly GeneratedNode[];
+  run(id: string, primitive: GeneratedPrimitive, node: GeneratedNode, role?: Role): void;
+  runPlainly(id: string, primitive: GeneratedPrimitive, node: GeneratedNode): void;
+  runPromoted(id: string, primitive: GeneratedPrimitive, node: GeneratedNode): void;
+  rest(id: string, primitive: GeneratedPrimitive, node: GeneratedNode): void;
+  migrate(id: string, primitive: GeneratedPrimitive, home: GeneratedNode, hosts: readonly GeneratedNode[]): void;
+  provide(primitive: GeneratedPrimitive, home: GeneratedNode): void;
+  open(node: GeneratedNode): void;
 }
 
 export function makeActivity(layout: Layout, histories: Map<string, NodeHistory>): Activity {
@@ -25,7 +25,7 @@ export function makeActivity(layout: Layout, histories: Map<string, NodeHistory>
 class Histories implements Activity {
   readonly layout: Layout;
   readonly #histories: Map<string, NodeHistory>;
-  readonly #closed: Set<LaidNode>;
+  readonly #closed: Set<GeneratedNode>;
 
   constructor(layout: Layout, histories: Map<string, NodeHistory>) {
     this.layout = layout;
@@ -33,7 +33,7 @@ class Histories implements Activity {
     this.#closed = new Set(layout.nodes.filter((node) => node.kind !== 'member'));
   }
 
-  get hosts(): readonly LaidNode[] {
+  get hosts(): readonly GeneratedNode[] {
     return this.layout.nodes.filter((node) => this.#histories.has(node.name) && !this.#closed.has(node));
   }
 
@@ -41,7 +41,7 @@ class Histories implements Activity {
     return this.layout.draw;
   }
 
-  #history(node: LaidNode): NodeHistory {
+  #history(node: GeneratedNode): NodeHistory {
     let history = this.#histories.get(node.name);
     if (!history) {
       history = new NodeHistory(node.name, this.layout.nowSeconds);
@@ -50,14 +50,14 @@ class Histories implements Activity {
     return history;
   }
 
-  open(node: LaidNode): void {
+  open(node: GeneratedNode): void {
     if (!this.layout.nodes.includes(node)) this.layout.nodes.push(node);
     this.#history(node);
     this.#closed.delete(node);
   }
 
   /** Connects the remote or guest node that `primitive` provides, with the connection running on `home`. */
-  provide(primitive: LaidPrimitive, home: LaidNode): void {
+  provide(primitive: GeneratedPrimitive, home: GeneratedNode): void {
     const node = primitive.provides;
     if (node?.state !== 'online') return;
     if (node.kind === 'guest') {
@@ -74,13 +74,13 @@ class Histories implements Activity {
     this.open(node);
   }
 
-  runPlainly(id: string, primitive: LaidPrimitive, node: LaidNode): void {
+  runPlainly(id: string, primitive: GeneratedPrimitive, node: GeneratedNode): void {
     this.#record(node, id, primitive, 'monitor', { code: 7, expected: 7 });
     this.#record(node, id, primitive, 'start');
     this.#monitors(id, primitive, node, undefined);
   }
 
-  run(id: string, primitive: LaidPrimitive, node: LaidNode, role?: Role): void {
+  run(id: string, primitive: GeneratedPrimitive, node: GeneratedNode, role?: Role): void {
     const draw = this.#draw;
     if (draw.feature('found running by probe', 12)) {
       this.#record(node, id, primitive, 'monitor', { code: 0, expected: draw.pick([7, 0]) });
@@ -93,7 +93,7 @@ class Histories implements Activity {
     else if (draw.feature('operation in flight', 8, 30)) this.#leavePending(id, primitive, node);
   }
 
-  runPromoted(id: string, primitive: LaidPrimitive, node: LaidNode): void {
+  runPromoted(id: string, primitive: GeneratedPrimitive, node: GeneratedNode): void {
     const draw = this.#draw;
     this.#record(node, id, primitive, 'monitor', { code: 7, expected: 7 });
     this.#record(node, id, primitive, 'start');
@@ -103,7 +103,7 @@ class Histories implements Activity {
     else if (draw.special('pending anywhere')) this.#leavePending(id, primitive, node);
   }
 
-  rest(id: string, primitive: LaidPrimitive, node: LaidNode): void {
+  rest(id: string, primitive: GeneratedPrimitive, node: GeneratedNode): void {
     const draw = this.#draw;
     if (draw.feature('not probed', 20)) return;
     if (draw.feature('probe failed', 8, 30)) {
@@ -124,12 +124,12 @@ class Histories implements Activity {
       this.#failOperation(id, primitive, node, 'start', draw.pick([1, 5, 6, 2]));
   }
 
-  migrate(id: string, primitive: LaidPrimitive, home: LaidNode, hosts: readonly LaidNode[]): void {
+  migrate(id: string, primitive: GeneratedPrimitive, home: GeneratedNode, hosts: readonly GeneratedNode[]): void {
     const draw = this.#draw;
     const target = draw.one(hosts.filter((node) => node !== home));
     if (!target || !draw.feature('migration under way', 20)) return;
     const ends = { migrate_source: home.name, migrate_target: target.name };
-    const on = (node: LaidNode, operation: string, outcome: Outcome): void =>
+    const on = (node: GeneratedNode, operation: string, outcome: Outcome): void =>
       this.#record(node, id, primitive, operation, { ...outcome, extra: ends, secondsAgo: 50 });
     const stage = draw.pick([
       'to pending',
@@ -151,7 +151,13 @@ class Histories implements Activity {
   }
 
   /** Records an operation with the digest of its parameters, as the executor does. */
-  #record(node: LaidNode, id: string, primitive: LaidPrimitive, operation: string, outcome: Outcome = {}): void {
+  #record(
+    node: GeneratedNode,
+    id: string,
+    primitive: GeneratedPrimitive,
+    operation: string,
+    outcome: Outcome = {},
+  ): void {
     const draw = this.#draw;
     const history = this.#history(node);
     if (draw.feature('no digest', 4, 50)) {
@@ -165,7 +171,7 @@ class Histories implements Activity {
     history.record(id, primitive, operation, { digest: digestOf(parameters), ...outcome });
   }
 
-  #monitors(id: string, primitive: LaidPrimitive, node: LaidNode, role: Role | undefined): void {
+  #monitors(id: string, primitive: GeneratedPrimitive, node: GeneratedNode, role: Role | undefined): void {
     const draw = this.#draw;
     for (const monitor of primitive.monitors) {
       if (monitor.role === 'Stopped' || (monitor.role !== undefined && monitor.role !== role)) continue;
@@ -178,7 +184,7 @@ class Histories implements Activity {
     }
   }
 
-  #fail(id: string, primitive: LaidPrimitive, node: LaidNode, role: Role | undefined): void {
+  #fail(id: string, primitive: GeneratedPrimitive, node: GeneratedNode, role: Role | undefined): void {
     const draw = this.#draw;
     const stateful = role !== undefined;
     const what = draw.pick([
@@ -203,14 +209,26 @@ class Histories implements Activity {
     if (draw.special('pending after failure', 60)) this.#leavePending(id, primitive, node);
   }
 
-  #failOperation(id: string, primitive: LaidPrimitive, node: LaidNode, operation: string, code: number): void {
+  #failOperation(
+    id: string,
+    primitive: GeneratedPrimitive,
+    node: GeneratedNode,
+    operation: string,
+    code: number,
+  ): void {
     const timedOut = this.#draw.chance(20);
     const outcome = { code: timedOut ? 1 : code, status: timedOut ? 2 : 0 };
     this.#record(node, id, primitive, operation, outcome);
     this.#recordFailure(id, primitive, node, operation, outcome);
   }
 
-  #recordFailure(id: string, primitive: LaidPrimitive, node: LaidNode, operation: string, outcome: Outcome): void {
+  #recordFailure(
+    id: string,
+    primitive: GeneratedPrimitive,
+    node: GeneratedNode,
+    operation: string,
+    outcome: Outcome,
+  ): void {
     const draw = this.#draw;
     const secondsAgo = draw.pick([10, 300, 3000, 20_000]);
     this.#record(node, id, primitive, operation, { ...outcome, secondsAgo, slot: 'last_failure' });
@@ -223,7 +241,7 @@ class Histories implements Activity {
     draw.note('fail count');
   }
 
-  #leavePending(id: string, primitive: LaidPrimitive, node: LaidNode): void {
+  #leavePending(id: string, primitive: GeneratedPrimitive, node: GeneratedNode): void {
     const what = this.#draw.special('pending anywhere', 100)
       ? this.#draw.pick(['monitor', 'monitor', 'start', 'stop', 'promote', 'demote', 'notify', 'probe'])
       : this.#draw.pick(['start', 'stop', 'monitor']);

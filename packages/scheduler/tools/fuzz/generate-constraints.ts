@@ -1,7 +1,7 @@
 /** Generates random constraints of every kind for the generated nodes and resources. */
 import { type Element, element } from './element.ts';
 import { makeRule } from './generate-rules.ts';
-import type { LaidResource, Layout } from './layout.ts';
+import type { GeneratedResource, Layout } from './layout.ts';
 
 const SCORES = ['1', '10', '50', '100', '1000', 'INFINITY', '-1', '-50', '-1000', '-INFINITY'] as const;
 
@@ -113,7 +113,7 @@ function chainPromotions(layout: Layout): readonly Element[] {
   const clones = layout.resources.filter((resource) => resource.clone?.promotable);
   const ends = draw.chance(50) ? clones : [...clones, ...layout.resources.filter(({ clone }) => !clone)].slice(0, 4);
   return ends.slice(1).flatMap((then, index) => {
-    const first = ends[index] as LaidResource;
+    const first = ends[index] as GeneratedResource;
     const isPromoted = then.clone?.promotable === true;
     const order = element('rsc_order', {
       id: draw.id('chain'),

@@ -1,10 +1,10 @@
 /** Generates random cluster nodes with their states and attributes. */
 import type { Draw } from './draw.ts';
 import { type Element, element } from './element.ts';
-import { type LaidNode, type NodeState, pairs } from './layout.ts';
+import { type GeneratedNode, type NodeState, pairs } from './layout.ts';
 
 export interface NodesMade {
-  readonly laid: readonly LaidNode[];
+  readonly laid: readonly GeneratedNode[];
   readonly nodes: Element;
 }
 
@@ -12,10 +12,10 @@ export interface NodesMade {
 export function makeNodes(draw: Draw, placement: boolean): NodesMade {
   const count = draw.pick([2, 2, 2, 3, 3, 3, 4, 4, 5, 6, 8]);
   draw.note(`${count} nodes`);
-  const laid: LaidNode[] = [];
+  const laid: GeneratedNode[] = [];
   const nodes: Element[] = [];
   for (let number = 1; number <= count; number += 1) {
-    const node: LaidNode = {
+    const node: GeneratedNode = {
       id: String(number),
       name: `n${number}`,
       kind: 'member',
@@ -42,7 +42,7 @@ function stateOf(draw: Draw): NodeState {
 }
 
 /** Returns random permanent attributes for the node, and adds transient attributes to `node.transient`. */
-export function attributesOf(draw: Draw, node: LaidNode): Record<string, string> {
+export function attributesOf(draw: Draw, node: GeneratedNode): Record<string, string> {
   const values: Record<string, string> = {};
   if (draw.feature('node attributes', 30, 70)) values.site = draw.pick(['east', 'west']);
   if (draw.feature('numeric node attribute', 15, 70)) values.rank = String(draw.between(0, 20));

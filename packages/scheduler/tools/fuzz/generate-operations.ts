@@ -1,11 +1,11 @@
 /** Generates random operations for a primitive, including monitors for each role and on-fail settings. */
 import type { Draw } from './draw.ts';
 import { type Element, element } from './element.ts';
-import type { LaidMonitor } from './layout.ts';
+import type { GeneratedMonitor } from './layout.ts';
 
 export interface OperationsMade {
   readonly elements: readonly Element[];
-  readonly monitors: readonly LaidMonitor[];
+  readonly monitors: readonly GeneratedMonitor[];
 }
 
 const ON_FAIL = {
@@ -18,7 +18,7 @@ const ON_FAIL = {
 
 export function operationsOf(draw: Draw, stateful: boolean, timeoutMs: number): OperationsMade {
   const elements: Element[] = [];
-  const monitors: LaidMonitor[] = [];
+  const monitors: GeneratedMonitor[] = [];
   const add = (
     operation: keyof typeof ON_FAIL,
     seconds: number,

@@ -3,7 +3,7 @@
 import { type Element, element } from './element.ts';
 import { attributesOf, capacityOf } from './generate-nodes.ts';
 import { operationsOf } from './generate-operations.ts';
-import { type LaidNode, type LaidPrimitive, type Layout, type NodeState, pairs } from './layout.ts';
+import { type GeneratedNode, type GeneratedPrimitive, type Layout, type NodeState, pairs } from './layout.ts';
 
 type Wanted = 'plain' | 'stateful' | 'unique';
 
@@ -55,7 +55,7 @@ const AGENTS = {
   ],
   stateful: [{ class: 'ocf', provider: 'pacemaker', type: 'Stateful' }],
   unique: [{ class: 'ocf', provider: 'heartbeat', type: 'Dummy' }],
-} satisfies Record<Wanted, readonly LaidPrimitive['agent'][]>;
+} satisfies Record<Wanted, readonly GeneratedPrimitive['agent'][]>;
 
 function metaOf(layout: Layout, promotable: boolean): Record<string, string> {
   const { draw } = layout;
@@ -82,14 +82,14 @@ function metaOf(layout: Layout, promotable: boolean): Record<string, string> {
 }
 
 interface Made {
-  readonly laid: LaidPrimitive;
+  readonly laid: GeneratedPrimitive;
   readonly written: Element;
 }
 
 function makePrimitive(layout: Layout, id: string, wanted: Wanted, placement: boolean): Made {
   const { draw } = layout;
   const agent =
-    wanted === 'plain' && !draw.chance(30) ? DUMMY : (draw.one<LaidPrimitive['agent']>(AGENTS[wanted]) ?? DUMMY);
+    wanted === 'plain' && !draw.chance(30) ? DUMMY : (draw.one<GeneratedPrimitive['agent']>(AGENTS[wanted]) ?? DUMMY);
   const parameters: Record<string, string> = {};
   if (draw.feature('parameters', 25, 60)) parameters.state = `/run/${id}`;
   if (draw.feature('more parameters', 10, 60)) parameters.delay = String(draw.between(1, 9));
@@ -178,7 +178,7 @@ function makeBundle(layout: Layout, placement: boolean): void {
       )
     : null;
   const addresses = draw.feature('bundle addresses', 50, 60);
-  const nodes: LaidNode[] = [];
+  const nodes: GeneratedNode[] = [];
   for (let replica = 0; replica < replicas && made; replica += 1) {
     nodes.push({
       id: `${id}-${replica}`,
@@ -210,7 +210,7 @@ function makeRemoteNode(layout: Layout, placement: boolean): void {
   const { draw } = layout;
   const id = 'r1';
   const state: NodeState = draw.chance(85) ? 'online' : 'offline';
-  const node: LaidNode = { id, name: id, kind: 'remote', state, transient: new Map() };
+  const node: GeneratedNode = { id, name: id, kind: 'remote', state, transient: new Map() };
   attributesOf(draw, node);
   layout.nodes.push(node);
   const agent = { class: 'ocf', provider: 'pacemaker', type: 'remote' };
@@ -233,7 +233,7 @@ function makeRemoteNode(layout: Layout, placement: boolean): void {
 function makeGuestNode(layout: Layout, placement: boolean): void {
   const { draw } = layout;
   const state: NodeState = draw.chance(85) ? 'online' : 'offline';
-  const node: LaidNode = { id: 'guest1', name: 'guest1', kind: 'guest', state, transient: new Map() };
+  const node: GeneratedNode = { id: 'guest1', name: 'guest1', kind: 'guest', state, transient: new Map() };
   const made = makePrimitive(layout, 'vm1', 'plain', placement);
   made.written.children.unshift(...pairs(draw, 'meta_attributes', { 'remote-node': 'guest1' }));
   layout.nodes.push(node);

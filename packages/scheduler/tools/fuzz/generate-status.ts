@@ -4,9 +4,9 @@ import { replicaParts } from './bundle-parts.ts';
 import { type Element, element } from './element.ts';
 import { type Activity, makeActivity } from './generate-activity.ts';
 import { NodeHistory } from './history.ts';
-import { type LaidNode, type LaidPrimitive, type LaidResource, type Layout, pairs } from './layout.ts';
+import { type GeneratedNode, type GeneratedPrimitive, type GeneratedResource, type Layout, pairs } from './layout.ts';
 
-const PRESENCE: Readonly<Record<LaidNode['state'], Readonly<Record<string, string>>>> = {
+const PRESENCE: Readonly<Record<GeneratedNode['state'], Readonly<Record<string, string>>>> = {
   online: { in_ccm: 'true', crmd: 'online', join: 'member', expected: 'member' },
   offline: { in_ccm: 'false', crmd: 'offline', join: 'down', expected: 'down' },
   unclean: { in_ccm: 'false', crmd: 'offline', join: 'member', expected: 'member' },
@@ -33,7 +33,7 @@ export function makeStatus(layout: Layout, tickets: readonly string[]): Element 
   return element('status', {}, [...states, ...ticketStates(layout, tickets)]);
 }
 
-function stateOf(layout: Layout, node: LaidNode, histories: ReadonlyMap<string, NodeHistory>): readonly Element[] {
+function stateOf(layout: Layout, node: GeneratedNode, histories: ReadonlyMap<string, NodeHistory>): readonly Element[] {
   const history = histories.get(node.name);
   if (node.state === 'unseen') return [];
   const attributes = pairs(layout.draw, 'instance_attributes', Object.fromEntries(node.transient));
@@ -50,7 +50,7 @@ function stateOf(layout: Layout, node: LaidNode, histories: ReadonlyMap<string, 
  * Returns the membership attributes of a node. Some themes use arbitrary combinations, as seen while a node joins or
  * leaves.
  */
-function presenceOf({ draw }: Layout, { state }: LaidNode): Readonly<Record<string, string | undefined>> {
+function presenceOf({ draw }: Layout, { state }: GeneratedNode): Readonly<Record<string, string | undefined>> {
   if (state === 'online' || !draw.special('any presence', 70)) return PRESENCE[state];
   return {
     in_ccm: draw.pick(['true', 'true', 'false']),
@@ -73,10 +73,10 @@ function ticketStates(layout: Layout, tickets: readonly string[]): readonly Elem
 }
 
 /** Returns the nodes on which the primitive may have history. */
-const hostsOf = (activity: Activity, primitive: LaidPrimitive): readonly LaidNode[] =>
+const hostsOf = (activity: Activity, primitive: GeneratedPrimitive): readonly GeneratedNode[] =>
   activity.hosts.filter((node) => primitive.provides === undefined || node.kind === 'member');
 
-function placeResource(activity: Activity, resource: LaidResource): void {
+function placeResource(activity: Activity, resource: GeneratedResource): void {
   switch (resource.kind) {
     case 'primitive':
     case 'group':
@@ -90,7 +90,7 @@ function placeResource(activity: Activity, resource: LaidResource): void {
   }
 }
 
-function placeTogether(activity: Activity, resource: LaidResource): void {
+function placeTogether(activity: Activity, resource: GeneratedResource): void {
   const { draw } = activity.layout;
   const first = resource.members[0];
   if (!first) return;
@@ -114,7 +114,7 @@ function placeTogether(activity: Activity, resource: LaidResource): void {
   }
 }
 
-function placeClone(activity: Activity, resource: LaidResource): void {
+function placeClone(activity: Activity, resource: GeneratedResource): void {
   const { draw } = activity.layout;
   const clone = resource.clone;
   if (!clone) return;
@@ -143,8 +143,8 @@ function placeClone(activity: Activity, resource: LaidResource): void {
 
 function scorePromotion(
   { layout: { draw } }: Activity,
-  resource: LaidResource,
-  node: LaidNode,
+  resource: GeneratedResource,
+  node: GeneratedNode,
   promoted: boolean,
 ): void {
   if (!draw.chance(80)) return;
@@ -155,7 +155,7 @@ function scorePromotion(
   draw.note('promotion score');
 }
 
-function placeBundle(activity: Activity, resource: LaidResource): void {
+function placeBundle(activity: Activity, resource: GeneratedResource): void {
   const { draw } = activity.layout;
   const bundle = resource.bundle;
   if (!bundle) return;
@@ -184,7 +184,7 @@ function placeBundle(activity: Activity, resource: LaidResource): void {
 function placeOrphans(activity: Activity): void {
   const { draw } = activity.layout;
   if (!draw.feature('orphan', 15, 100)) return;
-  const orphan: LaidPrimitive = {
+  const orphan: GeneratedPrimitive = {
     id: 'gone',
     agent: { class: 'ocf', provider: 'heartbeat', type: 'Dummy' },
     parameters: {},

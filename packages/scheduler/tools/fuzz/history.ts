@@ -1,7 +1,7 @@
 /** Builds the operation history of one node, in the format of the CIB status section. */
 import { createHash } from 'node:crypto';
 import { type Element, element } from './element.ts';
-import type { LaidPrimitive } from './layout.ts';
+import type { GeneratedPrimitive } from './layout.ts';
 
 const UUID = '11111111-2222-3333-4444-555555555555';
 const DONE = 0;
@@ -44,7 +44,7 @@ export class NodeHistory {
     return this.#resources.has(id);
   }
 
-  record(id: string, primitive: Pick<LaidPrimitive, 'agent'>, operation: string, outcome: Outcome = {}): void {
+  record(id: string, primitive: Pick<GeneratedPrimitive, 'agent'>, operation: string, outcome: Outcome = {}): void {
     this.#call += 1;
     const { code = 0, expected = 0, status = DONE, intervalMs = 0, secondsAgo = 3600, slot = 'last' } = outcome;
     const pending = status === PENDING;
@@ -82,7 +82,7 @@ export class NodeHistory {
     return element('lrm', { id: this.node }, [element('lrm_resources', {}, [...this.#resources.values()])]);
   }
 
-  #entry(id: string, { agent }: Pick<LaidPrimitive, 'agent'>): Element {
+  #entry(id: string, { agent }: Pick<GeneratedPrimitive, 'agent'>): Element {
     const known = this.#resources.get(id);
     if (known) return known;
     const made = element('lrm_resource', {

@@ -4,7 +4,7 @@ import { type Element, element } from './element.ts';
 
 export type NodeState = 'online' | 'offline' | 'unclean' | 'pending' | 'joining' | 'unseen';
 
-export interface LaidNode {
+export interface GeneratedNode {
   readonly id: string;
   readonly name: string;
   readonly kind: 'member' | 'remote' | 'guest' | 'bundle';
@@ -13,44 +13,44 @@ export interface LaidNode {
   readonly transient: Map<string, string>;
 }
 
-export interface LaidMonitor {
+export interface GeneratedMonitor {
   readonly intervalMs: number;
   readonly timeoutMs: number;
   readonly role?: string;
 }
 
-export interface LaidPrimitive {
+export interface GeneratedPrimitive {
   readonly id: string;
   readonly agent: { readonly class: string; readonly provider?: string; readonly type: string };
   readonly parameters: Readonly<Record<string, string>>;
   /** The recurring monitors of the primitive. */
-  readonly monitors: readonly LaidMonitor[];
+  readonly monitors: readonly GeneratedMonitor[];
   readonly migratable: boolean;
   /** The remote or guest node that the primitive provides, if any. */
-  readonly provides?: LaidNode;
+  readonly provides?: GeneratedNode;
 }
 
-export interface LaidClone {
+export interface GeneratedClone {
   readonly unique: boolean;
   readonly promotable: boolean;
   readonly max: number;
 }
 
 /** A top-level resource. */
-export interface LaidResource {
+export interface GeneratedResource {
   readonly id: string;
   readonly kind: 'primitive' | 'group' | 'clone' | 'bundle';
-  readonly members: readonly LaidPrimitive[];
-  readonly clone?: LaidClone;
-  readonly bundle?: { readonly replicas: number; readonly nodes: readonly LaidNode[] };
+  readonly members: readonly GeneratedPrimitive[];
+  readonly clone?: GeneratedClone;
+  readonly bundle?: { readonly replicas: number; readonly nodes: readonly GeneratedNode[] };
   readonly element: Element;
 }
 
 export interface Layout {
   readonly draw: Draw;
   readonly nowSeconds: number;
-  readonly nodes: LaidNode[];
-  readonly resources: LaidResource[];
+  readonly nodes: GeneratedNode[];
+  readonly resources: GeneratedResource[];
   readonly fencing: boolean;
   /** The default operation timeout. */
   readonly timeoutMs: number;
