@@ -83,8 +83,9 @@ export default defineConfig(({ mode }) => {
         test: {
           ...settings,
           exclude: [...configDefaults.exclude, ...below(settings.root, omitted)],
-          // Node imports the sources as it does in production. Vite's module runner would transform them again for each project and
-          // turn every use of an import into a getter call, which slows the simulator down. `vi.mock` is not available this way.
+          // Node imports the sources as it does in production. Vite's module runner would transform them again for
+          // each project and turn every use of an import into a getter call, which slows down the simulator. The cost
+          // is that `vi.mock` is not available.
           experimental: { viteModuleRunner: false, nodeLoader: false },
         },
       })),

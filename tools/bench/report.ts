@@ -187,7 +187,8 @@ export function reportLines(summary: Summary): readonly string[] {
   for (const { contender, event, promisedMs, measuredMs, kept, where } of promises) {
     const what = `${contender}, ${TITLES[event]}`.padEnd(28);
     lines.push(
-      `  ${what}${String(promisedMs).padStart(5)} ms ${String(measuredMs).padStart(6)} ms  ${kept ? 'met   ' : 'missed'}  ${where}`,
+      `  ${what}${String(promisedMs).padStart(5)} ms ${String(measuredMs).padStart(6)} ms  ` +
+        `${kept ? 'met   ' : 'missed'}  ${where}`,
     );
   }
   for (const { contender, run, reason } of broken) lines.push('', `Run ${run} of ${contender} was aborted: ${reason}`);

@@ -101,7 +101,7 @@ export class LiveScreen implements Stage {
       watchedSinceMs: this.#session?.watch.sinceMs ?? Date.now(),
       pings: this.#session?.watch.pings ?? [],
       pages: this.#session?.watch.pages ?? [],
-      story: this.#log,
+      log: this.#log,
       footer: this.#footer,
     };
     const rows = renderScreen(model, this.#terminal.columns ?? 80, this.#palette);

@@ -1,10 +1,10 @@
 /** Recognizes the four service and redundancy alerts in the webhook bodies sent to a chat server. */
 
 const WORDS = {
-  down: / (is|are|may be) down\./,
-  back: / (is|are) running again\b|There was no outage\./,
   'redundancy lost': /^No failover is possible for /,
   'redundancy back': /^Failover is possible again/,
+  down: / (is|are|may be) down\./,
+  back: / (is|are) running again\b|There was no outage\./,
 } as const;
 
 /**

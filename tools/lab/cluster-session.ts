@@ -170,5 +170,6 @@ function describeStatus(status: StatusView): string {
   const resources = status.resources.map(({ id, state, node }) => `${id} ${state}${node ? ` on ${node}` : ''}`);
   const warnings = status.warnings.map(({ message }) => message);
   const settled = status.settled ? 'settled' : 'not settled';
-  return `status from ${status.seenBy} (${status.manager.state}, ${settled}): ${[...nodes, ...resources, ...warnings].join(', ')}`;
+  const details = [...nodes, ...resources, ...warnings].join(', ');
+  return `status from ${status.seenBy} (${status.manager.state}, ${settled}): ${details}`;
 }

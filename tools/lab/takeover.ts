@@ -85,7 +85,10 @@ function faultOf(
   if (page.node === deadNode) return `the HTTP response came from the failed node ${deadNode}`;
   if (!firstStart) return 'the event log contains no resource start on another node';
   if (firstStart.seq < fenced.seq) {
-    return `${firstStart.resource} was started (event ${firstStart.seq}) before ${deadNode} was fenced (event ${fenced.seq})`;
+    return (
+      `${firstStart.resource} was started (event ${firstStart.seq}) ` +
+      `before ${deadNode} was fenced (event ${fenced.seq})`
+    );
   }
   return null;
 }

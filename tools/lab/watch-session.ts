@@ -88,7 +88,9 @@ export class WatchSession {
     const agoOf = (atMs: number | undefined): string =>
       atMs === undefined ? 'never' : `${Math.round(Date.now() - atMs)} ms ago`;
     const page = this.#pages.at(-1);
-    const answers = `last ping ${agoOf(this.#pings.at(-1))}, last HTTP response ${agoOf(page?.atMs)} from ${page?.node ?? 'no node'}`;
+    const answers =
+      `last ping ${agoOf(this.#pings.at(-1))}, ` +
+      `last HTTP response ${agoOf(page?.atMs)} from ${page?.node ?? 'no node'}`;
     return this.#complaint === null ? answers : `${answers}; ${this.#complaint}`;
   }
 
