@@ -62,7 +62,7 @@ const ways: Readonly<Record<string, Partial<ClusterModel>>> = {
   'that are defaults': { resourceDefaults: { 'resource-stickiness': '100' }, conditionalDefaults: free },
 };
 
-it.each(Object.entries(ways))('settings %s have it move back when their time comes', (_, more) => {
+it.each(Object.entries(ways))('time-based settings %s move the resource back when their rule matches', (_, more) => {
   const before = away(BEFORE_MS, more);
   expect(placeOf(before)).toBe('nyx-secondary');
   const next = schedule(before).recheckAtMs;
@@ -71,7 +71,7 @@ it.each(Object.entries(ways))('settings %s have it move back when their time com
   expect(placeOf(away(BEFORE_MS + 3 * HOUR, more))).toBe('nyx-secondary');
 });
 
-it('of several settings that hold the first has the say', () => {
+it('the first of several matching settings wins', () => {
   const always = { kind: 'date', operation: 'gt', startMs: 0 } as const;
   const stays = { meta: { 'resource-stickiness': '100' }, condition: always };
   const placed = (conditionalDefaults: ClusterModel['conditionalDefaults'] & {}): string | null =>
@@ -79,7 +79,7 @@ it('of several settings that hold the first has the say', () => {
   expect([placed([stays, ...free]), placed([...free, stays])]).toEqual(['nyx-secondary', 'nyx-primary']);
 });
 
-it('an explanation goes by the settings that hold', () => {
+it('an explanation uses the settings whose rules currently match', () => {
   const resources = [
     { ...dummy('web'), conditionalMeta: [{ meta: { 'target-role': 'Stopped' }, condition: SATURDAY_NIGHT }] },
   ];
@@ -88,7 +88,7 @@ it('an explanation goes by the settings that hold', () => {
   expect(reasons(BEFORE_MS)).not.toContain('target-role');
 });
 
-it('a document has them by its rules, and a stronger set without a rule hides them', () => {
+it('reads time-based settings from CIB rules, unless a set with a higher score and no rule overrides them', () => {
   const set = (id: string, score: number, value: string, rule: string): string =>
     `<meta_attributes id="${id}" score="${score}">${rule}<nvpair id="${id}-v" name="resource-stickiness" value="${value}"/></meta_attributes>`;
   const rule = `<rule id="r" score="0"><date_expression id="d" operation="date_spec"><date_spec id="s" weekdays="6" hours="22-"/></date_expression></rule>`;

@@ -18,7 +18,7 @@ import { checkDecisive, newReport } from './decisive-sets.ts';
 
 const cases = resolve(import.meta.dirname, '../../../../shared/scheduler-conformance/cases');
 const hasCases = existsSync(cases);
-if (!hasCases) console.log(`The conformance cases are not in ${cases}; that test is skipped.`);
+if (!hasCases) console.log(`The conformance cases were not found in ${cases}; skipping the tests that need them.`);
 
 const all = process.env.NYX_REASONS === 'all';
 const EVERY = all ? 1 : 130;
@@ -29,7 +29,7 @@ function modelOf(name: string): ClusterModel {
   return readCib(readFileSync(join(cases, name, 'cib.xml'), 'utf8'), { nowMs: clockMs(now.value) });
 }
 
-it('the score that a node has for all resources is a named part of theirs', () => {
+it('lists the score attribute of a node as a contribution to a resource score', () => {
   const cib = `<cib><configuration><crm_config/>
     <nodes><node id="1" uname="one" score="100"/><node id="2" uname="two"/></nodes>
     <resources><primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/></resources>
@@ -42,7 +42,7 @@ it('the score that a node has for all resources is a named part of theirs', () =
 });
 
 it.skipIf(!hasCases)(
-  'every score of the conformance cases is the sum of its named parts',
+  'every score in the conformance cases is the sum of its contributions',
   () => {
     const names = readdirSync(cases).filter((_, place) => place % SCORES_OF_EVERY === 0);
     const wrong = names.flatMap((name) =>
@@ -75,7 +75,7 @@ function unexplainedNodes(name: string, model: ClusterModel): readonly string[] 
   });
 }
 
-it('of a resource that is to run nowhere every node has its reason', () => {
+it('explains for every node why an unplaced resource cannot run there', () => {
   const generated = Array.from({ length: all ? 3000 : 250 }, (_, index) => {
     const { cib, nowMs } = generateCluster(index + 1);
     return unexplainedNodes(`seed ${index + 1}`, readCib(cib, { nowMs }));
