@@ -21,12 +21,12 @@ writeFileSync(join(directory, 'case', 'expected.json'), '{"now": {"value": 10000
 const documents = findDocuments(directory);
 const SEEDS = Array.from({ length: 100 }, (_, index) => index);
 
-it('finds files and cases, with the clock of a case', () => {
+it('finds XML files and conformance cases, and uses the time recorded in a case', () => {
   expect(documents.map((path) => readDocument(path).name)).toEqual(['1', '2', '3', '4', 'case']);
   expect(readDocument(documents.at(-1) ?? '').nowMs).toBe(1_000_000_000_000);
 });
 
-it('writes documents in the words of the older program', () => {
+it('converts CIBs to the option names and schema of the older Pacemaker version', () => {
   for (const path of documents) {
     const text = write(readDocument(path).root);
     expect(text).not.toContain('fencing-enabled');
@@ -34,7 +34,7 @@ it('writes documents in the words of the older program', () => {
   }
 });
 
-it('changes a document by its seed alone, and not the original', () => {
+it('mutates a CIB deterministically from the seed and leaves the original unchanged', () => {
   for (const seed of SEEDS) {
     const { cib, changes, original } = changedCluster(documents, seed);
     expect(changedCluster(documents, seed).cib).toBe(cib);
@@ -43,7 +43,7 @@ it('changes a document by its seed alone, and not the original', () => {
   }
 });
 
-it('makes documents that have a plan', () => {
+it('produces CIBs that can be scheduled', () => {
   for (const seed of SEEDS) {
     const { cib, nowMs } = changedCluster(documents, seed);
     expect(() => schedule(readCib(cib, { nowMs })), `seed ${seed}`).not.toThrow();

@@ -11,10 +11,10 @@ const suite = resolve(import.meta.dirname, '../../../../shared/scheduler-conform
 const PASSED_AT_LEAST = 637;
 const FINAL_STATUS_AT_LEAST = 627;
 
-if (!existsSync(suite)) console.log(`The conformance cases are not in ${suite}; that test is skipped.`);
+if (!existsSync(suite)) console.log(`The conformance cases were not found in ${suite}; skipping the conformance test.`);
 
 it.skipIf(!existsSync(suite))(
-  'decides the conformance cases as expected, in summary, actions, order and what comes of them',
+  'matches the expected summary, actions, ordering and final status of the conformance cases',
   async () => {
     const { compareCase } = await import(join(suite, 'compare.mjs'));
     const cases = join(suite, 'cases');

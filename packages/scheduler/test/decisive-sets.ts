@@ -54,14 +54,17 @@ export function checkDecisive(name: string, model: ClusterModel, resources: numb
       const size = set.facts.length;
       report.bySize.set(size, (report.bySize.get(size) ?? 0) + 1);
       const what = `${name}: ${JSON.stringify(question)}: ${set.facts.map(({ id }) => id).join(' and ')}`;
-      if (!isOther(set.facts)) report.wrong.push(`${what}: nothing changes without them`);
+      if (!isOther(set.facts)) report.wrong.push(`${what}: removing these facts does not change the answer`);
       if (set.minimal !== 'every-subset') {
         report.unproven += 1;
         continue;
       }
       for (let part = 1; part < size; part += 1) {
         const enough = [...subsetsOf(set.facts, part)].find(isOther);
-        if (enough) report.wrong.push(`${what}: ${enough.map(({ id }) => id).join(' and ')} is enough`);
+        if (enough)
+          report.wrong.push(
+            `${what}: removing only ${enough.map(({ id }) => id).join(' and ')} already changes the answer`,
+          );
       }
     }
   }

@@ -14,7 +14,7 @@ describe('generated clusters', () => {
     expect(new Set(SEEDS.map((seed) => generateCluster(seed).cib)).size).toBe(SEEDS.length);
   });
 
-  it('all have a plan, the same one each time', () => {
+  it('can all be scheduled, with a deterministic result', () => {
     for (const seed of SEEDS) {
       const { cib, nowMs } = generateCluster(seed);
       const plan = schedule(readCib(cib, { nowMs }));
@@ -37,7 +37,7 @@ describe('comparing plans', () => {
     expect([name('plain:1'), name('numbered:1'), name('other')]).toEqual(['plain', 'numbered:1', 'other']);
   });
 
-  it('orders actions through pseudo-actions and names none of these', () => {
+  it('follows orderings through pseudo-actions and omits the pseudo-actions', () => {
     const edges = [
       [0, 1],
       [1, 2],
@@ -48,7 +48,7 @@ describe('comparing plans', () => {
     });
   });
 
-  it('asks for no order where the wanted plan has a loop', () => {
+  it('ignores orderings if the expected plan has a cycle', () => {
     const { orders, looped } = impliedOrders(
       ['rsc a start @n', 'rsc b start @n'],
       [
@@ -60,7 +60,7 @@ describe('comparing plans', () => {
     expect(comparePlans(wanted, { ...wanted, orders: [], looped: false }).orders).toEqual({ missing: [], extra: [] });
   });
 
-  it('counts repetitions', () => {
+  it('counts duplicate actions', () => {
     const wanted = { summary: [], actions: ['a', 'a', 'b'], orders: [], looped: false };
     const found = { summary: [], actions: ['a', 'c'], orders: [], looped: false };
     expect(comparePlans(wanted, found).actions).toEqual({ missing: ['a', 'b'], extra: ['c'] });
@@ -68,7 +68,7 @@ describe('comparing plans', () => {
 });
 
 describe('shrinking', () => {
-  it('leaves nothing that is not needed', async () => {
+  it('removes every element that is not needed to reproduce the failure', async () => {
     const small = await shrink(generateCluster(3).root, async (_, cib) => cib.includes('uname="n1"'));
     expect(write(small).match(/<(?!\/)/g)).toHaveLength(8);
   });

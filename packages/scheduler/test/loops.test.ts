@@ -19,7 +19,7 @@ function isAcyclic(pairs: readonly Pair[]): boolean {
   }
 }
 
-test('orders that form no loop are kept as they are', () => {
+test('keeps acyclic orderings unchanged', () => {
   fc.assert(
     fc.property(pairsOf, (pairs) => {
       const rising = pairs.filter(({ first, then }) => first < then);
@@ -28,7 +28,7 @@ test('orders that form no loop are kept as they are', () => {
   );
 });
 
-test('what is kept of any orders forms no loop', () => {
+test('returns an acyclic graph for any orderings', () => {
   fc.assert(
     fc.property(pairsOf, (pairs) => {
       expect(isAcyclic(breakLoops(COUNT, pairs))).toBe(true);
@@ -36,13 +36,13 @@ test('what is kept of any orders forms no loop', () => {
   );
 });
 
-test('an order that yields is left out of a loop before others, the latest one first', () => {
+test('breaks a cycle at its last ordering marked `yields`', () => {
   const order = (first: number, then: number, yields = false): Pair => ({ first, then, yields });
   const circle = [order(0, 1), order(1, 2, true), order(2, 3), order(3, 0, true)];
   expect(breakLoops(COUNT, circle)).toEqual(circle.slice(0, 3));
 });
 
-test('what only follows a loop loses none of its orders', () => {
+test('keeps the orderings downstream of a cycle', () => {
   const loop = [
     { first: 1, then: 2 },
     { first: 2, then: 1 },
@@ -54,7 +54,7 @@ test('what only follows a loop loses none of its orders', () => {
   expect(breakLoops(COUNT, [...loop, ...after])).toEqual([loop[0], ...after]);
 });
 
-test('an order that may not go stays as long as the loop has another', () => {
+test('keeps a vital ordering if the cycle can be broken elsewhere', () => {
   const loop: readonly Pair[] = [
     { first: 0, then: 1, vital: true },
     { first: 1, then: 2 },
@@ -66,7 +66,7 @@ test('an order that may not go stays as long as the loop has another', () => {
   }
 });
 
-test('what only follows a loop with a vital order loses none of its orders', () => {
+test('keeps the orderings downstream of a cycle that has a vital ordering', () => {
   const loop = [
     { first: 1, then: 2 },
     { first: 2, then: 1, vital: true },

@@ -14,8 +14,7 @@ import { withOtherConstraintIds, withOtherNames, withoutMarks } from './renamed-
 
 const cases = resolve(import.meta.dirname, '../../../../shared/scheduler-conformance/cases');
 const hasCases = existsSync(cases);
-if (!hasCases)
-  console.log(`The conformance cases are not in ${cases}; these properties are checked on generated clusters alone.`);
+if (!hasCases) console.log(`The conformance cases were not found in ${cases}; checking generated clusters only.`);
 
 const all = process.env.NYX_REASONS === 'all';
 
@@ -75,12 +74,12 @@ const withoutDigests = (model: ClusterModel): ClusterModel => ({
   })),
 });
 
-describe('names', () => {
-  it('of constraints change nothing but themselves', () => {
+describe('renaming', () => {
+  it('constraints does not affect the plan', () => {
     expect(different(withOtherConstraintIds, withoutMarks)).toEqual([]);
   }, 600_000);
 
-  it('of resources and nodes, in the same sort order, change nothing but themselves', () => {
+  it('resources and nodes does not affect the plan if their sort order is kept', () => {
     const changed = models
       .map(({ name, model }) => ({ name, model: withoutDigests(model) }))
       .filter(({ model }) => withoutMarks(schedule(withOtherNames(model))) !== withoutMarks(schedule(model)))
@@ -88,7 +87,7 @@ describe('names', () => {
     expect(changed).toEqual([]);
   }, 600_000);
 
-  it('may be the same for a clone and what it copies', () => {
+  it('a clone to the name of its child does not affect the plan', () => {
     const done = ({ graph, summary, assignment }: Schedule): string =>
       JSON.stringify({
         // Drop the reason, which may contain the clone's name.
@@ -103,8 +102,8 @@ describe('names', () => {
   }, 600_000);
 });
 
-describe('white space between elements and attributes', () => {
-  it('changes nothing', () => {
+describe('whitespace between XML elements and attributes', () => {
+  it('does not affect the model', () => {
     const spacious = (cib: string): string =>
       cib.replace(/>\s*</g, '>\n\n  <').replace(/"\s+(?=[\w$-]+=")/g, '"\n    ');
     const changed = documents
@@ -117,15 +116,15 @@ describe('white space between elements and attributes', () => {
   }, 600_000);
 });
 
-describe('the order in which things are written', () => {
+describe('the plan does not depend on the order of', () => {
   const reversed = <Element>(list: readonly Element[]): readonly Element[] => list.toReversed();
 
-  it('decides nothing for nodes', () => {
+  it('nodes', () => {
     expect(different((model) => ({ ...model, nodes: reversed(model.nodes) }), decisions)).toEqual([]);
   }, 600_000);
 
   it.each(['locations', 'colocations', 'tickets'] as const)(
-    'decides nothing for constraints: %s',
+    'constraints: %s',
     (section) => {
       const change = (model: ClusterModel): ClusterModel => ({
         ...model,
@@ -136,7 +135,7 @@ describe('the order in which things are written', () => {
     600_000,
   );
 
-  it('decides nothing for orders, unless they speak twice of one pair or go round in a circle', () => {
+  it('ordering constraints, unless two name the same pair or they form a cycle', () => {
     const change = (model: ClusterModel): ClusterModel => {
       if (haveTies(model)) return model;
       return { ...model, constraints: { ...model.constraints, orders: reversed(model.constraints.orders) } };
@@ -145,7 +144,7 @@ describe('the order in which things are written', () => {
     expect(different(change, decisions)).toEqual([]);
   }, 600_000);
 
-  it('decides nothing for tickets, fail counts, and the records of a history', () => {
+  it('tickets, fail counts or history records', () => {
     const change = (model: ClusterModel): ClusterModel => ({
       ...model,
       tickets: reversed(model.tickets),

@@ -46,7 +46,7 @@ const constrained = (constraints: Partial<ClusterModel['constraints']>): Pick<Cl
 
 const at = (resource: string, node: string, score: number) => ({ id: `${resource} at ${node}`, resource, node, score });
 
-describe('which resource is assigned first', () => {
+describe('resource assignment order', () => {
   /** Schedules the resources on a node that has capacity for only one of them. */
   const scarce = (resources: readonly PrimitiveModel[]) =>
     places(
@@ -59,32 +59,32 @@ describe('which resource is assigned first', () => {
       ),
     );
 
-  it('falls to the higher priority', () => {
+  it('prefers the higher priority', () => {
     expect(scarce([dummy('a'), dummy('b', { priority: '5' })])).toEqual({ a: null, b: 'n2' });
   });
 
-  it('falls to the one written first, where nothing else tells them apart', () => {
+  it('prefers the resource configured first if all else is equal', () => {
     expect(scarce([dummy('a'), dummy('b')])).toEqual({ a: 'n2', b: null });
     expect(scarce([dummy('b'), dummy('a')])).toEqual({ a: null, b: 'n2' });
   });
 });
 
-describe('which node of equal score', () => {
-  it('falls to the one with fewer resources', () => {
+describe('the choice between nodes with equal scores', () => {
+  it('prefers the node with fewer resources', () => {
     expect(places(cluster([dummy('a'), dummy('b')]))).toEqual({ a: 'n10', b: 'n2' });
   });
 
-  it('falls to the one where the resource is active', () => {
+  it('prefers the node where the resource is active', () => {
     expect(places(cluster([dummy('a')], { history: [runningOn('n10', 'a'), stoppedOn('n2', 'a')] }))).toEqual({
       a: 'n10',
     });
   });
 
-  it('falls to the lower name, letter by letter', () => {
+  it('prefers the name that sorts first lexicographically', () => {
     expect(places(cluster([dummy('a')]))).toEqual({ a: 'n10' });
   });
 
-  it('falls to the one with more room where placement is balanced', () => {
+  it('prefers the node with more free capacity with placement-strategy=balanced', () => {
     const nodes = NODES.map((name, index) => ({ ...member(name, String(index + 1)), utilization: { cpu: index + 4 } }));
     const options = { ...DEFAULT_OPTIONS, fencingEnabled: false, placementStrategy: 'balanced' as const };
     const small = { ...dummy('a'), utilization: { cpu: 1 } };
@@ -92,7 +92,7 @@ describe('which node of equal score', () => {
   });
 });
 
-describe('whether a resource stays on equal terms', () => {
+describe('an active resource with equal scores on two nodes', () => {
   const history = [runningOn('n10', 'b'), stoppedOn('n2', 'b'), stoppedOn('n2', 'a'), stoppedOn('n10', 'a')];
   const model = (score: number) =>
     cluster([dummy('a'), dummy('b')], {
@@ -100,16 +100,16 @@ describe('whether a resource stays on equal terms', () => {
       ...constrained({ locations: [at('a', 'n10', 50), at('b', 'n10', score), at('b', 'n2', score)] }),
     });
 
-  it('falls to staying where the score is above zero', () => {
+  it('stays on its node if the score is above zero', () => {
     expect(places(model(7))).toEqual({ a: 'n10', b: 'n10' });
   });
 
-  it('falls to the node with fewer resources at zero', () => {
+  it('moves to the node with fewer resources if the score is zero', () => {
     expect(places(model(0))).toEqual({ a: 'n10', b: 'n2' });
   });
 });
 
-describe('which colocation counts first', () => {
+describe('colocation order', () => {
   // Applying both anti-colocations would leave no node, so the second is ignored.
   const avoiding = (names: readonly [string, string], priorities: readonly [string, string] = ['0', '0']) => {
     const [first, second] = names;
@@ -126,15 +126,15 @@ describe('which colocation counts first', () => {
     ).x;
   };
 
-  it('falls to the other resource of the higher priority, then of the lower id', () => {
+  it('prefers the primary with the higher priority, then the lower id', () => {
     const later = avoiding(['p', 'q']);
     expect(avoiding(['q', 'p'])).not.toBe(later);
     expect(avoiding(['p', 'q'], ['0', '9'])).toBe(avoiding(['q', 'p'], ['0', '0']));
   });
 });
 
-describe('which instance of a clone is assigned first', () => {
-  it('falls to the one that is active, then to the lower number', () => {
+describe('clone instance assignment order', () => {
+  it('prefers the active instance, then the lower instance number', () => {
     const unique = clone(dummy('c'), { 'globally-unique': 'true', 'clone-max': '2' });
     expect(places(cluster([unique]))).toEqual({ 'c:0': 'n10', 'c:1': 'n2' });
     const one = clone(dummy('c'), { 'clone-max': '1' });
@@ -142,7 +142,7 @@ describe('which instance of a clone is assigned first', () => {
   });
 });
 
-describe('which instance is promoted', () => {
+describe('promotion order', () => {
   const promotable = clone(dummy('d'), { promotable: 'true' });
   const fit = (scores: readonly [string, string], promotedOn: string | null = null): string | null => {
     const nodes = NODES.map((name, index) => ({
@@ -167,18 +167,18 @@ describe('which instance is promoted', () => {
     return resources.find(({ nextRole }) => nextRole === 'Promoted')?.nextNode ?? null;
   };
 
-  it('falls to the higher promotion score', () => {
+  it('prefers the higher promotion score', () => {
     expect(fit(['5', '10'], 'n2')).toBe('n10');
   });
 
-  it('falls to the one that is promoted, then to the instance that comes first', () => {
+  it('prefers the currently promoted instance, then the first instance', () => {
     expect(fit(['10', '10'], 'n10')).toBe('n10');
     expect(fit(['10', '10'])).toBe('n2');
   });
 });
 
-describe('which instance of an anonymous clone a history belongs to', () => {
-  it('falls to a free one, in the order in which histories are listed', () => {
+describe('the history of an anonymous clone', () => {
+  it('is assigned to free instances in listing order', () => {
     const anonymous = clone(dummy('c'), {});
     const now = (names: readonly string[]) =>
       schedule(cluster([anonymous], { history: names.map((name) => runningOn(name, 'c')) })).assignment.resources.map(
@@ -189,8 +189,8 @@ describe('which instance of an anonymous clone a history belongs to', () => {
   });
 });
 
-describe('which of several nodes counts as the place of a resource that is active on more than one', () => {
-  it('falls to the one whose history is listed first', () => {
+describe('the current node of a multiple-active resource', () => {
+  it('is the node whose history is listed first', () => {
     const at = (names: readonly string[]) =>
       schedule(cluster([dummy('a')], { history: names.map((name) => runningOn(name, 'a')) })).summary[0]?.fromNode;
     expect(at(['n2', 'n10'])).toBe('n2');
@@ -198,7 +198,7 @@ describe('which of several nodes counts as the place of a resource that is activ
   });
 });
 
-describe('which of several blocks of meta attributes', () => {
+describe('the choice between meta attribute sets', () => {
   const priorityOf = (blocks: string): string | undefined => {
     const model = readCib(
       `<cib><configuration><crm_config/><nodes/><constraints/><resources><primitive id="a" class="ocf" provider="p" type="t">${blocks}</primitive></resources></configuration><status/></cib>`,
@@ -209,20 +209,20 @@ describe('which of several blocks of meta attributes', () => {
   const plain = (id: string, priority: number): string =>
     `<meta_attributes id="${id}"><nvpair id="${id}-p" name="priority" value="${priority}"/></meta_attributes>`;
 
-  it('falls to the one written last', () => {
+  it('prefers the set configured last', () => {
     expect(priorityOf(plain('x', 1) + plain('y', 2))).toBe('2');
     expect(priorityOf(plain('y', 2) + plain('x', 1))).toBe('1');
   });
 
-  it('falls to the higher score first', () => {
+  it('prefers the higher score', () => {
     const scored = (id: string, score: number, priority: number): string =>
       plain(id, priority).replace('<meta_attributes ', `<meta_attributes score="${score}" `);
     expect(priorityOf(scored('x', 1, 1) + scored('y', 2, 2))).toBe('2');
   });
 });
 
-describe('which record of an operation is later', () => {
-  it('falls to the higher call id', () => {
+describe('the latest operation record', () => {
+  it('is the one with the higher call id', () => {
     const record = (operation: string, callId: number) => ({
       id: operation,
       operation,
@@ -243,8 +243,8 @@ describe('which record of an operation is later', () => {
   });
 });
 
-describe('which of two orders between the same operations counts', () => {
-  it('falls to both, whichever is written first', () => {
+describe('two ordering constraints between the same actions', () => {
+  it('both apply, regardless of configuration order', () => {
     const orders = [
       {
         id: 'o1',

@@ -31,7 +31,7 @@ const { values } = parseArgs({
 });
 const limitSeconds = Number(values.limit);
 if (!(limitSeconds > 0)) {
-  console.error(`--limit must be a number of seconds above 0, not ${values.limit}.`);
+  console.error(`--limit must be a positive number of seconds, not ${values.limit}.`);
   process.exit(64);
 }
 
@@ -124,7 +124,7 @@ function run(subject: Subject, withCrm: boolean) {
 /** Returns why there is no `crm_simulate` result, or `null` if there is one. */
 function whyMissing(crm: number | null, withCrm: boolean): string | null {
   if (crm !== null) return null;
-  return withCrm ? `crm_simulate has not ended within ${limitSeconds} s` : 'crm_simulate is not installed';
+  return withCrm ? `crm_simulate did not finish within ${limitSeconds} s` : 'crm_simulate is not installed';
 }
 
 const line = (cells: readonly (string | number | null)[]): string =>

@@ -22,7 +22,7 @@ const { values } = parseArgs({
 const root = resolve(import.meta.dirname, '../../..');
 const cases = resolve(values.cases ?? join(root, '../shared/scheduler-conformance/cases'));
 if (!existsSync(cases)) {
-  console.error(`There are no cases in ${cases}; name their directory with --cases DIR.`);
+  console.error(`No conformance cases were found in ${cases}. Pass their directory with --cases DIR.`);
   process.exit(2);
 }
 const out = values.out === undefined ? mkdtempSync(join(tmpdir(), 'nyx-conformance-')) : resolve(values.out);

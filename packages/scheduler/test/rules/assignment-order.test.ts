@@ -6,14 +6,14 @@ const primitive = (id: string, priority: string): string =>
   `<primitive id="${id}" class="ocf" provider="heartbeat" type="Dummy"><meta_attributes id="${id}-meta">
   <nvpair id="${id}-priority" name="priority" value="${priority}"/></meta_attributes></primitive>`;
 
-it('the one with the higher priority, whichever stands first', () => {
+it('assigns the resource with the higher priority first, regardless of configuration order', () => {
   const resources = primitive('low', '0') + primitive('high', '1');
   const known = did('low', [PROBED]) + did('high', [PROBED]);
   const cib = smallCib({ nodes: ['n1', 'n2'], resources, history: { n1: known, n2: known } });
   expect(changesOf(cib)).toContain('Start high n1');
 });
 
-it('where capacity counts, not the one that may also run on a node that a bundle makes', () => {
+it('with utilization, does not assign a resource first because it may also run on a bundle node', () => {
   const cib = smallCib({
     nodes: ['n1', 'n2', 'n3'],
     options: { 'placement-strategy': 'utilization' },
@@ -30,7 +30,7 @@ it('where capacity counts, not the one that may also run on a node that a bundle
   expect(changesOf(cib)).toEqual(expect.arrayContaining(['Start device n2', 'Start low n3']));
 });
 
-it('where capacity counts, a bundle is bound to the node of its container, not to the one that it makes', () => {
+it('with utilization, ranks a bundle by the host of its container, not by its bundle node', () => {
   const connection = 'class="ocf" provider="pacemaker" type="remote"';
   const cib = smallCib({
     nodes: ['n1', 'n2'],

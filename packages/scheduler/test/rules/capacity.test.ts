@@ -7,9 +7,9 @@ const capacity = (id: string, cpu: number): string =>
   `<utilization id="${id}-u"><nvpair id="${id}-cpu" name="cpu" value="${cpu}"/></utilization>`;
 
 it.each([
-  ['may not influence where that one goes', 'influence="false"'],
-  ['only needs the same value of an attribute', 'node-attribute="site"'],
-])('also for what must be with the resource, even where it %s', (_, attributes) => {
+  ['has influence=false', 'influence="false"'],
+  ['uses a node attribute', 'node-attribute="site"'],
+])('requires capacity for a mandatory dependent too, even if the colocation %s', (_, attributes) => {
   const cib = smallCib({
     nodes: ['n1', 'n2'],
     options: { 'placement-strategy': 'utilization' },
@@ -22,7 +22,7 @@ it.each([
   expect(changesOf(withRoom)).toEqual(['Move base n1 n2', 'Start web n2']);
 });
 
-it('what runs in a bundle takes its capacity from the host of its container', () => {
+it('counts the utilization of a bundled resource against the host of its container', () => {
   const planned = (first: number, second: number): readonly string[] =>
     changesOf(
       smallCib({
@@ -50,7 +50,7 @@ const bundle = (container: string, network: string): string =>
 it.each([
   ['b', 'disk'],
   ['disk', 'b'],
-])('for one container of a bundle, where %s must be with %s', (dependent, primary) => {
+])('requires capacity for one container of a bundle when %s is colocated with %s', (dependent, primary) => {
   const cib = smallCib({
     nodes: ['n1', 'n2', 'n3'],
     options: { 'placement-strategy': 'minimal' },
@@ -66,7 +66,7 @@ it.each([
 it.each([
   ['control-port="3121"', ['Start b-docker-0 n1']],
   ['ip-range-start="192.0.2.1"', ['Start b-docker-0 n1', 'Start b-docker-1 n1']],
-])('a host has several containers of a bundle only where they share no control port (%s)', (network, expected) => {
+])('runs several containers of a bundle on one host only if they share no control port (%s)', (network, expected) => {
   const cib = smallCib({ nodes: ['n1'], resources: bundle('replicas="2" replicas-per-host="2"', network) });
   expect(changesOf(cib).filter((change) => change.includes('docker'))).toEqual(expected);
 });

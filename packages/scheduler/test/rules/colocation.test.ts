@@ -24,13 +24,13 @@ const scoresOf = (parts: Omit<SmallCib, 'nodes'>, resource: string): Readonly<Re
   return Object.fromEntries(candidates.map(({ node, score }) => [node, score]));
 };
 
-it('an instance is drawn to where a dependent would like to be, even where every node gets one', () => {
+it('a clone instance takes on the preferences of a dependent, even if every node gets an instance', () => {
   const resources = clone('c', primitive('a')) + primitive('web');
   const constraints = together('web', 'c', '500000') + likes('web', 'n2', '100');
   expect(scoresOf({ resources, constraints }, 'a:0')).toEqual({ n1: 0, n2: 50 });
 });
 
-it('a later member of a group follows the members before it, unless one of them stays where it is', () => {
+it('a later group member does not follow an unmanaged earlier member onto a node that the group cannot use', () => {
   const scores = (managed: string): Readonly<Record<string, number>> => {
     const group = `<group id="g">${primitive('first', { 'is-managed': managed })}${primitive('second')}</group>`;
     const resources = clone('c', primitive('a'), { promotable: 'true', 'target-role': 'Stopped' }) + group;
@@ -40,7 +40,7 @@ it('a later member of a group follows the members before it, unless one of them 
   expect(scores('false')).toEqual({ n1: -1_000_000, n2: -1_000_000 });
 });
 
-it('the score of a promoted instance reaches a group that must be with it once', () => {
+it('adds the score of a promoted instance only once to a group that is colocated with it', () => {
   const group = `<group id="g">${primitive('first')}${primitive('second')}</group>`;
   const resources = clone('c', primitive('a'), { promotable: 'true' }) + group;
   const constraints = together('g', 'c', 'INFINITY', 'with-rsc-role="Promoted"');
@@ -49,20 +49,20 @@ it('the score of a promoted instance reaches a group that must be with it once',
   expect(scoresOf(parts, 'second').n1).toBe(0);
 });
 
-it('what must be with a promoted instance stays with one that is left alone where it may not be', () => {
+it('a dependent stays with an unmanaged promoted instance on a banned node', () => {
   const resources = clone('c', primitive('a'), { promotable: 'true', 'is-managed': 'false' }) + primitive('web');
   const constraints = likes('c', 'n1', '-INFINITY') + together('web', 'c', 'INFINITY', 'with-rsc-role="Promoted"');
   const promoted = did('a', [PROBED, STARTED, { operation: 'promote' }], STATEFUL);
   expect(plan({ resources, constraints, history: { n1: promoted + on('web') } })).toEqual([]);
 });
 
-it('of the nodes where a bundle runs, what must be with it takes the one that it likes itself', () => {
+it('a dependent of a bundle uses its own preferences to choose among the hosts of the bundle', () => {
   const resources = `<bundle id="b"><docker image="i" replicas="2"/></bundle>${primitive('web')}`;
   const constraints = likes('b', 'n1', '100') + likes('web', 'n2', '50') + together('web', 'b', 'INFINITY');
   expect(plan({ resources, constraints })).toContain('Start web n2');
 });
 
-it('an instance of a cloned group pairs with the one instance on its node, as any instance does', () => {
+it('an instance of an interleaved cloned group pairs with the primary instance on its node', () => {
   const interleave = { interleave: 'true' };
   const resources =
     clone('c', `<group id="g">${primitive('a')}</group>`, interleave) + clone('d', primitive('b'), interleave);
@@ -71,7 +71,7 @@ it('an instance of a cloned group pairs with the one instance on its node, as an
   expect(scoresOf({ resources, constraints, history }, 'a:0')).toEqual({ n1: 1, n2: -1_000_000 });
 });
 
-it('a resource makes room for one that has no other place, unless it is to stay where it is', () => {
+it('a primary moves for an anti-colocated dependent that has no other node, unless its stickiness prevents it', () => {
   const changes = (stickiness: string, dislike = '-INFINITY'): readonly string[] =>
     plan({
       resources: primitive('first', { 'resource-stickiness': stickiness }) + primitive('second'),
@@ -86,7 +86,7 @@ it('a resource makes room for one that has no other place, unless it is to stay 
 it.each([
   ['50', 'n2'],
   ['-INFINITY', 'n1'],
-])('a colocation of a later member with a score of %s places its whole group', (score, node) => {
+])('a colocation of a later group member with score %s places the whole group', (score, node) => {
   const changes = plan({
     resources: `${primitive('db')}<group id="g">${primitive('ip')}${primitive('web')}</group>`,
     constraints:
@@ -95,7 +95,7 @@ it.each([
   expect(changes).toEqual(['Start db n2', `Start ip ${node}`, `Start web ${node}`]);
 });
 
-it('what an instance is worth itself counts once where it is promoted with another clone', () => {
+it('counts the promotion score of an instance once when its promoted role is colocated with another clone', () => {
   const resources = clone('c', primitive('a'), { promotable: 'true' }) + clone('d', primitive('b'));
   const constraints = together('c', 'd', 'INFINITY', 'rsc-role="Promoted"') + likes('d', 'n2', '15');
   const transient = { n1: { 'master-a': '10' }, n2: { 'master-a': '1' } };
@@ -103,7 +103,7 @@ it('what an instance is worth itself counts once where it is promoted with anoth
   expect(plan({ resources, constraints, history, transient })).toEqual(['Promote a:1 Unpromoted n2 Promoted']);
 });
 
-it('what must not be promoted beside another clone is promoted elsewhere, however much the other likes it there', () => {
+it('promotes anti-colocated clones on different nodes, regardless of the promotion score of the primary', () => {
   const resources =
     clone('c', primitive('a'), { promotable: 'true' }) + clone('d', primitive('b'), { promotable: 'true' });
   const constraints = together('c', 'd', '-INFINITY', 'rsc-role="Promoted" with-rsc-role="Promoted"');
@@ -119,7 +119,7 @@ it('what must not be promoted beside another clone is promoted elsewhere, howeve
   ]);
 });
 
-it('a container may be where what runs in it must not be promoted', () => {
+it('an anti-colocation of the promoted role of a bundle does not ban its container', () => {
   const inside = `<bundle id="b">${metaOf('b', { promotable: 'true' })}<docker image="i" replicas="1" promoted-max="1"/>
     <network control-port="3121"/>${primitive('app')}</bundle>`;
   const constraints =
@@ -127,7 +127,7 @@ it('a container may be where what runs in it must not be promoted', () => {
   expect(plan({ resources: inside + primitive('web'), constraints })).toContain('Start b-docker-0 n1');
 });
 
-it('what has roles takes its place before a clone without, so that both suit what must be with them', () => {
+it('assigns a promotable clone before a plain clone, so that a dependent of both can run', () => {
   const resources =
     primitive('web') +
     clone('a', primitive('one'), { 'clone-max': '1' }) +
@@ -142,7 +142,7 @@ it('what has roles takes its place before a clone without, so that both suit wha
   expect(plan(parts)).toContain('Start web n2');
 });
 
-it('each of many resources that avoid each other has its own node, and keeps it', () => {
+it('gives each of many anti-colocated resources its own node and keeps it there', () => {
   const many = Array.from({ length: 24 }, (_, place) => String(place).padStart(2, '0'));
   const nodes = many.map((number) => `n${number}`);
   const references = many.map((number) => `<resource_ref id="r${number}"/>`).join('');
@@ -160,7 +160,7 @@ it('each of many resources that avoid each other has its own node, and keeps it'
   expect(changes(Object.fromEntries(many.map((number, place) => [reversed[place], on(`r${number}`)])))).toEqual([]);
 });
 
-it('what must be with a group whose only member cannot stop comes to it', () => {
+it('moves a dependent to a group whose only member failed to stop', () => {
   const migratable = '<meta_attributes id="m"><nvpair id="a" name="allow-migrate" value="true"/></meta_attributes>';
   const cib = smallCib({
     nodes: ['n1', 'n2'],
@@ -172,7 +172,7 @@ it('what must be with a group whose only member cannot stop comes to it', () => 
   expect(changesOf(cib)).toEqual(['Migrate b n1 n2']);
 });
 
-it('what must be with something that has no place does not start, even where the two are to follow each other', () => {
+it('does not start a dependent of an unplaced resource, even if the two are mutually colocated', () => {
   const resources = ['p', 'q', 'r'].map(
     (id) => `<primitive id="${id}" class="ocf" provider="heartbeat" type="Dummy"/>`,
   );
@@ -186,7 +186,7 @@ it('what must be with something that has no place does not start, even where the
   expect(changesOf(cib)).toEqual(['Start q n1 blocked']);
 });
 
-it('what must be with something that stops for good stops too, even where that must not be with it', () => {
+it('stops a dependent when its primary stops, even if the primary is anti-colocated with it', () => {
   const device = 'class="stonith" type="fence_dummy"';
   const cib = smallCib({
     nodes: ['n1'],
@@ -197,7 +197,7 @@ it('what must be with something that stops for good stops too, even where that m
   expect(changesOf(cib)).toEqual(['Stop a n1', 'Stop b n1']);
 });
 
-it('what a member of a group must be with goes where the whole group may be', () => {
+it('places the primary of a group member on a node where the whole group may run', () => {
   const resources = `${primitive('base')}<group id="g">${primitive('first')}${primitive('second')}</group>`;
   const constraints = `${together('second', 'base', 'INFINITY')}${likes('g', 'n1', '-INFINITY')}`;
   expect(plan({ resources, constraints, history: { n1: on('base', 'first', 'second') } })).toEqual([
@@ -207,7 +207,7 @@ it('what a member of a group must be with goes where the whole group may be', ()
   ]);
 });
 
-it('a colocation may name a template or tag at one end, and binds nothing with one at each', () => {
+it('applies a colocation with a template or tag on one side, and ignores one with templates on both sides', () => {
   const inTemplate = (id: string, template: string): string => `<primitive id="${id}" template="${template}"/>`;
   const placed = (dependent: string, primary: string): readonly string[] =>
     plan({
@@ -219,7 +219,7 @@ it('a colocation may name a template or tag at one end, and binds nothing with o
   expect(placed('t', 'u')).toEqual(['Start a n1', 'Start b n2']);
 });
 
-it('an interleaved clone or a bundle that must never be beside another avoids each of its instances', () => {
+it('an anti-colocated interleaved clone or bundle avoids every instance of its primary', () => {
   const constraints = together('d', 'c', '-INFINITY');
   const clones = clone('c', primitive('a')) + clone('d', primitive('b'), { interleave: 'true' });
   expect(plan({ resources: clones, constraints })).toEqual(['Start a:0 n1', 'Start a:1 n2']);
@@ -227,7 +227,7 @@ it('an interleaved clone or a bundle that must never be beside another avoids ea
   expect(plan({ resources: bundles, constraints })).toEqual(['Start c-docker-0 n1', 'Start c-docker-1 n2']);
 });
 
-it('an interleaved clone needs an instance of its primary, also where it asks for a role that the primary never has', () => {
+it('an interleaved clone needs an instance of its primary, even if the colocation names a role that the primary lacks', () => {
   const resources = clone('c', primitive('a')) + clone('d', primitive('b'), { interleave: 'true' });
   const constraints = together('d', 'c', 'INFINITY', 'with-rsc-role="Promoted"');
   const banned = likes('c', 'n1', '-INFINITY') + likes('c', 'n2', '-INFINITY');

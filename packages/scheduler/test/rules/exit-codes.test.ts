@@ -18,12 +18,12 @@ const monitor = (code: number, secondsAgo: number): Done => ({
   secondsAgo,
 });
 
-describe('a failure that says that the resource is promoted', () => {
-  it.each([8, 9, 191])('tells its role even once it has expired (exit code %i)', (code) => {
+describe('a failure whose exit code indicates the promoted role', () => {
+  it.each([8, 9, 191])('sets the role even after the failure has expired (exit code %i)', (code) => {
     expect(changesOf(after(monitor(code, 20_000)))).toEqual(['Demote db:0 Promoted n1 Unpromoted']);
   });
 
-  it('leads to a new start as an unpromoted one, whether or not anything watches it', () => {
+  it('restarts the resource as unpromoted, even if no monitor is configured', () => {
     expect(actionsOf(after(monitor(9, 60)))).toEqual([
       'db:0_cancel-monitor_11000@n1',
       'db:0_demote_0@n1',
@@ -33,45 +33,45 @@ describe('a failure that says that the resource is promoted', () => {
   });
 });
 
-describe('the exit code for a degraded resource', () => {
-  it('is no failure of a monitor', () => {
+describe('the degraded exit code', () => {
+  it('is not a failure for a monitor', () => {
     expect(changesOf(after(monitor(190, 60)))).toEqual([]);
   });
 
-  it('is a failure of any other operation', () => {
+  it('is a failure for any other operation', () => {
     expect(changesOf(after({ operation: 'promote', code: 190, secondsAgo: 60 }))).toEqual([
       'Recover db:0 Promoted n1 Unpromoted',
     ]);
   });
 });
 
-describe('an operation that did not come to its end', () => {
-  it('has failed, whatever exit code was recorded', () => {
+describe('an operation that did not complete', () => {
+  it('counts as failed regardless of its exit code', () => {
     const timedOut: Done = { operation: 'monitor', intervalMs: 11_000, code: 0, status: 2, secondsAgo: 60 };
     expect(changesOf(after(timedOut))).toEqual(['Recover db:0 Unpromoted n1 Unpromoted']);
   });
 
-  it('bans the resource from the node where nothing there could mend it', () => {
+  it('bans the resource from the node if the error is hard', () => {
     const noSecrets: Done = { operation: 'monitor', intervalMs: 11_000, code: 1, status: 11, secondsAgo: 60 };
     expect(changesOf(after(noSecrets))).toEqual(['Stop db:0 Unpromoted n1']);
   });
 });
 
-describe('an operation that no other try could mend, where nothing can be fenced', () => {
+describe('a hard error with fencing disabled', () => {
   const left = (operation: string): readonly string[] =>
     changesOf(after({ operation: 'promote' }, { operation, code: 5, secondsAgo: 60 }));
 
-  it('blocks the resource after a stop', () => {
+  it('blocks the resource if the stop failed', () => {
     expect(left('stop')).toEqual([]);
   });
 
-  it('still lets it stop after a demotion', () => {
+  it('still stops the resource if the demote failed', () => {
     expect(left('demote')).toEqual(['Stop db:0 Unpromoted n1']);
   });
 });
 
-describe('a probe that finds that the resource cannot run there', () => {
-  it('means that it does not run there, whatever was done before', () => {
+describe('a probe that returns "not installed"', () => {
+  it('marks the resource as stopped on that node, regardless of earlier operations', () => {
     const cib = smallCib({
       nodes: ['n1'],
       resources: '<primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/>',
@@ -81,7 +81,7 @@ describe('a probe that finds that the resource cannot run there', () => {
   });
 });
 
-it('a stop that was not permitted is tried again once its failure has expired', () => {
+it('retries a stop that failed with insufficient privileges after the failure expires', () => {
   const planned = (failureTimeout: string): readonly string[] =>
     changesOf(
       smallCib({

@@ -110,7 +110,7 @@ const momentsOf = (resources: readonly FailedResource[]): readonly number[] =>
     .filter((moment) => moment > NOW_MS)
     .sort((left, right) => left - right);
 
-it('all failures on a node count until the latest of them is as old as failure-timeout, however they are listed', () => {
+it('counts all failures on a node until the latest one reaches failure-timeout, in any listing order', () => {
   fc.assert(
     fc.property(fc.array(failedResource, { minLength: 1, maxLength: 3 }), (resources) => {
       expect(bans(schedule(modelOf(resources, NOW_MS)))).toEqual(expectedBans(resources, NOW_MS));
@@ -119,7 +119,7 @@ it('all failures on a node count until the latest of them is as old as failure-t
   );
 });
 
-it('who plans anew only at the moments that plans name misses no failure that expires', () => {
+it('rescheduling only at recheckAtMs misses no failure expiry', () => {
   fc.assert(
     fc.property(fc.array(failedResource, { minLength: 1, maxLength: 3 }), (resources) => {
       let last = schedule(modelOf(resources, NOW_MS));

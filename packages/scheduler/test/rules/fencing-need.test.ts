@@ -6,7 +6,7 @@ const DEVICE = '<primitive id="power" class="stonith" type="fence_dummy"/>';
 const FENCING = { 'stonith-enabled': 'true' };
 
 describe('unfencing', () => {
-  it('is in use as soon as one resource requires it, for all that do not say otherwise', () => {
+  it('becomes the default for all resources as soon as one resource requires it', () => {
     const requiring = `<primitive id="web" class="ocf" provider="heartbeat" type="Dummy"><meta_attributes id="meta">
       <nvpair id="r" name="requires" value="unfencing"/></meta_attributes></primitive>`;
     const history = { n1: did('web', [PROBED]) };
@@ -16,7 +16,7 @@ describe('unfencing', () => {
 });
 
 describe('a node that was not unfenced', () => {
-  it('stays so while resources only stop there', () => {
+  it('is not unfenced just to stop resources', () => {
     const offering =
       '<primitive id="power" class="stonith" type="fence_dummy"><meta_attributes id="pm"><nvpair id="pp" name="provides" value="unfencing"/><nvpair id="pt" name="target-role" value="Stopped"/></meta_attributes></primitive>';
     const web = `<primitive id="web" class="ocf" provider="heartbeat" type="Dummy"><meta_attributes id="meta">
@@ -28,7 +28,7 @@ describe('a node that was not unfenced', () => {
   });
 });
 
-describe('a device that is no longer configured', () => {
+describe('an orphaned fence device', () => {
   it('can fence until it is stopped', () => {
     const history = { n1: did('power', [PROBED, { operation: 'start' }], 'class="stonith" type="fence_dummy"') };
     const lost = '<node_state id="2" uname="n2" in_ccm="false" crmd="offline" join="member" expected="member"/>';
@@ -55,19 +55,19 @@ describe('a remote node that was never seen', () => {
       }),
     );
 
-  it('is fenced where its connection can start nowhere', () => {
+  it('is fenced if its connection cannot start on any node', () => {
     expect(plan(remote, { standby: 'true' })).toEqual(['Fence reboot far']);
   });
 
-  it('is not fenced where its connection starts', () => {
+  it('is not fenced if its connection can start', () => {
     expect(plan(remote, {})).toEqual(['Start power n1', 'Start far n1']);
   });
 
-  it('is not fenced without fencing at startup', () => {
+  it('is not fenced with startup-fencing=false', () => {
     expect(plan(remote, { standby: 'true' }, { 'startup-fencing': 'false' })).toEqual([]);
   });
 
-  it('is nobody where no connection is configured', () => {
+  it('is ignored if it has no connection resource', () => {
     const cib = smallCib({
       nodes: ['n1'],
       options: FENCING,
@@ -78,7 +78,7 @@ describe('a remote node that was never seen', () => {
   });
 });
 
-describe('a node that is about to join', () => {
+describe('a pending node', () => {
   const changes = (state: string, history = ''): readonly string[] =>
     changesOf(
       smallCib({
@@ -90,7 +90,7 @@ describe('a node that is about to join', () => {
       }),
     );
 
-  it('holds back a further instance of a clone that may be active there, and no recovery', () => {
+  it('blocks the start of a further clone instance, but not the recovery of an existing one', () => {
     const failed = did('web', [PROBED, STARTED, { operation: 'monitor', intervalMs: 10_000, code: 1 }]);
     const cib = smallCib({
       nodes: ['n1', 'n2'],
@@ -106,12 +106,12 @@ describe('a node that is about to join', () => {
     ]);
   });
 
-  it('is fenced once it has been refused', () => {
+  it('is fenced if its join is rejected', () => {
     expect(changes('in_ccm="true" crmd="online" join="pending"')).not.toContain('Fence reboot n2');
     expect(changes('in_ccm="true" crmd="online" join="banned"')).toContain('Fence reboot n2');
   });
 
-  it('is fenced for what runs there once it has left the membership, although its process is still listed', () => {
+  it('is fenced if it leaves the membership with active resources, even if its controller is still listed as online', () => {
     expect(changes('in_ccm="false" crmd="online" join="pending"', did('web', [PROBED, STARTED]))).toEqual(
       expect.arrayContaining(['Fence reboot n2', 'Move web n2 n1']),
     );

@@ -15,8 +15,8 @@ const pairs = (cib: string): readonly string[] =>
     .graph.edges.map(({ first, then }) => `${first} ${then}`)
     .sort();
 
-describe('a member that must be with another resource', () => {
-  it('takes the whole group there', () => {
+describe('a group member that is colocated with another resource', () => {
+  it('moves the whole group to the node of that resource', () => {
     const cib = smallCib({
       nodes: ['n1', 'n2'],
       resources: `${dummy('base')}<group id="g">${dummy('a')}${dummy('b')}</group>`,
@@ -27,7 +27,7 @@ describe('a member that must be with another resource', () => {
   });
 });
 
-describe('a set of which one is enough', () => {
+describe('an ordered resource set', () => {
   const sets = (inner: string): string => `<rsc_order id="o">
     <resource_set id="s1" sequential="false" ${inner}><resource_ref id="a"/><resource_ref id="b"/></resource_set>
     <resource_set id="s2" sequential="false"><resource_ref id="c"/></resource_set></rsc_order>`;
@@ -37,15 +37,15 @@ describe('a set of which one is enough', () => {
     return actionsOf(smallCib({ nodes: ['n1'], resources, constraints, history: { n1: on('a', 'b', 'c') } }));
   };
 
-  it('asks nothing of what follows while another of it runs', () => {
+  it('with require-all=false keeps the next set running while one member runs', () => {
     expect(stopping('a', sets('require-all="false"'))).toEqual(['a_stop_0@n1']);
   });
 
-  it('takes down what follows where all of it is needed', () => {
+  it('stops the next set by default when one member stops', () => {
     expect(stopping('a', sets(''))).toEqual(['a_stop_0@n1', 'c_stop_0@n1']);
   });
 
-  it('stops before what it follows, however many of it run', () => {
+  it('with require-all=false does not block the stop of the previous set', () => {
     const constraints = `<rsc_order id="o"><resource_set id="s1"><resource_ref id="a"/></resource_set>
       <resource_set id="s2" sequential="false" require-all="false"><resource_ref id="b"/><resource_ref id="c"/></resource_set></rsc_order>`;
     const resources = `${dummy('a', metaOf('a', { 'target-role': 'Stopped' }))}${dummy('b')}${dummy('c')}`;
@@ -55,7 +55,7 @@ describe('a set of which one is enough', () => {
 });
 
 describe('instances of an ordered clone', () => {
-  it('stop one after the other although one between them stays', () => {
+  it('stop in sequence even if an instance between them keeps running', () => {
     const cib = smallCib({
       nodes: ['n1', 'n2', 'n3'],
       resources: `<clone id="c">${metaOf('c', { ordered: 'true' })}${dummy('a')}</clone>`,
@@ -69,7 +69,7 @@ describe('instances of an ordered clone', () => {
 });
 
 describe('the promotion of a cloned group', () => {
-  it('goes where the promoted group must be, whatever the promotion scores', () => {
+  it('follows a mandatory colocation regardless of promotion scores', () => {
     const cib = smallCib({
       nodes: ['n1', 'n2'],
       resources: `${dummy('base')}<clone id="c">${metaOf('c', { promotable: 'true' })}<group id="g">${dummy('a')}</group></clone>`,
@@ -82,14 +82,14 @@ describe('the promotion of a cloned group', () => {
   });
 });
 
-describe('two entries of one resource in the history of a node', () => {
-  it('count as the first one says', () => {
+describe('two history entries for one resource on one node', () => {
+  it('are resolved in favor of the first', () => {
     const history = { n1: on('a') + off('a') };
     expect(changesOf(smallCib({ nodes: ['n1'], resources: dummy('a'), history }))).toEqual([]);
   });
 });
 
-describe('what follows a cloned group', () => {
+describe('a resource ordered after a cloned group', () => {
   it('does not start while no instance can start all of its members', () => {
     const stopped = metaOf('b', { 'target-role': 'Stopped' });
     const cib = smallCib({
@@ -102,8 +102,8 @@ describe('what follows a cloned group', () => {
   });
 });
 
-describe('instances that are to be with a role that the other clone does not have', () => {
-  it('run where they like', () => {
+describe('instances colocated with a role that the primary clone does not have', () => {
+  it('are not restricted by the colocation', () => {
     const interleave = (id: string): string => metaOf(id, { interleave: 'true' });
     const cib = smallCib({
       nodes: ['n1', 'n2'],
@@ -116,8 +116,8 @@ describe('instances that are to be with a role that the other clone does not hav
   });
 });
 
-describe('the history of a primitive whose id a clone has now', () => {
-  it('is deleted, after what still runs of it has stopped', () => {
+describe('the history of a primitive whose id now belongs to a clone', () => {
+  it('is deleted after the orphaned primitive has stopped', () => {
     const cib = smallCib({
       nodes: ['n1', 'n2'],
       resources: `<clone id="c">${dummy('a')}</clone>`,
@@ -128,7 +128,7 @@ describe('the history of a primitive whose id a clone has now', () => {
   });
 });
 
-describe('what is left of a migration whose source has stopped since', () => {
+describe('a partially migrated resource that has since stopped on the source', () => {
   it('is moved by stop and start', () => {
     const ends = 'migrate_source="n1" migrate_target="n2"';
     const cib = smallCib({
@@ -145,7 +145,7 @@ describe('what is left of a migration whose source has stopped since', () => {
 });
 
 describe('the shutdown of a node', () => {
-  it('waits for the stops there, not for probes elsewhere', () => {
+  it('waits for stops on that node, but not for probes on other nodes', () => {
     const cib = smallCib({
       nodes: ['n1', 'n2'],
       resources: dummy('a'),
@@ -157,7 +157,7 @@ describe('the shutdown of a node', () => {
   });
 });
 
-it('a clone of a group whose members need not be together may have instances on one node', () => {
+it('a clone of a group with collocated=false may have several instances on one node', () => {
   const apart = `<group id="g">${metaOf('g', { collocated: 'false' })}${dummy('a')}</group>`;
   const cib = smallCib({
     nodes: ['n1'],
@@ -166,7 +166,7 @@ it('a clone of a group whose members need not be together may have instances on 
   expect(changesOf(cib)).toEqual(['Start a:0 n1', 'Start a:1 n1']);
 });
 
-it('a unique clone has an instance for each node that is configured, not for those that the status alone knows', () => {
+it('a unique clone has one instance per configured node, ignoring nodes that appear only in the status', () => {
   const cib = smallCib({
     nodes: ['n1'],
     resources: `<clone id="c">${metaOf('c', { 'globally-unique': 'true' })}${dummy('a')}</clone>`,
@@ -176,7 +176,7 @@ it('a unique clone has an instance for each node that is configured, not for tho
   expect(actionsOf(cib).filter((action) => action.includes('monitor'))).toEqual(['a:0_monitor_0@n1']);
 });
 
-it('a constraint on what a clone is made of concerns the clone', () => {
+it('a constraint on the child of a clone applies to the clone', () => {
   const cib = smallCib({
     nodes: ['n1', 'n2'],
     resources: `<clone id="c">${dummy('a')}</clone>`,
@@ -186,7 +186,7 @@ it('a constraint on what a clone is made of concerns the clone', () => {
   expect(changesOf(cib)).toEqual(['Stop a:0 n1']);
 });
 
-it('where members of a group need not be together, each of them is bound by its locations', () => {
+it('a location constraint on a group with collocated=false applies to each member', () => {
   const cib = smallCib({
     nodes: ['n1', 'n2'],
     resources: `<group id="g">${metaOf('g', { collocated: 'false' })}${dummy('a')}${dummy('b')}</group>`,
@@ -195,7 +195,7 @@ it('where members of a group need not be together, each of them is bound by its 
   expect(changesOf(cib)).toEqual(['Start a n2', 'Start b n2']);
 });
 
-it('a member of a group migrates although one before it only starts', () => {
+it('a group member can migrate live while an earlier member is starting', () => {
   const cib = smallCib({
     nodes: ['n1', 'n2'],
     resources: `<group id="g">${dummy('a')}${dummy('b', metaOf('b', { 'allow-migrate': 'true' }))}</group>`,
@@ -205,7 +205,7 @@ it('a member of a group migrates although one before it only starts', () => {
   expect(changesOf(cib)).toEqual(['Start a n2', 'Migrate b n1 n2']);
 });
 
-it('members of a cloned group leave what must not run alone, although the first is not managed and stays', () => {
+it('stops later members of a cloned group whose primary is stopped, even if the first member is unmanaged', () => {
   const dummy = (id: string, name: string, value: string): string =>
     `<primitive id="${id}" class="ocf" provider="heartbeat" type="Dummy"><meta_attributes id="${id}-m">
       <nvpair id="${id}-v" name="${name}" value="${value}"/></meta_attributes></primitive>`;
@@ -219,7 +219,7 @@ it('members of a cloned group leave what must not run alone, although the first 
   expect(changesOf(cib)).toEqual(['Stop b:0 n1']);
 });
 
-describe('a group whose members need not be together', () => {
+describe('a group with collocated=false', () => {
   const cib = (score: string): string =>
     smallCib({
       nodes: ['n1', 'n2', 'n3'],
@@ -228,18 +228,18 @@ describe('a group whose members need not be together', () => {
         <rsc_location id="lw" rsc="web" node="n3" score="1"/><rsc_colocation id="c" rsc="web" with-rsc="g" score="${score}"/>`,
     });
 
-  it('is avoided wherever one of them is', () => {
+  it('repels an anti-colocated resource from the node of every member', () => {
     expect(changesOf(cib('-INFINITY'))).toContain('Start web n1');
   });
 
-  it('has no place that others must share', () => {
+  it('does not restrict a resource that is colocated with it', () => {
     expect(changesOf(cib('INFINITY').replace('id="lw" rsc="web" node="n3"', 'id="lw" rsc="web" node="n1"'))).toContain(
       'Start web n1',
     );
   });
 });
 
-it('of two instances that must leave their nodes, the one whose node is not shut down gets the place that is left', () => {
+it('gives the last free node to an instance on a standby node before one on a node that is shutting down', () => {
   const cib = smallCib({
     nodes: ['n1', 'n2', 'n3'],
     resources: `<clone id="c">${metaOf('c', { 'globally-unique': 'true', 'clone-max': '2' })}${dummy('a')}</clone>`,
@@ -249,7 +249,7 @@ it('of two instances that must leave their nodes, the one whose node is not shut
   expect(changesOf(cib)).toEqual(['Stop a:0 n1', 'Move a:1 n2 n3']);
 });
 
-it('of an instance on a lost node and one behind an ending connection, the latter gets the place that is left', () => {
+it('gives the last free node to an instance on a disconnecting remote node before one on a lost node', () => {
   const remote = 'class="ocf" provider="pacemaker" type="remote"';
   const lost = 'in_ccm="false" crmd="offline" join="member" expected="member"';
   const stateOf = (id: string, attributes: string, history: string): string =>
@@ -267,7 +267,7 @@ it('of an instance on a lost node and one behind an ending connection, the latte
   expect(changesOf(cib)).toEqual(expect.arrayContaining(['Stop a:0 n9', 'Move a:1 far n1']));
 });
 
-it('instances that precede each other in a circle are assigned in the order in which halves of them are merged', () => {
+it('assigns instances in merge sort order when their comparison is not transitive', () => {
   const failed = { operation: 'monitor', intervalMs: 10_000 };
   const cib = smallCib({
     nodes: ['n1', 'n2', 'n3', 'n4'],
@@ -285,7 +285,7 @@ it('instances that precede each other in a circle are assigned in the order in w
   expect(changesOf(cib)).toEqual(['Restart a:0 n2', 'Stop a:1 n4', 'Start a:2 n1', 'Start a:3 n3', 'Start a:4 n4']);
 });
 
-it('a member of a cloned group is not probed where it is known, whichever instance the record has gone to', () => {
+it('does not probe a member of a cloned group on a node that has its history under any instance', () => {
   const cib = smallCib({
     nodes: ['n1', 'n2'],
     resources: `<clone id="c"><group id="g">${dummy('a')}${dummy('b')}</group></clone>`,

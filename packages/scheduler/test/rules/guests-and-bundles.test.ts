@@ -13,8 +13,8 @@ const guest = (container: string, node: string, meta: Readonly<Record<string, st
 const connected = (node: string): string => did(node, [PROBED, STARTED], REMOTE);
 const noConnection = (node: string): string => did(node, [PROBED], REMOTE);
 
-describe('a resource that the configuration implies', () => {
-  it('has the defaults of every resource', () => {
+describe('an implicit resource', () => {
+  it('inherits the resource defaults', () => {
     // The location score outweighs the container's stickiness alone, but not together with that of its connection.
     const cib = smallCib({
       nodes: ['n1', 'n2'],
@@ -27,7 +27,7 @@ describe('a resource that the configuration implies', () => {
   });
 });
 
-describe('the connection of a guest', () => {
+describe('a guest node connection', () => {
   const cib = (meta: Readonly<Record<string, string>>): string =>
     smallCib({
       nodes: ['n1', 'n2'],
@@ -36,17 +36,17 @@ describe('the connection of a guest', () => {
       history: { n1: did('vm', [PROBED]) + noConnection('guest'), n2: did('vm', [STARTED]) + connected('guest') },
     });
 
-  it('is closed and opened anew where its container migrates', () => {
+  it('is stopped and started when its container migrates', () => {
     expect(changesOf(cib({}))).toEqual(['Migrate vm n2 n1', 'Move guest n2 n1']);
   });
 
-  it('migrates where that is asked for', () => {
+  it('migrates with remote-allow-migrate=true', () => {
     expect(changesOf(cib({ 'remote-allow-migrate': 'true' }))).toEqual(['Migrate vm n2 n1', 'Migrate guest n2 n1']);
   });
 });
 
-describe('a node that a bundle makes', () => {
-  it('takes others where a constraint says so, but never what it is made of', () => {
+describe('a bundle node', () => {
+  it('runs other resources if a constraint places them there, but never its own container or connection', () => {
     const cib = smallCib({
       nodes: ['n1'],
       resources: `<primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/>
@@ -64,12 +64,12 @@ describe('a node that a bundle makes', () => {
   });
 });
 
-describe('a part of a bundle', () => {
+describe('an implicit resource of a bundle', () => {
   const bundle = `<bundle id="b"><docker image="i" replicas="1"/><network control-port="3121"/>
     <primitive id="app" class="ocf" provider="heartbeat" type="Dummy"/></bundle>`;
   const failure = 'id="b-0_last_failure_0"';
 
-  it('has failed where a probe finds its parameters invalid: they are the same everywhere', () => {
+  it('counts as failed if a probe returns "invalid parameter"', () => {
     const probed = did(
       'b-docker-0',
       [{ operation: 'monitor', code: 2, expected: 7, more: 'op-digest="0"' }],
@@ -79,14 +79,14 @@ describe('a part of a bundle', () => {
     expect(changesOf(cib)).toContain('Recover b-docker-0 n1 n2');
   });
 
-  it('has failed where a probe finds no agent for its connection, which every node has', () => {
+  it('counts as failed if the probe of the connection returns "not installed"', () => {
     const docker = did('b-docker-0', [STARTED], 'class="ocf" provider="heartbeat" type="docker"');
     const missing = did('b-0', [{ operation: 'monitor', code: 5, expected: 7 }], REMOTE);
     const history = { n1: missing, n2: docker + did('b-0', [STARTED], REMOTE) };
     expect(changesOf(smallCib({ nodes: ['n1', 'n2'], resources: bundle, history }))).toContain('Recover b-0 n2');
   });
 
-  it('keeps the failure of a connection to the address of its own node, and forgets that of another', () => {
+  it('keeps a connection failure for the address of its own node, and clears one for another address', () => {
     const forgotten = (addr: string): boolean => {
       const done = { operation: 'monitor', code: 1, intervalMs: 30_000, parameters: { addr, port: '3121' } };
       const records = did('b-0', [done], REMOTE)
@@ -112,15 +112,15 @@ describe('containers of a bundle', () => {
       }),
     ).filter((change) => change.includes('docker-0'));
 
-  it('go where a dependent would like to be', () => {
+  it('follow the preferences of a dependent', () => {
     expect(placed(1, 'INFINITY')).toEqual(['Start b-docker-0 n2']);
   });
 
-  it('go there in their order where every node gets one', () => {
+  it('follow those preferences in replica order if every node gets a container', () => {
     expect(placed(2, 'INFINITY')).toEqual(['Start b-docker-0 n2']);
   });
 
-  it('avoid a node where their own connection cannot be, however many there are', () => {
+  it('avoid a node from which their connection is banned, regardless of the replica count', () => {
     const failed = did('b-0', [{ operation: 'start', code: 5, more: 'op-digest=""' }], REMOTE);
     const cib = smallCib({
       nodes: ['n1', 'n2'],
@@ -133,8 +133,8 @@ describe('containers of a bundle', () => {
   });
 });
 
-describe('a guest whose connection is on a node in maintenance', () => {
-  it('is left alone although what runs in it is out of reach', () => {
+describe('a guest node whose connection is on a node in maintenance mode', () => {
+  it('is not fenced although its resources are unreachable', () => {
     const bundle = `<bundle id="b"><docker image="i" replicas="1"/><network control-port="3121"/>
       <primitive id="app" class="ocf" provider="heartbeat" type="Dummy"/></bundle>`;
     const failed = did('b-0', [{ operation: 'start', code: 1 }], REMOTE);
@@ -150,7 +150,7 @@ describe('a guest whose connection is on a node in maintenance', () => {
   });
 });
 
-describe('a guest that does not come up', () => {
+describe('a guest node whose container is disabled', () => {
   const cib = (history: string, states = ''): string =>
     smallCib({
       nodes: ['n1'],
@@ -161,19 +161,19 @@ describe('a guest that does not come up', () => {
       otherStates: states,
     });
 
-  it('is still the place of what has no other, which cannot start there', () => {
+  it('is still assigned a resource that has no other node, but the start is blocked', () => {
     expect(changesOf(cib(did('vm', [PROBED])))).toEqual(['Start web guest blocked']);
   });
 
-  it('keeps nothing that ran there', () => {
+  it('has its resources stopped', () => {
     const inside = `<node_state id="guest" uname="guest" remote_node="true"><lrm id="guest"><lrm_resources>
       ${did('web', [STARTED])}</lrm_resources></lrm></node_state>`;
     expect(changesOf(cib(did('vm', [STARTED]) + connected('guest'), inside))).toContain('Stop web guest');
   });
 });
 
-describe('a fence device that is no longer configured', () => {
-  it('counts as a device while history knows it', () => {
+describe('an orphaned fence device', () => {
+  it('counts as a fence device while it has operation history', () => {
     const fence = did('power', [PROBED], 'class="stonith" type="fence_dummy"');
     const cib = (history: string): string =>
       smallCib({
@@ -188,7 +188,7 @@ describe('a fence device that is no longer configured', () => {
   });
 });
 
-describe('old failures on a guest', () => {
+describe('expired failures on a guest node', () => {
   const monitor = { operation: 'monitor', intervalMs: 10_000, code: 1 };
   const cleared = (container: string, connection: string, inside = ''): readonly string[] =>
     actionsOf(
@@ -210,17 +210,17 @@ describe('old failures on a guest', () => {
     expect(cleared(did('vm', [STARTED]), connected('guest'))).toEqual(['web_clear_failcount_0@guest']);
   });
 
-  it('go with the guest where it begins anew', () => {
+  it('are not cleared explicitly if the guest is being recovered', () => {
     expect(cleared(did('vm', [STARTED, monitor]), connected('guest'))).toEqual([]);
   });
 
-  it('are cleared where the guest does not run, whatever failed there', () => {
+  it('are cleared if the guest is not running, even after a failed stop on it', () => {
     const stuck = did('db', [{ operation: 'stop', code: 1 }]);
     expect(cleared(did('vm', [PROBED]), noConnection('guest'), stuck)).toEqual(['web_clear_failcount_0@guest']);
   });
 });
 
-describe('a node that a template alone describes', () => {
+describe('a remote or guest node', () => {
   const planWith = (template: string, primitive: string): readonly string[] =>
     changesOf(
       smallCib({
@@ -234,19 +234,19 @@ describe('a node that a template alone describes', () => {
   const dummy = 'class="ocf" provider="heartbeat" type="Dummy"';
   const remote = 'class="ocf" provider="pacemaker" type="remote"';
 
-  it('is none, neither as a guest nor as a remote node', () => {
+  it('is not created from settings inherited from a template', () => {
     expect(planWith(`${dummy}>${guest}`, '<primitive id="vm" template="t"/>')).toEqual(['Start vm n1']);
     expect(planWith(`${remote}>`, '<primitive id="far" template="t"/>')).toEqual(['Start far n1']);
   });
 
-  it('is one where the primitive itself says so', () => {
+  it('is created from settings on the primitive itself', () => {
     const own = `<primitive id="vm" ${dummy}>${guest}</primitive>`;
     expect(planWith(`${dummy}>`, own)).toEqual(['Start vm n1', 'Start web far', 'Start far n1']);
     expect(planWith(`${dummy}>`, `<primitive id="far" ${remote}/>`)).toEqual(['Start far n1', 'Start web far']);
   });
 });
 
-it('a failed connection to a container is forgotten where the container comes to another node than it was tried to', () => {
+it('clears a bundle connection failure if the container moves to a node other than the failed address', () => {
   const docker = 'class="ocf" provider="heartbeat" type="docker"';
   const failed = { ...PROBED, code: 6, parameters: { addr: 'n2', port: '3121' } };
   const tried = did('b-0', [failed], REMOTE).replace('id="b-0-0"', 'id="b-0_last_failure_0"');
@@ -264,7 +264,7 @@ it('a failed connection to a container is forgotten where the container comes to
   expect(forgotten('n2')).toEqual(['b-0_clear_failcount_0@n1']);
 });
 
-it('keeps the fail count of a connection that was tried to where its container comes to', () => {
+it('keeps the fail count of a bundle connection if the container moves to the failed address', () => {
   const docker = 'class="ocf" provider="heartbeat" type="docker"';
   const tried = { ...STARTED, code: 2, parameters: { addr: 'n2', port: '3121' } };
   const cib = smallCib({
@@ -279,7 +279,7 @@ it('keeps the fail count of a connection that was tried to where its container c
   expect(actionsOf(cib)).not.toContain('b-0_clear_failcount_0@n1');
 });
 
-it('what must be with a bundle goes where a container is, although the bundle would like to follow it', () => {
+it('places a dependent of a bundle with a container, even if the bundle prefers to follow the dependent', () => {
   const cib = smallCib({
     nodes: ['n1', 'n2', 'n3'],
     resources: `<bundle id="b"><docker image="i" replicas="2"/></bundle>
@@ -291,7 +291,7 @@ it('what must be with a bundle goes where a container is, although the bundle wo
   expect(changesOf(cib)).toContain('Start web n2');
 });
 
-it('the connection to a container on a guest node leads over the host of the guest', () => {
+it('runs the connection to a container on a guest node on the host of that guest', () => {
   const cib = smallCib({
     nodes: ['n1', 'n2'],
     resources: `${guest('vm', 'guest')}<bundle id="b"><docker image="i" replicas="1"/><network control-port="3121"/>
@@ -302,7 +302,7 @@ it('the connection to a container on a guest node leads over the host of the gue
   expect(changesOf(cib)).toEqual(expect.arrayContaining(['Start b-docker-0 guest', 'Start b-0 n2']));
 });
 
-it('defaults that a rule sets for an agent hold for connections that the configuration implies', () => {
+it('applies resource defaults with an agent rule to implicit connections', () => {
   const cib = smallCib({
     nodes: ['n1', 'n2'],
     resources: guest('vm', 'guest'),
@@ -316,7 +316,7 @@ it('defaults that a rule sets for an agent hold for connections that the configu
   expect(changesOf(cib.replace('<rsc_defaults>', byAgent))).toEqual([]);
 });
 
-it('what must be with a resource on a node that a bundle makes is on that node, not on its host', () => {
+it('places a dependent of a resource on a bundle node on that node, not on its host', () => {
   const web = '<primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/>';
   const cib = smallCib({
     nodes: ['n1', 'n2'],
@@ -333,9 +333,9 @@ it('what must be with a resource on a node that a bundle makes is on that node, 
 });
 
 it.each([
-  ['a rule of alternatives does not bring', 'or', 'Start web n1'],
-  ['any other rule brings', 'and', 'Start web b-0'],
-])('%s a resource onto a node that a bundle makes', (_, operator, change) => {
+  ['a rule with boolean-op=or does not place', 'or', 'Start web n1'],
+  ['any other rule places', 'and', 'Start web b-0'],
+])('%s a resource on a bundle node', (_, operator, change) => {
   const cib = smallCib({
     nodes: ['n1'],
     resources: `<bundle id="b"><docker image="i" replicas="1"/><network control-port="3121"/>
@@ -351,14 +351,14 @@ it.each([
   expect(changesOf(cib)).toContain(change);
 });
 
-describe('a guest that is no longer configured', () => {
+describe('an orphaned guest node', () => {
   const connection = did('guest', [STARTED], REMOTE).replace('<lrm_resource', '<lrm_resource container="vm"');
   const container = did('vm', [STARTED]);
 
   it.each([
     ['before', container + connection],
     ['after', connection + container],
-  ])('ends with its container, which history lists %s its connection', (_, history) => {
+  ])('stops with its container when the history lists the container %s the connection', (_, history) => {
     const cib = smallCib({
       nodes: ['n1'],
       resources: '<primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/>',

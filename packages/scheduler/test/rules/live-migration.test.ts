@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { actionsOf, changesOf, type Done, did, PROBED, STARTED, smallCib } from '../small-cib.ts';
 
-it('counts as active on its source alone until the target has reported anything', () => {
+it('treats a migrating resource as active only on the source until the target reports a result', () => {
   const ends = 'migrate_source="n1" migrate_target="n2"';
   const planWith = (onTarget: readonly Done[]): readonly string[] =>
     changesOf(
@@ -17,7 +17,7 @@ it('counts as active on its source alone until the target has reported anything'
   expect(planWith([PROBED, pending])).toEqual(['Move vm n2 n1']);
 });
 
-it('stops and starts a resource instead of migrating it where, in an inverted order, something starts after it', () => {
+it('stops and starts a resource instead of migrating it if an inverse ordering starts another resource after it', () => {
   const dummy = (id: string, meta = ''): string =>
     `<primitive id="${id}" class="ocf" provider="heartbeat" type="Dummy">${meta}</primitive>`;
   const migratable = '<meta_attributes id="m"><nvpair id="a" name="allow-migrate" value="true"/></meta_attributes>';
@@ -37,7 +37,7 @@ it('stops and starts a resource instead of migrating it where, in an inverted or
   expect(planWith('kind="Optional"')).toContain('Migrate vm n1 n2');
 });
 
-it('stops what may have come to the target before it starts it there, where the source was lost on the way', () => {
+it('stops a resource on the migration target before starting it there if the source was lost during the migration', () => {
   const migrating = { operation: 'migrate_to', code: 193, status: -1, more: 'migrate_source="n2" migrate_target="n1"' };
   const cib = smallCib({
     nodes: ['n1'],
@@ -55,7 +55,7 @@ it('stops what may have come to the target before it starts it there, where the 
 it.each([
   ['is no longer allowed', 'false', []],
   ['has a failure', 'true', [{ operation: 'monitor', intervalMs: 10_000, code: 1 }]],
-])('stops a resource on both ends of a migration under way that %s', (_, allowed, failures) => {
+])('stops a resource on both source and target of a partial migration that %s', (_, allowed, failures) => {
   const migrated: Done = { operation: 'migrate_to', more: 'migrate_source="n1" migrate_target="n2"' };
   const cib = smallCib({
     nodes: ['n1', 'n2'],

@@ -17,20 +17,20 @@ const workWith = (home: string, onFirst: readonly Done[]): readonly string[] =>
     .map(({ kind, node }) => `${kind} ${node}`)
     .toSorted();
 
-it('the copy on its own node goes on', () => {
+it('keeps the resource running on the expected node', () => {
   expect(workWith('n1', [STARTED])).toEqual(['stop n2']);
 });
 
-it('a copy that has failed there is recovered', () => {
+it('recovers the resource on the expected node if it has failed there', () => {
   const failed = { operation: 'monitor', intervalMs: 10_000, code: 1 };
   expect(workWith('n1', [STARTED, failed])).toEqual(['start n1', 'stop n1', 'stop n2']);
 });
 
-it('it is started where it belongs on a third node', () => {
+it('stops the resource on both nodes and starts it on a third if it is assigned there', () => {
   expect(workWith('n3', [STARTED])).toEqual(['start n3', 'stop n1', 'stop n2']);
 });
 
-it('a monitor that runs is not begun anew for a restart that nobody carries out', () => {
+it('does not reschedule the monitor of an unmanaged resource, which is not restarted', () => {
   const watched = did('web', [STARTED, { operation: 'monitor', intervalMs: 10_000 }]);
   const cib = smallCib({
     nodes: ['n1', 'n2'],

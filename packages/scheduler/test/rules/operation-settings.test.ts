@@ -13,7 +13,7 @@ describe('the meta attributes of an operation', () => {
   it.each([
     ['enabled', 'false'],
     ['role', 'Stopped'],
-  ])('do not say whether it runs (%s=%s)', (name, value) => {
+  ])('do not control whether the operation runs (%s=%s)', (name, value) => {
     const meta = `<meta_attributes id="m-meta"><nvpair id="m-1" name="${name}" value="${value}"/></meta_attributes>`;
     const resources = web(`<op id="m" name="monitor" interval="10s">${meta}</op>`);
     const cib = smallCib({ nodes: ['n1'], resources, history: { n1: did('web', [STARTED]) } });
@@ -21,8 +21,8 @@ describe('the meta attributes of an operation', () => {
   });
 });
 
-describe('defaults for operations of one name', () => {
-  it('hold for one that is not configured', () => {
+describe('operation defaults with an op_expression', () => {
+  it('apply to an operation that is not configured', () => {
     const cib = smallCib({
       nodes: ['n1'],
       resources: web(''),
@@ -33,7 +33,7 @@ describe('defaults for operations of one name', () => {
       'Stop web n1',
     ]);
   });
-  it('say what the failure of a probe and of a monitor that is no longer configured leads to', () => {
+  it('set on-fail for a probe and for a monitor that is no longer configured', () => {
     const planAfter = (operations: string, failure: Done): readonly string[] => {
       const cib = smallCib({
         nodes: ['n1'],
@@ -61,13 +61,13 @@ describe('a default of on-fail=demote', () => {
     return changesOf(cib.replace('</configuration>', `${defaultOnFail('promote', 'demote')}</configuration>`));
   };
 
-  it('holds for a promotion that is configured alone', () => {
+  it('applies only to an explicitly configured promote operation', () => {
     expect(planWith('<op id="p" name="promote" interval="0s"/>')).toEqual(['Demote db:0 Promoted n1 Unpromoted']);
     expect(planWith('')).toEqual(['Recover db:0 Promoted n1 Unpromoted']);
   });
 });
 
-it('a failed demotion leads to what the monitor of the promoted role says, unless that says it by a meta attribute', () => {
+it('a failed demote uses on-fail of the promoted monitor, unless it is set as a meta attribute', () => {
   const stateful = 'class="ocf" provider="pacemaker" type="Stateful"';
   const planWith = (attribute: string, meta: string): readonly string[] =>
     changesOf(
@@ -84,7 +84,7 @@ it('a failed demotion leads to what the monitor of the promoted role says, unles
   expect(planWith('', meta)).toEqual(['Recover db:0 Unpromoted n1 Unpromoted']);
 });
 
-it('defaults with a condition hold for the operations of what a bundle implies, unless those set their own', () => {
+it('conditional operation defaults apply to the implicit resources of a bundle, unless those set their own value', () => {
   const timeoutsWith = (expression: string): readonly string[] => {
     const defaults = `<op_defaults><meta_attributes id="d"><rule id="r" score="INFINITY">${expression}</rule>
       <nvpair id="d-1" name="timeout" value="77s"/></meta_attributes></op_defaults>`;

@@ -21,7 +21,7 @@ function beforeOf(cib: string, action: string): readonly string[] {
   return [...found].sort();
 }
 
-describe('sets that are ordered one after the other', () => {
+describe('consecutive resource sets in an ordering constraint', () => {
   const stopping = (sequential: string): readonly string[] => {
     const set = (id: string, ids: readonly string[]): string =>
       `<resource_set id="${id}" ${sequential}>${ids.map((each) => `<resource_ref id="${each}"/>`).join('')}</resource_set>`;
@@ -34,16 +34,16 @@ describe('sets that are ordered one after the other', () => {
     return beforeOf(cib, 'a_stop_0@n1');
   };
 
-  it('are ordered member by member, whichever of them do anything', () => {
+  it('order every pair of members by default, including members without actions', () => {
     expect(stopping('')).toEqual(['c_stop_0@n1']);
   });
 
-  it('are ordered by their ends where they say that they are sequential', () => {
+  it('order only the adjacent members with an explicit sequential=true', () => {
     expect(stopping('sequential="true"')).toEqual([]);
   });
 });
 
-describe('a resource that may be active in a guest', () => {
+describe('a resource that may be active on a guest node', () => {
   const starting = (known: string): readonly string[] =>
     beforeOf(
       smallCib({
@@ -56,15 +56,15 @@ describe('a resource that may be active in a guest', () => {
       'web_start_0@n1',
     );
 
-  it('starts elsewhere once the guest, which is not probed any more, is gone', () => {
+  it('starts elsewhere only after the unprobed guest has stopped', () => {
     expect(starting('')).toContain('vm_stop_0@n1');
   });
 
-  it('starts at once where it is known to be stopped there', () => {
+  it('starts immediately if it is known to be stopped on the guest', () => {
     expect(starting(off('web'))).toEqual([]);
   });
 
-  it('waits for what the probes of a container find, unless it is known to be stopped where it starts', () => {
+  it('waits for the probes of the container, unless the container is known to be stopped on its assigned node', () => {
     const waitsForProbe = (score: string): boolean =>
       beforeOf(
         smallCib({
@@ -91,17 +91,17 @@ describe('containers of a bundle', () => {
       'b-docker-0_start_0@n1',
     ).filter((id) => id.startsWith('b-docker-1'));
 
-  it('start on a node that was asked for the others, wherever else these are looked for', () => {
+  it('wait for the probes of the other replicas on their own node only', () => {
     expect(starting(1)).toEqual(['b-docker-1_monitor_0@n1']);
   });
 
-  it('do not wait for each other where a node may have several', () => {
+  it('do not wait for each other if a node may run several replicas', () => {
     expect(starting(2)).toEqual([]);
   });
 });
 
-describe('the fencing of a node where a resource runs that runs elsewhere too', () => {
-  it('does not hold up the stop on the other node, which is listed later', () => {
+describe('fencing a node that runs a multiple-active resource', () => {
+  it('does not delay the stop on the other node', () => {
     const fence = '<primitive id="f" class="stonith" type="fence_dummy"/>';
     const lost = `<node_state id="9" uname="lost" in_ccm="false" crmd="offline" join="member" expected="member">
       <lrm id="9"><lrm_resources>${on('old')}</lrm_resources></lrm></node_state>`;
@@ -117,7 +117,7 @@ describe('the fencing of a node where a resource runs that runs elsewhere too', 
   });
 });
 
-describe('an anonymous clone that needs no more than quorum', () => {
+describe('an anonymous clone with requires=quorum', () => {
   const starting = (recorded: string): readonly string[] => {
     const cib = smallCib({
       nodes: ['n1', 'n2'],
@@ -133,16 +133,16 @@ describe('an anonymous clone that needs no more than quorum', () => {
     return starts.flatMap((id) => beforeOf(cib, id));
   };
 
-  it('starts an instance before a node is fenced of which any instance tells', () => {
+  it('starts an instance without waiting for the fencing of a node that has history for any instance', () => {
     expect(starting(on('a'))).not.toContain('fence_reboot@lost');
   });
 
-  it('waits for the fencing of a node of which nothing is known', () => {
+  it('waits for the fencing of a node that has no history for the clone', () => {
     expect(starting('')).toContain('fence_reboot@lost');
   });
 });
 
-describe('what follows several resources of which one is enough', () => {
+describe('a resource ordered after a set with require-all=false', () => {
   const sets = `<rsc_order id="o">
     <resource_set id="s1" sequential="false" require-all="false"><resource_ref id="a"/><resource_ref id="b"/></resource_set>
     <resource_set id="s2"><resource_ref id="vm"/></resource_set></rsc_order>`;
@@ -158,17 +158,17 @@ describe('what follows several resources of which one is enough', () => {
       }),
     ).filter((change) => change.includes('vm'));
 
-  it('stays where one of them leaves', () => {
+  it('keeps running if one member of the set moves', () => {
     expect(leaving(['a'])).toEqual([]);
   });
 
-  it('migrates where it leaves alone, and stops first where one of them leaves too', () => {
+  it('migrates live if it moves alone, but stops and starts if a member of the set moves too', () => {
     expect(leaving(['vm'])).toEqual(['Migrate vm n1 n2']);
     expect(leaving(['a', 'vm'])).toEqual(['Move vm n1 n2']);
   });
 });
 
-describe('what comes after a clone', () => {
+describe('a resource ordered after a clone', () => {
   const running = did('a', [STARTED]);
   const failed = did('a', [STARTED, { operation: 'monitor', code: 1, intervalMs: 10_000 }]);
   const changes = (first: string, second: string): readonly string[] =>
@@ -185,12 +185,12 @@ describe('what comes after a clone', () => {
     expect(changes(failed, running)).toEqual(['Recover a:0 n1', 'Restart f n1']);
   });
 
-  it('stays up while an instance elsewhere is recovered', () => {
+  it('keeps running while an instance on another node is recovered', () => {
     expect(changes(running, failed)).toEqual(['Recover a:1 n2']);
   });
 });
 
-describe('of two orders between the same resources', () => {
+describe('two ordering constraints between the same resources', () => {
   const BOTH_WAYS = '<rsc_order id="o1" first="a" then="b"/>';
   const UP_ONLY = '<rsc_order id="o2" first="a" then="b" symmetrical="false"/>';
   const changes = (constraints: string): readonly string[] =>
@@ -203,14 +203,14 @@ describe('of two orders between the same resources', () => {
       }),
     );
 
-  it('the weaker one takes nothing from the other, whichever is written first', () => {
+  it('both apply, regardless of configuration order', () => {
     expect(changes(UP_ONLY)).toEqual(['Stop a n1']);
     expect(changes(BOTH_WAYS + UP_ONLY)).toEqual(['Stop a n1', 'Stop b n1']);
     expect(changes(UP_ONLY + BOTH_WAYS)).toEqual(['Stop a n1', 'Stop b n1']);
   });
 });
 
-it('a resource that comes up leaves alone what starts before it by the inverse of an order between stops', () => {
+it('the inverse of a stop ordering does not restart the other resource for a start, only for a recovery', () => {
   const planWith = (history: string): readonly string[] =>
     changesOf(
       smallCib({
@@ -227,7 +227,7 @@ it('a resource that comes up leaves alone what starts before it by the inverse o
   expect(planWith(did('db', [STARTED, failed]))).toEqual(['Recover db n1', 'Restart web n1']);
 });
 
-it('what must start after something that is stuck stops, whichever is written first, though that must start after it too', () => {
+it('schedules a blocked stop for a resource mutually ordered with one that failed to stop, in any configuration order', () => {
   const stuck = did('a', [PROBED, STARTED, { operation: 'stop', code: 1 }]);
   const cib = (resources: string): string =>
     smallCib({
@@ -240,7 +240,7 @@ it('what must start after something that is stuck stops, whichever is written fi
   expect(changesOf(cib(dummy('b') + dummy('a')))).toEqual(['Stop b n1 blocked']);
 });
 
-it('members of a cloned group stay up where what they should have started after cannot start, the others stay down', () => {
+it('if the predecessor of a cloned group cannot start, running members keep running and stopped members stay stopped', () => {
   const cib = smallCib({
     nodes: ['n1'],
     resources: `${dummy('x', { 'target-role': 'Stopped' })}<clone id="c"><group id="g">${dummy('a')}${dummy('b')}</group></clone>`,
@@ -250,7 +250,7 @@ it('members of a cloned group stay up where what they should have started after 
   expect(changesOf(cib)).toEqual(['Start b:0 n1 blocked']);
 });
 
-it('of two nodes that a group must leave, it is held up on the one where nothing on record asks for its stop', () => {
+it('blocks the stop of a multiple-active group only on the node where no failure requires the stop', () => {
   const cib = smallCib({
     nodes: ['n1', 'n2'],
     resources: `<group id="x">${dummy('a', { 'target-role': 'Stopped' })}</group><group id="g">${dummy('b', { 'target-role': 'Stopped' })}</group>`,
@@ -278,16 +278,16 @@ describe('a resource that is ordered after a clone and runs where the clone has 
     return changesOf(cib);
   };
 
-  it('restarts with the instances where all of them do', () => {
+  it('restarts if all instances restart', () => {
     expect(planned('n1', 'n2')).toEqual(['Recover a:0 n1', 'Recover a:1 n2', 'Restart web n3']);
   });
 
-  it('goes on where one of them does', () => {
+  it('keeps running if one instance keeps running', () => {
     expect(planned('n1')).toEqual(['Recover a:0 n1']);
   });
 });
 
-describe('an optional order', () => {
+describe('an optional ordering constraint', () => {
   const edges = (first: string): readonly string[] => {
     const dummy = (id: string, meta: string): string =>
       `<primitive id="${id}" class="ocf" provider="heartbeat" type="Dummy"><meta_attributes id="${id}-m">${meta}</meta_attributes></primitive>`;
@@ -305,12 +305,12 @@ describe('an optional order', () => {
     return planOf(cib).graph.edges.map((edge) => `${edge.first} ${edge.then}`);
   };
 
-  it('has the later resource leave its node by live migration before the earlier one stops there', () => {
+  it('migrates the "then" resource away before the "first" resource stops', () => {
     expect(edges('<nvpair id="a-1" name="target-role" value="Stopped"/>')).toContain('b_stop_0@n1 a_stop_0@n1');
     expect(edges('<nvpair id="a-1" name="allow-migrate" value="true"/>')).toContain('b_stop_0@n1 a_stop_0@n1');
   });
 
-  it('has the later resource migrate live once the earlier one has started anew, where it cannot do both', () => {
+  it('migrates the "then" resource after the "first" resource has restarted, if both orderings cannot be met', () => {
     const found = edges('');
     expect(found).toContain('a_start_0@n2 b_migrate_to_0@n1');
     expect(found).not.toContain('b_stop_0@n1 a_stop_0@n1');

@@ -18,23 +18,23 @@ describe('a colocation of the unpromoted role', () => {
   const between = (score: string): string =>
     `${preferences}<rsc_colocation id="col" rsc="c" rsc-role="Unpromoted" with-rsc="d" with-rsc-role="Promoted" score="${score}"/>`;
 
-  it('asks not to be promoted there', () => {
+  it('discourages promotion on the node of the primary', () => {
     expect(plan({ resources, constraints: between('100') })).toContain('Start a:0 n2');
   });
 
-  it('asks to be promoted there where it is negative', () => {
+  it('encourages promotion on the node of the primary if its score is negative', () => {
     expect(plan({ resources, constraints: between('-100') })).toContain('Promote a:1 Stopped Promoted n2');
   });
 });
 
-it('what must be elsewhere in some role is elsewhere before its role is chosen', () => {
+it('applies a mandatory anti-colocation of the unpromoted role to placement, before roles are chosen', () => {
   const constraints = `${preference('c', 'n2', 10)}<rsc_location id="l" rsc="p" node="n2" score="1"/>
     <rsc_colocation id="col" rsc="c" rsc-role="Unpromoted" with-rsc="p" score="-INFINITY"/>`;
   const resources = `${promotable('c', stateful('a'))}<primitive id="p" class="ocf" provider="heartbeat" type="Dummy"/>`;
   expect(plan({ resources, constraints })).toEqual(['Start a:0 n1', 'Start p n2']);
 });
 
-it('a member of negative priority keeps its group from being promoted', () => {
+it('a member with negative priority prevents the promotion of its group', () => {
   const member = (priority: number): string => `<group id="g"><primitive id="a" ${STATEFUL}>
     <meta_attributes id="am"><nvpair id="ap" name="priority" value="${priority}"/></meta_attributes></primitive></group>`;
   const changes = (priority: number): readonly string[] =>
@@ -43,7 +43,7 @@ it('a member of negative priority keeps its group from being promoted', () => {
   expect(changes(-5)).toEqual(['Start a:0 n1']);
 });
 
-it('a promotion is blocked where the start before it is', () => {
+it('blocks a promote if the preceding start is blocked', () => {
   const document = smallCib({
     nodes: ['n1'],
     resources: promotable('c', stateful('a')),
@@ -55,7 +55,7 @@ it('a promotion is blocked where the start before it is', () => {
   ]);
 });
 
-it('a ban for the role Started counts for a promotable clone, with or without a rule', () => {
+it('applies a ban for role Started to a promotable clone, with or without a rule', () => {
   const always = '<expression id="e" attribute="nowhere" operation="not_defined"/>';
   const rule = (role: string): string =>
     `<rsc_location id="l" rsc="c"><rule id="r" score="-INFINITY" ${role}>${always}</rule></rsc_location>`;
@@ -66,16 +66,16 @@ it('a ban for the role Started counts for a promotable clone, with or without a 
   expect(planWith('<rsc_location id="l" rsc="c" node="n1" score="-INFINITY" role="Started"/>')).toEqual([]);
 });
 
-it('a location of the unpromoted role counts for any role, since what is promoted was unpromoted before', () => {
+it('applies a location constraint for role Unpromoted to all roles, because instances start unpromoted', () => {
   const location = '<rsc_location id="l" rsc="c" node="n1" role="Unpromoted" score="-INFINITY"/>';
   const constraints = preference('c', 'n1', 10) + preference('c', 'n2', 10) + location;
   expect(plan({ resources: promotable('c', stateful('a')), constraints })).toEqual(['Promote a:0 Stopped Promoted n2']);
 });
 
 it.each([
-  ['counts where its connection is up', true, 'Promote a:0 r'],
+  ['counts if its connection is up', true, 'Promote a:0 r'],
   ['does not count before its connection is up', false, 'Start a:0 r'],
-])('the promotion score that a remote node once had %s', (_, up, change) => {
+])('the recorded promotion score of a remote node %s', (_, up, change) => {
   const connection = 'class="ocf" provider="pacemaker" type="remote"';
   const cib = smallCib({
     nodes: ['n1'],
@@ -91,27 +91,27 @@ it.each([
   expect(verbs).toContain(change);
 });
 
-describe('a member of a group that was merely started beside one with a role', () => {
+describe('a member in role Started in a promotable group with a failed promoted member', () => {
   const failed = { operation: 'promote', code: 1 };
   const history = { n1: did('a', [STARTED, failed], STATEFUL) + did('b', [STARTED], STATEFUL) };
   const resources = `<primitive id="x" class="ocf" provider="heartbeat" type="Dummy"><meta_attributes id="xm">
     <nvpair id="xt" name="target-role" value="Stopped"/></meta_attributes></primitive>
     ${promotable('c', `<group id="g">${stateful('a')}${stateful('b')}</group>`)}`;
 
-  it('is said to become unpromoted where it goes on', () => {
+  it('is reported as becoming Unpromoted when it restarts', () => {
     expect(plan({ resources, history }, ['n1'])).toEqual([
       'Recover a:0 Promoted n1 Unpromoted',
       'Restart b:0 Started n1 Unpromoted',
     ]);
   });
 
-  it('is said to stop without a word about roles', () => {
+  it('is reported without a role when it stops', () => {
     const constraints = '<rsc_order id="o" first="x" then="c"/>';
     expect(plan({ resources, history, constraints }, ['n1'])).toEqual(['Stop a:0 Promoted n1', 'Stop b:0 n1']);
   });
 });
 
-it('of two nodes that are wanted equally, the one whose instance is fitter itself is promoted', () => {
+it('promotes the instance with the higher promotion score if the total scores are equal', () => {
   const cib = smallCib({
     nodes: ['n1', 'n2'],
     resources: promotable('c', stateful('a')).replace('value="2"', 'value="1"'),
@@ -121,7 +121,7 @@ it('of two nodes that are wanted equally, the one whose instance is fitter itsel
   expect(changesOf(cib)).toEqual(['Start a:0 n1', 'Promote a:1 Stopped Promoted n2']);
 });
 
-it('an instance that runs without a role and gets one is shown with both', () => {
+it('reports both roles when an instance moves from Started to Unpromoted', () => {
   const started = did('a', [STARTED], STATEFUL);
   const promoted = did('b', [STARTED, { operation: 'monitor', code: 9, intervalMs: 10_000 }], STATEFUL);
   const cib = smallCib({
@@ -136,7 +136,7 @@ it('an instance that runs without a role and gets one is shown with both', () =>
   expect(changesOf(cib)).toContain('Move a:0 Started n1 Unpromoted n2');
 });
 
-it('of instances that would be promoted alike, the one is promoted whose node suits what the clone must be with', () => {
+it('breaks a promotion tie by the node preference of the colocation primary', () => {
   const history = did('a', [STARTED], STATEFUL) + did('b', [STARTED], STATEFUL);
   const planned = plan({
     resources: promotable('c', stateful('a')) + promotable('d', stateful('b')).replace('value="2"', 'value="1"'),
@@ -148,7 +148,7 @@ it('of instances that would be promoted alike, the one is promoted whose node su
   expect(planned).toEqual(['Promote b:1 Unpromoted n2 Promoted']);
 });
 
-it('of stopped instances with equal promotion scores, the one that got its node first is promoted', () => {
+it('promotes the instance that was assigned first among stopped instances with equal promotion scores', () => {
   const planned = plan(
     {
       resources: `<primitive id="busy" class="ocf" provider="heartbeat" type="Dummy"/>${promotable('c', stateful('a'))}`,
@@ -164,7 +164,7 @@ it('of stopped instances with equal promotion scores, the one that got its node 
   expect(planned).toEqual(['Start a:1 n2', 'Promote a:2 Stopped Promoted n3']);
 });
 
-it('what must not be promoted beside another resource stays there unpromoted', () => {
+it('keeps an instance unpromoted next to a resource that its promoted role is anti-colocated with', () => {
   const single = promotable('c', stateful('a')).replace('name="promoted-max" value="2"', 'name="clone-max" value="1"');
   const on = (...operations: readonly Done[]): string =>
     did('a', operations, STATEFUL) + did('p', operations, STATEFUL);
@@ -175,13 +175,13 @@ it('what must not be promoted beside another resource stays there unpromoted', (
   expect(plan({ resources: single + stateful('p'), constraints, history, transient })).toEqual([]);
 });
 
-describe('a chain of interleaved clones whose first is never promoted', () => {
+describe('a chain of interleaved clones whose first clone is never promoted', () => {
   const link = (id: string): string =>
     promotable(`${id}s`, stateful(id)).replace('</meta', `<nvpair id="${id}-i" name="interleave" value="true"/></meta`);
   const after = (first: string, then: string, action: string): string =>
     `<rsc_order id="${first}-${then}" first="${first}" first-action="promote" then="${then}" then-action="${action}"/>`;
 
-  it.each(['promote', 'start'])('holds back what waits at its end, where each waits with its %s', (action) => {
+  it.each(['promote', 'start'])('blocks the resource at the end of the chain (then-action=%s)', (action) => {
     const running = ['a', 'b', 'c'].map((id) => did(id, [PROBED, STARTED], STATEFUL)).join('');
     const parts = {
       resources: link('a') + link('b') + link('c') + stateful('ip'),
@@ -193,7 +193,7 @@ describe('a chain of interleaved clones whose first is never promoted', () => {
   });
 });
 
-it('of two promoted instances that are not managed, the one with the higher score takes the one place', () => {
+it('of two unmanaged promoted instances, the one with the higher score keeps the promoted role', () => {
   const history = did('a', [{ operation: 'monitor', code: 8, expected: 7 }], STATEFUL);
   const cib = smallCib({
     nodes: ['n1', 'n2'],

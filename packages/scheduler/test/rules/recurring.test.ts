@@ -10,7 +10,7 @@ const web = (
 const MONITORED = { operation: 'monitor', intervalMs: 11_000 };
 const changed = { parameters: { old: '1' } };
 
-describe('a monitor of a role that the resource no longer has', () => {
+describe('a monitor for a role that the resource no longer has', () => {
   const plan = (role: string, start: object, monitor: object) =>
     actionsOf(
       smallCib({
@@ -20,40 +20,40 @@ describe('a monitor of a role that the resource no longer has', () => {
       }),
     );
 
-  it('is cancelled', () => {
+  it('is canceled', () => {
     expect(plan('Unpromoted', {}, {})).toEqual(['web_cancel-monitor_11000@n1']);
   });
 
-  it('is not cancelled where the resource stops anyway, for that ends it', () => {
+  it('is not canceled if the resource stops, because the stop ends it', () => {
     expect(plan('Unpromoted', changed, {})).toEqual(['web_start_0@n1', 'web_stop_0@n1']);
   });
 
-  it('is not cancelled where it would have to begin anew with other parameters', () => {
+  it('is not canceled if its parameters have changed', () => {
     expect(plan('Unpromoted', {}, changed)).toEqual([]);
   });
 });
 
-describe('a monitor of the role Stopped', () => {
-  it('is cancelled where the resource runs', () => {
+describe('a monitor for role Stopped', () => {
+  it('is canceled on the node where the resource runs', () => {
     const history = { n1: did('web', [PROBED, STARTED, MONITORED]) };
     expect(actionsOf(smallCib({ nodes: ['n1'], resources: web('Stopped'), history }))).toEqual([
       'web_cancel-monitor_11000@n1',
     ]);
   });
 
-  it('waits for the probe, also of what is not managed: that may run there', () => {
+  it('waits for the probe even if the resource is unmanaged, because it may be running', () => {
     const unmanaged = '<meta_attributes id="u"><nvpair id="i" name="is-managed" value="false"/></meta_attributes>';
     const { edges } = planOf(smallCib({ nodes: ['n1'], resources: web('Stopped', unmanaged) })).graph;
     expect(edges.map(({ first, then }) => [first, then])).toEqual([['web_monitor_0@n1', 'web_monitor_11000@n1']]);
   });
 
-  it('does not concern instances of an anonymous clone', () => {
+  it('is ignored for instances of an anonymous clone', () => {
     const history = { n1: did('web', [PROBED, STARTED, MONITORED]) };
     const resources = `<clone id="webs">${web('Stopped')}</clone>`;
     expect(actionsOf(smallCib({ nodes: ['n1'], resources, history }))).toEqual([]);
   });
 
-  it('runs on the other nodes while the one with the resource is in maintenance', () => {
+  it('runs on the other nodes while the node of the resource is in maintenance mode', () => {
     const cib = smallCib({
       nodes: ['n1', 'n2'],
       resources: web('Stopped'),
@@ -64,7 +64,7 @@ describe('a monitor of the role Stopped', () => {
   });
 });
 
-describe('a resource on two nodes of which one is in maintenance', () => {
+describe('a resource active on two nodes, one of them in maintenance mode', () => {
   it('keeps its monitor on the other node', () => {
     const running = did('web', [PROBED, STARTED, MONITORED]);
     const cib = smallCib({
@@ -78,7 +78,7 @@ describe('a resource on two nodes of which one is in maintenance', () => {
 });
 
 describe('a disabled monitor', () => {
-  it('still says what its failure on record leads to', () => {
+  it('still supplies on-fail for its recorded failure', () => {
     const disabled = `<primitive id="web" class="ocf" provider="heartbeat" type="Dummy"><operations>
       <op id="m" name="monitor" interval="11s" on-fail="ignore" enabled="false"/></operations></primitive>`;
     const history = { n1: did('web', [STARTED, { ...MONITORED, code: 1 }]) };
@@ -88,7 +88,7 @@ describe('a disabled monitor', () => {
   });
 });
 
-describe('a resource whose start is blocked with what it must be with', () => {
+describe('a resource that is blocked because its colocation primary cannot start', () => {
   const dummy = (id: string, meta = ''): string =>
     `<primitive id="${id}" class="ocf" provider="heartbeat" type="Dummy">${meta}
       <operations><op id="${id}-m" name="monitor" interval="10s"/></operations></primitive>`;
@@ -104,12 +104,12 @@ describe('a resource whose start is blocked with what it must be with', () => {
       }),
     );
 
-  it('is not monitored, wherever it is written', () => {
+  it('is not monitored, regardless of configuration order', () => {
     expect(plan(['disk', 'files', 'web'])).toEqual([]);
     expect(plan(['web', 'disk', 'files'])).toEqual([]);
   });
 
-  it('keeps back what must start after it, wherever that is written', () => {
+  it('blocks resources ordered after it, regardless of configuration order', () => {
     const order = '<rsc_order id="o2" first="web" then="mail"/>';
     expect(plan(['web', 'disk', 'files', 'mail'], order)).toEqual([]);
     expect(plan(['mail', 'web', 'disk', 'files'], order)).toEqual([]);
@@ -134,12 +134,12 @@ describe('a monitor whose failure has expired', () => {
   it.each([
     ['alone', [failed]],
     ['and pending again', [failed, pending]],
-  ])('is begun anew, or cancelled where the role changes (%s)', (_, records) => {
+  ])('is rescheduled, or canceled if the role changes (%s)', (_, records) => {
     expect(plan(records, {})).toEqual(['web:0_monitor_11000@n1']);
     expect(plan(records, { 'master-web': '10' })).toEqual(['web:0_cancel-monitor_11000@n1', 'web:0_promote_0@n1']);
   });
 
-  it('is cancelled where it has watched that the resource is stopped, which now starts', () => {
+  it('is canceled if it is for role Stopped and the resource is starting', () => {
     const history = { n1: did('web', [PROBED, { ...failed, expected: 7 }]) };
     expect(actionsOf(smallCib({ nodes: ['n1'], resources: web('Stopped'), defaults: expiring, history }))).toEqual([
       'web_cancel-monitor_11000@n1',
@@ -148,11 +148,11 @@ describe('a monitor whose failure has expired', () => {
   });
 });
 
-describe('a monitor in a cloned group that is to be stopped', () => {
+describe('a monitor in a disabled cloned group', () => {
   const resources = `<clone id="c"><meta_attributes id="t"><nvpair id="r" name="target-role" value="Stopped"/></meta_attributes>
     <group id="g">${web('Started')}</group></clone>`;
 
-  it('is cancelled where it is no longer configured', () => {
+  it('is canceled if it is no longer configured', () => {
     const history = { n1: did('web', [STARTED, { ...MONITORED, intervalMs: 7000 }]) };
     expect(actionsOf(smallCib({ nodes: ['n1'], resources, history }))).toEqual([
       'web:0_cancel-monitor_7000@n1',
@@ -160,7 +160,7 @@ describe('a monitor in a cloned group that is to be stopped', () => {
     ]);
   });
 
-  it('is not begun anew where the connection to its node restarts', () => {
+  it('is not rescheduled when the connection to its remote node restarts', () => {
     const remote = 'class="ocf" provider="pacemaker" type="remote"';
     const cib = smallCib({
       nodes: ['n1'],

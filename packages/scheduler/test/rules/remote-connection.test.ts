@@ -15,11 +15,11 @@ const plan = (constraint: string): readonly string[] =>
     }),
   );
 
-it('what runs there goes on where the connection comes back', () => {
+it('keeps resources running on a remote node whose connection restarts', () => {
   expect(plan('')).toEqual(['Restart far n1']);
 });
 
-it('what runs there moves where the connection ends', () => {
+it('moves resources off a remote node whose connection stops', () => {
   const stopped = '<meta_attributes id="meta"><nvpair id="t" name="target-role" value="Stopped"/></meta_attributes>';
   expect(plan(stopped)).toEqual(['Stop far n1', 'Move web far n1']);
 });
@@ -27,7 +27,7 @@ it('what runs there moves where the connection ends', () => {
 const meta = (id: string, name: string, value: string): string =>
   `<meta_attributes id="${id}-meta"><nvpair id="${id}-${name}" name="${name}" value="${value}"/></meta_attributes>`;
 
-it('nothing migrates away from a node while its connection restarts', () => {
+it('does not migrate live from a remote node while its connection restarts', () => {
   const leaving = (parameters: Readonly<Record<string, string>>): readonly string[] =>
     changesOf(
       smallCib({
@@ -43,7 +43,7 @@ it('nothing migrates away from a node while its connection restarts', () => {
   expect(leaving({ old: '1' })).toEqual(['Restart far n1', 'Move web far n1']);
 });
 
-it('a live migration to a node whose connection restarts begins once the connection is up', () => {
+it('starts a live migration to a remote node only after its connection has restarted', () => {
   const cib = smallCib({
     nodes: ['n1'],
     resources: `<primitive id="far" ${REMOTE}/><primitive id="web" ${DUMMY}>${meta('web', 'allow-migrate', 'true')}</primitive>`,
@@ -57,7 +57,7 @@ it('a live migration to a node whose connection restarts begins once the connect
   expect(edges).toContain('far_start_0@n1 web_migrate_to_0@n1');
 });
 
-it('a connection ends although what was there cannot migrate away from it', () => {
+it('stops a connection even if the resources on its node cannot migrate live', () => {
   const cib = smallCib({
     nodes: ['n1'],
     resources: `<primitive id="far" ${REMOTE}>${meta('far', 'target-role', 'Stopped')}</primitive>
@@ -69,7 +69,7 @@ it('a connection ends although what was there cannot migrate away from it', () =
   expect(changesOf(cib)).toEqual(['Stop far n1', 'Move web far n1']);
 });
 
-it('what has a failed connection is reached anew without fencing where there is none', () => {
+it('uses a remote node again after a connection failure if fencing is disabled', () => {
   const cib = smallCib({
     nodes: ['n1', 'n2'],
     resources: `<primitive id="far" ${REMOTE}/><primitive id="web" ${DUMMY}/>`,
@@ -79,7 +79,7 @@ it('what has a failed connection is reached anew without fencing where there is 
   expect(changesOf(cib)).toContain('Start web far');
 });
 
-it('an unmanaged connection puts its node in maintenance once the node has a status', () => {
+it('an unmanaged connection puts its node in maintenance mode once the node has a status entry', () => {
   const unmanaged = '<meta_attributes id="meta"><nvpair id="u" name="is-managed" value="false"/></meta_attributes>';
   const cib = (otherStates: string): string =>
     smallCib({
@@ -93,7 +93,7 @@ it('an unmanaged connection puts its node in maintenance once the node has a sta
   expect(changesOf(cib('<node_state id="far" uname="far" remote_node="true"/>'))).toEqual(['Start web n1']);
 });
 
-it('what can migrate leaves a guest that is about to stop alive', () => {
+it('migrates a resource live off a guest node before the guest stops', () => {
   const meta = (id: string, name: string, value: string): string =>
     `<meta_attributes id="${id}"><nvpair id="${id}-v" name="${name}" value="${value}"/></meta_attributes>`;
   const cib = smallCib({
@@ -109,7 +109,7 @@ it('what can migrate leaves a guest that is about to stop alive', () => {
   expect(edges).toContain('web_migrate_to_0@guest guest_stop_0@n1');
 });
 
-it('a node that only a resource makes has its kind alone as a built-in attribute until it has been seen', () => {
+it('an implicit remote node has only the built-in attribute #kind until its status is read', () => {
   const seen = `<node_state id="far" uname="far" remote_node="true"><lrm id="far"><lrm_resources>
     ${did('web', [PROBED])}</lrm_resources></lrm></node_state>`;
   const placed = (attribute: string, value: string, otherStates: string, connection = STARTED): readonly string[] =>
@@ -130,7 +130,7 @@ it('a node that only a resource makes has its kind alone as a built-in attribute
   expect(placed('#uname', 'far', seen, PROBED)).toEqual(['Start far n1', 'Start web far']);
 });
 
-describe('a remote node whose connection was on a host that is lost', () => {
+describe('a remote node whose connection was on a lost host', () => {
   const changes = (onFail: string): readonly string[] => {
     const failed = {
       operation: 'monitor',
@@ -154,17 +154,17 @@ describe('a remote node whose connection was on a host that is lost', () => {
     );
   };
 
-  it('is reached again from elsewhere, and what failed there recovers there', () => {
+  it('is reconnected from another host, and its failed resources recover in place', () => {
     expect(changes('restart')).toEqual(expect.arrayContaining(['Move far n9 n1', 'Recover web far']));
     expect(changes('restart')).not.toContain('Fence reboot far');
   });
 
-  it('is fenced where a failure there asks for it', () => {
+  it('is fenced if a failed operation on it has on-fail=fence', () => {
     expect(changes('fence')).toContain('Fence reboot far');
   });
 });
 
-it('a connection whose host is lost comes up elsewhere at once: what runs behind it has not been lost', () => {
+it('restarts the connection of a lost host on another node without waiting for fencing', () => {
   const cib = smallCib({
     nodes: ['n1'],
     options: { 'stonith-enabled': 'true' },
@@ -184,7 +184,7 @@ it('a connection whose host is lost comes up elsewhere at once: what runs behind
   expect(orders).not.toContain('fence_reboot@n2 far_start_0@n1');
 });
 
-describe('what is asked of a remote node', () => {
+describe('a node attribute of a remote node', () => {
   const start = (attribute: string, fencing: string, withState: boolean): readonly string[] => {
     const asked = `<instance_attributes id="a"><nvpair id="b" name="${attribute}" value="1"/></instance_attributes>`;
     return changesOf(
@@ -199,14 +199,17 @@ describe('what is asked of a remote node', () => {
     );
   };
 
-  it.each(['standby', 'maintenance', 'shutdown'])('counts where its status is read: %s', (attribute) => {
-    expect(start(attribute, 'true', true)).not.toContain('Start web far');
-    expect(start(attribute, 'true', false)).toContain('Start web far');
-    expect(start(attribute, 'false', true)).toContain('Start web far');
-  });
+  it.each(['standby', 'maintenance', 'shutdown'])(
+    'takes effect only if the status of the node is read: %s',
+    (attribute) => {
+      expect(start(attribute, 'true', true)).not.toContain('Start web far');
+      expect(start(attribute, 'true', false)).toContain('Start web far');
+      expect(start(attribute, 'false', true)).toContain('Start web far');
+    },
+  );
 });
 
-it('failures on a node whose status is not read do not count', () => {
+it('ignores fail counts on a remote node whose status is not read', () => {
   const start = (fencing: string): readonly string[] =>
     changesOf(
       smallCib({
@@ -223,7 +226,7 @@ it('failures on a node whose status is not read do not count', () => {
   expect(start('true')).toContain('Start web n1');
 });
 
-it('a resource that has the agent of a connection from a template alone is blocked by a failed stop like any other', () => {
+it('a failed stop blocks a resource that only inherits the remote agent from a template', () => {
   const cib = smallCib({
     nodes: ['n1'],
     resources: `<template id="t" ${REMOTE}/><primitive id="far" template="t"/>`,

@@ -7,7 +7,7 @@ const meta = (id: string, name: string, value: string): string =>
   `<meta_attributes id="${id}-meta"><nvpair id="${id}-${name}" name="${name}" value="${value}"/></meta_attributes>`;
 
 describe('stickiness', () => {
-  it.each(['-1', '-INFINITY'])('of %s keeps nothing and drives nothing away', (value) => {
+  it.each(['-1', '-INFINITY'])('of %s does not move the resource', (value) => {
     const resources = `<primitive id="web" ${DUMMY}>${meta('web', 'resource-stickiness', value)}</primitive>`;
     const history = { n1: did('web', [PROBED, STARTED]), n2: did('web', [PROBED]) };
     expect(changesOf(smallCib({ nodes: ['n1', 'n2'], resources, history }))).toEqual([]);
@@ -28,12 +28,12 @@ describe('failures', () => {
     return changesOf(cib.replace('name="counted"', `name="fail-count-${counted}#monitor_10000"`));
   };
 
-  it('of an instance of a unique clone count under its own name alone', () => {
+  it('of a unique clone instance count only under the name of that instance', () => {
     expect(plan('web')).toEqual(['Recover web:0 n1']);
     expect(plan('web:0')).toEqual(['Stop web:0 n1']);
   });
 
-  it('that no node could mend ban the resource from nodes that only a constraint names, too', () => {
+  it('that are fatal also ban the resource from nodes allowed only by a constraint', () => {
     const cib = smallCib({
       nodes: ['n1'],
       options: { 'symmetric-cluster': 'false' },
@@ -45,8 +45,8 @@ describe('failures', () => {
   });
 });
 
-describe('a resource that avoids another', () => {
-  it('does not push it off the node that it dislikes itself', () => {
+describe('an anti-colocated dependent', () => {
+  it('does not push its primary off a node where the dependent has a negative score', () => {
     const cib = smallCib({
       nodes: ['n1', 'n2'],
       resources: `<primitive id="first" ${DUMMY}/><primitive id="second" ${DUMMY}/>`,
@@ -57,19 +57,19 @@ describe('a resource that avoids another', () => {
   });
 });
 
-describe('a node with a score of its own', () => {
-  it('is liked by that much by every resource', () => {
+describe('the score attribute of a node', () => {
+  it('is added to the score of every resource on that node', () => {
     const cib = smallCib({ nodes: ['n1', 'n2'], resources: `<primitive id="web" ${DUMMY}/>` });
     expect(changesOf(cib)).toEqual(['Start web n1']);
     expect(changesOf(cib.replace('uname="n2"/>', 'uname="n2" score="5"/>'))).toEqual(['Start web n2']);
   });
 });
 
-describe('the health of nodes', () => {
+describe('node health', () => {
   it.each([
     ['yellow', 'Start web n1'],
     ['green', 'Start web n2'],
-  ])('still makes what may run on unhealthy nodes prefer healthy ones (n2 is %s)', (color, change) => {
+  ])('still affects the preferences of a resource with allow-unhealthy-nodes (n2 is %s)', (color, change) => {
     const cib = smallCib({
       nodes: ['n1', 'n2'],
       options: { 'node-health-strategy': 'progressive', 'node-health-base': '50', 'node-health-yellow': '-100' },
@@ -81,7 +81,7 @@ describe('the health of nodes', () => {
   });
 });
 
-it.each(['#cluster-name', '#site-name'])('a rule knows the name of the cluster as %s', (attribute) => {
+it.each(['#cluster-name', '#site-name'])('a rule can read the cluster name as %s', (attribute) => {
   const placed = (name: string): readonly string[] =>
     changesOf(
       smallCib({
@@ -97,8 +97,8 @@ it.each(['#cluster-name', '#site-name'])('a rule knows the name of the cluster a
 });
 
 it.each([
-  ['on the constraint counts for any role', 'role="Started"', '', 'Start web n2'],
-  ['on its rule counts for any role', '', 'role="Started"', 'Start web n2'],
+  ['on a constraint applies to all roles', 'role="Started"', '', 'Start web n2'],
+  ['on a rule applies to all roles', '', 'role="Started"', 'Start web n2'],
 ])('the role Started %s', (_, ofConstraint, ofRule, change) => {
   const cib = smallCib({
     nodes: ['n1', 'n2'],

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { readCib, schedule } from '../../src/index.ts';
 import { actionsOf, changesOf, did, NOW_SECONDS, PROBED, STARTED, smallCib } from '../small-cib.ts';
 
-it('a lock keeps the resource from nodes that a constraint names only later', () => {
+it('a lock also keeps the resource off nodes that are allowed only by a constraint', () => {
   const plan = (lock: string): readonly string[] =>
     changesOf(
       smallCib({
@@ -19,7 +19,7 @@ it('a lock keeps the resource from nodes that a constraint names only later', ()
   expect(plan('true')).toEqual(['Stop web n1']);
 });
 
-it('has the node forget its lock where the resource is active again', () => {
+it('clears the lock if the resource is active again', () => {
   const active = (history: Readonly<Record<string, string>>): readonly string[] =>
     actionsOf(
       smallCib({
@@ -37,7 +37,7 @@ it('has the node forget its lock where the resource is active again', () => {
   expect(active({ n1: locked, n2: did('web', [PROBED]) })).toEqual(['web_start_0@n1']);
 });
 
-it('forgets a lock on a node that is off where the resource is on record as active there', () => {
+it('clears the lock on an offline node whose history shows the resource as active', () => {
   const lock = (text: string): string => text.replace('<lrm_resource ', '<lrm_resource shutdown-lock="1782860000" ');
   const cib = smallCib({
     nodes: ['n1', 'n2'],
@@ -51,7 +51,7 @@ it('forgets a lock on a node that is off where the resource is on record as acti
   expect(actionsOf(cib)).toEqual(['web_lrm_delete_0@n1']);
 });
 
-it('binds no instance of a clone', () => {
+it('does not lock clone instances', () => {
   const cib = smallCib({
     nodes: ['n1', 'n2'],
     options: { 'shutdown-lock': 'true' },
@@ -64,7 +64,7 @@ it('binds no instance of a clone', () => {
   expect(actionsOf(cib)).toEqual([]);
 });
 
-it('binds the connection to a guest, as any resource, but not that to a remote node', () => {
+it('locks a guest node connection, but not a remote node connection', () => {
   const remote = 'class="ocf" provider="pacemaker" type="remote"';
   const forgotten = (resources: string): readonly string[] =>
     actionsOf(
@@ -84,7 +84,7 @@ it('binds the connection to a guest, as any resource, but not that to a remote n
   expect(forgotten(`<primitive id="far" ${remote}/>`)).toEqual([]);
 });
 
-it('ends at the moment for which the plan asks to be made anew', () => {
+it('a lock expires at the recheck time of the plan', () => {
   const cib = smallCib({
     nodes: ['n1', 'n2'],
     options: { 'shutdown-lock': 'true', 'shutdown-lock-limit': '1h' },

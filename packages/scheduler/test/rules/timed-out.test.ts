@@ -25,12 +25,12 @@ const after = (operation: string, code: number, intervalMs = 0): readonly string
     }),
   );
 
-it.each([0, 5, 7, 8])('an operation that timed out has failed, although its exit code was %i', (code) => {
+it.each([0, 5, 7, 8])('treats a timed-out operation as failed even with exit code %i', (code) => {
   expect(after('monitor', code, 10_000)).toEqual(['Recover web n1']);
   expect(after('start', code)).toEqual(['Recover web n1']);
 });
 
-it('a probe that timed out has not failed where it says that nothing is installed', () => {
+it('does not treat a timed-out probe as failed if its exit code is "not installed"', () => {
   const probed = { ...PROBED, code: 5, status: TIMED_OUT };
   const resources = '<primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/>';
   expect(changesOf(smallCib({ nodes: ['n1', 'n2'], resources, history: { n1: did('web', [probed]) } }))).toEqual([

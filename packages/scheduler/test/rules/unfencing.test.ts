@@ -25,7 +25,7 @@ const cib = (device: object, second: string, transient: Readonly<Record<string, 
       .replaceAll('id="t-2-#node', 'id="t-2-node'),
   );
 
-it('a node whose fence device has other parameters now is unfenced after its resources have stopped', () => {
+it('unfences a node after its resources have stopped if the parameters of the fence device have changed', () => {
   const document = cib({ parameters: { old: '1' } }, did('a', [PROBED, STARTED]), { n1: unfenced, n2: unfenced });
   expect(actionsOf(document)).toEqual([
     'a:0_start_0@n1',
@@ -39,14 +39,14 @@ it('a node whose fence device has other parameters now is unfenced after its res
   expect(edges).toContain('fence_on@n1 a:0_start_0@n1');
 });
 
-it('a node is probed after its unfencing', () => {
+it('probes a node only after unfencing it', () => {
   const document = cib({}, '', { n1: unfenced });
   const { edges, leftOut } = planOf(document).graph;
   expect(edges.map(({ first, then }) => `${first} ${then}`)).toContain('fence_on@n2 a:1_monitor_0@n2');
   expect(leftOut).toEqual([]);
 });
 
-it('instances of an ordered clone wait for each other also where unfencing restarts the first', () => {
+it('keeps the instances of an ordered clone in order when unfencing restarts the first', () => {
   const running = did('a', [PROBED, STARTED]);
   const document = named(
     smallCib({
@@ -70,13 +70,13 @@ it('instances of an ordered clone wait for each other also where unfencing resta
   expect(edges).toContain('a:2_monitor_0@n3 a:0_stop_0@n1');
 });
 
-it('a node is not unfenced anew because of what is no device, whatever changed of it', () => {
+it('does not unfence a node again when a resource other than a fence device changes', () => {
   const changed = did('a', [PROBED, { ...STARTED, parameters: { old: '1' } }]);
   const document = cib({}, changed, { n1: unfenced, n2: unfenced });
   expect(actionsOf(document)).toEqual(['a:1_start_0@n2', 'a:1_stop_0@n2']);
 });
 
-describe('a node that is unfenced now', () => {
+describe('a node that is being unfenced', () => {
   const device = `<primitive id="f" ${DEVICE}><meta_attributes id="m"><nvpair id="p" name="provides" value="unfencing"/></meta_attributes></primitive>`;
   const vm = `<primitive id="vm" class="ocf" provider="heartbeat" type="Dummy"><meta_attributes id="a"><nvpair id="b" name="allow-migrate" value="true"/></meta_attributes></primitive>`;
   const moving = (parts: Pick<SmallCib, 'resources' | 'history' | 'transient'>): readonly string[] =>
@@ -92,21 +92,21 @@ describe('a node that is unfenced now', () => {
       ),
     ).filter((change) => change.includes('vm'));
 
-  it('keeps what leaves it from migrating', () => {
+  it('prevents live migration away from it', () => {
     const history = { n1: did('vm', [STARTED]), n2: did('vm', [PROBED]) };
     const resources = device + vm;
     expect(moving({ resources, history, transient: { n1: unfenced } })).toEqual(['Migrate vm n1 n2']);
     expect(moving({ resources, history })).toEqual(['Move vm n1 n2']);
   });
 
-  it('does so too where only a device that is written later has it unfenced', () => {
+  it('prevents live migration even if the fence device is configured after the resource', () => {
     const probed = did('f', [PROBED], DEVICE);
     const history = { n1: did('vm', [STARTED]) + probed, n2: did('vm', [PROBED]) + probed };
     expect(moving({ resources: vm + device, history })).toEqual(['Move vm n1 n2']);
   });
 });
 
-describe('a device that cuts nodes off and leaves them running', () => {
+describe('a fabric fencing device', () => {
   const disk: ClusterModel['fenceDevices'][number] = { id: 'disk', agent: 'fence_scsi', provides: 'unfencing' };
   const reason = 'reservation conflict';
   const nodes = [
@@ -117,26 +117,26 @@ describe('a device that cuts nodes off and leaves them running', () => {
     ...new Set(schedule(model).assignment.resources.map(({ nextNode }) => nextNode)),
   ];
 
-  it('has each node unfenced before anything starts there', () => {
+  it('unfences each node before any resource starts there', () => {
     const { actions } = schedule(twoNodes({ fenceDevices: [disk] })).graph;
     const unfenced = actions.filter(({ kind, operation }) => kind === 'fence' && operation === 'on');
     expect(unfenced.map(({ node }) => node).sort()).toEqual(['nyx-primary', 'nyx-secondary']);
   });
 
-  it('keeps what needs it off a node that could not be unfenced, and says so in its own words', () => {
+  it('keeps resources that require unfencing off a node that could not be unfenced, and reports the device error', () => {
     const model = twoNodes({ fenceDevices: [disk], nodes, history: serviceOn('nyx-primary') });
     expect(placesOf(model)).toEqual(['nyx-secondary']);
     const [first] = whyNot(model, 'nyx-service', 'nyx-primary').reasons;
     expect(first?.sentence).toBe(`nyx-primary is fabric-fenced: ${reason}`);
   });
 
-  it('leaves there what does not need it', () => {
+  it('does not move resources that do not require unfencing', () => {
     const model = twoNodes({ fenceDevices: [disk], nodes, history: serviceOn('nyx-primary') });
     expect(placesOf({ ...model, resourceDefaults: { requires: 'fencing' } })).toEqual(['nyx-primary']);
   });
 });
 
-it('what is ordered after a clone is begun anew where an instance of that restarts for an unfencing', () => {
+it('repeats an action ordered after a clone when unfencing restarts an instance of that clone', () => {
   const dummy = 'class="ocf" provider="heartbeat" type="Dummy"';
   const document = smallCib({
     nodes: ['n1', 'n2'],

@@ -28,7 +28,7 @@ export function haveCrmSimulate(say: (words: string) => void): boolean {
     run('update');
     run('install', '-y', '--no-install-recommends', PACKAGE);
   } catch {
-    say(`${PACKAGE} cannot be installed here: its figures will be null`);
+    say(`could not install ${PACKAGE}: the ${PROGRAM} results will be null`);
   }
   return isInstalled();
 }
