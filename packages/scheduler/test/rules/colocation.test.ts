@@ -227,7 +227,7 @@ it('an anti-colocated interleaved clone or bundle avoids every instance of its p
   expect(plan({ resources: bundles, constraints })).toEqual(['Start c-docker-0 n1', 'Start c-docker-1 n2']);
 });
 
-it('an interleaved clone needs an instance of its primary, even if the colocation names a role that the primary lacks', () => {
+it('an interleaved clone needs an instance of its primary, even if colocated with a role that it lacks', () => {
   const resources = clone('c', primitive('a')) + clone('d', primitive('b'), { interleave: 'true' });
   const constraints = together('d', 'c', 'INFINITY', 'with-rsc-role="Promoted"');
   const banned = likes('c', 'n1', '-INFINITY') + likes('c', 'n2', '-INFINITY');

@@ -111,7 +111,7 @@ describe('a pending node', () => {
     expect(changes('in_ccm="true" crmd="online" join="banned"')).toContain('Fence reboot n2');
   });
 
-  it('is fenced if it leaves the membership with active resources, even if its controller is still listed as online', () => {
+  it('is fenced if it leaves the membership with active resources, even if its controller is online', () => {
     expect(changes('in_ccm="false" crmd="online" join="pending"', did('web', [PROBED, STARTED]))).toEqual(
       expect.arrayContaining(['Fence reboot n2', 'Move web n2 n1']),
     );

@@ -17,7 +17,7 @@ it('treats a migrating resource as active only on the source until the target re
   expect(planWith([PROBED, pending])).toEqual(['Move vm n2 n1']);
 });
 
-it('stops and starts a resource instead of migrating it if an inverse ordering starts another resource after it', () => {
+it('does not migrate a resource live if an inverse ordering starts another resource after it', () => {
   const dummy = (id: string, meta = ''): string =>
     `<primitive id="${id}" class="ocf" provider="heartbeat" type="Dummy">${meta}</primitive>`;
   const migratable = '<meta_attributes id="m"><nvpair id="a" name="allow-migrate" value="true"/></meta_attributes>';
@@ -37,7 +37,7 @@ it('stops and starts a resource instead of migrating it if an inverse ordering s
   expect(planWith('kind="Optional"')).toContain('Migrate vm n1 n2');
 });
 
-it('stops a resource on the migration target before starting it there if the source was lost during the migration', () => {
+it('stops a resource on the migration target before starting it there if the source was lost', () => {
   const migrating = { operation: 'migrate_to', code: 193, status: -1, more: 'migrate_source="n2" migrate_target="n1"' };
   const cib = smallCib({
     nodes: ['n1'],

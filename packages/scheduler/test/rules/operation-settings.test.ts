@@ -84,7 +84,7 @@ it('a failed demote uses on-fail of the promoted monitor, unless it is set as a 
   expect(planWith('', meta)).toEqual(['Recover db:0 Unpromoted n1 Unpromoted']);
 });
 
-it('conditional operation defaults apply to the implicit resources of a bundle, unless those set their own value', () => {
+it('conditional operation defaults apply to implicit bundle resources that do not set their own value', () => {
   const timeoutsWith = (expression: string): readonly string[] => {
     const defaults = `<op_defaults><meta_attributes id="d"><rule id="r" score="INFINITY">${expression}</rule>
       <nvpair id="d-1" name="timeout" value="77s"/></meta_attributes></op_defaults>`;

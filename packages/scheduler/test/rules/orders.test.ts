@@ -227,7 +227,7 @@ it('the inverse of a stop ordering does not restart the other resource for a sta
   expect(planWith(did('db', [STARTED, failed]))).toEqual(['Recover db n1', 'Restart web n1']);
 });
 
-it('schedules a blocked stop for a resource mutually ordered with one that failed to stop, in any configuration order', () => {
+it('blocks the stop of a resource mutually ordered with one that failed to stop, in any configuration order', () => {
   const stuck = did('a', [PROBED, STARTED, { operation: 'stop', code: 1 }]);
   const cib = (resources: string): string =>
     smallCib({
@@ -240,7 +240,7 @@ it('schedules a blocked stop for a resource mutually ordered with one that faile
   expect(changesOf(cib(dummy('b') + dummy('a')))).toEqual(['Stop b n1 blocked']);
 });
 
-it('if the predecessor of a cloned group cannot start, running members keep running and stopped members stay stopped', () => {
+it('a cloned group whose predecessor cannot start keeps its running members and starts no others', () => {
   const cib = smallCib({
     nodes: ['n1'],
     resources: `${dummy('x', { 'target-role': 'Stopped' })}<clone id="c"><group id="g">${dummy('a')}${dummy('b')}</group></clone>`,

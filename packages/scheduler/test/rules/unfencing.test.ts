@@ -123,7 +123,7 @@ describe('a fabric fencing device', () => {
     expect(unfenced.map(({ node }) => node).sort()).toEqual(['nyx-primary', 'nyx-secondary']);
   });
 
-  it('keeps resources that require unfencing off a node that could not be unfenced, and reports the device error', () => {
+  it('keeps resources that require unfencing off a node that could not be unfenced, and reports why', () => {
     const model = twoNodes({ fenceDevices: [disk], nodes, history: serviceOn('nyx-primary') });
     expect(placesOf(model)).toEqual(['nyx-secondary']);
     const [first] = whyNot(model, 'nyx-service', 'nyx-primary').reasons;
