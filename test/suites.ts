@@ -25,7 +25,10 @@ const SLOW: readonly string[] = [
 
 const isSlow = (file: string): boolean => SLOW.some((glob) => matchesGlob(file, glob));
 
-/** The test files that Vitest's `--mode quick` or `--mode slow` omits, sorted and relative to the repository. Other modes omit none. */
+/**
+ * Returns the test files that Vitest's `--mode quick` or `--mode slow` omits, sorted and relative to the repository.
+ * Other modes omit none.
+ */
 export function omittedIn(mode: string): readonly string[] {
   if (mode !== 'quick' && mode !== 'slow') return [];
   return globSync('{packages,test,tools}/**/*.test.ts', { cwd: REPOSITORY, exclude: ['**/node_modules'] })

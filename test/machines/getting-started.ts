@@ -13,8 +13,9 @@ import type { VirtualMachine } from './virtual-machine.ts';
 /** Long enough for the slow ring timing that these machines use. */
 const WATCHDOG_TIMEOUT = '240s';
 /**
- * `drbdadm` kills a `drbdsetup` that takes more than 5 s, which an emulated machine can need while it boots. The agent then fails
- * its start, which bans the resource from that node, or reports success for a disk that never connects.
+ * `drbdadm` kills a `drbdsetup` that takes more than 5 s, which can happen while an emulated machine boots. The agent
+ * then either fails its start, which bans the resource from that node, or reports success for a disk that never
+ * connects.
  */
 const EXTEND_DRBD_TIMEOUTS =
   "sed -i 's/^global {/& cmd-timeout-short 600; cmd-timeout-medium 600;/' /etc/drbd.d/global_common.conf";
