@@ -105,7 +105,7 @@ async function inconsistentReplicaCannotTakeOver(holder: VirtualMachine, other: 
     async () => (await gaps()) === `the replica of data on ${other.name} is not fully synchronized`,
   );
   for (const [command, words] of [
-    [`standby ${holder.name}`, 'could not run on any node'],
+    [`standby ${holder.name}`, 'would have no node to run on'],
     ['failover test --yes', 'no other node can take over'],
   ] as const) {
     await eventually(`${command} is refused`, async () =>

@@ -110,7 +110,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('two installed hosts', () => {
     await untilRunsAlone(site(), other, holder, 'left');
 
     const refused = await other.run('nyxctl leave');
-    expect([refused.status, refused.stderr]).toEqual([4, expect.stringContaining('could not run on any node')]);
+    expect([refused.status, refused.stderr]).toEqual([4, expect.stringContaining('would have no node to run on')]);
     expect(await site().page()).toBe(`served by ${other.name}`);
     await logIn(other);
     await other.must('systemctl stop nyxd');

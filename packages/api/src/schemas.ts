@@ -58,7 +58,10 @@ export const FailoverTestReport = Type.Object(
     downtimeMs: Nullable(
       Type.Integer({ minimum: 0, description: 'How long the services were unavailable to clients.' }),
     ),
-    slowest: Type.String({ maxLength: 200, description: 'A description of the slowest step; may be empty.' }),
+    slowest: Type.String({
+      maxLength: 200,
+      description: 'A description of the slowest step of the failover; may be empty.',
+    }),
     rejoined: Type.Boolean({ description: 'Whether the node has rejoined the cluster.' }),
     failure: Type.Optional(Type.String({ maxLength: 200, description: 'The reason, if the test failed.' })),
   },
@@ -70,7 +73,7 @@ export const EventList = Type.Object(
   {
     oldest: Type.Integer({ description: 'The `seq` of the oldest entry in the event log; 0 if it is empty.' }),
     missed: Type.Boolean({ description: 'Whether entries between `after` and the first returned one were discarded.' }),
-    events: Type.Array(Type.Ref('JournalEntry'), { description: 'Oldest first.' }),
+    events: Type.Array(Type.Ref('JournalEntry'), { description: 'The events, oldest first.' }),
   },
   { $id: 'EventList', additionalProperties: false },
 );
@@ -198,7 +201,7 @@ export const PeerView = Type.Object(
   {
     node: Type.String(),
     status: Type.Union([Type.Ref('StatusView'), Type.Null()]),
-    reason: Nullable(Type.String({ description: 'Why the status is unavailable.' })),
+    reason: Nullable(Type.String({ description: "Why the other node's status could not be retrieved." })),
   },
   { $id: 'PeerView', additionalProperties: false },
 );
@@ -223,7 +226,8 @@ export const LinkTrend = Type.Object(
     peer: Type.String(),
     link: Type.Integer({ minimum: 0 }),
     roundTripUs: Type.Array(Nullable(Type.Number()), {
-      description: 'One sample every ten seconds for the last hour, oldest first; null while the link was down.',
+      description:
+        'The round-trip times of the last hour, one every ten seconds, oldest first; null while the link was down.',
     }),
   },
   { $id: 'LinkTrend', additionalProperties: false },

@@ -60,7 +60,7 @@ export const testRoutes: RoutePlugin = async (app, { equipment }) => {
       schema: {
         operationId: 'testFenceDevice',
         summary: 'Test a fence device from every node that would use it',
-        description: 'Queries the power status of its targets. No node is powered off.',
+        description: 'Queries the power status of the nodes that the device can fence. No node is powered off.',
         tags: ['status'],
         params,
         response: { 200: Type.Ref('TestReport') },

@@ -12,7 +12,8 @@ export const failoverTestRoutes: RoutePlugin = async (app, { service }) => {
         operationId: 'startFailoverTest',
         summary: 'Test failover by powering a node off and on again',
         description:
-          'Its resources are interrupted without warning. Refused if a service would have no node left to run on, or if the request is sent to the target node.',
+          "The node's resources are interrupted without warning. Refused if a service would have no node left to run on, " +
+          'or if the request is sent to the target node.',
         tags: ['nodes'],
         params: NodeParams,
         querystring: ChangeQuery,

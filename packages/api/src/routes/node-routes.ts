@@ -111,7 +111,7 @@ function fenceRoute(app: App, service: ClusterService): void {
         operationId: 'fenceNode',
         summary: 'Fence a node',
         description:
-          'Its resources are interrupted without warning and fail over. `confirm` must repeat the node name.',
+          "The node's resources are interrupted without warning and fail over. `confirm` must repeat the node name.",
         tags: ['nodes'],
         params: NodeParams,
         querystring: ChangeQuery,

@@ -26,7 +26,7 @@ export const recoveryRoutes: RoutePlugin = async (app, { service }) => {
         summary: 'Confirm that absent nodes are powered off, and continue without them',
         description:
           'The nodes in `confirm` are treated as fenced, and their resources start elsewhere. Refused while one of them ' +
-          'responds on any network. This also works while the local node is only waiting for them.',
+          'responds on any network. Also accepted while the local node is still waiting for them to join.',
         tags: ['nodes'],
         querystring: ChangeQuery,
         body: Type.Object(

@@ -36,7 +36,7 @@ export const ringRoutes: RoutePlugin = async (app, { service }) => {
       schema: {
         operationId: 'reloadFiles',
         summary: "Reload keys, nodes and links from this node's files",
-        description: 'Refused if the configuration file has other changes too.',
+        description: 'Refused if the configuration file also changes settings that require a restart.',
         tags: ['ring'],
         response: { 200: Type.Ref('RingReport') },
       },
@@ -54,8 +54,10 @@ export const ringRoutes: RoutePlugin = async (app, { service }) => {
         tags: ['ring'],
         body: Type.Object({ votes: Type.Integer({ minimum: 1 }) }, { additionalProperties: false }),
         response: {
-          200: Type.Ref('ExpectedVotes', { description: 'The value is in effect.' }),
-          202: Type.Ref('ExpectedVotes', { description: 'A member has not written the value to disk yet.' }),
+          200: Type.Ref('ExpectedVotes', { description: 'The new expected votes are in effect.' }),
+          202: Type.Ref('ExpectedVotes', {
+            description: 'A member has not written the new expected votes to disk yet.',
+          }),
         },
       },
     },

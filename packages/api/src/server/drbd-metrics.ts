@@ -61,13 +61,23 @@ export function drbdMetrics(volumes: readonly ReplicatedVolume[]): readonly stri
     volume.quorate === null ? [] : [[labelsOf(volume), Number(volume.quorate)]],
   );
   return [
-    family('ha_cluster_drbd_resources', 'gauge', 'The state of each volume; always 1.', states),
+    family(
+      'ha_cluster_drbd_resources',
+      'gauge',
+      'The state of each DRBD volume, given in the labels. The value is always 1.',
+      states,
+    ),
     family('ha_cluster_drbd_quorum', 'gauge', 'Whether the volume has DRBD quorum.', quorums),
     ...counterFamilies(
       OF_VOLUMES,
       volumes.map((volume) => [labelsOf(volume), volume.counters]),
     ),
-    family('ha_cluster_drbd_connections', 'gauge', 'The state of each peer replica; always 1.', connections),
+    family(
+      'ha_cluster_drbd_connections',
+      'gauge',
+      'The state of each peer replica, given in the labels. The value is always 1.',
+      connections,
+    ),
     family('ha_cluster_drbd_connections_sync', 'gauge', 'Percentage of the replica that is in sync.', shares),
     ...counterFamilies(
       OF_REPLICAS,

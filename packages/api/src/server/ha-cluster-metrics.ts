@@ -133,9 +133,24 @@ function pacemakerMetrics(status: StatusView, monitoring: MonitoringView): strin
       perNode(({ id }) => thresholds.get(id) ?? SCORE_INFINITY),
     ),
     family(name('location_constraints'), 'gauge', 'The score that a constraint gives a node.', locations),
-    family(name('nodes'), 'gauge', 'Whether a node has a status.', nodeSamples(status, monitoring)),
-    family(name('node_attributes'), 'gauge', 'The attributes of nodes; always 1.', attributes),
-    family(name('resources'), 'gauge', 'Whether a resource has a status.', resources.flatMap(resourceSamples)),
+    family(
+      name('nodes'),
+      'gauge',
+      'Whether the node is in the state named by the status label.',
+      nodeSamples(status, monitoring),
+    ),
+    family(
+      name('node_attributes'),
+      'gauge',
+      'Node attributes, given in the labels. The value is always 1.',
+      attributes,
+    ),
+    family(
+      name('resources'),
+      'gauge',
+      'Whether the resource is in the state named by the status label.',
+      resources.flatMap(resourceSamples),
+    ),
     gauge(name('stonith_enabled'), 'Whether fencing is enabled.', status.fencing.enabled),
   ];
 }
@@ -176,7 +191,11 @@ function corosyncMetrics(status: StatusView, monitoring: MonitoringView): string
       [{ type: 'quorum' }, twoNode ? 1 : Math.floor(expectedVotes / 2) + 1],
       [{ type: 'total_votes' }, votes],
     ]),
-    gauge(name('ring_errors'), 'Links on which a member node is unreachable.', rings.filter(([, up]) => !up).length),
+    gauge(
+      name('ring_errors'),
+      'The number of links on which a member node is unreachable.',
+      rings.filter(([, up]) => !up).length,
+    ),
     family(name('rings'), 'gauge', 'Whether every member node is reachable on the link.', rings),
   ];
 }

@@ -36,8 +36,8 @@ function clusterMetrics(status: StatusView): string[] {
   return [
     gauge('nyx_up', 'Whether the manager on this node is responding.', 1),
     gauge('nyx_quorate', 'Whether this partition has quorum.', status.quorum.quorate),
-    gauge('nyx_votes', 'Votes present.', status.quorum.votes),
-    gauge('nyx_expected_votes', 'Total votes of all nodes.', status.quorum.expectedVotes),
+    gauge('nyx_votes', 'The number of quorum votes in this partition.', status.quorum.votes),
+    gauge('nyx_expected_votes', 'The expected votes, from which quorum is computed.', status.quorum.expectedVotes),
     gauge('nyx_settled', 'Whether no actions are running or planned.', status.settled),
     family(
       'nyx_manager_state',
@@ -47,7 +47,7 @@ function clusterMetrics(status: StatusView): string[] {
     ),
     gauge('nyx_configuration_version', 'The version of the current configuration.', status.configuration.version),
     gauge('nyx_failures', 'Failed operations that were not cleaned up.', status.failures.length),
-    gauge('nyx_warnings', 'Warnings in the status.', status.warnings.length),
+    gauge('nyx_warnings', 'The number of warnings in the cluster status.', status.warnings.length),
   ];
 }
 
@@ -69,7 +69,7 @@ function memberMetrics(status: StatusView, states: { node: readonly string[]; re
   const dc = status.nodes.map((node): Sample => [{ node: node.name }, Number(node.dc)]);
   const online = status.nodes.map((node): Sample => [{ node: node.name }, Number(node.state === 'online')]);
   return [
-    family('nyx_nodes', 'gauge', 'Nodes by state.', countBy(states.node, nodes)),
+    family('nyx_nodes', 'gauge', 'The number of nodes in each state.', countBy(states.node, nodes)),
     family('nyx_node_online', 'gauge', 'Whether the node may run resources.', online),
     family('nyx_node_dc', 'gauge', 'Whether the node is the DC.', dc),
     family(
@@ -80,7 +80,7 @@ function memberMetrics(status: StatusView, states: { node: readonly string[]; re
         states.node.map((state): Sample => [{ node: node.name, state }, Number(node.state === state)]),
       ),
     ),
-    family('nyx_resources', 'gauge', 'Resources by state.', countBy(states.resource, resources)),
+    family('nyx_resources', 'gauge', 'The number of resources in each state.', countBy(states.resource, resources)),
     family('nyx_resource_active', 'gauge', 'Whether the resource is known to run on the node.', active),
     family('nyx_resource_failures', 'gauge', 'Fail count of a resource on a node.', failCounts),
   ];

@@ -20,9 +20,12 @@ export const RESTART_WITHIN_MAX_MS = 600_000;
 export const Requester = Type.Object({
   by: Type.String({
     maxLength: 256,
-    description: 'The name of a token, a user, or the node itself.',
+    description: 'The name of the token, user or node that requested the change.',
   }),
-  reason: Type.String({ maxLength: 1000, description: 'Free text from the requester; may be empty.' }),
+  reason: Type.String({
+    maxLength: 1000,
+    description: 'The reason that the requester gave for the change; may be empty.',
+  }),
 });
 export type Requester = Static<typeof Requester>;
 
@@ -55,7 +58,7 @@ export const ClusterCommand = Type.Union(
       type: Type.Literal('move'),
       resource: Type.String(),
       node: Type.Union([Type.String(), Type.Null()], {
-        description: 'If null, the best node other than the current one.',
+        description: 'The destination node. If null, the best node other than the current one.',
       }),
     }),
     Type.Object(
@@ -67,7 +70,8 @@ export const ClusterCommand = Type.Union(
       },
       {
         description:
-          'Suspend starts, stops, monitoring and recovery. Without nodes or resources, applies to the whole cluster or ends all maintenance.',
+          'Turn maintenance mode (no starts, stops, monitoring or recovery) on or off. ' +
+          'If no nodes or resources are named, turns it on for the whole cluster, or off everywhere.',
       },
     ),
     Type.Object(
@@ -98,8 +102,12 @@ export const ClusterCommand = Type.Union(
     ),
     Type.Object({
       type: Type.Literal('cleanup'),
-      resource: Type.Union([Type.String(), Type.Null()], { description: 'If null, all resources.' }),
-      node: Type.Union([Type.String(), Type.Null()], { description: 'If null, all nodes.' }),
+      resource: Type.Union([Type.String(), Type.Null()], {
+        description: 'The resource whose failures are cleared. If null, all resources.',
+      }),
+      node: Type.Union([Type.String(), Type.Null()], {
+        description: 'The node on which failures are cleared. If null, all nodes.',
+      }),
     }),
     Type.Object({
       type: Type.Literal('fence'),
@@ -120,7 +128,10 @@ export const ClusterCommand = Type.Union(
         awayMs: Type.Union([Type.Integer({ minimum: 0 }), Type.Null()], {
           description: 'How long the services were down for clients; null if that could not be measured.',
         }),
-        slowest: Type.String({ maxLength: 200, description: 'A description of the slowest step; may be empty.' }),
+        slowest: Type.String({
+          maxLength: 200,
+          description: 'A description of the slowest step of the failover; may be empty.',
+        }),
         isBack: Type.Boolean({ description: 'Whether the node has rejoined the cluster.' }),
         failure: Type.Optional(
           Type.String({ maxLength: 200, description: 'Why the test failed; absent if it succeeded.' }),
@@ -243,7 +254,8 @@ export const CommandOutcome = Type.Object(
     incidents: Type.Optional(
       Type.Array(Type.Object({ resource: Type.String(), message: Type.String() }), {
         description:
-          'The latest incident of each resource that meanwhile failed, or was found running or promoted on too many nodes.',
+          'For each resource that failed, or was found running or promoted on too many nodes, ' +
+          'since the command: its latest such incident.',
       }),
     ),
   },

@@ -38,7 +38,7 @@ export const ConfigurationPlan = Type.Object(
       description: 'Why the configuration would be refused even though it is valid; null if there is no such reason.',
     }),
     consequences: Type.Union([CommandPlan, Type.Null()], {
-      description: 'Null if the configuration would not be applied.',
+      description: 'The predicted effects of the configuration; null if it would not be applied.',
     }),
   },
   { $id: 'ConfigurationPlan', ...CLOSED },

@@ -21,7 +21,7 @@ export const AgentManual = Type.Object(
           description: 'The allowed values; empty if the agent does not list them.',
         }),
       }),
-      { description: 'Excludes deprecated parameters and parameters that Nyx sets itself.' },
+      { description: "The agent's parameters, except deprecated ones and those that Nyx sets itself." },
     ),
   },
   { $id: 'AgentManual', additionalProperties: false },
@@ -31,7 +31,7 @@ export type AgentManual = Static<typeof AgentManual>;
 export const AlertRecipientSummary = Type.Object(
   {
     id: Type.String(),
-    to: Type.String({ description: '`mattermost`, `webhook`, `mail` or `ocf`.' }),
+    to: Type.String({ description: 'The type of alert recipient: `mattermost`, `webhook`, `mail` or `ocf`.' }),
     events: Type.Array(Type.String()),
   },
   { $id: 'AlertRecipientSummary', additionalProperties: false },

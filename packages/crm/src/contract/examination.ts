@@ -27,7 +27,7 @@ export const Examination = Type.Object(
     at: Type.String({ format: 'date-time' }),
     seenBy: Type.String({ description: 'The node that handled the request.' }),
     nodes: Type.Array(Type.String(), { description: 'The nodes that ran the checks.' }),
-    findings: Type.Array(Type.Ref('HostFinding'), { description: 'Most severe first.' }),
+    findings: Type.Array(Type.Ref('HostFinding'), { description: 'The findings, most severe first.' }),
     passed: Type.Array(Type.String(), { description: 'The checks that passed, one sentence each.' }),
   },
   { $id: 'Examination', additionalProperties: false },

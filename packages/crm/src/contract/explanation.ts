@@ -31,7 +31,7 @@ export const BecauseSchema = Type.Object(
               },
               CLOSED,
             ),
-            { minItems: 1, description: 'The facts of the set. Each one is necessary.' },
+            { minItems: 1, description: 'The facts that must all be removed to change the decision.' },
           ),
           otherwise: text('What would happen without these facts.'),
           minimal: words('every-subset', 'each-fact'),
@@ -39,10 +39,13 @@ export const BecauseSchema = Type.Object(
         CLOSED,
       ),
       {
-        description: 'Each set is enough on its own to cause the decision. Empty if nothing prevents the alternative.',
+        description:
+          'Minimal sets of facts. Removing any one set changes the scheduling decision. Empty if none was found.',
       },
     ),
-    complete: Type.Boolean({ description: 'False if the search stopped early because the cluster is large.' }),
+    complete: Type.Boolean({
+      description: 'False if the search for facts stopped early because it reached its limit of scheduler runs.',
+    }),
   },
   { $id: 'Because', ...CLOSED },
 );
@@ -52,7 +55,9 @@ export const CandidateReasonsSchema = Type.Object(
   {
     node: Type.String(),
     verdict: words('chosen', 'possible', 'forbidden', 'unavailable'),
-    score: Type.Integer({ description: 'The sum of the parts, from -1000000 (never) to 1000000 (must).' }),
+    score: Type.Integer({
+      description: "The node's total score for the resource, from -1000000 (never) to 1000000 (must).",
+    }),
     parts: Type.Array(
       Type.Object(
         { kind: Type.String(), source: Type.String(), score: Type.Integer(), sentence: Type.String() },
@@ -81,7 +86,9 @@ const EXPLANATION = {
     ),
   ),
   because: Type.Union([Type.Ref('Because'), Type.Null()], {
-    description: 'If there is no direct reason, the causes found by replanning with one fact removed at a time.',
+    description:
+      'The facts whose removal would change the decision, found by running the scheduler without them. ' +
+      'Null if `reasons` is not empty or there is no problem to explain.',
   }),
   remarks: Type.Array(Type.String(), { description: 'Constraints on the resource that have no effect, and why.' }),
   suggestion: Nullable(
@@ -106,7 +113,7 @@ const EXPLANATION = {
         nextRole: Role,
         nextNode: Nullable(Type.String()),
         managed: Type.Boolean(),
-        candidates: Type.Array(Type.Ref('CandidateReasons'), { description: 'Best candidate first.' }),
+        candidates: Type.Array(Type.Ref('CandidateReasons'), { description: 'The candidate nodes, best first.' }),
       },
       CLOSED,
     ),
@@ -146,7 +153,9 @@ export const WhyNotAnswerSchema = Type.Object(
     ...EXPLANATION,
     node: Type.String(),
     role: Nullable(Type.String()),
-    isAssigned: Type.Boolean({ description: 'True if the resource is in fact assigned to that node.' }),
+    isAssigned: Type.Boolean({
+      description: 'True if the scheduler does assign the resource to the node that was asked about.',
+    }),
   },
   { $id: 'WhyNotAnswer', ...CLOSED },
 );
@@ -160,8 +169,12 @@ export const WhatIfAnswerSchema = Type.Object(
           resource: Type.String(),
           before: Type.String(),
           after: Type.String(),
-          runsBefore: Type.Boolean({ description: 'True if every member runs on some node without the assumptions.' }),
-          runsAfter: Type.Boolean({ description: 'True if every member runs on some node with the assumptions.' }),
+          runsBefore: Type.Boolean({
+            description: 'True if, without the assumptions, every member of the resource runs on some node.',
+          }),
+          runsAfter: Type.Boolean({
+            description: 'True if, with the assumptions, every member of the resource runs on some node.',
+          }),
         },
         CLOSED,
       ),

@@ -16,7 +16,7 @@ export const JournalKind = Type.Union(
     Type.Literal('quorum', { description: 'The quorum state changed.' }),
     Type.Literal('dc', { description: 'Another node became the DC.' }),
     Type.Literal('fencing-delayed', {
-      description: 'Fencing is delayed so that the node running the service wins a fence race.',
+      description: 'Fencing is delayed, for example so that the node running the service wins a fence race.',
     }),
     Type.Literal('fencing-started', { description: 'A fence agent was started.' }),
     Type.Literal('fencing-succeeded', { description: 'The target was verified as fenced.' }),

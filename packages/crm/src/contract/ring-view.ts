@@ -152,7 +152,8 @@ export const RingView = Type.Object(
       Type.Object({ node: Type.Integer(), address: Type.String(), isListed: Type.Boolean() }, closed),
       {
         description:
-          "Nodes that have the cluster key and a separate quorum, because only one side's node list includes the other.",
+          'Nodes that have the cluster key but form a separate quorum. ' +
+          'They cannot merge with this node, because only one side has the other in its node list.',
       },
     ),
     manager: Type.Object(

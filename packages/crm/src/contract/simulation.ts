@@ -14,7 +14,10 @@ const LISTED_MAX = 1000;
 const OUTCOME = {
   resource: Resource,
   operation: Text('The agent action: `start`, `stop`, `monitor`, `promote`, ...'),
-  intervalMs: Type.Integer({ minimum: 0, description: '0 for a one-off operation; a `monitor` with 0 is a probe.' }),
+  intervalMs: Type.Integer({
+    minimum: 0,
+    description: 'The interval of the operation; 0 for a one-off operation. A `monitor` with interval 0 is a probe.',
+  }),
   node: Node,
   exitCode: Type.Integer({ description: "The agent's exit code (OCF)." }),
   status: Type.Optional(words('done', 'timed-out', 'error', 'not-installed')),
@@ -43,7 +46,9 @@ const SimulatedChange = Type.Union([
       kind: Type.Literal('attribute'),
       node: Node,
       name: Text('The name of a node attribute.'),
-      value: Type.Union([Type.String(), Type.Null()], { description: 'Null removes the attribute.' }),
+      value: Type.Union([Type.String(), Type.Null()], {
+        description: 'The new value, or null to remove the attribute.',
+      }),
       permanent: Type.Optional(Type.Boolean()),
     },
     CLOSED,
@@ -99,7 +104,7 @@ export const SimulatedResource = Type.Union(
         agent: Type.String(),
         role: Type.String(),
         failed: Type.Boolean(),
-        removed: Type.Boolean({ description: 'No longer configured.' }),
+        removed: Type.Boolean({ description: 'True if the resource was removed from the configuration.' }),
         flags: names,
         nodes: names,
       },
@@ -156,7 +161,7 @@ const Transition = Type.Object(
         },
         CLOSED,
       ),
-      { description: 'One entry for each change.' },
+      { description: 'A summary of the plan, with one entry for each change.' },
     ),
     actions: Type.Array(
       Type.Object(
@@ -189,7 +194,7 @@ export const SimulationSchema = Type.Object(
     remarks: Type.Array(Type.String(), { description: 'Constraints that have no effect, and why.' }),
     transitions: Type.Array(Transition, {
       minItems: 1,
-      description: 'One plan, or with `run` every plan that had actions.',
+      description: 'The next plan of the scheduler; with `run`, every simulated plan that had actions.',
     }),
     settled: Type.Union([Type.Boolean(), Type.Null()], {
       description: 'True if no actions are left at the end; null without `run`.',

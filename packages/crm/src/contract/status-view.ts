@@ -182,7 +182,7 @@ export const FencingStatus = Type.Object(
     delay: Type.Object(
       {
         ms: Type.Number(),
-        origin: Type.String({ description: 'An explanation of how the delay was computed.' }),
+        origin: Type.String({ description: 'An explanation of how the fencing delay was computed.' }),
       },
       { description: 'How long this node would delay fencing if its peer became unreachable now.' },
     ),
@@ -229,8 +229,12 @@ export type ReplicaStatus = Static<typeof ReplicaStatus>;
 export const TakeoverGap = Type.Object(
   {
     node: Type.String(),
-    resources: Type.Array(Type.String(), { description: 'Ids of top-level resources.' }),
-    why: Type.String({ description: 'Why no other node could take them over.' }),
+    resources: Type.Array(Type.String(), {
+      description: 'The ids of the top-level resources that could not fail over.',
+    }),
+    why: Type.String({
+      description: 'Why no other node would be able to take over the resources if this node failed.',
+    }),
   },
   { $id: 'TakeoverGap', additionalProperties: false },
 );
@@ -277,7 +281,7 @@ export const StatusView = Type.Object(
     dc: Nullable(Type.String()),
     settled: Type.Boolean({ description: 'True if no actions are running or planned.' }),
     configuration: Type.Object({
-      version: Type.Integer({ description: '0 before the cluster is created.' }),
+      version: Type.Integer({ description: 'The configuration version; 0 before the cluster is created.' }),
       digest: Type.String(),
       author: Type.String({ description: 'The user, token or node that requested this version.' }),
     }),

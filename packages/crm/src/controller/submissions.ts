@@ -90,7 +90,7 @@ function moveRefusal(
   if (to === null && places.length === 0)
     return {
       code,
-      message: `cannot move ${resource}: it could not ${isPromotable ? 'be promoted' : 'run'} on any other node`,
+      message: `cannot move ${resource}: no other node can ${isPromotable ? 'promote' : 'run'} it`,
       remedy,
     };
   if (to !== null && !places.includes(to)) return { code, message: `cannot move ${resource} to ${to}`, remedy };
@@ -139,7 +139,7 @@ function rehearsalRefusal(view: SubmissionView, configuration: ClusterConfigurat
   return (
     gap && {
       code: 'NYX_CLUSTER_FAILOVER_TEST_REFUSED',
-      message: `the services could not fail over from ${node}: ${gap.why}`,
+      message: `the services would not be able to fail over from ${node}: ${gap.why}`,
     }
   );
 }
@@ -177,8 +177,8 @@ function withoutStarts(plan: Schedule): Schedule {
 }
 
 const stopWords = ({ stopped, demoted }: EndedResources): readonly string[] => [
-  ...(stopped.length === 0 ? [] : [`${stopped.join(', ')} could not run on any node`]),
-  ...(demoted.length === 0 ? [] : [`${demoted.join(', ')} could not be promoted on any node`]),
+  ...(stopped.length === 0 ? [] : [`${stopped.join(', ')} would have no node to run on`]),
+  ...(demoted.length === 0 ? [] : [`${demoted.join(', ')} would have no node to be promoted on`]),
 ];
 
 const countedNodes = (state: ClusterState): ReadonlySet<string> =>

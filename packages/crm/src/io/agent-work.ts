@@ -234,7 +234,7 @@ export class AgentRunner {
       const areOff = await Promise.all(uses.map(isOff));
       return areOff.length > 0 && areOff.every((each) => each)
         ? device
-        : Promise.reject(new Error('the target is not reported as off'));
+        : Promise.reject(new Error('the fence device does not report the node as powered off'));
     });
     const offBy = await Promise.any(answers).catch(() => null);
     const aliveMsAgo = offBy !== null && (await kernel) === 'answers' ? 0 : await this.#ports.heardMsAgo(target);

@@ -71,7 +71,7 @@ export class RingStore {
 
   /** Records that wait-for-all is satisfied, until the next boot or `forgetBoot`. */
   rememberAllNodesSeen(): void {
-    this.#allSeen.set('a restart will wait for all nodes again');
+    this.#allSeen.set('after a restart of Nyx, wait-for-all will wait for all nodes again');
   }
 
   /** Synchronously clears all per-boot flags. */
@@ -113,7 +113,9 @@ export class RingStore {
 
   /** Records that this node has been quorate, until the next boot or `forgetBoot`. */
   rememberQuorate(): void {
-    this.#quorate.set('after a restart, the watchdog will be fed without quorum until the node becomes quorate');
+    this.#quorate.set(
+      'after a restart of Nyx, the watchdog will not reset this host for lack of quorum until it has been quorate again',
+    );
   }
 
   close(): void {

@@ -27,7 +27,7 @@ export interface DecisiveSet {
 }
 
 export interface Decisive {
-  /** Sets of equal size, each of which alone determines the decision. Empty if the search found none. */
+  /** Sets of equal size. Removing any one set changes the decision. Empty if the search found none. */
   readonly sets: readonly DecisiveSet[];
   /** False if the search stopped early because it reached its limit of scheduler runs. */
   readonly complete: boolean;
@@ -103,7 +103,7 @@ class Search {
     return other;
   }
 
-  /** Returns up to `wanted` facts that each determine the decision alone. */
+  /** Returns up to `wanted` single-fact sets. Removing any one of these facts changes the decision. */
   *singles(wanted: number): Paused<readonly DecisiveSet[]> {
     const isPlain = ({ kind }: Fact): boolean => PLAIN.includes(kind);
     const { ranked } = this.#inquiry;

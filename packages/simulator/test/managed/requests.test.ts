@@ -36,7 +36,7 @@ describe('commands', () => {
     const { refusal } = cluster.ask('node-1', { type: 'leave', stopServices: false });
     expect(refusal).toMatchObject({
       code: 'NYX_CLUSTER_SERVICE_STOPS',
-      message: `${GROUP.join(', ')} could not run on any node without node-1`,
+      message: `${GROUP.join(', ')} would have no node to run on without node-1`,
     });
     cluster.expectService('node-1');
     cluster.ask('node-1', { type: 'leave', stopServices: true });
@@ -62,7 +62,7 @@ describe('commands', () => {
   });
 
   it.each([
-    [null, 'cannot move service: it could not run on any other node'],
+    [null, 'cannot move service: no other node can run it'],
     ['node-2', 'cannot move service to node-2'],
   ])('a move to %s is refused if no other node may run the service, which keeps running', (node, message) => {
     const cluster = Scene.started({
@@ -95,7 +95,7 @@ describe('commands', () => {
     cluster.runUntil(() => cluster.host('node-3').hasLeft);
     cluster.runFor(5000);
     expect(cluster.ask('node-2', leave).refusal?.message).toContain(
-      'could not run on any node without the vote of node-2',
+      'would have no node to run on without the vote of node-2',
     );
   });
 
@@ -104,7 +104,7 @@ describe('commands', () => {
     const requests = ['node-2', 'node-3'].map((node) => cluster.submit(node, { type: 'leave', stopServices: false }));
     cluster.runFor(10_000);
     const refusals = requests.flatMap(({ answer }) => (answer && 'refusal' in answer ? [answer.refusal.message] : []));
-    expect(refusals).toEqual([expect.stringContaining('could not run on any node without the vote of')]);
+    expect(refusals).toEqual([expect.stringContaining('would have no node to run on without the vote of')]);
     expect(cluster.placeOf('web')).not.toBeNull();
   });
 

@@ -94,7 +94,9 @@ function isolationTime(
     const estimate = OFF_PER_CHECK * checkMs + POWER_GOES_MS;
     const measured = Math.max(0, ...offDurationsMs);
     const [ofAgent, how] =
-      measured > estimate ? [measured, `measured with ${device.id}`] : [estimate, `estimated for ${device.id}`];
+      measured > estimate
+        ? [measured, `fencing time measured with ${device.id}`]
+        : [estimate, `fencing time estimated for ${device.id}`];
     const duration = ofAgent + device.delayMs;
     if (duration > slowest || slowest === 0) {
       slowest = duration;
@@ -150,12 +152,15 @@ export function fencingDelay(tie: TieBreak, { ofSelf, ofPeer }: IsolationTimes):
     case 0: {
       const why =
         tie.selfHeld > tie.peerHeld
-          ? 'this node runs more resources'
-          : 'both nodes run equally many resources and this node has the lower ID';
+          ? 'this node runs more single-instance or promoted resources'
+          : 'the nodes tie on resources and this node has the lower ID';
       return { ms: 0, origin: `${why}, so it fences first` };
     }
     case 1: {
-      const why = tie.peerHeld > tie.selfHeld ? 'the peer runs more resources' : 'the peer has the lower node ID';
+      const why =
+        tie.peerHeld > tie.selfHeld
+          ? 'the peer runs more single-instance or promoted resources'
+          : 'the peer has the lower node ID';
       return yielding(`${why}, so it`, ofSelf.ms);
     }
     case 2:

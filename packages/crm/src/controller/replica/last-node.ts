@@ -48,5 +48,5 @@ function endOfServices(
     )
     .map(({ id }) => id);
   if (ended.length === 0) return null;
-  return { code: 'NYX_CLUSTER_SERVICE_STOPS', message: `${ended.join(', ')} could not run on any node ${how}` };
+  return { code: 'NYX_CLUSTER_SERVICE_STOPS', message: `${ended.join(', ')} would have no node to run on ${how}` };
 }

@@ -38,7 +38,7 @@ export function decideRehearsal(
       'Wait until the cluster has settled: nyxctl status --watch',
     );
   const gap = state.takeoverGaps?.find(({ node }) => node === name);
-  if (gap) return refused(`no other node could take over ${gap.resources.join(' and ')}: ${gap.why}`);
+  if (gap) return refused(`no other node would be able to take over ${gap.resources.join(' and ')}: ${gap.why}`);
   if (state.takeoverGaps === null) return refused('Nyx has not determined yet whether another node could take over');
   return {
     ...fencing,

@@ -203,7 +203,7 @@ function configurationWarnings({ state, configuration }: StatusInput): Warning[]
     warning(
       'NYX_CLUSTER_DIVERGED',
       `${entry.node} changed the configuration while separated from the other nodes (${entry.versions}); its configuration is saved on ${entry.node}`,
-      `Compare the two. To use the saved configuration, run on ${entry.node}: nyxctl config apply ${entry.file}. To keep the current one, run: nyxctl config show > FILE; nyxctl config apply FILE`,
+      `Compare the saved and the current configuration. To use the saved one, run on ${entry.node}: nyxctl config apply ${entry.file}. To keep the current one, run: nyxctl config show > FILE; nyxctl config apply FILE`,
     ),
   );
   return [...differences, ...divergences];

@@ -114,7 +114,8 @@ export function agree(summaries: readonly Summary[]): Agreement {
   if (estrangement) return { ...waiting(estrangement), refused, heldBy: 'estrangement' };
   // Whoever waits anyway listens meanwhile.
   if (agreement.kind === 'waiting' || !summaries.some(({ isListening }) => isListening)) return agreement;
-  const reason = 'a node was removed while it was offline; Nyx is briefly checking whether it is running';
+  const reason =
+    'a node was removed from the configuration while offline; Nyx is briefly checking whether that node is running';
   return { ...waiting(reason), refused, heldBy: 'listening' };
 }
 

@@ -27,6 +27,7 @@ export function describeDifferences(
   const described = differing
     .slice(0, DIFFERENCES_SHOWN)
     .map((name) => `${name} is ${own[name] ?? 'not set'} here and ${other.get(name) ?? 'not set'} on ${otherName}`);
-  if (differing.length > DIFFERENCES_SHOWN) described.push(`and ${differing.length - DIFFERENCES_SHOWN} more differ`);
+  if (differing.length > DIFFERENCES_SHOWN)
+    described.push(`and ${differing.length - DIFFERENCES_SHOWN} more settings differ`);
   return described.join('; ');
 }

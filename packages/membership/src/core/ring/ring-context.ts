@@ -67,7 +67,9 @@ export class RingContext {
     const own = this.options.formats;
     if (formats.min <= own.max && own.min <= formats.max) return true;
     if (known?.min !== formats.min || known.max !== formats.max) {
-      const reason = `it supports ring formats ${formats.min} to ${formats.max}, this node ${own.min} to ${own.max}`;
+      const reason =
+        `it supports ring formats ${formats.min} to ${formats.max}, ` +
+        `but this node supports ${own.min} to ${own.max}`;
       this.outbox.trace({ type: 'peer-refused', node, reason });
     }
     this.drop(node, 'format-unknown');
