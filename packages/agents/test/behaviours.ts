@@ -293,6 +293,18 @@ const DISK_ROWS: readonly Behaviour[] = [
     exitCodes: [0, 0],
     handsOver: true,
   }),
+  mount('something else is mounted inside a bind mount of the disk', {
+    parameters: DISK,
+    steps: [
+      'start',
+      BIND_ELSEWHERE,
+      sh('mkdir -p $BED/source/inner; mount --make-private $BED/source; mount -t tmpfs inner $BED/source/inner'),
+      'stop',
+      sh('! grep -e $DISK -e $BED/source /proc/self/mountinfo'),
+    ],
+    exitCodes: [0, 0],
+    handsOver: true,
+  }),
   mount('only a bind mount is left, across a manager restart', {
     parameters: DISK,
     steps: ['start', BIND_ELSEWHERE, sh('umount $BED/target'), 'restart the manager', 'monitor', 'stop', 'monitor'],

@@ -9,6 +9,7 @@
 import { basename } from 'node:path';
 import type { OperationRequest } from '../contract.ts';
 import { directoryOf, exclusiveDeviceOf, FILESYSTEM_AGENT } from '../core/filesystem-parameters.ts';
+import { handOverParameters } from '../core/implementation.ts';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
 import type { OperationRun, ResourceAgentClass, RunOutcome } from './agent-class.ts';
 import type { AgentProcessContext } from './agent-process.ts';
@@ -132,6 +133,7 @@ export class MountVerifier implements ResourceAgentClass {
     const { parameters } = request;
     const mountPoint = await mountPointIn(request);
     await this.#remember(request, mountPoint);
+    await this.#unmountInsideBindMounts(request, mountPoint, steps);
     const outcome = await steps.run(this.#agent);
     if (outcome.exitCode !== OCF_EXIT.success) return outcome;
     // Never run a stop for "/": it would kill every process on the host.
@@ -150,6 +152,24 @@ export class MountVerifier implements ResourceAgentClass {
     }
     this.#devices.forget(directoryOf(parameters));
     return outcome;
+  }
+
+  /**
+   * Unmounts whatever is mounted inside the device's other mounts. The script unmounts those other mounts without
+   * looking inside them, and would retry until the stop times out.
+   */
+  async #unmountInsideBindMounts(request: OperationRequest, own: string, steps: OperationSteps): Promise<void> {
+    const table = mounts();
+    const outer = this.#devices
+      .mountsOf(directoryOf(request.parameters), table)
+      .filter(({ mountPoint }) => mountPoint !== '/' && !`${own}/`.startsWith(`${mountPoint}/`));
+    const inner = table.filter((each) => outer.some(({ mountPoint }) => each.mountPoint.startsWith(`${mountPoint}/`)));
+    for (const { mountPoint } of inner.toReversed()) {
+      // Stop it as a bind mount. Otherwise the script would also unmount every other mount of the inner file system,
+      // which may be the host's root.
+      const parameters = { ...request.parameters, fstype: 'none', options: 'bind', directory: mountPoint };
+      await steps.run(this.#agent, handOverParameters({ ...request, parameters }));
+    }
   }
 
   /** Records the resource's mount, if it exists and is a mount of the configured device. */
