@@ -27,7 +27,7 @@ const packages = [
  * Test files in one worker share loaded modules, because reloading them took longer than many test files take to run.
  * This is safe because no module keeps state that could leak from one test file to the next.
  */
-const isolate = false;
+const SHARE_MODULES = { isolate: false };
 
 type Settings = NonNullable<TestProjectInlineConfiguration['test']> & { readonly root: string };
 
@@ -39,7 +39,7 @@ type Settings = NonNullable<TestProjectInlineConfiguration['test']> & { readonly
 const projects: readonly Settings[] = [
   ...packages.map((name) => ({
     name,
-    isolate,
+    ...SHARE_MODULES,
     root: `packages/${name}`,
     setupFiles: [join(import.meta.dirname, 'test', 'property-seed.ts')],
     include: ['src/**/*.test.ts', 'test/**/*.test.ts'],
@@ -47,8 +47,8 @@ const projects: readonly Settings[] = [
     hookTimeout: 60_000,
     expect: { poll: { timeout: 30_000 } },
   })),
-  { name: 'tidy', isolate, root: 'test', include: ['tidy/**/*.test.ts'], testTimeout: 60_000 },
-  { name: 'tools', isolate, root: 'tools', include: ['**/*.test.ts'], testTimeout: 60_000 },
+  { name: 'tidy', ...SHARE_MODULES, root: 'test', include: ['tidy/**/*.test.ts'], testTimeout: 60_000 },
+  { name: 'tools', ...SHARE_MODULES, root: 'tools', include: ['**/*.test.ts'], testTimeout: 60_000 },
   {
     name: 'namespaces',
     root: 'test',

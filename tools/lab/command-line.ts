@@ -26,7 +26,7 @@ export const LAB_HELP = `pnpm lab: run a test cluster in Linux namespaces on thi
                           Drop P percent of the frames in each direction
   heal                    Undo all "cut" and "lose" commands
 
-  break-fencing           Make fencing fail; undo with "mend-fencing"
+  break-fencing           Make fencing fail; undo with "repair-fencing"
   packages [--install] [--software]
                           List missing system packages, or install them without starting or enabling
                           their services. --software includes the packages that the tests need.
@@ -46,7 +46,7 @@ export type Invocation =
       readonly service: string | null;
       readonly fencingTakesSeconds: number;
     }
-  | { readonly command: 'down' | 'status' | 'heal' | 'break-fencing' | 'mend-fencing' }
+  | { readonly command: 'down' | 'status' | 'heal' | 'break-fencing' | 'repair-fencing' }
   | { readonly command: 'help' }
   | { readonly command: 'packages'; readonly install: boolean; readonly software: boolean }
   | { readonly command: 'exec'; readonly machine: string; readonly argv: readonly string[] }
@@ -84,7 +84,7 @@ const COMMANDS = [
   'lose',
   'heal',
   'break-fencing',
-  'mend-fencing',
+  'repair-fencing',
   'packages',
   'help',
 ];
@@ -195,7 +195,7 @@ function parseOther(command: string, words: readonly string[]): ParsedCommandLin
     case 'status':
     case 'heal':
     case 'break-fencing':
-    case 'mend-fencing':
+    case 'repair-fencing':
       return { invocation: { command }, json };
     default:
       return { invocation: { command: 'help' }, json };

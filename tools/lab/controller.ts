@@ -153,7 +153,7 @@ class Controller {
       response.writeHead(status, { 'content-type': 'text/plain' }).end(`${text}\n`);
     };
     if (!this.#fencingWorks)
-      return say(503, 'the power controller is disabled (enable it with: pnpm lab mend-fencing)');
+      return say(503, 'the power controller is disabled (enable it with: pnpm lab repair-fencing)');
     if (name === undefined) {
       const nodes = this.#machines.filter(({ machine }) => machine.kind === 'node');
       return say(200, nodes.map(({ machine }) => `${machine.name},${machine.id}`).join('\n'));

@@ -41,7 +41,7 @@ function describeStatus(status: LabStatus): string {
       ? ['  no network faults']
       : status.faults.map((fault) => `  fault: ${describeFault(fault)}`)),
   );
-  if (status.fencing === 'broken') lines.push('  fencing is set to fail (undo with: pnpm lab mend-fencing)');
+  if (status.fencing === 'broken') lines.push('  fencing is set to fail (undo with: pnpm lab repair-fencing)');
   for (const sentence of status.missing) lines.push(`  not available in this lab: ${sentence}`);
   return lines.join('\n');
 }
@@ -93,8 +93,8 @@ async function carryOut(
     case 'resume':
       return outcomeOf(lab.request({ command: invocation.command, node: invocation.machine }));
     case 'break-fencing':
-    case 'mend-fencing':
-      return outcomeOf(lab.request({ command: 'fencing', works: invocation.command === 'mend-fencing' }));
+    case 'repair-fencing':
+      return outcomeOf(lab.request({ command: 'fencing', works: invocation.command === 'repair-fencing' }));
     case 'heal':
       return outcomeOf(lab.heal());
     case 'fault':

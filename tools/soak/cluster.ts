@@ -84,8 +84,8 @@ async function soak(directory: LabDirectory) {
   const entries: JournalEntry[] = [];
   const standstillsMs: number[] = [];
   const loads: number[] = [];
-  let isolated: readonly string[] = [];
-  while (elapsedMs() < options.minutes * 60_000 && isolated.length === 0) {
+  let fenced: readonly string[] = [];
+  while (elapsedMs() < options.minutes * 60_000 && fenced.length === 0) {
     standstillsMs.push(await standStill(session, session.nodes[numbers.below(options.nodes)] ?? ''));
     await pause(numbers.between(...BETWEEN_STANDSTILLS_MS));
     loads.push(Math.round(loadavg()[0] ?? 0));
@@ -93,7 +93,7 @@ async function soak(directory: LabDirectory) {
       entries.push(entry);
       process.stderr.write(`${entry.at}  ${entry.kind}: ${entry.message}\n`);
     }
-    isolated = await fencedNodes(session);
+    fenced = await fencedNodes(session);
   }
   // Check that the nodes still respond, because a hung cluster would also report no events.
   const answering = (await session.statuses()).length;
@@ -106,9 +106,9 @@ async function soak(directory: LabDirectory) {
     standstillMs: spreadOf(standstillsMs),
     linksDown: entries.filter(({ kind }) => kind === 'link-down').length,
     falseAlarms,
-    isolated,
+    fenced,
     answering,
-    ok: falseAlarms === 0 && isolated.length === 0 && answering === options.nodes,
+    ok: falseAlarms === 0 && fenced.length === 0 && answering === options.nodes,
   };
 }
 

@@ -101,7 +101,7 @@ export type InputBody =
       readonly links: readonly LinkView[];
       /** Peers that the ring does not let in: another key, other settings. */
       readonly refusedPeers: RingStatus['refusedPeers'];
-      readonly estrangedPeers: RingStatus['conflictingPeers'];
+      readonly conflictingPeers: RingStatus['conflictingPeers'];
       /** By how much two nodes may differ in noticing that they lost each other. */
       readonly detectionSkewMs: number;
     }

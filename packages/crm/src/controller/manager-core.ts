@@ -395,7 +395,7 @@ export class ManagerCore {
   #takeLinks(input: Extract<InputBody, { type: 'links' }>): void {
     const changed = this.#duties.linkNews(this.#ring.links, input.links, this.#replica);
     const refusalsChanged = this.#ring.takeLinks(input);
-    this.#ring.formerNodes.take(input.estrangedPeers, this.#replica, this.#effects);
+    this.#ring.formerNodes.take(input.conflictingPeers, this.#replica, this.#effects);
     if (refusalsChanged || changed.length > 0) this.#effects.statusChanged = true;
     if (changed.length > 0 && this.#replica.inStep) this.#observe({ links: changed });
   }

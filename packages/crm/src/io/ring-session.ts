@@ -164,7 +164,7 @@ export class RingSession {
       const detectionSkewMs = status.timing.heartbeatIntervalMs + SKEW_MARGIN_MS;
       // A ring from an earlier release, which keeps running after an upgrade, does not report conflicting peers.
       const { links, refusedPeers, conflictingPeers } = status;
-      this.#feed({ type: 'links', links, refusedPeers, estrangedPeers: conflictingPeers, detectionSkewMs });
+      this.#feed({ type: 'links', links, refusedPeers, conflictingPeers, detectionSkewMs });
     }
     this.#poll = setTimeout(() => void this.#pollLinks(), LINK_POLL_MS);
   }

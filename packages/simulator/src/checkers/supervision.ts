@@ -149,11 +149,11 @@ export class SupervisionGuaranteesHold implements SupervisionListener {
   /** Checks that every failed program has been detected and that no healthy program is reported as failed. */
   look({ core, programs, isStalled, lastStallMs }: SupervisedPrograms): void {
     if (isStalled) return;
-    const troubles = new Set(core.unhealthy.map(({ name }) => name));
+    const unhealthy = new Set(core.unhealthy.map(({ name }) => name));
     for (const program of programs) {
       const history = this.#of(program);
       this.evaluations++;
-      const isAccused = troubles.has(program.terms.name);
+      const isAccused = unhealthy.has(program.terms.name);
       this.#checkForce(program, history, lastStallMs, isAccused);
       if (isAccused && this.#isWell(program, history)) this.#fail(program, 'is healthy but is reported as failed');
       if (isAccused || !this.#hasFailed(program, history, lastStallMs)) {

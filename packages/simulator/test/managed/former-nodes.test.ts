@@ -11,11 +11,11 @@ import { Scene } from './scene.ts';
 const FORMER = { node: nodeId(5), address: '10.1.0.5', isListed: false };
 const STAYING = ['node-1', 'node-2', 'node-3', 'node-4'];
 
-function find(scene: Scene, name: string, ...estrangedPeers: readonly (typeof FORMER)[]): void {
-  const links = { links: [], refusedPeers: [], estrangedPeers, detectionSkewMs: DETECTION_SKEW_MS };
+function find(scene: Scene, name: string, ...conflictingPeers: readonly (typeof FORMER)[]): void {
+  const links = { links: [], refusedPeers: [], conflictingPeers, detectionSkewMs: DETECTION_SKEW_MS };
   const { manager } = scene.host(name);
   assert(manager, `${name} runs a manager`);
-  manager.estrangedPeers = estrangedPeers;
+  manager.conflictingPeers = conflictingPeers;
   manager.take({ type: 'links', ...links });
 }
 

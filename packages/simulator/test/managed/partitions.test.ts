@@ -110,7 +110,7 @@ describe('a peer that the ring rejects', () => {
       const time = { nowMs: cluster.nowMs, epochMs: 1_700_000_000_000 + cluster.nowMs };
       cluster
         .core('node-1')
-        .step({ type: 'links', links: [], refusedPeers, estrangedPeers: [], detectionSkewMs: 250, ...time });
+        .step({ type: 'links', links: [], refusedPeers, conflictingPeers: [], detectionSkewMs: 250, ...time });
     };
     reportRefusedPeers([{ peer: '10.1.0.9', reason: 'it has another key' }]);
     const [warning] = cluster.core('node-1').status().warnings;

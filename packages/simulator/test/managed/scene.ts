@@ -216,8 +216,8 @@ export class Scene {
 
   /** Reports a local network failure on the node, or its end if `reason` is `null`. */
   impair(name: string, reason: string | null): void {
-    const trouble = reason === null ? null : { reason, affectsClients: true };
-    this.host(name).manager?.take({ type: 'impairment', trouble });
+    const failure = reason === null ? null : { reason, affectsClients: true };
+    this.host(name).manager?.take({ type: 'impairment', trouble: failure });
   }
 
   /** Partitions the named nodes from all other nodes. */

@@ -54,7 +54,7 @@ export class AlertsAreTrue implements ManagedChecker {
     if (managers.length === 0) this.#last.clear();
     for (const [subject, { from }] of this.#last) {
       const isKnown = managers.some(({ core }) =>
-        core.state.troubles.some((trouble) => trouble.isTold && (trouble.subject ?? 'redundancy') === subject),
+        core.state.troubles.some((incident) => incident.isTold && (incident.subject ?? 'redundancy') === subject),
       );
       if (from === host && !isKnown) this.#last.delete(subject);
     }
@@ -83,7 +83,8 @@ export class AlertsAreTrue implements ManagedChecker {
     for (const [subject, { event }] of this.#last) {
       // A resource that was removed from the configuration needs no recovery alert.
       if (subject !== 'redundancy' && !state?.document.includes(`${subject}:`)) continue;
-      const hasOpenIncident = state?.troubles.some((trouble) => (trouble.subject ?? 'redundancy') === subject) ?? false;
+      const hasOpenIncident =
+        state?.troubles.some((incident) => (incident.subject ?? 'redundancy') === subject) ?? false;
       this.evaluations++;
       if ((event === 'service-down' || event === 'redundancy-lost') && !hasOpenIncident)
         throw new Violation(

@@ -48,7 +48,7 @@ export class ManagerProcess {
   readonly core: ManagerCore;
   readonly startedMs: number;
   /** Peers with a conflicting node list. Simulated nodes always list each other, so only tests set this. */
-  estrangedPeers: readonly ConflictingPeer[] = [];
+  conflictingPeers: readonly ConflictingPeer[] = [];
   readonly #ports: ManagerPorts;
   readonly #alertSender: SimulatedAlertSender;
   readonly #inbox: InputBody[] = [];
@@ -104,7 +104,7 @@ export class ManagerProcess {
    */
   #look(detectionSkewMs: number, isRepeated: boolean): void {
     if (this.#isOver) return;
-    this.take({ type: 'links', links: [], refusedPeers: [], estrangedPeers: this.estrangedPeers, detectionSkewMs });
+    this.take({ type: 'links', links: [], refusedPeers: [], conflictingPeers: this.conflictingPeers, detectionSkewMs });
     if (isRepeated) this.#ports.queue.after(LOOK_MS, () => this.#look(detectionSkewMs, true));
   }
 
