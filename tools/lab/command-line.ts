@@ -98,7 +98,8 @@ export function parseCommandLine(words: readonly string[]): ParsedCommandLine {
     if (!words.includes('exec')) return { invocation: { command: 'help' }, json: false };
   }
   const leading = words.findIndex((word) => !word.startsWith('-'));
-  const command = words[leading];
+  // Existing scripts use the former name of `repair-fencing`.
+  const command = words[leading]?.replace('mend-fencing', 'repair-fencing');
   if (command === undefined) throw usage('no command given');
   const rest = [...words.slice(0, leading), ...words.slice(leading + 1)];
   if (command === 'exec') return parseExec(rest);

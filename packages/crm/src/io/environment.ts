@@ -18,11 +18,14 @@ const unlessUnused = (key: string, value: unknown): unknown =>
   LATER_KEYS.has(key) && LATER_KEYS.get(key) === JSON.stringify(value) ? undefined : value;
 
 /** Gives renamed fields their former names and keeps their order, so that a rename does not change any digest. */
-const withDigestFields = (configuration: ClusterConfiguration): object =>
-  RENAMED_KEYS.reduce((result, { section, field, digestField }) => {
+function withDigestFields(configuration: ClusterConfiguration): object {
+  const result = { ...configuration };
+  for (const { section, field, digestField } of RENAMED_KEYS) {
     const entries = Object.entries(result[section]).map(([key, value]) => [key === field ? digestField : key, value]);
-    return { ...result, [section]: Object.fromEntries(entries) };
-  }, configuration);
+    result[section] = Object.fromEntries(entries);
+  }
+  return result;
+}
 
 /** Parses a configuration without host-specific checks, so that every node gets the same result. */
 export function readDocument(document: string, origin: string): DocumentReading {
