@@ -11,7 +11,7 @@ import { clocks, until } from './agent-bed.ts';
 import { showOwnInterfaces } from './own-namespaces.ts';
 
 const [directory = '', controlGroup = ''] = process.argv.slice(2);
-// Root is the only user in a user namespace, so the nginx workers must run as root.
+// The test's user namespace maps only root, so the nginx workers must run as root.
 const NGINX_CONFIGURATION = `
 user root;
 worker_processes 2;

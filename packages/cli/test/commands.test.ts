@@ -31,7 +31,7 @@ const NOTHING = { settled: true, moved: [], restarted: [], blocked: [] };
 /** Makes the status show the resource as running but unmanaged. */
 function makeUnmanaged(id: string): void {
   const { resources } = statuses.healthyStatus();
-  const left = { managed: false, why: 'it is unmanaged' };
+  const left = { managed: false, why: 'the cluster will not start or stop it' };
   bed.service.show({ resources: resources.map((each) => (each.id === id ? { ...each, ...left } : each)) });
 }
 
@@ -141,14 +141,14 @@ describe('a command that changes the cluster', () => {
 
   it('fails if the resource to stop is unmanaged and keeps running', async () => {
     makeUnmanaged('res_ip');
-    const stdout = expect.stringContaining('res_ip  running on nyx-primary; it is unmanaged');
+    const stdout = expect.stringContaining('res_ip  running on nyx-primary; the cluster will not start or stop it');
     expect(await bed.ask('stop', 'res_ip')).toMatchObject({ code: 1, stdout });
   });
 
   it('reports intermediate failures even if the change succeeds', async () => {
     const message = 'res_ip failed on nyx-secondary: migrate_from exit code 1';
     bed.service.outcome = { ...NOTHING, moved: MOVES, incidents: [{ resource: 'res_ip', message }] };
-    const stdout = expect.stringContaining(`Also occurred: ${message}`);
+    const stdout = expect.stringContaining(`During the change: ${message}`);
     expect(await bed.ask('move', 'res_ip')).toMatchObject({ code: 0, stdout });
   });
 

@@ -25,7 +25,7 @@ const isKnownToKernel = (fileSystem: string): boolean =>
 
 function requireNothingBelow(mountPoint: string): void {
   const nested = mounts().find((each) => each.mountPoint.startsWith(`${mountPoint}/`));
-  if (nested) throw new UnusualHostState(`${nested.mountPoint} is mounted below ${mountPoint}`);
+  if (nested) throw new UnusualHostState(`another file system is mounted at ${nested.mountPoint}, below ${mountPoint}`);
 }
 
 async function start(mountPoint: string, { parameters, programs }: BuiltinCall): Promise<BuiltinAnswer> {
@@ -44,7 +44,8 @@ async function start(mountPoint: string, { parameters, programs }: BuiltinCall):
     ...(['mount', ...type, ...(options === '' ? [] : ['-o', options]), device, mountPoint] as const),
   );
   if (exitCode === 0) return SUCCESS;
-  if (fstype !== 'none' && !isKnownToKernel(fstype)) throw new UnusualHostState(`the kernel has not loaded ${fstype}`);
+  if (fstype !== 'none' && !isKnownToKernel(fstype))
+    throw new UnusualHostState(`the kernel has not loaded the file system type ${fstype}`);
   return ocfAnswer(OCF_EXIT.genericError, errorLine);
 }
 

@@ -101,7 +101,8 @@ async function start(call: BuiltinCall): Promise<BuiltinAnswer> {
   await ensureDirectory(SCRIPT_STATE);
   const announcer = await announcerOf(address);
   const holder = looksForHolder(parameters) ? await holderOf(place, call, yields) : null;
-  const conflict = holder === null ? '' : `another host has ${address}: ${holder} on ${interfaceName}`;
+  const conflict =
+    holder === null ? '' : `another host (${holder}) already uses the address ${address} on ${interfaceName}`;
   if (conflict !== '' && yields) return ocfAnswer(OCF_EXIT.genericError, conflict);
   const added = await programs.run('ip', 'address', 'add', ...addition(place, call));
   if (added.exitCode !== 0) throw new UnusualHostState(added.errorLine);

@@ -54,7 +54,10 @@ export async function hasAddress(place: AddressPlace, programs: HostPrograms): P
     entries?.some((entry) => entry.cidr === cidr) ? name.split(':', 1) : [],
   );
   const isListed = names.includes(interfaceName);
-  if (!isListed && names.length > 0) throw new UnusualHostState(`${cidr} is listed under ${names.join(', ')}`);
+  if (!isListed && names.length > 0)
+    throw new UnusualHostState(
+      `the address ${cidr} is listed under ${names.join(', ')} instead of the interface ${interfaceName}`,
+    );
   // Node.js omits the addresses of interfaces that are down or have no carrier, so those need a call to `ip`.
   if (isListed || !isInterface(interfaceName)) return isListed;
   if (isUp(interfaceName) && ['up', 'unknown'].includes(device(interfaceName, 'operstate'))) return false;

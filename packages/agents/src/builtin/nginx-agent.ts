@@ -51,7 +51,7 @@ async function filesMatching(pattern: string): Promise<readonly string[]> {
   const directory = dirname(pattern);
   const names = (await listDirectory(directory)) ?? [];
   if (WILDCARD.test(directory) || names.length > FILES_MAX)
-    throw new UnusualHostState(`${pattern} may include many files`);
+    throw new UnusualHostState(`the include pattern ${pattern} may match too many files to read`);
   return names.filter((name) => matchesGlob(name, basename(pattern))).map((name) => join(directory, name));
 }
 

@@ -71,8 +71,8 @@ export class HostServices {
   }
 
   /**
-   * Returns `null` if this host does not run systemd. Rejects if systemd refuses the request or does not respond in
-   * time.
+   * Returns the state of each unit, or `null` if `units` is empty or this host does not run systemd. Rejects if systemd
+   * refuses the request or does not respond in time.
    */
   async #states(units: readonly string[]): Promise<readonly UnitState[] | null> {
     if (units.length === 0 || !(await isSystemdHost())) return null;
@@ -104,4 +104,4 @@ const unreadable = (agent: string, cause: Error): NyxError =>
   });
 
 const notInstalled = (agent: string, message: string | null): NyxError =>
-  new NyxError('NYX_AGENT_NOT_INSTALLED', message ?? `this host does not have ${agent}`, { data: { agent } });
+  new NyxError('NYX_AGENT_NOT_INSTALLED', message ?? `${agent} is not installed on this host`, { data: { agent } });

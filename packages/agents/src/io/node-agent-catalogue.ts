@@ -94,7 +94,7 @@ export class NodeAgentCatalogue implements AgentCatalogue {
     const remedy = nearest
       ? `Did you mean ${nearest}? Otherwise install the package that contains ${agent}.`
       : hasNone
-        ? `No agents of this kind found. Run: apt-get install ${isFenceAgent ? 'fence-agents' : 'resource-agents'}`
+        ? `No agents of this kind are installed. Run: apt-get install ${isFenceAgent ? 'fence-agents' : 'resource-agents'}`
         : error.remedy;
     return new NyxError(error.code, error.message, { data: { ...error.data, nearest }, remedy });
   }

@@ -60,7 +60,7 @@ const SameAttribute = Type.Optional(
 const Influence = Type.Optional(
   Type.Boolean({
     description:
-      'Whether failures of the dependent resource can move the other resource. Default: true if the dependent is `critical`.',
+      'Whether failures of the dependent resource can move the resource that it is colocated with. Default: true if the dependent resource is `critical`.',
   }),
 );
 
@@ -103,7 +103,7 @@ const Order = Mapping(
         Mapping({
           any: Type.Array(Step, {
             minItems: 1,
-            description: 'Alternative steps. The next stage needs only one of them.',
+            description: 'A set of steps of which only one must complete before the next step in the order runs.',
           }),
         }),
       ]),

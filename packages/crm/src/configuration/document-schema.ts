@@ -61,9 +61,15 @@ const Timing = Type.Union([
         Duration('A peer is suspected to have failed after this long without a packet on any link.', 10, 60 * SECOND),
       ),
       'token-timeout': Type.Optional(
-        Duration('The token is declared lost if it does not arrive within this time.', 10, 300 * SECOND),
+        Duration(
+          "The ring protocol's token is declared lost if it does not arrive within this time.",
+          10,
+          300 * SECOND,
+        ),
       ),
-      'token-retransmit': Type.Optional(Duration('The token is retransmitted after this time.', 5, 60 * SECOND)),
+      'token-retransmit': Type.Optional(
+        Duration("The ring protocol's token is retransmitted after this time.", 5, 60 * SECOND),
+      ),
       'join-timeout': Type.Optional(Duration('The interval between join messages.', 5, 60 * SECOND)),
       'consensus-timeout': Type.Optional(
         Duration(
@@ -355,7 +361,11 @@ const Resource = Type.Union([Primitive, FromTemplate, Group, Clone, Promotable, 
 const Defaults = Mapping({
   ...meta,
   'operation-timeout': Type.Optional(
-    Duration('The timeout for operations that get none from the resource or its agent. Default: 20s.', 100, DAY),
+    Duration(
+      'The timeout of an operation if neither the resource nor its agent specifies one. Default: 20s.',
+      100,
+      DAY,
+    ),
   ),
   'without-quorum': Type.Optional(
     OneOf(
@@ -387,7 +397,7 @@ const Watchdog = Mapping({
   'self-fencing': Type.Optional(
     Type.Boolean({
       description:
-        'Treat a lost node as fenced once its watchdog must have reset it. Not allowed with `two-node`. Default: false.',
+        'Treat a lost node as fenced after enough time has passed for its watchdog to reset it. Not allowed with `two-node`. Default: false.',
     }),
   ),
 });

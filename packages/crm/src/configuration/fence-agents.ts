@@ -143,7 +143,7 @@ function ownDefect(device: FenceDevice, devices: readonly FenceDevice[]): Device
   if (hasFlag(device, 'missing_as_off')) {
     return noProof(
       'with `missing_as_off` reports success for a machine that it cannot find, such as a migrated guest',
-      'Remove the parameter `missing_as_off`. The agent treats every value as true.',
+      'Remove the parameter `missing_as_off`. The agent enables it whatever its value, even `false`.',
     );
   }
   // A device listed under `with` never runs alone, so its fencing level is checked at the device that lists it.
@@ -153,7 +153,7 @@ function ownDefect(device: FenceDevice, devices: readonly FenceDevice[]): Device
   if (behavior?.kind === 'auxiliary' && fencing.length === 0) {
     return noProof(
       behavior.reason,
-      `${USE_A_REAL_DEVICE} To keep ${id} as an extra step, list that device in \`with\`.`,
+      `${USE_A_REAL_DEVICE} To keep ${id} as an extra step, list the real fence device under \`with\` of ${id}.`,
     );
   }
   const isFabricOnly = fencing.every((each) => isFabricAgent(each.agent));

@@ -77,7 +77,8 @@ const {
   'built-in': _builtIn,
   ...timed
 } = lasting;
-const MAINTENANCE_INSTEAD = 'This cannot be scheduled. Run `nyxctl maintenance on` when you need it.';
+const MAINTENANCE_INSTEAD =
+  'This setting cannot vary with time. Run `nyxctl maintenance on` when you need maintenance mode.';
 
 /** The meta attributes, which can be set on resources and under `defaults`. */
 export const meta = {
@@ -91,7 +92,7 @@ export const meta = {
             'target-role': 'Write a constraint: `{ locate: NAME, avoid: hours 8-17, score: must }`.',
             'is-managed': MAINTENANCE_INSTEAD,
             maintenance: MAINTENANCE_INSTEAD,
-            'built-in': 'Move it out of `when`. It cannot vary with time.',
+            'built-in': 'Move this setting out of `when`. It cannot vary with time.',
             parameters: 'Write the parameters under `parameters-on`, with the same condition.',
           },
         },

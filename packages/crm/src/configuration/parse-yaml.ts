@@ -81,7 +81,7 @@ const MULTIPLE: DocumentProblem = {
   code: 'NYX_CONFIG_MULTIPLE_DOCUMENTS',
   message: 'a second YAML document starts here',
   allowed: 'one YAML document per file',
-  remedy: 'Keep one of them and remove the line with ---.',
+  remedy: 'Keep only one YAML document, and remove the line with ---.',
 };
 
 const TOO_DEEP: DocumentProblem = {

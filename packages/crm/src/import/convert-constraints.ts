@@ -98,7 +98,7 @@ function convertLocation(
   ): readonly ConfiguredLocation[] => {
     const limited = roleOf(role, subject.hasRoles);
     if (limited === undefined)
-      return decide(conversion, id, changed('omitted because the resource never has that role'));
+      return decide(conversion, id, changed('omitted because it applies to a role that the resource never has'));
     const located = { kind: 'location', id, resource: resourceId(subject.name), role: limited, nodes } as const;
     return [{ ...located, score, scoreAttribute, discovery }];
   };
@@ -111,7 +111,7 @@ function convertLocation(
   return rules.flatMap((rule) => {
     // In a rule, `role=Started` matches only that exact role, which no resource has while it is being placed.
     if (rule.role === 'Started')
-      return decide(conversion, id, changed('omitted because the rule can never match its role'));
+      return decide(conversion, id, changed('omitted because a rule with role=Started never matches during placement'));
     const condition = writable(rule.condition, conversion.nodeNameOf);
     // With `score-attribute`, the numeric score is ignored.
     const score = rule.scoreAttribute === undefined ? rule.score : PREFERENCE_SCORE;
@@ -178,7 +178,7 @@ function convertColocation(
     const dependentRole = boundRole(pair.dependentRole, dependent.hasRoles);
     const primaryRole = boundRole(pair.primaryRole, primary.hasRoles);
     if (dependentRole === undefined || primaryRole === undefined)
-      return decide(conversion, id, changed('omitted because the resource never has that role'));
+      return decide(conversion, id, changed('omitted because it applies to a role that the resource never has'));
     return [
       {
         kind: 'colocation',

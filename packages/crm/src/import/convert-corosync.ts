@@ -91,7 +91,9 @@ function convertTiming({
     ? changed(
         `Nyx suspects an unreachable node after ${formatDuration(tokenMs)} (\`timing\`) and fences it after ${formatDuration(gracePeriodMs)} (\`fencing-grace-period\`)`,
       )
-    : blocking(`token and consensus exceed Nyx's limit of ${formatDuration(GRACE_PERIOD_MAX_MS)} together. Lower them`);
+    : blocking(
+        `token and consensus together exceed Nyx's limit of ${formatDuration(GRACE_PERIOD_MAX_MS)}. Lower these timeouts`,
+      );
   for (const path of TIMING_PATHS) decisions.set(`corosync ${path}`, judgement);
   if (!fits) return unchanged;
   const values = { suspicionTimeoutMs: tokenMs, tokenTimeoutMs: tokenMs, consensusTimeoutMs: consensusMs };
@@ -128,7 +130,7 @@ function convertQuorum({ corosync, members, options, decisions }: CorosyncConver
   }
   if (options.noQuorumPolicy === 'ignore' && !twoNode && members.length > 1 && corosync.entries.length > 0) {
     const reason =
-      'Pacemaker takes over resources without quorum here, and Nyx never does. With two nodes, set two_node: 1 in corosync.conf; otherwise choose another policy';
+      'with this policy, Pacemaker takes over resources without quorum, which Nyx never does. With two nodes, set two_node: 1 in corosync.conf; otherwise choose another policy';
     decisions.set('option no-quorum-policy', blocking(reason));
   }
   const waitForAll = valueAt(corosync, 'quorum.wait_for_all');

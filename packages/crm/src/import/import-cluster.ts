@@ -85,7 +85,7 @@ const BLOCKED = 'INCOMPLETE: everything that the report lists under "Blocking" i
 
 const UNKNOWN_QUORUM: DocumentComment = {
   path: ['quorum'],
-  text: 'Without corosync.conf the quorum settings are unknown. With these, a majority of the nodes must be online.',
+  text: 'Without corosync.conf the quorum settings are unknown. The values below require a majority of the nodes online.',
 };
 
 const BESIDE_COMMENTS: readonly DocumentComment[] = [

@@ -9,7 +9,7 @@ type Judge = Judgement | ((value: string) => Judgement);
 type Table = Readonly<Record<string, Judge>>;
 
 const COMMENT = changed('descriptions are not imported. Add them as YAML comments');
-const WRITTEN_OUT = changed('expanded where it is used');
+const WRITTEN_OUT = changed('replaced by its contents wherever it is referenced');
 const BY_PACEMAKER = changed("omitted because it is Pacemaker's internal bookkeeping");
 const PLANNED_WHEN_DUE = changed(
   'not needed, because Nyx runs the scheduler on every event and whenever a timer is due',

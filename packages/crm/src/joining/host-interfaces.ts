@@ -98,7 +98,7 @@ export function selectLinkInterfaces(interfaces: readonly HostInterface[]): Link
       fault(each, interfaces) ??
       (address === null ? 'has no permanent address' : null) ??
       (same ? `is on the same network as ${same.interfaceName}, so it adds no redundancy` : null) ??
-      (fit.length === LINKS_MAX ? `exceeds the limit of ${LINKS_MAX} links` : null);
+      (fit.length === LINKS_MAX ? `is not needed, because a node can have at most ${LINKS_MAX} links` : null);
     if (reason !== null) unfit.push({ interfaceName: each.name, reason });
     else if (address) fit.push(address);
   }

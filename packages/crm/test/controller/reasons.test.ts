@@ -159,7 +159,7 @@ constraints:
       modelOf(`  one: { ${AGENT}, multiple-active: block }\n`, { one: BOTH }),
       'one',
     );
-    expect(sentence).toBe('one runs on alpha and beta, and is unmanaged');
+    expect(sentence).toBe('one runs on alpha and beta, and the cluster will not start or stop it');
     expect(reasons[0]?.sentence).toContain('multiple-active is block');
     expect(suggestion?.command).toBe('cleanup one');
   });

@@ -24,7 +24,7 @@ export function placementWords(model: ClusterModel, plan: Schedule, resource: st
   if (!assignment) return instancesWords(model, plan, resource);
   const { blocked, managed, nextNode, candidates } = assignment;
   if (blocked) return withCauses('it is blocked', whyUnmanaged(new PlanIndex(model, plan), assignment));
-  if (!managed) return 'it is unmanaged: the cluster monitors it but does not start or stop it';
+  if (!managed) return 'the cluster will not start or stop it';
   if (nextNode === null) return nowhereWords(model, plan, assignment);
   if (awaitsQuorum(model, plan, assignment)) return NO_QUORUM;
   const held = heldBackWords(model, plan, [assignment], resource);

@@ -115,10 +115,10 @@ describe('an operator override or request', () => {
     const nodes = model.nodes.map((node) => (node.name === HERE ? { ...node, presence: 'lost' as const } : node));
     const dc = THERE;
     expect(why({ ...model, nodes, dc }, 'nyx-service').sentence).toBe(
-      `nyx-service may be running on ${HERE}, which is unreachable, and is unmanaged`,
+      `nyx-service may be running on ${HERE}, which is unreachable, and the cluster will not start or stop it`,
     );
     expect(why({ ...model, nodes, dc }, 'data').sentence).toBe(
-      `data runs on ${THERE}, and may be promoted on ${HERE}, which is unreachable, and is unmanaged`,
+      `data runs on ${THERE}, and may be promoted on ${HERE}, which is unreachable, and the cluster will not start or stop it`,
     );
   });
 

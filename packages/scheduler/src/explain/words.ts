@@ -39,7 +39,7 @@ export function contributionWords({ kind, source, score }: ScoreContribution): s
     case 'failures':
       return source.startsWith('migration-threshold')
         ? `it failed there too many times (${source})`
-        : `it had a fatal failure there (${source})`;
+        : `a failure bans it from that node (${source})`;
     case 'health':
       return `node health (node-health-strategy ${source})`;
     case 'fabric-fenced':
@@ -51,7 +51,7 @@ export function contributionWords({ kind, source, score }: ScoreContribution): s
     case 'shutdown-lock':
       return `it is locked to ${source} until that node rejoins`;
     case 'clone-limit':
-      return score < 0 ? `${source} has enough instances there` : `an instance of ${source}`;
+      return score < 0 ? `${source} has reached its instance limit there` : `an instance of ${source}`;
     case 'target-role':
       return `it is set to be stopped (${source})`;
     case 'ticket':
@@ -173,7 +173,7 @@ export function nextWords(plan: Schedule, ids: ReadonlySet<string>): string {
   const { fenced, stopped } = removedBy(plan);
   const places = placesWords(members, nextPlace(fenced, stopped));
   const isLeft = members.some(({ managed, nextNode }) => !managed && fenced.has(nextNode));
-  return isLeft ? `${places}, because unmanaged resources are not recovered on another node` : places;
+  return isLeft ? `${places}, because unmanaged or blocked resources do not fail over` : places;
 }
 
 const fencingWords = (node: string | null, operation: string | null): string =>
@@ -202,7 +202,8 @@ const REASONS: readonly (readonly [RegExp, (match: RegExpExecArray) => string])[
   [/^no quorum$/, () => 'this partition has no quorum'],
   [
     /^quorum freeze$/,
-    () => 'this partition has no quorum and only keeps running resources active (no-quorum-policy is freeze)',
+    () =>
+      'this partition has no quorum, so it keeps its running resources but starts no others (no-quorum-policy is freeze)',
   ],
 ];
 

@@ -81,7 +81,7 @@ class DepthFirst implements Propagation {
     if (this.#evaluations <= this.#evaluationsMax) return;
     throw new NyxError(
       'NYX_SCHEDULER_UNSETTLED',
-      `the orderings that involve ${action.key} conflict: ` +
+      `the ordering constraints that involve ${action.key} conflict: ` +
         `their effects did not converge after ${this.#evaluations} evaluations`,
       { data: { action: action.key, evaluations: this.#evaluations } },
     );

@@ -59,63 +59,66 @@ const backInSync = inject(carriedOut(inject(takenOver, [nodeIs(PRIMARY, 'up')]))
 export const LIFECYCLE: readonly LifecycleScenario[] = [
   {
     name: '01-first-start',
-    intent: 'Nothing is known: every node is probed for everything, then DRBD starts on both.',
+    intent: 'At the first start, every resource is probed on every node, and then DRBD starts on both nodes.',
     model: REFERENCE_CLUSTER,
   },
   {
     name: '02-first-promotion',
-    intent: 'DRBD says that both disks are good: one is promoted, and the service starts there in order.',
+    intent:
+      'DRBD reports both disks as up to date: one instance is promoted, and the service starts in order on that node.',
     model: replicating,
   },
-  { name: '03-settled', intent: 'Everything runs and is watched: nothing is to be done.', model: serving },
+  { name: '03-settled', intent: 'All resources are running and monitored, so no action is needed.', model: serving },
   {
     name: '04-host-lost',
-    intent: 'The active host dies: it is fenced first; only then the other is promoted and the service starts there.',
+    intent:
+      'The active node is lost: it is fenced first, and only then is DRBD promoted and the service started on its peer.',
     model: primaryLost,
   },
-  { name: '05-taken-over', intent: 'After the takeover nothing is left to do.', model: takenOver },
+  { name: '05-taken-over', intent: 'After the failover, no further action is needed.', model: takenOver },
   {
     name: '06-fencing-failed',
-    intent: 'The fencing failed: it is tried again, and nothing of the lost host has started elsewhere meanwhile.',
+    intent: 'Fencing failed: it is retried, and no resource of the lost node starts elsewhere until it succeeds.',
     model: carriedOut(primaryLost, { fencingFails: [PRIMARY] }),
   },
   {
     name: '07-no-way-to-fence',
-    intent: 'Nothing can fence the lost host: nothing of it is taken over.',
+    intent: 'No fence device is configured, so the resources of the lost node do not fail over.',
     model: { ...primaryLost, fenceDevices: [] },
   },
   {
     name: '08-heartbeat-lost-at-the-holder',
-    intent:
-      'The heartbeat networks fail, as the holder of the service sees it: the peer is fenced, the service goes on untouched.',
+    intent: 'All cluster links fail, as seen from the active node: it fences its peer, and the service keeps running.',
     model: inject(serving, [nodeIs(SECONDARY, 'unclean')]),
   },
   {
     name: '09-heartbeat-lost-at-the-other',
-    intent: 'The heartbeat networks fail, as the other side sees it: it may begin nothing before the holder is fenced.',
+    intent:
+      'All cluster links fail, as seen from the passive node: it must fence the active node before it takes over.',
     model: { ...inject(serving, [nodeIs(PRIMARY, 'unclean')]), dc: SECONDARY },
   },
   {
     name: '10-resource-broken',
-    intent: 'The web server dies: it and what follows it in the group are restarted in place, nothing else is touched.',
+    intent:
+      'The web server fails: it and the later group members restart on the same node; other resources are unaffected.',
     model: inject(serving, [nginxDied]),
   },
   {
     name: '11-resource-broken-for-the-third-time',
     intent:
-      'The web server died as often as the migration threshold allows: the service moves, and with it the promoted role.',
+      'The web server reaches its migration threshold: the service and the promoted DRBD role move to the other node.',
     model: inject(carriedOut(inject(restarted, [nginxDied])), [nginxDied]),
   },
   {
     name: '12-disk-failed',
     intent:
-      'The disk of the active host fails and DRBD detaches: the good copy is promoted and the service moves to it.',
+      'The disk of the active node fails and DRBD detaches it: the up-to-date peer is promoted and takes the service.',
     model: diskGone,
   },
   {
     name: '13-disk-failed-and-seen-by-the-monitor',
     intent:
-      'DRBD detaches and its monitor fails: the role moves to the good copy and DRBD is recovered on the broken side.',
+      'DRBD detaches its disk and its monitor fails: the peer is promoted, and the failed DRBD instance is recovered.',
     model: inject(diskGone, [
       {
         kind: 'operation',
@@ -129,22 +132,23 @@ export const LIFECYCLE: readonly LifecycleScenario[] = [
   },
   {
     name: '14-standby',
-    intent: 'The active host goes into standby: the service moves in order, nothing stays on the host.',
+    intent: 'The active node is put in standby: the service moves in order, and no resource remains on that node.',
     model: inStandby,
   },
   {
     name: '15-unstandby',
-    intent: 'The host may run resources again: DRBD starts there, the service stays where it is.',
+    intent: 'The node leaves standby: DRBD starts on it, and the service does not move back.',
     model: inject(movedAway, [nodeIs(PRIMARY, 'online')]),
   },
   {
     name: '16-lost-host-back',
-    intent: 'The fenced host is back: it is probed and replicates again, the service stays where it is.',
+    intent:
+      'The fenced node rejoins: its resources are probed and DRBD starts on it, but the service does not move back.',
     model: inject(takenOver, [nodeIs(PRIMARY, 'up')]),
   },
   {
     name: '17-both-back',
-    intent: 'Both hosts are back and in sync: nothing is to be done, nothing moves back.',
+    intent: 'Both nodes are online and up to date again: no action is needed, and the service does not move back.',
     model: backInSync,
   },
 ];

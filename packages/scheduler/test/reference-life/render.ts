@@ -11,20 +11,20 @@ export function render({ intent, model }: LifecycleScenario): string {
   return [
     intent,
     '',
-    'Summary',
+    'Planned changes',
     ...listed(plan.summary.map(changeWords)),
     '',
-    'Graph: each action, and what it waits for',
+    'Actions in execution order (action <- its prerequisites)',
     ...listed(steps(plan)),
     '',
-    'Reasons',
+    'Explanation for each resource',
     ...['nyx-data', 'nyx-service'].flatMap((resource) => reasons(model, resource)),
     '',
   ].join('\n');
 }
 
 const listed = (lines: readonly string[]): readonly string[] =>
-  lines.length === 0 ? ['  nothing'] : lines.map((line) => `  ${line}`);
+  lines.length === 0 ? ['  none'] : lines.map((line) => `  ${line}`);
 
 const shown = ({ kind, operation, resource, node, intervalMs, notify }: GraphAction): string => {
   const work = kind === 'cancel' ? `cancel ${operation}` : operation;

@@ -136,7 +136,7 @@ function checkLastResort(
     severity: 'warning',
     code: 'NYX_CONFIG_NO_LAST_RESORT',
     message: `${pathName(path)} prevents ${quoted(named.resource)} from starting on the avoided nodes even if no other node is available, because no \`prefer\` outweighs it`,
-    remedy: `To keep them as a last resort, prefer the other nodes instead${example}. To ban them, write \`score: must\`.`,
+    remedy: `To keep the avoided nodes as a last resort, prefer the other nodes instead${example}. To ban the avoided nodes, write \`score: must\`.`,
   });
 }
 
@@ -288,6 +288,6 @@ function checkOnce({ context, subjects }: ConstraintChecks, path: Path, subject:
   context.problems.report(context.places.value(path), {
     code: 'NYX_CONFIG_DUPLICATE_CONSTRAINT',
     message: `${pathName(path)} and ${pathName(other)} (${lineOf(context, context.places.value(other))}) apply to ${what}`,
-    remedy: 'Keep one of them.',
+    remedy: 'Keep only one of the two constraints.',
   });
 }

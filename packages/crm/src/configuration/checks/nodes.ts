@@ -92,7 +92,7 @@ function checkFamily(
     code: 'NYX_CONFIG_MIXED_FAMILIES',
     message: `link ${index} has an ${family} address on ${quoted(name)} and an ${expected} address on ${quoted(firstName)}`,
     allowed: 'the same address family for a link on all nodes',
-    remedy: `Write an ${expected} address here, or change the others.`,
+    remedy: `Write an ${expected} address here, or change this link's address on the other nodes.`,
   });
 }
 

@@ -49,6 +49,6 @@ function reportRole(
     code: 'NYX_CONFIG_WRONG_VALUE',
     message: `${pathName(path)} is not promotable, so it cannot have the ${what}`,
     allowed,
-    remedy: 'Remove it, or make the resource `promotable`.',
+    remedy: 'Remove the role or operation, or make the resource `promotable`.',
   });
 }

@@ -15,8 +15,8 @@ export function checkRingTiming({ document, places, problems, surroundings }: Ch
     message: `the timing settings are inconsistent: ${inKeys(problem)}`,
     remedy:
       alone === null
-        ? "Raise the watchdog's `timeout` to at least that value."
-        : 'Change that value, or use an unmodified profile: fast, default or wide-area.',
+        ? "Raise the watchdog's `timeout` to at least the minimum that the error states."
+        : 'Change the timing setting that the error names, or use an unmodified profile: fast, default or wide-area.',
   });
 }
 

@@ -50,7 +50,10 @@ const MEASURES: Readonly<Record<string, readonly Measure[]>> = {
   HealthIOWait: [{ attribute: () => '#health-iowait', description: () => 'monitors CPU I/O wait time' }],
   HealthSMART: [{ attribute: () => '#health-smart', description: () => 'monitors the SMART status of the disks' }],
   attribute: [
-    { attribute: ({ id, parameters }) => parameters.name ?? `opa-${id}`, description: () => 'sets it while it runs' },
+    {
+      attribute: ({ id, parameters }) => parameters.name ?? `opa-${id}`,
+      description: () => 'sets the attribute for as long as the resource runs',
+    },
   ],
 };
 

@@ -325,10 +325,13 @@ export function whyStays(
   return [
     ...causes,
     ...preferences,
-    plainCause(causes.length > 0 && stickinessScore === 0 ? `${other} does not have a higher score` : stays, {
-      remedy: move,
-      isWeighed: stickinessScore > 0 || causes.length + preferences.length > 0,
-    }),
+    plainCause(
+      causes.length > 0 && stickinessScore === 0 ? `${other} does not have a higher score than ${place}` : stays,
+      {
+        remedy: move,
+        isWeighed: stickinessScore > 0 || causes.length + preferences.length > 0,
+      },
+    ),
   ];
 }
 

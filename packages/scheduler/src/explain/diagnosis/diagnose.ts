@@ -45,7 +45,11 @@ const healthyDiagnosis = (sentence: string): Diagnosis => ({
 export function diagnose(lookup: PlanIndex, resource: string): Diagnosis {
   const outcome = describeOutcome(lookup, resource);
   const idle = explainInaction(lookup, resource);
-  if (idle) return problemDiagnosis(idle.sentence === '' ? `${outcome}, and is unmanaged` : idle.sentence, idle.causes);
+  if (idle)
+    return problemDiagnosis(
+      idle.sentence === '' ? `${outcome}, and the cluster will not start or stop it` : idle.sentence,
+      idle.causes,
+    );
   const members = lookup.members(resource);
   const ids = new Set(members.map((member) => member.resource));
   const changes = lookup.plan.summary.filter((entry) => entry.resource !== null && ids.has(entry.resource));
@@ -172,7 +176,7 @@ export function diagnoseAbsence(lookup: PlanIndex, resource: string, node: strin
     return problemDiagnosis(isFree ? couldRun : `${resource} cannot run on ${node}`, kept);
   }
   const idle = explainInaction(lookup, resource);
-  if (idle) return problemDiagnosis(`${resource} will not move to ${node} because it is unmanaged`, idle.causes);
+  if (idle) return problemDiagnosis(`${resource} will not move to ${node}`, idle.causes);
   const [first] = members;
   const place = first?.nextNode;
   if (!first || !place)

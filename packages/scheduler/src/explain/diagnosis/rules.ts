@@ -44,7 +44,7 @@ const specWords = (spec: DateSpec): string =>
 function dateWords({ operation, startMs, endMs, spec }: DateCondition): string {
   const after = startMs === undefined ? null : `after ${momentWords(startMs)}`;
   const before = endMs === undefined ? null : `before ${momentWords(endMs)}`;
-  if (operation === 'date-spec') return `the UTC time has ${specWords(spec ?? {})}`;
+  if (operation === 'date-spec') return `the current UTC time matches ${specWords(spec ?? {})}`;
   return `the time is ${[after, before].filter((words) => words !== null).join(' and ')}`;
 }
 
@@ -180,7 +180,7 @@ function onlyOn(
   if (claim) return claim;
   const names = listed(only);
   const guard =
-    'replication adds this kind of constraint when other nodes may ' +
+    'the replication software adds this kind of constraint when other nodes may ' +
     `have outdated data: remove it only if ${names} is permanently lost`;
   const what = promotion ? 'be promoted' : 'run';
   return plainCause(`constraint ${id} allows ${resource} to ${what} only on ${names}`, {

@@ -95,7 +95,7 @@ const OPPOSITE = { start: 'stop', stop: 'start', promote: 'demote', demote: 'pro
 
 function simpleOrder({ id, first, firstAction, then, thenAction, kind, symmetrical }: OrderConstraint): string {
   if (kind === 'serialize') {
-    return `constraint ${id}: ${firstAction} ${first} and ${thenAction} ${then} never at the same time`;
+    return `constraint ${id}: ${firstAction} ${first} and ${thenAction} ${then} never run at the same time`;
   }
   const both = kind === 'optional' ? ', if both are scheduled' : '';
   const undoing = [`${OPPOSITE[thenAction]} ${then}`, `${OPPOSITE[firstAction]} ${first}`];

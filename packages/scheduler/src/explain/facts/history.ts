@@ -100,7 +100,7 @@ function parameterFacts(model: ClusterModel, plan: Schedule): readonly Fact[] {
     .map(({ node, resource }) => ({
       id: `parameters of ${resource} on ${node}`,
       kind: 'parameters' as const,
-      sentence: `${resource} was started on ${node} with the parameters configured at that time`,
+      sentence: `${resource} was started on ${node} with parameters that may differ from the current ones`,
       resources: [stripInstance(resource)],
       nodes: [node],
       without: (changed: ClusterModel) =>

@@ -21,7 +21,7 @@ export type SettingPlace =
   | 'promotable'
   | 'its monitor';
 
-/** A rare setting: the YAML text to insert at each place. */
+/** A rarely used setting, as the YAML to insert into each section of the generated configuration. */
 export interface RareSetting extends Partial<Readonly<Record<SettingPlace, string>>> {
   /** The names of the resources that `resources` adds, as they appear in the cluster state. */
   readonly runs?: readonly string[];
