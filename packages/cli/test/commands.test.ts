@@ -420,7 +420,7 @@ describe('config', () => {
     };
     const path = file('cluster: nyx\ntiming: fast\n');
     const { code, stderr } = await bed.answer([true], 'config', 'apply', path);
-    expect([code, stderr]).toEqual([0, expect.stringContaining('This host is busy')]);
+    expect([code, stderr]).toEqual([0, expect.stringContaining('the query took too long or the node is busy')]);
     expect(bed.service.commands).toMatchObject([{ type: 'configure', base: 4 }]);
   });
 
