@@ -31,7 +31,7 @@ const isTicketOption = (name: string): name is keyof typeof TICKET_STATES => Obj
 /** Options that inject a hypothetical change. Each may be repeated. */
 export const ASSUMPTION_OPTIONS: OptionDescriptions = {
   ...Object.fromEntries(Object.entries(NODE_STATES).map(([name, { help }]) => [name, { value: 'NODE', help }])),
-  'op-inject': { value: 'OP@NODE=CODE', help: 'Assume the operation has returned CODE' },
+  'op-inject': { value: 'OP@NODE=CODE', help: 'Assume the operation has returned the exit code CODE' },
   quorum: { value: 'yes|no', help: 'Assume this partition has or lacks quorum' },
   'ticket-grant': { value: 'TICKET', help: 'Assume the ticket is granted' },
   'ticket-revoke': { value: 'TICKET', help: 'Assume the ticket is revoked' },

@@ -93,7 +93,8 @@ export function printMoves(context: CommandContext, outcome: Outcome): void {
   for (const [resource, why] of reasons) printResource(resource, why, bad);
   for (const { resource, message } of outcome.incidents ?? []) {
     if (newlyBlocked(outcome).some((each) => each.resource === resource)) continue;
-    for (const line of hangingText('Also occurred: ', printable(message), terminal.columns)) terminal.print(warn(line));
+    for (const line of hangingText('During the change: ', printable(message), terminal.columns))
+      terminal.print(warn(line));
   }
   const others = outcome.blocked.filter(({ wasBefore }) => wasBefore).map(({ resource }) => resource);
   if (others.length > 0) terminal.print(dim(`Already blocked before this command: ${others.join(', ')}`));

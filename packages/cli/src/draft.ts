@@ -49,7 +49,9 @@ export async function previewUnlessBusy<Answer>(
     return await question;
   } catch (error) {
     if (!isNyxError(error) || !LATE.has(error.code)) throw error;
-    context.terminal.note('This host is busy and could not compute the effect of the change in time.');
+    context.terminal.note(
+      'The effect of the change could not be previewed: the query took too long or the node is busy.',
+    );
     return null;
   }
 }

@@ -66,6 +66,7 @@ export async function ownNetworks(options: GivenOptions): Promise<OwnNetworks> {
 /** Prints the interfaces that are not used for a link, and why. */
 export function printUnusedInterfaces({ terminal }: CommandContext, { unfit }: LinkSelection): void {
   for (const { interfaceName, reason } of unfit) {
-    if (interfaceName !== 'lo') terminal.print(terminal.styles.dim(`  no link on ${interfaceName}: it ${reason}`));
+    if (interfaceName !== 'lo')
+      terminal.print(terminal.styles.dim(`  no link on ${interfaceName}: the interface ${reason}`));
   }
 }

@@ -11,7 +11,10 @@ import { UsageError } from './usage-error.ts';
 
 export const FILE_OPTIONS: OptionDescriptions = {
   cib: { value: 'FILE', help: 'Use a Pacemaker CIB instead of the live cluster' },
-  config: { value: 'FILE', help: 'Use a configuration file, with no resources running yet' },
+  config: {
+    value: 'FILE',
+    help: 'Use a configuration file instead of the live cluster, and assume that no resource is running yet',
+  },
   at: { value: 'TIME', help: 'Evaluate at this time, such as 2026-11-22T14:30:00Z' },
 };
 

@@ -106,7 +106,7 @@ async function ensureMetadata(
         'NYX_CLI_DISK_NOT_EMPTY',
         `${message}, which may be the only up-to-date replica of a DRBD volume.`,
         {
-          remedy: `${keep}To destroy the data (--overwrite does not): wipefs --all ${device}. Then run this command again.`,
+          remedy: `${keep}To destroy the data, --overwrite is not enough; run: wipefs --all ${device}. Then run this command again.`,
         },
       );
     }

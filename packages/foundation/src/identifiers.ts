@@ -31,7 +31,7 @@ export const isNodeId = (value: unknown): value is NodeId =>
   Number.isInteger(value) && (value as number) >= 1 && (value as number) <= NODE_ID_MAX;
 
 export function nodeId(value: number): NodeId {
-  assert(isNodeId(value), `a node id is an integer from 1 to ${NODE_ID_MAX}, not ${value}`);
+  assert(isNodeId(value), `a node id must be an integer from 1 to ${NODE_ID_MAX}, not ${value}`);
   return value;
 }
 
@@ -39,7 +39,7 @@ export function nodeId(value: number): NodeId {
 export const isNodeName = (value: string): value is NodeName => NODE_NAME.test(value);
 
 export function nodeName(value: string): NodeName {
-  assert(isNodeName(value), `a node name is a host name, not ${JSON.stringify(value)}`);
+  assert(isNodeName(value), `a node name must be a host name, not ${JSON.stringify(value)}`);
   return value;
 }
 
@@ -47,7 +47,7 @@ export function nodeName(value: string): NodeName {
 export const isIdentifier = (value: string): boolean => IDENTIFIER.test(value);
 
 export function resourceId(value: string): ResourceId {
-  assert(isIdentifier(value), `a resource id starts with a letter or underscore: ${JSON.stringify(value)}`);
+  assert(isIdentifier(value), `a resource id must start with a letter or underscore: ${JSON.stringify(value)}`);
   return value as ResourceId;
 }
 
@@ -55,6 +55,6 @@ export const isIncarnation = (value: unknown): value is Incarnation =>
   Number.isSafeInteger(value) && (value as number) >= 1 && (value as number) <= INCARNATION_MAX;
 
 export function incarnation(value: number): Incarnation {
-  assert(isIncarnation(value), `an incarnation is an integer from 1 to 2^48 - 1, not ${value}`);
+  assert(isIncarnation(value), `an incarnation must be an integer from 1 to 2^48 - 1, not ${value}`);
   return value;
 }

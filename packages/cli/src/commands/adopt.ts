@@ -181,8 +181,8 @@ export const adopt: Command = {
   details: [
     'Run this on one node of a cluster that was configured with nyxctl import --beside, where Nyx only observes. The command puts ' +
       'Pacemaker in maintenance mode, probes all resources and lets Nyx manage them. No resource is stopped.',
-    'The handover is refused if nyxctl import --beside would report a blocker, if Nyx and Pacemaker disagree on where ' +
-      'a resource runs, or if Nyx would stop or move a resource. Pacemaker then resumes managing the resources.',
+    'The handover is refused if nyxctl import --beside would report a setting that it cannot convert, if Nyx and Pacemaker ' +
+      'disagree on where a resource runs, or if Nyx would stop or move a resource. Pacemaker then resumes managing the resources.',
   ],
   examples: ['nyxctl adopt', 'nyxctl adopt --undo'],
   async run(context, _given, options) {

@@ -21,9 +21,9 @@ export const announceRestart: Command = {
     json: { help: 'Print the result as JSON' },
   },
   details: [
-    'If nyxd then exits without leaving the cluster, the peers do not fence this node until the time has expired. Resources keep ' +
-      'running, unless the peers lose quorum without this node; the output says so in that case. Keep the time short: no failover ' +
-      'happens during it, even if the whole host fails. `systemctl restart nyxd` runs this command automatically.',
+    'If nyxd then exits without leaving the cluster, the peers do not fence this node until the --within time is over. Resources ' +
+      'keep running, unless the peers lose quorum without this node; the output says so in that case. Keep the time short: until it ' +
+      "is over, this node's resources do not fail over, even if the whole host fails. `systemctl restart nyxd` runs this command automatically.",
   ],
   examples: ['nyxctl announce-restart --within 30s'],
   async run(context, _given, options): Promise<ExitCode> {

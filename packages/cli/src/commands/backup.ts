@@ -117,7 +117,8 @@ export const backup: Command = {
       ...(names.length === 0 ? [] : [`the secrets ${listed(names)}`]),
     ];
     terminal.note(`Backed up ${listed(parts)} of cluster ${read.configuration.cluster}.`);
-    if (held.length > 0) terminal.note(`A restore warns about this state but does not restore it: ${held.join('; ')}.`);
+    if (held.length > 0)
+      terminal.note(`These current states will not be restored from the backup: ${held.join('; ')}.`);
     if (replicatedDisks(read.configuration).length > 0)
       terminal.note('Not backed up: /etc/drbd.d/*.res. Copy these files too, and put them back before a restore.');
     terminal.note(terminal.noteStyles.dim('To re-create the cluster, run on each host: nyxctl restore FILE'));
@@ -149,7 +150,7 @@ function readBackup(path: string): Backup {
 const lostOverridesError = (held: Backup['held']): NyxError =>
   new NyxError(
     'NYX_CLUSTER_CONFIRMATION',
-    `A re-created cluster starts all resources and loses this state from the time of the backup: ${printable(held.join('; '))}.`,
+    `A cluster that is re-created from this backup starts all resources and does not restore these states: ${printable(held.join('; '))}.`,
     {
       remedy: 'Add --yes if the cluster is still running on other nodes, or if every resource may start on any node.',
     },
@@ -184,8 +185,8 @@ export const restore: Command = {
   argumentCount: [1, 1],
   options: {
     timeout: { value: 'DURATION', help: 'Maximum time to wait (default: 120s)' },
-    alone: { help: 'Confirm that no node has joined since this single-node backup' },
-    yes: { help: 'Proceed although stop, standby and maintenance states are lost' },
+    alone: { help: 'Confirm that no other node has joined since this single-node backup was made' },
+    yes: { help: 'Proceed although stop, standby and maintenance states are not restored' },
   },
   details: [
     'Run this on a host that has no cluster configuration and whose name is in the backup. If the cluster is still running, the host ' +

@@ -25,8 +25,8 @@ export const certificate: Command = {
     }
     if (authority === null) {
       terminal.note(
-        'This node uses its own certificate, /var/lib/nyx/api/certificate.pem. Without that file, the node uses a certificate from the ' +
-          "cluster's CA. That changes the fingerprint, which clients may have pinned.",
+        'This node uses its own certificate, /var/lib/nyx/api/certificate.pem. If you remove that file, the node uses a certificate from ' +
+          "the cluster's CA instead. That changes the fingerprint, which clients may have pinned.",
       );
       return EXIT.failed;
     }

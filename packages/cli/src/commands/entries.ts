@@ -254,8 +254,8 @@ export const alertAdd: Command = {
   options: DRAFT_OPTIONS,
   details: [
     'KIND is mattermost or webhook (with webhook=ADDRESS), mail (with recipients=[ADDRESS,...]), or ocf for an alert agent (with program=PATH).',
-    'By default, an alert is sent when a service goes down or recovers, and when redundancy is lost or restored. ' +
-      'Use events=[...] to change that. To send a test message: nyxctl alert test ALERT',
+    'By default, an alert is sent when a service goes down or recovers, and when redundancy is lost or restored; an ocf alert ' +
+      'agent receives fencing, node and operation events instead. Use events=[...] to change that. To send a test message: nyxctl alert test ALERT',
   ],
   examples: [
     "nyxctl alert add chat mattermost webhook='{ secret: mattermost }'",

@@ -99,7 +99,7 @@ export const events: Command = {
     for (const entry of entries) show(context, asJson, entry);
     if (manager.state === 'joining' || manager.state === 'refused') {
       context.terminal.note(
-        `The event log ends when this node was last a cluster member. Current state: ${printable(manager.reason)}`,
+        `This node is not a cluster member now, so its event log lacks newer events. Current state: ${printable(manager.reason)}`,
       );
     }
     if (since === null && after > 0 && !asJson) {
@@ -115,7 +115,8 @@ export const outagesCommand: Command = {
   argumentCount: [0, 0],
   options: { json: { help: 'Print each event as one line of JSON' } },
   details: [
-    'Each node keeps the events of the last 40 outages, even after they have been discarded from the event log.',
+    'Each node keeps the events of up to 40 outages, even after they have been discarded from the event log. Beyond that, it ' +
+      'drops outages older than two weeks first, and then the shortest ones.',
   ],
   examples: [],
   async run(context, _given, options) {

@@ -261,7 +261,7 @@ function printResult({ terminal, program }: CommandContext, findings: FailoverTe
   terminal.print(
     dim(
       rejoined
-        ? `The reverse direction was not tested. While another node runs the services, run on ${node}: nyxctl failover test`
+        ? `Failover to ${node} was not tested. While another node runs the services, run on ${node}: nyxctl failover test`
         : `Next: ${program} status`,
     ),
   );
@@ -281,7 +281,8 @@ export const failoverTest: Command = {
   details: [
     'Powers off the node that runs the services through its fence device, as if it had crashed, and then powers it on again. ' +
       'The test is refused if no other node can take over. Run the command on a node that stays up.',
-    'A real crash takes longer to recover from: the failure must be detected first, and a two-node cluster may delay fencing. `status` shows the delay.',
+    'Recovery from a real crash takes longer than this test: the failure must be detected first, and a two-node cluster may delay ' +
+      'fencing. `nyxctl status` shows the delay.',
     'The service is probed ten times per second from the host that runs the command. Without --ask, the command uses an address ' +
       'under `clients` in the configuration, or else a floating address that responds.',
   ],

@@ -68,7 +68,9 @@ export const importCommand: Command = {
   argumentCount: [0, 1],
   options: {
     corosync: { value: 'FILE', help: `corosync.conf with the node addresses (default: ${COROSYNC_CONF})` },
-    beside: { help: 'Run Nyx next to Pacemaker, on separate ports and only observing, until nyxctl adopt' },
+    beside: {
+      help: 'Configure Nyx to run next to Pacemaker on separate ports, and only to observe until nyxctl adopt',
+    },
     out: { value: 'DIRECTORY', help: `Directory for nyx.yaml, report.txt and the secrets (default: ${DIRECTORY})` },
     json: { help: 'Print the import report as JSON' },
   },

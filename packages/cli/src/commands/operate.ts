@@ -89,7 +89,7 @@ function printVotes({ terminal }: CommandContext, asJson: boolean, answer: Expec
   else if (answer.committed) terminal.print(`Expected votes set to ${answer.votes} and saved on every current member.`);
   else
     terminal.note(
-      'The new value is not in effect yet because a member has not written it to disk. Check: nyxctl quorum',
+      'The new number of expected votes is not in effect yet because a member has not written it to disk. Check: nyxctl quorum',
     );
 }
 
@@ -97,8 +97,9 @@ export const reload: Command = reportingCommand(
   {
     summary: "Reload keys, nodes and links from this node's files",
     details: [
-      'nyxd rereads its configuration file and key file. Changes to links and keys take effect without a restart; any other ' +
-        'change is refused. Reload one node at a time, and make sure that the nodes always share at least one link.',
+      'nyxd rereads its configuration file and key file. Changes to keys, nodes, links and quorum take effect without a restart. ' +
+        'If another changed setting requires a restart, the whole reload is refused. Reload one node at a time, and make sure that ' +
+        'the nodes always share at least one link.',
     ],
     examples: ['nyxctl config check /etc/nyx/nyx.yaml && nyxctl reload'],
   },

@@ -104,8 +104,8 @@ export const maintenanceOn: Command = maintenance(true, {
   details: [
     'In maintenance mode, resources keep running but are not started, stopped, monitored or recovered. The mode persists across ' +
       'restarts until maintenance off. Without arguments, it applies to the whole cluster.',
-    'While the whole cluster is in maintenance mode, lost nodes are not fenced. A node that is still lost when maintenance mode ' +
-      'ends is fenced then. Resources in maintenance mode keep running without nyxd.',
+    'While the whole cluster, or every resource, is in maintenance mode, lost nodes are not fenced automatically. A node that is ' +
+      'still lost when maintenance mode ends is fenced then. Resources in maintenance mode keep running when nyxd is stopped.',
   ],
   examples: ['nyxctl maintenance on -m "upgrade of the database"', 'nyxctl maintenance on nyx-secondary'],
 });

@@ -38,7 +38,9 @@ function stallsText({ stalls, suspicionTimeoutMs, timing }: RingStatus): string 
 function watchdogText({ watchdog }: RingStatus): string {
   if (watchdog.state === 'unusable') return `no: ${watchdog.reason}`;
   const timeout = spokenDuration(watchdog.timeoutMs ?? 0);
-  return watchdog.state === 'fed' ? `fed, timeout ${timeout}` : `not fed, will reset this host: ${watchdog.reason}`;
+  return watchdog.state === 'fed'
+    ? `fed, timeout ${timeout}`
+    : `not fed, so the watchdog will reset this host: ${watchdog.reason}`;
 }
 
 function trafficText({ statistics }: RingStatus): string {

@@ -56,7 +56,7 @@ export const simulateCommand: Command = {
       'enough. Use - as FILE to read from stdin. Options that make an assumption can be repeated and apply in order.',
     'OP is RESOURCE_OPERATION_INTERVAL, such as web_monitor_10s or web_start_0. CODE is an exit code, or one of ok, ' +
       'error, not-installed, not-configured, not-running, promoted, failed-promoted, timeout.',
-    'With --run, the exit code is 1 if actions remain at the end.',
+    'With --run, the exit code is 1 if actions remain after the last simulated transition.',
   ],
   examples: [
     'nyxctl simulate --node-unclean nyx-primary --run',

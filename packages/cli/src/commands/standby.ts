@@ -47,7 +47,10 @@ export const unstandby: Command = {
   argumentsUsage: 'NODE... | --all',
   argumentCount: [0, MANY],
   options: { all: ALL, ...CHANGE_OPTIONS },
-  details: ['Resources do not move back automatically; their stickiness keeps them where they are.'],
+  details: [
+    'A resource moves back only if its preference for the node outweighs its stickiness. With the default scores, resources stay ' +
+      'where they are.',
+  ],
   examples: ['nyxctl unstandby --all'],
   async run(context, given, options) {
     const nodes = namedNodes('unstandby', given, options);

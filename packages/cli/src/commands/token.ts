@@ -29,7 +29,10 @@ export const tokenCreate: Command = {
   summary: 'Create a token for remote API access',
   argumentsUsage: 'NAME',
   argumentCount: [1, 1],
-  options: { scope: { value: 'SCOPE', help: 'read (default) or admin; only admin can make changes' }, ...JSON_OPTION },
+  options: {
+    scope: { value: 'SCOPE', help: 'read (default) or admin; only an admin token can make changes' },
+    ...JSON_OPTION,
+  },
   details: [
     'The token goes to stdout and all other output to stderr, so you can redirect the output to a token file. A token is ' +
       'valid only on the node that created it.',

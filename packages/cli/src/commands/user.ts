@@ -28,7 +28,9 @@ export const passwd: Command = {
   summary: "Create a user or change a user's password",
   argumentsUsage: '[USER]',
   argumentCount: [0, 1],
-  options: { scope: { value: 'SCOPE', help: 'read or admin (default for a new user); only admin can make changes' } },
+  options: {
+    scope: { value: 'SCOPE', help: 'read or admin (default for a new user); only admin users can make changes' },
+  },
   details: [
     `Users are cluster-wide and separate from the hosts' accounts. USER defaults to ${USER_DEFAULT} and is created if needed. There is no default ` +
       'password. The command prompts for the password or reads one line from stdin; the minimum length is 10 characters. ' +

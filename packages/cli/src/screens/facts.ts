@@ -146,7 +146,7 @@ function outdatedDataFact(
   styles: Styles,
 ): string[] {
   const text =
-    `only ${node} has up-to-date data for ${resource} (since ${momentNear(at, now)}). No other node is promoted until it has resynchronized. ` +
+    `only ${node} has up-to-date data for ${resource} (since ${momentNear(at, now)}). Other nodes must resynchronize before they can be promoted. ` +
     `If ${node} is permanently lost, accept outdated data: /run/nyx/programs/drbd-unfence-peer ${resource}`;
   return fact('Data', text, columns, styles, styles.warn);
 }

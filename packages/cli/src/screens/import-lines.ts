@@ -11,7 +11,11 @@ export function importLines(
 ): readonly string[] {
   const { taken, changed, blocking } = account.counts;
   const verdict = isComplete
-    ? styles.good(changed === 0 ? 'The whole configuration was imported.' : 'The import is complete, with changes.')
+    ? styles.good(
+        changed === 0
+          ? 'The whole configuration was imported.'
+          : 'The import is complete, but some settings were changed.',
+      )
     : styles.bad(blocking > 0 ? 'The import is blocked.' : 'The import is incomplete.');
   // Count findings, not XML items, so that the numbers match the lists below. One finding covers an element and
   // everything in it.

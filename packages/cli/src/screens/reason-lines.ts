@@ -52,9 +52,11 @@ function answerLines({ sentence: what, reasons }: WhyAnswer | WhyNotAnswer, { co
 function restsOnLines(because: Because | null, { styles, columns }: Paper): readonly string[] {
   if (because === null) return [];
   const lines = because.sets.flatMap(({ facts, otherwise }, place) => [
-    styles.bold(place === 0 ? 'The outcome would change without' : 'Or without'),
+    styles.bold(
+      place === 0 ? 'The outcome would change without these facts' : 'It would also change without these facts',
+    ),
     ...facts.flatMap((fact) => hangingText('  ● ', printable(fact.sentence), columns)),
-    ...hangingText('    ', `then ${printable(otherwise)}`, columns).map((line) => styles.dim(line)),
+    ...hangingText('    ', `without them: ${printable(otherwise)}`, columns).map((line) => styles.dim(line)),
   ]);
   return because.complete
     ? lines
@@ -119,9 +121,7 @@ function stepLines({ actions, orders }: WhyAnswer, { styles, columns }: Paper): 
     ...actions.flatMap((action) =>
       hangingText(`  ${action.sentence.padEnd(names)}  `, printable(waits(action)), columns),
     ),
-    ...(orders.length === 0
-      ? []
-      : foldLine(styles.bold('Ordering (no other action waits for another resource)'), columns)),
+    ...(orders.length === 0 ? [] : foldLine(styles.bold('Ordering constraints that involve this resource'), columns)),
     ...orders.flatMap((order) => hangingText('  ', printable(order), columns)),
   ];
 }

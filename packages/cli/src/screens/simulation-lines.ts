@@ -163,6 +163,6 @@ export function simulationLines(simulation: Simulation, { scores, styles }: Simu
     ...(remarks.length === 0 ? [] : ['', 'Warnings:', ...remarks.map((remark) => `  * ${printable(remark)}`)]),
     ...rounds,
     ...(after === null ? [] : ['', 'Cluster status afterwards:', ...clusterStatusLines(after)]),
-    ...(settled === false ? ['', styles.bad('Actions still remain after these transitions.')] : []),
+    ...(settled === false ? ['', styles.bad('Actions still remain after the last simulated transition.')] : []),
   ];
 }

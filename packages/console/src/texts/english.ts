@@ -44,9 +44,9 @@ export const english = {
     working: 'Signing in',
     hint: 'To create a user, run as root on any node:',
     wrong: 'Wrong name or password.',
-    byLink: 'For a sign-in link that works now, run on this node:',
+    byLink: 'To sign in with a one-time link instead, run on this node:',
     tooMany: 'Too many attempts. Try again in a minute.',
-    over: 'This link is used, expired, or for another node. For a new link, run on this node:',
+    over: 'This sign-in link has been used, has expired, or is for another node. For a new link, run on this node:',
   },
   verdict: {
     good: 'Healthy',
@@ -178,13 +178,13 @@ export const english = {
         restart: 'The resource, and everything that depends on it, is unavailable during the restart.',
         stop: 'The service is unavailable until an operator starts it again.',
         start: 'The cluster starts the resource on the best node, and then the resources that depend on it.',
-        cleanup: 'The resource is probed again.',
+        cleanup: 'The recorded failures are cleared and the resource is probed again.',
         'start-maintenance':
           'The affected resources are not started, stopped, monitored or recovered. A resource that fails stays down.',
         'end-maintenance':
           'The resources are probed again and recovered if needed. The preview assumes that their state is unchanged.',
         fence: `${target} immediately loses power or its access to shared devices, even if it is running services.`,
-        'confirm-off': `If ${target} is still running, the service will run twice and data may be lost. Check the host itself, not this page.`,
+        'confirm-off': `If ${target} is still running, its services can run on two nodes at once and data may be lost. Check the host itself, not this page.`,
       })[name],
     follows: 'Expected effects',
     nothingFollows: 'No running resources are affected.',
@@ -268,7 +268,7 @@ export const english = {
     certificate: 'Certificate',
     expires: (moment: string) => `Valid until ${moment}`,
     renewed: 'Renewed automatically',
-    notRenewed: 'Not issued by the cluster, so not renewed automatically',
+    notRenewed: "Not issued by the cluster's CA, so not renewed automatically",
   },
   keys: {
     title: 'Keyboard shortcuts',

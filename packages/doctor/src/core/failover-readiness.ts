@@ -14,8 +14,8 @@ const DEVICE_SLOW_MS = 5000;
 const DISK_FREE_MIN_BYTES = 256 * 1024 * 1024;
 
 const USUAL_CAUSES: Readonly<Record<string, string>> = {
-  fence_ipmilan: ' A slow BMC may need cipher=3 or cipher=17, and then ipmitool_timeout=10.',
-  fence_virsh: ' If the hypervisor knows the guests by other names, set plugs.',
+  fence_ipmilan: ' A slow BMC may need the parameter cipher=3 or cipher=17, and then ipmitool_timeout=10.',
+  fence_virsh: ' If the guest names on the hypervisor differ from the node names, map them with `plugs`.',
 };
 
 const fencingFails: FindingKind = {
@@ -161,7 +161,7 @@ const secretDiffers: FindingKind = {
         {
           nodes: [first.node, ...others],
           message: `the secret ${name} on ${listed(others)} differs from the one on ${first.node}: at least one of them is wrong`,
-          remedy: `Run this command, type the correct value and press Ctrl-D. If the value on ${first.node} is the wrong one, run it there instead.`,
+          remedy: `Run the command shown, type the correct secret and press Ctrl-D. If the secret on ${first.node} is the wrong one, run the command there instead.`,
           commands: others.map((node) => ({ node, command: writeSecret(name) })),
         },
       ];

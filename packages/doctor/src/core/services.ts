@@ -98,7 +98,9 @@ const nodeAbsent: FindingKind = {
 
 const nodeMute: FindingKind = {
   severity: 'fault',
-  commands: { untriedBecause: 'a hung manager is restarted automatically before a test could run the command' },
+  commands: {
+    untriedBecause: 'a hung manager is restarted automatically before a test could run the suggested command',
+  },
   look: ({ silent }) =>
     silent
       .filter(({ how }) => how === 'mute')

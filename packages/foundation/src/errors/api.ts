@@ -88,7 +88,7 @@ export const API_ERRORS = {
     remedy: 'The limit is 1 MiB for a configuration and 16 KiB for any other body.',
   },
   NYX_API_BODIES_PENDING: {
-    meaning: 'The bodies of the pending requests of one token or user exceed 16 MiB in total.',
+    meaning: 'The pending requests of one token or user have more than 16 MiB of body data in total.',
     remedy: 'Retry after the earlier requests have completed.',
   },
   NYX_API_UNSUPPORTED_MEDIA_TYPE: {
@@ -153,8 +153,8 @@ export const API_ERRORS = {
     remedy: 'Use a file written by nyxctl backup.',
   },
   NYX_CLI_NO_NETWORK: {
-    meaning: 'This host has no network with a permanent address over which it could reach other nodes.',
-    remedy: 'Configure such a network, or give the address of each link: nyxctl setup --link ADDRESS',
+    meaning: 'This host has no network interface with a permanent address that is suitable for a cluster link.',
+    remedy: 'Configure a permanent address, or give the address of each link: nyxctl setup --link ADDRESS',
   },
   NYX_CLI_SERVICE_NOT_STARTED: {
     meaning: 'The nyxd service could not be started on this host.',

@@ -16,9 +16,9 @@ export const CLUSTER_ERRORS = {
   },
   NYX_CLUSTER_FORMER_NODE: {
     meaning:
-      'A host that was removed while powered off is back with its old configuration. That host and the cluster cannot fence each other, so the side that started later runs no resources.',
+      'A host that was removed from the cluster while powered off has started again with its old configuration. That host and the cluster cannot fence each other, so whichever of the two started later does not start any resources.',
     remedy:
-      'On the removed host, run: systemctl disable --now nyxd. If its status says that it is waiting while services run on it, power it off instead. The cluster then continues automatically.',
+      'On the removed host, run: systemctl disable --now nyxd. If services are running on that host although its status says that it is waiting, power it off instead. The cluster then continues automatically.',
   },
   NYX_CLUSTER_PEER_LOST: {
     meaning:
@@ -36,18 +36,18 @@ export const CLUSTER_ERRORS = {
   },
   NYX_CLUSTER_NODE_IN_USE: {
     meaning:
-      'A node can be removed from the configuration only if it runs no resources and a majority of the nodes is present.',
-    remedy: 'Run this on that node first: nyxctl leave',
+      'A node can be removed from the configuration only if it runs no resources and a majority of the nodes is online.',
+    remedy: 'First run this on the node to be removed: nyxctl leave',
   },
   NYX_CLUSTER_NODE_EXISTS: {
     meaning: 'A node with this name has already joined the cluster.',
     remedy:
-      'To replace that node, make it leave, then run on a member: nyxctl remove NODE. Otherwise rename this host.',
+      'To replace the existing node, run nyxctl leave on it, then run on a member: nyxctl remove NODE. Otherwise rename this host.',
   },
   NYX_CLUSTER_NO_COMMON_NETWORK: {
     meaning: 'For each link, a new node must share a network with all other nodes.',
     remedy:
-      'Give the host an address in that network, or give its address for each link: nyxctl join ADDRESS --link ADDRESS',
+      'Give the new host an address in the network of each link, or specify its address for each link: nyxctl join ADDRESS --link ADDRESS',
   },
   NYX_CLUSTER_RESOURCE_IN_USE: {
     meaning:
@@ -72,7 +72,7 @@ export const CLUSTER_ERRORS = {
   },
   NYX_CLUSTER_NOT_DURABLE: {
     meaning: 'A member could not write the change to its disk, so the change was not made.',
-    remedy: 'Free up space on that disk, or repair it, and repeat the command.',
+    remedy: "Free up space on that member's disk, or repair the disk, and repeat the command.",
   },
   NYX_CLUSTER_TOO_MANY_QUERIES: {
     meaning: 'This caller has too many queries in progress.',
@@ -133,10 +133,11 @@ export const CLUSTER_ERRORS = {
   },
   NYX_CLUSTER_NOT_MANAGED: {
     meaning: 'The resource cannot be started or stopped, because it is unmanaged or in maintenance mode.',
-    remedy: 'See who set this, and why, with: nyxctl status',
+    remedy: 'See who made the resource unmanaged or put it in maintenance mode with: nyxctl status',
   },
   NYX_CLUSTER_START_REFUSED: {
-    meaning: 'The resource cannot be started or restarted in this way.',
+    meaning:
+      'The resource cannot be started or restarted, for example because its group is stopped or there is no running instance to restart.',
     remedy: 'Find out why it is not running with: nyxctl why RESOURCE',
   },
   NYX_CLUSTER_FAILOVER_TEST_REFUSED: {
@@ -145,12 +146,12 @@ export const CLUSTER_ERRORS = {
     remedy: 'Check the cluster with: nyxctl status',
   },
   NYX_CLUSTER_RESTART_REFUSED: {
-    meaning: 'A restart cannot be announced, because the peers would not wait for this node to come back.',
+    meaning: 'A restart of nyxd cannot be announced, because the peers would not wait for this node to come back.',
     remedy: 'Move the resources away instead: nyxctl leave',
   },
   NYX_CLUSTER_OTHER_RESTARTS: {
-    meaning: 'Another node is restarting, so this node must stay in the cluster.',
-    remedy: 'Wait until that node is online again.',
+    meaning: 'Another node is restarting nyxd, so this node must stay in the cluster until that node is back.',
+    remedy: 'Wait until the restarting node is online again.',
   },
   NYX_CLUSTER_CONFIRMATION: {
     meaning: 'This irreversible action must be confirmed with the names of the affected nodes.',
@@ -190,12 +191,13 @@ export const CLUSTER_ERRORS = {
   NYX_CLUSTER_PROMOTION_CLAIMED: {
     meaning:
       'A replicated resource can be promoted on only one node, because the data on the other nodes may be outdated.',
-    remedy: 'Bring that node back online. The other nodes then resynchronize automatically and can be promoted again.',
+    remedy:
+      'Bring the node with the up-to-date data back online. The other nodes then resynchronize automatically and can be promoted again.',
   },
   NYX_CLUSTER_NETWORK_BROKEN: {
     meaning: 'A node has a local network failure, so clients cannot reach its services.',
     remedy:
-      'Check its interfaces, cables and switch ports. Meanwhile, services move to a node that clients can reach, if there is one.',
+      "Check the node's interfaces, cables and switch ports. Meanwhile, services move to a node that clients can reach, if there is one.",
   },
   NYX_CLUSTER_FILES_DISAGREE: {
     meaning: 'The cluster cannot be created, because its nodes have different configuration files.',
@@ -208,16 +210,16 @@ export const CLUSTER_ERRORS = {
   NYX_CLUSTER_SETTINGS_DIFFER: {
     meaning: 'Two nodes differ in a setting that must be the same on all nodes.',
     remedy:
-      'Make the setting the same in both configuration files and restart the service. If that host was removed from the cluster, run on it: systemctl disable --now nyxd',
+      'Make the setting the same in both configuration files and restart nyxd. If one of the two hosts was removed from the cluster, run on it: systemctl disable --now nyxd',
   },
   NYX_CLUSTER_STATE_UNREADABLE: {
     meaning: 'The state directory cannot be read or was written by a newer version.',
     remedy:
-      'Restore the directory or install the version that wrote it; a node without state catches up from its peers.',
+      'Restore the state directory, or install the version of Nyx that wrote it. A node with no stored state gets the state from its peers.',
   },
   NYX_CLUSTER_STATE_UNWRITABLE: {
     meaning: 'The state directory cannot be written. Resources keep running, but changes are refused.',
-    remedy: 'Free up space on that disk, or repair it.',
+    remedy: 'Free up space on the disk of the state directory, or repair the disk.',
   },
   NYX_CLUSTER_MULTIPLY_ACTIVE: {
     meaning:
@@ -230,7 +232,7 @@ export const CLUSTER_ERRORS = {
   },
   NYX_CLUSTER_DATA_FROZEN: {
     meaning:
-      'The primary of a replicated disk has lost its peer. I/O is suspended until it is certain that the peer is not promoted.',
+      'The primary of a replicated disk has lost its peer. I/O is suspended until it is certain that the peer has not been promoted too.',
     remedy: 'If the peer is powered off and cannot be fenced, run: nyxctl recover',
   },
   NYX_CLUSTER_DATA_PARTED: {
@@ -249,7 +251,8 @@ export const CLUSTER_ERRORS = {
   },
   NYX_CLUSTER_ATTRIBUTE_UNFIT: {
     meaning: 'An agent set a node attribute with an empty name, or with a name or value that is too long.',
-    remedy: 'Make the agent write less. Attributes are meant for states and scores, and every node stores all of them.',
+    remedy:
+      'Make the agent use short, non-empty attribute names and short values. Attributes are meant for states and scores, and every node stores all of them.',
   },
   NYX_CLUSTER_TOO_MANY_ATTRIBUTES: {
     meaning:

@@ -24,7 +24,7 @@ export const CONFIG_ERRORS = {
   },
   NYX_CONFIG_MULTIPLE_DOCUMENTS: {
     meaning: 'The file contains more than one YAML document.',
-    remedy: 'Keep one of them and remove the line with ---.',
+    remedy: 'Keep one YAML document and remove the line with ---.',
   },
   NYX_CONFIG_ALIAS: {
     meaning: 'The configuration uses a YAML alias.',
@@ -32,7 +32,7 @@ export const CONFIG_ERRORS = {
   },
   NYX_CONFIG_DUPLICATE_KEY: {
     meaning: 'A key appears twice in the same mapping.',
-    remedy: 'Remove one of the two.',
+    remedy: 'Remove one of the duplicate keys.',
   },
   NYX_CONFIG_UNKNOWN_KEY: {
     meaning: 'The configuration has an unknown key.',
@@ -40,7 +40,7 @@ export const CONFIG_ERRORS = {
   },
   NYX_CONFIG_MISSING_KEY: {
     meaning: 'A required key is missing.',
-    remedy: 'Add the key.',
+    remedy: 'Add the missing key.',
   },
   NYX_CONFIG_WRONG_TYPE: {
     meaning: 'A value has the wrong type, such as a list instead of a number.',
@@ -68,7 +68,7 @@ export const CONFIG_ERRORS = {
   },
   NYX_CONFIG_DUPLICATE_ID: {
     meaning: 'Two resources or fence devices have the same id.',
-    remedy: 'Rename one of the two.',
+    remedy: 'Give each resource and fence device a unique id.',
   },
   NYX_CONFIG_UNKNOWN_REFERENCE: {
     meaning: 'A name refers to an object that is not in the configuration.',
@@ -111,12 +111,13 @@ export const CONFIG_ERRORS = {
     remedy: 'Give at least one node a vote, or omit votes so that each node has one.',
   },
   NYX_CONFIG_NO_WAIT_FOR_ALL: {
-    meaning: 'Without wait-for-all, two nodes fence each other if the network is down at boot.',
+    meaning:
+      'Without wait-for-all, the nodes of a two-node cluster would fence each other if the network is down at boot.',
     remedy: 'Remove wait-for-all: false.',
   },
   NYX_CONFIG_FENCE_DEVICE_WITHOUT_TARGETS: {
     meaning: 'A fence device has no targets.',
-    remedy: 'List the nodes under targets.',
+    remedy: 'List the nodes that the device can fence under targets.',
   },
   NYX_CONFIG_NOTHING_STARTS: {
     meaning:
@@ -129,7 +130,7 @@ export const CONFIG_ERRORS = {
   },
   NYX_CONFIG_UNSAFE_FENCE_DEVICE: {
     meaning:
-      'A fence device can report success while its target still runs, or can fence the wrong node. A running cluster does not use such a device.',
+      'A fence device is configured so that it could report success while its target still runs, or could fence the wrong node. A running cluster does not use such a device.',
     remedy: 'Correct or replace the device as the message says. In a running cluster: nyxctl edit',
   },
   NYX_CONFIG_SELF_FENCING: {
@@ -154,7 +155,7 @@ export const CONFIG_ERRORS = {
   },
   NYX_CONFIG_DUPLICATE_CONSTRAINT: {
     meaning: 'Two constraints apply to the same resource and the same node.',
-    remedy: 'Keep one of them.',
+    remedy: 'Keep only one of the two constraints.',
   },
   NYX_CONFIG_NOT_YET: {
     meaning: 'The configuration uses a feature that this version of Nyx does not support yet.',
@@ -176,7 +177,7 @@ export const CONFIG_ERRORS = {
   },
   NYX_CONFIG_STARTED_AT_BOOT: {
     meaning: 'A service that the cluster manages is also started at boot, so it may run on two nodes.',
-    remedy: 'Disable it on every node with the command that the message names.',
+    remedy: 'Disable the service on every node with the command that the message names.',
   },
   NYX_CONFIG_PROGRAM_MISSING: {
     meaning: 'An agent needs a program that is not installed on this host.',
@@ -184,7 +185,7 @@ export const CONFIG_ERRORS = {
   },
   NYX_CONFIG_MISSING_PARAMETER: {
     meaning: 'A parameter that the agent requires is missing.',
-    remedy: 'Add the parameter.',
+    remedy: 'Add the missing parameter.',
   },
   NYX_CONFIG_UNKNOWN_PARAMETER: {
     meaning: 'A parameter is unknown to the agent.',
@@ -196,7 +197,7 @@ export const CONFIG_ERRORS = {
   },
   NYX_CONFIG_NO_LAST_RESORT: {
     meaning:
-      'A resource avoids a node with a finite score. A negative score prevents it from starting there, even if no other node is left.',
+      'A constraint makes a resource avoid a node with a finite score. If its total score there is negative, the resource does not start on that node, even if no other node is left.',
     remedy: 'Prefer the other nodes instead, or write `score: must` if the resource must never run there.',
   },
   NYX_CONFIG_PARAMETER_VALUE: {

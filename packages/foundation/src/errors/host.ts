@@ -8,7 +8,7 @@ export const HOST_ERRORS = {
   },
   NYX_HOST_SECRET_MISSING: {
     meaning: 'A secret that the configuration names is not on this host.',
-    remedy: 'Write it to /etc/nyx/secrets/NAME with mode 0600, on every node.',
+    remedy: 'Write the secret to /etc/nyx/secrets/NAME with mode 0600, on every node.',
   },
   NYX_HOST_SECRET_EXPOSED: {
     meaning: 'A secret file on this host is readable by users other than root.',
@@ -17,7 +17,8 @@ export const HOST_ERRORS = {
   NYX_HOST_RESTART_NEEDED: {
     meaning:
       'The configuration file has changes that require a restart. Only keys, nodes, links and quorum can be reloaded.',
-    remedy: 'Undo the other changes, or restart the daemon on one node at a time: systemctl restart nyxd',
+    remedy:
+      'Undo the changes that require a restart, or restart the daemon on one node at a time: systemctl restart nyxd',
   },
   NYX_HOST_WRONG_OPTION: {
     meaning: 'The daemon was started with an unknown option.',

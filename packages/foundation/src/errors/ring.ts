@@ -4,7 +4,7 @@ import type { ErrorDescription } from './error-description.ts';
 export const RING_ERRORS = {
   NYX_RING_UNREACHABLE: {
     meaning: 'The ring process does not respond on its socket.',
-    remedy: 'Start it with: systemctl start nyxd',
+    remedy: 'Start the service with: systemctl start nyxd',
   },
   NYX_RING_CONNECTION_LOST: {
     meaning:
@@ -39,7 +39,7 @@ export const RING_ERRORS = {
   },
   NYX_RING_KEY_UNREADABLE: {
     meaning: 'The cluster key file cannot be read.',
-    remedy: 'Check that it is a regular file, owned by root, on a mounted file system.',
+    remedy: 'Check that the key file is a regular file, owned by root, on a mounted file system.',
   },
   NYX_RING_KEY_EXPOSED: {
     meaning: 'The cluster key file is readable or writable by users other than its owner.',
