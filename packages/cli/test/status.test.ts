@@ -110,7 +110,7 @@ describe('the status screen', () => {
     bed.service.show({ manager: { state: 'joining', reason: 'it waits for beta' } });
     await bed.startApi();
     expect((await bed.ask('status')).stdout).toContain('it waits for beta');
-    expect((await bed.ask('events')).stderr).toContain('last a cluster member. Current state: it waits for beta');
+    expect((await bed.ask('events')).stderr).toContain('lacks newer events. Current state: it waits for beta');
   });
 
   it('prints the API response unchanged with --json', async () => {
