@@ -61,7 +61,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster created on unconfig
     expect(await beta.must(FILES)).toBe(await on('nyx-primary').must(FILES));
     expect(await webProcess()).toBe(web);
     const used = await on('nyx-3').run(join);
-    expect(used.stderr).toContain('The invitation was used by nyx-secondary.');
+    expect(used.stderr).toContain('The invitation was already used by nyx-secondary.');
     expect(used.status).toBe(4);
   });
 
@@ -85,7 +85,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster created on unconfig
     const removed = await alpha.must(pages.take('nyxctl remove beta', { beta: 'nyx-3' }));
     await alpha.until("nyxctl quorum | grep -q '2 of 2'");
     await on('nyx-secondary').until('! grep -q nyx-3 /etc/nyx/nyx.yaml');
-    const forget = /on it: (.*)$/m.exec(removed)?.[1] ?? 'false';
+    const forget = /reset it: (.*)$/m.exec(removed)?.[1] ?? 'false';
     await gamma.must(forget);
     await gamma.must(`echo ${await invite('nyx-primary')} | nyxctl join 10.77.1.1`);
     await untilOnline(3);
@@ -111,7 +111,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster created on unconfig
     await gamma.must('systemctl stop nyxd; rm -r /etc/nyx /var/lib/nyx');
     const { status, stderr } = await gamma.run('nyxctl restore /mnt/shared/old');
     expect([status, stderr]).toEqual([1, expect.stringContaining('The backup does not match')]);
-    await gamma.must(`${/on this host: (.*)$/m.exec(stderr)?.[1]}`);
+    await gamma.must(`${/reset this host: (.*)$/m.exec(stderr)?.[1]}`);
     await gamma.must(`cd /mnt/shared && ${pages.take('nyxctl restore web.nyx-backup')}`);
     await untilOnline(3);
   });

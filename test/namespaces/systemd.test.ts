@@ -57,6 +57,9 @@ echo $status >"/run/interrupted-$1"
 exit $status
 `;
 
+/** Prints the worker's failure events. Skips "No failover is possible", which a single node also reports. */
+const WORKER_FAILURES = "nyxctl events | grep worker | grep -iP 'fail(?!over)'";
+
 const reason = skipReasonForSystemd();
 if (reason !== null) process.stderr.write(`the tests of systemd are skipped: ${reason}\n`);
 
@@ -68,7 +71,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('a systemd unit as a resource'
   const untilRuns = (): Promise<string> => host.until('systemctl is-active web.service');
   const untilStarted = (): Promise<string> =>
     host.until(`test "$(nyxctl status --json | grep -c '"state": "started"')" = 2`);
-  const failures = async (): Promise<string> => (await host.run('nyxctl events | grep worker | grep -i fail')).stdout;
+  const failures = async (): Promise<string> => (await host.run(WORKER_FAILURES)).stdout;
   /** Runs `commands` while the next `systemctl VERB` gets no answer. */
   const withoutAnswer = async (verb: string, commands: string): Promise<void> => {
     await host.must(`rm -f /run/interrupted-${verb}; touch /run/interrupt-${verb}; ${commands}`);
@@ -158,7 +161,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('a systemd unit as a resource'
       systemd-run --no-block --unit=gate --service-type=oneshot sh -c 'while test -e /run/hold-gate; do sleep 0.05; done'
       nyxctl resource set worker operations.start.timeout=1s --yes
       nyxctl start worker || true`);
-    await host.until('nyxctl events | grep worker | grep -i fail');
+    await host.until(WORKER_FAILURES);
     await host.until('test -z "$(systemctl show --value --property=Job worker.service)"');
   });
 

@@ -76,7 +76,7 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     expect(JSON.parse(await type('nyxctl status --json'))).toMatchObject({ seenBy: PRIMARY });
     await goesOn('nyxctl status --watch', 'res_nginx');
     await says('nyxctl events', /\d+ +\d\d:\d\d:\d\d/);
-    await says('nyxctl events --since 0', 'founded');
+    await says('nyxctl events --since 0', 'the cluster was created');
     await says('nyxctl ring', SECONDARY);
     await says('nyxctl links', '10.77.1.1 → 10.77.1.2');
     await says('nyxctl quorum', '2 of 2');

@@ -3,10 +3,10 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { NyxError } from '@nyx/foundation';
 
 /**
- * The default timeout. It is generous so that a slow machine does not cause failures. `NYX_TEST_PATIENCE` multiplies
+ * The default timeout. It is generous so that a slow machine does not cause failures. `NYX_TEST_TIMEOUT_FACTOR` multiplies
  * it, for very busy machines.
  */
-export const DEADLINE_MS = 120_000 * Number(process.env.NYX_TEST_PATIENCE ?? 1);
+export const DEADLINE_MS = 120_000 * Number(process.env.NYX_TEST_TIMEOUT_FACTOR ?? 1);
 
 const LOOK_EVERY_MS = 20;
 /**
