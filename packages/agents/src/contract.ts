@@ -151,8 +151,8 @@ export interface RecurringReport {
   readonly result: OperationResult;
   readonly cause: RecurringReportCause;
   /**
-   * What triggered the run: the interval, or a kernel event saying that the resource lost a process, an address or a
-   * mount.
+   * What triggered this run of the monitor: its regular interval, or a kernel event saying that the resource lost a
+   * process, an address or a mount.
    */
   readonly trigger: 'interval' | 'kernel event';
 }
@@ -391,7 +391,7 @@ export type AlertAddress =
   | {
       readonly to: 'ocf';
       readonly program: string;
-      /** Empty if the alert agent needs no recipient. */
+      /** The recipient value passed to the alert agent; empty if the agent needs none. */
       readonly recipient: string;
       readonly parameters: Readonly<Record<string, string>>;
       /** The user to run the alert agent as; `null` means the same user as Nyx. */

@@ -42,7 +42,10 @@ export interface Behaviour {
    * fast path.
    */
   readonly handsOver?: boolean;
-  /** True if the script handles this scenario worse, so it is not compared. */
+  /**
+   * True if the scenario runs only with the built-in agent. The OCF script handles it worse, so the two are not
+   * compared.
+   */
   readonly isBuiltInOnly?: boolean;
 }
 
@@ -414,7 +417,8 @@ const STALLED_DISK_ROWS: readonly Behaviour[] = [
     parameters: DISK,
     steps: [
       sh('fsfreeze --freeze $STORE'),
-      // The kernel lists the ext4 journal just before the mount writes the superblock.
+      // Cancel the start while `mount` is blocked on the frozen disk. The kernel lists the ext4 journal in /proc just
+      // before the mount writes the superblock.
       { action: 'start', cancelIf: 'ls /proc/fs/jbd2 | grep "^$(basename $LOOP)-"' },
       'monitor',
       { action: 'stop', timeoutMs: 300 },

@@ -3,7 +3,7 @@ import { test } from 'vitest';
 import { BEHAVIOURS } from './behaviours.ts';
 import { ownNamespaces, runSession } from './own-namespaces.ts';
 
-/** The results of one scenario, run by one implementation or by both alternately. */
+/** The results of one test scenario, run with the OCF script, with the built-in agent, or with both alternately. */
 interface Run {
   readonly exitCodes: readonly number[];
   readonly seen: readonly string[];

@@ -47,8 +47,8 @@ export function leaveOnSignal({ ring, manager, notices, signals, log }: LeavePar
       isAsked = true;
       log.log('info', 'leaving the cluster', { signal });
       notices.stopping();
-      // The manager's last action is to make the ring leave, and it may be killed right after. So the ring's result
-      // takes precedence.
+      // If the ring has already ended, use its result and not the manager's exit status: the manager's last action is
+      // to make this node leave the ring, and it may be killed right after.
       const how = await Promise.race([ring.ended, manager.leave()]);
       if (how === 'left') {
         await leaveRing(ring, log);

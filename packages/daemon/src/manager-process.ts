@@ -116,8 +116,8 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
 }
 
 /**
- * Resolves on SIGTERM, by which the ring process requests a graceful shutdown. The ring process sends it only after the
- * IPC channel is closed, which signals that the handler is installed.
+ * Resolves on SIGTERM, by which the ring process asks the manager to shut down gracefully. The manager closes the IPC
+ * channel once its signal handler is installed, and the ring process waits for that before it sends SIGTERM.
  */
 function shutdownRequested(): Promise<unknown> {
   const asked = once(process, 'SIGTERM');
@@ -133,14 +133,17 @@ const consoleDirectory = (): string =>
     .map((path) => fileURLToPath(new URL(path, import.meta.url)))
     .find((directory) => existsSync(join(directory, 'index.html'))) ?? '';
 
-/** Returns the link addresses to monitor until the manager knows the floating addresses. */
+/**
+ * Returns the addresses for network monitoring at startup: only the heartbeat link addresses, because the floating IP
+ * addresses are not known yet.
+ */
 function linksOf({ settings: { self, nodes } }: LocalConfiguration): WatchedAddresses {
   const addresses = (isOwn: boolean): readonly string[] =>
     nodes.filter(({ name }) => (name === self) === isOwn).flatMap(({ links }) => links);
   return { floating: [], linkAddresses: addresses(true), peerAddresses: addresses(false) };
 }
 
-/** Returns the inputs of the node's TLS certificate: the current cluster key and the node's current names. */
+/** Returns what this node's TLS certificate is generated from: the current cluster key and the node's current names. */
 async function certificateSource({ settings }: LocalConfiguration, network: NetworkEvidence) {
   const { cluster, keyFile, self } = settings;
   const [clusterKey] = readKeyFile(keyFile);

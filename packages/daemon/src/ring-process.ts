@@ -30,7 +30,10 @@ export interface RingProcessOptions {
 export const MANAGER_SUPERVISION_NAME = 'nyx-manager';
 /** A low real-time priority: above all normal processes, below other real-time tasks on the host. */
 const REALTIME_PRIORITY = 2;
-/** CPU time limit without blocking. A healthy ring never reaches it. */
+/**
+ * How long the real-time ring process may use the CPU without blocking before it gets SIGXCPU. A healthy process never
+ * reaches this limit.
+ */
 const REALTIME_LIMIT_MS = 2000;
 
 /** Time that the manager has, after the node has left the ring, to reply to the client that requested the shutdown. */

@@ -15,7 +15,7 @@ const here = (name: string): string => fileURLToPath(new URL(name, import.meta.u
 /** The line that a watching client prints on each membership change. */
 export interface MembersLine {
   readonly members?: readonly number[];
-  /** Wall-clock time. */
+  /** The wall-clock time of the membership change, in milliseconds. */
   readonly atMs?: number;
   readonly up?: string;
 }

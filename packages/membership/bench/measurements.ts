@@ -54,7 +54,7 @@ export async function detectionMs(bed: BenchBed, contender: Contender, deaths: n
   for (let death = 0; death < deaths; death += 1) {
     const [watcher] = watchers as [LineProcess<MembersLine>];
     await settled(watcher, bed.nodeCount);
-    // Use a random delay, so that failures are not correlated with the ring's timers.
+    // Use a random delay, so that the simulated node failures are not correlated with the ring's timers.
     await delay(300 + Math.random() * 700);
     const diedAtMs = Date.now();
     bed.cut(victim);

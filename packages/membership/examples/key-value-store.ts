@@ -18,7 +18,7 @@ const group = await ring.join('example-key-value-store');
 const entries = new Map<string, string>();
 /** Changes buffered while a snapshot is pending, or `null` if none is pending. */
 let waiting: [string, string][] | null = null;
-/** Members that joined without state since the last snapshot. */
+/** The group members that have joined since the last snapshot and still need a copy of the key-value map. */
 const newcomers = new Set<string>();
 
 const nameOf = ({ node, incarnation, client }: GroupMember): string => `${node}/${incarnation}/${client}`;

@@ -71,8 +71,8 @@ export interface GuardTerms {
    */
   readonly watchdogTimeoutMs: number;
   /**
-   * A node that runs resources stops feeding its watchdog at most this long after sending the last heartbeat that a
-   * quorum answered.
+   * Upper bound on how long a node that runs resources keeps feeding its watchdog after it is cut off. Measured from
+   * when it sent the last heartbeat that a quorum of nodes answered.
    */
   readonly detectionMs: number;
 }

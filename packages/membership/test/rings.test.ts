@@ -90,7 +90,7 @@ describe('rings over UDP', () => {
       () => absentStates(first).includes('node-2 left'),
       () => first.ring.status(),
     );
-    // A client sees the change slightly later than its ring does.
+    // Wait for the client too, because it sees a membership change slightly later than its node's ring process does.
     const gone = () => kept[0]?.events.flatMap((event) => (event.type === 'configuration' ? event.left : [])) ?? [];
     await reached(() => gone().length >= 2, gone);
     expect(gone().map(({ node, reason }) => `${node} ${reason}`)).toEqual(['3 node-down', '2 node-left']);
@@ -422,7 +422,8 @@ describe('the clients of a ring', () => {
     for (let count = 0; count < CLOSINGS; count += 1) {
       const closing = await one.client();
       const group = await closing.join('g');
-      // The ring acknowledges these messages, so it writes to the socket before it reads the disconnect message.
+      // Send many messages just before closing. The ring acknowledges them, so it writes to the socket before it reads
+      // the client's disconnect message.
       for (let message = 0; message < count; message += 1) group.multicast(new Uint8Array(2 ** 14)).catch(() => {});
       closing.close();
       await closing.closed;

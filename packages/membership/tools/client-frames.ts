@@ -25,7 +25,7 @@ const DEADLINE_MS = 60_000;
 const GROWTH_MAX_MIB = 60;
 /** Higher than any Linux PID, even after small mutations. */
 const NO_PROCESS = 2 ** 23;
-/** Number of warm-up rounds before memory usage is measured. */
+/** Number of fuzzing rounds that run as a warm-up before memory usage is measured. */
 const WARM_ROUNDS = 10;
 const HONEST_GROUP = 'honest';
 const HONEST_MESSAGES = 20;
@@ -110,7 +110,7 @@ class Frames {
     this.#chance = chance;
   }
 
-  /** Returns a random well-formed request other than `leave-cluster`. */
+  /** Returns a random well-formed client request other than `leave-cluster`. */
   #right(): RequestBody {
     const chance = this.#chance;
     const group = `g${chance.below(4)}`;
@@ -188,7 +188,8 @@ const otherFormats: Fault = async (hostile, frames, chance) => {
 
 const conversation: Fault = async (hostile, frames, chance) => {
   await hostile.write(preamble());
-  // Most mutations end the connection, so some clients must mutate rarely in order to reach deeper states.
+  // Choose at random how often this client corrupts a frame. Most corrupt frames end the connection, so some clients
+  // must corrupt only a few in order to exercise later protocol states.
   const faultyOneIn = [2, 10, 100, 1000][chance.below(4)] ?? 2;
   const joins = Array.from({ length: 4 }, (_, group) => encode({ type: 'join-group', group: `g${group}` }));
   const pieces = Array.from({ length: 1 + chance.below(300) }, () => frames.next(faultyOneIn));
@@ -327,8 +328,8 @@ class Honest {
 }
 
 /**
- * Joins the correct client's group and never reads. It must be disconnected without the correct client losing a
- * message.
+ * Runs a faulty client that joins the correct client's group and never reads. The ring must disconnect it, and the
+ * correct client must not lose a message.
  */
 async function sleeper(path: string, honest: Honest, ring: Ring): Promise<void> {
   const hostile = new Hostile(path);

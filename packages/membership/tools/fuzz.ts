@@ -68,7 +68,8 @@ class FaultyKeyring implements Keyring {
     return {
       open: (nonce, header, sealed) => key.open(nonce, header, sealed),
       seal: (nonce, header, text) => {
-        // Most link messages must stay valid, or the member would be rejected or its frames dropped as duplicates.
+        // Corrupt only a small random share of the faulty member's link messages. Otherwise its peers would reject it,
+        // or drop its frames as duplicates.
         const isFragment = text[0]?.[0] === FRAGMENT_TAG;
         if (!isFaultyNow || !chance.isOneIn(isFragment ? 20_000 : 20)) return key.seal(nonce, header, text);
         mutatedBeforeSealing += 1;
@@ -179,7 +180,7 @@ class World {
     if (!isFaultyNow) return;
     if (this.#recorded.length < 500) this.#recorded.push(flying);
     else this.#recorded[chance.below(500)] = flying;
-    // Corrupt, replay and forge datagrams in flight.
+    // Randomly corrupt, replay and forge datagrams in flight.
     if (chance.isOneIn(8)) this.#flying.push({ ...flying, bytes: otherBytes(chance, bytes) });
     const old = this.#recorded[chance.below(this.#recorded.length)];
     if (old && chance.isOneIn(8)) this.#flying.push({ ...old, atMs: this.nowMs + 1 });

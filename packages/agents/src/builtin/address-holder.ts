@@ -11,9 +11,12 @@ import { type AddressPlace, routes } from './network-place.ts';
 
 /** How long to wait for a reply from a host that has the address. */
 const ANSWER_MS = 30;
-/** The shorter wait used when a duplicate address causes only a warning. Every failover is delayed by this time. */
+/**
+ * How long to wait for another host to answer for the IP address if a duplicate would cause only a warning. Kept short,
+ * because every failover is delayed by this time.
+ */
 const ANSWER_FOR_WARNING_MS = 7;
-/** The "discard" port, so a host that has the address ignores the datagram. */
+/** The "discard" port. The probe datagram goes there, so that a host that already has the IP address ignores it. */
 const DISCARD_PORT = 9;
 
 /** Makes the kernel resolve the MAC address of `address`. Send errors, such as a missing route, are ignored. */

@@ -33,7 +33,7 @@ async function start(mountPoint: string, { parameters, programs }: BuiltinCall):
   requireNothingBelow(mountPoint);
   if (isMounted(mountPoint)) return SUCCESS;
   const isOnDevice = exclusiveDeviceOf(parameters) !== null;
-  // The script waits for udev to create the device.
+  // If the block device does not exist yet, fall back to the OCF script, which waits for udev to create it.
   if (isOnDevice && !(await fileStatus(device))?.isBlockDevice())
     throw new UnusualHostState(`there is no block device ${device}`);
   if (!(await ensureDirectory(mountPoint))) throw new UnusualHostState(`the directory ${mountPoint} cannot be created`);

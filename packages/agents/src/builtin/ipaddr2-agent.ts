@@ -96,8 +96,8 @@ async function start(call: BuiltinCall): Promise<BuiltinAnswer> {
   if (!isUp(interfaceName)) throw new UnusualHostState(`the interface ${interfaceName} is down`);
   if (isInfiniband(interfaceName)) throw new UnusualHostState(`${interfaceName} is an InfiniBand interface`);
   const yields = address.includes(':') || isOn(parameters.run_arping);
-  // These calls can trigger a fallback to the OCF script, so they run before the address is added. The script does not
-  // announce an address that already exists.
+  // Do these steps before adding the IP address, because they can trigger a fallback to the OCF script. The script
+  // would not send gratuitous ARP for an address that is already configured.
   await ensureDirectory(SCRIPT_STATE);
   const announcer = await announcerOf(address);
   const holder = looksForHolder(parameters) ? await holderOf(place, call, yields) : null;

@@ -32,7 +32,8 @@ export function alertEnvironment(payload: AlertPayload, atMs: number, recipient:
 }
 
 function details({ kind, event, text, resource, data }: AlertPayload): Details {
-  // Alert agents have no test kind. Send a harmless and true event instead: the sending node is a member.
+  // Pacemaker's alert agents have no alert kind for tests. Send a harmless and true event instead: that the sending
+  // node is a cluster member.
   if (kind === 'test') return { kind: 'node', desc: 'member' };
   if (kind === 'node') return { kind: 'node', desc: event === 'node-joined' ? 'member' : 'lost' };
   if (kind === 'fencing') {

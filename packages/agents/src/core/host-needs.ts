@@ -35,7 +35,8 @@ const RESOURCE_AGENTS: Readonly<Record<string, HostNeeds>> = {
   'heartbeat:named': needs(['named'], ['named', 'bind9']),
   'heartbeat:nfsserver': needs(['nfs-server'], ['exportfs', 'nfs-kernel-server']),
   'heartbeat:nginx': needs(['nginx'], ['nginx', 'nginx']),
-  // No programs are listed, because PostgreSQL installs them in a version-specific directory.
+  // No required programs are listed for the pgsql agent, because PostgreSQL installs its programs in a version-specific
+  // directory.
   'heartbeat:pgsql': needs(['postgresql']),
   'heartbeat:podman': needs([], ['podman', 'podman']),
   'heartbeat:postfix': needs(['postfix'], ['postfix', 'postfix']),

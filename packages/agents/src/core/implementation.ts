@@ -16,11 +16,17 @@ export type ScriptState = 'packaged' | 'changed' | 'missing';
 
 export type Implementation =
   | { readonly runs: 'built-in' }
-  /** `because` is a short reason, such as a parameter name. It never contains a parameter value. */
+  /**
+   * The OCF script is used. `because` briefly says why, for example by naming an unsupported parameter. It never
+   * contains a parameter value.
+   */
   | { readonly runs: 'script'; readonly because: string };
 
 type Parameters = Readonly<Record<string, string>>;
-/** Returns true if the built-in agent supports the value. Missing and empty parameters are always supported. */
+/**
+ * A check of one parameter: returns true if the built-in agent supports the value. Missing and empty parameters are
+ * always supported.
+ */
 type Rule = (value: string, all: Parameters) => boolean;
 
 interface Coverage {
@@ -102,7 +108,8 @@ const WEB_SERVER: Coverage = {
   parameters: {
     configfile: path,
     httpd: matches(/^\/usr\/sbin\/nginx$/),
-    // These parameters affect only deep monitors, which the script runs anyway.
+    // The built-in agent accepts any value for these parameters. They affect only monitors with a check level above 0,
+    // which always use the OCF script.
     ...Object.fromEntries(
       [
         ...['port', 'testclient', 'status10url', 'status10regex', 'external_monitor30_cmd'],

@@ -5,8 +5,8 @@
 
 const ESCAPE_SEQUENCE = new RegExp(
   [
-    '\\u001b\\[[0-9;?]*[ -/]*[@-~]', // colors and cursor movement
-    '\\u001b\\][^\\u0007\\u001b]*(?:\\u0007|\\u001b\\\\)', // window titles, links
+    '\\u001b\\[[0-9;?]*[ -/]*[@-~]', // Matches the terminal escape sequences for colors and cursor movement.
+    '\\u001b\\][^\\u0007\\u001b]*(?:\\u0007|\\u001b\\\\)', // Matches the terminal escape sequences for window titles and links.
     '\\u001b[@-_]?',
   ].join('|'),
   'g',

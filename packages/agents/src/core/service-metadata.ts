@@ -9,7 +9,7 @@ import type { UnitState } from './unit-state.ts';
 
 /** Extra time for systemd to kill a unit that timed out and to report the result. */
 const BEYOND_LIMIT_MS = 10_000;
-/** The timeout for units that have no timeout in systemd. */
+/** The operation timeout to use for a unit whose own systemd timeout is unlimited. */
 const WITHOUT_LIMIT_MS = 600_000;
 const SCRIPT_TIMEOUT_MS = 100_000;
 const MONITOR_TIMEOUT_MS = 20_000;

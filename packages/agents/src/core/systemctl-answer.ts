@@ -7,9 +7,9 @@
  */
 
 const ANSWERS: readonly RegExp[] = [
-  // A systemd job failed.
+  // Matches the messages that `systemctl` prints when a systemd job has failed.
   /^(Job for|A dependency job for|Assertion failed on job for|Operation on or unit type of) /m,
-  // systemd rejected the request.
+  // Matches the messages that `systemctl` prints when systemd has rejected the request.
   /Unit \S+ (not found|not loaded|is masked|has a bad unit file setting|failed to load)/,
   /Operation refused|Job type \S+ is not applicable|Transaction (for|contains|order)/,
   /Unit name \S+ is (not valid|neither|missing)|Invalid unit name/,

@@ -7,10 +7,13 @@
 import { OCF_EXIT } from './ocf-exit-code.ts';
 
 export interface UnitState {
-  /** `loaded`, `not-found`, `masked`, `bad-setting`, `error`. */
+  /** The systemd unit's load state: `loaded`, `not-found`, `masked`, `bad-setting` or `error`. */
   readonly loadState: string;
   readonly loadError: string;
-  /** `active`, `reloading`, `refreshing`, `activating`, `deactivating`, `inactive`, `failed`, `maintenance`. */
+  /**
+   * The systemd unit's active state: `active`, `reloading`, `refreshing`, `activating`, `deactivating`, `inactive`,
+   * `failed` or `maintenance`.
+   */
   readonly activeState: string;
   /** How the unit ended: `success`, `exit-code`, `signal`, `timeout` and others. */
   readonly result: string;
@@ -19,7 +22,10 @@ export interface UnitState {
   readonly invocation: string;
   /** The path of the unit's cgroup; empty if it has none. */
   readonly controlGroup: string;
-  /** `enabled`, `disabled`, `static`, `generated` and others. */
+  /**
+   * Whether the systemd unit starts at boot (its unit file state): `enabled`, `disabled`, `static`, `generated` and
+   * others.
+   */
   readonly fileState: string;
   readonly description: string;
   readonly dropIns: readonly string[];
@@ -138,7 +144,8 @@ const RESULTS: Readonly<Record<string, string>> = {
  * about the unit.
  */
 export function startWithoutEffect(systemdLog: string): string {
-  // Only the log names the unmet condition: systemd unloads an inactive unit, so no property has it.
+  // If systemd skipped the unit because of an unmet condition, only its log names that condition. The unit's properties
+  // do not, because systemd unloads inactive units.
   const skipped = systemdLog.split('\n').findLast((line) => line.includes('skipped'));
   if (skipped !== undefined) return skipped.trim();
   return 'the unit exited after starting, so it cannot be monitored (a oneshot unit needs RemainAfterExit=yes)';

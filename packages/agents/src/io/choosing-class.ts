@@ -14,7 +14,7 @@ export interface ChosenClass {
 export class ChoosingClass implements ResourceAgentClass {
   readonly #choose: (request: OperationRequest) => Promise<ChosenClass>;
 
-  /** `choose` never rejects. */
+  /** `choose` selects the built-in agent or the OCF script for an operation. It must never reject. */
   constructor(choose: (request: OperationRequest) => Promise<ChosenClass>) {
     this.#choose = choose;
   }

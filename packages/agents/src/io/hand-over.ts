@@ -25,7 +25,8 @@ export const withHandOver = (
       if (handedOver === undefined) return attempt;
       const outcome = { ...(await steps.run(script, handOverParameters(request))), handedOver };
       if (outcome.exitCode === OCF_EXIT.success || outcome.exitReason === '') return outcome;
-      // The built-in agent often names the cause more precisely than the script, which may only say "[findif] failed".
+      // Put the built-in agent's reason for falling back before the OCF script's exit reason, which is often less
+      // precise ("[findif] failed").
       return { ...outcome, exitReason: `${handedOver}; ${outcome.exitReason}` };
     }),
 });

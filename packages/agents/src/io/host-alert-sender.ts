@@ -105,8 +105,8 @@ export class HostAlertSender implements AlertSender {
   /** Returns the program's outcome, or a message that says why it cannot be run. */
   async #run(request: AgentProcessRequest, user: string | null = null): Promise<AgentProcessOutcome | string> {
     const { file, args, timeoutMs } = request;
-    // Check with an external process, because a process can be killed. With a file system call, each retry on a hung
-    // file system would block another thread.
+    // Run `test -x` to check that the program exists, because a child process can be killed. With a direct file system
+    // call, each retry on a hung file system would block another thread.
     if (!(await this.#succeeds('test', ['-x', file], timeoutMs))) {
       return `${file} is missing or not executable on this host`;
     }

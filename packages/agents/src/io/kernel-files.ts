@@ -18,7 +18,8 @@ function orElse<T>(read: () => T, missing: T): T {
   try {
     return read();
   } catch {
-    // Processes, interfaces and devices can disappear at any moment.
+    // Return the default value if the read fails: the process, interface or device behind a kernel file can disappear
+    // at any moment.
     return missing;
   }
 }

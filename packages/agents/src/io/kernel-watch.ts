@@ -78,7 +78,8 @@ export class KernelWatch implements DeathWatch {
   watch(request: OperationRequest, onNotice: OnKernelNotice): void {
     const { resource } = request;
     const part = watchedPart(request);
-    // For an address or mount resource, the exit of leftover processes does not mean that the resource has died.
+    // For an IP address or mount resource, an empty cgroup does not mean that the resource has died, so report it only
+    // as a state change.
     this.#groups.watch(resource, () => onNotice(part === null ? 'processes ended' : 'state changed'));
     if (part === null) return;
     const watched: Watched = { part, notify: () => onNotice('state changed'), isThere: true };

@@ -142,8 +142,9 @@ export class MountVerifier implements ResourceAgentClass {
       const here = mounts().filter((each) => each.mountPoint === mountPoint);
       const remains = here[0] ? stillMounted(here[0].source, here) : await this.#remainsOnDevice(request, steps);
       if (remains === null) break;
-      // The script unmounts the device's other mounts only if the resource's own mount still exists. Run a stop for
-      // each remaining mount, because a failed stop would get the node fenced.
+      // The Filesystem script unmounts the device's other mounts only if the resource's own mount still exists. So run
+      // the script's stop once for each remaining mount point; otherwise the stop would fail and the node would be
+      // fenced.
       const directory = remains.mountPoints.find((each) => !tried.has(each));
       if (directory !== undefined) {
         tried.add(directory);
@@ -155,8 +156,8 @@ export class MountVerifier implements ResourceAgentClass {
   }
 
   /**
-   * Unmounts whatever is mounted inside the device's other mounts. The script unmounts those other mounts without
-   * looking inside them, and would retry until the stop times out.
+   * Unmounts anything that is mounted below the device's additional mount points, such as bind mounts. The Filesystem
+   * script ignores such nested mounts, and would retry its unmount until the stop times out.
    */
   async #unmountInsideBindMounts(request: OperationRequest, own: string, steps: OperationSteps): Promise<void> {
     const table = mounts();
@@ -165,8 +166,8 @@ export class MountVerifier implements ResourceAgentClass {
       .filter(({ mountPoint }) => mountPoint !== '/' && !`${own}/`.startsWith(`${mountPoint}/`));
     const inner = table.filter((each) => outer.some(({ mountPoint }) => each.mountPoint.startsWith(`${mountPoint}/`)));
     for (const { mountPoint } of inner.toReversed()) {
-      // Stop it as a bind mount. Otherwise the script would also unmount every other mount of the inner file system,
-      // which may be the host's root.
+      // Tell the Filesystem script that the nested mount is a bind mount. Otherwise it would also unmount every other
+      // mount of that file system, which may be the host's root.
       const parameters = { ...request.parameters, fstype: 'none', options: 'bind', directory: mountPoint };
       await steps.run(this.#agent, handOverParameters({ ...request, parameters }));
     }
@@ -189,8 +190,8 @@ export class MountVerifier implements ResourceAgentClass {
     if (configured === null) return null;
     const own = this.#devices.of(directoryOf(parameters));
     const device = own?.source ?? configured;
-    // The exclusive open is inconclusive if it hangs or if the device was renamed while mounted (`lvrename`). In that
-    // case, look up the file system by device number.
+    // Check whether the device is busy by opening it exclusively. That is inconclusive if the open hangs or the device
+    // was renamed while mounted (`lvrename`), so also look for an active file system with the recorded device number.
     const number =
       (await busyDevice(device, steps.remainingMs() / 2).catch(() => null)) ??
       (own && hasActiveFileSystem(own.fileSystem) ? own.fileSystem : null);
@@ -198,10 +199,11 @@ export class MountVerifier implements ResourceAgentClass {
     const table = mounts();
     const left = this.#devices.mountsOf(directoryOf(parameters), table);
     if (left.length > 0) return stillMounted(device, left);
-    // The remaining mounts belong to other resources or, if this resource never mounted the device here, to the host.
+    // If the device is still mounted, those mounts do not count against this resource: they belong to other resources
+    // or, if this resource never mounted the device here, to the host.
     if (table.some(({ fileSystem }) => fileSystem === (own?.fileSystem ?? number))) return null;
-    // A mistyped device, such as swap space or a disk with mounted partitions, is busy and fails to start on every
-    // node. Let the stop succeed, or all nodes would be fenced.
+    // If the configuration names the wrong device, such as swap space or a disk with mounted partitions, the device is
+    // busy and the start fails on every node. Let the stop succeed, or all nodes would be fenced.
     if (!own && !hasActiveFileSystem(number)) return null;
     const reason =
       `${device} is still in use, probably after a lazy unmount or in another mount namespace; ` +

@@ -29,7 +29,10 @@ function readStored(path: string): readonly (readonly [string, Mount])[] {
 export class MountedDevices {
   readonly #path: string;
   readonly #mounts: Map<string, Mount>;
-  /** The directories of starts in progress. Their mounts may exist before they are recorded. */
+  /**
+   * The mount directories of Filesystem resources that are currently starting. Their mounts may exist before they are
+   * recorded.
+   */
   readonly starting = new Set<string>();
 
   constructor(path: string) {

@@ -70,10 +70,13 @@ interface Recurring {
   readonly request: OperationRequest;
   timer: NodeJS.Timeout | null;
   reported: OperationResult | null;
-  /** The failure detection method at the time of the last report. */
+  /** How a failure of the resource would be detected (kernel event or monitor), as last reported to the controller. */
   detectedBy: DeathDetection['by'] | null;
   trigger: RecurringReport['trigger'];
-  /** The remaining delays for repeating the monitor after a process exit that it has not yet detected. */
+  /**
+   * The delays before the remaining extra monitor runs. These runs are made if the resource's processes have exited but
+   * the monitor still reports success.
+   */
   rechecksMs: readonly number[];
 }
 
@@ -278,8 +281,8 @@ export class NodeAgentExecutor implements AgentExecutor {
   #report(recurring: Recurring, result: OperationResult, trigger: RecurringReport['trigger']): void {
     const { request } = recurring;
     const { by } = this.deathDetection(request.resource);
-    // Report a change of the detection method only on interval runs. After a kernel event the cgroup is empty, even if
-    // the monitor has not detected the failure yet.
+    // Report a change in how failures are detected (kernel event or monitor) only on regular monitor runs. On a run
+    // triggered by a kernel event, the cgroup may be empty merely because the resource has just failed.
     const isWatchedOtherwise = trigger === 'interval' && by !== recurring.detectedBy;
     const cause = recurringReportCause(request, recurring.reported, result) ?? (isWatchedOtherwise ? 'changed' : null);
     if (cause === null) return;

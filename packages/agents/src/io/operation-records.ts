@@ -155,7 +155,10 @@ export class OperationRecords {
     return null;
   }
 
-  /** Removes the record, unless killed processes can still change the resource. */
+  /**
+   * Removes the operation's on-disk record, unless some of its killed processes have not exited yet and can still
+   * change the resource.
+   */
   #retire(name: string, stored: StoredOperation | null, killed: readonly KilledProcess[]): void {
     const path = join(this.#directory, name);
     if (stored === null || killed.length === 0 || READ_ONLY_ACTIONS.has(stored.action)) {
@@ -169,8 +172,8 @@ export class OperationRecords {
     try {
       writeStored(path, { ...stored, killed });
     } catch {
-      // If /run is full, the earlier record remains, and a restarted manager can still find the main process through
-      // it.
+      // Ignore a failure to update the operation record (/run may be full). The earlier version remains, and lets a
+      // restarted manager find the agent's main process.
     }
   }
 

@@ -72,7 +72,7 @@ export class PipePool {
   async close(): Promise<void> {
     await this.#making?.catch(() => {});
     for (const path of this.#ready.splice(0)) rmSync(path, { force: true });
-    // This fails, harmlessly, if a newer pool already has pipes in the directory.
+    // Removing the directory fails, harmlessly, if a newer pipe pool already has pipes in it.
     await rmdir(this.#directory).catch(() => {});
   }
 
@@ -88,7 +88,8 @@ export class PipePool {
     if (this.#ready.length < REFILL_BELOW_COUNT) {
       const making = this.#make();
       if (this.#ready.length === 0) await making;
-      // A failure to refill is reported later, to the caller that finds the pool empty.
+      // Ignore a failure to refill the pipe pool in the background. It is reported later, to the caller that finds the
+      // pool empty.
       else making.catch(() => {});
     }
     const path = this.#ready.shift();

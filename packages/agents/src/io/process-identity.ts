@@ -66,8 +66,8 @@ export function processAgeMs(identity: ProcessIdentity): number {
 
 /** Returns the session leader whose environment contains `variable=value`, or `null`. */
 export async function findSessionLeader(variable: string, value: string): Promise<ProcessIdentity | null> {
-  // Search newest first. The agent is among the newest processes, and a process with unreadable memory would block the
-  // rest of the search.
+  // Search the newest processes first. The agent is probably among them, and reading the environment of a hung process
+  // would block the rest of the search.
   for (const identity of livingProcesses().toSorted((left, right) => right.startTicks - left.startTicks)) {
     if (identity.sessionId !== identity.pid) continue;
     const environment = await readProcessStrings(identity.pid, 'environ').catch((): readonly string[] => []);

@@ -27,7 +27,10 @@ export class RecordedPrograms implements HostPrograms {
   readonly #background: BackgroundPrograms;
   readonly #startedMs: number;
   #record: RunRecord | null = null;
-  /** Still set at the end of the operation if the last program was interrupted. */
+  /**
+   * The external program that is running now, or `null`. If that program is interrupted, this stays set after the
+   * operation ends.
+   */
   #running: HostCommands | null = null;
   #isCancelled = false;
 

@@ -71,7 +71,7 @@ export class ResourceGroups implements AgentGroups {
       mkdirSync(directory, { recursive: true });
       return join(directory, 'cgroup.procs');
     } catch {
-      // The resource then starts outside a cgroup, and `detection` reports that only monitors detect its failure.
+      // The cgroup could not be set up. The resource starts without one, so only its monitor can detect a failure.
       return null;
     }
   }
@@ -115,7 +115,8 @@ export class ResourceGroups implements AgentGroups {
       watcher.on('error', () => this.#forget(resource));
       this.#watched.set(resource, { watcher, wasPopulated: this.#isPopulated(resource) });
     } catch {
-      // The resource was never started in its own cgroup on this node, or the host has run out of inotify watches.
+      // The cgroup cannot be watched: the resource was never started in its own cgroup on this node, or the host has
+      // run out of inotify watches.
     }
   }
 
@@ -127,7 +128,8 @@ export class ResourceGroups implements AgentGroups {
     try {
       rmdirSync(directory);
     } catch {
-      // The cgroup still has processes or was never created. The next start reuses a leftover cgroup.
+      // Ignore a failure to remove the cgroup: it still has processes or was never created. The next start reuses a
+      // leftover cgroup.
     }
   }
 

@@ -6,7 +6,7 @@ export interface ProcessCommand {
   readonly file: string;
   readonly args: readonly string[];
   readonly environment: Readonly<Record<string, string>>;
-  /** `null` means `/dev/null`. */
+  /** The file descriptor for the process's stdin, or `null` for `/dev/null`. */
   readonly stdinFd: number | null;
   readonly stdoutFd: number;
   readonly stderrFd: number;

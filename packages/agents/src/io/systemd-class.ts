@@ -167,8 +167,8 @@ export class SystemdClass implements ResourceAgentClass {
     await this.#adopt(request, state);
     const exitCode = monitorExitCode(state);
     if (exitCode === OCF_EXIT.success) {
-      // Install the drop-in file here too, because the unit may have been running before the cluster began to manage
-      // it.
+      // A recurring monitor also installs Nyx's systemd drop-in file, because the unit may have been running before the
+      // cluster began to manage it.
       if (!isProbe) await units.take(unit, state);
       return SUCCESS;
     }

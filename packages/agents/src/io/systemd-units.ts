@@ -142,7 +142,7 @@ export class SystemdUnits {
     const path = dropInPath(unit);
     if (!(await exists(path))) return;
     await rm(path, { force: true });
-    // The directory may contain other drop-in files.
+    // Ignore a failure to remove the directory, which may contain other drop-in files.
     await rmdir(dirname(path)).catch(() => {});
     await this.#reread(unit, (dropIns) => !dropIns.includes(path));
   }

@@ -62,7 +62,8 @@ export function parseDrbdState(text: string): readonly ReplicatedCopy[] {
         connection: worst(CONNECTIONS, states(of('connection', name), 'connection'), 'Connected'),
         donePercent: done.length === 0 ? null : Math.floor(Math.min(...done)),
         differingKib: Math.max(0, ...missing),
-        // If I/O is also suspended for another reason, for example by an operator, the cluster must not resume it.
+        // Report the DRBD resource as frozen only if fencing is the sole reason for its suspended I/O. The cluster must
+        // not resume I/O that is also suspended for another reason, for example by an operator.
         ...(states(of('resource', name), 'suspended').includes('fencing') ? { frozen: true } : {}),
       };
     });

@@ -65,7 +65,8 @@ class LightProcesses implements HostProcesses {
       return undefined;
     }
     this.#running.set(started, onEnd);
-    // The child may have exited before it was added to the table.
+    // Check for exited children now: this child may have exited before it was registered, so its SIGCHLD would have
+    // been missed.
     this.#reap();
     return started;
   };

@@ -53,8 +53,8 @@ export function watchdogDevice(path: string, timeoutMs: number): WatchdogDevice 
 }
 
 /**
- * Sets the timeout if `mayFeed` permits it, and returns the driver's timeout in milliseconds. Throws if the driver does
- * not report it.
+ * Sets the watchdog's timeout, which also feeds it and is therefore done only if `mayFeed` returns true. Returns the
+ * driver's actual timeout in milliseconds, and throws if the driver does not report it.
  */
 async function settleTimeout(path: string, fd: number, wantedMs: number, mayFeed: () => boolean): Promise<number> {
   const library = await cLibrary().catch(() => null);

@@ -13,7 +13,7 @@ export interface Answer extends AddressProbe {
   readonly hardwareAddress: string;
 }
 
-/** Number of times the probes are sent while no host has replied. */
+/** Number of times the ARP probes are sent if no host replies. */
 const TRIES = 3;
 const FIRST_PAUSE_MS = 1;
 const PAUSE_MAX_MS = 20;

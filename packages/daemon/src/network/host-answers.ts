@@ -29,7 +29,7 @@ export async function probeHost(addresses: readonly string[], survey: ArpProber 
     byPing(address),
     ...(survey && isIPv4(address) ? [byArp(address, survey)] : []),
   ]);
-  // Resolve on the first reply, or with null once every probe has failed.
+  // Resolve as soon as any probe gets a reply, or with null once every probe has failed.
   return Promise.any(ways.map(async (way) => (await way) ?? Promise.reject(new Error('no answer')))).catch(() => null);
 }
 

@@ -9,7 +9,7 @@ import type { KernelAnswer } from '@nyx/crm';
 
 /** The result of one probe. The outcome is `impossible` if the probe could not be sent. */
 export interface ProbeResult {
-  /** Identifies the path: the probe method and the target address. */
+  /** Identifies the probe's path, that is, the probe method and the target address. */
   readonly way: string;
   readonly outcome: 'answered' | 'nothing' | 'impossible';
   /** Time until the reply, if there was one. */
@@ -20,21 +20,24 @@ export interface ProbeResult {
 const PROBES_MIN = 3;
 const WAIT_MIN_MS = 20;
 const WAIT_MAX_MS = 400;
-/** The probe timeout, as a multiple of the fastest reply seen. */
+/** How long to wait for a reply to a liveness probe, as a multiple of the fastest reply time seen. */
 const WAIT_FACTOR = 4;
 
 export class KernelLiveness {
-  /** Fastest reply time per path. Slower samples only show that this process read the reply late. */
+  /**
+   * The fastest reply time seen for each combination of probe method and target address. Slower samples are discarded,
+   * because they only show that this process read the reply late.
+   */
   readonly #answerMs = new Map<string, number>();
 
-  /** Records the reply times from calibration probes. */
+  /** Records reply times from routine probes of live hosts. They determine the timeout of later liveness probes. */
   learn(asked: readonly ProbeResult[]): void {
     for (const { way, outcome, tookMs } of asked) {
       if (outcome === 'answered') this.#answerMs.set(way, Math.min(tookMs, this.#answerMs.get(way) ?? tookMs));
     }
   }
 
-  /** Returns the probe timeout for these paths. */
+  /** Returns how long to wait for replies to liveness probes on the given paths (probe method and target address). */
   waitMs(ways: readonly string[]): number {
     const slowestMs = Math.max(0, ...ways.map((way) => this.#answerMs.get(way) ?? 0));
     return Math.min(WAIT_MAX_MS, Math.max(WAIT_MIN_MS, WAIT_FACTOR * slowestMs));

@@ -50,7 +50,10 @@ export class KernelProber {
     this.#survey = survey;
   }
 
-  /** Records on which paths the hosts at these addresses reply, and how fast. Rate-limited. */
+  /**
+   * Probes the hosts at these addresses to learn which probe methods they answer, and how fast. Does nothing if it was
+   * called too recently.
+   */
   async learn(addresses: readonly string[]): Promise<void> {
     if (this.#clock.nowMs() < this.#learnAtMs) return;
     this.#learnAtMs = this.#clock.nowMs() + this.#learnPauseMs;

@@ -20,7 +20,7 @@ const CHECK_TIMEOUT_MS = 180;
 const CHECK_VALID_MS = 500;
 
 export interface NetworkEvidenceOptions {
-  /** The addresses to monitor until `watch` is called. */
+  /** The initial addresses for network monitoring. A call to `watch` replaces them. */
   readonly watched: WatchedAddresses;
   readonly clock: MonotonicClock;
   readonly log: Log;
@@ -41,7 +41,10 @@ export class NetworkEvidence implements NetworkEvidencePort {
   #networks: ReadonlyMap<string, ServiceNetwork> = new Map();
   #reported: LocalNetworkFailure | null = null;
   #checkCount = 0;
-  /** Number of the last check that was reported. The result of an older check that finishes later is stale. */
+  /**
+   * Sequence number of the last network check whose result was reported. Used to discard the result of an older check
+   * that finishes later.
+   */
   #reportedCheck = 0;
   #quickCheck: Promise<LocalNetworkFailure | null> | null = null;
 
@@ -69,7 +72,8 @@ export class NetworkEvidence implements NetworkEvidencePort {
   }
 
   watch(addresses: WatchedAddresses): void {
-    // Replace the monitor, because the old one remembers the interfaces of removed link addresses.
+    // If the heartbeat link addresses changed, create a new interface monitor, because the old one still remembers the
+    // interfaces of removed addresses.
     if (!isDeepStrictEqual(addresses.linkAddresses, this.#watched.linkAddresses)) {
       this.#links = new LinkInterfaces(addresses.linkAddresses);
     }
@@ -135,8 +139,8 @@ export class NetworkEvidence implements NetworkEvidencePort {
   }
 
   /**
-   * Returns one monitor per interface that has floating addresses. A monitor is reused while its addresses are
-   * unchanged.
+   * Returns one network monitor for each interface that has floating IP addresses. An existing one is reused while its
+   * addresses are unchanged.
    */
   #serviceNetworks(interfaces: readonly OwnInterface[]): readonly ServiceNetwork[] {
     for (const { address, interfaceName } of this.#watched.floating) {

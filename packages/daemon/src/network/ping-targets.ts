@@ -13,7 +13,10 @@ export interface ArpReply {
   readonly hardwareAddress: string;
 }
 
-/** The addresses with a special meaning in one check, probed in addition to the ping targets and candidates. */
+/**
+ * Addresses that a network check probes with ARP in addition to the ping targets: the peers' addresses, and an unused
+ * address that reveals proxy ARP.
+ */
 export interface ProbedAddresses {
   /** Addresses that only a peer can have: its link addresses, and floating addresses that are not on this host. */
   readonly ofPeers: readonly string[];
@@ -23,8 +26,8 @@ export interface ProbedAddresses {
 }
 
 /**
- * How long missing replies count as a failure if the only ping target is not the gateway. After that, assume that the
- * target was powered off.
+ * If the only ping target is not the gateway and stops replying, that counts as a local network failure for this long.
+ * After that, the target is assumed to be powered off.
  */
 const LONE_SILENCE_MS = 60_000;
 
@@ -49,8 +52,9 @@ export class PingTargets {
   }
 
   /**
-   * Takes the filtered replies of one check. Returns the ping targets if none of them replied, or an empty list if the
-   * network works or no targets are known. Only a `whole` check, which waits for all replies, updates the targets.
+   * Evaluates the ARP replies of one network check. Returns the ping targets if no host replied, or an empty list if
+   * the network works or no targets are known. The list of targets is updated only if `whole` is true, which means that
+   * the check waited for all replies.
    */
   silent(answers: readonly ArpReply[], asked: ProbedAddresses, nowMs: number, whole: boolean): readonly string[] {
     if (answers.length > 0) {

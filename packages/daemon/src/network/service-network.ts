@@ -18,7 +18,10 @@ export interface NetworkCheckOptions {
   readonly peerAddresses: readonly string[];
   readonly nowMs: number;
   readonly limitMs: number;
-  /** If true, wait for all replies and update the ping targets. If false, stop at the first reply. */
+  /**
+   * If true, the network check waits for all ARP replies and updates the ping targets. If false, it stops at the first
+   * reply.
+   */
   readonly whole: boolean;
   /** If true, wait for a reply from a peer, because the caller needs to know whether a peer is alive. */
   readonly seeksPeer: boolean;
@@ -44,7 +47,8 @@ export class ServiceNetwork {
   async check(options: NetworkCheckOptions): Promise<NetworkCheck> {
     const name = this.#interfaceName;
     const fault = interfaceFault(name);
-    // An interface that has never existed is a configuration error, not a network failure.
+    // Report an interface fault as a network failure, unless the interface is missing and has never been seen working.
+    // That case is a configuration error.
     if (fault !== null && (this.#wasSeen || fault !== 'is gone')) {
       return { failure: `${name}, the interface for ${this.#floating.join(', ')}, ${fault}`, peerHeard: false };
     }

@@ -121,7 +121,8 @@ export class KeyRotation {
         }
         return;
       case 'offer':
-        // The initiator already generated its key pair and sent the public key in the `begin` message.
+        // Generate a key pair, unless this node started the key rotation: it then already has one, and sent the public
+        // key in the `begin` message.
         if (!this.#asked || !this.#envelope) this.#envelope = generateEnvelopeKeys();
         this.#send({ step: 'offer', rotation: work.rotation, publicKey: this.#envelope.publicKey });
         return;

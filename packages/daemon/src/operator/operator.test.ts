@@ -210,7 +210,8 @@ test('names settings that need a restart, and rejects key rotation while a node 
   await vi.waitUntil(() => one.ring.status().groups.every(({ members: joined }) => joined.length === 2), {
     timeout: DEADLINE_MS,
   });
-  // Retry: until the group client learns that node 3 is gone, the rotation starts and fails with a different error.
+  // Retry until the error names node 3. Until this node's process group client learns that node 3 is gone, the key
+  // rotation starts and fails with a different error.
   let refusal: unknown = null;
   const isNamed = async (): Promise<boolean> => {
     refusal = await one.client.rotateKey().catch((error: unknown) => error);

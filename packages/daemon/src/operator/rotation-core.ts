@@ -23,7 +23,7 @@ export type RotationInput =
   /** The current members of the rotation group. */
   | { readonly type: 'members'; readonly nodes: readonly number[] }
   | { readonly type: 'message'; readonly node: number; readonly message: RotationMessage }
-  /** The result of a local step: `done` on success, the next variant on failure. */
+  /** The result of this node's own step of the key rotation: `done` on success, or `error` on failure. */
   | { readonly type: 'done'; readonly rotation: string; readonly step: 'offer' | 'hold' | 'use' | 'drop' }
   | { readonly type: 'error'; readonly rotation: string; readonly reason: string }
   /** The rotation timed out. */
@@ -31,7 +31,10 @@ export type RotationInput =
 
 export type RotationWork =
   | { readonly type: 'send'; readonly message: RotationMessage }
-  /** Generate a key pair for this rotation and send the public key as an offer. */
+  /**
+   * Generate a key pair for this key rotation and send the public key, with which the coordinator will encrypt the new
+   * cluster key.
+   */
   | { readonly type: 'offer'; readonly rotation: string }
   /** Generate the new cluster key and send it to each node, encrypted with that node's public key. */
   | { readonly type: 'distribute'; readonly rotation: string; readonly offers: ReadonlyMap<number, string> }

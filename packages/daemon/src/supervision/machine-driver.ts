@@ -43,7 +43,8 @@ export function driveMachine<Machine extends AnyStateMachine>(
     send({ type: id } as EventFromLogic<Machine>);
   };
 
-  // Defer the initial actions, so that `perform` can use the returned driver.
+  // Defer the state machine's initial actions until this function has returned, so that `perform` can use the driver
+  // that it returns.
   queueMicrotask(() => carryOut(first));
   return {
     get snapshot() {

@@ -48,7 +48,10 @@ const managerStateOf = (value: unknown): RingStatus['manager']['state'] => {
 /** Starts the manager with this process's arguments and restarts it whenever it fails. */
 export function superviseManager(commandLine: readonly string[], log: Log, onLeft: () => void): ManagerChild {
   let child: ChildProcess | null = null;
-  /** Resolves when the child closes the IPC channel to signal that it handles SIGTERM, which would kill it before. */
+  /**
+   * Resolves when the manager closes the IPC channel, which signals that its SIGTERM handler is installed. An earlier
+   * SIGTERM would kill it.
+   */
   let heedsSignal: Promise<void> = Promise.resolve();
   let managerExit: ((how: ManagerExit) => void) | null = null;
 

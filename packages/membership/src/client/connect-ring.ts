@@ -395,7 +395,10 @@ class RingConnection implements RingClient {
     }
   }
 
-  /** Queues a status update only for readers that have no unread one, so that a slow reader builds up no backlog. */
+  /**
+   * Queues a ring status update for each subscriber that has read the previous one. Slow subscribers skip this update,
+   * so they build up no backlog.
+   */
   #onStatus(json: string): void {
     const status = parseRingStatus(json);
     for (const queue of this.#statuses) {
@@ -424,7 +427,10 @@ class RingConnection implements RingClient {
     for (const { resolve } of taken) resolve();
   }
 
-  /** Called when the program reads an event or starts waiting for a reply. */
+  /**
+   * Resumes reading from the paused socket if possible. Called when the program consumes an event or starts waiting for
+   * a reply.
+   */
   #resumeIfDue(): void {
     if (this.#socket.isPaused()) this.#balance();
   }

@@ -12,7 +12,7 @@ export const FRAME_BYTES_MAX = 17 * 1024 * 1024;
 /** Size of a frame's length prefix. */
 export const LENGTH_BYTES = 4;
 const SIGN = 'nyxr';
-/** Chunks are merged only up to this size. */
+/** Small chunks received from the socket are merged into one buffer only up to this size. */
 const MERGED_BYTES_MAX = 8192;
 const NO_BYTES = new Uint8Array(0);
 

@@ -10,7 +10,10 @@ import { LENGTH_BYTES, writeLength } from './frame-stream.ts';
 
 /** Payloads below this size are copied, which is cheaper than an extra buffer in the write. */
 const LONG_BYTES = 4096;
-/** Each new buffer doubles in size within these limits. They start small because most connections send little. */
+/**
+ * Minimum and maximum size of an output buffer. Each new buffer is twice as large as the last, starting small because
+ * most connections send little.
+ */
 const STRETCH_BYTES_MIN = 4096;
 const STRETCH_BYTES_MAX = 65_536;
 
@@ -19,7 +22,7 @@ const NO_BYTES = new Uint8Array(0);
 export class FrameWriter {
   readonly #socket: Socket;
   #stretch: Uint8Array = NO_BYTES;
-  /** The range of the current buffer that has not been added to `#pieces` yet. */
+  /** The range of the current output buffer that has been filled but not yet added to the list of pieces to write. */
   #from = 0;
   #to = 0;
   #pieces: Uint8Array[] = [];

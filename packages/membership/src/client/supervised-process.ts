@@ -18,7 +18,10 @@ export interface SupervisionOptions {
   readonly isHealthy?: () => boolean | Promise<boolean>;
   /** If true, `start` waits until this partition is quorate, and losing quorum counts as a failure. */
   readonly whileQuorate?: boolean;
-  /** If false, the node's watchdog is still fed while this process is unhealthy. */
+  /**
+   * Whether this process must be healthy for the node's watchdog to be fed. If false, its failure does not cause a
+   * watchdog reset.
+   */
   readonly vital?: boolean;
 }
 

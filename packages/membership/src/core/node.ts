@@ -130,8 +130,8 @@ export class NodeCore {
         this.#stepRing(input, nowMs);
         break;
       case 'datagram':
-        // Check for a stall first. The datagram may postpone the link timer, whose lateness is the only evidence of the
-        // stall.
+        // Check whether the event loop has stalled before processing the datagram. Processing may postpone the link
+        // timer, whose lateness is the only evidence of a stall.
         this.#reportStall(nowMs - (this.#armedAtMs.get('links') ?? nowMs), nowMs);
         this.#take(this.links.step(input), nowMs);
         break;

@@ -7,7 +7,10 @@
 import type { PayloadEncoding } from './payload-encoding.ts';
 
 const REMEMBERED_MAX = 1024;
-/** Received headers are matched by linear search. With more senders than this, the general codec is just as fast. */
+/**
+ * Maximum number of cached headers of received messages. The cache is searched linearly, so a larger one would be no
+ * faster than decoding the message in full.
+ */
 const TRIED_MAX = 8;
 
 /** Header cache for sent messages, keyed by group and sender. Senders are compared by identity. */

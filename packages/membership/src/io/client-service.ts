@@ -41,7 +41,10 @@ interface ClientState {
   multicastsAcknowledged: number;
   /** Messages from the current socket read that have not been submitted to the core yet. */
   messages: GroupSubmission[];
-  /** Number of the `start-checks` request, whose reply may have to wait for quorum. */
+  /**
+   * The ID of the client's `start-checks` request. It is kept because the reply may be delayed until the partition has
+   * quorum.
+   */
   startRequest: number;
   statusTimer: NodeJS.Timeout | null;
 }

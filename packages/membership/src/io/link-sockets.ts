@@ -24,7 +24,7 @@ export interface LinkSocketsOptions {
 }
 
 interface LinkSocket {
-  /** True once this entry has been closed or replaced, which cancels a pending bind. */
+  /** True once this link's socket has been closed or replaced. A pending attempt to bind it is then abandoned. */
   isGone: boolean;
   readonly link: number;
   readonly address: string;

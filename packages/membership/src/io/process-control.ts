@@ -58,14 +58,15 @@ export class ProcessControl {
   end(name: string, how: 'warn' | 'kill'): void {
     const image = this.#images.get(name);
     if (!image || !isThere(image)) {
-      // Defer the callback, because the caller is in the middle of a step.
+      // Defer the callback, because the supervision state machine is still processing the current input.
       setImmediate(() => this.#events.onEnded(name, image?.processId ?? null));
       return;
     }
     try {
       process.kill(image.processId, SIGNALS[how]);
     } catch {
-      // The process has just exited, or signaling it is not permitted. Polling shows which.
+      // Sending the signal failed: the process has just exited, or permission was denied. The polling that follows
+      // shows whether it is still running.
     }
     this.#watch(name, image);
   }

@@ -13,8 +13,8 @@ const POLLS_MAX = 64;
 /** Node.js reads up to 32 datagrams per socket and poll. If a poll yields fewer in total, all sockets are drained. */
 const POLL_FULL = 32;
 /**
- * The wake-up is rescheduled only if it would be at least this early. Otherwise it fires, finds nothing due and is set
- * again.
+ * When the earliest deadline moves later, the Node.js timer is reset only if it would otherwise fire at least this much
+ * too early. For smaller differences it fires, finds nothing due and is set again.
  */
 const WORTH_PUTTING_OFF_MS = 5;
 

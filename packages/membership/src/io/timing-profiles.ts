@@ -15,7 +15,7 @@ const profile = (name: TimingProfile, values: Omit<TimingView, 'profile'>): Timi
   ...values,
 });
 
-/** The values of each profile. */
+/** The timing settings of each timing profile. */
 export const TIMING_PROFILES: Readonly<Record<TimingProfile, TimingView>> = {
   fast: profile('fast', {
     heartbeatIntervalMs: 12,

@@ -3,7 +3,7 @@ import type { Log, LogLevel } from '@nyx/foundation';
 import type { LinksTrace } from '../core/links/links-io.ts';
 import type { RingTrace } from '../core/ring/effects.ts';
 
-/** The traces that operators should see. All others are logged at debug level. */
+/** The log messages for the trace events that operators should see. All other events are logged at debug level. */
 const SENTENCES: Readonly<Partial<Record<(LinksTrace | RingTrace)['type'], readonly [LogLevel, string]>>> = {
   'link-up': ['info', 'link is up'],
   'link-down': ['warn', 'link is down'],

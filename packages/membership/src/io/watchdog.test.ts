@@ -22,7 +22,10 @@ class Host implements WatchdogDevice {
   readonly path = 'a model';
   resetAtMs = Number.POSITIVE_INFINITY;
   partitionedAtMs: number | null = null;
-  /** How long the process stalls just before each of the next feeds. The partition begins with the first stall. */
+  /**
+   * How long the simulated ring process stalls just before each of its next watchdog feeds. The network partition
+   * begins with the first stall.
+   */
   stallsMs: number[] = [];
   readonly #countdownMs: number;
   #isOpen = false;
@@ -78,7 +81,10 @@ class Host implements WatchdogDevice {
   }
 }
 
-/** Delays as fractions of a countdown. The worst cases end just before the reset. */
+/**
+ * Random delays, as fractions of the watchdog's countdown. Values just below 1 are the worst case, because they end
+ * just before the watchdog would reset the host.
+ */
 const shares = fc.array(fc.oneof(fc.constantFrom(0, 0.9, 0.99), fc.double({ min: 0, max: 3, noNaN: true })), {
   minLength: 1,
   maxLength: 5,

@@ -76,7 +76,10 @@ export class Watchdog {
     if (rememberQuorate && this.#owner.device) this.#owner.rememberQuorate();
   }
 
-  /** Stops feeding. The device is disarmed only if `inOrder` is true, which means that the node needs no fencing. */
+  /**
+   * Stops feeding the watchdog. The device is disarmed only if `isGraceful` is true, which means that the node needs no
+   * fencing.
+   */
   end(isGraceful: boolean): void {
     if (this.#isEnded) return;
     this.#perform(this.#core.step({ type: 'end', isGraceful, nowMs: this.#owner.clock.nowMs() }));
@@ -101,7 +104,10 @@ export class Watchdog {
     }
   }
 
-  /** A countdown that the previous process left running can be stopped only through an open device. */
+  /**
+   * Disarms the watchdog, opening the device first if necessary. A countdown that the previous ring process left
+   * running can be stopped only through an open device.
+   */
   #disarm(device: WatchdogDevice): void {
     if (this.#isOpen) device.disarm();
     else void (this.#opening ?? this.#open(device)).then(() => device.disarm()).catch((error) => this.#giveUp(error));

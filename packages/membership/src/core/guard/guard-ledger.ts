@@ -85,7 +85,10 @@ export class GuardLedger {
   }
 }
 
-/** Merges two reports about a watchdog, keeping the longer of each time. */
+/**
+ * Merges two reports about one node's watchdog, keeping the longer timeout and the longer detection time. If the
+ * reports concern different incarnations, `other` wins.
+ */
 function longer(one: GuardKnowledge | undefined, other: GuardKnowledge): GuardKnowledge {
   if (!one || one.incarnation !== other.incarnation) return other;
   return {

@@ -15,8 +15,9 @@ export const marginMs = (terms: GuardTerms): number =>
 const TIMEOUTS_PER_COUNTDOWN = 2;
 
 /**
- * Maximum number of feeds after a node last decides that it may feed: that feed itself, which a stall can delay, and
- * the one that Linux performs when the process dies and the device is closed. `WatchdogCore` prevents a third.
+ * How often the watchdog can still be fed after the node's last decision to feed it. There are two such feeds: the one
+ * just decided, which a stall can delay, and the one that Linux performs on closing the device when the process dies.
+ * `WatchdogCore` prevents a third.
  */
 const LATE_FEEDS_MAX = 2;
 

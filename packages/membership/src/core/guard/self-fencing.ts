@@ -9,7 +9,7 @@ import type { Incarnation, NodeId } from '@nyx/foundation';
 import type { MembershipView } from '../../contract.ts';
 import { resetWithinMs } from './guard-terms.ts';
 
-/** A lost peer whose watchdog reset time has passed on this node. */
+/** A lost peer for which this node has waited long enough that the peer's watchdog must have reset it. */
 export interface ResetPeer {
   readonly node: NodeId;
   readonly incarnation: Incarnation;
@@ -21,14 +21,16 @@ export class SelfFencing {
   readonly #announced = new Set<string>();
   #ring = '';
 
-  /** `heardAtMs` returns when a node was last heard from, or else when this node started listening. */
+  /**
+   * `heardAtMs` returns when this node last heard from the given peer or, if it never has, when it started listening.
+   */
   constructor(heardAtMs: (node: NodeId) => number) {
     this.#heardAtMs = heardAtMs;
   }
 
   /**
-   * Returns the peers whose reset time has passed (each once per ring) and the time of the next check. `atMs` is `null`
-   * if no check is needed until the membership changes.
+   * Returns the lost peers that their watchdogs must have reset by now (each peer once per ring), and `atMs`, the time
+   * of the next check. `atMs` is `null` if no check is needed until the membership changes.
    */
   check(view: MembershipView, nowMs: number): { readonly reset: readonly ResetPeer[]; readonly atMs: number | null } {
     const { ring } = view.configuration;

@@ -19,7 +19,10 @@ const FEED_MS_MAX = 1000;
  * Retry interval for opening the device. It is short because the device is still counting down after a process restart.
  */
 const OPEN_RETRY_MS = 50;
-/** The ring counts as unhealthy if forming takes longer than this many detection times. */
+/**
+ * The watchdog treats the ring as unhealthy if forming a new ring takes longer than this multiple of `detectionMs`, or
+ * than `FORMING_MS_MIN` if that is longer.
+ */
 const FORMING_DETECTIONS = 20;
 const FORMING_MS_MIN = 30_000;
 
@@ -42,13 +45,15 @@ export type WatchdogInput =
   | { readonly type: 'check'; readonly facts: WatchdogFacts; readonly nowMs: number }
   /** The node became quorate. This is a separate input because quorum can be gained and lost between two checks. */
   | { readonly type: 'quorate' }
-  /** The ring process is exiting. `inOrder` is true for a graceful shutdown, after which the node needs no fencing. */
+  /**
+   * The ring process is exiting. `isGraceful` is true for a graceful shutdown, after which the node needs no fencing.
+   */
   | { readonly type: 'end'; readonly isGraceful: boolean; readonly nowMs: number };
 
 export interface WatchdogEffects {
   /**
-   * The device operation to perform. Answer `open` with `opened` or `unusable`. `disarm` also applies if only the
-   * previous process opened the device.
+   * The operation that the caller must perform on the watchdog device. After `open`, it must report `opened` or
+   * `unusable`. `disarm` must be performed even if the device was opened only by the previous ring process.
    */
   readonly device: 'open' | 'feed' | 'disarm' | 'nothing';
   /** The watchdog guarantees to publish. Present only if they changed. */
@@ -74,8 +79,8 @@ export class WatchdogCore {
   #unusableFor: string | null = null;
 
   /**
-   * `detectionMs` is the published time within which feeding stops. `hasBeenQuorate` covers the time since the host
-   * booted.
+   * `detectionMs` is the time within which this node promises to stop feeding its watchdog after it is cut off.
+   * `hasBeenQuorate` is true if the node has had quorum at any time since boot.
    */
   constructor(detectionMs: number, hasBeenQuorate: boolean) {
     this.#detectionMs = detectionMs;
@@ -122,7 +127,10 @@ export class WatchdogCore {
     };
   }
 
-  /** True if one feed is permitted. `facts` must have been read after the previous feed returned. */
+  /**
+   * True if the watchdog may be fed once now. The health snapshot `facts` must have been taken after the previous feed
+   * completed.
+   */
   mayFeed(facts: WatchdogFacts, nowMs: number): boolean {
     return this.#reasonToStarve(facts, nowMs) === null;
   }

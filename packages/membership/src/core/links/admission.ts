@@ -39,7 +39,8 @@ export type Admission =
       readonly isProven: boolean;
     }
   /**
-   * `wantsHello` is set if an authenticated peer used an unverified session. Sending it a hello starts the handshake.
+   * The datagram was rejected. If it came from an authenticated peer whose session is not verified yet, `wantsHello` is
+   * that peer, and the caller should send it a hello to start the handshake.
    */
   | { readonly admitted: false; readonly trace: LinksTrace | null; readonly wantsHello: PeerLinks | null };
 
@@ -70,7 +71,7 @@ export class DatagramAdmission {
     this.#unverifiedKeys.clear();
   }
 
-  /** Resets the key derivation budget for a new interval. */
+  /** Resets the limit on session key derivations at the start of a new heartbeat interval. */
   renewAllowance(): void {
     this.#derivationsLeft = DERIVATIONS_MAX;
   }

@@ -15,7 +15,10 @@ import { CHALLENGE_BYTES, decodeLinkMessage, type LinkMessage, type SettingsRepo
 import type { LinkSender } from './link-sender.ts';
 import type { PeerLinks } from './peer-links.ts';
 
-/** A quorate unlisted node reports once per second. It is considered gone after this long without a report. */
+/**
+ * A conflicting peer (a quorate node that is missing from the node list) reports once per second. The conflict is
+ * dropped after this long without a report.
+ */
 export const CONFLICT_EXPIRY_MS = 10_000;
 /**
  * Rate limit, so that a flood cannot slow down the listed nodes. In each interval, each message type is answered once
@@ -29,7 +32,10 @@ const NOTHING = new Uint8Array(0);
 export class ConflictingPeers {
   readonly #sender: LinkSender;
   readonly #random: Random;
-  /** Used only to issue challenges and verify their echoes. It never receives a hello, so it accepts no session. */
+  /**
+   * Handshake state used only to challenge nodes that are not in the node list and to verify their responses. It is
+   * never given a hello, so it never establishes a session.
+   */
   #challenges: Handshake | null = null;
   readonly #found = new Map<NodeId, ConflictingPeer & { readonly untilMs: number }>();
   #interval = { endMs: Number.NEGATIVE_INFINITY, derivations: 0, answered: new Set<string>() };
@@ -56,8 +62,8 @@ export class ConflictingPeers {
         this.#found.set(node, { node, address, isListed: false, untilMs: nowMs + CONFLICT_EXPIRY_MS });
       return;
     }
-    // Rate-limit per message type. A node with an old session still sends heartbeats, which must not use up the reply
-    // to its hello.
+    // Rate-limit replies separately for each message type. Otherwise the heartbeats that an unlisted node still sends
+    // on an old session would use up the limit, and its hello would get no reply.
     const turn = `${node} ${link} ${message.type}`;
     if (this.#interval.answered.has(turn)) return;
     this.#interval.answered.add(turn);
@@ -113,7 +119,8 @@ export class ConflictingPeers {
   }
 
   #newChallenges(nowMs: number): Handshake {
-    // This digest matches no real settings, so the other node does not accept a session either.
+    // Use an all-zero settings digest. It matches no real settings, so the unlisted node will not establish a session
+    // with this node.
     const settingsDigest = new Uint8Array(CHALLENGE_BYTES);
     const options = { random: this.#random, linkCount: 0, ownSession: this.#sender.session, settingsDigest };
     return new Handshake(options, nowMs);

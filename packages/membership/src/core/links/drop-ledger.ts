@@ -48,7 +48,10 @@ export class DropLedger {
     this.#counters.set(reason, (this.#counters.get(reason) ?? 0) + 1);
   }
 
-  /** Counts a drop that the operator should see. Returns a trace event if one is due. */
+  /**
+   * Counts a dropped datagram and records the rejection for the operator. Returns an event to log, or `null` if the
+   * same rejection was logged recently.
+   */
   refuse(reason: DropReason, peer: string, words: string, nowMs: number): LinksTrace | null {
     this.count(reason);
     const key = `${reason} ${peer}`;

@@ -21,7 +21,10 @@ export interface Hello {
   readonly type: 'hello';
   readonly incarnation: Incarnation;
   readonly challenge: Uint8Array;
-  /** Echo of the recipient's challenge, or empty. */
+  /**
+   * The handshake challenge last received from the recipient, sent back to prove that this message is fresh. Empty if
+   * there is none.
+   */
   readonly echo: Uint8Array;
   /** ID of the recipient's session that the sender has accepted, or empty. */
   readonly acceptedSession: Uint8Array;
@@ -35,7 +38,7 @@ export interface Heartbeat {
   readonly seq: number;
   readonly echoSeq: number;
   readonly echoHeldUs: number;
-  /** Identifies the recipient's session that the echo refers to. See {@link sessionMark}. */
+  /** Short ID of the recipient's session whose heartbeat this message acknowledges. See {@link sessionMark}. */
   readonly echoSession: number;
   /** The number of padding bytes. */
   readonly paddingBytes: number;

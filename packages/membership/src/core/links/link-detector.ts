@@ -50,7 +50,7 @@ export class LinkDetector {
     this.#changedAtMs = nowMs;
   }
 
-  /** Sequence number of the last heartbeat sent. */
+  /** Sequence number of the last heartbeat that this node sent on the link. */
   get seq(): number {
     return this.#seq;
   }
@@ -111,7 +111,8 @@ export class LinkDetector {
     this.#echoedSeq = echo;
     if (this.#seq - echo >= SENT_REMEMBERED) return 'nothing';
     this.#answeredSentAtMs = this.#sentAtMs[echo % SENT_REMEMBERED] ?? this.#answeredSentAtMs;
-    // The peer or the network delayed the reply beyond the suspicion timeout, so it says nothing about the link now.
+    // Do not count a heartbeat reply that took longer than the suspicion timeout: it does not show that the link works
+    // now.
     if (nowMs - this.#answeredSentAtMs > this.#answerWithinMs) return 'nothing';
     this.#measure(echo, heartbeat.echoHeldUs, nowMs);
     this.#provenAtMs = nowMs;
@@ -152,7 +153,10 @@ export class LinkDetector {
     if (this.#state === 'up') this.#fall(nowMs);
   }
 
-  /** Resets the count of consecutive replies, so that an intermittent link does not come back up. */
+  /**
+   * Resets the count of consecutive heartbeat replies, so that a failed link that replies only intermittently is not
+   * marked as up.
+   */
   breakRow(): void {
     this.#proofsInRow = 0;
   }

@@ -51,7 +51,10 @@ export interface UnlistedNode {
 }
 
 export class LinkSender {
-  /** True if this node is in a quorate partition. Reported to rejected peers. */
+  /**
+   * True if this node is in a quorate partition. The node includes this in the reports that it sends to peers that it
+   * rejects.
+   */
   quorate = false;
   readonly #ledger: DropLedger;
   readonly #sealer: Sealer;
@@ -247,7 +250,9 @@ export class LinkSender {
     this.#datagrams.push({ link, address, bytes });
   }
 
-  /** Returns the first local key that the peer has reported having. */
+  /**
+   * Returns the ID of the cluster key to encrypt with: the first of this node's keys that the peer has reported having.
+   */
   #keyFor(peer: PeerLinks): string {
     const { keyIds } = this.#keyring;
     const preferred = keyIds[0];

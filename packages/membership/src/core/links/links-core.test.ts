@@ -97,7 +97,8 @@ describe('links', () => {
       .core.view(world.nowMs)
       .stalls.map(({ stallMs }) => stallMs);
     expect(stalls).toHaveLength(3);
-    // The part of a stall before the next heartbeat was due is not measured.
+    // A measured stall can be shorter than the real one by about one heartbeat interval, because it counts only from
+    // when the next heartbeat was due.
     for (const [index, stallMs] of [5000, 900, 200].entries()) {
       expect(stalls[index]).toBeLessThanOrEqual(stallMs);
       expect(stalls[index]).toBeGreaterThanOrEqual(stallMs - 1.2 * TIMING.heartbeatIntervalMs);

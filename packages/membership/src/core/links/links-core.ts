@@ -29,11 +29,20 @@ import { PeerLinks } from './peer-links.ts';
 import { describeDifferences, NOT_LISTED_REASON, settingsText } from './settings-comparison.ts';
 import { StallMeter } from './stall-meter.ts';
 
-/** After a local stall, this node must run this many heartbeat intervals before it applies the timeout cap. */
+/**
+ * After its own event loop has stalled, this node must run for this many heartbeat intervals before it suspects a peer
+ * for exceeding the maximum suspicion timeout.
+ */
 const INTERVALS_AFTER_STALL = 2;
-/** A peer's heartbeat triggers this node's own heartbeats if they are due within this fraction of an interval. */
+/**
+ * When a peer's heartbeat arrives, this node sends its own heartbeats early if they are due within this fraction of a
+ * heartbeat interval. All nodes then wake up together.
+ */
 const FOLLOWING_SHARE = 1 / 2;
-/** After syncing to a peer's heartbeat, the local timer waits this extra fraction of an interval for the next one. */
+/**
+ * After this node has sent its heartbeats in response to a peer's, it delays its heartbeat timer by this extra fraction
+ * of an interval, so that the peer's next heartbeat arrives first.
+ */
 const FOLLOWER_SLACK = 1 / 8;
 /** Number of extra heartbeats per interval on a link that has missed a reply, subject to `ASK_INTERVAL_MIN_MS`. */
 const ASKS_IN_INTERVAL = 4;
@@ -151,7 +160,10 @@ export class LinksCore {
     return this.#takeEffects();
   }
 
-  /** Records whether the ring is quorate. This is reported to rejected peers. */
+  /**
+   * Records whether this node's partition is quorate. The node includes this in the reports that it sends to peers
+   * whose settings it rejects.
+   */
   noteQuorum(quorate: boolean): void {
     this.#sender.quorate = quorate;
   }
@@ -178,7 +190,7 @@ export class LinksCore {
     return Math.round(this.#stallMeter.timeoutMs(nowMs));
   }
 
-  /** Returns when `node` was last heard from, or else when this node started listening for it. */
+  /** Returns when this node last heard from `node` or, if it never has, when it started listening. */
   heardAtMs(node: NodeId): number {
     return this.#peers.find((peer) => peer.id === node)?.heardAtMs ?? Number.POSITIVE_INFINITY;
   }
@@ -315,7 +327,8 @@ export class LinksCore {
     if (this.#mayFollow(nowMs)) this.#follow(nowMs);
     else {
       if (wantsAnswer || finding === 'rise' || heartbeat.paddingBytes > 0) this.#sender.beatOn(peer, link, nowMs);
-      // The timer was set to report this peer as silent, which is no longer needed.
+      // The timer may have been set early in order to report this peer as silent. The peer has now replied, so
+      // recompute the timer.
       if (finding === 'proof' && this.#timerAtMs < this.#heartbeatDueMs) this.#armNext(nowMs);
     }
   }
@@ -347,7 +360,8 @@ export class LinksCore {
     const roundTripUs = peer.detectors[link]?.roundTripUs ?? null;
     this.#trace({ type: 'link-up', peer: peer.node.name, link, roundTripUs });
     this.#conflictingPeers.forget(peer.id);
-    // Clear rejections of the peer's old addresses: they date from when only one side had been reconfigured.
+    // Forget the rejections recorded for the peer's former addresses. They arose only because the two nodes applied the
+    // address change at different times.
     for (const address of peer.formerAddresses) this.#ledger.clearRejections(address);
     const session = peer.handshake.accepted;
     if (peer.isReachable || !session) return;
@@ -467,7 +481,10 @@ export class LinksCore {
     return Math.max(nowMs + 1, earliestMs);
   }
 
-  /** Returns when to send extra heartbeats. The heartbeat timer detects missed replies, which saves a wake-up. */
+  /**
+   * Returns when to send the next extra heartbeats on links that have missed a reply, or infinity if there are none.
+   * The regular heartbeat timer notices missed replies, so that needs no separate wake-up.
+   */
   #nextAskMs(nowMs: number): number {
     const hasDoubt = this.#peers.some((peer) => peer.hasDoubt(nowMs));
     return hasDoubt ? Math.max(nowMs + 1, this.#askDueMs) : Number.POSITIVE_INFINITY;

@@ -94,7 +94,10 @@ export interface LinksEffects {
   /** Early warnings about silent peers, for clients that want to react before the ring does. */
   readonly silences: readonly PeerSilence[];
   readonly traces: readonly LinksTrace[];
-  /** True if heartbeats were just sent. All nodes are awake then, so work that is due soon is cheaper to do now. */
+  /**
+   * True if this step sent heartbeats. All nodes wake up for heartbeats, so the caller can save a wake-up by doing work
+   * now that is due soon.
+   */
   readonly hasBeaten: boolean;
 }
 
@@ -121,7 +124,7 @@ export interface LinksView {
   readonly drops: DropCounters;
   readonly refusedPeers: readonly { readonly peer: string; readonly reason: string }[];
   readonly conflictingPeers: readonly ConflictingPeer[];
-  /** Recent event loop stalls, newest first. */
+  /** Recent stalls of this node's event loop, newest first. */
   readonly stalls: readonly StallView[];
   /** The effective suspicion timeout: the configured value, increased after local event loop stalls. */
   readonly suspicionTimeoutMs: number;

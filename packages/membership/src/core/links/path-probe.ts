@@ -16,7 +16,10 @@ export const DATAGRAM_LENGTHS: readonly number[] = [1452, 8900, 61_440];
 const FRAGMENT_OVERHEAD_BYTES = 32;
 const HEARTBEAT_OVERHEAD_BYTES = 48;
 export const PROBE_INTERVAL_MS = 500;
-/** How long a received probe is reported back. This tolerates two consecutive lost probes of each size. */
+/**
+ * How long this node keeps telling a peer that the peer's MTU probe arrived. Long enough to tolerate two consecutive
+ * lost probes of each size.
+ */
 const ARRIVAL_LIFETIME_MS = 1500;
 const ARRIVAL_LIFETIME_INTERVALS = 12;
 const DEMAND_LIFETIME_MS = 5000;
@@ -34,7 +37,7 @@ export class PathProbe {
     this.#arrivalLifetimeMs = Math.max(ARRIVAL_LIFETIME_MS, heartbeatIntervalMs * ARRIVAL_LIFETIME_INTERVALS);
   }
 
-  /** Resets discovery after a link failure or a new peer session. */
+  /** Restarts the discovery of the largest usable datagram size, after a link failure or a new peer session. */
   restart(): void {
     this.#reported = 0;
     this.#arrivedAtMs.fill(Number.NEGATIVE_INFINITY);

@@ -12,11 +12,14 @@ import type { StallView } from '../../contract.ts';
 export const SUSPICION_CAP_FACTOR = 2;
 /** Timer lateness up to this value is normal jitter. */
 export const ORDINARY_LATENESS_MS = 3;
-/** How long a measured delay extends the timeout. */
+/** How long a measured stall or heartbeat gap keeps the suspicion timeout extended. */
 const MEMORY_MS = 10_000;
 const WIDENING_PER_LATENESS = 1.5;
 const STALLS_KEPT = 32;
-/** Limits the list of worst delays, which would grow if each delay were slightly smaller than the last. */
+/**
+ * Maximum length of the list of recent event loop delays. Without a limit, the list would keep growing if each delay
+ * were slightly smaller than the last.
+ */
 const WORST_KEPT = 16;
 
 export class StallMeter {
@@ -46,7 +49,10 @@ export class StallMeter {
     return 'stalled';
   }
 
-  /** Records a period in which this node received nothing from a live peer, and extends the timeout for it. */
+  /**
+   * Extends the suspicion timeout to allow for a period of `latenessMs` in which this node received nothing from a peer
+   * that was alive.
+   */
   widen(latenessMs: number, nowMs: number): void {
     const worse = this.#worst.filter((each) => each.latenessMs > latenessMs && nowMs - each.atMs <= MEMORY_MS);
     this.#worst = [...worse.slice(0, WORST_KEPT - 1), { atMs: nowMs, latenessMs }];

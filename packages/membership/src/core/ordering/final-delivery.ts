@@ -13,7 +13,10 @@ import type { RingInstance } from './ring-instance.ts';
 export interface FinalDelivery {
   readonly regular: readonly MessageFrame[];
   readonly transitional: readonly MessageFrame[];
-  /** Number of received messages that are not delivered. */
+  /**
+   * Number of messages from the old ring that were received but cannot be delivered, because they follow a missing
+   * message.
+   */
   readonly leftBehind: number;
 }
 

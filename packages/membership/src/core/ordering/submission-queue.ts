@@ -24,7 +24,10 @@ export interface FrameContent {
 
 /** Maximum encoding overhead per entry. */
 const ENTRY_OVERHEAD_BYTES = 6;
-/** An entry is not split just to fill less remaining space than this. */
+/**
+ * If fewer than this many bytes are free in a frame, the next entry is not split to fill them, and goes into the next
+ * frame instead.
+ */
 const PART_BYTES_MIN = 512;
 
 /** A FIFO queue with amortized O(1) removal. */
@@ -62,7 +65,7 @@ export class SubmissionQueue {
   #offset = 0;
   #open = false;
 
-  /** `contentBytesMax` is the payload capacity of one frame. */
+  /** `contentBytesMax` is the maximum number of payload bytes in one frame. */
   constructor(contentBytesMax: number) {
     this.#contentBytesMax = contentBytesMax;
   }
@@ -91,7 +94,9 @@ export class SubmissionQueue {
     this.#first.push(submission);
   }
 
-  /** Allows normal entries to be sent. */
+  /**
+   * Lets the queue send normal entries again. After a ring change, it sends only priority entries until this is called.
+   */
   open(): void {
     this.#open = true;
   }

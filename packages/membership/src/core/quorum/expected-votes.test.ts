@@ -94,7 +94,8 @@ describe('expected votes set at runtime', () => {
       { member: ONE, set: votes.announcement() },
       { member: TWO, set: ahead },
     ];
-    // A default value is not persisted, because it would still apply after nodes are removed.
+    // Expected votes that no operator has set are not persisted, because the stored value would still apply after nodes
+    // are removed.
     expect(votes.synchronize(announced)).toBeNull();
     expect(votes.effective).toBe(2);
     votes.configure(3);

@@ -9,7 +9,7 @@ import type { NodeId } from '@nyx/foundation';
 
 /** A versioned value for expected votes. */
 export interface SetVotes {
-  /** 0 if no operator has set a value. */
+  /** The version of this expected-votes value, or 0 if no operator has set one. */
   readonly version: number;
   readonly votes: number;
 }
@@ -19,7 +19,7 @@ export const EXPECTED_VOTES_MAX = 65_535;
 
 export class ExpectedVotes {
   #total: number;
-  /** The value that this node has persisted. */
+  /** The expected-votes value that this node has stored on disk. */
   #durable: SetVotes;
   #effective: SetVotes;
   #pending: { readonly set: SetVotes; readonly stored: Set<NodeId> } | null = null;
@@ -48,12 +48,12 @@ export class ExpectedVotes {
     return this.#effective.votes;
   }
 
-  /** The version to use for the next proposal. */
+  /** The version number for the next proposed change of the expected votes. */
   get nextVersion(): number {
     return Math.max(this.#effective.version, this.#pending?.set.version ?? 0, this.#durable.version) + 1;
   }
 
-  /** Returns the value to announce in a new ring. */
+  /** Returns the expected-votes value that this node announces to the other members of a new ring. */
   announcement(): SetVotes {
     return this.#durable;
   }
@@ -64,8 +64,8 @@ export class ExpectedVotes {
   }
 
   /**
-   * Handles a member's proposal. Returns the value that this node must persist, or `null` if the proposal is stale or
-   * invalid.
+   * Handles a member's proposal to change the expected votes. Returns the value that this node must persist, or `null`
+   * if the proposal is stale or invalid.
    */
   proposed(set: SetVotes): SetVotes | null {
     if (set.version <= this.#agreed.version || !this.#isPossible(set)) return null;
@@ -74,9 +74,9 @@ export class ExpectedVotes {
   }
 
   /**
-   * Handles a value that a member finished persisting only after the proposing ring ended, because its disk was slow.
-   * Treats it as a new proposal, or it would take effect unexpectedly later. Returns the value that this node must
-   * persist, or `null`.
+   * Handles an expected-votes value that a member with a slow disk persisted only after the ring in which it was
+   * proposed had ended. The value is treated as a new proposal, so that it does not take effect unexpectedly later.
+   * Returns the value that this node must persist, or `null`.
    */
   adopt(set: SetVotes): SetVotes | null {
     if (!isLater(set, this.#agreed) || !this.#isPossible(set)) return null;
@@ -84,12 +84,18 @@ export class ExpectedVotes {
     return set;
   }
 
-  /** Records that this node has persisted `set`, so that it can be announced. */
+  /**
+   * Records that this node has stored the expected-votes value `set` on disk, so that it can announce the value to
+   * other members.
+   */
   storedHere(set: SetVotes): void {
     if (isLater(set, this.#durable)) this.#durable = set;
   }
 
-  /** Records that a member has persisted `set`. Returns true if the value now takes effect. */
+  /**
+   * Records that a member has stored the expected-votes value `set` on disk. Returns true if the value now takes
+   * effect.
+   */
   stored(member: NodeId, set: SetVotes): boolean {
     const wanted = this.#pending?.set;
     if (!this.#pending || wanted?.version !== set.version || wanted.votes !== set.votes) return false;
@@ -98,7 +104,8 @@ export class ExpectedVotes {
   }
 
   /**
-   * Merges the values announced by all members of a new ring. Returns the value that this node must persist, or `null`.
+   * Merges the expected-votes values announced by all members of a new ring. Returns the value that this node must
+   * persist, or `null`.
    */
   synchronize(announced: readonly { readonly member: NodeId; readonly set: SetVotes }[]): SetVotes | null {
     const sets = announced.map(({ set }) => set).filter((set) => this.#isPossible(set));
@@ -107,19 +114,26 @@ export class ExpectedVotes {
     const latest = sets.reduce((best, set) => (isLater(set, best) ? set : best), first);
     const stored = announced.filter(({ set }) => set.version === latest.version && set.votes === latest.votes);
     this.#effective = { version: latest.version, votes: Math.max(...sets.map(({ votes }) => votes)) };
-    // No operator has set a value. Any difference means that the members do not all have the same node list yet.
+    // No operator has set the expected votes, so there is nothing to persist. If the members' values differ, they do
+    // not all have the same node list yet.
     if (latest.version === 0) return null;
     this.#pending = { set: latest, stored: new Set(stored.map(({ member }) => member)) };
     if (this.#settle()) return null;
     return this.#durable.version === latest.version && this.#durable.votes === latest.votes ? null : latest;
   }
 
-  /** The latest value known to all members. It ignores the local disk, which may differ between members. */
+  /**
+   * The latest expected-votes value that all members know, whether pending or in effect. The value on the local disk is
+   * not used, because it may differ between members.
+   */
   get #agreed(): SetVotes {
     return this.#pending?.set ?? this.#effective;
   }
 
-  /** Returns `set` if an operator set it and it is still valid, and otherwise the total votes. */
+  /**
+   * Returns the expected votes in `set` if an operator set them and they are still valid, and otherwise the total votes
+   * of all nodes.
+   */
   #setOrAll(set: SetVotes | null): SetVotes {
     return set !== null && set.version > 0 && this.#isPossible(set) ? set : { version: 0, votes: this.#total };
   }

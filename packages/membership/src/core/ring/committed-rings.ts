@@ -11,7 +11,7 @@ import type { JoinFrame } from './frames.ts';
 export class CommittedRings {
   #own = 0;
   readonly #ofPeers = new Map<NodeId, number>();
-  /** The ring that each node last announced. */
+  /** For each node, the sequence number of the ring that it last announced itself to be in. */
   readonly #announced = new Map<NodeId, number>();
 
   /** Sequence number of the last ring whose commit token this node accepted, or 0. It is sent in join messages. */

@@ -131,7 +131,7 @@ export type RingTrace =
     }
   | {
       readonly type: 'gather';
-      /** The previous state. */
+      /** The protocol state that the node was in before it entered Gather. */
       readonly from: RingState;
       readonly reason: GatherReason;
       readonly members: readonly NodeId[];
@@ -160,7 +160,7 @@ export type RingTrace =
   | {
       readonly type: 'synchronized';
       readonly ring: RingId;
-      /** All groups at this position in the agreed order. */
+      /** All process groups and their members, as of this point in the agreed message order. */
       readonly groups: readonly { readonly group: string; readonly members: readonly GroupMember[] }[];
       readonly absent: readonly AbsentPeer[];
     }

@@ -20,7 +20,7 @@ const LOST_MESSAGE = Uint8Array.of(0);
 export interface FormingHooks {
   /** Returns this node's previous ring. */
   readonly oldRing: () => RingInstance;
-  /** Supplies the frames to send once the ring is installed. */
+  /** Supplies the content of this node's outgoing frames once the new ring is installed. */
   readonly source: FrameSource;
   /** Called when a commit token's members differ from this node's current candidates. */
   readonly onDisagreement: () => void;
@@ -163,8 +163,9 @@ export class Forming {
       token.members.every((member, index) => member.node === candidates[index]);
     if (!agreed) {
       this.#context.drop(from, 'stale');
-      // The representative would wait for this token until it timed out. A join with the same ring sequence number
-      // returns it to Gather sooner (deviation D6).
+      // This node rejects the commit token, so the representative would wait for it until a timeout. Sending a join
+      // message with the same ring sequence number returns the representative to Gather sooner (deviation D6 from
+      // Totem).
       if (isUnheard && candidates.length > 0) this.#hooks.onDisagreement();
       return;
     }

@@ -70,7 +70,10 @@ export interface TokenFrame {
   readonly tokenSeq: number;
   /** The highest message sequence number assigned on this ring. */
   readonly seq: number;
-  /** All received up to: the lowest value among the members that the token has visited. */
+  /**
+   * The token's `aru` ("all received up to"): the highest sequence number up to which the members visited so far have
+   * received every message.
+   */
   readonly aru: number;
   /** The member that lowered `aru`, or `null` if `aru` equals `seq`. */
   readonly aruMember: NodeId | null;

@@ -7,7 +7,7 @@
  */
 import type { NodeId } from '@nyx/foundation';
 
-/** The effect of a join message on the sets. */
+/** How a received join message affected this node's `proc` and `failed` sets. */
 export type JoinOutcome = 'agreed' | 'changed' | 'ignored';
 
 export class GatherSets {
@@ -75,7 +75,9 @@ export class GatherSets {
     return unagreed;
   }
 
-  /** Clears all agreement, so that every candidate must agree again. */
+  /**
+   * Forgets which nodes have agreed to the proposed membership, so that each must send a matching join message again.
+   */
   forgetAgreement(): void {
     this.#agreed.clear();
   }

@@ -44,7 +44,9 @@ export class Gathering {
     return this.#sets?.proc.includes(node) === true;
   }
 
-  /** Enters the Gather state. After a failed formation, the previous sets are carried over. */
+  /**
+   * Enters the Gather state. If the last attempt to form a ring failed, its `proc` and `failed` sets are carried over.
+   */
   begin(from: RingState, reason: GatherReason, proc: readonly NodeId[], failed: readonly NodeId[]): void {
     const { self } = this.#context;
     const before = this.#sets;
@@ -55,7 +57,9 @@ export class Gathering {
     this.#askAll();
   }
 
-  /** Stops the Gather timers on entering Commit. The sets are kept in case the formation fails. */
+  /**
+   * Stops the Gather timers on entering Commit. The `proc` and `failed` sets are kept in case the ring fails to form.
+   */
   pause(): void {
     this.#context.outbox.cancel('join', 'consensus');
   }
@@ -72,7 +76,8 @@ export class Gathering {
     if (outcome === 'changed') {
       this.#failUnreachable();
       this.#askAll();
-      // The join that changed the sets may already match the new sets, so process it again.
+      // The join message changed this node's `proc` and `failed` sets. Process it again, because it may match the new
+      // sets and count as its sender's agreement.
       this.#sets?.receive(from, join.proc, join.failed);
     }
     if (outcome === 'agreed' || outcome === 'changed') this.checkConsensus();

@@ -119,7 +119,7 @@ export interface VotesStored {
 /** A client cancels wait-for-all, so all nodes count as seen since boot. */
 export interface WaitForAllEnded {
   readonly type: 'end-wait-for-all';
-  /** Text for the log. */
+  /** Why wait-for-all was canceled. Used only in the log. */
   readonly reason: string;
 }
 

@@ -44,7 +44,7 @@ export class MergeDetector {
     this.#neighbors.set(from, { ring, members, reachable: new Set(announcement.reachable), atMs: nowMs });
   }
 
-  /** Records the nodes reachable from a node that is in the Gather state. */
+  /** Records that the peer `from` is forming a ring (Gather state), and which nodes it says it can reach. */
   gathers(from: NodeId, reachable: readonly NodeId[], nowMs: number): void {
     this.#neighbors.set(from, { ring: null, members: [], reachable: new Set(reachable), atMs: nowMs });
   }
@@ -80,7 +80,10 @@ export class MergeDetector {
     return union.slice(members.length).sort((left, right) => left - right);
   }
 
-  /** True if each of `nodes` that is not in `known` is reachable from this node and can reach all other `nodes`. */
+  /**
+   * True if `nodes` are connected well enough to form one ring: each of them, except those in `known`, is reachable
+   * from this node and can reach all the others.
+   */
   canBeOneRing(
     nodes: readonly NodeId[],
     known: readonly NodeId[],
@@ -105,7 +108,10 @@ export class MergeDetector {
     return neighbor;
   }
 
-  /** Returns the rings that all of their members have announced, sorted by lowest node ID. */
+  /**
+   * Returns the member lists of other rings, sorted by lowest node ID. A ring is included only if every one of its
+   * members has recently announced it.
+   */
   #announcedRings(nowMs: number): readonly (readonly NodeId[])[] {
     const rings = new Map<string, readonly NodeId[]>();
     for (const node of this.#neighbors.keys()) {

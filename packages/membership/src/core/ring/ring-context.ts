@@ -21,7 +21,7 @@ export class RingContext {
   readonly drops = new Map<FrameDropReason, number>();
   #configured: ReadonlySet<NodeId> = new Set();
   readonly #formats = new Map<NodeId, FormatRange>();
-  /** The time of the current step. */
+  /** The monotonic time of the input that the state machine is currently processing. */
   nowMs = 0;
 
   constructor(options: MembershipOptions, outbox: Outbox) {
@@ -38,8 +38,9 @@ export class RingContext {
   }
 
   /**
-   * Moves toward another ring whose sequence number is too far ahead to accept at once. A faulty member may have pushed
-   * that ring ahead in steps, so this node catches up the same way: one maximum jump per durable reservation.
+   * Raises this node's ring sequence number toward that of another ring that is too far ahead to accept at once. Each
+   * call requests a reservation that is higher by the largest allowed jump. Such a gap can arise if a faulty member
+   * raised the other ring's number in several steps.
    */
   catchUpSequence(): void {
     this.reservation.foresee(this.reservation.reach + RING_SEQ_JUMP_MAX);

@@ -299,7 +299,8 @@ describe('peer ledger', () => {
       fc.property(starts, fc.infiniteStream(fc.nat()), (incarnations, order) => {
         const ledger = new PeerLedger(nodes);
         ledger.enter([member(1, 10), member(3, 2000)], 1);
-        // The local ring's sequence number must not matter, because other nodes may have pushed it far ahead.
+        // Give the local ring a very high sequence number, as other nodes can cause. That must not affect which
+        // incarnation of the peer counts as the latest.
         ledger.enter([member(1, 10)], 5000);
         const met = incarnations.map((started, index) => ({
           said: knowledge(started, 100 * (index + 1), 'lost'),

@@ -15,7 +15,10 @@ export class SequenceReservation {
   #durable: number;
   #asked: number;
 
-  /** `durable` is the last reservation of earlier incarnations, which may have been used completely. */
+  /**
+   * `durable` is the highest ring sequence number that earlier runs of the ring process reserved on disk. All numbers
+   * up to it may have been used.
+   */
   constructor(durable: number) {
     this.#highest = durable;
     this.#durable = durable;
@@ -38,14 +41,14 @@ export class SequenceReservation {
   }
 
   /**
-   * Records another ring's sequence number, so that the next reservation allows merging with it. Until that is durable,
-   * this node keeps using its current numbers.
+   * Records the sequence number of another ring, so that this node's next on-disk reservation is high enough to merge
+   * with that ring. Until that reservation is written, this node keeps using its current numbers.
    */
   foresee(seq: number): void {
     if (seq > this.#foreseen) this.#foreseen = seq;
   }
 
-  /** True if the reservation allows a ring newer than all other known rings. */
+  /** True if the ring sequence numbers reserved on disk include one that is higher than that of every known ring. */
   get coversForeseen(): boolean {
     return this.covers(Math.max(this.#highest, this.#foreseen) + 1);
   }
@@ -60,7 +63,10 @@ export class SequenceReservation {
     return seq <= this.#durable;
   }
 
-  /** Returns the next reservation to persist, or `null` if none is due. Each reservation is returned once. */
+  /**
+   * Returns the ring sequence number up to which the caller must now store a reservation on disk, or `null` if none is
+   * needed. Each number is returned only once.
+   */
   due(): number | null {
     const next = Math.max(this.#highest, this.#foreseen);
     if (next + RESERVATION_BLOCK / 2 < this.#asked) return null;

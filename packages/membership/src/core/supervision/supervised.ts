@@ -40,11 +40,14 @@ export class Supervised {
   #sinceMs: number;
   #beatAtMs: number;
   #pingAtMs: number | null = null;
-  /** The deadline of the current phase, if it has one. */
+  /** The deadline of the process's current supervision phase, or `null` if that phase has none. */
   #phaseDueMs: number | null = null;
   /** True if the failure was a loss of quorum and not a fault of the process. */
   #isBlameless = false;
-  /** True if the timeout was already restarted for a local stall since the last heartbeat. */
+  /**
+   * True if the process's heartbeat timeout has already been restarted once, since its last heartbeat, because the
+   * ring's own event loop stalled.
+   */
   #isStallDiscounted = false;
   /** True if the process has been pinged since its last heartbeat or the last local stall. */
   #isAsked = false;
@@ -137,8 +140,8 @@ export class Supervised {
   }
 
   /**
-   * Handles the exit of a process that was being terminated or restarted. The work includes `forget` if supervision
-   * ends.
+   * Handles the exit of a supervised process that was being terminated or restarted. Returns the actions to perform,
+   * which include `forget` if the process is no longer supervised.
    */
   ended(processId: number | null, nowMs: number): readonly SupervisionWork[] {
     const { name, recovery, vital } = this.terms;

@@ -276,8 +276,8 @@ describe('a supervised process', () => {
     bed.give({ type: 'beat', client: 1 });
     bed.register({ name: 'other', intervalMs: 300, recovery: 'report' }, 2);
     bed.give({ type: 'start', client: 2 });
-    // The other process's timer detects the first stall before the next ping is due. The second stall lasts past that
-    // ping.
+    // Simulate two stalls of the ring's event loop. The first is detected through the other process's timer, before the
+    // next ping is due. The second lasts past the time of that ping.
     for (const nowMs of [442, 1942]) {
       bed.nowMs = nowMs;
       bed.give({ type: 'timer' });

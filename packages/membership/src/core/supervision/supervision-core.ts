@@ -12,7 +12,9 @@ import type { Registration, SupervisionEffects, SupervisionInput, SupervisionTer
 
 /** A timer that fires later than this indicates a stall of the local event loop. */
 const ORDINARY_LATENESS_MS = 20;
-/** Limit on supervised names. Failed processes stay listed for the operator, so the table needs a bound. */
+/**
+ * Maximum number of supervised processes. Failed processes stay listed for the operator, so the table needs a bound.
+ */
 const SUPERVISED_MAX = 256;
 
 export class SupervisionCore {
