@@ -53,7 +53,7 @@ async function stop(mountPoint: string, { parameters, programs, devices }: Built
   if (!isMounted(mountPoint)) return SUCCESS;
   requireNothingBelow(mountPoint);
   const other = devices.mountsOf(directoryOf(parameters), mounts()).find((each) => each.mountPoint !== mountPoint);
-  if (other) throw new UnusualHostState(`${other.source} is also mounted at ${other.mountPoint}`);
+  if (other) throw new UnusualHostState(`${other.source} is mounted a second time, at ${other.mountPoint}`);
   const { exitCode, errorLine } = await programs.run('umount', mountPoint);
   if (exitCode !== 0) throw new UnusualHostState(errorLine);
   if (isMounted(mountPoint)) throw new UnusualHostState(`several file systems are mounted at ${mountPoint}`);

@@ -60,7 +60,7 @@ const METADATA: AgentMetadata = {
     parameter('message', 'text to post; {node} and {resource} are substituted', { defaultValue: DEFAULT_MESSAGE }),
     parameter('channel', 'channel to post to, instead of the default of the webhook'),
     parameter('username', 'user name to post as', { defaultValue: 'Nyx' }),
-    parameter('undelivered', 'whether an undelivered message fails the start', {
+    parameter('undelivered', 'whether the start operation fails if the message cannot be delivered', {
       type: 'select',
       options: ['ignore', 'fail'],
       defaultValue: 'ignore',
@@ -93,7 +93,7 @@ function validate({ parameters }: BuiltinCall): BuiltinAnswer {
   if (!isWebhookAddress(parameters.webhook)) return refuse('the parameter webhook must be an http or https URL');
   const { undelivered = 'ignore' } = parameters;
   if (undelivered !== 'ignore' && undelivered !== 'fail')
-    return refuse('the parameter undelivered must be ignore or fail');
+    return refuse('the parameter "undelivered" must be "ignore" or "fail"');
   return SUCCESS;
 }
 

@@ -56,7 +56,7 @@ export async function hasAddress(place: AddressPlace, programs: HostPrograms): P
   const isListed = names.includes(interfaceName);
   if (!isListed && names.length > 0)
     throw new UnusualHostState(
-      `the address ${cidr} is listed under ${names.join(', ')} instead of the interface ${interfaceName}`,
+      `the address ${cidr} is assigned to ${names.join(', ')} instead of the expected interface ${interfaceName}`,
     );
   // Node.js omits the addresses of interfaces that are down or have no carrier, so those need a call to `ip`.
   if (isListed || !isInterface(interfaceName)) return isListed;

@@ -61,7 +61,8 @@ async function pidFileOf(file: string): Promise<string | null> {
   for (const each of files) {
     const read = await readSmallFile(each);
     if (read === null && each === file) return null;
-    if (read?.text === null) throw new UnusualHostState(`${each} is not a small regular file`);
+    if (read?.text === null)
+      throw new UnusualHostState(`the nginx configuration file ${each} is too large or is not a regular file`);
     const pidFile = pidFileIn(read?.text ?? '');
     if (pidFile !== null) return pidFile;
     for (const pattern of new Set(argumentsOf('include', read?.text ?? ''))) {
@@ -110,7 +111,7 @@ async function start(file: string, pidFile: string | null, call: BuiltinCall): P
     return ocfAnswer(tested.exitCode === 0 ? OCF_EXIT.genericError : OCF_EXIT.notInstalled, started.errorLine);
   }
   if (await pollUntil(async () => (await runningAs(pidFile)) !== null, PID_FILE_MS, signal)) return SUCCESS;
-  return ocfAnswer(OCF_EXIT.genericError, `nginx started, but its pid is not in ${pidFile}`);
+  return ocfAnswer(OCF_EXIT.genericError, `nginx started, but its process ID was not found in the pid file ${pidFile}`);
 }
 
 /**

@@ -65,7 +65,9 @@ export function fenceInput(
   const text = lines.map(([name, value]) => `${name}=${value}\n`).join('');
   const byteCount = new TextEncoder().encode(text).length;
   return byteCount > FENCE_INPUT_BYTES_MAX
-    ? { refused: `the parameters total ${byteCount} bytes, more than the limit of ${FENCE_INPUT_BYTES_MAX}` }
+    ? {
+        refused: `the fence agent's parameters total ${byteCount} bytes, more than the limit of ${FENCE_INPUT_BYTES_MAX}`,
+      }
     : { text };
 }
 

@@ -72,7 +72,7 @@ export class ResourceQueue {
   }
 
   finish(): void {
-    assert(this.#running !== null, 'finish() requires a running operation');
+    assert(this.#running !== null, 'an operation must be running when finish() is called');
     this.#running = null;
   }
 }

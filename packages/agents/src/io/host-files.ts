@@ -45,7 +45,7 @@ class CallQueue {
     const timer = setTimeout(
       () => {
         this.#waiting.delete(begin);
-        reject(new Unresponsive(`the file system is not responding at ${this.#running?.path ?? path}`));
+        reject(new Unresponsive(`the file system that holds ${this.#running?.path ?? path} is not responding`));
       },
       Math.max(0, limitMs - blockedMs),
     );

@@ -98,7 +98,7 @@ export class HostServices {
 }
 
 const unreadable = (agent: string, cause: Error): NyxError =>
-  new NyxError('NYX_AGENT_METADATA_UNREADABLE', `The unit of ${agent} cannot be read: ${cause.message}`, {
+  new NyxError('NYX_AGENT_METADATA_UNREADABLE', `The systemd unit of ${agent} cannot be read: ${cause.message}`, {
     cause,
     data: { agent },
   });

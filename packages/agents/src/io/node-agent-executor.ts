@@ -103,7 +103,7 @@ export class NodeAgentExecutor implements AgentExecutor {
 
   execute(request: OperationRequest): Promise<OperationResult> {
     const refusal = this.#isClosed
-      ? 'the executor has been closed'
+      ? 'the agent executor on this node has been shut down'
       : this.#singles.has(request.operationId)
         ? `an operation with the ID ${request.operationId} is already in progress`
         : null;
@@ -222,7 +222,7 @@ export class NodeAgentExecutor implements AgentExecutor {
 
   #runSingle(lane: Lane, operationId: string): void {
     const single = this.#singles.get(operationId);
-    assert(single, 'every queued operation has a request');
+    assert(single, 'every queued operation must have a stored request');
     const { request } = single;
     void this.#run(lane, request, this.#waitedMs(single)).then((result) => {
       this.#logResult(request, result);
@@ -233,7 +233,7 @@ export class NodeAgentExecutor implements AgentExecutor {
 
   #runRecurring(lane: Lane, key: string): void {
     const recurring = this.#recurring.get(key);
-    assert(recurring, 'a canceled recurring operation is never due');
+    assert(recurring, 'a recurring operation that is due must not have been canceled');
     const { request, trigger } = recurring;
     recurring.trigger = 'interval';
     if (recurring.timer) clearTimeout(recurring.timer);

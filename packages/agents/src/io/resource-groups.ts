@@ -98,7 +98,7 @@ export class ResourceGroups implements AgentGroups {
     }
     return this.#watched.has(resource)
       ? { by: 'kernel event' }
-      : { by: 'monitor interval', reason: 'the control group of the resource is not watched' };
+      : { by: 'monitor interval', reason: "Nyx is not watching the resource's control group for process exits" };
   }
 
   /** Calls `onDeath` whenever the last process of the resource exits. */

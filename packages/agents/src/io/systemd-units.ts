@@ -79,7 +79,7 @@ export class SystemdUnits {
   async show(...units: readonly string[]): Promise<readonly UnitState[]> {
     const answer = await this.systemctl('show', `--property=${UNIT_PROPERTIES}`, '--', ...units);
     if (answer.exitCode === 0) return readUnitStates(answer.stdout);
-    throw new Error(`systemd cannot show ${units.join(', ')}: ${errorLine(answer.stderr)}`);
+    throw new Error(`systemctl show failed for ${units.join(', ')}: ${errorLine(answer.stderr)}`);
   }
 
   /**
