@@ -117,7 +117,7 @@ describe.skipIf(!hasPromtool)(`the queries of SUSE's dashboards${NEEDS_PROMTOOL}
         ['address="12.0.1.1",number="0"', 0],
       ],
     });
-    // A lost node does not make the links faulty.
+    // Losing a node must not be reported as a link error.
     await expectAnswers(lostUnfencedStatus(), {
       ha_cluster_corosync_ring_errors: [[`__name__="ha_cluster_corosync_ring_errors",${SCRAPED}`, 0]],
     });

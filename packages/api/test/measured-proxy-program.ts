@@ -7,7 +7,7 @@ const channel = new BroadcastChannel('memory of the proxy');
 channel.onmessage = async () => {
   const inspector = new Session();
   inspector.connect();
-  // The second garbage collection waits until the buffers found by the first one are freed.
+  // Collect garbage twice: the second collection waits until the buffers found by the first one are freed.
   await inspector.post('HeapProfiler.collectGarbage');
   await inspector.post('HeapProfiler.collectGarbage');
   inspector.disconnect();

@@ -114,7 +114,8 @@ it('responses without a token wait for each other on a connection, and continue 
   other.on('data', (bytes: Buffer) => {
     receivedBytes += bytes.length;
   });
-  // Wait for many round trips. Without queueing, the second page would arrive completely in this time.
+  // Wait for many round trips. If the proxy did not queue its writes, the second response would arrive completely in
+  // this time.
   for (let count = 0; count < 50; count++) await new Promise((resolve) => session.ping(resolve));
   expect(receivedBytes).toBeLessThan(MIB / 2);
   const ended = once(other, 'end');

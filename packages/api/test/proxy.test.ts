@@ -95,7 +95,8 @@ describe('the manager', () => {
 
 describe('a proxy that exits', () => {
   it('is restarted with the current tokens and does not block token changes', async () => {
-    // This fake proxy exits on its first message, and reports its token count as its address.
+    // This fake proxy exits on its first message. It reports the number of tokens that it was started with in place of
+    // its listening address, so that the test can read that number.
     const program = `
       import { parentPort, workerData } from 'node:worker_threads';
       parentPort.once('message', () => process.exit());

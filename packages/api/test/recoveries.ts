@@ -26,7 +26,7 @@ const primary = (change: Partial<UnconfirmedNode> = {}): UnconfirmedNode => ({
   ...change,
 });
 
-/** The active node has failed together with its BMC. */
+/** A recovery report in which the active node has failed together with its BMC. */
 export const deadWithItsBmc = (): Recovery => ({
   ...nothingPending(),
   blockedBy: 'Failover is blocked: nyx-primary could not be fenced: no route to 10.0.9.1',
@@ -43,13 +43,16 @@ export const deadWithItsBmc = (): Recovery => ({
   risk: 'If nyx-primary is not off, nyx-service runs twice, which can destroy its data.',
 });
 
-/** The active node has lost only its heartbeat networks. */
+/** A recovery report in which the active node has lost its heartbeat links but still responds on another network. */
 export const stillAnswering = (): Recovery => ({
   ...deadWithItsBmc(),
   absent: [primary({ answers: '192.168.2.235 answers on enp2s0 (ARP, 52:54:00:aa:bb:01)' })],
 });
 
-/** One node of three is back after a power failure, and it was not in the last majority. */
+/**
+ * A recovery report in which only one of three nodes is back after a power failure, and that node was not in the last
+ * quorate partition.
+ */
 export const severalPending = (): Recovery => ({
   ...deadWithItsBmc(),
   blockedBy:

@@ -61,7 +61,7 @@ export class ScriptedCluster implements ClusterService, Doctor {
       return () => this.#userListeners.delete(listener);
     },
   };
-  /** Whether all members store a change of the expected votes in time. */
+  /** Whether the fake cluster reports that all members stored a change of the expected votes before the timeout. */
   durable = true;
   /** The submitted commands, in order. */
   readonly commands: ClusterCommand[] = [];
@@ -82,7 +82,7 @@ export class ScriptedCluster implements ClusterService, Doctor {
   evidence: Recovery = nothingPending();
   examination: Examination = { at: AT, seenBy: 'nyx-primary', nodes: ['nyx-primary'], findings: [], passed: [] };
   check: ConfigurationCheck = { valid: true, problems: [] };
-  /** The effects reported for every planned configuration. */
+  /** The effects that the fake cluster predicts in every dry run of a configuration change. */
   consequences: NonNullable<ConfigurationPlan['consequences']> = { changes: [], blocked: [] };
   /** The sequence number of the oldest retained event log entry. */
   oldest = 1;

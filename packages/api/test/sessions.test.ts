@@ -106,7 +106,8 @@ describe('a session', () => {
       'nyxs_',
       'nyxs_9999999999..alice',
     ];
-    // Repeat past the rate limit, because a console tab left open keeps sending its old token.
+    // Send the invalid session tokens more often than the rate limit allows. They must not trigger it, because a
+    // console tab left open keeps sending its old token.
     for (const wrong of [...forged, ...forged, ...forged, ...forged])
       await expect(clientOf(api, wrong).status()).rejects.toMatchObject(OVER);
     expect(await clientOf(api, token).session()).toMatchObject({ name: 'bob' });

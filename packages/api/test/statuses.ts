@@ -107,7 +107,7 @@ export function healthyStatus(change: Partial<StatusView> = {}): StatusView {
   };
 }
 
-/** The secondary, which ran the service, is lost and cannot be fenced. */
+/** A status in which the node named secondary, which ran the service, is lost and cannot be fenced. */
 export const lostUnfencedStatus = (): StatusView =>
   healthyStatus({
     quorum: {
@@ -237,7 +237,10 @@ export const unfencedStatus = (): StatusView =>
     ],
   });
 
-/** Two diverged configuration histories were merged, and the superseded configuration was saved. */
+/**
+ * A status after two partitions with diverged configurations have merged. The configuration that was discarded has been
+ * saved to a file.
+ */
 export const divergedStatus = (): StatusView =>
   healthyStatus({
     configuration: { version: 5, digest: '81b03d', author: 'nyx-primary' },

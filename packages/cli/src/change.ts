@@ -46,10 +46,7 @@ export function waitOf(options: GivenOptions): Wait | null {
 
 type Outcome = Readonly<CommandOutcome>;
 
-/**
- * Returns the resources that this command caused to be blocked. Resources that were already blocked share one summary
- * line.
- */
+/** Returns the resources that became blocked through this command, excluding those that were already blocked. */
 const newlyBlocked = ({ blocked }: Outcome): Outcome['blocked'] => blocked.filter(({ wasBefore }) => !wasBefore);
 
 /** Returns the resources for which {@link printMoves} prints a line. */
@@ -63,7 +60,10 @@ function moveWords({ from, to, isPromotion, isRemoved }: Outcome['moved'][number
   return `${from ?? nowhere} → ${to ?? nowhere}`;
 }
 
-/** Prefix of a reason that only repeats the "→ nowhere" printed before it. */
+/**
+ * Matches the start of a reason that says the resource runs nowhere. It is stripped, because the output already shows
+ * "→ nowhere".
+ */
 const NOWHERE = /^it (runs nowhere|is not promoted on any node): /;
 
 export function printMoves(context: CommandContext, outcome: Outcome): void {
@@ -157,8 +157,8 @@ function stateWords(resource: ResourceStatus): string {
 }
 
 /**
- * Marks the blocked resources in `about` as newly blocked. A command that should start them has failed even if they
- * were already blocked before it.
+ * Treats the blocked resources that the command targets (`about`) as newly blocked, even if they were blocked before.
+ * The command was meant to start them, so it must be reported as failed.
  */
 async function withOwnBlocked(
   context: CommandContext,

@@ -3,7 +3,7 @@
  * The equivalent is only suggested, never run, because the semantics differ in detail.
  */
 
-/** The `nyxctl` command for each such name. */
+/** Maps command names from other tools, such as pcs, to the equivalent `nyxctl` command. */
 export const COMMAND_HINTS: ReadonlyMap<string, string> = new Map(
   Object.entries({
     status: ['stat', 'list', 'get', 'show', 'cluster status', 'resource status', 'resource list', 'node list'],
@@ -33,7 +33,10 @@ export const COMMAND_HINTS: ReadonlyMap<string, string> = new Map(
   }).flatMap(([own, foreign]) => foreign.map((words): [string, string] => [words, own])),
 );
 
-/** Returns the known foreign command at the start of `argv` and its `nyxctl` equivalent, or `null` if there is none. */
+/**
+ * If `argv` starts with a known command of another tool, such as pcs, returns that command and its `nyxctl` equivalent.
+ * Otherwise returns `null`.
+ */
 export function translate(argv: readonly string[]): { readonly foreign: string; readonly own: string } | null {
   for (const count of [2, 1]) {
     const foreign = argv.slice(0, count).join(' ');

@@ -123,7 +123,8 @@ export function findCommand(argv: readonly string[]): FoundCommand | null {
   // The longest match wins: `fence add` must not fence a node named "add".
   const [entry] = named.toSorted((left, right) => wordsOf(right).length - wordsOf(left).length);
   const known = translate(argv.slice(start));
-  // The same applies to commands of other tools: `quorum unblock` gets a hint instead of running `quorum`.
+  // A longer match with another tool's command takes precedence: pcs's `quorum unblock` prints a hint instead of
+  // running `nyxctl quorum`.
   if (entry && wordsOf(entry).length >= (known?.foreign.split(' ').length ?? 0))
     return { entry, rest: [...argv.slice(0, start), ...argv.slice(start + wordsOf(entry).length)] };
   if (known !== null) throw new UsageError(`Unknown command "${known.foreign}".`, `Did you mean nyxctl ${known.own}?`);

@@ -44,7 +44,7 @@ export interface CommandContext {
 }
 
 export interface Command {
-  /** One line, without a final period. */
+  /** The command's summary in the help: one line, without a final period. */
   readonly summary: string;
   /** The arguments as shown in the usage line, such as `NODE...`. Empty if the command takes none. */
   readonly argumentsUsage: string;

@@ -67,7 +67,7 @@ async function wordsFor(usage: string, place: Place): Promise<Words> {
 
 const nodes = async ({ api }: Place): Promise<Words> => (await api().status()).nodes.map(({ name }) => name);
 
-/** Includes groups and clones. */
+/** Returns the resource names to offer as completions, including groups and clones. */
 const resources = async ({ api }: Place): Promise<Words> =>
   (await api().status()).resources.flatMap(({ id, group }) => (group === null ? [id] : [group, id]));
 

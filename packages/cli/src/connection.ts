@@ -53,7 +53,7 @@ function userName(): string {
   try {
     return userInfo().username;
   } catch {
-    // In a container, the user ID may have no name.
+    // Fall back to the numeric user ID, which may have no user name in a container.
     return `user ${process.getuid?.()}`;
   }
 }

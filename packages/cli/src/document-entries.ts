@@ -41,7 +41,7 @@ const ABOUT_AGENT: readonly string[] = [
 ];
 const ABOUT_COPIES: readonly string[] = ['clone', 'promotable', 'primitive', 'group'];
 
-/** Returns an entry whose settings and agent are both at the path `own`. */
+/** Describes a configuration entry that has its settings and its agent in the same mapping, at the path `own`. */
 export function plainEntry(noun: Noun, own: DocumentPath): DocumentEntry {
   const settings = {
     resource: [...SETTINGS.resource, 'template', ...ABOUT_COPIES],
@@ -211,8 +211,8 @@ export function roomForDevices(document: string): readonly DocumentEdit[] {
 }
 
 /**
- * Removes `quorum.two-node`, which is valid only with exactly two nodes. It is the default when the cluster has two
- * nodes again.
+ * Returns the edit that removes `quorum.two-node`, which is valid only with exactly two nodes. Nothing is lost, because
+ * two-node mode is the default for two nodes.
  */
 const withoutTwoNode = (root: unknown): readonly DocumentEdit[] =>
   below(root, 'quorum')['two-node'] === true ? [{ type: 'remove', path: ['quorum', 'two-node'] }] : [];

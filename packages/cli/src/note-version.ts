@@ -8,6 +8,7 @@ export function noteVersion(path: string, version: number): void {
     const { document, version: before } = splitVersionComment(readFileSync(path, 'utf8'));
     if (before !== null) writeFileSync(path, withVersion({ document, version }));
   } catch {
-    // The change has been applied anyway. Applying this file again will be refused with an explanation.
+    // Ignore a failure to update the file's version comment: the cluster has already applied the change. Applying the
+    // file again will be refused as outdated, with an explanation.
   }
 }

@@ -113,11 +113,11 @@ export async function nyxctl(argv: readonly string[], terminal: Terminal, signal
 /** 128 plus the number of SIGINT: the shell convention for an interrupted command. */
 const EXIT_INTERRUPTED = 130;
 /**
- * Grace period after Ctrl-C for commands that handle the abort signal and exit by themselves. They are slow only on an
- * overloaded host.
+ * How long after Ctrl-C `nyxctl` waits for a command that handles the abort signal to exit by itself. Such a command
+ * needs this long only on an overloaded host.
  */
 const GRACEFUL_EXIT_MS = 5000;
-/** Grace period after Ctrl-C for all other commands. */
+/** How long after Ctrl-C `nyxctl` is forced to exit, for commands that do not handle the abort signal. */
 const FORCED_EXIT_MS = 200;
 
 export async function main(): Promise<void> {

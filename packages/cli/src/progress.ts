@@ -25,7 +25,7 @@ export async function showProgress(context: CommandContext): Promise<Progress | 
         process.stderr.write(CLEAR_LINE + terminal.noteStyles.dim(text));
       }
     } catch {
-      // The progress display is optional. The command itself reports any error that matters.
+      // Ignore errors of the progress display, which is optional. The command itself reports any error that matters.
     }
   };
   const following = follow();

@@ -25,7 +25,10 @@ export interface ReplicaRequest {
   /** The replication address of each of the two hosts, by host name. */
   readonly addresses: Readonly<Record<string, string>>;
   readonly overwrite: boolean;
-  /** True if the cluster already manages the volume. Its contents are then never initialized. */
+  /**
+   * True if the cluster already manages the DRBD volume. In that case the setup never initializes the volume's
+   * contents.
+   */
   readonly isInUse: boolean;
 }
 
@@ -75,7 +78,8 @@ ${hosts.join('')}}
 }
 
 /**
- * Extracts the devices and addresses from a resource file, for comparison. The operator may change all other settings.
+ * Extracts the `device`, `disk` and `address` settings from a DRBD resource file. Only these are compared with the
+ * requested setup, so the operator may change all others.
  */
 const placesIn = (text: string): string => text.match(/\b(?:device|disk|address) [^{;\n]+;/g)?.join() ?? '';
 
@@ -84,9 +88,11 @@ const contentsOf = async (host: DiskHost, device: string): Promise<readonly stri
   (await host.run('wipefs', ['--noheadings', '--output', 'TYPE', device])).split(/\s+/).filter(Boolean);
 
 /**
- * Creates DRBD metadata on the disk unless it already has it. The decision depends only on the disk's signatures, never
- * on a failing `drbdadm`, which can also fail on a good replica (after a power failure, for example). `overwrite` is
- * ignored for a disk that may have been a replica, because operators repeat the command with the same options.
+ * Creates DRBD metadata on the disk unless `wipefs` shows that it already has some. A failing `drbdadm` is not taken as
+ * a sign of missing metadata, because it can also fail on a good replica, for example after a power failure.
+ *
+ * `overwrite` is ignored for a disk that may have been a replica, because an operator who reruns the command with the
+ * same options does not mean to erase it.
  */
 async function ensureMetadata(
   host: DiskHost,
@@ -165,13 +171,13 @@ export async function prepareReplica(host: DiskHost, wanted: ReplicaRequest): Pr
 }
 
 /**
- * Forces the initial sync and creates the file system, if needed. Returns false if the other host has started this and
- * not finished.
+ * Initializes a new DRBD volume if needed: forces the initial sync and creates the file system. Returns false if the
+ * other host has started initializing it and not finished.
  */
 async function writeFirstContents(host: DiskHost, name: string, device: string): Promise<boolean> {
   if ((await diskStatesOf(host, name)) === NOTHING_WRITTEN) await host.run('drbdadm', ['primary', '--force', name]);
-  // Only this command promotes a volume that the cluster does not manage yet, so the Primary role means that
-  // initialization is unfinished.
+  // Until the cluster manages the DRBD volume, only `nyxctl replicate` promotes it. A host in the Primary role has
+  // therefore started the initialization and not finished it.
   const [own, other] = (await host.run('drbdadm', ['role', name])).trim().split('/');
   if (own !== 'Primary') return other !== 'Primary';
   if ((await contentsOf(host, device)).length === 0) await host.run('mkfs.ext4', ['-q', device]);

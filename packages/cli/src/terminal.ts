@@ -36,7 +36,7 @@ export interface Terminal {
 
 const COLUMNS_DEFAULT = 80;
 const COLUMNS_MIN = 40;
-/** Wider lines are hard to read. */
+/** The maximum output width, even on a wider terminal, because longer lines are hard to read. */
 const COLUMNS_MAX = 120;
 
 export function stylesFor(coloured: boolean): Styles {

@@ -48,7 +48,8 @@ function heard(at: string): void {
     localMs.value = Date.now();
     heardAtMs.value = localMs.value;
     const offset = Date.parse(at) - localMs.value;
-    // Ignore small changes of the offset, which are network latency rather than clock skew.
+    // Ignore small changes of the offset between the node's clock and the browser's, which come from network latency
+    // rather than clock skew.
     if (Math.abs(offset - offsetMs.value) > 500) offsetMs.value = offset;
   });
 }

@@ -29,7 +29,8 @@ function valuesOf(type: protobuf.Type): fc.Arbitrary<Value> {
   const choices = type.oneofsArray
     .filter((oneof) => !oneof.isProto3Optional)
     .map((oneof) => [oneof.name, fc.option(fc.oneof(...oneof.fieldsArray.map(alternativeValues)))] as const);
-  // In links.proto, a repeated field next to a oneof acts as one more alternative, so it stays empty if one is chosen.
+  // In links.proto, a repeated field next to a oneof acts as one more alternative. Generate it empty whenever one of
+  // the oneof's own alternatives is set.
   const lists = choices.length === 0 ? [] : single.filter((field) => field.repeated).map(({ name }) => [name, []]);
   const isChosen = (value: Value): boolean => choices.some(([name]) => value[name] !== null);
   const values: fc.Arbitrary<Value> = fc.record(Object.fromEntries([...fields, ...choices]));

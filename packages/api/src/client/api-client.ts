@@ -118,7 +118,7 @@ export interface ApiClient {
     change: { readonly on: boolean; readonly nodes: readonly string[]; readonly resources: readonly string[] },
     wait: Wait | null,
   ): Promise<CommandAnswer>;
-  /** Stops the resource and keeps it stopped, allows it to start again, or restarts it. */
+  /** `stop` stops the resource and keeps it stopped, `start` allows it to run again, and `restart` restarts it. */
   hold(verb: 'stop' | 'start' | 'restart', resource: string, wait: Wait | null): Promise<CommandAnswer>;
   move(resource: string, node: string | null, wait: Wait | null): Promise<CommandAnswer>;
   /** Sets the state of a ticket. A constraint must refer to `ticket`. */
@@ -133,7 +133,7 @@ export interface ApiClient {
   /** Makes the node that serves the request reload keys, nodes and links from its files. */
   reload(): Promise<RingReport>;
   expectVotes(votes: number): Promise<ExpectedVotesReport>;
-  /** Creates an invitation for `nyxctl join` on another host, valid for one hour. */
+  /** Creates an invitation, valid for one hour, with which another host can join the cluster through `nyxctl join`. */
   invite(): Promise<CreatedInvitation>;
   /** Adds this host to the cluster. The endpoint's token must be the secret of an invitation. */
   join(newcomer: JoiningNode): Promise<NodeFiles>;
@@ -157,7 +157,7 @@ export interface ApiClient {
   session(): Promise<SessionView>;
   /** Ends all sessions of the signed-in user. */
   signOut(): Promise<void>;
-  /** Changes the signed-in user's password. Returns a new session, which replaces all of the user's sessions. */
+  /** Changes the signed-in user's password, ends all of that user's sessions, and returns a new session. */
   changePassword(passwords: { readonly old: string; readonly new: string }): Promise<CreatedSession>;
 }
 
@@ -173,9 +173,15 @@ const STATUS_TIMEOUT_MS = 5_000;
  * Extra time that the client waits beyond the server's deadline, so that it receives the server's own timeout response.
  */
 const ANSWER_GRACE_MS = 5_000;
-/** The timeout for announcing a manager restart. It is long because a failed announcement causes services to move. */
+/**
+ * The timeout of the request that announces a planned manager restart. It is long because, without the announcement,
+ * the cluster treats the restart as a failure and moves services.
+ */
 const ANNOUNCEMENT_TIMEOUT_MS = 30_000;
-/** Longer than the ring's own timeouts, so that the client receives the ring's error message. */
+/**
+ * The client's timeout for requests to the ring process. It exceeds the ring's own timeouts, so that the client gets
+ * the ring's error message instead of timing out first.
+ */
 const RING_TIMEOUT_MS = 75_000;
 
 /** The timeout when waiting only for a change to be accepted, which can be slow on a busy host. */

@@ -10,7 +10,8 @@ export interface StreamMessage {
 }
 
 /**
- * The size limit of one message. A real message is an event log entry or a status, so anything larger is not from Nyx.
+ * The size limit of one streamed message. Event log entries and statuses are far smaller, so a larger message cannot
+ * come from a Nyx server.
  */
 const MESSAGE_CHARACTERS_MAX = 16 * 1024 * 1024;
 

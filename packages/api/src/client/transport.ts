@@ -22,7 +22,7 @@ export type Endpoint =
 
 export interface RequestOptions {
   readonly query?: Readonly<Record<string, string>>;
-  /** Sent as JSON. */
+  /** The request body, which is sent as JSON. */
   readonly body?: unknown;
   /** The timeout for the request and its response. Defaults to 10 s. */
   readonly timeoutMs?: number;
@@ -202,7 +202,7 @@ function errorOfProblem(endpoint: Endpoint, status: number, text: string): NyxEr
       );
     }
   } catch {
-    // The body is not JSON; fall through to the generic error.
+    // The error response is not JSON, so report the generic error below.
   }
   return new NyxError(
     'NYX_API_UNEXPECTED_ANSWER',

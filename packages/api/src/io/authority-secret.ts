@@ -23,6 +23,7 @@ export const authoritySeed = (secret: AuthoritySecret): Uint8Array => derived(se
  */
 export function authoritySerial(secret: AuthoritySecret): string {
   const digits = Buffer.from(derived(secret, 'serial number', 15)).toString('hex');
-  // The fixed first byte keeps the number positive and avoids leading zeros, which some programs drop.
+  // The fixed first byte keeps the certificate's serial number positive and avoids leading zeros, which some programs
+  // drop.
   return `4e${digits}`.toUpperCase();
 }

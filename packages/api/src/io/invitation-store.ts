@@ -20,9 +20,11 @@ const StoredInvitation = Type.Object({
   name: Type.String(),
   by: Type.String(),
   expires: Type.String(),
-  /** The host that has used the invitation, or `null`. */
+  /** The host that has used the invitation, or `null` if it is still unused. */
   node: Type.Union([Type.String(), Type.Null()]),
-  /** The configuration version that the host received with its node files; absent until then. */
+  /**
+   * The configuration version that was sent to the joining host. Absent until the host has been sent its node files.
+   */
   given: Type.Optional(Type.Integer()),
   sha256: Type.String({ pattern: '^[0-9a-f]{64}$' }),
 });

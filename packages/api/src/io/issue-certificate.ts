@@ -88,7 +88,7 @@ async function issueCertificate({ secret, names, nowMs }: IssueTask): Promise<Is
     privateKeyEncoding: { type: 'pkcs8', format: 'pem' },
   });
   const publicKey = new Uint8Array(keys.publicKey);
-  // Backdate by one day for clients whose clocks are behind.
+  // Make the certificate valid from one day ago, so that clients whose clocks are behind accept it.
   const beginsMs = nowMs - DAY_MS;
   const certificate = await x509.X509CertificateGenerator.create({
     subject: commonName(names[0] ?? ''),

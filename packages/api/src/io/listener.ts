@@ -120,7 +120,7 @@ export async function listenOnSocket(path: string, handle: RequestListener): Pro
   const server = createPlainServer(SERVER_TIMEOUTS, handle);
   answerGarbage(server);
   await listening(server, () => {
-    // `listen` creates the file synchronously, so no other file is created under this umask.
+    // `listen` creates the socket file synchronously, so the temporary umask affects no other file.
     const before = process.umask(0o177);
     try {
       server.listen({ path });
@@ -169,7 +169,8 @@ export async function listenWithTls(
   Object.assign(server, SERVER_TIMEOUTS);
   // The casts are safe: Node.js's HTTP/2 compatibility API is designed to be used like the HTTP/1.1 one.
   server.on('request', (request, response) => handle(request as never, response as never));
-  // Without these two handlers, Node.js would respond by itself, leaving the bodies unread and the streams uncounted.
+  // Handle `Expect` headers and CONNECT requests explicitly. Node.js's default responses would leave the request body
+  // unread and would bypass the limit on concurrent requests.
   server.on('checkExpectation', (request, response) => handle(request as never, response as never));
   server.on('connect', (_request, carrier: { destroy(): void }) => carrier.destroy());
   const connections = new Set<Socket>();
@@ -186,7 +187,7 @@ export async function listenWithTls(
     sessions.add(session);
     session.once('close', () => sessions.delete(session));
     session.setTimeout(SESSION_TIMEOUT_MS, () => session.close());
-    // A session error closes the session and affects only its client.
+    // Ignore HTTP/2 session errors: Node.js closes the session, and only that client is affected.
     session.on('error', () => {});
   });
   // A failed TLS handshake affects only that client.

@@ -46,7 +46,7 @@ export async function openOutageStore(
   keepWhatIsNew();
   const stop = service.onEvent(({ kind }) => {
     if (kind === 'service-back') keep();
-    // A node that joins has just received the event log entries from the time it was away.
+    // A rejoining node has just received the event log entries that it missed, so check them for outages to store.
     if (kind === 'node-joined') keepWhatIsNew();
   });
   return {

@@ -54,7 +54,8 @@ class ProxyThread implements TlsListener {
       workerData: { ...this.#task, tokens: this.#tokens.stored() } satisfies ProxyTask,
       resourceLimits: { maxOldGenerationSizeMb: HEAP_MEGABYTES },
     });
-    // Set this before the thread listens. Messages are queued for it, so a token revoked during startup is not missed.
+    // Store the thread handle before the thread listens. Token updates are then queued for the thread, so it does not
+    // miss a token that is revoked during its startup.
     this.#thread = thread;
     let isListening = false;
     let reason = 'the proxy thread exited';

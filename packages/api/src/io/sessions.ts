@@ -74,7 +74,10 @@ export class Sessions {
     });
   }
 
-  /** Returns a user on whose behalf other nodes can be queried, preferring a read-only user. */
+  /**
+   * Returns a user in whose name this node can query its peers' APIs, preferring a read-only user. `null` if there are
+   * no users.
+   */
   anyUser(): UserCredentials | null {
     return this.#users.find(({ scope }) => scope === 'read') ?? this.#users[0] ?? null;
   }
@@ -86,8 +89,8 @@ export class Sessions {
   async signIn(name: string, password: string): Promise<CreatedSession> {
     const user = this.#users.find((each) => each.name === name);
     if ((await this.isPasswordOf(user, password)) && user) return this.#completeSignIn(user, 'password');
-    // The sign-in rate limit bounds these log lines. Unknown names are not logged, because they may be a password typed
-    // into the wrong field.
+    // Log failed sign-ins only for known users, because an unknown name may be a password typed into the wrong field.
+    // The sign-in rate limit keeps these lines from flooding the log.
     if (user) this.#options.log.log('warn', 'Sign-in failed: wrong password', { name: user.name });
     throw new NyxError('NYX_API_SIGN_IN_FAILED', 'The user name or password is wrong.');
   }

@@ -29,7 +29,7 @@ export interface StartApiOptions {
   readonly log: Log;
   readonly wallClock: WallClock;
   readonly random: Random;
-  /** `/run/nyx/api.sock` by default. */
+  /** The path of the API's Unix socket; `/run/nyx/api.sock` by default. */
   readonly socketPath?: string;
   /** The directory for the certificate and the tokens; `/var/lib/nyx/api` by default. */
   readonly directory?: string;
@@ -192,7 +192,9 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
   const directory = options.directory ?? API_DIRECTORY;
   const socketPath = options.socketPath ?? API_SOCKET_PATH;
   const parts = new ApiParts();
-  /** Opens a store. If its file is unusable, only that store is disabled. */
+  /**
+   * Opens one of the API's stores. An unusable file disables only that store and does not stop the API from starting.
+   */
   const opened = async <Store>(open: () => Promise<Store>): Promise<Store | ReturnType<typeof unusable>> => {
     try {
       await mkdir(directory, { recursive: true, mode: 0o700 });
@@ -205,7 +207,8 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
   const invitations = await opened(() => openInvitationStore(join(directory, 'invitations.json'), options));
   const outages = await openOutageStore(join(directory, 'outages.json'), service, log);
   const sessions = new Sessions(options);
-  // An unreadable token store may contain tokens, and their clients may have pinned this node's certificate.
+  // Assume that clients have pinned this node's certificate if any API token exists, or if a store that might contain
+  // tokens is unreadable.
   const isPinned = (): boolean => tokens.stored().length > 0 || parts.warnings.length > 0;
   const loadCertificate = async (): Promise<ServerCertificate> => {
     const source = await options.certificateSource();
@@ -221,7 +224,8 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
     tokens,
     invitations,
     sessions,
-    // The socket accepts requests before the TLS listener has started, so wait for that result.
+    // This request can arrive on the Unix socket before the TLS listener is up, so wait until that listener has started
+    // or failed.
     certificate: async () => {
       await tlsTried.promise;
       await tls.renew();
@@ -241,7 +245,8 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
   }
   tlsTried.resolve();
   const close = async (): Promise<void> => {
-    // Close the application first. It ends event streams cleanly, so that clients notice.
+    // Close the Fastify application before the listeners. It ends the event streams cleanly, so that clients notice the
+    // shutdown.
     await app.close();
     await Promise.all([socket.close(), tls.close(), outages.close()]);
   };

@@ -11,8 +11,8 @@ import { NyxError } from '@nyx/foundation';
 import { BODY_BYTES_MAX, CONFIGURATION_BYTES_MAX } from './messages.ts';
 
 /**
- * The limit for all open request bodies of one token or user. Without it, even a read-only token could occupy 1 MiB in
- * each of 256 requests.
+ * The limit on the total size of the request bodies that the proxy buffers for one token or user. Without it, even a
+ * read-only token could occupy 1 MiB in each of 256 requests.
  */
 const CALLER_BYTES_MAX = 16 * CONFIGURATION_BYTES_MAX;
 /**
@@ -86,8 +86,8 @@ export class RequestBodies {
 /** Serializes writes, so that all responses sharing the queue have only one piece in flight. */
 export class WriteQueue {
   /**
-   * The queued writes; the first is in progress. A write is removed as soon as its response closes, or a client could
-   * stall one stream and pile up any number of reset streams behind it.
+   * The queued response writes; the first is in progress. A write is removed as soon as its response closes. Otherwise
+   * a client could stall one HTTP/2 stream and fill the queue with writes for streams that it has already reset.
    */
   readonly #writes = new Set<() => void>();
 

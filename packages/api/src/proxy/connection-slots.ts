@@ -9,7 +9,7 @@
 import type { Socket } from 'node:net';
 import type { KnownCaller } from './messages.ts';
 
-/** The occupant of a slot: a connection, or the stream or connection that carries a request. */
+/** An object that occupies a slot and is destroyed on eviction: a connection, or the HTTP/2 stream of a request. */
 interface Destroyable {
   destroy(): unknown;
 }
@@ -57,7 +57,10 @@ export class ConnectionSlots<Occupant extends Destroyable> {
     this.#taken.set(this.#keyOf(occupant), { client, isAdmin: false, occupant });
   }
 
-  /** Counts the slot toward the authenticated token from now on, instead of toward the address. */
+  /**
+   * After a client has authenticated, counts its connection or request slot against its token instead of its IP
+   * address.
+   */
   identify(occupant: Occupant, token: Pick<KnownCaller, 'name' | 'scope'>): void {
     const slot = this.#taken.get(this.#keyOf(occupant));
     if (slot === undefined) return;

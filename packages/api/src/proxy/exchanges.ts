@@ -143,9 +143,9 @@ export class Exchanges {
   }
 
   /**
-   * Returns the write queue for unauthenticated responses on this request's connection. Resetting a stream frees its
-   * slot but not its encrypted bytes, so those are bounded per connection. Each authenticated response has its own
-   * queue, so that an unread event stream cannot block other tabs.
+   * Returns the write queue that all unauthenticated responses on this request's connection share. Sharing bounds
+   * memory, because encrypted bytes stay buffered even after the client resets their stream. Each authenticated
+   * response has its own queue, so that an unread event stream cannot block other browser tabs.
    */
   #anonymousQueue(request: IncomingMessage | Http2ServerRequest): WriteQueue {
     const connection = ('stream' in request ? request.stream.session : null) ?? request.socket;
@@ -156,8 +156,8 @@ export class Exchanges {
 
   #begin(request: IncomingMessage, response: ServerResponse): Exchange {
     const { socket, url = '', method = '' } = request;
-    // HTTP/2 allows a lowercase `put`, which Node.js would forward as `PUT`. The manager must get exactly the request
-    // that the token guard checked.
+    // Reject a method that is not uppercase. HTTP/2 allows `put`, but Node.js would forward it as `PUT`, and the
+    // manager would get a different request than the one that was authenticated.
     if (method !== method.toUpperCase())
       throw new NyxError('NYX_API_INVALID_REQUEST', 'The HTTP method must be in uppercase.');
     if (/[^\x21-\x7e]/.test(url))

@@ -12,8 +12,8 @@ import { TokenGuard } from './token-guard.ts';
 /** The maximum number of connections, including those that have not authenticated yet. */
 const CONNECTIONS_MAX = 256;
 /**
- * The interval for aborting the streams of expired sessions, and thus the longest time that they can outlive the
- * session.
+ * How often the proxy aborts the event streams of expired sessions. A stream can outlive its session by at most this
+ * time.
  */
 const OVER_CHECK_MS = 10_000;
 

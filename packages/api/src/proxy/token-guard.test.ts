@@ -53,7 +53,10 @@ describe('the password rate limit', () => {
   function guarded() {
     const { clock } = limitAt();
     const guard = new TokenGuard([], clock, { epochMs: () => 0 });
-    /** Attempts a sign-in from the given numbered network; the manager responds with `status`. */
+    /**
+     * Simulates a sign-in attempt from test network number `network`, to which the manager responds with the HTTP
+     * `status`.
+     */
     const signIn = (network: number, status: number, body = PASSWORD): void => {
       const request = { method: 'POST', url: '/api/v1/session', socket: { remoteAddress: `2001:db8:${network}::1` } };
       guard.limitPasswordAttempt(request as IncomingMessage, Buffer.from(body))(status);

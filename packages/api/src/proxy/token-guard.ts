@@ -22,7 +22,10 @@ const FAILURES_MAX = 10;
  */
 const CROWD_FAILURES_MAX = 30;
 const HOLD_OFF_MS = 60_000;
-/** Bounds the memory that unauthenticated clients can consume. The oldest address is dropped first. */
+/**
+ * The maximum number of client addresses that the rate limiter tracks, which bounds its memory. The oldest address is
+ * dropped first.
+ */
 const ADDRESSES_MAX = 1024;
 
 /**
@@ -103,8 +106,8 @@ export class TokenGuard {
   readonly #wrongPasswords: FailureLimit;
   readonly #wrongOfCrowds: FailureLimit;
   /**
-   * The addresses with a successful sign-in, most recent last. They have a separate limit that unknown addresses cannot
-   * use up.
+   * The client addresses from which a user has signed in successfully, most recent last. They share a separate limit on
+   * wrong passwords, which attackers at other addresses cannot use up.
    */
   readonly #familiar = new Set<string>();
 
@@ -126,8 +129,8 @@ export class TokenGuard {
     const caller = this.#callerBy(presented);
     if (caller) return caller;
     if (isSessionToken(presented)) {
-      // Do not count this as a guess. The signature cannot be guessed, and a console tab left open may send an expired
-      // token many times.
+      // Do not count an invalid session token toward the rate limit. Its signature cannot be guessed, and a console tab
+      // left open may send an expired token many times.
       throw new NyxError('NYX_API_UNAUTHENTICATED', 'The session has ended.', { remedy: 'Sign in again.' });
     }
     throwIfRateLimited(this.#wrongTokens, address, 'tokens');
@@ -154,9 +157,11 @@ export class TokenGuard {
   }
 
   /**
-   * Applies the password rate limit to a request that is about to be forwarded. The password counts as wrong until the
-   * returned function is called with a response status that shows otherwise, so concurrent requests allow no more
-   * guesses than sequential ones. Throws `NYX_API_TOO_MANY_FAILURES` if the limit is reached.
+   * Applies the password rate limit to a request that is about to be forwarded. Throws `NYX_API_TOO_MANY_FAILURES` if
+   * the limit is reached.
+   *
+   * Each attempt is counted as a failure in advance, so that parallel requests cannot exceed the limit. Call the
+   * returned function with the response status; it undoes the count unless the password was wrong.
    */
   limitPasswordAttempt(request: IncomingMessage, body: Buffer): (status: number) => void {
     if (!WITH_PASSWORD.includes(routeOf(request))) return () => {};

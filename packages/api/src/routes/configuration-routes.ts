@@ -86,7 +86,10 @@ function applyRoute(app: App, service: ClusterService): void {
   );
 }
 
-/** Only admins get file checks, which would reveal the existence, size and permissions of any file on the host. */
+/**
+ * Validation checks the files that a configuration names only for admin callers, because the result would reveal the
+ * existence, size and permissions of any file on the host.
+ */
 const fileAccessOf = (request: FastifyRequest): FileAccess =>
   sessionOf(request).scope === 'admin' ? 'with-files' : 'without-files';
 
@@ -95,7 +98,8 @@ function checkRoute(app: App, service: ClusterService): void {
     '/configuration/check',
     {
       bodyLimit: CONFIGURATION_BYTES_MAX,
-      // Read scope is enough: this changes nothing, and is a POST only because the file needs a request body.
+      // Read scope is enough for this route. It changes nothing, and uses POST only because the configuration is sent
+      // in the body.
       config: { scope: 'read' },
       schema: {
         operationId: 'checkConfiguration',

@@ -33,7 +33,7 @@ const PAGE = 100;
 export function pagesAfter(service: ClusterService, after: number): () => string | null {
   let last = after;
   return () => {
-    // Fast path for an idle cluster, where many open streams call this often.
+    // Return early if there are no new events. Every open stream calls this often, even in an idle cluster.
     if (service.eventsAfter(last).length === 0) return null;
     const { oldest, missed, events } = listAfter(service, last);
     const page = events.slice(0, PAGE);

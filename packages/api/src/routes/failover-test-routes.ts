@@ -41,7 +41,8 @@ export const failoverTestRoutes: RoutePlugin = async (app, { service }) => {
     },
     async ({ params, body, query }, reply) => {
       requireKnownNode(service, params.name);
-      // The command is replicated to nodes that may run an older version, so it keeps its original field names.
+      // Translate the API's field names to the older names in the replicated command, which nodes on an earlier release
+      // must still understand.
       const { downtimeMs, rejoined, ...rest } = body;
       const result = { ...rest, node: params.name, awayMs: downtimeMs, isBack: rejoined };
       return executeCommand(service, { type: 'report-rehearsal', ...result }, query, reply);

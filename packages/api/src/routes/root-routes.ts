@@ -55,7 +55,7 @@ export const rootRoutes: RoutePlugin = async (app, { service, certificate, volum
   let description: string | null = null;
   app.get('/openapi.json', { schema: { hide: true } }, async (_request, reply) => {
     reply.type('application/json; charset=utf-8');
-    // The document is large, so it is built on the first request and cached.
+    // The OpenAPI document is large, so it is built on the first request and cached.
     description ??= JSON.stringify(app.swagger());
     return description;
   });

@@ -149,7 +149,7 @@ function ownRoutes(app: App, { service, sessions }: RouteOptions): void {
     },
     async (request, reply) => {
       const before = sessions.user(signedIn(request));
-      // The session itself is valid, so a user who mistypes the old password stays signed in.
+      // A wrong old password fails only this request. The session is still valid, so the user stays signed in.
       if (!(await sessions.isPasswordOf(before, request.body.old)))
         throw new NyxError('NYX_API_WRONG_PASSWORD', 'The old password is wrong.');
       const { name, scope, sessionSecret: replaces } = before;

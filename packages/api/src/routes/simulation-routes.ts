@@ -3,7 +3,7 @@ import { CommandPlan, PlannedCommand, type Simulation, SimulationRequest } from 
 import { Type } from 'typebox';
 import type { RoutePlugin } from '../server/route-options.ts';
 
-/** Large enough for hundreds of assumptions. */
+/** The size limit of a simulation request, large enough for hundreds of assumptions. */
 const REQUEST_BYTES_MAX = 256 * 1024;
 
 export const simulationRoutes: RoutePlugin = async (app, { service }) => {

@@ -9,7 +9,10 @@ import { pagesAfter } from './event-routes.ts';
 /** The minimum time between streamed status updates. The stream is for display, so faster updates are useless. */
 const STATUS_INTERVAL_MS = 100;
 
-/** The interval of `alive` events. Clients need them to detect a host that lost power, which closes no connections. */
+/**
+ * How often the server sends an `alive` heartbeat event. Clients need heartbeats to detect that the server's host has
+ * lost power, because the connection is not closed then.
+ */
 const ALIVE_INTERVAL_MS = 1000;
 
 /** Serializes each status change once for all open streams, because the status can be large and the streams many. */

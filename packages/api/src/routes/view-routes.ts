@@ -28,7 +28,8 @@ async function viewOf(
   reported: ReportedHosts,
 ): Promise<PeerView> {
   const { fingerprint, address, names: own = [] } = await certificate();
-  // A user session is valid on every node, and a caller with read access here may also read the peers' status.
+  // Query the peers in the name of any cluster user, because user sessions are valid on every node. This grants nothing
+  // extra: a caller with read access here may also read the peers' status.
   const user = sessions.anyUser();
   const unavailable = (reason: string): PeerView => ({ node: peer.name, status: null, reason });
   if (fingerprint === null || address === null)

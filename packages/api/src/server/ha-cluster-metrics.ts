@@ -15,7 +15,7 @@ const SCORE_INFINITY = 1_000_000;
 const scoreOf = (value: number): number =>
   Math.abs(value) >= SCORE_INFINITY ? Math.sign(value) * Number.POSITIVE_INFINITY : value;
 
-/** Returns one sample per status flag, including those that are 0. */
+/** Returns one metric sample per status flag, with the value 1 if the flag is set and 0 if it is not. */
 const statuses = (labels: Readonly<Record<string, string>>, flags: Readonly<Record<string, boolean>>): Sample[] =>
   Object.entries(flags).map(([status, is]) => [{ ...labels, status }, Number(is)]);
 
@@ -120,8 +120,8 @@ function pacemakerMetrics(status: StatusView, monitoring: MonitoringView): strin
     gauge(name('config_last_change'), 'When the configuration last changed, in Unix time.', changedMs / 1000),
     family(
       name('fail_count'),
-      // The exporter dictates this name, but Prometheus does not allow `_count` on gauges. The type does not affect
-      // queries.
+      // The metric name must match `ha_cluster_exporter`, but Prometheus does not allow the suffix `_count` on a gauge,
+      // so declare it untyped. The type does not affect queries.
       'untyped',
       'Fail count of a resource on a node.',
       perNode(({ failCounts }, node) => failCounts[node] ?? 0),

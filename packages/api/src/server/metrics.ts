@@ -59,7 +59,7 @@ function memberMetrics(status: StatusView, states: { node: readonly string[]; re
       (node): Sample => [{ resource: resource.id, node: node.name }, resource.failCounts[node.name] ?? 0],
     ),
   );
-  // A failed resource is still recorded as active, but it is not running.
+  // Exclude failed resources: the status still lists them as active on a node, but they are not running.
   const active = status.resources.flatMap(({ id, state, activeOn }) =>
     status.nodes.map(({ name }): Sample => {
       const isActive = state !== 'failed' && activeOn.includes(name);

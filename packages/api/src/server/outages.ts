@@ -31,8 +31,8 @@ function outagesIn(journal: readonly JournalEntry[]): readonly OutageTimeline[] 
 }
 
 /**
- * Drops the middle of a long timeline. The final entries get the root cause as their cause, because their own may have
- * been dropped.
+ * Drops the middle of a long outage timeline. The entries after the gap are relinked to the root cause, because the
+ * entries that caused them may have been dropped.
  */
 function shortened(timeline: OutageTimeline): OutageTimeline {
   if (timeline.length <= 2 * END_ENTRIES) return [...timeline];
@@ -41,7 +41,7 @@ function shortened(timeline: OutageTimeline): OutageTimeline {
 }
 
 const endMs = (timeline: OutageTimeline): number => Date.parse(timeline.at(-1)?.at ?? '');
-/** Returns an outage's duration. An unknown duration ranks as the longest. */
+/** Returns an outage's duration for ranking outages. An outage of unknown duration ranks as the longest. */
 const lengthMs = (timeline: OutageTimeline): number =>
   timeline.some(isOfUnknownLength) ? Number.MAX_SAFE_INTEGER : Number(timeline.at(-1)?.data.awayMs ?? 0);
 const keyOf = (timeline: OutageTimeline): string => `${timeline.at(-1)?.seq} ${endMs(timeline)}`;

@@ -155,7 +155,8 @@ function messageOfIssue(issue: ValidationIssue, _index: number, all: readonly Va
 
 function describeIssue(known: readonly string[], part: string, issues: readonly ValidationIssue[]): string {
   const where = PART_NAMES[part] ?? 'The request';
-  // Use the per-key issue. The issue that lists all unknown keys comes later, and is dropped if there are many.
+  // Find an unknown key through the validation issue for that single key. The summary issue that lists all unknown keys
+  // comes later, and the validator omits it if there are many issues.
   const extra = issues.find((issue) => issue.schemaPath.endsWith('/additionalProperties'));
   const unknown = extra?.instancePath.split('/').at(-1)?.replaceAll('~1', '/').replaceAll('~0', '~');
   if (unknown !== undefined) {

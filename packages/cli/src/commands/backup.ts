@@ -38,8 +38,8 @@ interface Backup {
   readonly key: string;
   readonly secrets: Readonly<Record<string, string>>;
   /**
-   * Descriptions of the overrides (stop, maintenance mode, standby) that were active at backup time. A re-created
-   * cluster has none of them.
+   * Descriptions of the operator overrides (stop, maintenance mode, standby) that were active at backup time. They are
+   * informational: restoring the backup does not reapply them.
    */
   readonly held: readonly string[];
 }
@@ -166,8 +166,8 @@ const isAlone = ({ nodes }: StatusView): boolean =>
   );
 
 /**
- * Throws if this host cannot join because a running node has a different key or different settings. The operator must
- * not restore the outdated backup on that node too.
+ * Throws if the restored host cannot join because a running node has a different key or different settings. The error
+ * warns the operator not to restore the outdated backup on that node too.
  */
 function refuseOutdated({ configuration, warnings }: StatusView): void {
   const difference = warnings.find(({ code }) => code === ('NYX_CLUSTER_SETTINGS_DIFFER' satisfies NyxErrorCode));
@@ -203,7 +203,8 @@ export const restore: Command = {
       throw new NyxError('NYX_HOST_CONFIGURATION_UNUSABLE', read.errors.map((each) => each.rendered).join('\n\n'));
     const { nodes, keyFile, cluster } = read.configuration;
     const names = nodes.map(({ name }) => name as string);
-    // A single-node cluster starts at once, and cannot detect nodes that joined after the backup was made.
+    // Require `--alone` to restore a single-node backup. Such a cluster starts its services at once, although nodes
+    // that joined after the backup may still be running them.
     if (nodes.length === 1 && !options.has('alone')) {
       throw new NyxError(
         'NYX_CLUSTER_CONFIRMATION',

@@ -25,7 +25,8 @@ export const configShow: Command = {
     const version = options.value('version');
     const configuration =
       version === null ? await context.api().configuration() : await context.api().configurationAt(versionIn(version));
-    // Omit the version line for an old version: the user wants it to replace the later changes.
+    // Print an old configuration without its version comment. With the comment, `config apply` would reject the file as
+    // outdated, but the user wants to roll back to it.
     const text = version === null ? withVersion(configuration) : configuration.document;
     context.terminal.print(options.has('json') ? JSON.stringify(configuration, null, 2) : text.replace(/\n$/, ''));
     return EXIT.done;

@@ -330,7 +330,8 @@ export const constraintRemove: Command = {
       if (words === undefined) {
         throw new UsageError(`Unknown constraint number ${number}.`, 'List the constraints: nyxctl constraint list');
       }
-      // Record the constraint's text in the history, because its number now refers to another constraint.
+      // Record the removed constraint's text in the history rather than its number, because the remaining constraints
+      // are renumbered.
       return {
         edits: [{ type: 'remove', path: ['constraints', index] }],
         words: ['constraint', 'remove', `(${words})`],

@@ -20,7 +20,7 @@ import { showProgress } from '../progress.ts';
 import { spokenDuration } from '../screens/text.ts';
 import { UsageError } from '../usage-error.ts';
 
-/** A failover takes seconds, but the fenced host can take minutes to boot. */
+/** The default timeout of a failover test. The failover takes seconds, but the fenced host can take minutes to boot. */
 const TIMEOUT_MS = 600_000;
 const PROBE_INTERVAL_MS = 100;
 /** URLs to try on a floating address if no service URL is given. */
@@ -313,7 +313,8 @@ export const failoverTest: Command = {
 async function serveAgain(context: CommandContext, { node, services }: Plan, options: GivenOptions): Promise<ExitCode> {
   const timeoutMs = durationOption(options, 'timeout', TIMEOUT_MS);
   for (const service of services) {
-    // The service may already have moved with the previous one, as a service does with its disk.
+    // Skip a service that is already back on the node. It may have followed a resource that was moved earlier, such as
+    // its disk.
     if (servicesOn(await context.api().status(), node).includes(service)) continue;
     const { outcome } = await context.api().move(service, node, { timeoutMs });
     const isThereAgain = outcome?.moved.some(({ to }) => to === node) ?? false;

@@ -88,7 +88,7 @@ async function installNode(address: string, { name, files }: Awaited<ReturnType<
     await installFiles([
       ...secretFiles(files.secrets),
       { path: files.keyFile, text: files.key },
-      // Written last: once this file exists, the host starts as a cluster node.
+      // Write the configuration file last: once it exists, the host starts as a cluster node.
       { path: CONFIGURATION_FILE, text: files.document },
     ]);
   } catch (error) {

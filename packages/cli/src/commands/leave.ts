@@ -88,8 +88,8 @@ export const leave: Command = {
     const { terminal } = context;
     const wait = waitOf(options);
     const deadlineMs = performance.now() + durationOption(options, 'timeout', TIMEOUT_DEFAULT_MS);
-    // Query the status first, so that a manager that is not running gives an error instead of looking like one that
-    // exited after the request.
+    // Query the status first, so that the command fails if the manager is not running. After the leave request, an
+    // unreachable manager would be mistaken for a successful shutdown.
     const before = await context.api().status();
     const answer = await askToLeave(context, options.has('yes'), wait);
     if (wait !== null) await waitForEnd(context, deadlineMs);

@@ -77,8 +77,9 @@ export const remove: Command = {
     terminal.print(
       `${name} still has the cluster key and the secrets. If the host leaves your control, change the secrets and run: nyxctl key rotate`,
     );
-    // A removed node that last ran the cluster alone can resume from its stored state if it finds its peer powered off,
-    // and it can no longer be fenced. The cluster only holds back for such a node while the two can communicate.
+    // Warn unless the node left gracefully. If it last ran the cluster alone, it can restart the services from its
+    // stored state when it finds its peer powered off, and the cluster can no longer fence it. The cluster guards
+    // against such a node only while it can communicate with it.
     if (node?.state !== 'left')
       terminal.print(
         `${name} does not know that it was removed and may start the services again. Keep it off the network until you have reset it.`,

@@ -55,7 +55,10 @@ const hostOf = ({ terminal }: CommandContext): DiskHost => ({
   pause: () => pause(LOOK_EVERY_MS),
 });
 
-/** Read-only queries. They run often, so they are not printed. */
+/**
+ * The first arguments that identify read-only `drbdadm` and `wipefs` commands. These commands run often, so they are
+ * not echoed to the user.
+ */
 const QUESTIONS: readonly string[] = ['dstate', 'cstate', 'role', '--noheadings'];
 
 /**
@@ -165,7 +168,7 @@ export const replicate: Command = {
     if (service !== null) requireService(document, service);
     const host = hostOf(context);
     await mkdir(directory, { recursive: true });
-    // Ignore errors: if the unit does not exist, it cannot start DRBD at boot either.
+    // Ignore a failure to disable the DRBD unit: if the unit does not exist, it cannot start DRBD at boot either.
     await host.run('systemctl', ['disable', '--quiet', 'drbd.service']).catch(() => {});
     const overwrite = options.has('overwrite');
     const copy = await prepareReplica(host, { name, device: disk, addresses, overwrite, isInUse });

@@ -43,7 +43,7 @@ function fencingFacts(status: StatusView, columns: number, styles: Styles): stri
   }
   const isFailing = devices.some((device) => device.state === 'failing');
   const lines = fact('Fencing', devicesText(status), columns, styles, isFailing ? styles.warn : undefined);
-  // This line describes what would happen if a peer were lost now. It is omitted once a fencing is pending.
+  // Describe how a peer would be fenced if it were lost now. Omit this while a real fencing action is pending.
   const peers = status.nodes.filter(
     ({ name, state }) => name !== status.seenBy && ['online', 'standby'].includes(state),
   );
@@ -69,7 +69,7 @@ function fencingFacts(status: StatusView, columns: number, styles: Styles): stri
   return lines;
 }
 
-/** The warnings that already give the reason why the manager is waiting. */
+/** The codes of status warnings that already explain why the manager is waiting. */
 const WAIT_WARNINGS: readonly string[] = [
   'NYX_CLUSTER_WAITING_FOR_PEERS',
   'NYX_CLUSTER_FORMER_NODE',
@@ -180,7 +180,7 @@ const nodeAndShare = ({ node, disk, donePercent }: Copy): string =>
 function takeoverFact({ takeoverGaps, resources: all }: StatusView, columns: number, styles: Styles): string[] {
   if (takeoverGaps === null) return [];
   if (takeoverGaps.length === 0) {
-    // Blocked or failed resources are already down and would not fail over, so the line must not claim to cover them.
+    // If some resources are blocked or failed, say only that the running resources can fail over.
     const isWhole = all.every(({ state }) => state !== 'blocked' && state !== 'failed');
     return fact(
       'Failover',

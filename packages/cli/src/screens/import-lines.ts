@@ -17,8 +17,8 @@ export function importLines(
           : 'The import is complete, but some settings were changed.',
       )
     : styles.bad(blocking > 0 ? 'The import is blocked.' : 'The import is incomplete.');
-  // Count findings, not XML items, so that the numbers match the lists below. One finding covers an element and
-  // everything in it.
+  // Count the findings rather than the XML elements and attributes, so that the totals match the lists printed below.
+  // One finding covers an element and everything in it.
   const below = (['blocking', 'changed'] as const).flatMap((fate) => {
     const count = account.findings.filter((finding) => finding.verdict === fate).length;
     return count === 0 ? [] : [`${count} ${fate}`];
@@ -79,7 +79,8 @@ function failureLines(
   if (failures === null) return [];
   const { count, differences } = failures;
   const tried = `With all nodes online and after any loss of one or two nodes (${count} cases)`;
-  // The comparison cannot see a blocking setting such as a quorum device, so equal placements prove nothing then.
+  // Do not report identical placement if the import is blocked. The comparison ignores unsupported settings such as a
+  // quorum device, so it would be falsely reassuring.
   if (differences.length === 0)
     return isBlocked ? [] : ['', good(`${tried}, Nyx places every resource on the same node as Pacemaker.`)];
   return [

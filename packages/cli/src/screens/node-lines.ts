@@ -56,7 +56,7 @@ function nodeLines(
   ].join(', ');
   const paint = styles[style];
   const head = `  ${paint(mark)} ${node.name.padEnd(widths[0])}  ${paint(words.padEnd(widths[1]))}  ${styles.dim(remarks)}`;
-  // Do not repeat a reason that the Manager line already shows.
+  // Omit the node's "pending:" line if the Manager line of the status screen already shows the same reason.
   const pendingLines =
     node.pending === null || node.pending === status.manager.reason
       ? []

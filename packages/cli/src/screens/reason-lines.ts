@@ -46,8 +46,8 @@ function answerLines({ sentence: what, reasons }: WhyAnswer | WhyNotAnswer, { co
 }
 
 /**
- * Formats the sets of facts that the outcome depends on. If the scheduler cannot name a reason, it finds these by
- * removing facts one at a time and rerunning.
+ * Formats the sets of facts without which the scheduler would decide differently. When the scheduler cannot name a
+ * reason directly, it finds these sets by removing facts from its input and running again.
  */
 function restsOnLines(because: Because | null, { styles, columns }: Paper): readonly string[] {
   if (because === null) return [];
@@ -85,7 +85,10 @@ function candidateLines(heading: string, candidates: readonly CandidateReasons[]
   ];
 }
 
-/** Returns the member whose scores are most informative: the first one that is assigned to a node. */
+/**
+ * Chooses the group member or clone instance whose scores are shown: the first one that is assigned to a node, or else
+ * the first one.
+ */
 const mostInformative = (members: readonly MemberReasons[]): MemberReasons | undefined =>
   members.find(({ nextNode }) => nextNode !== null) ?? members[0];
 
@@ -135,7 +138,8 @@ function suggestionLines(
   const { instructions, command, assumption } = suggestion;
   const isQuestion = command?.startsWith('why') ?? false;
   const next = command !== null && (files === '' || isQuestion) ? `Next: ${program} ${command}${files}` : null;
-  // `what-if` changes nothing, so it is not labeled "Next:" like a command that fixes the problem.
+  // A suggested `what-if` command is labeled as a preview. The label "Next:" is reserved for other suggested commands,
+  // such as a fix.
   const tried =
     assumption && `To preview the effect: ${program} what-if ${JSON.stringify(printable(assumption))}${files}`;
   const line = next ?? tried;

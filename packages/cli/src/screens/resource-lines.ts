@@ -86,8 +86,8 @@ const indentStyled = (line: string, indent: string, style: (text: string) => str
   styles.dim(indent) + style(line.slice(indent.length));
 
 /**
- * Appends "script" if the agent's script is used although Nyx has a built-in version, provided that it fits on the
- * line. The API reports the reason.
+ * Appends "script" to a resource's status line, if it fits, when the resource runs its agent's script instead of Nyx's
+ * built-in implementation. The reason is available only through the API.
  */
 function withScript(text: string, { implementation }: ResourceStatus, columns: number): string {
   const longer = `${text}  script`;
@@ -107,7 +107,8 @@ function resourceLines(
   const shortAgent = resource.agent.split(':').at(-1) ?? resource.agent;
   const before = branch.first.length + 2 + widths.id + 2 + widths.state + 2;
   const agent = before + widths.agent + 2 + 18 <= columns ? resource.agent.padEnd(widths.agent) : shortAgent.padEnd(12);
-  // On a narrow screen, drop the detection method first and then the agent. The state is always shown.
+  // On a narrow screen, omit first how the resource's failures are detected, and then its agent. The resource's state
+  // is always shown.
   const room = columns - before;
   const all = withScript(`${agent}  ${resource.detection ?? ''}`, resource, room).trimEnd();
   const details = room < 12 ? undefined : [all, shortAgent].find((text) => text.length <= room);

@@ -60,7 +60,8 @@ function serviceWords({ resources }: StatusView): string | null {
     services.filter(([, members]) => members.some(({ state }) => states.includes(state))).map(([name]) => name);
   const named = (names: readonly string[]): string =>
     names.length > 2 ? counted(names.length, 'service') : listed(names);
-  // A clone with only unpromoted instances may have been promoted on the lost node.
+  // If a promotable clone has only unpromoted instances, its promoted instance may be on the lost node, so the state of
+  // the service is uncertain.
   const unled = resources.filter(
     ({ instances }) => instances?.length && instances.every(({ role }) => role === 'Unpromoted'),
   );

@@ -6,7 +6,9 @@
 /** 2026-01-01T12:00:00Z in Unix seconds: the `execution-date` of every CIB. */
 const SAVED_AT = 1_767_268_800;
 
-/** The digests of a one-shot and of a recurring operation without parameters. */
+/**
+ * The parameter digests that Pacemaker records for a non-recurring and for a recurring operation without parameters.
+ */
 const PLAIN = 'f2317cad3d54cec5d7d7aa7d0bf35cf8';
 const WATCHED = '4811cef7f7f94e3a35a70be7916cb2fd';
 
@@ -67,7 +69,10 @@ interface Outcome {
   readonly reason?: string;
 }
 
-/** Returns the agent attributes of a resource. The fence device is not in `resources`, so it is the fallback. */
+/**
+ * Returns the XML attributes that name a resource's agent. An ID that is not in `resources` is taken to be the fence
+ * device.
+ */
 const agentOf = ({ resources }: SmallCluster, id: string): string =>
   new RegExp(`<primitive id="${id}" ([^>]*)>`).exec(resources)?.[1] ?? 'class="stonith" type="fence_dummy"';
 

@@ -30,7 +30,8 @@ export function assumedStatus(status: StatusView, { summary }: WhatIfAnswer): St
     }),
     resources: status.resources.map((resource) => {
       const step = summary.findLast((each) => each.resource === resource.id);
-      // Clones are left unchanged: they run on several nodes, and a step describes only one instance.
+      // Show clones as they are now, without the predicted actions: a clone runs on several nodes, and each action
+      // describes only one instance.
       return step === undefined || resource.instances !== null ? resource : afterStep(resource, step);
     }),
   };

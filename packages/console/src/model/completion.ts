@@ -85,7 +85,8 @@ export async function offersAt(sources: OfferSources, before: string, after: str
     mapping.at(-1) === 'parameters'
       ? await ofAgent(sources, values.get(mapping.with(-1, 'agent').join(' ')) ?? '', place)
       : ofSchema(await sources.schema(), place);
-  // All entries of a list share one path, so a key used by one constraint must still be offered for the others.
+  // Keys that are already present are normally not offered again. Constraints are exempt: all items of the list share
+  // one path, so a key used in one constraint would be hidden for the others.
   if (path[0] === 'constraints') return offers;
   return offers.filter(({ word }) => !values.has([...path, word].join(' ')));
 }

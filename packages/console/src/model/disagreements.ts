@@ -33,7 +33,7 @@ export function disagreementsOf(own: StatusView, views: readonly PeerView[]): re
     const by = new Map(
       all.flatMap(([node, beliefs]) => (beliefs.has(subject) ? [[node, beliefs.get(subject) ?? null]] : [])),
     );
-    // A node that responds while others consider it lost also counts as a disagreement.
+    // Also report a disagreement if a node responds to the console while other nodes consider it lost.
     const isHere =
       all.some(([node]) => node === subject) &&
       [...by.values()].some((state) => state === 'lost' || state === 'fencing');

@@ -88,8 +88,8 @@ function incidentOf(entries: readonly JournalEntry[]): Incident | null {
     isOutage: back !== undefined,
     downtimeMs: typeof downtimeMs === 'number' ? downtimeMs : null,
     isEstimated: estimated === true,
-    // After a full cluster restart, the time spent waiting for nodes would be misreported as the first resource's start
-    // time.
+    // Show no outage phases after a full cluster restart, because the time spent waiting for nodes would be misreported
+    // as the time that the first resource took to start.
     parts: isClusterRestart(first) ? [] : phasesOf(entries),
   };
 }

@@ -28,7 +28,8 @@ export type ClusterVerdict =
 export function outageStartMs(journal: readonly JournalEntry[], services: readonly Service[]): number | null {
   const names = services.flatMap(({ id, members }) => [id, ...members.map((member) => member.id)]);
   const back = journal.findLastIndex(({ kind }) => kind === 'settled');
-  // The cluster also logs `settled` when it is blocked, so an ongoing outage may have begun before the last such event.
+  // An ongoing outage may have begun before the last `settled` event, because the cluster also logs that event when it
+  // is blocked and can do nothing more.
   const lastServiceEvent = journal.findLast(
     ({ kind, resource }) => kind.startsWith('service-') && names.includes(resource ?? ''),
   );

@@ -79,7 +79,7 @@ export function Nowhere({ status }: { readonly status: StatusView }) {
   );
 }
 
-/** A placeholder for a group member that is not on this node. */
+/** A placeholder in a node's card for a group member that is not running on that node. */
 const Place = ({ resource }: { readonly resource: ResourceStatus }) => (
   <li class="place" aria-hidden="true">
     <Icon name={iconOf(resource.agent)} />

@@ -25,7 +25,10 @@ interface Draft {
   readonly by: string | undefined;
 }
 
-/** The unapplied draft. It survives switching screens, and its author signing in again. */
+/**
+ * The configuration draft that has not been applied yet. It is kept when the user switches screens or has to sign in
+ * again.
+ */
 const kept = signal<Draft | null>(null);
 const ownDraft = (): Draft | null => (kept.value?.by === session.value?.name ? kept.value : null);
 

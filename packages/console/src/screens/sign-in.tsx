@@ -32,7 +32,8 @@ export function SignInScreen() {
   const [password, setPassword] = useState('');
   const [state, setState] = useState<'asked' | 'working' | 'over' | ApiError>('asked');
   useEffect(() => {
-    // A code that appears in the URL after the page has loaded triggers a reload, and is handled after that reload.
+    // Handle only a sign-in code that was in the URL when the page loaded. A code that appears later makes the page
+    // reload, and is handled then.
     if (!comesByLink.peek()) return;
     const code = takeCode();
     if (code !== null) setState('working');

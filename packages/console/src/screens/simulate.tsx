@@ -52,8 +52,8 @@ const lostBy = ({ differences }: WhatIfAnswer): readonly string[] =>
 type Gap = NonNullable<StatusView['takeoverGaps']>[number];
 
 /**
- * Returns a reason why failover would fail although the simulation succeeds. The simulation assumes that fence devices
- * work.
+ * Returns the known problem, if any, that would prevent a real failover although the simulated one succeeds. The
+ * simulation assumes that fence devices work.
  */
 function gapOf({ takeoverGaps }: StatusView, assume: string, answers: Answers): Gap | undefined {
   const answer = answers.get(assume);

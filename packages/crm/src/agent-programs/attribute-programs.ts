@@ -105,7 +105,10 @@ const SCOPE_WORDS: Readonly<Record<AgentAttribute['scope'], string>> = {
   ticket: 'tickets',
 };
 
-/** Resolves the attribute's scope and owner. A call without a node or a lifetime refers to a cluster property. */
+/**
+ * Determines from a command's options where an attribute is stored: its scope, and the node or set that it belongs to.
+ * Without a node or a lifetime, the attribute is a cluster property.
+ */
 function placeOf(options: Options, name: string, { model }: KnownCluster, self: string, usual?: 'transient'): Place {
   const node = (): string => {
     const written = options.get('node');
@@ -141,8 +144,8 @@ function readValue(
 }
 
 /**
- * Pacemaker attributes that are settings in Nyx, each with the command to use. Writing one would have no effect, so the
- * write is rejected.
+ * Pacemaker attributes that Nyx manages as settings, each with the `nyxctl` command that changes it. Writing them as
+ * attributes would have no effect, so such a write is rejected.
  */
 const SETTINGS: ReadonlyMap<string, string> = new Map([
   ['standby', 'nyxctl standby NODE'],
@@ -187,7 +190,7 @@ const UPDATER_OPTIONS: OptionSpec = {
 export const attributeUpdater: AgentProgram = async ({ words }, cluster) => {
   const options = parseProgramOptions(words, UPDATER_OPTIONS);
   const command = options.last('update', 'update-both', 'update-delay', 'delete', 'query', 'refresh');
-  // Attributes are replicated to all nodes, so there is nothing to refresh.
+  // `attrd_updater --refresh` succeeds without doing anything, because Nyx always replicates attributes to all nodes.
   if (command === 'refresh') return '';
   const name = options.required('name');
   const known = await cluster.known();

@@ -98,7 +98,8 @@ function resourceElement(resource: ResourceModel): XmlElementText {
     case 'primitive': {
       const { agent, utilization = {} } = resource;
       const { class: agentClass, provider, type } = agent;
-      // Parameters are omitted because they may be secrets. An agent gets its own parameters in its environment.
+      // The generated CIB omits resource parameters because they may be secrets. An agent gets its own parameters in
+      // its environment.
       const words = { id, class: agentClass, ...(provider === undefined ? {} : { provider }), type };
       return element('primitive', words, [...metaBlock, ...block('utilization', `${id}-utilization`, utilization)]);
     }

@@ -94,7 +94,8 @@ async function exchangeUtilization(
   options: Options,
   command: 'get' | 'set' | 'delete',
 ): Promise<string> {
-  // Parameters can be changed only in the configuration, and an agent gets its own in its environment.
+  // `crm_resource` supports only utilization attributes here. Resource parameters can be changed only in the
+  // configuration, and an agent reads its own from its environment.
   if (!options.has('utilization')) throw unsupported(`--${command}-parameter without --utilization`);
   const name = options.required(command);
   const owner = primitiveNamed(model, options.required('resource')).id;

@@ -114,7 +114,8 @@ function resourceElement(model: ClusterModel, resource: ResourceModel, activity:
       const inner = primitivesIn(resource);
       const instances = [...activity.values()].flatMap((each) => {
         const primitive = inner.find((candidate) => candidate.id === baseName(each.resource));
-        // Agents search for their own instance name, which has an instance number only in a globally unique clone.
+        // Add the instance number to the ID only for a globally unique clone, because agents search this output for the
+        // name that they know themselves by.
         return primitive ? [instanceElement(model, primitive, each, isUnique ? each.resource : primitive.id)] : [];
       });
       const facts = { id, multi_state: resource.meta.promotable === 'true', unique: isUnique, managed };

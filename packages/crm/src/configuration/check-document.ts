@@ -14,7 +14,8 @@ export function checkDocument(
   origin: string,
   surroundings: ValidationEnvironment,
 ): ConfigurationCheck {
-  // The package upgrade and the restart of nyxd check the installed file, which an earlier release may have written.
+  // Treat the installed configuration file as already stored, so that its old key names are only warnings. An earlier
+  // release may have written it, and it is checked during a package upgrade and before nyxd restarts.
   const storedDocument = origin === INSTALLED_FILE ? document : (surroundings.storedDocument ?? '');
   const result = readNewConfiguration(document, origin, { ...surroundings, storedDocument });
   const problems = result.ok ? result.warnings : result.errors;

@@ -57,9 +57,12 @@ export interface TimingConfiguration {
 }
 
 export interface QuorumConfiguration {
-  /** Defaults to true if there are exactly two nodes with one vote each. */
+  /** Whether two-node quorum mode is on. Defaults to true if there are exactly two nodes with one vote each. */
   readonly twoNode: boolean;
-  /** Defaults to the value of `twoNode`. */
+  /**
+   * Corosync's `wait_for_all`: a starting cluster has no quorum until all nodes have been seen. Defaults to the value
+   * of `twoNode`.
+   */
   readonly waitForAll: boolean;
 }
 
@@ -130,7 +133,7 @@ export interface ResourceOperations {
   readonly stop: OperationSettings;
   readonly promote: OperationSettings;
   readonly demote: OperationSettings;
-  /** Clone notifications. */
+  /** The settings of the `notify` operation, which delivers clone notifications. */
   readonly notify: OperationSettings;
   /** The two steps of a live migration: `migrate_to` on the source, then `migrate_from` on the target. */
   readonly migrateTo: OperationSettings;
@@ -155,7 +158,10 @@ export interface ResourceMeta {
   readonly isManaged: boolean;
   /** If true, the resource is not started, stopped or monitored. */
   readonly maintenance: boolean;
-  /** If false, a failing resource stops instead of making the resources that it is colocated with move. */
+  /**
+   * If false, this resource is stopped when it keeps failing, instead of forcing the resources that it is colocated
+   * with to move too.
+   */
   readonly critical: boolean;
   /**
    * The precondition for a start. `null` means unfencing if a device has `unfence`, otherwise fencing if fencing is
@@ -216,8 +222,8 @@ export interface PromotionLimits {
 }
 
 /**
- * A primitive or group that runs as several instances. `copied` has the clone's ID, and has no meta attributes except
- * on group members.
+ * A clone: a primitive or group that runs as several instances. `copied` is the wrapped primitive or group. It has the
+ * same ID as the clone and no meta attributes of its own, although group members can have some.
  */
 export interface CloneConfiguration {
   readonly kind: 'clone';
@@ -236,7 +242,7 @@ export interface CloneConfiguration {
   readonly ordered: boolean;
   /** Whether instances receive clone notifications. `null` enables them if the agent supports `notify`. */
   readonly notify: boolean | null;
-  /** `null` if the clone is not promotable. */
+  /** The limits on promoted instances, or `null` if the clone is not promotable. */
   readonly promotion: PromotionLimits | null;
   readonly meta: WrittenMeta;
 }
@@ -295,9 +301,12 @@ export interface OrderedStep {
 
 /** A set of steps that are not ordered among themselves. */
 export interface OrderedStage {
-  /** Never empty. */
+  /** The steps of this stage of an order constraint. Never empty. */
   readonly steps: readonly OrderedStep[];
-  /** If true, the next stage needs only one of these steps, or one instance of a clone. */
+  /**
+   * If true, the next stage of the order constraint waits for only one of this stage's steps, or for one instance of a
+   * clone.
+   */
   readonly isOneEnough: boolean;
 }
 
@@ -306,7 +315,7 @@ export interface ConfiguredOrder {
   readonly kind: 'order';
   /** The constraint's number in the file. */
   readonly id: string;
-  /** At least two stages. */
+  /** The stages of the order constraint, in sequence. There are at least two. */
   readonly stages: readonly OrderedStage[];
   readonly strictness: 'mandatory' | 'optional' | 'serialize';
   /** If true, the opposite actions (stop, demote) run in reverse order. */
@@ -403,7 +412,7 @@ export interface ClusterConfiguration {
   readonly nodes: readonly NodeConfiguration[];
   /** The path of the file with the cluster's shared key. */
   readonly keyFile: string;
-  /** Which working links carry a frame: the first, all of them, or each in turn. */
+  /** How cluster traffic uses the working links: only the first, all of them at once, or each in turn. */
   readonly linkPolicy: LinkPolicy;
   readonly ports: PortConfiguration;
   readonly timing: TimingConfiguration;
@@ -418,6 +427,9 @@ export interface ClusterConfiguration {
   readonly maintenance: boolean;
   readonly defaults: ConfigurationDefaults;
   readonly alerts: readonly AlertConfiguration[];
-  /** Addresses that each node probes to measure client-visible downtime. The results never affect decisions. */
+  /**
+   * Service addresses that each node probes to measure the downtime that clients see. The results never affect
+   * placement or fencing.
+   */
   readonly clients: readonly ServiceAddress[];
 }

@@ -11,7 +11,8 @@ import {
 
 export const DEFAULTS: ConfigurationDefaults = {
   priority: 0,
-  // A move interrupts the service, so the default preference score (50) must not be enough to cause one.
+  // The default stickiness exceeds the default location preference (50), so that a preference alone never moves a
+  // running service and interrupts it.
   stickiness: 100,
   migrationThreshold: 3,
   // Let failures expire: three failures in a year are no reason to move a resource.
@@ -60,7 +61,7 @@ export const FENCE_TIMEOUT_MS = 60_000;
 export const PORTS: PortConfiguration = { ring: 5405, api: 2224 };
 
 export const WATCHDOG_DEVICE = '/dev/watchdog';
-/** Long enough that a restart of the ring process does not reset the host. */
+/** The default watchdog timeout. It is long enough that a restart of the ring process does not reset the host. */
 export const WATCHDOG_TIMEOUT_MS = 10_000;
 
 export const ALERT_TIMEOUT_MS = 10_000;

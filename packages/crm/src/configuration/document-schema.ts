@@ -237,7 +237,10 @@ const agent = {
 };
 const primitive = { ...agent, ...meta };
 
-/** Used only for messages and editors, because `templates.ts` expands templates before validation. */
+/**
+ * The schema of a resource that uses a template. It serves only error messages and editors, because `templates.ts`
+ * expands templates before validation.
+ */
 const fromTemplate = (others: Record<string, TSchema>) =>
   Type.Unsafe<never>(
     Mapping(
@@ -267,7 +270,7 @@ const Members = Entries(
 );
 const Group = Mapping({ group: Members, ...meta }, { description: 'A group.', nyx: { chosenBy: 'group' } });
 
-/** Builds a `keysInstead` table with a hint for each of the keys. */
+/** Builds a `keysInstead` table: the hint to show when an operator writes one of these unsupported keys. */
 const insteadOf = (keys: readonly string[], advice: (key: string) => string): Readonly<Record<string, string>> =>
   Object.fromEntries(keys.map((key) => [key, advice(key)]));
 

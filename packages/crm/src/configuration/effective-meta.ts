@@ -14,14 +14,20 @@ export interface PlacedPrimitive {
   readonly meta: ResourceMeta;
 }
 
-/** True if the configuration allows at least one resource to be started or stopped, or has no resources. */
+/**
+ * True if the configuration lets the cluster manage at least one resource, or has no resources. Always false in
+ * cluster-wide maintenance mode.
+ */
 export function managesSomething(configuration: ClusterConfiguration): boolean {
   if (configuration.maintenance) return false;
   const all = placedPrimitives(configuration);
   return all.length === 0 || all.some(({ meta }) => meta.isManaged && !meta.maintenance);
 }
 
-/** True if the primitive is not cloned and its `multiple-active` policy is `stop-start` at all times. */
+/**
+ * True if the primitive is not cloned and its `multiple-active` policy is `stop-start`, including in all time-dependent
+ * overrides.
+ */
 export function restartsIfTwice({ defaults, resources }: ClusterConfiguration, placed: PlacedPrimitive): boolean {
   const group = resources.find(({ id }) => id === placed.group);
   const conditional = [defaults, group?.meta, placed.primitive.meta].flatMap((meta) => meta?.when ?? []);

@@ -9,15 +9,21 @@ import { listed } from '@nyx/foundation';
 import type { FenceDevice } from './cluster-configuration.ts';
 
 type AgentBehavior =
-  /** Controls the one machine at its address and ignores the plug. */
+  /** A fence agent for a BMC: it controls the one machine at its address and ignores the plug parameter. */
   | { readonly kind: 'bmc' }
-  /** Acts as a BMC or as a blade chassis, depending on the hardware. Only a chassis has plugs. */
+  /**
+   * A fence agent that controls either a single machine's BMC or a blade chassis, depending on the hardware. Only a
+   * chassis has plugs.
+   */
   | { readonly kind: 'bmc-or-chassis' }
-  /** Blocks access and leaves the target running. `unfences`: each node must register itself before it has access. */
+  /**
+   * A fabric fence agent: it blocks storage or network access and leaves the target running. If `unfences` is true,
+   * each node must unfence itself before it has access.
+   */
   | { readonly kind: 'fabric'; readonly unfences: boolean }
-  /** Does not fence, but has a use in a level beside a device that does. */
+  /** An agent that fences nothing itself, but is useful in a fencing level together with a real fence device. */
   | { readonly kind: 'auxiliary'; readonly reason: string }
-  /** Claims to fence, and reports success while the target runs. */
+  /** A fence agent that can report success while the target is still running. */
   | { readonly kind: 'unverified'; readonly reason: string };
 
 const named = (names: string, behavior: AgentBehavior) =>
@@ -50,14 +56,17 @@ const OVERRIDING_PARAMETER: ReadonlyMap<string, string> = new Map([
   ['fence_scsi', 'key'],
 ]);
 
-/** Parameters that can differ between two devices that reach the same machine. */
+/**
+ * Matches fence agent parameters, such as credentials, that are ignored when deciding whether two devices control the
+ * same machine.
+ */
 const NOT_AN_ADDRESS = /passw|login|username|delay|timeout|wait|verbose|^(plug|port|ip|ipaddr|action|method)$/;
 
 /** Why a fence device must not be used. */
 export interface DeviceDefect {
-  /** A sentence without a final period. It names the device. */
+  /** What is wrong with the fence device, as a sentence that names the device and has no final period. */
   readonly problem: string;
-  /** One or more whole sentences. */
+  /** How to fix the fence device, as one or more whole sentences. */
   readonly remedy: string;
 }
 
@@ -75,7 +84,10 @@ export function needsUnfencing(agent: string): boolean {
 
 type Addressing = Pick<FenceDevice, 'agent' | 'parameters' | 'plugs'>;
 
-/** The fence agents' library tests only whether a flag is present, so `false` enables it too. */
+/**
+ * True if the fence device sets the flag to any value. Fence agents test only whether a flag is present, so even
+ * `false` enables it.
+ */
 const hasFlag = ({ parameters }: Addressing, name: string): boolean =>
   name in parameters || name.replaceAll('_', '-') in parameters;
 
@@ -91,7 +103,10 @@ export function plugsOf(device: Addressing, target: string): readonly string[] {
   return typeof plug === 'string' ? plug.split(',').map((each) => each.trim()) : [`secret:${plug.secret}`];
 }
 
-/** Equal for devices that certainly talk to the same controller. A device without an address equals only itself. */
+/**
+ * Returns a key that is equal for two fence devices only if they certainly talk to the same BMC or power switch. A
+ * device without an address gets a unique key.
+ */
 function controllerOf({ id, agent, parameters }: FenceDevice): string {
   const address = parameters.ip ?? parameters.ipaddr;
   if (address === undefined) return id;
@@ -146,7 +161,8 @@ function ownDefect(device: FenceDevice, devices: readonly FenceDevice[]): Device
       'Remove the parameter `missing_as_off`. The agent enables it whatever its value, even `false`.',
     );
   }
-  // A device listed under `with` never runs alone, so its fencing level is checked at the device that lists it.
+  // Skip a fence device that another device lists under `with`. It never runs alone, and its fencing level is checked
+  // with that other device.
   if (devices.some((other) => other.with.includes(id))) return null;
   const level = [device, ...devices.filter((other) => device.with.includes(other.id))];
   const fencing = level.filter((each) => AGENTS.get(each.agent)?.kind !== 'auxiliary');
@@ -164,7 +180,10 @@ function ownDefect(device: FenceDevice, devices: readonly FenceDevice[]): Device
   };
 }
 
-/** Cached because status and fencing code asks for every node at every step, and configurations are immutable. */
+/**
+ * Caches the defects of each list of fence devices. The status and fencing code look them up very often, and
+ * configurations are immutable.
+ */
 const knownDefects = new WeakMap<readonly FenceDevice[], ReadonlyMap<string, DeviceDefect>>();
 
 /** Returns the unsafe devices by ID, each with its most basic defect. The result is the same on every host. */

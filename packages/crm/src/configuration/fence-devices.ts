@@ -33,15 +33,18 @@ export const fencingLevelOf = ({ fencing }: ClusterConfiguration, device: FenceD
 ];
 
 /**
- * Why the level that begins with `device` must not be used, or `null`. New configurations with such a level are refused, but one that an
- * earlier version committed stays in effect.
+ * Returns why the fencing level that begins with `device` is unsafe, or `null` if it is safe. A new configuration with
+ * an unsafe level is rejected, but one that an earlier release committed can still be the current configuration.
  */
 export function levelDefect(configuration: ClusterConfiguration, device: FenceDevice): DeviceDefect | null {
   const defects = deviceDefects(configuration.fencing.devices);
   return [device.id, ...device.with].flatMap((id) => defects.get(id) ?? [])[0] ?? null;
 }
 
-/** Whether the level that begins with `device` may leave its target running, so that `on` would give a running node its access back. */
+/**
+ * True if the fencing level that begins with `device` uses fabric fencing. Its target may still be running afterwards,
+ * so the `on` action would give a running node its access back.
+ */
 export const isFabricLevel = (configuration: ClusterConfiguration, device: FenceDevice): boolean =>
   device.unfence || fencingLevelOf(configuration, device).some(({ agent }) => isFabricAgent(agent));
 

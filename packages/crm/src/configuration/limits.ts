@@ -3,24 +3,30 @@
  * The limits are far above realistic sizes and are the same on every node.
  */
 export const LIMITS = {
-  /** The file size in characters, or in bytes if the input is not decoded yet. */
+  /** The maximum size of the configuration file in characters, or in bytes if the input is not decoded yet. */
   characters: 1024 * 1024,
-  /** YAML tokens: each word, number, colon, bracket, comment, newline and run of spaces. */
+  /**
+   * The maximum number of YAML tokens. Each word, number, colon, bracket, comment, newline and run of spaces is one
+   * token.
+   */
   tokens: 250_000,
-  /** The nesting depth of mappings and lists, including the innermost value. */
+  /** The maximum nesting depth of mappings and lists, including the innermost value. */
   nesting: 32,
   nodes: 64,
   fenceDevices: 256,
-  /** A group and each of its members count as one resource each. */
+  /** The maximum number of resources. A group and each of its members count as one resource each. */
   resources: 2000,
   constraints: 5000,
-  /** The number of resources and resource pairs after constraints with lists are expanded. */
+  /** The maximum number of constrained resources and resource pairs, after constraints with lists are expanded. */
   constrainedPairs: 20_000,
   templates: 200,
-  /** Template entries, counted once for each resource that uses the template. */
+  /**
+   * The maximum number of template entries after expansion. An entry counts once for each resource that uses its
+   * template.
+   */
   templateEntries: 50_000,
   alerts: 100,
-  /** Entries under `clients`. Each one is probed twice per second. */
+  /** The maximum number of service addresses under `clients`. Each one is probed twice per second. */
   clients: 10,
 } as const;
 

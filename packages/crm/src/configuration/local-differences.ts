@@ -35,7 +35,10 @@ export function localDifferences(before: LocalPart, after: LocalPart): LocalDiff
   };
 }
 
-/** True if a node can safely switch from `before` to `after` now, even if it restarts or other nodes switch later. */
+/**
+ * True if a node can switch from the configuration `before` to `after` automatically: the change needs no restart, and
+ * the nodes stay connected even if they switch at different times.
+ */
 export const mayFollow = (before: LocalPart, after: LocalPart): boolean =>
   localDifferences(before, after).restart.length === 0 && keepsLinks(before, after);
 
@@ -45,8 +48,8 @@ const byId = (nodes: readonly NodeConfiguration[]): readonly NodeConfiguration[]
 const ofRing = ({ id, name, votes, links }: NodeConfiguration): unknown => [id, name, votes, links];
 
 /**
- * True if the remaining nodes share at least one unchanged link, so that all nodes can apply the change at the same
- * time. Otherwise they would lose contact, and the operator must reload the nodes one at a time.
+ * True if at least one link keeps its addresses on all nodes that are in both configurations. Only then can all nodes
+ * apply the change at once without losing contact; otherwise the operator must reload them one at a time.
  */
 export function keepsLinks(before: Pick<LocalPart, 'nodes'>, after: Pick<LocalPart, 'nodes'>): boolean {
   const staying = before.nodes.flatMap(({ name, links }) => {

@@ -16,12 +16,15 @@ const LOCAL_KEYS: ReadonlySet<string> = new Set([
   'quorum',
   'watchdog',
 ]);
-/** Validation requires a `fencing` key. This value is never used, because fencing is not a node-local setting. */
+/**
+ * A dummy `fencing` key, added so that the node-local part of a configuration passes validation. Its value is never
+ * used, because fencing is not a node-local setting.
+ */
 const PLACEHOLDER = '\nfencing: unfenced\n';
 
 /**
- * Returns `document` with all other keys replaced by spaces, so that positions stay the same. Returns `null` if the
- * text is not a valid YAML mapping.
+ * Returns `document` with everything except the node-local settings replaced by spaces, so that error positions stay
+ * the same. Returns `null` if the text is not a valid YAML mapping.
  */
 export function localPartOf(document: string): string | null {
   const parsed = parseDocument(document, { logLevel: 'silent', uniqueKeys: false });

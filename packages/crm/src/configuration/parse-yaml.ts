@@ -116,7 +116,8 @@ function reportSyntax(text: string, documents: readonly Document.Parsed[], probl
       const tab = tabInIndentation(text, start);
       if (tab) problems.report(tab, TAB);
       else problems.report(place, syntaxProblem(complaint));
-      // The parser treated the rest of the file as part of the unclosed bracket or quote.
+      // Stop reporting after an unclosed bracket or quote: the parser took the rest of the file as its content, so
+      // later errors are spurious.
       if (unclosed(complaint.message)) return;
     }
   }

@@ -8,7 +8,10 @@ import { configurationError } from './render-error.ts';
 export interface ProblemList {
   /** Records a problem. Throws {@link TooManyErrors} at the error limit. Warnings beyond the limit are dropped. */
   report(place: Place, problem: DocumentProblem): void;
-  /** Marks a range that is validated repeatedly (the templates), so that each problem in it is recorded once. */
+  /**
+   * Marks a part of the file that is validated several times, such as a template, so that each problem in it is
+   * reported only once.
+   */
   readsOften(place: Place): void;
   /** True if at least one error, not just a warning, has been reported. */
   hasErrors(): boolean;

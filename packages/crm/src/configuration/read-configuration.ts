@@ -34,7 +34,10 @@ export type ReadConfigurationResult =
       readonly configuration: ClusterConfiguration;
       /** The text without a byte order mark. This text is replicated, stored and displayed. */
       readonly document: string;
-      /** The lowest feature level at which a node knows all the key names in the document. */
+      /**
+       * The minimum feature level (the cluster's compatibility version) that a node needs to understand all key names
+       * in the document.
+       */
       readonly featureLevel: number;
       readonly warnings: readonly ConfigurationError[];
     }

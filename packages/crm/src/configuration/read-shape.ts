@@ -289,7 +289,10 @@ function readScalar(node: Scalar.Parsed, schema: SchemaNode, path: Path, reading
   return undefined;
 }
 
-/** True if the scalar's type fits the schema. A number passes as a duration, so that its missing unit is reported. */
+/**
+ * True if the YAML scalar's type fits the schema. A bare number is let through as a duration, so that a later check can
+ * report the missing unit.
+ */
 function takes(schema: SchemaNode, node: Scalar.Parsed): boolean {
   if (schema.nyx?.form === 'verbatim') return true;
   if (schema.nyx?.form === 'duration' && typeof node.value === 'number') return true;

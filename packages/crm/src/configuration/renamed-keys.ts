@@ -14,7 +14,10 @@ export interface RenamedKey {
   readonly newName: string;
   /** The property of the parsed section that holds the value. */
   readonly field: string;
-  /** The former name of `field`. Configuration digests still use it, because they are stored and compared. */
+  /**
+   * The name that the field had before the rename. Configuration digests are still computed with this name, so that
+   * they match the digests that earlier releases stored.
+   */
   readonly digestField: string;
   /** The first feature level (`EDITION` in the controller) at which nodes can read `newName`. */
   readonly featureLevel: number;

@@ -70,7 +70,8 @@ class TemplateWriter {
       this.#count += sizeOf(template);
       if (this.#count <= LIMITS.templateEntries) return merged(map, template);
     }
-    // Schema validation reports an invalid template name here, and an invalid template at its definition.
+    // Leave the resource unexpanded if its template name or the template itself is malformed. Schema validation reports
+    // both cases.
     if (name === null || template === null) return map;
     const [start = 0, end = 1] = named?.range ?? [];
     this.#problems.report({ start, end }, template ? TOO_MUCH : this.#unknown(name));

@@ -81,7 +81,10 @@ export function formProblem(text: string, rule: SchemaRule, name: string): Docum
   }
 }
 
-/** A node name needs a letter. JavaScript would sort an all-digit key before all other keys. */
+/**
+ * True if `text` can be a node name. It must contain a letter, because JavaScript would reorder an all-digit object key
+ * and so change the node order.
+ */
 const isUsableNodeName = (text: string): boolean => isNodeName(text) && /[A-Za-z]/.test(text);
 
 /** `__proto__` is rejected because it would get lost as a key of a JavaScript object. */

@@ -76,6 +76,9 @@ export interface ValidationEnvironment {
   readonly agents?: KnownAgents;
   readonly files?: HostFiles;
   readonly checkTiming?: CheckTiming;
-  /** The stored document that this one is based on. An old key name that the stored one does not use is an error. */
+  /**
+   * The stored configuration that the validated one was derived from. An outdated key name is an error unless the
+   * stored configuration already uses it.
+   */
   readonly storedDocument?: string;
 }

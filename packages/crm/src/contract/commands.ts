@@ -10,8 +10,8 @@ import { type Static, Type } from 'typebox';
 import { EndSessions, PutUser, RemoveUser } from './users.ts';
 
 /**
- * The allowed range for an announced restart, in milliseconds. If the node dies meanwhile, failover is delayed by that
- * time.
+ * The allowed range, in milliseconds, of the time that a node may request for an announced restart. If the node dies
+ * during that time, failover is delayed until the time is up.
  */
 export const RESTART_WITHIN_MIN_MS = 1000;
 export const RESTART_WITHIN_MAX_MS = 600_000;

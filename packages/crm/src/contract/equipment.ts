@@ -67,9 +67,12 @@ export interface Equipment {
 /** The result of testing a fence device. A target that no node was able to test is in neither list. */
 export interface DeviceTest {
   readonly device: string;
-  /** The targets for which at least one node got no status reply, or a wrong one. */
+  /** The fencing targets for which at least one node got no power status from the device, or a wrong one. */
   readonly failedFor: string[];
-  /** The targets for which every node got a status reply, and no reply said that the target is off. */
+  /**
+   * The fencing targets that passed the test: every testing node got a status from the device, and no status said that
+   * the target is off.
+   */
   readonly onFor: string[];
   /** The reason for the first failure; empty if there was no failure. */
   readonly reason: string;

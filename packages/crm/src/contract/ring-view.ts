@@ -72,7 +72,7 @@ const Timing = Type.Object(
   closed,
 );
 
-// An open record, because later releases may add counters.
+// The schema of the ring's counters. It allows any key, because later releases may add counters.
 const Counters = Type.Record(Type.String(), Type.Integer());
 
 const Statistics = Type.Object(

@@ -10,7 +10,9 @@ export interface Finding {
   readonly verdict: Exclude<Fate, 'taken'>;
   readonly file: 'CIB' | 'corosync.conf';
   readonly line: number;
-  /** Such as `option batch-limit=30` or `<bundle> httpd`. */
+  /**
+   * The Pacemaker or Corosync setting that the finding is about, such as `option batch-limit=30` or `<bundle> httpd`.
+   */
   readonly what: string;
   readonly reason: string;
 }
@@ -18,7 +20,10 @@ export interface Finding {
 export interface Account {
   /** The number of elements, attributes, sections and keys with each outcome. Every item is counted exactly once. */
   readonly counts: Readonly<Record<Fate, number>>;
-  /** In source order. A finding for an element is not repeated for its children. */
+  /**
+   * The settings that were changed or that block the import, in source order. A finding for an element is not repeated
+   * for its children.
+   */
   readonly findings: readonly Finding[];
 }
 
@@ -39,7 +44,7 @@ export function accountFor(
     counts[verdict] += 1;
     if (verdict === 'taken' || (path.startsWith(`${section.path}.`) && reason === section.reason)) continue;
     if (kind === 'section') section = { path, reason };
-    // Values are omitted, because one of them may be the cluster key.
+    // Report only the names of corosync.conf keys, because a value could be the cluster key.
     findings.push({ verdict, file: 'corosync.conf', line, what: path || 'text outside any section', reason });
   }
   return { counts, findings };
@@ -77,7 +82,7 @@ function accountForCib(configuration: XmlElement | undefined, decisions: Decisio
     note(fate, line, words);
     if (name === 'nvpair') {
       const { name: key = '', value = '' } = attributes;
-      // A single verdict covers both the name and the value.
+      // An `nvpair` element gets one import verdict, which covers both its name and its value.
       const pair = decisions.get(`${place} ${key}`) ?? judgePair(place, key, value);
       note(pair, line, `${place === 'timed-meta' ? 'meta' : place} ${key}`);
       counts[pair.verdict] += Object.keys(attributes).length - 1;

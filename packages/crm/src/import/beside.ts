@@ -9,7 +9,11 @@ import type { ClusterConfiguration, PrimitiveConfiguration, ResourceConfiguratio
 const PORTS_BESIDE: ClusterConfiguration['ports'] = { ring: 5505, api: 2225 };
 const MANAGED = ['defaults', 'is-managed'] as const;
 
-/** Returns the observer configuration. `is-managed` is kept only on the primitives that Pacemaker does not manage. */
+/**
+ * Returns the configuration with which Nyx only observes a running Pacemaker cluster: other ports, and
+ * `is-managed: false` as the default. A primitive keeps its own `is-managed` setting only if Pacemaker does not manage
+ * it.
+ */
 export const besidePacemaker = (configuration: ClusterConfiguration): ClusterConfiguration => ({
   ...configuration,
   ports: PORTS_BESIDE,

@@ -8,7 +8,7 @@ export interface FailureDifference {
   /** The failed nodes. Empty for the scenario without a failure. */
   readonly lost: readonly string[];
   readonly resource: string;
-  /** The nodes that end up running the resource, with promoted instances marked, or `nowhere`. */
+  /** The nodes that run the resource after the simulated failure, with promoted instances marked, or `nowhere`. */
   readonly before: string;
   readonly after: string;
 }

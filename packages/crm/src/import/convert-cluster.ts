@@ -95,7 +95,8 @@ function namesIn(
     decisions.set(id, changed(`renamed to ${name}, because ${id} is not a valid name in Nyx`));
   return {
     nodeNameOf: nodes.nameOf,
-    // A clone takes the name of the resource that it wraps, because history and promotion scores use that name.
+    // An imported clone takes the name of the resource that it wraps, because the operation history and the promotion
+    // scores use that name.
     nameOf: (id) => {
       const clone = model.resources.find((each) => each.kind === 'clone' && each.id === id);
       return resources.nameOf(clone?.kind === 'clone' ? clone.child.id : id);
@@ -176,7 +177,8 @@ function convertNode(
   const attributes = Object.entries(node.attributes).filter(([name]) => !NODE_STATES.includes(name));
   return {
     name: nodeName(nameOf(node.name)),
-    // Node IDs that Corosync derived from IP addresses are too large. Any stable ID works instead.
+    // Replace a node ID that is out of Nyx's range, as are those that Corosync derives from IP addresses. Any ID works
+    // as long as it is stable.
     id: nodeId(Number.isInteger(id) && id > 0 && id <= NODE_ID_MAX ? id : index + 1),
     links: known && known.links.length > 0 ? known.links : [UNKNOWN_ADDRESS],
     votes: known?.votes ?? 1,

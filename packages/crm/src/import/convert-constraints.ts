@@ -109,7 +109,8 @@ function convertLocation(
       : located(constraint.role, nodeName(node), constraint.score ?? 0);
   }
   return rules.flatMap((rule) => {
-    // In a rule, `role=Started` matches only that exact role, which no resource has while it is being placed.
+    // Drop a location rule with `role=Started`, which has no effect in Pacemaker: it matches only that exact role, and
+    // no resource has it during placement.
     if (rule.role === 'Started')
       return decide(conversion, id, changed('omitted because a rule with role=Started never matches during placement'));
     const condition = writable(rule.condition, conversion.nodeNameOf);
@@ -283,7 +284,10 @@ function chainsOfSets({ sets, kind }: OrderSetConstraint): readonly Chain[] {
   return [...within, ...between];
 }
 
-/** Merges duplicates, which validation would reject. Location scores are added; otherwise the first one is kept. */
+/**
+ * Merges duplicate constraints, which Nyx's validation would reject. The scores of duplicate location constraints are
+ * added; of other duplicates, the first is kept.
+ */
 function withoutRepetition(constraints: readonly ConstraintConfiguration[]): readonly ConstraintConfiguration[] {
   const known = new Map<string, ConstraintConfiguration>();
   for (const constraint of constraints) {

@@ -10,7 +10,7 @@ import { type CorosyncConf, type CorosyncNode, valueAt } from './corosync-conf.t
 import { blocking, changed, type Decisions, type Judgement } from './findings.ts';
 
 export interface CorosyncConversion {
-  /** Empty if the file was not supplied. */
+  /** The parsed corosync.conf. Empty if the file was not supplied. */
   readonly corosync: CorosyncConf;
   readonly members: ClusterModel['nodes'];
   readonly options: ClusterModel['options'];
@@ -63,9 +63,12 @@ export function convertCorosync(conversion: CorosyncConversion): MembershipSetti
 }
 
 /**
+ * Converts Corosync's timeouts to Nyx's timing and fencing grace period, so that the cluster tolerates equally long
+ * network outages.
+ *
  * Corosync keeps an unreachable node in the membership for the token timeout, and Pacemaker fences it after the
- * consensus timeout has also passed. A longer `fencing-grace-period` alone would not be equivalent, because a node that
- * loses quorum stops its resources and stops feeding its watchdog.
+ * consensus timeout has also passed. Raising only `fencing-grace-period` would not be equivalent: a node would lose
+ * quorum sooner, stop its resources and stop feeding its watchdog.
  */
 function convertTiming({
   corosync,
@@ -139,7 +142,10 @@ function convertQuorum({ corosync, members, options, decisions }: CorosyncConver
 
 const WATCHDOG_TIMEOUT_OPTIONS = ['stonith-watchdog-timeout', 'fencing-watchdog-timeout'];
 
-/** A negative timeout, which the model does not keep, enables watchdog fencing with a timeout taken from sbd. */
+/**
+ * True if the CIB sets a nonzero watchdog fencing timeout. This reads the XML because the scheduler model drops a
+ * negative value, which also enables watchdog fencing, with the timeout taken from sbd.
+ */
 const setsWatchdogTimeout = ({ name, attributes, children }: XmlElement): boolean =>
   name === 'nvpair'
     ? WATCHDOG_TIMEOUT_OPTIONS.includes(attributes.name ?? '') && /[1-9]/.test(attributes.value ?? '')
@@ -159,7 +165,7 @@ function convertWatchdog(
     ...(device === 'off' ? [] : ['corosync resources.watchdog_device']),
   ];
   if (sources.length === 0) return null;
-  // By convention Pacemaker's option is twice the timeout of the device.
+  // By convention, Pacemaker's `stonith-watchdog-timeout` is twice the timeout of the watchdog device.
   const neededMs = Math.max(
     WATCHDOG_TIMEOUT_MS,
     Math.min(WATCHDOG_MAX_MS, options.watchdogTimeoutMs / 2),

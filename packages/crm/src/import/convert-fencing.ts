@@ -196,11 +196,12 @@ const nodesNamed = ({ members }: FencingConversion, names: readonly string[]): r
   members.filter((node) => names.some((name) => name.toLowerCase() === node.name.toLowerCase()));
 
 /**
- * Returns the device's targets. If the CIB does not determine them, returns none and blocks the import.
+ * Returns the nodes that a Pacemaker fence device can fence. If the CIB does not determine them, returns none and
+ * blocks the import.
  *
- * Without a host list, Pacemaker offers a device for every node, which is correct for a shared device. For a device
- * that controls one machine, the fixed plug, the topology and the bans must all point to one node. (A node is usually
- * banned from its own BMC so that it does not fence itself.)
+ * Without a host list, Pacemaker uses a device for every node, which is correct for a shared device. If the device
+ * controls only one machine, its target is inferred from its plug parameter, the fencing topology and its location
+ * bans, which must agree. (A node is usually banned from running its own BMC's device.)
  */
 function targetsOf(conversion: FencingConversion, device: PrimitiveModel, converted: FenceDevice): readonly Node[] {
   const { model, members, decisions, nodeNameOf } = conversion;

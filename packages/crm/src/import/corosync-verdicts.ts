@@ -80,7 +80,7 @@ const KEYS: ReadonlyMap<string, Judge> = new Map([
   ['compatibility', OWN_PROCESS],
 ]);
 
-/** Sections whose verdict also covers all of their content. */
+/** The corosync.conf sections whose import verdict also applies to everything inside them. */
 const WHOLE: ReadonlyMap<string, Judgement> = new Map([
   [
     'quorum.device',

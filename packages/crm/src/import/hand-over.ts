@@ -39,7 +39,7 @@ export function handOverObstacles({ to, cib, document, status, nowMs }: HandOver
     to === 'Nyx'
       ? asFound(after, converted.nameOf)
       : { ...written, options: { ...written.options, maintenanceMode: false } };
-  // Starting a stopped resource interrupts no service.
+  // A planned start is no obstacle to the handover, because starting a stopped resource interrupts no service.
   return schedule(model).summary.flatMap((entry) =>
     entry.verb === 'Start' ? [] : [`${to} would ${describeAction(entry)}`],
   );
@@ -105,8 +105,8 @@ function placeDifferences(
 const placed = (nodes: string): string => (nodes === 'nowhere' ? nodes : `on ${nodes}`);
 
 /**
- * Returns the state that Nyx would see after probing: Nyx's resource names, no failures, and no parameter digests, so
- * that running resources count as up to date.
+ * Converts Pacemaker's state to what Nyx would see after probing: Nyx's resource names, no failures, and no parameter
+ * digests, so that the scheduler does not restart running resources for changed parameters.
  */
 function asFound(model: ClusterModel, nameOf: (id: string) => string): ClusterModel {
   const history = model.history.map(({ operations, resource, ...each }) => {

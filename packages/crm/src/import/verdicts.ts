@@ -21,7 +21,10 @@ const BY_AGENTS = changed(
 );
 
 const isTrue = (value: string): boolean => /^(true|yes|on|y|1)$/i.test(value.trim());
-/** Accepts a boolean option if it matches Nyx's fixed behavior. Otherwise the verdict is `other`. */
+/**
+ * Returns a check for a boolean Pacemaker option that Nyx cannot configure. The option is imported if its value is
+ * `expected`, which is how Nyx always behaves; otherwise it gets the verdict `other`.
+ */
 const only =
   (expected: boolean, other: Judgement): Judge =>
   (value) =>
@@ -144,7 +147,7 @@ function dateFields(): Table {
   return Object.fromEntries(names.split(' ').map((name) => [name, TAKEN]));
 }
 
-/** Elements whose verdict also covers all of their content. */
+/** CIB elements whose import verdict also applies to everything inside them. */
 const WHOLE: Readonly<Record<string, Judgement>> = {
   acls: changed('Nyx controls access with tokens: nyxctl token'),
   bundle: blocking('Nyx does not support bundles yet'),

@@ -25,7 +25,8 @@ export interface AdmissionHost {
 }
 
 /**
- * Rejects the join if a node's local file was edited. That file is not updated, so its ring would miss the new node.
+ * Rejects the join if an existing member's local configuration file differs from the current configuration. Nyx does
+ * not overwrite an edited file, so that member's ring process would never learn of the new node.
  */
 function refuseChangedFiles({ nodes, files, documentDigest }: Readonly<ClusterState>): void {
   const present = nodes.filter(counts).map(({ name }) => name);

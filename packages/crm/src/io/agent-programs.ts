@@ -29,7 +29,10 @@ export interface AgentProgramsParts {
   readonly epochMs: () => number;
 }
 
-/** How long a call waits for the node to have cluster state. This is shorter than agents wait for the call. */
+/**
+ * How long an agent's command waits for this node to get the cluster state. It is shorter than the agent's own timeout
+ * for the command.
+ */
 const READY_WAIT_MS = 5000;
 const LOOK_EVERY_MS = 50;
 /** How long to wait for a node to be fenced. It allows for trying every device, with one retry. */

@@ -54,7 +54,10 @@ export class AgentRunner {
   /** The health check in progress for each device, as the JSON of its request. */
   readonly #checks = new Map<string, string>();
   #checkCount = 0;
-  /** The operation IDs of the `check-power` in progress. Cleared when urgent work preempts it. */
+  /**
+   * The operation IDs of the routine power status check in progress. Cleared when fencing or an urgent power query
+   * cancels that check.
+   */
   readonly #powerCheck = new Set<string>();
   /** The number of fencing actions and power queries for unreachable nodes that are in progress. */
   #urgentCount = 0;
@@ -228,7 +231,8 @@ export class AgentRunner {
       });
       return result.succeeded && result.power === 'off';
     };
-    // Probe the kernel in parallel. If it answers, an "off" reply is stale or refers to a different host.
+    // Probe the target's kernel over the network in parallel. If it answers, the target is running, so an "off" reply
+    // from the fence device is stale or refers to a different host.
     const kernel = this.#ports.network.kernelAnswer(addresses);
     const answers = levels.map(async ({ device, uses }) => {
       const areOff = await Promise.all(uses.map(isOff));
@@ -260,7 +264,8 @@ export class AgentRunner {
   }
 
   /**
-   * Runs a routine power status check. An agent that reports something else, such as a port state, never yields "off".
+   * Runs a routine check of the target's power state. If a fence agent reports something other than power, such as the
+   * state of a switch port, the target is never taken to be off.
    */
   async #checkPower({ target, uses }: Extract<AgentWork, { type: 'check-power' }>): Promise<void> {
     const wordOf = async (use: DeviceUse): Promise<'on' | 'off' | null> => {
@@ -305,8 +310,9 @@ export class AgentRunner {
   }
 
   /**
-   * Checks that this node is not fabric-fenced itself, because then it must not fence others. Returns an empty reason
-   * if it may proceed, also if the device does not answer, since the next device may be the fallback for that case.
+   * Asks a fabric fence device whether this node has itself been fenced, in which case it must not fence others.
+   * Returns an empty `reason` if this node may proceed. It may also proceed if the device does not answer, because the
+   * next device may be the fallback for exactly that failure.
    */
   async #askOwnAccess(use: DeviceUse, run: number): Promise<{ readonly reason: string; readonly durationMs: number }> {
     const { name } = this.#node;

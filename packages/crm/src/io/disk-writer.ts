@@ -20,7 +20,8 @@ export class DiskWriter {
   }
 
   write(write: Write): void {
-    // A newer state replaces a queued one, unless the core is waiting for that one to be acknowledged.
+    // A new state write replaces the last queued state write, unless the manager core is waiting for that write to be
+    // acknowledged.
     const last = this.#waiting.at(-1);
     if (write.type === 'state' && last?.type === 'state' && last.token === null) this.#waiting.pop();
     this.#waiting.push(write);

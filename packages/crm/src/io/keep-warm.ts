@@ -1,13 +1,19 @@
 /** Keeps the failover code JIT-compiled by running it periodically, so that a real failover is not slowed down. */
 import { compileNextSchema } from './codec.ts';
 
-/** The initial delay, by which a new manager has the cluster state and has probed its resources. */
+/**
+ * The delay before the first warm-up of the failover code. By then, a new manager has the cluster state and has probed
+ * its resources.
+ */
 const FIRST_MS = 10_000;
 const EVERY_MS = 300_000;
 /** The pause between warm-up steps, so that real events wait for at most one step. */
 const PAUSE_MS = 100;
 
-/** Compiles the message schemas, then calls `planForNothing` periodically. Returns a function that stops this. */
+/**
+ * Compiles the message schemas, then periodically calls `planForNothing`, whose result is unused, to keep the failover
+ * code JIT-compiled. Returns a function that stops the calls.
+ */
 export function keepWarm(planForNothing: () => void): () => void {
   let timer: NodeJS.Timeout | null = null;
   const after = (delayMs: number): void => {

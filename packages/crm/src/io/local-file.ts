@@ -33,7 +33,10 @@ export interface LocalFileOptions {
 
 export class LocalFile {
   readonly #options: LocalFileOptions;
-  /** The content that was last reported: null if the file is missing, undefined if the report must be retried. */
+  /**
+   * The content of the local configuration file when its digest was last reported. Null if the file is missing;
+   * undefined if computing the digest failed and must be retried.
+   */
   #text: string | null | undefined;
   #retry: NodeJS.Timeout | undefined;
   #isClosed = false;
@@ -55,7 +58,8 @@ export class LocalFile {
     this.#text = text;
     try {
       const digest = text === null ? '' : await digestOf(text);
-      // If the file changed again in the meantime, the newer read reports it.
+      // Report the digest only if the file has not changed again in the meantime. If it has, the newer read reports its
+      // own digest.
       if (text === this.#text) onDigest(digest);
     } catch (error) {
       if (this.#isClosed || text !== this.#text) return;
@@ -86,7 +90,8 @@ export class LocalFile {
     // The path may be a symbolic link. Replace its target, not the link.
     const target = await realpath(path);
     const mode = (await stat(target)).mode & PERMISSION_BITS;
-    // The file differs only in comments or layout. Keep a backup, because the operator may want those back.
+    // If the operator changed only comments or layout in the local file, save a backup before overwriting it, so that
+    // those edits can be recovered.
     if (!isEdition) await replaceFile(`${target}.before`, text, mode);
     await replaceFile(target, version === null ? next.document : withVersion(next), mode);
     log.log('info', 'updated the local configuration file to the current version', { path, version: next.version });

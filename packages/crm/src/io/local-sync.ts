@@ -90,7 +90,8 @@ export class LocalSync {
     const { file, ring } = this.#options;
     const outcome = await file.follow(editions);
     if (outcome === 'stays') return;
-    // Reload even if the file was already up to date: the operator may have edited it before applying it.
+    // The ring may need a reload even if the local file was already up to date: the operator may have edited that file
+    // and then applied it.
     const isDue =
       before === null
         ? !(await this.#ringKnows(configuration))
@@ -98,7 +99,10 @@ export class LocalSync {
     if (outcome === 'followed' || isDue) await ring.reloadFiles();
   }
 
-  /** True if the ring has exactly these nodes. A new manager cannot know whether the previous one reloaded the ring. */
+  /**
+   * True if the ring process already has exactly the configured nodes. A restarted manager must ask, because it cannot
+   * know whether its predecessor reloaded the ring.
+   */
   async #ringKnows({ nodes }: ClusterConfiguration): Promise<boolean> {
     const { configuration, absent } = (await this.#options.ring.status()).membership;
     const known = new Set<string>([...configuration.members, ...absent].map(({ name }) => name));

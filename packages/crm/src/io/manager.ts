@@ -225,7 +225,8 @@ class Manager implements RunningManager {
       if (timer.type === 'arm') this.#timers.arm(timer.id, timer.delayMs);
       else this.#timers.cancel(timer.id);
     }
-    // Do this before starting any resource, so that the watchdog protects the node in time.
+    // Report to the ring process that this node may run resources before starting any, so that watchdog protection is
+    // already active when they start.
     if (effects.statusChanged || effects.agents.length > 0) this.#session.tellOccupied(this.#core.mayRunSomething());
     for (const work of effects.agents) this.#agents.carryOut(work);
     for (const { id, incarnation } of effects.fenced) void this.#session.reportFenced(id, incarnation);
@@ -356,7 +357,10 @@ class Manager implements RunningManager {
     return [...editions(this.#core.state)];
   }
 
-  /** The stored document that a submitted one is based on: itself if it is in the history, else the current one. */
+  /**
+   * Returns the stored configuration that a submitted document counts as derived from: the same document if it is in
+   * the history (a rollback), otherwise the current configuration.
+   */
   #basisOf(document: string): string {
     const stored = this.#editions().map((edition) => edition.document);
     return stored.includes(document) ? document : (stored[0] ?? '');
@@ -420,7 +424,8 @@ class Manager implements RunningManager {
   }
 
   recovery(): Promise<Recovery> {
-    // Concurrent callers share one search, so that a read-only user cannot flood the network with probes.
+    // Concurrent callers share one round of probes for the absent nodes, so that a read-only user cannot flood the
+    // network.
     this.#search ??= withAnswers(this.#core.recovery(), this.#options.network).finally(() => {
       this.#search = null;
     });

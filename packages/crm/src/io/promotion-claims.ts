@@ -1,9 +1,11 @@
 /**
- * Maintains this node's promotion claims, which record that it has the only up-to-date DRBD data (decision 0050).
+ * Maintains this node's promotion claims. A claim records that only this node has up-to-date DRBD data, so that no
+ * other node is promoted (decision 0050).
  *
- * DRBD freezes I/O on a primary that loses its peer, and calls `drbd-fence-peer` only once. A periodic review covers
- * the rest: it claims and resumes a volume whose handler failed, and releases a claim once the peer has resynchronized.
- * Only the claiming node releases, so a stale release can never overtake a newer claim.
+ * When a primary loses its peer, DRBD freezes I/O and calls `drbd-fence-peer`, which makes the claim. DRBD never
+ * retries that handler, so a periodic review makes the claim and resumes I/O if the handler failed. The review also
+ * releases a claim once the peer has resynchronized. Only the claiming node releases a claim, so a stale release cannot
+ * cancel a newer claim.
  */
 import type { Log } from '@nyx/foundation';
 import { type ReplicatedDisk, replicatedDisks } from '../configuration/replicated-disks.ts';
@@ -28,13 +30,18 @@ export class PromotionClaims {
   readonly #parts: PromotionClaimsParts;
   readonly #stopListening: () => void;
   #copies: readonly ReplicatedCopy[] = [];
-  /** The DRBD resources that were frozen at the previous review. Their handlers have had time to run. */
+  /**
+   * The DRBD resources whose I/O was already frozen at the previous periodic review. If one is still frozen, its
+   * fence-peer handler has had enough time and is assumed to have failed.
+   */
   #frozenBefore: readonly string[] = [];
   #timer: NodeJS.Timeout | undefined;
-  /** The review in progress, if any. */
+  /** The periodic review of the DRBD promotion claims that is in progress, if any. */
   #review: Promise<void> | null = null;
   #handlers = 0;
-  /** The last review error of each resource, so that a repeated error is logged only once. */
+  /**
+   * The last error from reviewing each DRBD resource's promotion claim, so that a repeated error is logged only once.
+   */
   readonly #failures = new Map<string, string>();
 
   constructor(parts: PromotionClaimsParts) {
@@ -45,7 +52,10 @@ export class PromotionClaims {
     });
   }
 
-  /** Runs the work of a DRBD handler, making sure that it does not overlap with a review. */
+  /**
+   * Runs the work of a DRBD fence or unfence handler, making sure that it does not overlap with the periodic review of
+   * the promotion claims.
+   */
   async forHandler<T>(work: () => Promise<T>): Promise<T> {
     this.#handlers += 1;
     try {
@@ -84,12 +94,13 @@ export class PromotionClaims {
       (hold) => hold.kind === 'promotion' && hold.resource === resource && hold.node === self,
     );
     const isStuck = copy?.frozen === true && this.#frozenBefore.includes(name);
-    // DRBD does not call a handler if the peer loses its disk but stays connected.
+    // Check for a lost disk here, because DRBD calls no fence-peer handler if the peer loses its disk but stays
+    // connected.
     const isDiskLost = Object.values(core.state.copies)
       .flat()
       .some((each) => each.name === name && hasLostDisk(each));
     if (!isStuck && !(copy?.connection === 'Connected' && (isClaimed || isDiskLost))) return;
-    // Query DRBD again, because its last event may be older than the claim.
+    // Query DRBD for its current state, because the last event that it reported may predate the promotion claim.
     const volumes = (await replication.volumes()).filter((volume) => volume.resource === name);
     const peers = volumes.flatMap(({ copies }) =>
       copies.length === 0 ? ['DUnknown'] : copies.map(({ disk }) => disk),

@@ -12,15 +12,24 @@ import type { MessageBody } from '../controller/messages.ts';
 import { decodeMessage, encodeManagerMessage } from './codec.ts';
 
 export const MANAGER_GROUP = 'nyx.manager';
-/** The link status polling interval. The controller counts these polls to time its wait for removed nodes. */
+/**
+ * How often the manager polls the ring's link status. The controller also uses these polls as a clock when it waits for
+ * removed nodes.
+ */
 const LINK_POLL_MS = 400;
-/** How long a membership change may wait for the ring to report when the lost nodes were last heard. */
+/**
+ * The timeout for asking the ring when it last heard from the lost nodes. Handling of the membership change waits for
+ * that answer.
+ */
 const SILENCE_QUERY_MS = 100;
 /** How long the report of a lost node may wait for the `beforeLoss` callback. */
 const BEFORE_LOSS_MS = 300;
 /** Extra margin for failure detection on a busy host, which may read replies or set timers late. */
 const SKEW_MARGIN_MS = 100;
-/** The timeout for asking when a node was last heard. An "off" reply cannot be trusted without that time. */
+/**
+ * The timeout for asking the ring when it last heard from a node. Without that information, a fence device's report
+ * that the node is off cannot be trusted.
+ */
 const HEARD_QUERY_MS = 1000;
 
 export class RingSession {
@@ -87,7 +96,7 @@ export class RingSession {
     try {
       for await (const silence of this.#ring.silences()) this.#feed({ type: 'silence', ...silence });
     } catch {
-      // The membership stream uses the same connection and reports the error.
+      // Ignore a connection error here. The membership stream uses the same connection and reports it.
     }
   }
 
@@ -160,7 +169,8 @@ export class RingSession {
   async #pollLinks(): Promise<void> {
     const status = await within(this.#ring.status(), LINK_POLL_MS);
     if (status) {
-      // Each side of a partition times out from its last heartbeat, so they can differ by one interval.
+      // The two sides of a partition may detect it up to one heartbeat interval apart, because each side's timeout
+      // starts at the last heartbeat that it received.
       const detectionSkewMs = status.timing.heartbeatIntervalMs + SKEW_MARGIN_MS;
       // A ring from an earlier release, which keeps running after an upgrade, does not report conflicting peers.
       const { links, refusedPeers, conflictingPeers } = status;

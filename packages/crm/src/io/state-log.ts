@@ -40,7 +40,10 @@ export class StateLog {
   #sizeBytes = HEADER_BYTES;
   #latest: string | null = null;
   #journal: JournalEntry[] = [];
-  /** Journal entries that have not been flushed yet. The next write of any kind includes them. */
+  /**
+   * Event log entries that have not been flushed to disk yet. The next write to the state log includes them, whatever
+   * else it writes.
+   */
   #unflushed: JournalEntry[] = [];
 
   /** The offset of the next record, which is the end of the last complete one. */
@@ -77,7 +80,8 @@ export class StateLog {
     }
     if (!state) return null;
     const { lastSeq } = state;
-    // Drop journal entries newer than the last stored state, because their effects were not persisted.
+    // Drop event log entries that are newer than the last stored state, because the state changes that they describe
+    // were lost.
     return { ...emptyState(), ...state, journal: this.#journal.filter((entry) => entry.seq <= lastSeq) };
   }
 

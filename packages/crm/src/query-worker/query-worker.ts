@@ -160,7 +160,8 @@ export class QueryWorker {
       if (thread !== this.#thread) return;
       if (message.type !== 'ready') return this.#settle((answer) => take(message, answer));
       this.#use = () => useOf(message.thread);
-      // Startup has its own limit, so the query's limits count from now.
+      // Restart the query's time limits now that the worker thread is ready, because thread startup has a separate
+      // limit.
       clearTimeout(this.#timer);
       if (this.#current !== null) this.#begin();
     });

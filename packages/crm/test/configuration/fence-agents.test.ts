@@ -92,7 +92,8 @@ const MANUALS = '/usr/share/man/man8';
 it.skipIf(!existsSync(`${MANUALS}/fence_ipmilan.8.gz`))(
   'every installed agent without plugs is limited to one target',
   () => {
-    // The fence agent library adds `port_as_ip` to agents that declare no plug. These two agents use the plug anyway.
+    // A `port_as_ip` parameter normally shows that a fence agent has no plugs. These two agents are exceptions: they
+    // have that parameter but do use the plug.
     const usePlug = ['powerman', 'vmware'];
     const withoutPlugs = readdirSync(MANUALS)
       .flatMap((name) => /^fence_(.*)\.8\.gz$/.exec(name)?.[1] ?? [])

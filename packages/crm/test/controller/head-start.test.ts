@@ -11,7 +11,9 @@ import { document, settledState } from './two-nodes.ts';
 
 const NOT_RUNNING = 7;
 
-/** Returns a DC that has begun to start the group. Its messages are delivered immediately. */
+/**
+ * Returns a DC that has begun to start the test's resource group. The messages that it sends are delivered immediately.
+ */
 function startingGroup() {
   const reading = readDocument(document(), 'nyx.yaml');
   if (!reading.ok) throw new Error(reading.refusal.message);

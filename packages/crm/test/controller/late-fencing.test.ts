@@ -30,7 +30,10 @@ const operationOn = (incarnation: number): FencingOperation => ({
   startedSeq: null,
 });
 
-/** Returns the local handlers and the replica of alpha in a two-node cluster. The test sets the state directly. */
+/**
+ * Sets up node alpha of a two-node cluster, and returns the component that runs its local work and its copy of the
+ * replicated state. The test changes that state directly.
+ */
 function dutiesOfAlpha(): { readonly duties: LocalDuties; readonly replica: Replica } {
   const environment = cachingEnvironment();
   const reading = environment.readDocument(document(), 'nyx.yaml');

@@ -9,7 +9,11 @@ import { document, settledState } from './two-nodes.ts';
 
 const DISK = '  data: { promotable: {}, primitive: { agent: ocf:linbit:drbd, parameters: { drbd_resource: r0 } } }\n';
 
-/** Returns the outcomes for a cluster in which the disk is promoted on alpha and both nodes have a promotion score. */
+/**
+ * Sets up a cluster with the given DRBD disk states, in which the disk is promoted on alpha and both nodes have a
+ * promotion score. Returns the node that the scheduler promotes, and why a failover or standby of alpha would be
+ * impossible.
+ */
 function clusterWith(disks: { readonly alpha: string; readonly beta: string }) {
   const { readDocument, schedule } = cachingEnvironment();
   const reading = readDocument(

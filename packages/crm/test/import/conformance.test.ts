@@ -11,7 +11,10 @@ import { accountFor } from '../../src/import/account.ts';
 import { planBoth, plannedActions } from './both-plans.ts';
 
 const CASES = resolve(import.meta.dirname, '../../../../../shared/scheduler-conformance/cases');
-/** This count excludes CIBs with DLM or OCFS2 resources, which block the import and are left out. */
+/**
+ * The minimum number of test CIBs that must import completely and give the same plan as the original. CIBs with DLM or
+ * OCFS2 resources do not count, because they block the import.
+ */
 const PLANNED_ALIKE_AT_LEAST = 509;
 
 if (!existsSync(CASES)) console.log(`No conformance cases found in ${CASES}; skipping the import tests that use them.`);

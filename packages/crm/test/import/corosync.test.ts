@@ -157,7 +157,8 @@ it.skipIf(!existsSync(MANUAL))('every key that corosync.conf(5) lists is known i
     { quorum: line },
     ...['system', 'resources'].map((section) => ({ rest: `${section} {\n${line}\n}` })),
   ];
-  // The keys from `timestamp` to `subsys` belong to the logging section, and those after `watchdog_device` to the nozzle section.
+  // Leave out the keys of the logging section (`timestamp` to `subsys`) and of the nozzle section (after
+  // `watchdog_device`).
   const own = [
     ...keys.slice(0, keys.indexOf('timestamp')),
     ...keys.slice(keys.indexOf('qb_ipc_type'), keys.indexOf('watchdog_device') + 1),

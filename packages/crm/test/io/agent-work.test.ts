@@ -15,8 +15,8 @@ const check = (ip: string): AgentWork => ({
 });
 
 /**
- * A runner whose fence agents finish when the test decides. The peer was last heard 1 s ago; `kernel` is its probe
- * result.
+ * Creates an agent runner with fake fence agents that finish only when the test says so. The peer was last heard 1 s
+ * ago, and probing its kernel returns `kernel`.
  */
 function slowDevices(kernel: KernelAnswer = 'silent') {
   const asked: {

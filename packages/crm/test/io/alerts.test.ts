@@ -19,7 +19,7 @@ const NEWS: AlertPayload = {
 const DEADLINE = { timeout: 30_000 };
 
 let webhook: string;
-/** The deliveries received at the only working address. */
+/** The alerts that arrived at the only recipient address that works in this test. */
 let arrived: AlertDelivery[];
 let errors: (string | null)[];
 let delivered: string[];

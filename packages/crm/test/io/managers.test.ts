@@ -122,7 +122,8 @@ describe('managers on real rings', () => {
             ({ code, message }) => code === 'NYX_CLUSTER_FILE_DIFFERS' && message.startsWith(bed.fileOf(name)),
           ),
       );
-    // Only the edited file may cause a warning, not the one that is about to be updated.
+    // Wait until only alpha, whose file has a real edit, has a warning. Beta's file is updated automatically and must
+    // not cause one.
     await reached(
       () => warned().join() === 'alpha' && readFileSync(bed.fileOf('beta'), 'utf8') === changed,
       () => bed.describe(),

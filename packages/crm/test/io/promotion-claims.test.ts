@@ -1,4 +1,7 @@
-/** A DRBD primary writes without its peer only under a claim, which lasts as long as the peer may be outdated. */
+/**
+ * Tests that a DRBD primary writes without its peer only after the cluster has restricted promotion to it, and that the
+ * restriction lasts as long as the peer may be outdated.
+ */
 import { assert, silentLog } from '@nyx/foundation';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { readConfiguration } from '../../src/configuration/index.ts';

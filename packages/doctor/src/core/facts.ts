@@ -20,7 +20,10 @@ const LinkInterface = Type.Object({
   ports: Names,
   /** The subnet of the link's address, such as `12.0.1.0/24`. */
   network: Type.String(),
-  /** The interface's own IPv6 link-local addresses, and (`heard`) those that replied to an all-nodes ping on it. */
+  /**
+   * `linkLocal` lists the interface's own IPv6 link-local addresses. `heard` lists the addresses that replied to an
+   * all-nodes ping on the interface.
+   */
   linkLocal: Names,
   heard: Names,
 });

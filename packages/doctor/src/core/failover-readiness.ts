@@ -9,7 +9,10 @@ import { isFalselyOff } from './device-report.ts';
 import type { FindingKind, Occurrence } from './finding-kind.ts';
 import { seconds } from './finding-kind.ts';
 
-/** A device slower than this takes longer than all other steps of a failover together. */
+/**
+ * A fence device that takes longer than this to reply is reported as slow. It would take longer than all other steps of
+ * a failover together.
+ */
 const DEVICE_SLOW_MS = 5000;
 const DISK_FREE_MIN_BYTES = 256 * 1024 * 1024;
 
@@ -24,7 +27,8 @@ const fencingFails: FindingKind = {
   look: ({ hosts, configuration }) =>
     hosts.flatMap(({ node, facts }) =>
       facts.devices
-        // The configuration check reports a defective device, with the right remedy.
+        // Skip fence devices that are misconfigured. The configuration check already reports them, with the right
+        // remedy.
         .filter(
           ({ device, trouble }) => trouble !== '' && !deviceDefects(configuration?.fencing.devices ?? []).has(device),
         )
@@ -145,8 +149,8 @@ const watchdogUnused: FindingKind = {
 };
 
 /**
- * There is no way to know which value is correct, so the first host's value is assumed to be, and the other hosts get a
- * command to rewrite theirs.
+ * Reports a secret whose value differs between hosts. The correct value is unknown, so the first host's is assumed to
+ * be right, and the finding suggests a command to rewrite the secret on the others.
  */
 const secretDiffers: FindingKind = {
   severity: 'fault',

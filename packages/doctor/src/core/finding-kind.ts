@@ -38,8 +38,8 @@ export interface FindingKind {
   readonly severity: HostFinding['severity'];
   look(examined: Examined): readonly Occurrence[];
   /**
-   * `tried` if `test/namespaces/doctor.test.ts` runs the suggested commands, `none` if there are no commands, or else
-   * the reason why no test can run them.
+   * Whether the fix commands that this finding suggests are tested: `tried` if `test/namespaces/doctor.test.ts` runs
+   * them, `none` if there are no commands, or else the reason why no test can run them.
    */
   readonly commands: 'tried' | 'none' | { readonly untriedBecause: string };
 }

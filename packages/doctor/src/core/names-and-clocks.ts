@@ -3,7 +3,10 @@ import { listed } from '@nyx/foundation';
 import type { Examined, FindingKind, Occurrence } from './finding-kind.ts';
 import { seconds } from './finding-kind.ts';
 
-/** Smaller differences are ignored, because delivering a message to a busy host can take this long. */
+/**
+ * Clock differences between hosts below this value are not reported, because delivering the request to a busy host can
+ * take this long.
+ */
 const CLOCKS_MAY_DIFFER_MS = 2000;
 
 const addressIn = ({ configuration }: Examined, node: string): string =>
@@ -28,8 +31,8 @@ function names(examined: Examined, isMeant: (addresses: readonly string[], other
 }
 
 /**
- * True if `address` does not belong to `node`. A node that has not reported its facts may have any address except a
- * loopback address.
+ * True if `address` is known not to belong to `node`. If the node has not reported its addresses, this is true only for
+ * a loopback address.
  */
 function isElsewhere({ hosts }: Examined, address: string, node: string): boolean {
   const known = hosts.find((each) => each.node === node)?.facts.addresses ?? [];

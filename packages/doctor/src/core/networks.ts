@@ -114,7 +114,8 @@ const apiUnreachable: FindingKind = {
   commands: 'tried',
   look(examined) {
     const port = examined.configuration?.ports.api ?? 0;
-    // Check only peers that reported their facts, because only their API is known to be running.
+    // Report an unreachable API port only for peers that replied to the doctor's request, because only their API is
+    // known to be running.
     const closed = ways(examined).filter(
       ({ peer }) => peer.api !== 'open' && peer.answers === true && hostOf(examined, peer.node),
     );

@@ -232,7 +232,9 @@ function ringFacts({ links, refusedPeers, watchdog }: RingStatus): NonNullable<H
   };
 }
 
-/** Of the file system that has the directory, or is to have it. */
+/**
+ * Returns the free space of the file system that contains `path`, or that would contain it if it does not exist yet.
+ */
 async function freeSpace(path: string): Promise<HostFacts['disk']> {
   if (!existsSync(path) && path !== dirname(path)) return freeSpace(dirname(path));
   const { bavail, bsize } = await statfs(path);

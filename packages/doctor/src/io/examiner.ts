@@ -22,7 +22,7 @@ import { judge } from '../core/findings.ts';
 import { collectHostFacts, type HostCheckContext, type Intent } from './collect-host-facts.ts';
 
 export const DOCTOR_GROUP = 'nyx.doctor';
-/** Longer than the timeout of any single check on a host. */
+/** How long to wait for all hosts to reply. It exceeds the timeout of any single check on a host. */
 const ANSWERS_LIMIT_MS = 30_000;
 const RING_LIMIT_MS = 5000;
 

@@ -117,7 +117,8 @@ async function longestPacket(address: string, mtu: number): Promise<number | nul
   const shorter = PACKET_BYTES.filter((bytes) => bytes < mtu);
   const answers = await Promise.all(shorter.map((bytes) => arrives(address, bytes)));
   const longest = shorter.find((_, index) => answers[index] === true) ?? null;
-  // Retry the full size, because the first attempt may have timed out on a busy host.
+  // If a smaller ping got through, retry the full MTU, because the first attempt may have timed out only because the
+  // host was busy.
   return longest !== null && (await arrives(address, mtu)) ? mtu : longest;
 }
 

@@ -19,7 +19,8 @@ export const agentsBy =
     for (const agent of names.filter((name) => listedAgents(name).some((listed) => installed.has(listed)))) {
       const metadata = await catalogue.metadata(agent);
       if (isNyxError(metadata)) continue;
-      // The metadata of systemd units and init scripts already includes this information.
+      // Query the host state separately only for OCF and fence agents. The metadata of systemd units and init scripts
+      // already includes it.
       const isProgram = /^(ocf:|fence_)/.test(agent);
       descriptions.set(agent, isProgram ? { ...metadata, ...(await catalogue.hostState(agent)) } : metadata);
     }

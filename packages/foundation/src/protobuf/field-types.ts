@@ -111,7 +111,10 @@ export function list<Value>(element: ElementType<Value>): FieldType<readonly Non
   type Values = readonly NonNullable<Value>[];
   const absent: Values = Object.freeze([]);
   const isPacked = element.wireType !== LENGTH_DELIMITED;
-  /** Returns the array to append to. It can be mutated, because only the message being decoded refers to it. */
+  /**
+   * Returns the array to which the decoder appends the elements of a repeated field. Mutating it is safe, because only
+   * the message being decoded refers to it.
+   */
   const begun = (values: Values): NonNullable<Value>[] => (values === absent ? [] : (values as NonNullable<Value>[]));
   const next = (reader: Reader): NonNullable<Value> => element.read(reader, element.absent) as NonNullable<Value>;
   return {

@@ -13,7 +13,9 @@ import { type ElementType, type FieldType, LENGTH_DELIMITED, readWithin } from '
 
 /** A writer that is reused to avoid reallocating its buffer. Null during an encode, and after a failed one. */
 let idleWriter: Writer | null = null;
-/** The writer is not reused after a larger message, so that its buffer is freed. */
+/**
+ * After a message larger than this, the protobuf writer is discarded instead of reused, so that its buffer is freed.
+ */
 const KEPT_BYTES_MAX = 256 * 1024;
 
 type Alternative = { readonly type: string };

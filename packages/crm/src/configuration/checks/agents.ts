@@ -47,14 +47,18 @@ export function checkAgents(context: CheckContext): void {
   }
 }
 
-/** Matches only at the end of the name, because `password_script` holds a program path and not a password. */
+/**
+ * Matches parameter names that end in `password` or `passwd`. It must not match `password_script`, which holds a
+ * program path.
+ */
 const PASSWORD = /passw(or)?d$/i;
 
 /** Warns about plaintext passwords: a read-only user who sees a fence device's password can power off nodes. */
 function checkPasswords({ places, problems }: CheckContext, { path, parameters = {} }: AgentUse): void {
   for (const [name, value] of Object.entries(parameters)) {
     if (!PASSWORD.test(name) || typeof value === 'object' || value === undefined) continue;
-    // Report at the section key. A warning quotes its source line, also in the log, and must not leak the password.
+    // Point the warning at the section's key instead of the password's line. Warnings quote their source line and are
+    // logged, so the password would leak.
     problems.report(places.key(path.slice(0, 1)), {
       severity: 'warning',
       code: 'NYX_CONFIG_OPEN_PASSWORD',
@@ -184,14 +188,18 @@ function checkParameters(context: CheckContext, use: AgentUse, description: Agen
   const meant = new Set<string>();
   checkValues(context, use, description, { path: [...use.path, 'parameters'], values: use.parameters, meant });
   for (const [node, values] of Object.entries(use['parameters-on'] ?? {})) {
-    // An override applies only to some nodes, so it does not satisfy a required parameter.
+    // A per-node parameter override does not count as setting a required parameter, because it applies only to some
+    // nodes.
     const place = { path: [...use.path, 'parameters-on', node], values, meant: new Set<string>() };
     checkValues(context, use, description, place);
   }
   reportMissing(context, use, description, meant);
 }
 
-/** One parameter mapping. `meant` collects the names that it sets, including likely matches for misspelled names. */
+/**
+ * One mapping of agent parameters in the configuration. Validation adds each parameter name that it sets to `meant`;
+ * for a misspelled name it adds the likely intended one.
+ */
 interface WrittenParameters {
   readonly path: Path;
   readonly values: Readonly<Record<string, unknown>> | undefined;
@@ -256,7 +264,8 @@ const CALL_PARAMETERS: ReadonlySet<string> = new Set(['action', 'plug', 'port', 
 /** Describes the allowed values if `value` has the wrong type for the parameter. Returns null if it is valid. */
 function valueProblem(value: string, parameter: Parameter): string | null {
   const allowed = typeProblem(value, parameter);
-  // Some agents declare the wrong type, such as integer for a duration. Skip the check if the default violates it too.
+  // Some agents declare the wrong type for a parameter, such as integer for a duration. Skip the type check if the
+  // agent's own default value would fail it too.
   const { defaultValue } = parameter;
   return allowed !== null && defaultValue && typeProblem(defaultValue, parameter) !== null ? null : allowed;
 }

@@ -91,7 +91,10 @@ function checkAddresses({ places, problems }: CheckContext, id: string, { to, we
   }
 }
 
-/** Alert agents receive only low-level node and resource events, not the summary events meant for operators. */
+/**
+ * Checks the event categories that an alert selects. Alert agents receive only low-level node and resource events, not
+ * the summary events meant for operators.
+ */
 function checkEvents({ places, problems }: CheckContext, id: string, { to, events = [] }: Alert): void {
   const index = events.findIndex((event) => event !== undefined && OPERATOR_EVENTS.includes(event));
   if (to !== 'ocf' || index < 0) return;

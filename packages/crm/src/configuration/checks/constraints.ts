@@ -40,7 +40,10 @@ export function checkConstraints(context: CheckContext): void {
   checkOrderLoops(context);
 }
 
-/** A constraint with lists expands to one constraint per resource or pair. True if the total is within the limit. */
+/**
+ * True if the number of constraints is within the limit after each constraint that lists several resources is expanded
+ * to one per resource or pair.
+ */
 function checkPairs({ document, places, problems }: CheckContext): boolean {
   let count = 0;
   for (const [index, constraint] of readItems(document.constraints)) {
@@ -112,8 +115,8 @@ function checkLocation(checks: ConstraintChecks, path: Path, constraint: Partial
 }
 
 /**
- * Warns if `avoid` acts as a ban. A resource never starts on a node with a negative score, but an operator who omits
- * `must` expects that node to be used as a last resort.
+ * Warns if an `avoid` constraint without `must` still acts as a ban. The operator expects the node to be used as a last
+ * resort, but a resource never starts on a node whose total score is negative.
  */
 function checkLastResort(
   context: CheckContext,
@@ -123,7 +126,8 @@ function checkLastResort(
 ): void {
   const { document, places, problems } = context;
   const named = instancesNamed(subject);
-  // Skip role constraints, because the agent's promotion score is added to them.
+  // Do not warn about a constraint on a role: the agent's promotion score is added to its score, so the total may be
+  // positive.
   if (score === 'must' || named === null || named.role !== null) return;
   const preferred = readItems(document.constraints)
     .map(([, constraint]) => constraint as PartialLocation)
@@ -140,7 +144,10 @@ function checkLastResort(
   });
 }
 
-/** The score attribute supplies both the strength and the sign, so it excludes `score` and `avoid`. */
+/**
+ * Rejects `score` or `avoid` together with `score-attribute`, because the attribute's value already supplies the score
+ * and its sign.
+ */
 function checkScoreAttribute({ places, problems }: CheckContext, path: Path, constraint: PartialLocation): void {
   const key = constraint.score !== undefined ? 'score' : constraint.avoid !== undefined ? 'avoid' : null;
   if (key === null) return;
@@ -226,7 +233,7 @@ function checkStages(checks: ConstraintChecks, path: Path, order: Parameters<typ
   checkOnce(checks, path, JSON.stringify(['order', subject]), 'the same steps');
 }
 
-/** All steps under `any` must have the same action. */
+/** Checks that all alternatives under `any` in an order constraint have the same action. */
 function checkActions({ places, problems }: CheckContext, path: Path, steps: readonly string[]): void {
   const actions = new Set(steps.flatMap((text) => orderedStep(text)?.action ?? []));
   if (actions.size < 2) return;

@@ -16,7 +16,8 @@ export function checkFencing(context: CheckContext): void {
   if (selfFencing) checkSelfFencing(context);
   if (document.fencing === 'unfenced') return;
   if (document.fencing === undefined) {
-    // If the key is present but invalid, that error has already been reported.
+    // Do not report `fencing` as missing if the key is present but invalid, because that error has already been
+    // reported.
     if (places.has(['fencing']) || selfFencing) return;
     if (names.length < 2) return reportNothingStarts(context, places.key([]));
     problems.report(places.key([]), {
@@ -51,12 +52,15 @@ export function checkFencing(context: CheckContext): void {
   }
 }
 
-/** Refuses devices that cannot work. Runs before the other checks, and only on a document whose shape is complete. */
+/**
+ * Reports fence devices that cannot fence safely. Runs before the other semantic checks, and only if schema validation
+ * found no errors.
+ */
 export function checkDeviceDefects({ document, places, problems }: CheckContext): void {
   if (document.fencing === undefined || problems.hasErrors()) return;
   const section = document.fencing as NonNullable<DocumentValue['fencing']>;
   const targets = section === 'unfenced' ? [] : Object.values(section).flatMap((device) => device.targets ?? []);
-  // `checkTargets` reports invalid target names.
+  // Skip this check if a target name is invalid, because `checkTargets` reports that.
   if (!targets.every(isNodeName)) return;
   const { devices } = fencing(section);
   for (const [id, { problem, remedy }] of deviceDefects(devices)) {
@@ -78,7 +82,10 @@ function reportNothingStarts({ document, problems }: CheckContext, place: Place)
   });
 }
 
-/** In two-node mode each node keeps quorum alone, so neither watchdog would fire in a network partition. */
+/**
+ * Validates watchdog self-fencing. It is unsafe in two-node mode: in a network partition each node keeps quorum alone,
+ * so neither watchdog would fire.
+ */
 function checkSelfFencing({ document, places, problems }: CheckContext): void {
   const twoNode = document.quorum?.['two-node'] ?? isTwoEqualNodes(document.nodes ?? {});
   if (!twoNode) return;

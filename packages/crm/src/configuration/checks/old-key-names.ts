@@ -3,8 +3,9 @@ import { oldKeysIn } from '../renamed-keys.ts';
 import { type CheckContext, pathName } from './check-context.ts';
 
 /**
- * An old name is an error if the document introduces it, and a warning if it was carried over from the stored document.
- * Otherwise `nyxctl edit`, `resource set`, `config restore` and `join` would fail on an upgraded cluster.
+ * Reports keys that are written under their former names. This is an error if the new document introduces the old name,
+ * but only a warning if the stored document already had it. Otherwise `nyxctl edit`, `resource set`, `config restore`
+ * and `join` would fail on an upgraded cluster.
  */
 export function checkOldKeyNames({ spellings, places, problems, surroundings }: CheckContext): void {
   const { storedDocument } = surroundings;

@@ -14,7 +14,8 @@ interface Order {
 /** Reports each constraint that completes a cycle. Earlier constraints are assumed to be correct. */
 export function checkOrderLoops({ document, places, problems }: CheckContext): void {
   const within = [...ordersWithinGroups(document), ...promotions(document)];
-  // Implicit orderings form a cycle only if a member ID is duplicated, which is reported separately.
+  // Skip the check if the implicit orderings of groups and clones already form a cycle. That happens only with a
+  // duplicate member ID, which is reported separately.
   if (hasCycle(within)) return;
   let orders = [...within, ...ordersOfConstraints(document)];
   while (hasCycle(orders)) {
@@ -54,7 +55,8 @@ function ordersOfConstraints(document: PartialDocument): readonly Order[] {
     const stages = stagesOf(value.order ?? []);
     for (const [position, { steps }] of stages.entries()) {
       const before = stages[position - 1];
-      // With `any`, the next stage does not depend on one particular step.
+      // Ignore the ordering after an `any` stage with several alternatives: the next stage does not depend on any
+      // particular one, so it cannot be part of a definite cycle.
       if (before === undefined || (before.isOneEnough && before.steps.length > 1)) continue;
       const ends = before.steps.flatMap((text) => endOf(document, orderedStep(text)) ?? []);
       const beginnings = steps.flatMap((text) => beginningOf(document, orderedStep(text)) ?? []);
@@ -68,7 +70,10 @@ function ordersOfConstraints(document: PartialDocument): readonly Order[] {
 
 type Step = ReturnType<typeof orderedStep>;
 
-/** Returns the last start or promotion that is part of the step, or null for a stop or demote. */
+/**
+ * Returns the action that completes a step of an order constraint: the promotion, or the start of the resource (of its
+ * last member, for a group). Returns null for a stop or demote step.
+ */
 function endOf(document: PartialDocument, step: Step): string | null {
   if (step === null) return null;
   const { action, resource } = step;
@@ -109,7 +114,10 @@ function hasCycle(orders: readonly Order[]): boolean {
   return [...waitsFor.values()].some((left) => left > 0);
 }
 
-/** Finds the first ordering that completes a cycle, by binary search. The first `sound` orderings have no cycle. */
+/**
+ * Finds the first ordering in the list that completes a cycle, by binary search. `sound` is the number of leading
+ * orderings that are known to have no cycle.
+ */
 function firstClosing(orders: readonly Order[], sound: number): number {
   let without = sound;
   let having = orders.length;
