@@ -8,17 +8,17 @@ import { join, matchesGlob } from 'node:path';
 
 const REPOSITORY = join(import.meta.dirname, '..');
 
-/** Globs relative to the repository. */
+/** Glob patterns for the test files of the slow suite, relative to the repository root. */
 const SLOW: readonly string[] = [
-  // Tests with real nodes. One of these files stays in the quick suite.
+  // Tests that start real cluster nodes are slow. Only `failover.test.ts` stays in the quick suite.
   'test/namespaces/!(failover).test.ts',
-  // Comparisons with the OCF scripts and with Pacemaker.
+  // Slow tests that compare Nyx with the OCF agent scripts and with Pacemaker.
   'packages/agents/test/builtin-parity.test.ts',
   'packages/crm/test/import/conformance.test.ts',
-  // Tests that build an installation or a library first.
+  // Tests that are slow because they first build an installation or a library.
   'packages/crm/test/query-worker/installed-worker.test.ts',
   'packages/membership/test/packed-client.test.ts',
-  // Random input to the ring, and the simulator's command line.
+  // Slow tests that fuzz the membership protocol or run the simulator's command line.
   'packages/membership/test/fuzz.test.ts',
   'packages/simulator/test/{command,seeds}.test.ts',
 ];

@@ -9,7 +9,7 @@ import { build } from 'esbuild';
 import { editorSchema } from '../../packages/crm/src/configuration/index.ts';
 
 const PACKAGE = join(import.meta.dirname, '..', '..', 'packages', 'console');
-/** Files below this size gain nothing from compression. */
+/** Console files smaller than this many bytes are not compressed, because they would gain nothing. */
 const COMPRESSED_FROM_BYTES = 500;
 
 /** Replaces the contents of `directory` with the built console. Rejects if the sources do not compile. */

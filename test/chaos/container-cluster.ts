@@ -19,7 +19,7 @@ const DOCKER_SOCKET = '/var/run/docker.sock';
 const FIRST_HOST = 11;
 const PAGE_TIMEOUT_MS = 1000;
 
-/** The networks. The index of each is the N in its subnet `172.28.N.0/24`. */
+/** The Docker networks of the test cluster. The network at index N uses the subnet `172.28.N.0/24`. */
 export const NETWORKS = ['service', 'link-0', 'link-1', 'power'] as const;
 export type NetworkName = (typeof NETWORKS)[number];
 const nameOf = (network: NetworkName): string => `nyx-chaos-${network}`;

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 
-/** Holds the images between runs if the test starts its own Docker engine. */
+/** The directory that keeps Docker images between test runs when the test starts its own Docker engine. */
 export const DIRECTORY = '/var/tmp/nyx-chaos';
 const START_DEADLINE_MS = 120_000;
 const POLL_MS = 250;

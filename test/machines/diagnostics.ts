@@ -8,7 +8,10 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { findings } from './findings.ts';
 import { LOG_DIRECTORY, type VirtualMachine } from './virtual-machine.ts';
 
-/** The cheap commands come first, so that a machine that is too slow for `nyxctl` still leaves their output. */
+/**
+ * The diagnostic commands to run on each machine. The cheap ones come first, so that their output is saved even if the
+ * machine is too slow to run `nyxctl`.
+ */
 const COMMANDS = [
   'date; uptime; cat /proc/drbd',
   'ps -eo pid,stat,etimes,times,wchan:20,args',
@@ -19,7 +22,10 @@ const COMMANDS = [
   'nyxctl events',
 ];
 const ANSWER_DEADLINE_MS = 120_000;
-/** Longer than a step takes on an idle host. A false alarm costs only one more snapshot. */
+/**
+ * How long a run may go without a check result before the machines' state is saved. Longer than a step takes on an idle
+ * host; a false alarm costs only an extra snapshot.
+ */
 const STALL_MS = 300_000;
 
 async function saveState(machine: VirtualMachine, reason: string): Promise<void> {

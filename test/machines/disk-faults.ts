@@ -65,7 +65,8 @@ async function powerCutIsSurvived(holder: VirtualMachine, other: VirtualMachine)
   const isFencing = ({ kind, node }: JournalEntry): boolean => kind === 'fencing-succeeded' && node === holder.name;
   const events = await eventsSince(other, before);
   report('the failed machine was fenced through its BMC', events.some(isFencing));
-  // In standby the node does not start DRBD, so after booting its disk is still as the power cut left it.
+  // Put the powered-off node in standby so that it does not start DRBD when it boots. Its disk then stays as the power
+  // cut left it.
   await submitChange(other, `standby ${holder.name}`);
   await write(other, 'while the peer was off');
   await powerOnViaBmc(holder, other);
@@ -198,7 +199,7 @@ async function deadRingIsReset(holder: VirtualMachine, other: VirtualMachine): P
   const bootOf = async (): Promise<string> => (await holder.run('cat /proc/sys/kernel/random/boot_id')).stdout;
   const boot = await bootOf();
   await blockBmcs(other);
-  // The drop-in is in /run, so it lasts only until the next boot.
+  // This systemd drop-in is in /run, so it disables the restart of nyxd only until the next boot.
   await holder.write('/run/systemd/system/nyxd.service.d/once.conf', '[Service]\nRestart=no\n');
   await holder.must('systemctl daemon-reload; systemctl kill --kill-who=main --signal=KILL nyxd.service');
   await write(holder, 'while nyxd was dead');
@@ -287,9 +288,9 @@ async function catchesUp(machine: VirtualMachine, holder: VirtualMachine): Promi
 }
 
 /**
- * Powers on the node with the up-to-date data while the service is down. Either node may get the service: if the
- * resynchronization ends before the promotion begins, both replicas are up to date and the scheduler is free to choose.
- * The data that is served shows that the choice was safe.
+ * Powers on the node with the up-to-date data while the service is down. The test accepts the service on either node,
+ * because DRBD may finish resynchronizing before the promotion. It checks the served data to confirm that no write was
+ * lost.
  */
 async function restoreUpToDateNode(latest: VirtualMachine, stale: VirtualMachine): Promise<void> {
   await powerOnViaBmc(latest, stale);
@@ -348,8 +349,8 @@ async function partitionedWriterIsFenced(holder: VirtualMachine, other: VirtualM
   await blockBmcs(holder);
   await dropIncoming(holder, LINK_0, 'iifname link1');
   await checkServes(other, 'the machine that can fence its peer takes over');
-  // In a partition each side sends its own alerts. One alert from the losing side is expected, so do not count it as a
-  // duplicate.
+  // During a partition each node sends its own alerts. One alert from the node that gets fenced is expected, so do not
+  // count it as a duplicate.
   const ofLoser = chat.findIndex(
     (body, index) => index >= alertsBefore && body.includes(`is suspended on ${holder.name}`),
   );
@@ -437,7 +438,7 @@ async function splitBrainIsResolved(holder: VirtualMachine, other: VirtualMachin
   const [, discardCommand = '', reconnectCommand = ''] =
     /run: (drbdadm .+)\. On the other node, run: (.+)$/.exec((await splitBrainWarning())?.remedy ?? '') ?? [];
   await other.must(discardCommand);
-  // This command fails harmlessly if the node is already trying to connect.
+  // The DRBD reconnect command fails harmlessly if the node is already trying to connect.
   await holder.run(reconnectCommand);
   await eventually('the commands shown in the status resolve the split brain', () => isSyncedSecondary(other));
   for (const machine of [holder, other]) await machine.must('drbdadm adjust data');

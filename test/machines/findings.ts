@@ -2,7 +2,10 @@
 import { EventEmitter } from 'node:events';
 import { until } from './virtual-machine.ts';
 
-/** Generous, because emulated machines on a busy host are slow. These tests do not measure time. */
+/**
+ * How long a check waits for its condition. It is generous because emulated machines on a busy host are slow, and these
+ * tests do not measure speed.
+ */
 export const DEADLINE_MS = 1_800_000;
 
 let failures = 0;

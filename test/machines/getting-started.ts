@@ -10,7 +10,7 @@ import { copyPackage } from './installed-machine.ts';
 import type { Pair } from './two-machines.ts';
 import type { VirtualMachine } from './virtual-machine.ts';
 
-/** Long enough for the slow ring timing that these machines use. */
+/** The watchdog timeout, long enough for the increased membership timeouts that these slow virtual machines use. */
 const WATCHDOG_TIMEOUT = '240s';
 /**
  * `drbdadm` kills a `drbdsetup` that takes more than 5 s, which can happen while an emulated machine boots. The agent

@@ -32,7 +32,7 @@ export const SERVICE = `sh -c 'test ! -e /etc/hypervisor || test -e /run/sshd ||
 
 const BOOT = 'mkdir -p /run/sshd /var/log/libvirt && /usr/sbin/sshd && libvirtd --daemon';
 
-/** The keys are in /etc, because the nodes share root's home directory with the host. */
+/** The SSH keys are kept in /etc, because the test nodes share root's home directory with the host. */
 const SSH = {
   client: 'IdentityFile /etc/ssh/lab\nStrictHostKeyChecking no\nUserKnownHostsFile /dev/null\nLogLevel ERROR',
   server: 'AuthorizedKeysFile /etc/ssh/lab.pub\nUsePAM no',

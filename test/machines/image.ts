@@ -34,7 +34,7 @@ const DEPENDENCIES =
  */
 const PACKAGES = [
   ...['systemd-sysv', 'udev', 'dbus', 'nftables', 'procps', 'kmod', 'dmsetup', 'e2fsprogs'],
-  // Used by the tests to inspect the machines.
+  // The tests use these packages to inspect the virtual machines.
   ...['openssh-server', 'curl'],
   ...['nginx', 'drbd-utils', ...DEPENDENCIES],
   // fence-agents depends on this through a virtual package, which debootstrap does not resolve.

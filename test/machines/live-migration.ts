@@ -31,8 +31,9 @@ const TOOLS = {
 const POLL_INTERVAL_MS = 500;
 
 /**
- * The recipe with a shorter stop timeout. The guest has no operating system to shut down, so each stop uses almost the
- * whole timeout. The timeout must still cover the 30 s for which libvirt can be busy with an incoming migration.
+ * The documented virtual machine configuration, with a shorter stop timeout. The guest has no operating system to shut
+ * down, so each stop uses almost the whole timeout. The timeout must still cover the 30 s for which libvirt can be busy
+ * with an incoming migration.
  */
 const DOCUMENT = recipe('A virtual machine').documents.join().replace('timeout: 90s', 'timeout: 45s');
 
@@ -48,15 +49,18 @@ interface Scenario {
   readonly begin?: (bed: MigrationCluster, ends: Ends) => Promise<unknown>;
   /** Runs while the migration is in progress. */
   readonly meanwhile?: (bed: MigrationCluster, ends: Ends) => Promise<unknown>;
-  /** Makes the migration last longer than a restarted manager waits for the agents that its predecessor started. */
+  /**
+   * Slows the migration so that it outlasts the time for which a restarted cluster manager waits for agents that were
+   * started before its restart.
+   */
   readonly isSlow?: true;
-  /** Which of the three nodes must be the DC. */
+  /** Which node must be the DC in this scenario: the migration's source, its target, or the third node. */
   readonly dc?: keyof Ends;
   /** Set if the migration is expected to abort and leave the guest running on the source. */
   readonly stays?: true;
   /** Set if the guest is allowed to be restarted instead of migrated. */
   readonly mayBoot?: true;
-  /** The only operation that must be listed as failed afterwards. */
+  /** The operation that the cluster status must list as failed after the scenario. No other failure is allowed. */
   readonly fails?: string;
 }
 

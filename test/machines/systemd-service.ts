@@ -190,8 +190,8 @@ async function restartsBesidePeer(holder: VirtualMachine, other: VirtualMachine)
 }
 
 /**
- * Waits until both nodes are in one ring and both managers have the cluster state. A manager without the state would
- * wait for its peer instead of taking over.
+ * Waits until both nodes are in the same membership and both cluster managers have the cluster state. A manager without
+ * the state would wait for its peer instead of taking over.
  */
 const bothMembers = (machine: VirtualMachine): Promise<void> =>
   eventually('both nodes are members', async () => {

@@ -209,11 +209,12 @@ function qemuArguments(options: MachineOptions, overlay: string, sshPort: number
   // With address space randomization, QEMU has to translate a program again each time it starts, which is three times
   // slower.
   const speed = 'norandmaps mitigations=off';
-  // The console log survives a power cut, and can be read when ssh does not answer.
+  // Send the logs to the serial console, whose output survives a power cut and can be read when ssh does not answer.
   const logging = 'console=ttyS0,115200 systemd.journald.forward_to_console=1 systemd.show_status=0';
   const kernelLine = `${speed} ${logging} net.ifnames=0 systemd.hostname=${name}`;
   const networks = NETWORKS.flatMap((network, position) => {
-    // UDP needs no connection, so either machine can be restarted or replaced at any time.
+    // The virtual networks are carried over UDP, which needs no connection, so either machine can be restarted or
+    // replaced at any time.
     const port = (side: number): string => `127.0.0.1:${portBase + 10 + 2 * position + side}`;
     const sides = `udp=${port(1 - index)},localaddr=${port(index)}`;
     const adapter =

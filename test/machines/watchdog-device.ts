@@ -16,7 +16,7 @@ import { until, VirtualMachine } from './virtual-machine.ts';
 
 const PORT_BASE = 22_460;
 const TIMEOUT_S = 40;
-/** Long enough for an unfed watchdog to expire. */
+/** A wait, in seconds, that is long enough for the watchdog to expire if nothing feeds it. */
 const WELL_BEYOND_S = 2 * TIMEOUT_S;
 const RESET_DEADLINE_MS = 600_000;
 

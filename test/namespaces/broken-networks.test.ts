@@ -30,7 +30,7 @@ describe.skipIf(!canMakeNodes)('a cluster whose active node has a network failur
     await runsOn(otherThan(session, active));
     await outputOf(session, active, 'ip', 'link', 'set', 'enp2s0', 'up');
     await untilAllWarn(session, false);
-    // Failures during the network outage must clear without a manual cleanup.
+    // Resource failures recorded during the network outage must clear without a manual cleanup.
     await session.untilStatus('no recorded failure', DEADLINE_MS, ({ failures }) => failures.length === 0);
     await outputOf(session, active, 'nyxctl', 'move', 'nyx-service', active);
     await runsOn(active);

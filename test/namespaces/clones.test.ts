@@ -82,7 +82,8 @@ describe.skipIf(!canRunSoftware)('clones with unmodified agents on three nodes',
     await runOn(session, first, 'ip link set enp2s0 down');
     const second = await untilAddressed(session, first);
     const name = 'ethmonitor-enp2s0';
-    // The kernel reports the lost link at once, but the attribute changes only at the next monitor.
+    // Wait for the ethmonitor node attribute. The kernel reports the lost link at once, but the agent updates the
+    // attribute only at its next monitor.
     await waitFor('the attribute of each node', DEADLINE_MS, async () => {
       const values = [await attribute(session, first, name), await attribute(session, second, name)];
       return values.join() === '0,1';
@@ -108,7 +109,10 @@ describe.skipIf(!canRunSoftware)('clones with unmodified agents on three nodes',
     await untilOnAll(session, 'data');
 
     const all = [first, second, third];
-    /** For each operation, the instance lists at the start of its transition. */
+    /**
+     * For each operation, the lists of clone instances (active, promoted, ...) that its notification must contain. They
+     * reflect the state at the start of the transition.
+     */
     const expected: Readonly<Record<string, Lists>> = {
       promote: { promote: [first], active: all, unpromoted: all },
       demote: { demote: [first], promote: [second], active: all, promoted: [first], unpromoted: [second, third] },

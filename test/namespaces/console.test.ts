@@ -56,8 +56,8 @@ async function ask(page: Page, panel: string, act: string): Promise<void> {
 }
 
 /**
- * Confirms the dialog once its plan contains `follows`. The button moves when the plan loads, so clicking earlier could
- * miss it.
+ * Clicks the dialog's confirm button once its preview of planned actions contains the text `follows`. The button moves
+ * when the preview loads, so an earlier click could miss it.
  */
 async function confirm(page: Page, act: string, follows = 'Expected effects'): Promise<void> {
   await page.locator('dialog .consequences', { hasText: follows }).waitFor();
@@ -173,7 +173,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     await session.untilStatus('the end of the stop', DEADLINE_MS, ({ settled }) => settled);
     await ask(page, 'resource/res_nginx', 'Start');
     await confirm(page, 'Start', 'start res_nginx');
-    // A stopped service may start on either node.
+    // After being stopped, the service may start on either node, so look up the active node again.
     await untilWhole(session);
     const active = await session.activeNode();
     await says(page, `nyx-service runs on ${active}`);
@@ -238,7 +238,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     const version = (): Promise<string | null> => page.locator('.screen-head p').textContent();
     const before = await version();
     const apply = page.getByRole('button', { name: 'Apply' });
-    // A validation error is shown, and the configuration cannot be applied.
+    // Make the configuration invalid in the editor. The console must show a validation error and refuse to apply it.
     await page.keyboard.press('End');
     await page.keyboard.insertText(' nonsense');
     await page.locator('.follows li[data-tone="bad"]').first().waitFor();
@@ -246,7 +246,8 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     await page.getByRole('button', { name: 'Discard changes' }).click();
     await text.focus();
     await page.keyboard.press('Control+End');
-    // Insert the text at once. A pause between keys would plan a partial draft and briefly enable the button.
+    // Insert the text in one step. A pause between keystrokes would make the console preview a partial draft and
+    // briefly enable the Apply button.
     await page.keyboard.insertText('\n# looked at in the browser');
     await apply.and(page.locator(':enabled')).click();
     await expect.poll(version, { timeout: DEADLINE_MS }).not.toBe(before);
@@ -346,7 +347,8 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     expect(sent.join()).toContain('/api/v1/status');
     for (const secret of [token, hash.replace('#code=', '')]) expect(sent.join()).not.toContain(secret);
     expect(await page.context().cookies()).toEqual([]);
-    // An attacker can craft a link with an invalid code, so such a link must not sign the user out.
+    // An attacker can craft a sign-in link with an invalid code, so opening such a link must not end the user's current
+    // session.
     const refused = page.waitForResponse((answer) => answer.status() === 401);
     await page.evaluate("location.hash = '#code=made-up'");
     await refused;
@@ -378,7 +380,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     const page = await visitor.enter(node, { ...PHONE, reducedMotion: 'reduce' });
     for (const place of ['#/cluster', '#/cluster/resource/odd', '#/incidents']) {
       await goTo(page, place);
-      // The text may be inside a collapsed section.
+      // Wait only for the text to be in the DOM, because it may be hidden inside a collapsed section.
       await page.getByText('<img src=x>').first().waitFor({ state: 'attached' });
       expect(await page.evaluate('document.body.innerText')).not.toMatch(/[\u200b\u202e]/);
       expect([place, await page.evaluate('document.documentElement.scrollWidth - innerWidth')]).toEqual([place, 0]);
@@ -435,10 +437,10 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     const fault = { node, peer, networks: ['link-0', 'link-1'], percent: 100, oneWay: false } as const;
     await session.lab.request({ command: 'fault', ...fault });
     await page.getByRole('heading', { name: 'The nodes disagree about the cluster state' }).waitFor();
-    // Poll, because the table disappears whenever the peer responds late.
+    // Poll, because the table that compares the nodes' views disappears whenever the peer responds late.
     const columns = () => page.locator('.peer-views th[scope="col"]').allTextContents();
     await expect.poll(columns, { timeout: DEADLINE_MS }).toEqual([`as seen by ${node}`, `as seen by ${peer}`]);
-    // End the cluster, or the pending fencing would power off a node in a later test.
+    // Tear down the test cluster, or the pending fencing would power off a node in a later test.
     await takeDown();
   });
 
@@ -474,7 +476,8 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     expect(statuses.toSorted()).toEqual([...Array(10).fill(401), 429]);
     await page.getByRole('alert').getByText('Too many').waitFor();
     await visitor.enter(node);
-    // End the cluster, because that node now rejects passwords from this address for a minute.
+    // Tear down the test cluster, because after these failed logins the node rejects passwords from this address for a
+    // minute.
     await takeDown();
   });
 });

@@ -92,7 +92,8 @@ describe.skipIf(!canRunSoftware)("Debian's databases with unmodified agents", ()
     expect(writer.acknowledged.filter((number) => !stored.has(number))).toEqual([]);
 
     await session.lab.start(first);
-    // The stop after the failed start may still be running. The documented commands must be safe in that case too.
+    // Do not wait for the stop that follows the failed start. The documented recovery commands must be safe even while
+    // that stop is still running.
     await session.untilStatus('a failed start on the former primary', DEADLINE_MS, ({ failures }) =>
       failures.some(({ node, reason }) => node === first && reason.includes('PGSQL.lock')),
     );

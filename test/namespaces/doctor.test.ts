@@ -28,7 +28,10 @@ const SECRET = '/etc/nyx/secrets/mattermost';
 const FILTER = 'add table inet filter; add chain inet filter input { type filter hook input priority 0; }';
 const dropped = (packets: string): string => `nft '${FILTER}; add rule inet filter input ${packets} drop'`;
 
-/** Groups of problems that can exist at the same time while one link keeps working. */
+/**
+ * The problems to cause for `nyxctl doctor` to find, in batches. The problems of one batch can be caused together and
+ * still leave one cluster link working.
+ */
 const IN_THE_LAB: readonly (readonly Problem[])[] = [
   [
     { kind: 'heartbeats-filtered', node: SECONDARY, cause: dropped('udp dport 5406') },
@@ -141,7 +144,8 @@ describe.skipIf(!canMakeNodes)('nyxctl doctor on a cluster', () => {
     const { lab } = cluster();
     const device = `power-${SECONDARY}`;
     await lab.request({ command: 'fencing', works: false });
-    // A periodic check that fails in the meantime replaces the message, so repeat the test.
+    // A periodic check of the fence device may fail in the meantime and overwrite the warning, so repeat the manual
+    // device test until its own error is shown.
     await waitFor('a warning with the error of the test', DEADLINE_MS, async () => {
       expect((await lab.api(PRIMARY).testDevice(device)).works).toBe(false);
       const { warnings } = await lab.api(SECONDARY).status();

@@ -33,7 +33,8 @@ describe.skipIf(!canMakeNodes || reason !== null)('a removed node that believes 
     }
     await staying.must('systemctl stop nyxd');
     await former.until(`nyxctl status --json | grep -q '"state": "left"'`);
-    // A change is accepted only after the state is on disk, which also records that this node was the last one running.
+    // Make a configuration change to force the cluster state to disk. The saved state also records that this node was
+    // the last one running.
     await former.must('nyxctl resource set web stickiness=200 --yes');
     await former.powerOff();
     await staying.must('systemctl start nyxd');

@@ -41,7 +41,10 @@ const recover = async (host: SystemdHost, absent: SystemdHost): Promise<void> =>
 describe.skipIf(!canMakeNodes || reason !== null)('two installed hosts with a shared disk', () => {
   const site = useHosts();
   let addresses: AddressWatch;
-  /** The number of chat messages that belong to earlier faults. A late message counts against the next fault. */
+  /**
+   * The number of chat alerts already attributed to earlier faults. An alert that arrives late is attributed to the
+   * next fault.
+   */
   let explained = 0;
 
   /** Defines a fault test. `outage` says whether the fault must cause an outage alert. */
@@ -164,8 +167,8 @@ describe.skipIf(!canMakeNodes || reason !== null)('two installed hosts with a sh
     'wait for each other after both lose power, until an operator confirms that one is off',
     { outage: true },
     async (holder, other) => {
-      // A change persists the state, including which alerts were delivered. Otherwise they would be sent again after
-      // the power cut.
+      // Run a cleanup to force the cluster state to disk, including which alerts were delivered. Otherwise they would
+      // be sent again after the power cut.
       await holder.must('nyxctl cleanup');
       await Promise.all([holder.powerOff(), other.powerOff()]);
       other.powerOn();
@@ -205,7 +208,8 @@ describe.skipIf(!canMakeNodes || reason !== null)('two installed hosts with a sh
     await site().plugBmcs(false);
     await holder.powerOff();
     await untilRunsAlone(site(), other, holder, 'fenced');
-    // The outlet may have powered the host off, or reported that it was already off. Both count.
+    // The fence device (a switched outlet) may have powered the host off or found it already off. Both count as
+    // successful fencing.
     const lines = (await other.must('nyxctl events --since 0 --json')).split('\n');
     const events = lines.map((line): JournalEntry => JSON.parse(line));
     const fencing = events.findLast(({ kind, node }) => kind === 'fencing-succeeded' && node === holder.name);

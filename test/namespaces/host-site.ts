@@ -27,7 +27,8 @@ const IPMI_PORT = 623;
 const bmcAddress = (id: number): string => `10.0.9.${id}`;
 
 /**
- * The site's init process. It exits when its stdin closes, and the kernel then kills all other processes of the site.
+ * The init process of the PID namespace that contains all test hosts. It exits when its stdin closes, and the kernel
+ * then kills all other processes in the namespace.
  */
 const KEEPER = `mount -t proc proc /proc
 mkdir -p /run/netns "$0"
@@ -89,7 +90,10 @@ export class HostSite {
   /** Powers the hosts off and on at the request of the BMCs. */
   readonly power: PowerControl;
   readonly #keeper: ChildProcess;
-  /** The command prefix that runs a program in the site's namespaces, as the client. */
+  /**
+   * The command prefix that runs a program in the test site's own namespaces, where it reaches the hosts as an external
+   * client.
+   */
   readonly #enter: readonly string[];
 
   private constructor(shared: string, keeper: ChildProcess, machines: readonly Machine[]) {
@@ -180,7 +184,10 @@ export class HostSite {
     return this.#network([], [`link set service-${this.hosts.indexOf(host) + 1} ${isPlugged ? 'up' : 'down'}`]);
   }
 
-  /** Starts a command as the client, or in a host's network namespace, even while that host is off. */
+  /**
+   * Starts a command in the network namespace of the test client or of the named host. This works even while that host
+   * is powered off.
+   */
   spawnIn(name: string, command: readonly string[], options: SpawnOptions): ChildProcess {
     const there = name === CLIENT_NAME ? [] : ['nsenter', `--net=/run/netns/${name}`];
     const [program = '', ...words] = [...this.#enter, ...there, ...command];

@@ -165,7 +165,8 @@ export const watchAddresses = (site: HostSite): Promise<AddressWatch> =>
   AddressWatch.on({
     nodes: site.hosts.map(({ name }) => name),
     spawnIn: (node, command, options) => site.spawnIn(node, command, options),
-    // No power-off time is needed: the site removes a host's addresses when its last process has exited.
+    // The address watcher need not know when a host lost power, because the test site removes a host's addresses once
+    // its last process has exited.
     offAtMs: async () => null,
   });
 

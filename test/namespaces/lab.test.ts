@@ -136,7 +136,7 @@ describe.skipIf(!canMakeNodes)('the lab', () => {
 
   it('ends a timed cut automatically', async () => {
     const echoes = (): Promise<number> => answered(lab, 'nyx-primary', '12.0.1.2');
-    // On a busy machine a cut may be over before the first ping is sent.
+    // Retry, because on a busy machine the timed network cut may be over before the first ping is sent.
     await waitFor('a cut that no ping passes', DEADLINE_MS, async () => {
       await lab.request({ command: 'timed-cut', node: 'nyx-secondary', networks: ['link-0'], durationMs: 2000 });
       return (await echoes()) === 0;

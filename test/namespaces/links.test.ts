@@ -42,7 +42,8 @@ describe.skipIf(!canMakeNodes)('a cluster whose links are cut', () => {
     const active = await session.activeNode();
     const before = (await session.status())?.lastEvent ?? 0;
     await cutLinksFor(session, cutMs);
-    // Right after the cut, the status may not show it yet, and the membership may still be about to change.
+    // Wait until the membership is complete again on every node. Right after the link cut, the status may still look
+    // healthy although a membership change is about to happen.
     for (const node of session.nodes) await untilRingIsWhole(session, node);
     await session.untilStatus('both nodes together', DEADLINE_MS, isServing);
     expect(await session.activeNode()).toBe(active);

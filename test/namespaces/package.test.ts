@@ -86,7 +86,8 @@ describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
   });
 
   it('refuses an upgrade while a DRBD volume is not fully synchronized', async () => {
-    // These hosts have no DRBD, so a wrapper earlier in the PATH adds an inconsistent replica to the real status.
+    // These hosts have no DRBD, so a `nyxctl` wrapper earlier in the PATH inserts a fake inconsistent replica into the
+    // status output.
     const copy = JSON.stringify({ resource: 'data', node: 'beta', disk: 'Inconsistent', connection: 'Connected' });
     const program = `#!/bin/sh\n/usr/sbin/nyxctl "$@" | sed 's/"replicas": \\[/&${copy}/'\n`;
     writeFileSync(join(site().shared, 'nyxctl'), program, { mode: 0o755 });

@@ -37,7 +37,10 @@ export interface HostPlace {
   readonly shared: string;
   /** The command prefix that runs a program in the site, in this host's network namespace. */
   readonly enter: readonly string[];
-  /** Sets the host's interfaces up with their addresses (`up`), down (`down`), or down without addresses (`empty`). */
+  /**
+   * Brings the host's network interfaces into the given state: `up` (with their addresses), `down`, or `empty` (down,
+   * with the addresses removed).
+   */
   network(state: 'up' | 'down' | 'empty'): Promise<void>;
 }
 

@@ -40,9 +40,9 @@ while test -e /run/hold-systemd; do touch /run/systemd-held; sleep 0.05; done
 `;
 
 /**
- * A wrapper for `systemctl`. On request, it starts a `daemon-reexec` just before the next call with a given verb, and
- * lets systemd return after that call has failed. It hides the system bus, which would otherwise queue the call until
- * systemd is back.
+ * A `systemctl` wrapper that simulates an unresponsive systemd. When armed for a verb, it starts a `daemon-reexec` just
+ * before the next call with that verb, and keeps systemd unavailable until that call has failed. It hides the system
+ * bus, which would otherwise queue the call.
  */
 const SYSTEMCTL = `#!/bin/sh
 mv "/run/interrupt-$1" /run/hold-systemd 2>/dev/null || exec /usr/bin/systemctl "$@"
@@ -57,7 +57,10 @@ echo $status >"/run/interrupted-$1"
 exit $status
 `;
 
-/** Prints the worker's failure events. Skips "No failover is possible", which a single node also reports. */
+/**
+ * Prints the failure events of the `worker` resource. Skips the "No failover is possible" warning, which a one-node
+ * cluster reports even when healthy.
+ */
 const WORKER_FAILURES = "nyxctl events | grep worker | grep -iP 'fail(?!over)'";
 
 const reason = skipReasonForSystemd();
@@ -72,7 +75,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('a systemd unit as a resource'
   const untilStarted = (): Promise<string> =>
     host.until(`test "$(nyxctl status --json | grep -c '"state": "started"')" = 2`);
   const failures = async (): Promise<string> => (await host.run(WORKER_FAILURES)).stdout;
-  /** Runs `commands` while the next `systemctl VERB` gets no answer. */
+  /** Runs `commands`, and makes systemd unresponsive during the next `systemctl` call that uses the given verb. */
   const withoutAnswer = async (verb: string, commands: string): Promise<void> => {
     await host.must(`rm -f /run/interrupted-${verb}; touch /run/interrupt-${verb}; ${commands}`);
     expect(await host.until(`cat /run/interrupted-${verb}`)).toBe('1');
@@ -108,8 +111,8 @@ describe.skipIf(!canMakeNodes || reason !== null)('a systemd unit as a resource'
   });
 
   it('is restarted when its cgroup reports that its process has died', async () => {
-    // Wait for the first monitor, which sets up the cgroup watch. An earlier kill would be found by the monitor
-    // instead.
+    // Before killing the unit, wait for its first monitor, which sets up the cgroup watch under test. An earlier kill
+    // would be detected by the monitor instead.
     await host.until("nyxctl status | grep web | grep -q 'kernel event'");
     const before = await property('MainPID');
     await host.must(`kill -KILL ${before}`);
@@ -118,8 +121,8 @@ describe.skipIf(!canMakeNodes || reason !== null)('a systemd unit as a resource'
   });
 
   it('keeps running while nyxd restarts', async () => {
-    // Wait until Nyx has recorded the start. The unit has its process earlier, and an interrupted start would be
-    // repeated.
+    // Wait until Nyx has recorded the unit's start, not just until its process exists. Restarting nyxd during the start
+    // would make Nyx repeat it.
     await untilStarted();
     const before = await property('MainPID');
     await host.must('systemctl restart nyxd.service');
@@ -130,7 +133,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('a systemd unit as a resource'
   it('keeps its process when a monitor gets no answer from systemd', async () => {
     const before = await property('MainPID', 'worker.service');
     await withoutAnswer('show', 'true');
-    // The second interruption shows that the first monitor has ended.
+    // Interrupt a second monitor too. Once that one has begun, the first interrupted monitor is known to have finished.
     await withoutAnswer('show', 'true');
     expect([await failures(), await property('MainPID', 'worker.service')]).toEqual(['', before]);
   });

@@ -144,7 +144,8 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
   });
 
   it('clear the warning about a manually edited file', async () => {
-    // Wait until the node has written the file, or it could overwrite the edit below.
+    // Wait until the node has written its configuration file. Otherwise that write could overwrite the manual edit
+    // below.
     await expect.poll(() => shell('cat /etc/nyx/nyx.yaml')).toBe(configuration);
     await shell("echo 'maintenance: true' >>/etc/nyx/nyx.yaml");
     await untilFileDiffers(true);

@@ -20,8 +20,8 @@ export interface DecisiveReport {
 export const newReport = (): DecisiveReport => ({ bySize: new Map(), unproven: 0, wrong: [] });
 
 /**
- * Returns questions to ask about a plan: the placement of and changes to the first `resources` resources, and the
- * reasons for as many actions.
+ * Returns the scheduling decisions to test explanations for: the placement and planned changes of the first few
+ * resources, and the first few actions. `resources` sets both counts.
  */
 function questionsOf({ plan, model }: Explainer, resources: number): readonly Question[] {
   const about = model.resources.slice(0, resources).flatMap(({ id }): readonly Question[] => {
@@ -37,8 +37,9 @@ function questionsOf({ plan, model }: Explainer, resources: number): readonly Qu
 }
 
 /**
- * Checks each decisive set of the model: removing the whole set must change the answer, and removing a proper subset
- * must not. The `plans` option limits only the search, not this check.
+ * Verifies each set of facts that is reported as the reason for a decision: removing the whole set from the model must
+ * change the decision, and removing a proper subset must not. The `plans` option limits the scheduler runs of the
+ * search, not of this check.
  */
 export function checkDecisive(name: string, model: ClusterModel, resources: number, report: DecisiveReport): void {
   const explainer = new Explainer(model, { plans: 150, sets: 2 });

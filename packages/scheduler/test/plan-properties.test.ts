@@ -94,7 +94,8 @@ describe.skipIf(!hasCases)('in the conformance cases', () => {
   it(
     'repeated scheduling converges',
     () => {
-      // One case never converges: a clone that can never fully start keeps restarting the resources ordered after it.
+      // Allow one known exception: in one conformance case the plans never converge, because a clone that can never
+      // fully start keeps restarting the resources ordered after it.
       expect(inCases(convergenceViolations).length).toBeLessThanOrEqual(1);
     },
     LIMIT_MS,

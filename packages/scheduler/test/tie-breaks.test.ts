@@ -110,7 +110,8 @@ describe('an active resource with equal scores on two nodes', () => {
 });
 
 describe('colocation order', () => {
-  // Applying both anti-colocations would leave no node, so the second is ignored.
+  // Applying both anti-colocations would leave the resource no node to run on, so the one that is applied second is
+  // ignored.
   const avoiding = (names: readonly [string, string], priorities: readonly [string, string] = ['0', '0']) => {
     const [first, second] = names;
     return places(

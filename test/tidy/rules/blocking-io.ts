@@ -11,12 +11,16 @@ const AGENTS = 'packages/agents/src/';
 /** The part of the daemon that starts the agents' processes. */
 const PROCESS_STARTER = 'packages/daemon/src/kernel/light-processes.ts';
 
-/** Files that access only the in-memory file systems `/proc`, `/sys` and `/run`. They may use synchronous calls. */
+/**
+ * Source files that may use synchronous file I/O, because they access only the in-memory file systems `/proc`, `/sys`
+ * and `/run`.
+ */
 const IN_MEMORY: ReadonlySet<string> = new Set(
   [
     ...['kernel-files', 'control-group-root', 'resource-groups'],
     ...['agent-process', 'pipe-pool', 'operation-records', 'mounted-devices'],
-    // This file creates a temporary directory only when it runs in `nyxctl`, never in the manager.
+    // This module is exempt because it creates its temporary directory only inside `nyxctl`, never in the cluster
+    // manager.
     'create-agents',
   ].map((name) => `${AGENTS}io/${name}.ts`),
 );

@@ -24,7 +24,8 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     '@nyx/foundation*',
     '@nyx/api/client',
     '@nyx/membership/client',
-    // For commands that work without a cluster: generating a key, validating a file, planning from a file.
+    // `nyxctl` imports these for commands that work without a cluster: generating a key, validating a file, planning
+    // from a file.
     '@nyx/membership/key-file',
     '@nyx/crm/configuration',
     '@nyx/crm/contract',
@@ -32,10 +33,10 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     '@nyx/crm/joining',
     '@nyx/crm/planning',
     '@nyx/scheduler',
-    // For inspecting a host on which Nyx is not running.
+    // `nyxctl` imports these to inspect a host on which Nyx is not running.
     '@nyx/agents',
     '@nyx/doctor',
-    // For the meanings of agent exit codes.
+    // `nyxctl` imports this to describe agent exit codes.
     '@nyx/agents/contract',
   ],
   daemon: [
@@ -55,11 +56,11 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
 
 /** Modules that a package may use in type-only imports, which run no code. */
 const TYPES_TOO: Readonly<Record<string, readonly string[]>> = {
-  // The manager and the agents share the types for agent requests and results.
-  // The configuration includes the ring's settings.
+  // The cluster manager needs the types of agent requests and results, and the type of the membership settings, which
+  // are part of the configuration.
   crm: ['@nyx/agents/contract', '@nyx/membership'],
   simulator: ['@nyx/membership'],
-  // The types of API responses. No API code is bundled into the console.
+  // The web console imports only the types of API responses, so no API code is bundled into it.
   console: ['@nyx/crm/contract', '@nyx/api/client'],
 };
 

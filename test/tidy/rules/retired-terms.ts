@@ -40,7 +40,10 @@ const PATTERNS = RETIRED_TERMS.map(
 /** These files must spell out retired terms: the rule itself, and the lists of renamed settings and commands. */
 const EXEMPT = /^(?:test\/tidy\/rules(?:\/retired-terms|\.test)\.ts|docs\/guides\/upgrade\.md)$/;
 
-/** Only the controller's messages are checked. Its names, which are partly stored and replicated, still have these terms. */
+/**
+ * In the controller's source files, only messages are checked for retired terms. Identifiers there still use those
+ * terms, partly because some are stored and replicated.
+ */
 const CONTROLLER = /^packages\/crm\/(?:src|test)\/controller\//;
 
 interface Text {
@@ -61,7 +64,8 @@ export function retiredTerms({ path, text, source }: RepositoryFile): readonly V
 }
 
 function violationsIn(path: string, { text, line }: Text): readonly Violation[] {
-  // A single word in backticks names a stored field or an identifier, and is checked where it is declared.
+  // Skip single words in backticks. They name a stored field or an identifier, which is checked for retired terms where
+  // it is declared.
   const prose = text.replaceAll(/`[^`\s]+`/g, '');
   return PATTERNS.flatMap(([pattern, replacement]) =>
     [...prose.matchAll(pattern)].map(({ 0: term, index }) => ({
@@ -74,7 +78,10 @@ function violationsIn(path: string, { text, line }: Text): readonly Violation[] 
   );
 }
 
-/** Returns the strings that contain a space. Other strings are keys or stored values. */
+/**
+ * Returns the file's string literals that contain a space and so are probably messages. Strings without a space are
+ * taken to be keys or stored values.
+ */
 function messagesOf({ root, lineAt }: SourceFile): readonly Text[] {
   const texts: Text[] = [];
   walk(root, (node) => {
@@ -87,7 +94,10 @@ function messagesOf({ root, lineAt }: SourceFile): readonly Text[] {
 const commentsOf = ({ comments, lineAt }: SourceFile): readonly Text[] =>
   comments.map(({ value, start }) => ({ text: value, line: lineAt(start) }));
 
-/** Returns the names that the file declares, split into words. Imports and object literals only use names. */
+/**
+ * Returns the identifiers that the file declares, split into words. Imports and object literal keys are skipped,
+ * because they only refer to names declared elsewhere.
+ */
 function declaredNamesOf({ root, lineAt }: SourceFile): readonly Text[] {
   const texts: Text[] = [];
   const declares = (parent: SyntaxNode | null, property: string): boolean =>

@@ -68,7 +68,7 @@ function isNaming(parent: SyntaxNode | null, property: string): boolean {
   if (!parent) return false;
   if (property === 'id' || property === 'params' || property === 'local') return parent.type !== 'TSTypeReference';
   if (property === 'key') return parent.computed !== true && !isPattern(parent) && !isTranslation(parent);
-  // `const { theirs: ours } = …` declares `ours`.
+  // In a destructuring such as `const { theirs: ours } = …`, the declared name is the property's value, `ours`.
   if (property === 'value') return parent.type === 'Property';
   return property === 'elements' && parent.type === 'ArrayPattern';
 }

@@ -24,7 +24,9 @@ function intervalOf(key: string): number {
   return match ? Number(match[1]) : 0;
 }
 
-/** Creates an action. It is optional until something requires it. */
+/**
+ * Creates a scheduler action. A new action is optional, so it is not executed unless a later step marks it as required.
+ */
 export function newAction(
   cluster: Cluster,
   resource: Resource | null,
@@ -91,8 +93,8 @@ export const actionsWithKey = (resource: Resource, key: string): readonly Action
   resource.actionsByKey.get(key) ?? [];
 
 /**
- * Sets the resource's next role. `why` is the reason shown to operators if the resource is stopped before it is
- * assigned.
+ * Sets the role that the resource will have after the transition. If the resource is stopped before it is assigned to a
+ * node, `why` is shown to operators as the reason.
  */
 export function setNextRole(resource: Resource, role: Resource['nextRole'], why: string | null = null): void {
   resource.nextRole = role;
@@ -119,7 +121,7 @@ export function findAction(
 export const actionsOn = (resource: Resource, task: string, node: Node | null): readonly Action[] =>
   resource.actions.filter((action) => action.task === task && (node === null || action.node === node));
 
-/** The number of orderings from which an action's successors are indexed in a set instead of searched linearly. */
+/** Once an action has this many successors, they are indexed in a set instead of searched linearly. */
 const MANY = 16;
 
 /**

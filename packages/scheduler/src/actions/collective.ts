@@ -146,7 +146,8 @@ function addPromotableOrders(cluster: Cluster, clone: Resource, ordered: boolean
     orderOperations(cluster, clone, 'promote', instance, 'promote', ORDER.thenImpliesFirstGraphed);
     orderOperations(cluster, clone, 'demote', instance, 'demote', ORDER.thenImpliesFirstGraphed);
     orderOperations(cluster, instance, 'demote', clone, 'demoted', ORDER.firstImpliesThenGraphed);
-    // Only adjacent instances are ordered, so an instance that keeps its role breaks the chain of promotions.
+    // Only adjacent instances are ordered against each other. If an instance is not being promoted, the promotions
+    // before and after it are therefore not ordered.
     if (ordered && previous) {
       orderOperations(cluster, previous, 'promote', instance, 'promote', ORDER.ordered);
       orderOperations(cluster, instance, 'demote', previous, 'demote', ORDER.ordered);

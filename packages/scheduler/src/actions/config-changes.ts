@@ -117,7 +117,8 @@ function activeFrom(records: readonly OperationRecord[]): number | null {
     else if (record.operation === 'monitor' && impliedByMonitor <= stop) {
       if (record.exitCode === 0 || record.exitCode === 8) impliedByMonitor = index;
     } else if (record.operation === 'promote' || (record.operation === 'demote' && impliedByRole <= stop)) {
-      // Prefer the latest promotion, which records the parameters in use. A later demotion has no digest.
+      // Use the latest promotion as the record since which the resource is active, because it has the digest of the
+      // parameters in use. A later demotion has no digest.
       impliedByRole = index;
     }
   });
@@ -135,7 +136,8 @@ function checkRecord(cluster: Cluster, resource: Resource, node: Node, record: O
   }
   if (intervalMs === 0 && !CHECKED.has(operation)) return;
   if (!differs(cluster, resource, node, record) || countFailures(cluster, resource, node, true).count === 0) return;
-  // The parameters of a container's connection depend on the container's node, so compare them after assignment.
+  // The parameters of the connection to a container depend on the container's host, so compare them with the recorded
+  // ones only after the container is assigned.
   if (isContainerConnection(resource)) cluster.lastFailures.push({ resource, node, record });
   else clearFailCount(cluster, resource, node, 'action definition changed');
 }
@@ -169,7 +171,8 @@ function differs(cluster: Cluster, resource: Resource, node: Node, record: Opera
 }
 
 function forceRestart(cluster: Cluster, resource: Resource, node: Node, record: OperationRecord): void {
-  // For a one-time operation (a start, a promotion, or a probe that found the resource active), repeat the start.
+  // If the parameters of a one-time operation changed (a start, a promotion, or a probe that found the resource
+  // active), schedule a new start.
   const task = record.intervalMs === 0 ? 'start' : record.operation;
   const key = operationKey(resource.id, task, record.intervalMs);
   const required = obtainAction(cluster, resource, key, task, null, false);

@@ -119,7 +119,8 @@ export function changeSince(
   if (knownDigestOf(cluster, parameters) === recorded.all || onlyPrivateChanged(cluster, parameters, recorded))
     return 'none';
   const own = findOperation(resource, record.operation, record.intervalMs)?.parameters;
-  // Parameters of the operation itself are never listed as reloadable.
+  // A reload cannot apply parameters that are set on the operation itself, so a change to such a one-time operation
+  // needs a restart.
   if (own && record.intervalMs === 0) return 'restart';
   if (recorded.restart !== undefined && restartChanged(cluster, parameters, recorded)) return 'restart';
   return 'reload';

@@ -30,7 +30,8 @@ function orderStarts(resource: Resource, fencing: Action, target: Node): void {
   for (const action of resource.actions) {
     if (action.needs === 'fencing') orderActions(fencing, action, ORDER.ordered);
     else if (action.needs === 'quorum' && action.task === 'start') {
-      // If the resource's state on the fencing target is unknown, it may be active there, so the start must wait.
+      // If the resource's state on the node being fenced is unknown, it may be active there, so its start must wait for
+      // the fencing.
       if (resource.scores.has(target) && !isKnown(resource, target)) {
         orderActions(fencing, action, ORDER.ordered | ORDER.unrunnableFirstBlocks);
       }

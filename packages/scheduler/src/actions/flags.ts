@@ -8,7 +8,7 @@ export const ACTION = {
   runnable: 2,
   /** A pseudo-action: it executes nothing and only orders other actions. */
   pseudo: 4,
-  /** A live migration may replace the action. */
+  /** This stop or start may be replaced by a live migration. */
   migratable: 8,
   /** The action is included in the transition graph even if it is optional. */
   alwaysInGraph: 16,
@@ -19,8 +19,8 @@ export const ACTION = {
   /** A recurring operation that must be rescheduled because its parameters changed. */
   reschedule: 128,
   /**
-   * A recurring operation whose only record is an expired failure. It may still be running, but its current result is
-   * unknown.
+   * Marks a recurring operation whose only history record is an expired failure. The operation may still be running,
+   * but its current result is unknown.
    */
   expired: 256,
 } as const;
@@ -33,14 +33,14 @@ export const ORDER = {
   /** If `first` is required, `then` is required too. */
   firstImpliesThen: 2,
   /**
-   * Marks the inverse of an ordering: "stop web, then stop database" for "start database, then start web". If the
-   * database has to stop, web cannot be live-migrated. Whether web must stop at all follows from the ordering of the
-   * starts.
+   * Marks the reverse (stop) direction of an ordering constraint: "stop web, then stop database" for "start database,
+   * then start web". If the database has to stop, web cannot be live-migrated. This flag does not force web to stop;
+   * the ordering of the starts decides that.
    */
   thenImpliesFirst: 4,
   /** If `first` is unrunnable, `then` is unrunnable too. */
   unrunnableFirstBlocks: 8,
-  /** If `then` is required and its resource is promoted, `first` is required too. */
+  /** If the `then` action is required and its resource is promoted, the `first` action becomes required too. */
   promotedThenImpliesFirst: 16,
   /** Like `firstImpliesThen`, but only for `then` actions on the same node as `first`. */
   firstImpliesSameNodeThen: 32,
@@ -53,24 +53,36 @@ export const ORDER = {
   ifOnSameNodeOrTarget: 512,
   /** Used for anti-colocation: the ordering applies only if `first` is required and on the same node as `then`. */
   ifRequiredOnSameNode: 1024,
-  /** `first` is a stop that is part of a restart. It becomes required if `then` is required or unrunnable. */
+  /**
+   * The `first` action is the stop of a possible restart. That stop becomes required if the `then` action is required
+   * or unrunnable.
+   */
   intermediateStop: 2048,
   /** `then` becomes runnable once a minimum number of its `first` actions are runnable. */
   minRunnable: 4096,
   /** The ordering applies only if `first` is not replaced by a live migration. */
   ifFirstUnmigratable: 8192,
-  /** `first` is runnable only if `then` is part of a live migration. */
+  /**
+   * Orders the steps of a live migration: the `first` action is runnable only if the `then` action is runnable and may
+   * still be part of the migration.
+   */
   unmigratableThenBlocks: 16_384,
-  /** If `first` is unrunnable, the live migration is abandoned and `then` becomes a real action. */
+  /**
+   * If the `first` action (`migrate_from`) is unrunnable, the live migration is abandoned and the `then` action (the
+   * start) is really executed instead of being a pseudo-action.
+   */
   firstElseThen: 32_768,
   /** If `then` is required, `first` is canceled. */
   thenCancelsFirst: 65_536,
   /** If `first` is unrunnable, `then` is unrunnable too, unless `then` would not change the resource's state. */
   asymmetric: 131_072,
   serialize: 262_144,
-  /** The ordering is kept even if `then` is on a guest node. */
+  /**
+   * The ordering is kept even if the `first` action runs on a guest node and the `then` action belongs to that guest's
+   * container. Such orderings are normally dropped.
+   */
   guestAllowed: 524_288,
-  /** `then` is a probe of the connection to the container that `first` starts. */
+  /** The `first` action starts a container, and the `then` action probes the remote connection to that container. */
   nestedRemoteProbe: 1_048_576,
   /** If `then` is required and is not a live migration, `first` cannot be a live migration either. */
   thenForbidsMigration: 2_097_152,

@@ -112,7 +112,10 @@ export function addNotifyOperations(cluster: Cluster, resource: Resource): void 
   }
 }
 
-/** True if any instance executes the operation. Always true for a stop, which fencing may imply. */
+/**
+ * True if any clone instance will execute the operation. Always true for a stop, because fencing can stop an instance
+ * without a stop action.
+ */
 function happens(resource: Resource, operation: string): boolean {
   if (operation === 'stop') return true;
   if (resource.children.length > 0) return resource.children.some((child) => happens(child, operation));

@@ -143,8 +143,8 @@ function checkMultiplyActive(resource: Resource, all: number, clean: number): bo
   const multiple = resource.needsFencing ? all > 1 : clean > 1;
   if (!multiple) return false;
   if (resource.multipleActive === 'stop_unexpected') {
-    // Keep the resource running only if it is active and healthy on its assigned node. Otherwise its dependents would
-    // start after a pseudo-start that never ran.
+    // With `stop_unexpected`, keep the resource running on its assigned node only if it is active and healthy there.
+    // Otherwise its start would be skipped, and its dependents would start without it.
     const { assignedTo, runningOn, failedOperations } = resource;
     resource.stopUnexpected =
       runningOn.some((node) => node === assignedTo) && failedOperations.every(({ node }) => node !== assignedTo);
@@ -157,8 +157,8 @@ const canMigrate = (resource: Resource, current: Node, target: Node): boolean =>
   resource.migratable && !resource.failed && !resource.startPending && !current.unclean && isAvailable(target);
 
 /**
- * Creates the actions that stop the resource and bring it back to its current role. They are required for a restart and
- * optional otherwise.
+ * Creates the stop and start (and any demote and promote) that restart the resource in its current role. They stay
+ * optional unless a restart is needed.
  */
 function addRestart(
   cluster: Cluster,

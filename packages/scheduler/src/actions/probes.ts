@@ -68,9 +68,9 @@ function probeClone(cluster: Cluster, clone: Resource, node: Node): boolean {
 }
 
 /**
- * Probes the members of a cloned group whose state on the node is unknown, whichever instance holds their history. If
- * all instances are active elsewhere, the history belongs to a surplus instance, which is never probed, so a newly
- * added member is probed as part of the first instance.
+ * Probes the members of a cloned group whose state on the node is unknown. If all instances are active elsewhere, the
+ * node's history is attached to an extra instance beyond `clone-max`, which is never probed. A newly added group member
+ * is therefore probed as part of the first instance.
  */
 function probeUnknownMembers(cluster: Cluster, clone: Resource, instance: Resource, node: Node): boolean {
   const known = new Set(primitivesOf(clone).flatMap((each) => (each.known.has(node) ? [each.baseId] : [])));
@@ -154,8 +154,8 @@ function probePrimitive(cluster: Cluster, resource: Resource, node: Node): boole
   const container = isGuest(node) ? node.remote?.container : null;
   if (container && isKnownAsStopped(container)) return false;
   if (container && isGoing(container, node)) {
-    // A guest node that is going down is not probed, so assume that the resource is active there until the container
-    // has stopped.
+    // A guest node that is going down is not probed. The resource might be active there, so it starts only after the
+    // guest's container has stopped.
     orderOperations(cluster, container, 'stop', topOf(resource), 'start', ORDER.ordered);
     return false;
   }

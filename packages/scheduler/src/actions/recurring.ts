@@ -52,8 +52,8 @@ export function addRecurringActions(cluster: Cluster, resource: Resource): void 
 }
 
 /**
- * Makes the recurring operations of an unassigned resource unrunnable. They end with its stop, and restarting them, for
- * example after a connection restart, would only fail.
+ * Makes the recurring operations of a resource that is assigned to no node unrunnable. The resource is being stopped,
+ * so rescheduling them (for example after its remote connection restarts) would only produce failures.
  */
 function endWithStop(resource: Resource): void {
   for (const action of resource.actions) {
@@ -79,13 +79,13 @@ function addForActive(
   const role = rankOf(operation.role);
   const wrongRole = role === ROLE.unknown ? resource.nextRole === ROLE.promoted : role !== resource.nextRole;
   const rescheduled = running.some((action) => has(action, ACTION.reschedule));
-  // An unmanaged resource is never restarted, even if its start is a required pseudo-action. Otherwise every plan would
-  // restart its monitor.
+  // Never treat an unmanaged resource as restarting, even if its start is a required pseudo-action. Otherwise every
+  // plan would reschedule its recurring monitor.
   const restarts = resource.managed && !has(start, ACTION.optional);
   const goesOn = running.length > 0 && !restarts && !rescheduled;
   if (wrongRole) {
-    // No cancel is needed otherwise: a restart ends the monitor anyway, and `config-changes.ts` handles a monitor whose
-    // parameters changed.
+    // Cancel a monitor for the wrong role only if it would keep running. A restart ends the monitor anyway, and
+    // `config-changes.ts` handles one whose parameters changed.
     if (goesOn) cancelForRole(cluster, resource, node, operation, role);
     return;
   }
@@ -160,8 +160,8 @@ function addForInactive(cluster: Cluster, resource: Resource, place: Node | null
     const action = obtainAction(cluster, resource, key, operation.name, node, optional);
     action.expectedExitCode = 7;
     action.role = 'Stopped';
-    // Wait for the probe, even for an unmanaged resource. The resource may be running on the node, which this monitor
-    // would report as a failure.
+    // The `role=Stopped` monitor must wait for the probe, even for an unmanaged resource. The resource may be running
+    // on the node, which the monitor would report as a failure.
     for (const probe of resource.actions) {
       if (probe.task === 'monitor' && probe.intervalMs === 0 && probe.node === node) {
         order(cluster, { action: probe }, { action }, ORDER.unrunnableFirstBlocks);

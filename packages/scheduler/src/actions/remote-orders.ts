@@ -28,8 +28,8 @@ export function orderRemoteActions(cluster: Cluster): void {
       continue;
     }
     const target = action.task === 'migrate_to' ? action.migrateTarget?.remote : null;
-    // Wait for the target's connection to start. Otherwise the live migration would be left half done if the connection
-    // failed to come back.
+    // A live migration to a remote node waits for that node's connection to start. Otherwise the migration would be
+    // left half done if the connection failed to start.
     if (target) afterStart(cluster, target, action, ORDER.none);
     if (!node || !isRemoteOrGuest(node) || has(action, ACTION.pseudo)) continue;
     const connection = node.remote;
@@ -112,7 +112,8 @@ function orderOnRemote(cluster: Cluster, action: Action, node: Node, connection:
       afterStart(cluster, connection, action, reach === 'failed' ? ORDER.firstImpliesThen : ORDER.none);
       break;
     case 'stop':
-      // The resource keeps running while the connection restarts, but cannot be live-migrated during that time.
+      // A resource on a remote node keeps running while the node's connection restarts, but cannot be live-migrated
+      // during that time.
       if (reach === 'alive') beforeStop(cluster, action, connection, ORDER.thenImpliesFirst);
       else if (reach === 'failed') {
         fenceNode(cluster, node, 'resources are active but connection is unrecoverable');
@@ -121,7 +122,8 @@ function orderOnRemote(cluster: Cluster, action: Action, node: Node, connection:
       } else afterStart(cluster, connection, action, ORDER.none);
       break;
     case 'migrate_to':
-      // The migration is executed through the cluster node that currently hosts the connection.
+      // A live migration off a remote node is relayed by the cluster node that now hosts the connection, so it must run
+      // before the connection stops.
       if (reach === 'alive') beforeStop(cluster, action, connection, ORDER.none);
       else orderOnce(cluster, action, node, connection, reach);
       break;

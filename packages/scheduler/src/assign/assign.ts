@@ -57,7 +57,7 @@ export function assignResource(
   }
 }
 
-// Primitives
+// Node assignment for primitives
 
 function assignPrimitive(cluster: Cluster, resource: Resource, prefer: Node | null, stopIfFails: boolean): Node | null {
   const parent = resource.parent;
@@ -151,15 +151,15 @@ function updateRemoteNode(cluster: Cluster, connection: Resource): void {
   if (connection.assignedTo && connection.nextRole !== ROLE.stopped) {
     node.online = true;
     if (node.unseen) {
-      // The node was considered unclean only because its connection's host was lost. It is now reachable from another
-      // host.
+      // The remote node was marked unclean only because the cluster node that hosted its connection was lost. The
+      // connection now has another host.
       node.unclean = false;
       node.uncleanReason = null;
     }
   } else node.shutdown = true;
 }
 
-// Groups
+// Node assignment for groups
 
 function assignGroup(cluster: Cluster, group: Resource, prefer: Node | null, stopIfFails: boolean): Node | null {
   if (!group.provisional) return group.assignedTo;
@@ -181,7 +181,7 @@ function assignGroup(cluster: Cluster, group: Resource, prefer: Node | null, sto
   return metaFlag(group.meta, 'collocated', true) ? place : null;
 }
 
-// Clones
+// Node assignment for clones
 
 function assignClone(cluster: Cluster, clone: Resource, stopIfFails: boolean): void {
   if (!clone.provisional || clone.assigning || !clone.clone) return;
@@ -263,7 +263,8 @@ function keepInPlace(cluster: Cluster, instance: Resource, current: Node, perNod
       kept = true;
       break;
     }
-    // If no member of a cloned group could be assigned, a retry will not help.
+    // If no member of this cloned group instance could be assigned, trying the instance on its current node again will
+    // not help.
     if (reserved === 0 && instance.kind === 'group' && locationsOf(instance, false).length === 0) break;
     restoreScores(saved);
     giveUpStaying(cluster, instance);
@@ -313,13 +314,12 @@ function banFullNodes(instance: Resource, perNode: number): void {
   }
 }
 
-// Bundles
+// Node assignment for bundles
 
 /**
- * Assigns the bundle's containers, then the IP address, connection and bundled instance of each replica.
- *
- * If colocations lead from the first container back to the bundle, the recursive call assigns the other containers, so
- * that the bundle's nodes are known to its dependent.
+ * Assigns the bundle's containers to nodes, then the IP address, connection and bundled instance of each replica.
+ * Assigning the first container may recurse into this function through a colocation with the bundle. That inner call
+ * assigns the other containers, so that the colocated resource can see the bundle's nodes.
  */
 function assignBundle(cluster: Cluster, bundle: Resource, stopIfFails: boolean): void {
   const state = bundle.bundle;

@@ -26,7 +26,7 @@ export function assignAll(cluster: Cluster): void {
 
 /** Sorts resources of equal priority by their scores on their current nodes, then by their scores on the best nodes. */
 function sortByScores(cluster: Cluster): void {
-  // Bundle nodes come last because almost no resource may run on them.
+  // Sort bundle nodes after all other nodes, because almost no resource may run on them.
   const entries = cluster.nodes.map((node) => [node, node.ofBundle ? newScore(-INFINITY) : firstScore(node)] as const);
   const nodes = sortNodes(cluster, entries, null).map(([node]) => node);
   const scores = new Map<Resource, NodeScores>();

@@ -55,7 +55,8 @@ function effectOf(
   if (!dependent.provisional) return 'nothing';
   const mismatch = (role: number, resource: Resource): boolean =>
     role !== ROLE.unknown && role !== nextRoleOf(roleHolder(resource));
-  // A bundled resource runs on its own bundle node, so a colocation affects only its role.
+  // A resource inside a bundle is tied to its bundle node, so a role colocation cannot change where it runs, only which
+  // role it gets.
   const avoids = cluster.placementRules.placesInAnyRole(colocation) && roleHolder(dependent) === dependent;
   if (!avoids && mismatch(colocation.dependentRole, dependent)) return 'nothing';
   if (mismatch(colocation.primaryRole, primary)) return 'nothing';
@@ -160,7 +161,7 @@ function applyWithPromotable(dependent: Resource, clone: Resource, colocation: C
         if (placeOf(colocation, node) === wanted) addToScore(score, colocation.score, 'colocation', colocation.id);
       }
     }
-    // An unmanaged instance stays on its node regardless of its score, so ignore that score.
+    // An unmanaged clone instance stays on its node whatever its score there, so treat that score as 0.
     places.set(place, instance.managed ? (instance.scores.get(place)?.value ?? 0) : 0);
   }
   const bothPromoted = colocation.dependentRole === ROLE.promoted && colocation.primaryRole === ROLE.promoted;
@@ -188,7 +189,10 @@ function applyPromotableToPromotion(
   else if (colocation.score >= INFINITY) dependent.promotionPriority = -INFINITY;
 }
 
-/** Bans the dependent from all nodes except the given ones, and adds the given scores to its own. */
+/**
+ * Bans the colocation's dependent from all nodes except the given ones, and adds the given scores to its scores on
+ * those nodes.
+ */
 function keepOnly(dependent: Resource, colocation: Colocation, places: ReadonlyMap<Node, number>): void {
   const scores = new Map<string | null, number>();
   for (const [place, score] of places) {

@@ -18,33 +18,44 @@ import { additionOf, ScoreAdditions } from './score-additions.ts';
 export interface AddingOptions {
   /** If true, skip any addition that would make a score negative. */
   readonly onlyNonNegative: boolean;
-  /** If true, undo the additions if they leave no allowed node. */
+  /**
+   * If true, the scores added from a colocated resource are taken back if they would leave the resource with no node to
+   * run on.
+   */
   readonly undoable: boolean;
 }
 
 /** The options for one step of the traversal, and the colocation through which the step was reached. */
 interface Adding {
   readonly colocation: Colocation | null;
-  /** True to continue from a resource to its primaries, false to continue to its dependents. */
+  /**
+   * The direction in which colocations are followed: true from a resource to its primaries, false to its dependents.
+   */
   readonly towardsPrimaries: boolean;
   readonly onlyNonNegative: boolean;
   readonly undoable: boolean;
 }
 
-/** After this many steps, precomputed totals are used where possible instead of adding scores one by one. */
+/**
+ * After this many steps through the colocation graph, precomputed score totals are used where possible instead of
+ * adding each resource's scores separately.
+ */
 const STEPS_ONE_BY_ONE = 100;
-/** The step limits for one traversal and for the whole scheduler run. */
+/** The maximum number of steps through the colocation graph, per traversal and per scheduler run. */
 const STEPS_OF_SUM = 20_000;
 const STEPS_OF_PLAN = 200_000;
 
 /** The state of one traversal of the colocation graph. The scores of the visited resources do not change during it. */
 class Sum {
   readonly cluster: Cluster;
-  /** The resources on the current path. A path never visits a resource twice. */
+  /** The resources on the current path through the colocation graph. A path never visits a resource twice. */
   readonly onPath: Set<Resource>;
-  /** Cached totals by resource, strength and the relevant colocation fields. `null` if the colocations form a cycle. */
+  /**
+   * A cache of the score additions that each resource passes on through its colocations, keyed by resource, then by the
+   * colocation's weight and settings. An entry is `null` if the colocations form a cycle.
+   */
   readonly additions = new Map<Resource, Map<string, ScoreAdditions | null>>();
-  /** True if indirectly colocated resources are included. */
+  /** True if the traversal also adds the scores of indirectly colocated resources, not just directly colocated ones. */
   readonly isFar: boolean;
   #steps = 0;
 
@@ -70,9 +81,9 @@ class Sum {
 }
 
 /**
- * Returns the result of `addAll`. If the colocation graph has too many paths to traverse, retries with only the
- * directly colocated resources. The indirect ones would just add the same scores many times, for and against the same
- * nodes.
+ * Runs `addAll` to sum the scores of colocated resources. If the colocation graph has too many paths, runs it again
+ * with only the directly colocated resources. Little is lost: in such a graph the indirect ones add the same scores
+ * many times over.
  */
 function sumUp(
   cluster: Cluster,
@@ -99,8 +110,9 @@ export function addDependentScores(cluster: Cluster, resource: Resource, colocat
 }
 
 /**
- * Returns `scores` plus the scores of a resource colocated with `owner` and of its dependents, or `scores` itself if
- * there is nothing to add. The owner's scores are not added if colocations lead back to it.
+ * Returns `scores` plus the node scores of one resource that is colocated with `owner`, and of that resource's
+ * dependents. Returns `scores` itself if there is nothing to add. If colocations lead back to `owner`, its scores are
+ * not counted again.
  */
 export const withNeighborScores = (
   cluster: Cluster,
@@ -141,8 +153,8 @@ function addNeighbor(
 }
 
 /**
- * A sentinel for a positive score whose addition was skipped because it would have become negative. It is replaced by 1
- * at the end.
+ * A marker that replaces a positive node score when an addition is skipped because it would make that score negative.
+ * At the end of the traversal, the marker becomes a score of 1.
  */
 const LEFT_POSITIVE = -INFINITY - 1;
 
@@ -211,8 +223,8 @@ function addBeyond(sum: Sum, source: Resource, scores: NodeScores, strength: num
 }
 
 /**
- * Has the same effect on `scores` as {@link add}, but with one addition per node. Returns `false` and changes nothing
- * if an intermediate step might be undone, because the order of the steps then matters.
+ * A faster form of {@link add} that applies one precomputed total per node to `scores`. Returns `false` and changes
+ * nothing if one of the individual additions might have to be undone, because their order then matters.
  */
 function addAtOnce(sum: Sum, source: Resource, scores: NodeScores, strength: number, adding: Adding): boolean {
   const additions = additionsFrom(sum, source, [...scores.keys()], strength, adding);
@@ -229,22 +241,24 @@ function addAtOnce(sum: Sum, source: Resource, scores: NodeScores, strength: num
     if (isNeverNegative && isAvailable(node)) hasNode = true;
     results.push([score, result]);
   }
-  // A step is undone if it leaves no allowed node. That cannot happen if some available node's score is never negative.
+  // A score addition is undone if it leaves no allowed node. The precomputed total is therefore valid only if some
+  // available node's score never becomes negative along the way.
   if (!hasNode) return false;
   for (const [score, result] of results) bringScoreTo(score, result, 'colocation', adding.colocation?.id ?? source.id);
   return true;
 }
 
 /**
- * Below this strength every score adds just 1 (see `additionOf`), so all weaker colocations can share a cache entry.
+ * Below this colocation weight, every nonzero score contributes the minimum of 1 or -1 (see `additionOf`), so all
+ * weaker colocations can share a cache entry.
  */
 const FAINTEST = 0.1 / INFINITY;
 const distinct = (strength: number): number =>
   Math.abs(strength) < FAINTEST ? Math.sign(strength) * FAINTEST : strength;
 
 /**
- * Returns the combined additions from the source and all resources behind it, cached per strength and node attribute.
- * Returns `null` if the colocations form a cycle.
+ * Returns the combined score additions from `source` and from all resources reached through its colocations, cached per
+ * weight and node attribute. Returns `null` if the colocations form a cycle.
  */
 function additionsFrom(
   sum: Sum,

@@ -69,8 +69,8 @@ function collectAsPrimary(resource: Resource, original: Resource, found: Set<Col
 }
 
 /**
- * True if a bundle's colocations apply to `original`. They apply to the containers, and to the bundled instances when
- * roles are chosen.
+ * True if a bundle's colocations apply to `original`, one of the bundle's parts. They always apply to its containers,
+ * and apply to the instances inside them only for choosing which to promote.
  */
 function concernsBundle(bundle: Resource, original: Resource): boolean {
   const inner = bundle.bundle?.inner;
@@ -87,8 +87,9 @@ export interface ColocatedNeighbor {
 }
 
 /**
- * Returns the dependent whose scores are added to the primary's. If that is a group member that the whole group must
- * follow, returns the group, because the primary needs a node where all members can run.
+ * Returns the resource whose node scores are added to the colocation primary's. This is normally the dependent. If the
+ * dependent is a group member that the whole group must follow, it is the group, because the primary needs a node where
+ * all members can run.
  */
 export function dependentNeighbor({ placementRules }: Cluster, colocation: Colocation): ColocatedNeighbor {
   const { dependent } = colocation;

@@ -98,7 +98,10 @@ function compareInstances(left: Resource, right: Resource, scoreOf: ScoreOf): nu
   return compareActive(left, nodeLeft, right, nodeRight, scoreOf);
 }
 
-/** True if the node is online and not shutting down. A remote node counts as staying if only its connection stops. */
+/**
+ * True if the node is online and not shutting down. An online remote or guest node always qualifies, even if it is
+ * marked as shutting down because its connection stops.
+ */
 const staysOnline = (node: Node): boolean => node.online && (!node.shutdown || isRemoteOrGuest(node));
 
 function compareActive(left: Resource, nodeLeft: Node, right: Resource, nodeRight: Node, scoreOf: ScoreOf): number {

@@ -182,8 +182,8 @@ function sortByPromotion(cluster: Cluster, clone: Resource): void {
   state.promotionOrdered = true;
   for (const instance of clone.children) {
     instance.sortScore = instance.promotionPriority;
-    // If nodes score equally, the instance with the higher promotion score goes first. An instance that must stay
-    // promoted was given no promotion priority, so it keeps the priority with which it was assigned.
+    // The promotion score becomes the instance's priority, which breaks ties between equally scored nodes. An instance
+    // that must stay promoted has no computed promotion score, so it keeps its old priority.
     if (nextRoleOf(instance) !== ROLE.promoted) instance.priority = instance.promotionPriority;
     const place = locationOf(instance, false);
     const score = place && instance.sortScore >= 0 ? clone.scores.get(place) : undefined;
@@ -221,8 +221,8 @@ function addRoleColocations(cluster: Cluster, clone: Resource): void {
 }
 
 function placeToPromote(clone: Resource, instance: Resource): Node | null {
-  // A group member with a negative priority is not promoted. Instances are exempt because their priority now holds the
-  // promotion score.
+  // A member of a cloned group is not promoted if its priority is negative. The check skips the clone's direct
+  // instances, whose priority field has been overwritten with the promotion score.
   if (instance.parent !== clone && instance.priority < 0) return null;
   // A group is promoted only if all its members can be promoted.
   if (instance.children.some((member) => placeToPromote(clone, member) === null)) return null;

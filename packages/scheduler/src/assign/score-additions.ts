@@ -25,9 +25,9 @@ function bestScores(
 }
 
 /**
- * Returns a function that gives the amount that `source` adds to a node's score through a colocation of the given
- * strength (1 for a score of INFINITY, -0.5 for -500,000). However weak the colocation, a nonzero source score adds at
- * least 1 or -1, unless both the source score and the colocation are negative.
+ * Returns a function that computes how much `source` adds to a node's score through a colocation. The source's score is
+ * scaled by `strength`, the colocation score divided by INFINITY. A nonzero source score always contributes at least 1
+ * or -1, unless it and the colocation score are both negative.
  */
 export function additionOf(
   cluster: Cluster,

@@ -23,7 +23,7 @@ function readPairs(document: CibDocument, set: XmlElement): Record<string, strin
     if (child.name !== 'nvpair') continue;
     const pair = resolveReference(document, child);
     const name = child.attributes.name ?? pair.attributes.name;
-    // The value `#default` means that this pair is ignored.
+    // An nvpair with the value `#default` is ignored, as if it were not set.
     if (name === undefined || pair.attributes.value === undefined || pair.attributes.value === '#default') continue;
     addMissing(values, [[name, pair.attributes.value]]);
   }
@@ -81,8 +81,8 @@ export interface TimedBlock {
 }
 
 /**
- * Separates the blocks with time-based rules from the rest. Drops a time-based value if a block of higher precedence
- * always overrides it.
+ * Separates the attribute blocks that have time-based rules from the rest. Drops a time-based value if a block of
+ * higher precedence always overrides it.
  */
 export function splitByTime(
   blocks: readonly AttributeBlock[],

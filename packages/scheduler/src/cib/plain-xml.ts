@@ -50,7 +50,7 @@ class PlainReader {
   readonly #text: string;
   readonly #bounds: XmlBounds;
   readonly #open: XmlElement[] = [];
-  /** Element and attribute names that have already been validated. */
+  /** A cache of the XML element and attribute names that have already been validated. */
   readonly #names = new Set<string>();
   readonly #unfit: readonly Ahead[];
   #root: XmlElement | null = null;
@@ -133,8 +133,8 @@ class PlainReader {
       const name = this.#readName(this.#text.indexOf('="', this.#at));
       const from = this.#at + 2;
       const end = this.#text.indexOf('"', from);
-      // An inherited property name such as `constructor` looks like a duplicate attribute here. The strict parser
-      // handles both cases.
+      // An attribute named like an inherited JavaScript property, such as `constructor`, looks like a duplicate here.
+      // In both cases, give up and leave the document to the strict parser.
       if (name === null || end === -1 || attributes[name] !== undefined) return null;
       for (const unfit of this.#unfit) if (unfit.isWithin(from, end)) return null;
       attributes[name] = this.#text.slice(from, end);

@@ -25,7 +25,9 @@ export interface ResourceContext {
   readonly document: CibDocument;
   /** The blocks of resource defaults. Some may apply only to certain agents. */
   readonly blocks: readonly AttributeBlock[];
-  /** The defaults that apply to every resource, including implicit resources. */
+  /**
+   * The default meta attributes that apply to every resource, including those that the scheduler creates implicitly.
+   */
   readonly defaults: Meta;
   readonly operationDefaults: readonly AttributeBlock[];
   readonly writtenOptions: Readonly<Record<string, string>>;
@@ -42,7 +44,10 @@ export function readOwnMeta(
   return modernNames(raw);
 }
 
-/** Returns the resource's own meta attributes that have time-based rules, as a fragment of its model. */
+/**
+ * Returns the meta attributes with time-based rules that the resource itself sets, as fields to merge into the
+ * resource's model.
+ */
 export function readConditionalMeta(
   context: ResourceContext,
   parents: readonly (XmlElement | undefined)[],

@@ -118,7 +118,10 @@ export function readConditionalOnFail(defaults: readonly AttributeBlock[]): read
   return found.some(({ condition }) => condition !== null) ? found : [];
 }
 
-/** Settings that count only as XML attributes of the operation itself, never as meta attributes or defaults. */
+/**
+ * Operation settings that are read only from XML attributes of the `op` element. They are ignored in meta attributes
+ * and operation defaults.
+ */
 const OWN_SETTINGS = ['role', 'enabled'] as const;
 
 function readOperation(context: ResourceContext, written: XmlElement, agent: ResourceAgent): OperationModel {

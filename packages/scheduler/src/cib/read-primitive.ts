@@ -27,8 +27,8 @@ function readAgent(element: XmlElement, template: XmlElement | undefined): Resou
 }
 
 /**
- * Drops `remote-node` unless the primitive sets it directly. Guest nodes are determined before templates and references
- * are resolved.
+ * Drops the `remote-node` meta attribute unless the primitive sets it directly. A value that comes from a template or
+ * an `id-ref` does not create a guest node.
  */
 function withOwnGuestOnly(element: XmlElement, meta: Meta): Meta {
   const pairs = childrenOf(element, 'meta_attributes').flatMap((set) => childrenOf(set, 'nvpair'));

@@ -19,7 +19,8 @@ const STATUS = new Map<string, RecordStatus>(
     '7': 'not-installed',
     '8': 'not-connected',
     '9': 'invalid',
-    // "No fence device" and "no secrets": retrying on the same node cannot fix either.
+    // Pacemaker's execution statuses "no fence device" and "no secrets" are hard errors: retrying on the same node
+    // cannot fix either.
     '10': 'hard-error',
     '11': 'hard-error',
   }),
@@ -31,7 +32,7 @@ const words = (text: string | undefined): readonly string[] | undefined => text?
 type Unfinished<Type> = { -readonly [Key in keyof Type]: Type[Key] };
 
 function readDigests({ attributes }: XmlElement): ParameterDigests {
-  // Without a digest the parameters cannot be verified, so they count as changed.
+  // If a history record has no parameter digest, its parameters cannot be verified, so they count as changed.
   const digests: Unfinished<ParameterDigests> = { all: attributes['op-digest'] ?? '' };
   const { 'op-restart-digest': restart, 'op-secure-digest': secure } = attributes;
   const restartParameters = words(attributes['op-force-restart']);

@@ -68,8 +68,8 @@ export function insertSorted(list: Colocation[], colocation: Colocation, other: 
  * True if the dependent may influence the placement of the primary, or of `resource`, one of the primary's children.
  */
 export function hasInfluence(colocation: Colocation, resource: Resource = colocation.primary): boolean {
-  // Moving a connection is cheap but moving its container is not, so a healthy container is never moved for its
-  // connection.
+  // Moving a bundle's remote connection is cheap but moving its container is not, so the connection's preferences never
+  // move a healthy container.
   if (isBundleConnection(colocation.dependent) && !resource.failed && resource.runningOn.length === 1) return false;
   return colocation.influence || resource.runningOn.length === 0;
 }

@@ -82,8 +82,8 @@ const isTogether = (resource: Resource): boolean =>
   resource.kind === 'group' && metaFlag(resource.meta, 'collocated', true);
 
 /**
- * Adds a location constraint's scores to the resource. In a group only the first member gets the scores if the others
- * follow it by colocation.
+ * Adds a location constraint's scores to the resource. For a group whose members are colocated, only the first member
+ * gets the scores, because the others follow it.
  */
 export function applyLocation(location: Location, resource: Resource = location.resource, factor = 1): void {
   if (location.role !== null && location.role !== resource.nextRole) return;

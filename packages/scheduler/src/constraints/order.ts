@@ -65,8 +65,8 @@ function flagsOf(kind: OrderKind, firstAction: OrderedOperation, symmetry: Symme
   if (kind === 'optional') return flags;
   if (symmetry === 'asymmetric') flags |= ORDER.asymmetric;
   if (symmetry === 'inverse') {
-    // For any pair of operations in an inverse ordering: if `then` is not a live migration, `first` cannot be one
-    // either.
+    // In the reverse direction of an ordering constraint, if the `then` action is not a live migration, the `first`
+    // action cannot be one either.
     flags |= ORDER.thenImpliesFirst;
   } else if (symmetry === 'symmetric') {
     flags |= ORDER.firstImpliesThen;
@@ -76,9 +76,9 @@ function flagsOf(kind: OrderKind, firstAction: OrderedOperation, symmetry: Symme
 }
 
 /**
- * Returns the flags for the inverse of an ordering that needs only some clone instances (`clone-min`). Stopping one
- * instance does not force the dependent resource to stop. If the dependent is moving anyway, it stops first instead of
- * live-migrating, because the stopping instance may be the one on its new node.
+ * Returns the flags for the reverse (stop) direction of an ordering after a clone with `clone-min`. Stopping one clone
+ * instance does not force the dependent resource to stop. But if the dependent is moving anyway, it is stopped and
+ * started instead of live-migrated, because the stopping instance may be the one on its new node.
  */
 const flagsDown = (kind: OrderKind): number =>
   kind === 'mandatory' ? ORDER.ordered | ORDER.thenForbidsMigration : ORDER.ordered;

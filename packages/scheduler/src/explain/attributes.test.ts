@@ -102,7 +102,7 @@ describe('the dry run of a configuration change', () => {
   it('explains each restart in a group by the earlier member that restarts', () => {
     const { resources } = twoNodes();
     const before = twoNodes({ history: serviceOn(HERE), overrides: [] });
-    // Record a start digest that differs from the configured parameters.
+    // Simulate a parameter change: give the recorded start a digest that does not match the configured parameters.
     const history = before.history.map((entry) => ({
       ...entry,
       operations: entry.operations.map((each) =>

@@ -48,11 +48,14 @@ const SUBSETS_OF_MAX = 9;
 
 export interface Inquiry {
   readonly model: ClusterModel;
-  /** The plan for the unmodified model. */
+  /** The scheduler's plan for the original model, with no facts removed. */
   readonly plan: Schedule;
   readonly question: Question;
   readonly members: Members;
-  /** All facts that may be reported, in the order in which they are removed from the model. */
+  /**
+   * All input facts (such as constraints and failures) that may be reported as a reason, in the order in which they
+   * must be removed from the model.
+   */
   readonly facts: readonly Fact[];
   /** The same facts as `facts`, most relevant first. */
   readonly ranked: readonly Fact[];
@@ -81,12 +84,15 @@ class Search {
     this.#place = new Map(inquiry.facts.map((fact, place) => [fact, place]));
   }
 
-  /** True once the limit of scheduler runs is reached. */
+  /** True once the search has used up its allowed number of scheduler runs. */
   get isSpent(): boolean {
     return this.#plansLeft <= 0;
   }
 
-  /** Returns the plan without the given facts if its decision differs from the original, otherwise `null`. */
+  /**
+   * Runs the scheduler with the given facts removed from the model. Returns the new plan if the decision being
+   * explained changes, otherwise `null`.
+   */
   *#otherwise(facts: readonly Fact[]): Paused<Schedule | null> {
     const { model, question, members } = this.#inquiry;
     const placeOf = (fact: Fact): number => this.#place.get(fact) ?? 0;
@@ -107,8 +113,8 @@ class Search {
   *singles(wanted: number): Paused<readonly DecisiveSet[]> {
     const isPlain = ({ kind }: Fact): boolean => PLAIN.includes(kind);
     const { ranked } = this.#inquiry;
-    // A resource's type and the nodes where it is active affect almost every decision, so report such facts only if no
-    // other fact is decisive.
+    // A resource's type and the nodes where it is active affect almost every decision, so report these as the reason
+    // only if no other fact changes the decision.
     const informative = yield* this.#deciding(
       ranked.filter((fact) => !isPlain(fact)),
       wanted,
@@ -127,7 +133,10 @@ class Search {
     return found;
   }
 
-  /** Returns a minimal decisive set of two or more facts, or `null` if none is found. */
+  /**
+   * Returns a minimal set of two or more facts whose joint removal changes the scheduling decision, or `null` if none
+   * is found.
+   */
   *several(): Paused<DecisiveSet | null> {
     let facts: readonly Fact[] | null = yield* this.#changingSet();
     if (facts === null) return null;
@@ -159,8 +168,8 @@ class Search {
   }
 
   /**
-   * Tries pairs of facts. Removing many facts can have effects that cancel out, while removing just two changes the
-   * decision.
+   * Looks for two facts whose joint removal changes the scheduling decision. This can succeed where removing many facts
+   * did not, because their effects can cancel out.
    */
   *#pair(): Paused<readonly Fact[] | null> {
     const likely = this.#inquiry.ranked.slice(0, PAIRS_OF);
@@ -171,8 +180,8 @@ class Search {
   }
 
   /**
-   * Reduces a decisive set by dropping ever smaller chunks of facts, least relevant first, as long as the rest stays
-   * decisive.
+   * Shrinks a set of facts whose removal changes the scheduling decision. Drops ever smaller chunks, least relevant
+   * first, as long as removing the remaining facts still changes the decision.
    */
   *#shrink(facts: readonly Fact[]): Paused<readonly Fact[]> {
     let kept = facts;
@@ -198,7 +207,9 @@ class Search {
 /** The kinds of facts that affect almost every decision about a resource. */
 const PLAIN: readonly FactKind[] = ['active', 'promoted', 'shape', 'unknown-state'];
 
-/** Pairs are formed only from this many of the most relevant facts. */
+/**
+ * When searching for two facts that together explain a decision, only this many of the most relevant facts are tried.
+ */
 const PAIRS_OF = 16;
 
 /** Yields every subset of the given size, preserving the order of the elements. */

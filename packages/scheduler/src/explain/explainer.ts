@@ -33,7 +33,9 @@ export class Explainer {
     this.#limits = limits;
   }
 
-  /** All facts that may be reported as decisive. */
+  /**
+   * All input facts, such as constraints and failures, that may be reported as the reason for a scheduling decision.
+   */
   get facts(): readonly Fact[] {
     this.#facts ??= factsOf(this.model, this.plan);
     return this.#facts;
@@ -62,8 +64,8 @@ export class Explainer {
   }
 
   /**
-   * Describes the subject's placement in the alternative plan or, if the placement is unchanged, its actions in that
-   * plan.
+   * Describes where the resource `subject` would run in the hypothetical plan `other`. If that is the same as in the
+   * real plan, describes its actions in `other` instead.
    */
   #otherwise(other: Schedule, subject: string): string {
     const ids = this.members(other, subject);

@@ -7,7 +7,10 @@ import { configuredTree } from './facts/fact.ts';
 /** Returns the plan's IDs for the primitives and instances that make up a resource. Empty if there are none. */
 export type Members = (plan: Schedule, resource: string) => ReadonlySet<string>;
 
-/** Creates a member lookup from the model's resource tree. An instance such as `web:1` is its own only member. */
+/**
+ * Returns a function that maps a resource ID to the primitives and clone instances that make it up. An instance ID such
+ * as `web:1` maps to just that instance.
+ */
 export function membersIn(model: ClusterModel): Members {
   const below = new Map<string, ReadonlySet<string>>();
   for (const resource of model.resources.flatMap(configuredTree)) {

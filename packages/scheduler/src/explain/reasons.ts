@@ -20,15 +20,24 @@ export interface ReasonSet {
   readonly facts: readonly ReasonFact[];
   /** The outcome without these facts, such as `res_nginx runs on nyx-primary`. */
   readonly otherwise: string;
-  /** `each-fact` if the set was too large to verify that none of its subsets is also decisive. */
+  /**
+   * How minimality was verified. `each-fact` means that the set was too large to try every subset, so it is only known
+   * that no single fact can be dropped.
+   */
   readonly minimal: 'every-subset' | 'each-fact';
 }
 
 /** The facts that determine a scheduling decision. */
 export interface Because {
-  /** Each set alone determines the decision. Empty if the search found no such set. */
+  /**
+   * Alternative explanations: removing the facts of any one set changes the scheduling decision. Empty if the search
+   * found no such set.
+   */
   readonly sets: readonly ReasonSet[];
-  /** False if the search stopped early because the cluster is large. */
+  /**
+   * False if the search for the facts behind a decision stopped early, because a large cluster allows only a limited
+   * number of scheduler runs.
+   */
   readonly complete: boolean;
 }
 
@@ -96,7 +105,10 @@ interface Explanation {
    */
   readonly sentence: string;
   readonly reasons: readonly Reason[];
-  /** The result of the search for decisive facts, which runs only if no direct reason was found. Otherwise `null`. */
+  /**
+   * The input facts whose removal would change the decision. They are searched for only if the plan gave no direct
+   * reason; otherwise this is `null`.
+   */
   readonly because: Because | null;
   /** Warnings about constraints on the resource that have no effect. */
   readonly remarks: readonly string[];
@@ -119,7 +131,7 @@ export interface WhyAnswer extends Explanation {
 /** The answer to `why-not`: why a resource is not assigned to a node or, if it is assigned there, why it is. */
 export interface WhyNotAnswer extends Explanation {
   readonly node: string;
-  /** The role in question, or `null` for any active role. */
+  /** The role that the `why-not` question asks about, or `null` for any active role. */
   readonly role: 'Promoted' | null;
   readonly isAssigned: boolean;
 }
@@ -133,9 +145,9 @@ export interface WhatIfAnswer {
     readonly resource: string;
     readonly before: string;
     readonly after: string;
-    /** True if every member of the resource runs on some node without the assumptions. */
+    /** True if every member of the resource runs on some node in the real plan, without the `what-if` assumptions. */
     readonly runsBefore: boolean;
-    /** True if every member runs on some node with the assumptions. */
+    /** True if every member of the resource would run on some node under the `what-if` assumptions. */
     readonly runsAfter: boolean;
   }[];
   /** Every change in the resulting plan, one sentence each, fencing first. */

@@ -1,7 +1,7 @@
 /**
- * Ranks facts for the search. Events come before settings. Within each of the two classes, facts about the resource in
- * question, the nodes and the cluster come first, followed by facts about resources linked to it by constraints,
- * nearest first.
+ * Orders the facts that may explain a scheduling decision, so that the likeliest are tried first. Events come before
+ * settings. Within each class, facts about the resource in question, the nodes and the cluster come first, followed by
+ * facts about resources linked to it by constraints, nearest first.
  */
 import type { ClusterModel } from '../model/cluster-model.ts';
 import { configuredTree, type Fact, type FactKind } from './facts/fact.ts';

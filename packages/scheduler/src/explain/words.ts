@@ -102,8 +102,9 @@ function exitCodeWords(exitCode: number, expected: number): string {
 type Place = { readonly role: string; readonly nodes: readonly string[] };
 
 /**
- * Returns where a resource will really be. Two kinds of resources keep their assigned node although they will not run:
- * an unmanaged resource whose node is fenced, and a resource that is stopped for loss of quorum.
+ * Returns where a resource will actually run after the plan, which is not always its assigned node. An unmanaged
+ * resource whose node is fenced, and a resource that is stopped for loss of quorum, are still assigned but will not
+ * run.
  */
 const nextPlace =
   (fenced: ReadonlySet<string | null>, stopped: ReadonlySet<string | null>) =>

@@ -1,10 +1,13 @@
 /**
- * Chooses which orderings of a cycle can be dropped safely. It computes a topological order that violates few
- * orderings, and violates a vital one only if the whole cycle is vital.
+ * Chooses which orderings to drop to break a cycle in the transition graph. It drops few orderings, and drops a
+ * safety-critical (`vital`) one only if the cycle has no other kind.
  */
 import type { Pair } from './pair.ts';
 
-/** Returns an acyclic subset of the orderings that keeps the vital ones wherever possible. */
+/**
+ * Returns the orderings that remain after cycles are broken. Safety-critical (`vital`) orderings are kept wherever
+ * possible.
+ */
 export function dropNonVitalEdges(count: number, pairs: readonly Pair[]): readonly Pair[] {
   const turns = new ForcedTopologicalSort(count, pairs);
   turns.takeReady();
@@ -16,7 +19,8 @@ export function dropNonVitalEdges(count: number, pairs: readonly Pair[]): readon
 }
 
 /**
- * A topological sort that can be forced: an item is taken once all its predecessors are, or earlier to break a cycle.
+ * A topological sort that tolerates cycles: an item is normally output after all its predecessors, but can be forced
+ * out earlier to break a cycle.
  */
 class ForcedTopologicalSort {
   taken = 0;
@@ -60,8 +64,8 @@ class ForcedTopologicalSort {
   }
 
   /**
-   * Returns the item at which to break a cycle: the first one with no pending vital predecessor, otherwise the first
-   * one on any cycle. Returns `null` if no cycle is left.
+   * Returns the item at which to break a cycle: the first one that waits for no safety-critical (`vital`) ordering,
+   * otherwise the first one on any cycle. Returns `null` if no cycle is left.
    */
   nextCycleBreak(): number | null {
     let first: number | null = null;

@@ -1,9 +1,8 @@
 /**
- * Breaks cycles in the transition graph by dropping orderings.
- *
- * Resources that swap nodes cannot all wait for free capacity, so orderings marked `yields` are dropped first, starting
- * with the last one. For any other cycle, such as a configuration with both "A before B" and "B before A", the ordering
- * that closes the cycle is dropped, or another one if that ordering is `vital`.
+ * Breaks cycles in the transition graph by dropping orderings. Orderings marked `yields`, such as waiting for free
+ * capacity, are dropped first, because resources that swap nodes cannot all wait. For any other cycle, such as "A
+ * before B" plus "B before A", the ordering that closes the cycle is dropped, or another one if that ordering is
+ * safety-critical (`vital`).
  */
 
 import { dropNonVitalEdges } from './forced-sort.ts';

@@ -33,7 +33,7 @@ export interface EndedOperation extends Omit<OperationRecord, 'id' | 'callId' | 
 /** The context in which a result is recorded. */
 export interface RecordingRules {
   readonly nowMs: number;
-  /** Must be higher than the call ID of every operation that finished earlier. */
+  /** The call ID for the new history record. It must be higher than that of every operation that finished earlier. */
   readonly callId: number;
   readonly startFailureIsFatal: boolean;
   /** Whether the resource is managed. Failures of an unmanaged resource do not increase its fail count. */
@@ -125,7 +125,7 @@ function isReplaced(record: OperationRecord, by: EndedOperation): boolean {
   if (record.status === 'pending' && by.operation !== 'monitor') return true;
   if (isSame) return true;
   if (by.intervalMs === 0 && isLatestOneOff(record)) return true;
-  // A demotion does not clear a failure, because the resource must still be stopped.
+  // A demotion does not remove a failed record from the history, because the failed resource must still be stopped.
   if (by.operation === 'demote' && judgeResult(record) === 'failed') return false;
   return changesResource(by.operation) && record.intervalMs > 0;
 }

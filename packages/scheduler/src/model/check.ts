@@ -47,9 +47,9 @@ function refuseManyPairs({ orders, colocations }: ConstraintsModel): void {
 }
 
 /**
- * Counts the resource pairs that the sets expand to, within each set and between adjacent sets. If `isChain` is true,
- * each member is paired only with the previous member. `isOneForAll` is true if a single member represents the set
- * toward adjacent sets.
+ * Counts the pairwise constraints that resource sets expand to, within each set and between adjacent sets. With
+ * `isChain`, each member is paired only with the previous member of its set. With `isOneForAll`, only one member of
+ * each set is paired with the adjacent sets.
  */
 function pairsOf(sets: readonly ResourceSet[], isChain: boolean, isOneForAll: (set: ResourceSet) => boolean): number {
   return sets.reduce((count, set, index) => {

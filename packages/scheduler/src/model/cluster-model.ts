@@ -37,11 +37,17 @@ export interface FencingLevel {
   readonly devices: readonly string[];
 }
 
-/** The defaults for implicit resources that use the given agent. */
+/**
+ * The default settings for resources that the scheduler creates implicitly, such as a bundle's containers, and that use
+ * the given agent.
+ */
 export interface AgentDefaults {
   readonly agent: ResourceAgent;
   readonly meta: MetaAttributes;
-  /** The operations of those resources, if the operation defaults depend on the agent or the operation. */
+  /**
+   * The default operations of implicit resources with this agent. Present only if the operation defaults depend on the
+   * agent or the operation.
+   */
   readonly operations?: readonly OperationModel[];
 }
 
@@ -85,7 +91,7 @@ export interface ClusterModel {
   /** The fence devices that are not resources. Those that are (`stonith:*` primitives) are listed in `resources`. */
   readonly fenceDevices: readonly FenceDeviceModel[];
   readonly fencingLevels?: readonly FencingLevel[];
-  /** In configuration order. IDs are unique across the whole resource tree. */
+  /** The configured resources, in configuration order. IDs are unique across the whole resource tree. */
   readonly resources: readonly ResourceModel[];
   /** The default meta attributes, used if neither a resource nor its parents set them. */
   readonly resourceDefaults?: MetaAttributes;
@@ -113,8 +119,8 @@ export interface ClusterModel {
   readonly tickets: readonly TicketModel[];
   readonly history: readonly ResourceHistory[];
   /**
-   * Resources, by their recorded names, that were started on a node but have no history there. They are probed on that
-   * node regardless of `discovery`.
+   * Resources that may be active on a node because they were started there, although that node has no history for them.
+   * They are probed there even if resource discovery is disabled. Each is named as in the operation history.
    */
   readonly suspected?: readonly { readonly resource: string; readonly node: string }[];
   readonly failCounts: readonly FailCount[];

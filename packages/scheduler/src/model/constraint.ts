@@ -47,9 +47,9 @@ export interface ResourceSet {
   readonly resources: readonly string[];
   readonly sequential: boolean;
   /**
-   * For ordering constraints: the members that are ordered against the adjacent sets. With `outermost`, the next set
-   * waits only for the last member, which has waited for the others. With `all` (the default), it waits for every
-   * member, so the ordering also applies while the last member is stopped.
+   * For ordering constraints: which members of this set the next set waits for. With `outermost`, it waits only for the
+   * last member, which itself waits for the others. With `all` (the default), it waits for every member, so the
+   * ordering also applies while the last member is stopped.
    */
   readonly orderedMembers?: 'outermost' | 'all';
   /** For ordering constraints: if false, the next set waits for any one member of this set instead of all. */

@@ -82,10 +82,10 @@ export interface ResourceHistory {
 export interface FailCount {
   readonly node: string;
   readonly resource: string;
-  /** Absent in older CIB formats, where the count applies to the whole resource. */
+  /** The operation that failed. Absent in older CIB formats, where the fail count applies to the whole resource. */
   readonly operation?: string;
   readonly intervalMs?: number;
-  /** From 0 to INFINITY (1000000). */
+  /** The fail count, from 0 to INFINITY (1000000). */
   readonly count: number;
   /** The time of the last failure in milliseconds since the Unix epoch, or 0 if unknown. */
   readonly lastFailureMs: number;
@@ -112,7 +112,7 @@ export interface InFlightAction {
     | 'cancel'
     | 'fence';
   readonly node: string;
-  /** Absent for `fence`. */
+  /** The resource that the operation acts on. Absent for a fencing operation. */
   readonly resource?: string;
   /**
    * True if the operation has finished and its result is in the history, but dependent actions must still wait for

@@ -21,11 +21,14 @@ export type NodePresence = 'member' | 'joining' | 'failed' | 'lost' | 'left' | '
 export type NodeKind = 'member' | 'remote' | 'ping';
 
 export interface NodeModel {
-  /** Unique. In Nyx this is the node number as a string; in Pacemaker it is the node's `id`. */
+  /** The node's unique ID. In Nyx this is the node number as a string; in Pacemaker it is the node's `id`. */
   readonly id: string;
-  /** Unique. The rest of the model refers to nodes by this name. */
+  /** The node's unique name, by which the rest of the model refers to it. */
   readonly name: string;
-  /** Defaults to `member`. Remote and guest nodes are created by their connection resource; see its meta attributes. */
+  /**
+   * The kind of node. Defaults to `member`, a full cluster node. Remote and guest nodes are defined by resources and
+   * their meta attributes.
+   */
   readonly kind?: NodeKind;
   readonly presence: NodePresence;
   /**

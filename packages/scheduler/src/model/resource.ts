@@ -15,7 +15,7 @@ export type Parameters = Readonly<Record<string, string>>;
 export type MetaAttributes = Readonly<Record<string, string>>;
 
 export interface ResourceAgent {
-  /** `ocf`, `systemd`, `lsb`, `service` or `stonith`. */
+  /** The resource class: `ocf`, `systemd`, `lsb`, `service` or `stonith`. */
   readonly class: string;
   readonly provider?: string;
   readonly type: string;
@@ -34,8 +34,8 @@ export interface OperationModel {
   readonly intervalOriginMs?: number;
   readonly onFail?: OnFail;
   /**
-   * True if `onFail` was set in the operation's meta attributes. A demote operation does not inherit `on-fail` from
-   * such a monitor.
+   * True if `on-fail` was set in the operation's meta attributes instead of on the operation itself. A demote normally
+   * inherits a monitor's `on-fail`, but not in this case.
    */
   readonly onFailInMeta?: boolean;
   /**
@@ -125,7 +125,7 @@ export interface BundleModel {
   readonly meta: MetaAttributes;
   readonly conditionalMeta?: readonly ConditionalMeta[];
   readonly container: {
-    /** `docker` or `podman`. */
+    /** The container technology: `docker` or `podman`. */
     readonly technology: string;
     readonly image: string;
     readonly replicas: number;

@@ -43,7 +43,7 @@ export interface DateSpec {
   readonly minutes?: CalendarRange;
   readonly hours?: CalendarRange;
   readonly monthdays?: CalendarRange;
-  /** 1 is Monday, 7 Sunday. */
+  /** The days of the week that match: 1 is Monday, 7 is Sunday. */
   readonly weekdays?: CalendarRange;
   readonly yeardays?: CalendarRange;
   readonly months?: CalendarRange;

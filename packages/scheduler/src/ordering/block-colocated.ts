@@ -11,8 +11,8 @@ export function blockColocated(propagation: Propagation, action: Action): void {
   const { resource, task } = action;
   const starting = task === 'start';
   if (!resource || (!starting && task !== 'promote') || has(action, ACTION.runnable)) return;
-  // An active unmanaged resource stays on its node. Its start without a node exists only for ordering and must not
-  // block dependents.
+  // An active unmanaged resource stays on its node. Its start action has no node and is only a placeholder for
+  // orderings, so being unrunnable must not block colocated resources.
   if (resource.kind === 'primitive' && !resource.managed && resource.runningOn.length > 0 && !action.node) return;
   // The dependents of a group, clone or bundle are blocked only if the action is unrunnable for all its children.
   const primary = outermost(resource);

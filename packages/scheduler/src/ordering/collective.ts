@@ -122,8 +122,9 @@ export function flagsForOrdering(action: Action, node: Node | null): number {
 }
 
 /**
- * True if a resource on `node` loses the clone that it depends on for a while: the clone has no instance on that node,
- * so any instance would do, and all instances are being restarted or promoted again.
+ * True if a resource on `node` will temporarily lose the clone that it is ordered after. That happens if the clone has
+ * no instance on `node`, so the resource relies on instances elsewhere, and all of those are being restarted or
+ * promoted again.
  */
 export function restartsAllInstances(done: Action, node: Node): boolean {
   const collective = done.resource;

@@ -83,7 +83,8 @@ function orderStops(cluster: Cluster): void {
     const exclusive = ordering.flags === ORDER.ifRequiredOnSameNode || ordering.flags === ORDER.ifOnSameNodeOrTarget;
     const flags = exclusive ? ordering.flags : ORDER.ordered | kept;
     for (const action of actionsAt(then)) {
-      // A node is probed only after it is unfenced, and a shutdown waits only for stops.
+      // Fencing and shutdown actions do not wait for probes: a node is probed only after it is unfenced, and a shutdown
+      // waits only for stops.
       if (action.task === 'stonith' || action.task === 'do_shutdown') continue;
       for (const probe of probesOf(stopped)) orderActions(probe, action, flags);
     }

@@ -27,18 +27,20 @@ export function propagateOrders(cluster: Cluster): void {
 }
 
 /**
- * The recursion depth at which further changes are deferred. It is deep enough that an action's recorded reason is its
- * nearest cause.
+ * The maximum recursion depth for propagating action changes through orderings; deeper changes are queued for later. It
+ * is high enough that the reason recorded for an action is still its nearest cause.
  */
 const DEPTH_MAX = 100;
-/** The allowed number of evaluations per action and ordering. The worst known clusters need two. */
+/**
+ * A guard against endless propagation: the number of evaluations allowed per action and per ordering. The worst known
+ * clusters need two.
+ */
 const EVALUATIONS_MAX = 100;
 
 /**
- * Propagates each change immediately, so that its first cause is recorded as the reason. Changes beyond the depth limit
- * are deferred, so chains of any length are handled.
- *
- * Throws `NYX_SCHEDULER_UNSETTLED` if orderings keep undoing each other's effects.
+ * Propagates changes of action flags through the orderings depth-first, so that the first cause of a change is recorded
+ * as its reason. Changes beyond the depth limit are queued, so long chains do not overflow the stack. Throws
+ * `NYX_SCHEDULER_UNSETTLED` if orderings keep undoing each other's effects.
  */
 class DepthFirst implements Propagation {
   readonly cluster: Cluster;
@@ -63,7 +65,7 @@ class DepthFirst implements Propagation {
     this.#depth -= 1;
   }
 
-  /** Processes the deferred actions, including those deferred along the way. */
+  /** Evaluates the actions that were queued at the recursion depth limit, including any that are queued meanwhile. */
   finish(): void {
     for (const action of this.#putOff) {
       this.#putOff.delete(action);
@@ -120,7 +122,8 @@ function update(propagation: Propagation, then: Action): void {
   // A clone's pseudo-action becomes unrunnable as a side effect when no instance can be promoted any more. Propagate
   // that to its successors.
   if (before & ~then.flags & ACTION.runnable && originalTask(then) === 'promote') changes.then = true;
-  // Likewise, a `running` pseudo-action becomes required as a side effect when an instance restarts.
+  // The `running` pseudo-action of a clone becomes required as a side effect when an instance restarts. Propagate that
+  // to its successors.
   if (before & ~then.flags & ACTION.optional && then.task === 'running') changes.then = true;
   if (changes.then) {
     blockColocated(propagation, then);
@@ -130,8 +133,8 @@ function update(propagation: Propagation, then: Action): void {
 }
 
 /**
- * Returns the combined revision of the two resources of an ordering. The ordering need not be evaluated again while
- * that is unchanged. Returns `null` if either action has no resource, and so has no revision counter.
+ * Returns the combined change counter of an ordering's two resources. The ordering need not be evaluated again until
+ * this value changes. Returns `null` if either action has no resource.
  */
 function revisionOf({ action: first }: Relation, then: Action): number | null {
   if (!first.resource || !then.resource) return null;

@@ -11,7 +11,7 @@ import { currentRoleOf, placeResource } from '../state/place.ts';
 import { flagsOf, originalTask } from './collective.ts';
 import { type Propagation, revisitAfter } from './propagation.ts';
 
-/** Which of the two actions changed. */
+/** Which of an ordering's two actions, `first` and `then`, had its flags changed. */
 export interface Changes {
   first: boolean;
   then: boolean;
@@ -20,11 +20,13 @@ export interface Changes {
 export interface OrderStep {
   readonly first: Action;
   readonly then: Action;
-  /** If set, only the clone instances on this node are affected. */
+  /** If set, the ordering is applied only to the clone instances on this node. */
   readonly node: Node | null;
-  /** The action flags of `first` to use for this step. */
+  /**
+   * The flags, such as optional and runnable, that the `first` action is taken to have while this ordering is applied.
+   */
   readonly flags: number;
-  /** A mask of the action flags that this step may change. */
+  /** A mask of the action flags that applying this ordering may change. */
   readonly filter: number;
   readonly type: number;
 }

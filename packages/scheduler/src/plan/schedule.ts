@@ -45,7 +45,10 @@ export interface Promotion {
   readonly node: string;
   /** The instances with the highest scores are promoted. An instance with a negative score is never promoted. */
   readonly score: number;
-  /** A `promotion` contribution with an empty source means that no promotion score is set on the node. */
+  /**
+   * The contributions to the promotion score. One of kind `promotion` with an empty source means that the node has no
+   * promotion score attribute.
+   */
   readonly contributions: readonly ScoreContribution[];
 }
 
@@ -61,7 +64,10 @@ export interface ResourceAssignment {
   readonly nextRole: AssignedRole;
   readonly nextNode: string | null;
   readonly candidates: readonly Candidate[];
-  /** `null` unless the resource is an assigned instance of a promotable clone. */
+  /**
+   * The instance's promotion score. `null` unless the resource is an instance of a promotable clone and is assigned to
+   * a node.
+   */
   readonly promotion: Promotion | null;
 }
 
@@ -91,8 +97,8 @@ export type ActionKind =
 /** One action of a transition. */
 export interface GraphAction {
   /**
-   * Unique within the graph and stable for equal input, such as `web_start_0@node1`, `fence_reboot@node2` or
-   * `grp_running_0`.
+   * The action's ID, such as `web_start_0@node1`, `fence_reboot@node2` or `grp_running_0`. It is unique within the
+   * graph, and equal input gives the same IDs.
    */
   readonly id: string;
   readonly kind: ActionKind;
@@ -182,7 +188,7 @@ export type SummaryVerb =
 /** One line of the transition summary. */
 export interface SummaryEntry {
   readonly verb: SummaryVerb;
-  /** `null` for `Fence`. */
+  /** The resource that changes. `null` if the entry is the fencing of a node. */
   readonly resource: string | null;
   /** The target node of a `Fence` entry. */
   readonly node: string | null;

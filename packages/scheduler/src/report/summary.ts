@@ -133,8 +133,8 @@ function entry(
   action: Action | null,
   source: Action | null,
 ): SummaryEntry {
-  // Starting a stopped instance as unpromoted is not shown as a role change. Changing from Started to Unpromoted or
-  // Promoted is.
+  // The summary does not show a role change when a stopped instance starts as Unpromoted. It does show one from Started
+  // to Unpromoted or Promoted.
   const plain = resource.role === ROLE.started && destination ? ROLE.started : ROLE.unpromoted;
   const withRole = resource.role > ROLE.started || resource.nextRole > plain;
   return {

@@ -10,7 +10,7 @@ export interface CalendarFields {
   readonly minutes: number;
   readonly seconds: number;
   readonly yearDay: number;
-  /** 1 is Monday. */
+  /** The day of the week; 1 is Monday. */
   readonly weekday: number;
   readonly week: number;
   readonly weekYear: number;

@@ -29,7 +29,10 @@ function momentsOf(condition: Condition, nowMs: number): readonly number[] {
   }
 }
 
-/** Dates are compared in whole seconds, so a bound that includes a second changes the result one second later. */
+/**
+ * Dates are compared in whole seconds, so a condition with an inclusive bound changes its result one second after that
+ * bound.
+ */
 function momentsOfDate({ operation, startMs, endMs, spec }: DateCondition, nowMs: number): readonly number[] {
   if (operation === 'date-spec') return spec ? [nextOf(stepOf(spec), nowMs)] : [];
   const second = (moment: number | undefined, after: number): readonly number[] =>

@@ -13,7 +13,7 @@ import { endOperation } from './simulated-results.ts';
 export interface Carried {
   readonly model: ClusterModel;
   readonly failed: boolean;
-  /** The injected result that was used for the operation, if any. */
+  /** The injected result that the simulation used instead of the operation's expected result, if any. */
   readonly given?: OperationOutcome;
 }
 
@@ -71,8 +71,8 @@ const forgetGuest = (model: ClusterModel, { operation, node }: GraphAction): Clu
 const FENCING_MARKERS = new Set(['stonith', 'reboot', 'off']);
 
 /**
- * Applies a change to a node. A remote node that is defined only by a resource gets its entry in the model on the first
- * change.
+ * Applies a change to a node in the simulated model. If a remote node is defined only by its connection resource, first
+ * adds a node entry for it.
  */
 function remember(model: ClusterModel, name: string, change: (node: NodeModel) => NodeModel): ClusterModel {
   if (model.nodes.some((node) => node.name === name)) return withNode(model, name, change);

@@ -41,8 +41,8 @@ export interface OperationOutcome extends OperationName {
   /** The agent's OCF exit code. */
   readonly exitCode: number;
   /**
-   * Defaults to `done`, meaning that the agent returned the exit code. With `timed-out` or `not-installed` the exit
-   * code is irrelevant.
+   * The operation's execution status. Defaults to `done`, meaning that the agent returned the exit code. With
+   * `timed-out` or `not-installed` the exit code is irrelevant.
    */
   readonly status?: RecordStatus;
 }
@@ -60,11 +60,11 @@ export type Injection =
       readonly kind: 'attribute';
       readonly node: string;
       readonly name: string;
-      /** `null` removes the attribute. */
+      /** The new value of the node attribute, or `null` to remove the attribute. */
       readonly value: string | null;
       /**
-       * Defaults to false. A transient attribute overrides a permanent one and is lost when the node's cluster manager
-       * stops.
+       * Whether the node attribute is permanent. Defaults to false (transient). A transient attribute overrides a
+       * permanent one and is lost when the node's cluster manager stops.
        */
       readonly permanent?: boolean;
     }

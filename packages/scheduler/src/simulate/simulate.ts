@@ -33,7 +33,10 @@ export interface SimulatedAction
     GraphAction,
     'id' | 'kind' | 'operation' | 'resource' | 'node' | 'via' | 'intervalMs' | 'notify' | 'reason'
   > {
-  /** `planned` if the plan was not executed, or if the action was already in flight. */
+  /**
+   * The action's simulated outcome. It is `planned` if the plan was only computed and not executed, or if the action
+   * was already in flight.
+   */
   readonly outcome: Execution['outcome'] | 'planned';
 }
 
@@ -45,7 +48,7 @@ export interface SimulatedScore {
 
 export interface SimulatedTransition {
   readonly summary: readonly SummaryEntry[];
-  /** In execution order if the plan was executed, otherwise in graph order. */
+  /** The plan's actions: in execution order if their execution was simulated, otherwise in graph order. */
   readonly actions: readonly SimulatedAction[];
   readonly edges: readonly GraphEdge[];
   /** The score of each node for each primitive. */
@@ -59,9 +62,9 @@ export interface Simulation {
   readonly remarks: readonly string[];
   /** The first plan or, if plans are executed, every non-empty plan. There is always at least one entry. */
   readonly transitions: readonly [SimulatedTransition, ...SimulatedTransition[]];
-  /** True if the cluster reached a stable state. `null` if plans are not executed. */
+  /** True if the simulated cluster reached a stable state. `null` if the simulation only computed the first plan. */
   readonly settled: boolean | null;
-  /** The final cluster status. `null` if plans are not executed. */
+  /** The final status of the simulated cluster. `null` if the simulation only computed the first plan. */
   readonly after: ClusterStatus | null;
 }
 

@@ -26,8 +26,8 @@ const nextCallId = (model: ClusterModel): number =>
   ) + 1;
 
 /**
- * Returns the model with every pending operation completed successfully. One that has no call ID yet becomes the latest
- * on its node.
+ * Returns the model with every pending operation recorded as successful. A pending operation without a call ID gets a
+ * new one, which makes it the latest record on its node.
  */
 export function endPending(model: ClusterModel): ClusterModel {
   const isPending = ({ status }: OperationRecord): boolean => status === 'pending';

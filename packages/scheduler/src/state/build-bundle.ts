@@ -188,7 +188,7 @@ interface Mount {
   readonly source: string;
   readonly target: string;
   readonly options: string | undefined;
-  /** True if each replica gets its own subdirectory of the configured directory. */
+  /** True if each bundle replica mounts its own subdirectory of the configured host directory. */
   readonly own: boolean;
 }
 

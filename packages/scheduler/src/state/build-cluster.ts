@@ -68,7 +68,8 @@ export function buildCluster(written: ClusterModel, placementRules: PlacementRul
       fenceDevices.length > 0 ||
       model.fenceDevices.length > 0 ||
       model.options.haveWatchdog ||
-      // A removed fence device still counts until its history is deleted.
+      // A fence device that was removed from the configuration still counts as present until its operation history is
+      // deleted.
       model.history.some((entry) => entry.agent?.class === 'stonith' && entry.operations.length > 0),
     haveUnfencing: usesUnfencing(model, fenceDevices),
     nodes: [],

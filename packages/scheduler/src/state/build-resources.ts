@@ -68,7 +68,8 @@ export function newResource(cluster: Cluster, { id, kind, model, meta, parent }:
     ...requirements(cluster, meta, agent?.class === 'stonith', remoteConnection),
     remoteConnection,
     priority: metaScore(meta, 'priority', 0),
-    // With negative stickiness, the resource would leave every node as soon as it started there, forever.
+    // Treat negative stickiness as 0. Otherwise the resource would leave every node as soon as it started there,
+    // forever.
     stickiness: Math.max(0, metaScore(meta, 'resource-stickiness', 0)),
     migrationThreshold: readThreshold(meta),
     // With a reconnect interval, a failed connection is retried after that interval, so its failure expires then.
@@ -81,8 +82,8 @@ export function newResource(cluster: Cluster, { id, kind, model, meta, parent }:
 }
 
 /**
- * Limits far above any real cluster. The instance limit is lower because an ordered clone needs an ordering for every
- * pair of instances.
+ * Upper limits on the number of resources and clone instances, far above any real cluster. The instance limit is lower
+ * because an ordered clone needs an ordering for every pair of instances.
  */
 const RESOURCES_MAX = 100_000;
 const INSTANCES_MAX = 1000;
@@ -267,7 +268,8 @@ function readCloneState(cluster: Cluster, model: CloneModel, meta: MetaAttribute
   const nodeMax = metaNumber(meta, 'clone-node-max', 1);
   return {
     model,
-    // The default is one instance per node, including the guest nodes of bundles that are configured before the clone.
+    // `clone-max` defaults to the number of nodes. That count includes the guest nodes of bundles that come before this
+    // clone in the configuration.
     max: metaNumber(meta, 'clone-max', Math.max(1, cluster.nodes.filter((node) => node.configured).length)),
     nodeMax: unique ? nodeMax : Math.min(nodeMax, 1),
     min: metaNumber(meta, 'clone-min', 0),

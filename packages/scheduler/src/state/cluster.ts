@@ -43,7 +43,10 @@ export interface Node {
   remoteRequiresReset: boolean;
   remoteWasFenced: boolean;
   remoteMaintenance: boolean;
-  /** True if the node is configured, either directly or by a resource that has already been built. */
+  /**
+   * True if the node is defined in the configuration, either directly or by a remote connection, guest or bundle
+   * resource that has been processed so far.
+   */
   configured: boolean;
   /** True for a guest node that a bundle creates. Other resources run there only if a constraint allows it. */
   ofBundle: boolean;
@@ -195,7 +198,8 @@ export interface Resource {
   nextRole: RoleRank;
   nextRoleReason: string | null;
   /**
-   * The ID of the colocation that forces this instance to stop because it found no instance of the primary to run with.
+   * The ID of the colocation that forces this clone instance to stop, because there is no instance of the colocation's
+   * primary for it to run with.
    */
   lacksPartnerBy: string | null;
   scores: NodeScores;
@@ -232,7 +236,7 @@ export interface Resource {
    * descendants.
    */
   revision: number;
-  /** In creation order. Only `newAction` appends to this list. */
+  /** The resource's actions, in creation order. Only `newAction` appends to this list. */
   readonly actions: Action[];
   readonly actionsByKey: Map<string, Action[]>;
   failedOperations: { readonly node: Node; readonly record: OperationRecord }[];
@@ -243,8 +247,8 @@ export interface Relation {
   action: Action;
   flags: number;
   /**
-   * The combined revision of both resources when the ordering last had no new effect. `null` if it must be evaluated
-   * again.
+   * The combined change counter of the ordering's two resources when evaluating the ordering last changed nothing.
+   * While the counter keeps this value, the ordering is skipped. `null` if it must be evaluated again.
    */
   settledAt: number | null;
 }
@@ -265,14 +269,20 @@ export interface Action {
   /** The orderings with this action's predecessors (`before`) and successors (`after`). */
   before: Relation[];
   after: Relation[];
-  /** An index of the actions in `after`, built once there are many. Only `orderActions` sets it. */
+  /**
+   * The action's successors as a set, for fast lookup. `orderActions` builds it once the `after` list is long; until
+   * then it is `null`.
+   */
   successors: Set<Action> | null;
   needs: 'nothing' | 'quorum' | 'fencing';
   reason: string | null;
   requiredRunnableBefore: number;
   runnableBefore: number;
   priority: number;
-  /** This field and the following ones are details that are copied to the transition graph. */
+  /**
+   * For a recurring operation, the resource role that it applies to. For fencing, the fencing action (`reboot`, `off`
+   * or `on`).
+   */
   role: string | null;
   notify: { readonly type: 'pre' | 'post'; readonly operation: string; readonly confirmed: boolean } | null;
   migrateSource: Node | null;
@@ -327,27 +337,24 @@ export interface PlacementRules {
   /** Returns the colocations of individual members that apply to the whole `group` as the dependent. */
   readonly memberColocations: (group: Resource) => readonly Colocation[];
   /**
-   * True if the scores of resources colocated with the unassigned `resource` are passed on through it to other
-   * resources.
+   * True if the traversal that sums the scores of colocated resources may continue through the unassigned `resource` to
+   * the resources colocated with it.
    */
   readonly passesOnScores: (resource: Resource) => boolean;
   /**
-   * Returns the strength of a score after it passes through one more colocation with the given `score`, starting at
-   * `strength`.
+   * Returns the weight of a node score that is passed along a chain of colocations, given its weight so far
+   * (`strength`) and the `score` of the next colocation.
    */
   readonly strengthOver: (strength: number, score: number) => number;
-  /**
-   * True if a node that `dependent` avoids with the given `score` should attract `primary`, with which it is
-   * anti-colocated.
-   */
+  /** For an anti-colocation: true if `primary` should prefer a node that `dependent` avoids with the given `score`. */
   readonly attractsToAvoidedNodes: (dependent: Resource, score: number, primary: Resource) => boolean;
   /** Whether an unrunnable probe blocks the start of additional instances of an active clone. */
   readonly probeBlocksInstances: boolean;
   /** The role that a location rule with `role=Started` is limited to, or `null` for any role. */
   readonly roleOfStartedRule: RoleRank | null;
   /**
-   * True if a colocation for one role of the dependent also affects the node of an instance that does not have that
-   * role yet.
+   * True if a colocation that is limited to one role of the dependent clone also restricts where instances without that
+   * role may run.
    */
   readonly placesInAnyRole: (colocation: Colocation) => boolean;
   /**
@@ -360,7 +367,7 @@ export interface PlacementRules {
    * primary.
    */
   readonly promotionGain: (colocation: Colocation) => number;
-  /** The promotion score of an unassigned instance. */
+  /** The promotion score given to a clone instance that is not assigned to any node. */
   readonly promotionWithoutNode: number;
   /**
    * True if `colocation` affects which instance of a cloned `group` is promoted, instead of applying to the group's
@@ -368,8 +375,8 @@ export interface PlacementRules {
    */
   readonly choosesGroupRole: (group: Resource, colocation: Colocation) => boolean;
   /**
-   * Returns how many of the `available` instances may be reserved for better nodes so that an active instance can stay
-   * on its node.
+   * Returns how many of the `available` unassigned clone instances may be set aside to fill higher-scoring nodes, so
+   * that an active instance does not have to move there.
    */
   readonly reservableInstances: (available: number) => number;
   /** Resets an `instance` that could not stay on its node, so that it can be assigned again. */
@@ -391,7 +398,7 @@ export interface Cluster {
   readonly quorate: boolean;
   readonly haveFencing: boolean;
   readonly haveUnfencing: boolean;
-  /** Sorted by name. */
+  /** All nodes, sorted by name. */
   readonly nodes: Node[];
   readonly nodeByName: Map<string, Node>;
   readonly nodeById: Map<string, Node>;

@@ -33,7 +33,7 @@ import { targetRole } from './target.ts';
 /** Applies all history: cluster nodes first, then remote and guest nodes as their connections are found to be up. */
 export function applyHistory(cluster: Cluster): void {
   while (readNodes(cluster, false)) {
-    // Repeat, because the history just read may show that more connections are up.
+    // Each pass may find more remote connections running, which lets the next pass read the history of their nodes.
   }
   readNodes(cluster, cluster.model.options.fencingEnabled);
   forgetChangedFailures(cluster, false);
@@ -60,9 +60,9 @@ function nameImplied(cluster: Cluster, node: Node): void {
 }
 
 /**
- * Discards the stale status of a remote or guest node. If the node is not up, its transient attributes and fail counts
- * are kept only if fencing is enabled. Standby, maintenance mode and shutdown requests apply only if its status is
- * read.
+ * Ignores the stale status of a remote or guest node. Unless the node has a usable status, its standby, maintenance and
+ * shutdown requests are dropped. If it is not up and fencing is disabled, its transient attributes and fail counts are
+ * dropped too.
  */
 function forgetUnread(cluster: Cluster, node: Node): void {
   const isRead = cluster.model.options.fencingEnabled || isReadable(cluster, node);
@@ -80,7 +80,10 @@ function forgetUnread(cluster: Cluster, node: Node): void {
   }
 }
 
-/** True if the node's history can be applied at this point. */
+/**
+ * True if the scheduler can already process this node's operation history. For example, a guest node's history must
+ * wait until its container and connection are known to be started.
+ */
 function isReadable(cluster: Cluster, node: Node): boolean {
   if (isGuest(node)) {
     return node.remote?.role === ROLE.started && node.remote.container?.role === ROLE.started;
@@ -161,7 +164,10 @@ function noteRecurring(cluster: Cluster, resource: Resource, node: Node, records
   });
 }
 
-/** True if the record is a failure that has expired. The operation is then restarted to get its current result. */
+/**
+ * True if the history record is a failure older than the failure timeout. The recurring operation is then rescheduled
+ * to get its current result.
+ */
 const isExpiredFailure = (cluster: Cluster, resource: Resource, record: OperationRecord): boolean =>
   record.exitCode !== record.expectedExitCode &&
   record.lastChangeMs !== undefined &&

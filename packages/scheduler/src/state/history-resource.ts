@@ -90,7 +90,10 @@ function instanceFor(cluster: Cluster, clone: Resource, node: Node, base: string
   return memberOf(extra, base) as Resource;
 }
 
-/** Returns the lookup key of a removed resource: its ID, unless a group, clone or bundle now has that ID. */
+/**
+ * Returns the key under which a resource that is no longer configured (an orphan) is indexed. This is its ID, unless a
+ * group, clone or bundle now uses that ID.
+ */
 export function removedKey(cluster: Cluster, id: string): string {
   const holder = cluster.byId.get(id);
   return holder && holder.kind !== 'primitive' ? `removed ${id}` : id;

@@ -27,7 +27,10 @@ export function addToScore(score: NodeScore, part: number, kind: Kind, source: s
   if (part !== 0) score.trail = { previous: score.trail, contribution: { kind, source, score: part } };
 }
 
-/** Sets a score to `value` and records the difference as a single contribution that replaces many small ones. */
+/**
+ * Sets a node score to `value`, and records the difference from the old score as one contribution instead of listing
+ * each addition separately.
+ */
 export function bringScoreTo(score: NodeScore, value: number, kind: Kind, source: string): void {
   if (value === score.value) return;
   const part = Math.abs(value) >= INFINITY ? value : value - score.value;

@@ -114,8 +114,8 @@ export function placeResource(
   let place = node;
   if (place && !force) {
     const refused = (resource.scores.get(place)?.value ?? 0) < 0;
-    // An offline guest node may still come up. If it does not, the start is unrunnable and the plan reports it as
-    // blocked.
+    // A resource may be assigned to an offline guest node, because the guest may start in this transition. If it does
+    // not, the resource's start is unrunnable and the plan reports it as blocked.
     if (refused || (!isAvailable(place) && !isGuest(place))) {
       if (stopIfFails) setNextRole(resource, ROLE.stopped);
       place = null;

@@ -38,8 +38,9 @@ export const PLACEMENT_RULES: PlacementRules = {
   // quarter remains.
   strengthOver: (strength, score) => (strength * score) / INFINITY,
 
-  // A dependent that avoids n1 attracts its anti-colocated primary to n1 only if the dependent has a single allowed
-  // node, which the primary should vacate. The primary stays if its stickiness is at least as strong as that avoidance.
+  // If the dependent of an anti-colocation avoids node n1, the primary is drawn to n1 only if the dependent has a
+  // single allowed node, which the primary should leave free. Even then, the primary stays put if its stickiness is at
+  // least as strong as the dependent's negative score for n1.
   attractsToAvoidedNodes: (dependent, score, primary) =>
     primary.stickiness < -score && countAllowedNodes(dependent) === 1,
 
@@ -47,8 +48,8 @@ export const PLACEMENT_RULES: PlacementRules = {
 
   roleOfStartedRule: null,
 
-  // "Never promoted on the node of web" still allows an unpromoted instance there. "Never unpromoted on the node of
-  // web" allows no instance, because every instance starts unpromoted.
+  // An anti-colocation of a clone's promoted role still allows an unpromoted instance on the primary's node. An
+  // anti-colocation of the unpromoted role allows no instance there, because every instance starts unpromoted.
   placesInAnyRole: ({ score, dependentRole }) => score < 0 && dependentRole !== ROLE.promoted,
 
   // With a mandatory colocation, promote the instance on the node that the primary prefers.
@@ -66,7 +67,8 @@ export const PLACEMENT_RULES: PlacementRules = {
 
   giveUpStaying: (_, instance) => unplaceResource(instance),
 
-  // This happens when `previous` was inserted into the group while `member` was already active, whether managed or not.
+  // An active group member must stop first if the member before it is not running, for example because that one was
+  // just inserted into the group. This applies whether or not they are managed.
   mustStopFirst: (previous, member) => previous.runningOn.length === 0 && member.runningOn.length > 0,
 
   blockingColocations: (resource) => outermost(resource).colocationsAsPrimary,

@@ -48,7 +48,7 @@ export interface CollectiveStatus {
   readonly flags: readonly string[];
   /** Group members, bundle replicas, and the clone instances that are listed individually. */
   readonly parts: readonly DescribedResource[];
-  /** The remaining clone instances, grouped by role. */
+  /** The clone instances that are not listed individually, grouped by role. */
   readonly instances: readonly InstancesStatus[];
 }
 
@@ -56,6 +56,9 @@ export type DescribedResource = PrimitiveStatus | CollectiveStatus;
 
 export interface ClusterStatus {
   readonly nodes: readonly DescribedNode[];
-  /** In configuration order. Removed resources that are still active come last. */
+  /**
+   * The status of each resource, in configuration order. Resources that are no longer configured but still active come
+   * last.
+   */
   readonly resources: readonly DescribedResource[];
 }

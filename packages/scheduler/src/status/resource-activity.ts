@@ -69,8 +69,8 @@ function presentFailure(cluster: Cluster, resource: Resource): PresentFailure | 
 }
 
 /**
- * True if an ignored failure is over. Any later success supersedes a failed one-time operation. A failed recurring
- * monitor is superseded only by a successful operation that changes the resource's state.
+ * True if a failure with `on-fail=ignore` should no longer be shown. A failed one-time operation is superseded by any
+ * later success, but a failed recurring monitor only by a successful operation that changes the resource's state.
  */
 function isSuperseded(cluster: Cluster, resource: Resource, node: Node, failed: OperationRecord): boolean {
   const records = sortRecords(historyOf(cluster, node.name, resource.historyName ?? resource.id));

@@ -280,8 +280,8 @@ it('assigns instances in merge sort order when their comparison is not transitiv
     },
     otherNodes: '<node id="5" uname="n5"/><node id="6" uname="n6"/>',
   });
-  // The comparison is cyclic: a multiple-active instance sorts before one on a banned node, which sorts before a
-  // stopped one, which sorts before the first.
+  // The sort order of these clone instances is not transitive: a multiple-active instance sorts before one on a banned
+  // node, which sorts before a stopped one, which sorts before the multiple-active one.
   expect(changesOf(cib)).toEqual(['Restart a:0 n2', 'Stop a:1 n4', 'Start a:2 n1', 'Start a:3 n3', 'Start a:4 n4']);
 });
 

@@ -28,7 +28,7 @@ export interface ResourceRecord {
   readonly monitorSeconds: number;
 }
 
-/** `class:provider:type`, or `class:type`. */
+/** A resource agent name: `class:provider:type`, or `class:type`. */
 export type Agent = `${string}:${string}`;
 
 const escaped = (text: string): string =>

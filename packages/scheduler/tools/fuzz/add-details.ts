@@ -50,7 +50,10 @@ function makeRule({ draw, configuration, nowSeconds }: Document, onlyDates: bool
   return element('rule', { id, score: 'INFINITY' }, [onlyDates || draw.chance(50) ? byDate : byNode]);
 }
 
-/** Adds attribute sets with rules. Among the sets whose rule matches, the one with the highest score wins. */
+/**
+ * Randomly adds attribute sets with rules to the generated CIB. Among the sets whose rule matches, the one with the
+ * highest score wins.
+ */
 function addRuledBlocks(document: Document): void {
   const { draw, configuration } = document;
   for (const primitive of all(configuration, 'primitive')) {
@@ -123,7 +126,10 @@ function addHealthOptions({ draw, configuration }: Document): void {
   }
 }
 
-/** Sets the fenced and maintenance flags of remote nodes, and disables resource discovery on some nodes. */
+/**
+ * Randomly sets the fenced and maintenance flags of remote nodes in the generated CIB, and disables resource discovery
+ * on some nodes.
+ */
 function addNodeDetails({ draw, configuration, status }: Document): void {
   for (const state of all(status, 'node_state')) {
     if (state.attributes.remote_node !== 'true') continue;
@@ -144,7 +150,7 @@ function addShutdownLocks({ draw, status, nowSeconds }: Document): void {
   }
 }
 
-/** Adds a tag for two resources and a location constraint on that tag. */
+/** In some generated CIBs, adds a tag for two random resources and a location constraint on that tag. */
 function addTags({ draw, configuration }: Document): void {
   const resources = all(configuration, 'resources')[0]?.children ?? [];
   const constraints = all(configuration, 'constraints')[0];
@@ -156,7 +162,10 @@ function addTags({ draw, configuration }: Document): void {
   constraints.children.push(element('rsc_location', { id: 'loc-tagged', rsc: 'tagged', node, score }));
 }
 
-/** Moves the agent and some settings of a primitive into a template that the primitive references. */
+/**
+ * For randomly chosen primitives, moves the agent and some settings into a resource template that the primitive
+ * references.
+ */
 function makeTemplates({ draw, configuration }: Document): void {
   const section = all(configuration, 'resources')[0];
   const bundled = new Set(all(configuration, 'bundle').flatMap((bundle) => bundle.children));
@@ -177,7 +186,7 @@ function makeTemplates({ draw, configuration }: Document): void {
   }
 }
 
-/** Replaces the role names Promoted and Unpromoted with their legacy equivalents. */
+/** In some generated CIBs, replaces the role names Promoted and Unpromoted with their legacy equivalents. */
 function useOldNames({ draw, configuration }: Document): void {
   if (!draw.feature('old names of roles', 10, 100)) return;
   const old: Readonly<Record<string, string>> = { Promoted: 'Master', Unpromoted: 'Slave' };

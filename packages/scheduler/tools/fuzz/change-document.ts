@@ -127,7 +127,10 @@ const META: readonly [Setting, ...Setting[]] = [
   ['critical', 'false'],
 ];
 
-/** Omits `clone-node-max`, because only newer Pacemaker versions let it make a clone globally unique. */
+/**
+ * The clone meta attributes that mutations may set. Omits `clone-node-max`, because only newer Pacemaker versions let
+ * it make a clone globally unique.
+ */
 const CLONE_META: readonly [Setting, ...Setting[]] = [
   ['interleave', 'true'],
   ['interleave', 'false'],

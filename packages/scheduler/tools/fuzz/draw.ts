@@ -11,7 +11,10 @@ export class Draw {
 
   readonly #theme: Theme | null;
 
-  /** A theme makes its own features frequent and all other features rare. */
+  /**
+   * If a `theme` is given, generated clusters use the features that it lists more often, and all other features less
+   * often.
+   */
   constructor(seed: number, theme: Theme | null = null) {
     this.#theme = theme;
     this.#state = Math.imul(seed + 1, 0x9e37_79b1) >>> 0;
@@ -72,8 +75,8 @@ export class Draw {
   }
 
   /**
-   * Like {@link feature}, for a feature that only a theme enables. Draws no random number otherwise, so other clusters
-   * are unaffected.
+   * Like {@link feature}, but for a feature that is generated only if the selected fuzzer theme lists it. Otherwise no
+   * random number is consumed, so other seeds still generate the same clusters.
    */
   special(name: string, percentHere = 40): boolean {
     return this.#theme !== null && name in THEMES[this.#theme] && this.feature(name, 0, percentHere);

@@ -212,7 +212,10 @@ async function main(): Promise<number> {
 interface Findings {
   readonly disagreeing: readonly number[];
   readonly features: ReadonlyMap<string, { readonly clusters: number; readonly different: number }>;
-  /** The number of disagreements that each changed rule contributes to. */
+  /**
+   * For each placement rule that changed between Pacemaker versions, the number of plan disagreements that it helps to
+   * explain.
+   */
   readonly changedRules: ReadonlyMap<ChangedRule, number>;
   readonly leftOut: number;
 }

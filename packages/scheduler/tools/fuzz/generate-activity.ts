@@ -56,7 +56,10 @@ class Histories implements Activity {
     this.#closed.delete(node);
   }
 
-  /** Connects the remote or guest node that `primitive` provides, with the connection running on `home`. */
+  /**
+   * Marks the remote or guest node that `primitive` defines as connected in the generated status, with its connection
+   * running on the node `home`.
+   */
   provide(primitive: GeneratedPrimitive, home: GeneratedNode): void {
     const node = primitive.provides;
     if (node?.state !== 'online') return;

@@ -138,7 +138,9 @@ function chainPromotions(layout: Layout): readonly Element[] {
   });
 }
 
-/** Adds negative location scores that force remote connections and guest containers to move. */
+/**
+ * Generates random negative location constraints that push remote connections and guest containers off cluster nodes.
+ */
 function moveConnections(layout: Layout): readonly Element[] {
   const { draw } = layout;
   const members = layout.nodes.filter((node) => node.kind === 'member' && node.state === 'online');

@@ -180,7 +180,7 @@ function placeBundle(activity: Activity, resource: GeneratedResource): void {
   }
 }
 
-/** Adds history for an orphan: a running resource that is not in the configuration. */
+/** In some generated clusters, adds history for an orphan: a running resource that is not in the configuration. */
 function placeOrphans(activity: Activity): void {
   const { draw } = activity.layout;
   if (!draw.feature('orphan', 15, 100)) return;

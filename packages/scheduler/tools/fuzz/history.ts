@@ -12,12 +12,15 @@ export interface Outcome {
   readonly code?: number;
   /** The exit code that the scheduler expected. Defaults to 0. */
   readonly expected?: number;
-  /** `-1` pending, `0` done, `2` timed out, `4` error. */
+  /** The operation's execution status: `-1` pending, `0` done, `2` timed out, `4` error. */
   readonly status?: number;
   readonly intervalMs?: number;
   readonly secondsAgo?: number;
   readonly extra?: Readonly<Record<string, string>>;
-  /** `last` replaces the previous record; `last_failure` is stored in addition to it. */
+  /**
+   * Which history record to write: `last` overwrites the record of the latest operation, and `last_failure` is a
+   * separate record that is kept beside it.
+   */
   readonly slot?: 'last' | 'last_failure';
   readonly digest?: string;
 }

@@ -16,27 +16,29 @@ import { placeResource, unplaceResource } from '../../src/state/place.ts';
 import { PLACEMENT_RULES } from '../../src/state/placement-rules.ts';
 
 export const OLDER_RULES: PlacementRules = {
-  // Colocations are sorted only by the other resource; mandatory ones do not go first.
+  // Pacemaker 2.1.5 sorts colocations only by the resource at their other end. It does not apply mandatory ones first.
   colocationRounds: (resource, { asDependent, asPrimary }) => {
     const obeyed = actingAsDependent(resource, asDependent);
     if (isLatestFirst(resource)) obeyed.reverse();
     obeyed.sort((left, right) => compareColocations(left, right, (each) => each.primary));
     return [{ asDependent: obeyed, asPrimary: actingAsPrimary(resource, asPrimary) }];
   },
-  // A colocated group member follows its primary without the rest of the group.
+  // In Pacemaker 2.1.5, a colocation of one group member affects only that member's placement, not the whole group's.
   memberColocations: () => [],
-  // The scores of a group's dependents count only once the group itself is being assigned.
+  // In Pacemaker 2.1.5, the scores of a group's dependents count only once the group itself is being assigned.
   passesOnScores: (resource) => resource.kind !== 'group' || !resource.provisional || resource.assigning,
-  // A score that passes through several colocations is weighted only by the last one.
+  // In Pacemaker 2.1.5, a score that passes through several colocations is weighted only by the last one.
   strengthOver: (strength, score) => (strength < 0 ? -score : score) / INFINITY,
   attractsToAvoidedNodes: () => false,
-  // No resource has role Started during assignment, so a rule for that role has no effect.
+  // In Pacemaker 2.1.5, no resource has the role Started during assignment, so a location rule for that role has no
+  // effect.
   roleOfStartedRule: ROLE.started,
-  // An anti-colocation of the promoted role keeps all instances, promoted or not, off the primary's node.
+  // In Pacemaker 2.1.5, an anti-colocation of the promoted role keeps all instances, promoted or not, off the primary's
+  // node.
   placesInAnyRole: ({ score }) => score < 0,
   promotesByScores: () => true,
-  // An optional role colocation affects promotion through the primary's scores, not its assigned node. A positive
-  // colocation of the unpromoted role does not prevent promotion on the primary's node.
+  // In Pacemaker 2.1.5, an optional role colocation affects promotion through the primary's scores, not its assigned
+  // node. A positive colocation of the unpromoted role does not prevent promotion on the primary's node.
   promotionGain: (colocation) => {
     const { dependentRole, score } = colocation;
     const counts = score < 0 || (score >= INFINITY && dependentRole === ROLE.promoted);
@@ -44,17 +46,19 @@ export const OLDER_RULES: PlacementRules = {
   },
   promotionWithoutNode: 0,
   choosesGroupRole: () => false,
-  // An active instance is tried on its current node only once. If another node scores higher, the instance is assigned
-  // later.
+  // Pacemaker 2.1.5 tries only once to keep an active clone instance on its current node. If another node scores
+  // higher, the instance is assigned later.
   reservableInstances: () => 1,
-  // A group keeps the node that was tried, but is not counted on it. Members without a node are stopped.
+  // In Pacemaker 2.1.5, a cloned group instance that fails to stay on its current node is not reset. Its assigned
+  // members keep their node, without counting toward that node's instance limit, and its unassigned members are
+  // stopped.
   giveUpStaying: (cluster, instance) => {
     if (instance.kind !== 'group') unplaceResource(instance);
     else
       for (const member of instance.children) if (!member.assignedTo) placeResource(cluster, member, null, true, true);
   },
   mustStopFirst: () => false,
-  // The dependents of a group start even if the group cannot start.
+  // In Pacemaker 2.1.5, resources colocated with a group start even if the group cannot start.
   blockingColocations: (resource) => {
     const isOfGroup = resource.kind === 'group' || resource.parent?.kind === 'group';
     return isOfGroup ? [] : PLACEMENT_RULES.blockingColocations(resource);
@@ -90,8 +94,8 @@ function actingAsDependent(resource: Resource, all: ColocationRound['asDependent
 
 function actingAsPrimary(resource: Resource, all: ColocationRound['asPrimary']): readonly Colocation[] {
   if (all.length === 0 || !isOnEveryNode(resource)) return all;
-  // A container still avoids nodes that its connection cannot use, and a group member avoids nodes that the next member
-  // cannot use.
+  // Even if its clone or bundle runs on every node, a container avoids nodes that its connection cannot use, and a
+  // group member avoids nodes that the next member cannot use.
   return all.filter(
     (each) =>
       each.score < 0 ||
@@ -101,7 +105,7 @@ function actingAsPrimary(resource: Resource, all: ColocationRound['asPrimary']):
 }
 
 /**
- * True if, among several colocations with the same resource, the one configured last is applied first. The order is
- * reversed at each level of nesting.
+ * True if Pacemaker 2.1.5 applies this resource's otherwise equal colocations in reverse configuration order. It does
+ * so for a top-level resource, and the order flips at each level of nesting.
  */
 const isLatestFirst = ({ parent }: Resource): boolean => parent === null || !isLatestFirst(parent);

@@ -9,9 +9,9 @@ type Rates = Readonly<Record<string, number>>;
 const PROMOTION: Rates = { 'promotable clone': 100, 'chain of promotions': 100, 'target role': 30, failure: 20 };
 
 export const THEMES = {
-  /** Chains of promotable clones, each ordered after or colocated with the previous one. */
+  /** A fuzzer theme with chains of promotable clones, each ordered after or colocated with the previous one. */
   promotion: { ...PROMOTION, 'long chain': 50, interleave: 70, notify: 30, 'node offline': 20, unmanaged: 20 },
-  /** Pending operations, including recurring ones. */
+  /** A fuzzer theme with many pending operations, including recurring ones. */
   pending: {
     'operation in flight': 100,
     'pending anywhere': 100,
@@ -24,7 +24,7 @@ export const THEMES = {
     notify: 30,
     'remote node': 20,
   },
-  /** Nodes that are joining or must be fenced, and devices that provide unfencing. */
+  /** A fuzzer theme with nodes that are joining or must be fenced, and devices that provide unfencing. */
   joining: {
     'node pending': 80,
     'node about to join': 60,
@@ -35,7 +35,7 @@ export const THEMES = {
     requires: 30,
     clone: 50,
   },
-  /** Node capacity and the utilization of bundles. */
+  /** A fuzzer theme with node capacities and bundles that have utilization. */
   capacity: {
     'placement strategy': 100,
     bundle: 100,
@@ -44,7 +44,7 @@ export const THEMES = {
     'several replicas a host': 40,
     colocation: 70,
   },
-  /** Remote nodes whose connection moves while clone instances run on them. */
+  /** A fuzzer theme with remote nodes whose connection moves while clone instances run on them. */
   remote: {
     ...PROMOTION,
     'remote node': 100,
@@ -60,7 +60,7 @@ export const THEMES = {
 
 export type Theme = keyof typeof THEMES;
 
-/** The factor by which a theme reduces the rate of features that it does not list. */
+/** When a fuzzer theme is selected, features that it does not list are generated this many times less often. */
 const OTHERS_RARER = 3;
 
 /** Returns the percentage of clusters that have the feature. `usual` is the percentage without a theme. */

@@ -9,7 +9,7 @@ export interface Cause {
   readonly key: string;
   /** The nodes that the cause applies to. Empty if it is not specific to nodes. */
   readonly nodes: readonly string[];
-  /** Returns the cause as a complete clause about the given nodes. */
+  /** Returns the text that describes this cause for the given nodes, as a complete clause. */
   readonly say: (nodes: readonly string[]) => string;
   readonly remedy: Remedy | null;
   readonly behind: readonly Cause[];
@@ -67,7 +67,7 @@ export function mergeCauses(causes: readonly Cause[]): readonly Cause[] {
   return [...byKey.values()];
 }
 
-/** A long linear chain of causes is shortened to this many links: the first and the last. */
+/** When an explanation has a long chain of causes, only this many are shown: the first and the last. */
 const LINKS_SHOWN = 2;
 
 /** Follows a linear chain of causes to the last link before the root cause, and counts the steps taken. */

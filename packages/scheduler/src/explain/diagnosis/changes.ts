@@ -127,7 +127,8 @@ function becauseOf(lookup: PlanIndex, member: ResourceAssignment, reason: string
   if (how === 'unrunnable' && task === 'monitor') return [notProbed(lookup, named)];
   const [, isClone, gate] = /^(clone-)?one-or-more:(.+)$/.exec(named) ?? [];
   if (gate !== undefined) return tooFewBefore(lookup, member, gate, isClone !== undefined);
-  // "Start required by its own stop" explains nothing. Look for the earlier resource that forced the stop.
+  // If the recorded reason for the start is the resource's own stop, that tells the operator nothing. Instead, find the
+  // resource ordered before it that forced the restart.
   const other = lookup.refersTo(named, member.resource) ? changingPredecessor(lookup, member) : named || undefined;
   if (other !== undefined) {
     const behind = how === 'required' ? whyChanged(lookup, other) : whyNotStarted(lookup, other);
@@ -142,8 +143,8 @@ function becauseOf(lookup: PlanIndex, member: ResourceAssignment, reason: string
 }
 
 /**
- * Explains an ordering that needs a minimum number of `first` resources when too few can run. `id` is the constraint's
- * ID for a clone, and the resource set's ID otherwise.
+ * Explains why the resource is blocked by an ordering that requires a minimum number of predecessors to run, when too
+ * few can. `id` names the constraint if the predecessors are clone instances, and the resource set otherwise.
  */
 function tooFewBefore(lookup: PlanIndex, member: ResourceAssignment, id: string, isClone: boolean): readonly Cause[] {
   const name = stripInstance(member.resource);
@@ -373,7 +374,8 @@ export function scoreCauses(
       `${primary} (${formatScore(constraint.score)})${place}`;
     return [plainCause(words, { behind: whyChanged(lookup, primary) })];
   }
-  // This resource is the colocation primary, so the dependent's location preferences add to its scores.
+  // The resource being explained is the colocation's primary, so the dependent's location preferences add to its node
+  // scores.
   const behind = lookup.members(dependent).flatMap((each) => {
     const parts = each.candidates.find((candidate) => candidate.node === node)?.contributions ?? [];
     return parts.flatMap((part) => (part.kind === 'location' ? scoreCauses(lookup, each, part, node) : []));

@@ -99,7 +99,7 @@ function placed(
   if (free.length > 0) {
     const obstacles = whyNoFailover(lookup, resource, here);
     if (obstacles === null) return healthyDiagnosis(`${outcome}, and can fail over to ${listed(free)}`);
-    // Failover would not work, but no cause was found, so say nothing about failover.
+    // The resource could not fail over, but no cause was found to report, so the diagnosis does not mention failover.
     if (obstacles.length === 0) return healthyDiagnosis(outcome);
     return problemDiagnosis(`${outcome}, and cannot fail over to any other node`, obstacles);
   }
@@ -161,7 +161,8 @@ export function diagnoseAbsence(lookup: PlanIndex, resource: string, node: strin
   }
   const kept = whyNotOn(lookup, members, node);
   const [, group] = lookup.lineage(resource);
-  // If the only cause is that group members run together, explain the placement of the group instead.
+  // If the only cause found is that this group member must run with the other members, explain the placement of the
+  // whole group instead.
   if (
     group?.kind === 'group' &&
     !lookup.cloneOf(resource) &&

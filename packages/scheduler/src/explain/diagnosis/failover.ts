@@ -35,7 +35,7 @@ export function whyNoFailover(
   return withoutNodes(causes, new Set(gone), new Map());
 }
 
-/** Removes the causes that only concern the nodes assumed to be down. */
+/** Removes the causes that apply only to the nodes that the failover check assumed to be down. */
 function withoutNodes(causes: readonly Cause[], gone: ReadonlySet<string>, known: Map<Cause, Cause>): readonly Cause[] {
   return causes.flatMap((cause) => {
     const nodes = cause.nodes.filter((node) => !gone.has(node));

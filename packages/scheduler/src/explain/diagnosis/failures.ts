@@ -13,7 +13,7 @@ export interface NodeFailure {
   /** The configured resource ID, without an instance number. */
   readonly resource: string;
   readonly node: string;
-  /** The fail count; 0 if the failure was not counted. */
+  /** The resource's fail count on the node; 0 if the failure did not increase it. */
   readonly count: number;
   /** The most recent failed operation in the history. */
   readonly last: OperationRecord | null;

@@ -57,7 +57,10 @@ function unknownNode(model: ClusterModel, { id, resource, node }: LocationConstr
   };
 }
 
-/** Reports only rules with a positive score. A ban rule normally matches no node while the cluster is healthy. */
+/**
+ * Reports a location rule that matches no node, but only if its score is positive. It is normal for a ban rule to match
+ * no node while the cluster is healthy.
+ */
 function ruleThatNeverHolds(
   lookup: PlanIndex,
   { id, resource, rules }: LocationConstraint,

@@ -7,7 +7,10 @@ import type { PlanIndex } from './plan-index.ts';
 import { nodeMaintenance } from './requests.ts';
 
 interface Unavailability {
-  /** A phrase that follows the node name. For several nodes, a leading `is`, `was` or `has` is made plural. */
+  /**
+   * A phrase that describes the node's condition and is printed after its name. For several nodes, a leading `is`,
+   * `was` or `has` is made plural.
+   */
   readonly words: string;
   readonly remedy: (node: string) => Remedy;
 }

@@ -141,7 +141,7 @@ export function describeOutcome(lookup: PlanIndex, resource: string): string {
     );
     byWords.set(words, [...(byWords.get(words) ?? []), base]);
   }
-  // The running members describe the group; stopped members are always listed as exceptions.
+  // Describe the group by the state that most of its running members share. Stopped members are listed as exceptions.
   const weight = ([words, names]: [string, string[]]): number => (words === 'runs nowhere' ? 0 : names.length);
   const [first, ...others] = [...byWords].toSorted((left, right) => weight(right) - weight(left));
   if (first === undefined) return `the state of ${resource} is unknown`;

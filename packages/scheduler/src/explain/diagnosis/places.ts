@@ -35,11 +35,13 @@ export const allNodes = ({ model }: PlanIndex): readonly string[] =>
 export function whyBanned(lookup: PlanIndex, member: ResourceAssignment, node: string): readonly Cause[] {
   return lookup.questions.ask(placeOn(member.resource, node), () => {
     const unavailable = nodeUnavailableCause(lookup, node);
-    // An offline node has lost its transient attributes, so other causes cannot be evaluated.
+    // An offline node has lost its transient attributes, so report only that it is offline. Other reasons for a ban
+    // cannot be evaluated there.
     if (unavailable && lookup.verdict(node)?.online !== true) return [unavailable];
     const candidate = member.candidates.find((each) => each.node === node);
     if (!candidate) return [...(unavailable ? [unavailable] : []), notAllowed(lookup, member, node)];
-    // Prefer the resource's own scores. Colocation and clone-limit scores often just reflect them.
+    // Explain the ban by the resource's own scores first. Scores from colocations and clone instance limits are often
+    // just a consequence of those.
     const own = against(lookup, member, candidate, isOwn);
     if (unavailable)
       return mergeCauses([unavailable, ...(own ?? []).filter((cause) => !followsFrom(cause, unavailable.key))]);
@@ -53,8 +55,8 @@ export function whyBanned(lookup: PlanIndex, member: ResourceAssignment, node: s
 const isOwn = ({ kind }: ScoreContribution): boolean => kind !== 'colocation' && kind !== 'clone-limit';
 
 /**
- * Returns the causes among the selected score contributions that rule out the node, or `null` if those contributions
- * allow the node.
+ * Explains why the selected score contributions ban the resource from the node. Returns `null` if those contributions
+ * do not ban it.
  */
 function against(
   lookup: PlanIndex,
@@ -66,7 +68,8 @@ function against(
   const bans = parts.filter((part) => part.score <= -INFINITY);
   if (bans.length > 0) return bans.flatMap((part) => causeOf(lookup, member, node, part));
   const sum = parts.reduce((all, part) => addScores(all, part.score), 0);
-  // For a resource that is moving away, the better target node is a more useful explanation than the negative score.
+  // If the resource is moving off this node, do not report the negative score here. That its target node is better is
+  // the more useful explanation.
   const isLeaving = member.nextNode !== null && member.currentNodes.includes(node);
   if (score >= 0 || sum >= 0 || member.nextNode === node || isLeaving) return null;
   const behind = parts.filter((part) => part.score < 0).flatMap((part) => lowering(lookup, member, node, part));
@@ -85,7 +88,10 @@ function lowering(
   return [plainCause(`${contributionWords(part)} lowers the score of ${node} (${formatScore(part.score)})`)];
 }
 
-/** Handles a remote node whose connection is being stopped: the node is unavailable although its score is unchanged. */
+/**
+ * Explains why a resource cannot run on a remote node whose connection is being stopped. The node's score does not show
+ * this.
+ */
 function disconnected(member: ResourceAssignment, { node, available }: Candidate): readonly Cause[] {
   return member.nextNode === null && !available ? [plainCause(`the connection to ${node} will be stopped`)] : [];
 }
@@ -233,7 +239,8 @@ function besides(
   { id, dependent, dependentRole, primary, primaryRole, score }: ColocationConstraint,
 ): readonly Cause[] {
   if (!lookup.refersTo(dependent, member.resource)) {
-    // This resource is the primary. It avoids nodes where its mandatory dependent cannot run.
+    // The resource being explained is the colocation's primary. It avoids nodes where its mandatory dependent cannot
+    // run.
     const behind = hardCauses(lookup.members(dependent).flatMap((each) => whyBanned(lookup, each, node)));
     const how = dependentRole === 'Promoted' ? 'be promoted' : 'run';
     const tie = `${dependent} must ${how} where ${primary}${inRole(primaryRole)} (constraint ${id})`;
@@ -368,8 +375,9 @@ function againstPromotion(
 }
 
 /**
- * True if the score contribution means that a dependent of the promoted instance cannot run on the node. The scheduler
- * then reduces the promotion score to 1 and records the dependent's ID as the source, instead of a constraint ID.
+ * True if the score contribution records that a resource colocated with the promoted role cannot run on the node. In
+ * that case the scheduler lowers the promotion score to 1, and the contribution's source is that resource's ID instead
+ * of a constraint ID.
  */
 export const isDependentBanned = ({ model }: PlanIndex, { kind, source }: ScoreContribution): boolean =>
   kind === 'colocation' && !source.startsWith('#') && !model.constraints.colocations.some(({ id }) => id === source);

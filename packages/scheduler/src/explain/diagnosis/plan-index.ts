@@ -30,7 +30,10 @@ export class PlanIndex {
   readonly #members: Members;
   /** For each resource ID: the resource itself, followed by its parents from innermost to outermost. */
   readonly #lineage = new Map<string, readonly ResourceModel[]>();
-  /** Like `#lineage`, but only for primitives, because a clone may have the same ID as its primitive. */
+  /**
+   * For each primitive ID: the primitive, followed by its parents. Kept apart from `#lineage` because a clone may have
+   * the same ID as its primitive.
+   */
   readonly #ofPrimitives = new Map<string, readonly ResourceModel[]>();
   readonly #found = new Map<string, readonly ResourceAssignment[]>();
   readonly #attributes = new Map<string, ReadonlyMap<string, string>>();

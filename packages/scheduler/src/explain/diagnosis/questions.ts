@@ -4,13 +4,19 @@
  */
 import type { Cause } from './cause.ts';
 
-/** After this many answers, answers that were cut short by a cycle are cached too, to bound the running time. */
+/**
+ * After this many sub-questions have been answered, even answers left incomplete by circular reasoning are cached, to
+ * bound the running time.
+ */
 const EXACT_ANSWERS_MAX = 2000;
 
 export class Questions {
   readonly #known = new Map<string, readonly Cause[]>();
   readonly #open = new Set<string>();
-  /** The number of times a question was asked again while it was being answered. */
+  /**
+   * The number of cycles detected so far: how often a question was asked again while its own answer was still being
+   * computed.
+   */
   #circles = 0;
   #answered = 0;
 
@@ -24,7 +30,8 @@ export class Questions {
     const causes = answer();
     this.#open.delete(question);
     this.#answered += 1;
-    // An answer that was cut short by a cycle may be incomplete in another context, so normally it is not cached.
+    // An answer that ran into a circular question may be incomplete, so it is not cached until the limit
+    // `EXACT_ANSWERS_MAX` is exceeded.
     if (this.#circles === before || this.#answered > EXACT_ANSWERS_MAX) this.#known.set(question, causes);
     return causes;
   }

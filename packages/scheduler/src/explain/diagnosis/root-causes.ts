@@ -58,7 +58,10 @@ export function belowZero(
   );
 }
 
-/** The fallback cause for a ban when only its score contribution is known. */
+/**
+ * Returns a generic explanation of a ban that only quotes the score contribution. Used when no more specific cause is
+ * known.
+ */
 export const asScored = ({ resource }: ResourceAssignment, node: string, part: ScoreContribution): Cause => ({
   ...plainCause(`${stripInstance(resource)} ${contributionWords(part)}`),
   nodes: [node],

@@ -189,7 +189,8 @@ function onlyOn(
 }
 
 /**
- * Finds an attribute value with which the rule would not match on the node, and offers it as a `what-if` assumption.
+ * Finds a node attribute value with which the ban rule would no longer match the node, and suggests that the operator
+ * try it with `what-if`.
  */
 function otherValue(
   lookup: PlanIndex,

@@ -12,7 +12,10 @@ import { ticketNotHeld } from './root-causes.ts';
 
 /** The explanation for a resource on which the cluster takes no action. */
 export interface Inaction {
-  /** A clause that describes the resource's failure, without the reason. Empty if the resource has not failed. */
+  /**
+   * A clause that says that the resource has failed, without saying why the cluster takes no action. Empty if the
+   * resource has not failed.
+   */
   readonly sentence: string;
   readonly causes: readonly Cause[];
 }

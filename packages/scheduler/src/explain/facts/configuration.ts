@@ -22,8 +22,8 @@ export function configurationFacts(model: ClusterModel): readonly Fact[] {
 }
 
 /**
- * Meta attributes that define the type of a resource, such as `clone-max`. They rank low because "it is a clone" is not
- * a helpful reason.
+ * Meta attributes that define the type of a resource, such as `clone-max`. Explanations use them last, because "it is a
+ * clone" is not a helpful reason.
  */
 const SHAPE: ReadonlySet<string> = new Set([
   'clone-max',

@@ -38,7 +38,7 @@ function listed<Constraint extends { readonly id: string }>(
 ): readonly Fact[] {
   const seen = new Set<string>();
   return constraints.flatMap((constraint) => {
-    // A configuration may use the same ID twice. Both constraints then form one fact.
+    // A configuration may give two constraints the same ID. Explanations then treat both as a single fact.
     if (seen.has(constraint.id)) return [];
     seen.add(constraint.id);
     return [

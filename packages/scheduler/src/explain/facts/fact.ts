@@ -5,7 +5,7 @@
 import type { ClusterModel } from '../../model/cluster-model.ts';
 import type { CloneModel, ResourceModel } from '../../model/resource.ts';
 
-/** The kinds of facts, in order of preference as explanations: events come before settings. */
+/** The kinds of input facts that can explain a scheduling decision, most useful first: events come before settings. */
 export const FACT_KINDS = [
   'failure',
   'presence',
@@ -37,7 +37,7 @@ export const FACT_KINDS = [
 export type FactKind = (typeof FACT_KINDS)[number];
 
 export interface Fact {
-  /** Unique within a model, and stable across equal models. */
+  /** The fact's ID. It is unique within a cluster model, and equal models give the same IDs. */
   readonly id: string;
   readonly kind: FactKind;
   /** The fact as a clause that uses the configured names, such as `nyx-primary is in standby`. */

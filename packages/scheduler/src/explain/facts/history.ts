@@ -87,8 +87,8 @@ function inFlightFact(action: InFlightAction, index: number): Fact {
 }
 
 /**
- * Returns a fact for the recorded parameter digests of each resource that the plan changes. Removing the fact hides a
- * parameter change.
+ * Returns, for each resource that the plan changes, a fact that stands for its recorded parameter digests. With that
+ * fact removed, the scheduler no longer detects a parameter change.
  */
 function parameterFacts(model: ClusterModel, plan: Schedule): readonly Fact[] {
   const changing = new Set(
