@@ -18,7 +18,10 @@ import { accountOf, outageTimesOf, type TimePart } from './time-account.ts';
 
 const NODES = 2;
 const SERVICE_FILE = '/srv/service';
-/** The nodes stay idle until a product's start script has been written to their disks. */
+/**
+ * The service command of each lab node. It does nothing until the start script of a benchmarked product has been
+ * written to the node's disk.
+ */
 const SERVICE = `sh -c 'if [ -e ${SERVICE_FILE} ]; then exec sh ${SERVICE_FILE}; fi; exec sleep infinity'`;
 const OUTAGE_DEADLINE_MS = 180_000;
 const JOURNAL_DEADLINE_MS = 20_000;
@@ -67,7 +70,7 @@ export class Bed {
   }
 
   /**
-   * Creates the contender's cluster on fresh nodes and measures each of `events`. Reports each measurement through the
+   * Installs one benchmarked product on fresh nodes and measures each of `events`. Reports each measurement through the
    * callback as soon as it is taken.
    */
   async turn(
@@ -144,7 +147,7 @@ export class Bed {
         return (await this.#lab.request({ command: 'fault', ...cut })).atMs;
       }
       case 'nginx-killed': {
-        // Kill the workers too: they would keep serving without their parent process.
+        // Kill the nginx workers too, because they would keep serving without their parent process.
         const kill = 'first=$(cat /run/nginx.pid) && date +%s%3N && kill -KILL "$first" $(pgrep -P "$first")';
         const { status, stdout, stderr } = await this.#lab.exec(node, ['sh', '-c', kill]);
         if (status !== 0) throw new Error(`could not kill nginx on ${node}: ${stderr}`);

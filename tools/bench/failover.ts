@@ -13,7 +13,7 @@ import { reportLines, summaryOf } from './report.ts';
 const EXIT = { done: 0, failed: 1, usage: 2, unavailable: 3 } as const;
 
 /**
- * Returns the contenders that this user can run. Other cluster managers need root, for installation and for their
+ * Returns the products that this user can benchmark. Other cluster managers need root, for installation and for their
  * system users.
  */
 function possible(contenders: readonly Contender[]): readonly Contender[] {

@@ -12,8 +12,8 @@ export interface Result {
   readonly httpOutageMs: Spread;
   readonly pingOutageMs: Spread;
   /**
-   * The median outage of Pacemaker with default settings, divided by this product's. Null if Pacemaker was not measured
-   * or the event causes no outage.
+   * The speedup over Pacemaker: its median outage with default settings, divided by this product's. Null if Pacemaker
+   * was not measured or the event causes no outage.
    */
   readonly pacemakerTakesTimes: number | null;
   /** The phases of the median outage. Empty except for failovers of Nyx. */

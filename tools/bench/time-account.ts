@@ -77,10 +77,11 @@ function fencingPhasesOf(entries: readonly JournalEntry[], { deadNode, lastPageM
   const [noticed, delayed, done] = [ofLoss[0], find('fencing-delayed'), find('fencing-succeeded')];
   if (!noticed || !done) return [];
   const started = find('fencing-started');
-  // A power query that reports "off" already completes the fencing. A fence agent started after that does not delay the
-  // failover.
+  // If a power status query reported "off", fencing was complete at that moment. A fence agent run that started later
+  // does not count toward the outage.
   const beginMs = timeOf(started && started.seq < done.seq ? started : done);
-  // If the fencing delay ended early, a power query ended it, so the time counts as the query's.
+  // A fencing delay ends early only when a power status query finds the node off. In that case, attribute the time to
+  // the query, not to the delay.
   const wasHeldBack = delayed !== undefined && beginMs - timeOf(delayed) >= Number(delayed.data.delayMs);
   // The power query is sent before the node is declared lost. The event log has only its duration, so derive its start
   // time.

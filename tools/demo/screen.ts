@@ -12,7 +12,10 @@ export const SCREEN_ROWS = 24;
 const WIDTH_MIN = 60;
 /** The time that one character of the ping and HTTP timelines represents. */
 const CELL_MS = 100;
-/** A timeline cell is drawn full at this many responses, which is half of the requests sent during the cell. */
+/**
+ * The number of responses at which one character of the timeline is drawn as a full block. This is half of the requests
+ * sent in that character's time span.
+ */
 const CELL_FULL = 5;
 const LOG_ROWS = 6;
 

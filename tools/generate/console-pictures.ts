@@ -100,7 +100,7 @@ async function createHistory(session: ClusterSession): Promise<void> {
   const alerts = 'alerts:\n  chat: { to: mattermost, webhook: { secret: mattermost } }\n';
   await session.lab.exec(active, ['nyxctl', 'config', 'apply', '-'], document + alerts);
   await session.lab.kill(active);
-  // The incident is complete only once its downtime has been recorded.
+  // Wait until the outage's downtime has been recorded, so that the console shows a completed incident.
   await waitFor('the end of the outage', DEADLINE_MS, async () =>
     (await session.eventsAfter(0)).some(({ kind }) => kind === 'service-back'),
   );

@@ -1,4 +1,7 @@
-/** Starts a lab: creates its directory and node disks, starts its keeper process, and boots the machines. */
+/**
+ * Starts a lab: creates its directory and node disks, starts the keeper (the parent of all lab processes), and boots
+ * the machines.
+ */
 import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import {
@@ -127,7 +130,8 @@ function writePrograms(directory: LabDirectory, { mode }: LabSpecification): voi
     const programs = directory.programsOf(kind);
     copyFileSync(join(import.meta.dirname, 'machine', 'init.sh'), join(programs, 'machine-init'));
     if (mode === 'root') continue;
-    // Copying drops the file capabilities that prevent these programs from running in a user namespace.
+    // Use copies of `ping` and `arping`. A copy has no file capabilities, which would prevent the program from running
+    // in a user namespace.
     for (const name of ['ping', 'arping']) {
       const original = findProgram(name);
       if (original) copyFileSync(realpathSync(original), join(programs, name));

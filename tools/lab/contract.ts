@@ -51,7 +51,7 @@ export interface LabStatus {
   readonly missing: readonly string[];
   readonly machines: readonly MachineStatus[];
   readonly faults: readonly Fault[];
-  /** `broken` after `pnpm lab break-fencing`. */
+  /** Whether fencing works in the lab. It is `broken` after `pnpm lab break-fencing`. */
   readonly fencing: 'working' | 'broken';
 }
 
@@ -68,8 +68,8 @@ export type LabRequest =
       readonly oneWay: boolean;
     }
   /**
-   * The controller replies when the cut begins. The kernel ends the cut after `durationMs`. `heal` does not end it, and
-   * the status does not list it.
+   * Cuts a node's network for `durationMs`. The controller replies as soon as the cut begins, and the kernel ends the
+   * cut. `heal` does not end it, and the lab status does not list it.
    */
   | {
       readonly command: 'timed-cut';

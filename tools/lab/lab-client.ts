@@ -70,9 +70,9 @@ export class Lab {
     const group = specification.cgroupDirectory === null ? [] : ['--cgroup'];
     const joinGroup = 'echo 0 >"$1/cgroup.procs"; shift; exec "$@"';
     const joined = specification.cgroupMount === null ? [] : ['sh', '-c', joinGroup, 'sh', specification.cgroupMount];
-    // Use a shell as the command's parent. The parent stays outside the machine and must reap the command even after a
-    // pause, because a machine cannot shut down until all its processes are reaped. nsenter would stop itself when its
-    // child is stopped.
+    // Run the command under a shell that stays outside the lab machine and reaps it, because a machine cannot shut down
+    // until all its processes are reaped. nsenter is unsuitable as the parent: it stops itself when its child is
+    // paused.
     const parent = ['sh', '-c', '"$@"; exit "$?"', 'sh'];
     const toLab = ['--no-fork', '--target', String(inside.pid), ...user, '--mount', '--net', '--pid'];
     const toMachine = [

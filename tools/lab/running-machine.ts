@@ -17,7 +17,10 @@ import { plugIn, portsDown, unplug } from './switchboard.ts';
 import type { Machine } from './topology.ts';
 
 const BOOT_DEADLINE_MS = 90_000;
-/** Maximum number of SIGSTOP rounds. Each round catches the processes forked during the previous round. */
+/**
+ * The maximum number of SIGSTOP rounds when pausing a lab machine. Each round catches the processes forked during the
+ * previous round.
+ */
 const PAUSE_ROUNDS_MAX = 20;
 
 interface Starting {
@@ -126,7 +129,7 @@ export class RunningMachine {
 
   /**
    * True if the machine's power was cut and it has not started booting since. Waits for its processes to exit, which
-   * would be instant on real hardware. Starts no program, because the caller's latency is being measured.
+   * would be instant on real hardware. Spawns no helper process, because that would add to the measured fencing time.
    */
   async isCut(): Promise<boolean> {
     const cut = this.#cut;

@@ -10,7 +10,10 @@ interface Session {
   readonly name: string;
   /** The position of each message in this session's delivery order. */
   readonly numbers: Map<string, number>;
-  /** For each other session, the highest position in that session of any message also delivered in this session. */
+  /**
+   * Used to compare delivery orders. For each other client session, the highest position in that session's order of any
+   * message that both sessions have delivered.
+   */
   readonly highestThere: Map<Session, number>;
   readonly lastOfSender: Map<string, number>;
   count: number;

@@ -31,7 +31,7 @@ async function keepDeliveries({ events }: GroupHandle, delivered: string[]): Pro
       delivered.push(text.slice(0, text.indexOf('|')));
     }
   } catch {
-    // The event stream fails when the ring daemon stops.
+    // Ignore the error: the event stream always fails when the ring daemon stops.
   }
 }
 

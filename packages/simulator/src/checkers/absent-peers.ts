@@ -10,7 +10,7 @@ import {
   type WorldTruth,
 } from './checker.ts';
 
-/** The more a state says about how a node ended, the higher it ranks. */
+/** Ranks the states of an absent node by how much they say about its exit. A reported state must never drop in rank. */
 const RANK = { 'never-seen': 0, lost: 1, left: 2, fenced: 3 } as const;
 
 /**
@@ -24,7 +24,7 @@ export class AbsentPeerReportsAreTrue implements Checker {
   readonly #met = new Map<string, Map<NodeId, Incarnation>>();
   readonly #reported = new Map<string, string>();
   readonly #wereQuorate = new Set<string>();
-  /** By process: the last reported state of each absent node. */
+  /** The state and incarnation that each ring process last reported for each absent node. Keyed by process name. */
   readonly #states = new Map<string, Map<NodeId, Pick<AbsentPeer, 'incarnation' | 'state'>>>();
 
   constructor(truth: WorldTruth) {
@@ -66,8 +66,8 @@ export class AbsentPeerReportsAreTrue implements Checker {
   }
 
   /**
-   * Clears the recorded state of nodes that are members again. They are alive despite earlier reports and can be lost
-   * again.
+   * Forgets what the process reported about absent nodes that have since rejoined its ring. Such a node is alive, so it
+   * may later be reported as lost again.
    */
   #forgetReturned(process: SimulatedProcess, { configuration }: MembershipView): void {
     const states = this.#states.get(process.name);
@@ -75,8 +75,8 @@ export class AbsentPeerReportsAreTrue implements Checker {
   }
 
   /**
-   * Checks that reports about an absent node never go backward: an incarnation's state never drops in rank, and an
-   * incarnation is never followed by an older one, even if it was never a member.
+   * Checks that reports about an absent node never go backward. The state of one incarnation may only advance (never
+   * seen, lost, left, fenced), and a later report must not name an older incarnation.
    */
   #checkState(process: SimulatedProcess, { node, incarnation, state }: Omit<AbsentPeer, 'name'>): void {
     const states: Map<NodeId, Pick<AbsentPeer, 'incarnation' | 'state'>> = entryOf(

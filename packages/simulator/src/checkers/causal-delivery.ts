@@ -17,7 +17,10 @@ export class MessagesComeAfterTheirCauses implements Checker {
     'a message is delivered after all messages of its ring that its sender had delivered or sent earlier';
   evaluations = 0;
   readonly #truth: WorldTruth;
-  /** By message: the last message that its sender had delivered, and the last one it had sent. */
+  /**
+   * The two direct causes of each message: the last message that its sender had delivered, and the last that its sender
+   * had sent, when the message was submitted.
+   */
   readonly #causes = new Map<string, readonly (string | undefined)[]>();
   readonly #delivered = new Map<string, Set<string>>();
   readonly #lastDelivered = new Map<string, string>();

@@ -39,7 +39,7 @@ export interface GroupsAtAMoment {
   readonly members: readonly GroupMember[];
 }
 
-/** A member's state after all members of its ring have exchanged their state. */
+/** A snapshot of one ring member's state, taken when all members of its ring have finished exchanging their state. */
 export type SynchronisedMoment = Extract<RingTrace, { type: 'synchronized' }>;
 
 /** One step of the membership state machine, with the frames that it received and sent. */
@@ -54,11 +54,14 @@ export interface CoreStep {
 /** An action of a node's guest, the simulated client that repeatedly joins and leaves a group. */
 export type GuestAct = 'joins' | 'leaves' | 'dies';
 
-/** The true state of the simulated clients. */
+/** Lets checkers query the actual state of the simulated ring clients. */
 export interface ClientsTruth {
-  /** True if the process is throttling its clients. */
+  /** True if the ring process is currently blocking its clients from sending, because their backlog is too large. */
   isThrottled(process: SimulatedProcess): boolean;
-  /** True if the process's guest client has asked to join its group and not to leave it since. */
+  /**
+   * True if the process's guest (a simulated client that repeatedly joins and leaves a group) last asked to join, not
+   * to leave.
+   */
   isGuestIn(process: SimulatedProcess): boolean;
 }
 
@@ -81,21 +84,27 @@ export interface WorldTruth {
   recordOf(process: SimulatedProcess): ProcessRecord | null;
   /** Returns the highest ring sequence number that is durably reserved on the node's disk. */
   reservedRingSeq(node: NodeId): number;
-  /** Returns the time since which no round trip between the two processes can succeed, or `null` if one can. */
+  /**
+   * Returns the time since which a request and its reply cannot pass between the two processes, or `null` if they can
+   * now.
+   */
   isRoundTripClosedSinceMs(process: SimulatedProcess, peer: SimulatedProcess): number | null;
   readonly clients: ClientsTruth;
-  /** True if resources started by this incarnation may still be running on a host with a watchdog. */
+  /**
+   * True if the node's host has a watchdog, and resources started by this incarnation of the node may still be running
+   * there.
+   */
   mayRunResources(node: NodeId, incarnation: Incarnation): boolean;
   /** True if the node's event loop is stalled. */
   isStalled(node: NodeId): boolean;
   /**
-   * Counts the datagrams that the node has rejected, in total and as replays. Returns `null` if the link layer is only
-   * modeled.
+   * Returns how many datagrams the node has rejected, in total and as replays. Returns `null` if the simulation uses a
+   * simplified model instead of the real link layer.
    */
   rejectedDatagrams(node: NodeId): { readonly all: number; readonly replayed: number } | null;
   /**
-   * Returns how long a peer can currently be silent before the node suspects it, or `null` if the link layer is only
-   * modeled.
+   * Returns how long a peer can currently be silent before the node suspects that it has failed. Returns `null` if the
+   * simulation uses a simplified model instead of the real link layer.
    */
   suspicionTimeoutMs(node: NodeId): number | null;
   /** The longest time without a round trip before a running node declares a peer unreachable. */
@@ -106,7 +115,7 @@ export interface WorldTruth {
   lastResumeMs(node: NodeId): number | null;
   /** Returns when the node's clock last jumped forward, or minus infinity. */
   lastClockStepMs(node: NodeId): number;
-  /** Returns every value of expected votes that has been set on the node's disk, including the current one. */
+  /** Returns every expected-votes value that the node's disk has ever stored, including the current one. */
   votesHeld(node: NodeId): ReadonlySet<number>;
   /** Returns the expected votes currently stored on the node's disk. */
   setVotes(node: NodeId): SetVotes | null;
@@ -117,7 +126,7 @@ export interface WorldTruth {
 export interface Checker {
   /** The checked property, stated as a sentence. */
   readonly property: string;
-  /** How many times the property was evaluated in a situation where it applied. */
+  /** How many times the checker has tested its property in a situation where the property applied. */
   evaluations: number;
   onConfiguration?(process: SimulatedProcess, configuration: RingConfiguration): void;
   onGroupConfiguration?(process: SimulatedProcess, configuration: GroupConfiguration): void;
@@ -145,10 +154,13 @@ export interface Checker {
   onRelinked?(process: SimulatedProcess): void;
   /** Called when the process has encrypted a datagram with the named key. */
   onSealed?(process: SimulatedProcess, key: string, nonce: Uint8Array): void;
-  /** Called when the process feeds the watchdog of a host that may be running exclusive resources. */
+  /** Called when the process feeds its host's watchdog while the host may be running exclusive resources. */
   onFed?(process: SimulatedProcess): void;
   onEnded?(process: SimulatedProcess, how: 'crashed' | 'left'): void;
-  /** Returns false while these processes still have pending work that will complete with time. */
+  /**
+   * Returns false while the checker is still waiting for these processes to finish some work, such as delivering a
+   * message.
+   */
   isQuiet?(running: readonly SimulatedProcess[]): boolean;
   /** Called after the faults have ended and the cluster has had time to settle, with the processes still running. */
   atEnd?(

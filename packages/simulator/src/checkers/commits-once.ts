@@ -1,8 +1,9 @@
 import { type Checker, type CoreStep, ringName, type SimulatedProcess, Violation } from './checker.ts';
 
 /**
- * Checks that a node commits to a new ring only once, and never to an older ring afterward. The old-ring state that the
- * node writes into the commit token is valid only then; a duplicate or late commit token would get different state.
+ * Checks that a node commits to each new ring at most once, and never to an older ring afterward. When it commits, the
+ * node writes its state from the previous ring into the commit token. Committing again on a duplicate or late token
+ * would write a different state.
  */
 export class RingsAreCommittedOnce implements Checker {
   readonly property = 'a node commits to a ring only once, and never to an older ring';

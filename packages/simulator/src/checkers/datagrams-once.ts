@@ -8,7 +8,7 @@ import { type Checker, entryOf, type SimulatedProcess, Violation } from './check
 export class DatagramsAreAcceptedOnce implements Checker {
   readonly property = 'an encrypted datagram is accepted at most once, and only at its destination';
   evaluations = 0;
-  /** By process: the IDs of the datagrams that it has accepted. */
+  /** The IDs of the datagrams that each simulated process has accepted. Keyed by process name. */
   readonly #accepted = new Map<string, Set<number>>();
 
   onPacketAccepted(process: SimulatedProcess, packet: Packet): void {

@@ -3,8 +3,9 @@ import { expectedVotesMin } from '../scenario/scenario.ts';
 import { type Checker, type SimulatedProcess, Violation, type WorldTruth } from './checker.ts';
 
 /**
- * Checks expected votes that are changed at run time: a new value applies only once every member has it on disk,
- * members that merge with different values use the largest, and eventually all members use the latest.
+ * Checks run-time changes of the expected votes. A new value applies only once every member has it on disk. When
+ * partitions with different values merge, the largest value applies. Eventually all members use the value that was set
+ * last.
  */
 export class ExpectedVotesAreDurableBeforeTheyCount implements Checker {
   readonly property = 'expected votes apply only once every member has them on disk, and the latest value wins';
@@ -20,14 +21,15 @@ export class ExpectedVotesAreDurableBeforeTheyCount implements Checker {
     const { expectedVotes } = quorum;
     const before = this.#reported.get(process.name);
     this.#reported.set(process.name, expectedVotes);
-    // The previous value still applies until the members of a new ring have exchanged their values.
+    // Accept an unchanged value: a node keeps its previous expected votes until the members of a new ring have
+    // exchanged theirs.
     if (expectedVotes === this.#configured || expectedVotes === before) return;
     this.evaluations++;
     const members = configuration.members.map(({ node }) => node);
     const lacking = members.filter((node) => !this.#truth.votesHeld(node).has(expectedVotes));
     if (lacking.length === 0) return;
-    // After a merge the largest value wins. A member's value counts only if the member used it and has not stored a
-    // smaller one since.
+    // After partitions merge, the largest expected-votes value applies, even if some members lack it on disk. For each
+    // member, compare with the lower of the value it last used and the value on its disk.
     const isLargest = configuration.members.every(({ node, incarnation }) => {
       const before = this.#reported.get(`${node}/${incarnation}`) ?? 0;
       return Math.min(before, this.#truth.setVotes(node)?.votes ?? 0) <= expectedVotes;
@@ -57,7 +59,7 @@ export class ExpectedVotesAreDurableBeforeTheyCount implements Checker {
     return running.find(({ name }) => (this.#reported.get(name) ?? latest) !== latest);
   }
 
-  /** Returns the expected votes that have the highest version on any running node's disk. */
+  /** Returns the most recently set expected votes: the value with the highest version on any running node's disk. */
   #latest(running: readonly SimulatedProcess[]): number {
     let version = 0;
     let votes = this.#configured;

@@ -14,7 +14,7 @@ export class WatchdogsAreFedWithAQuorum implements Checker {
   readonly property = 'a watchdog is fed only while a quorum may have answered within the detection time';
   evaluations = 0;
   readonly #truth: WorldTruth;
-  /** By process and peer: when a round trip between the two was last possible. */
+  /** When each process could last have exchanged a request and a reply with each peer. */
   readonly #openMs = new Map<SimulatedProcess, Map<NodeId, number>>();
 
   constructor(truth: WorldTruth) {
@@ -22,8 +22,8 @@ export class WatchdogsAreFedWithAQuorum implements Checker {
   }
 
   /**
-   * Records a round trip with every member, since forming a ring requires one. The node may feed its watchdog before
-   * the next tick would record it.
+   * When a ring forms, records that every member has just answered this node, because formation requires that. Waiting
+   * for the next periodic check would be too late: the node may feed its watchdog first.
    */
   onConfiguration(process: SimulatedProcess, { members }: RingConfiguration): void {
     const open = entryOf(this.#openMs, process, () => new Map());

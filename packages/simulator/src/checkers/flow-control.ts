@@ -15,11 +15,13 @@ export class FlowControlHolds implements Checker {
   readonly property = 'a member sends no more per token visit than flow control allows';
   evaluations = 0;
   readonly #truth: WorldTruth;
-  /** By ring: the tokens sent on that ring, by token sequence number. */
+  /** The tokens sent on each ring. Keyed by ring name, then by token sequence number. */
   readonly #tokens = new Map<string, Map<number, TokenFrame>>();
 
   readonly #sizes = new Map<string, number>();
-  /** By process: the latest frame that the process originated. */
+  /**
+   * The ring and sequence number of the last new message frame that each process sent, not counting retransmissions.
+   */
   readonly #newest = new Map<SimulatedProcess, { readonly ring: string; readonly seq: number }>();
 
   constructor(truth: WorldTruth) {
@@ -35,7 +37,10 @@ export class FlowControlHolds implements Checker {
     this.#checkVisit(process, sent);
   }
 
-  /** Checks the new and retransmitted frames of one step. A step contains at most one token visit. */
+  /**
+   * Checks that the frames sent in one state machine step stay within the limits for one token visit. A step handles
+   * the token at most once.
+   */
   #checkVisit(process: SimulatedProcess, sent: readonly RingFrame[]): void {
     const token = sent.find((frame) => frame.type === 'token');
     if (token === undefined) return;
@@ -50,7 +55,8 @@ export class FlowControlHolds implements Checker {
     if (last === undefined) return;
     this.#newest.set(process, { ring, seq: last.seq });
     const bytes = fresh.reduce((sum, { encoded }) => sum + encoded.length, -last.encoded.length);
-    // The last frame is not counted, because the frame that reaches the byte limit may still be sent.
+    // The byte total excludes the last frame, because a member may exceed the byte limit with the last frame of a token
+    // visit.
     if (bytes >= bytesPerVisitMax) this.#fail(process, token, `more than ${bytes} bytes in one token visit`);
   }
 

@@ -7,16 +7,19 @@ const FNV_PRIME = 0x01000193;
 const SUM_BOUND = 2 ** 32;
 
 /**
- * Checks that the link layer passes only frames that the peer really sent to the ring, and no more often than they were
- * sent. This detects wrong reassembly of fragments and duplicates that arrive over several links.
+ * Checks that the link layer hands the ring protocol only frames that the peer really sent, and each no more often than
+ * it was sent. This detects wrong reassembly of fragments, and duplicates that arrive over several links.
  */
 export class FramesArriveWhole implements Checker {
   readonly property = 'the link layer passes a frame to the ring unchanged and at most once';
   evaluations = 0;
   readonly #truth: WorldTruth;
-  /** By process: how many times it has sent each frame. */
+  /** How many times each process has sent each frame. Keyed by process name, then by the frame's hash. */
   readonly #sent = new Map<string, Map<number, number>>();
-  /** By process and sender: how many times each frame was passed to the ring. */
+  /**
+   * How many times the link layer has handed each frame to the ring protocol. Keyed by receiver and sender, then by the
+   * frame's hash.
+   */
   readonly #given = new Map<string, Map<number, number>>();
 
   constructor(truth: WorldTruth) {

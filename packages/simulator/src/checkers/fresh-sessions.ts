@@ -2,18 +2,21 @@ import { CHALLENGE_LIFETIME_MS } from '@nyx/membership/core/protection/handshake
 import type { BodyEffects } from '../world/body.ts';
 import { type Checker, type SimulatedProcess, Violation, type WorldTruth } from './checker.ts';
 
-/** The maximum age of a challenge that can still be answered, plus network delay. */
+/**
+ * The maximum time from generating a session handshake challenge until a valid answer arrives, including network delay.
+ */
 const LATE_MS = 2 * CHALLENGE_LIFETIME_MS + 200;
 
 /**
- * Checks that a session is accepted only from a process that was alive when the challenge was generated, so that
- * replayed packets cannot establish one. Each accepted session causes a new challenge.
+ * Checks that a node accepts a session only from a peer process that was alive when the node generated its handshake
+ * challenge, so that replayed packets cannot establish a session. The node generates a new challenge after each
+ * accepted session.
  */
 export class SessionsRequireALivePeer implements Checker {
   readonly property = 'a session is accepted only from a process that was alive when it was challenged';
   evaluations = 0;
   readonly #truth: WorldTruth;
-  /** By process and peer: when a session of the peer was last accepted. */
+  /** When each simulated process last accepted a session from each peer. Keyed by process name and peer ID. */
   readonly #acceptedMs = new Map<string, number>();
 
   constructor(truth: WorldTruth) {

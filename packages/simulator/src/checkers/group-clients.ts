@@ -21,16 +21,21 @@ export class GroupEventsReachOnlyMembers implements Checker {
   readonly property = 'group events reach only the members of the group, with correct leave reasons';
   evaluations = 0;
   readonly #truth: WorldTruth;
-  /** Every action that each process's guest client has ever taken. */
+  /**
+   * Records which actions (such as joining, leaving or dying) the simulated guest client of each process has ever
+   * taken.
+   */
   readonly #acts = new Set<string>();
-  /** By process and group: the member list last delivered to the process. */
+  /** The member list of each group, as last delivered to each process. Keyed by process name and group. */
   readonly #members = new Map<string, readonly GroupMember[]>();
 
   constructor(truth: WorldTruth) {
     this.#truth = truth;
   }
 
-  /** Guest clients that have left their group and have not yet received the confirmation. */
+  /**
+   * The processes whose simulated guest client has asked to leave its group and has not yet received the confirmation.
+   */
   readonly #leavers = new Set<string>();
 
   onGuest(process: SimulatedProcess, act: GuestAct): void {
@@ -38,7 +43,10 @@ export class GroupEventsReachOnlyMembers implements Checker {
     if (act === 'leaves') this.#leavers.add(process.name);
   }
 
-  /** Checks that both the clients that left and those that stayed were notified of every change. */
+  /**
+   * Checks at the end of the run that every client that left a group received a confirmation, and that the remaining
+   * clients received the final member list.
+   */
   atEnd(
     running: readonly SimulatedProcess[],
     groupsOf: (process: SimulatedProcess) => readonly GroupsAtAMoment[],
@@ -69,7 +77,7 @@ export class GroupEventsReachOnlyMembers implements Checker {
     const expected = members.filter(({ node }) => node === process.node).map(({ client }) => client);
     if (event.type === 'configuration') {
       this.#members.set(key, event.members);
-      // A client that leaves voluntarily also receives the configuration that removes it.
+      // A client that leaves a group voluntarily still receives the membership change that removes it.
       for (const { node, client, reason } of event.left) {
         if (node !== process.node || reason !== 'leave') continue;
         expected.push(client);

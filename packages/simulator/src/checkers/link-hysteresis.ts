@@ -2,12 +2,15 @@ import { REPLIES_FOR_LINK_UP } from '@nyx/membership/core/links/link-detector';
 import type { BodyEffects, Packet } from '../world/body.ts';
 import { type Checker, entryOf, type SimulatedProcess, Violation, type WorldTruth } from './checker.ts';
 
-/** Checks that a failed link comes up only after several consecutive replies, so that a flapping link stays down. */
+/**
+ * Checks that a failed link is marked up again only after several packets have arrived on it from the peer. Any packet
+ * counts: this checker does not verify that the packets are heartbeat replies or consecutive.
+ */
 export class FailedLinksNeedSeveralReplies implements Checker {
   readonly property = 'a failed link comes up only after several packets from its peer';
   evaluations = 0;
   readonly #truth: WorldTruth;
-  /** By process, peer and link: the number of packets received since the link failed in this session. */
+  /** How many packets have arrived on each failed link since it went down. Keyed by process name, peer and link. */
   readonly #arrived = new Map<string, number>();
   readonly #failed = new Set<string>();
 
@@ -40,12 +43,15 @@ export class FailedLinksNeedSeveralReplies implements Checker {
     );
   }
 
-  /** Reconfigured links start without a failure history. */
+  /** Forgets which of the process's links have failed, because reconfiguring the links resets their state. */
   onRelinked(process: SimulatedProcess): void {
     for (const key of this.#failed) if (key.startsWith(`${process.name} `)) this.#failed.delete(key);
   }
 
-  /** Clears the failure history of a peer's links. In a new session, the first reply brings a link up. */
+  /**
+   * Forgets which links to a peer have failed. Called when a new session with the peer starts, because a single reply
+   * then brings a link up.
+   */
   #forget(process: SimulatedProcess, peer: string): void {
     for (const key of this.#failed) if (key.startsWith(`${process.name} ${peer} `)) this.#failed.delete(key);
   }

@@ -1,15 +1,18 @@
 import { type Checker, type CoreStep, ringName, type SimulatedProcess, Violation, type WorldTruth } from './checker.ts';
 
 /**
- * Checks that a member accepts no more frames of its old ring after it has reported in the commit token which ones it
- * has, until the new ring is installed or abandoned. All members plan the recovery retransmissions from those reports.
+ * Checks that once a member has reported in the commit token which frames of its old ring it has, it accepts no more of
+ * them until the new ring is installed or abandoned. The members use those reports to decide which frames to retransmit
+ * during recovery.
  */
 export class OldRingIsFrozenAfterCommit implements Checker {
   readonly property =
     'the old-ring state that a member reports in the commit token does not change while the new ring forms';
   evaluations = 0;
   readonly #truth: WorldTruth;
-  /** By process: the new ring for which the process has reported its old-ring state. */
+  /**
+   * The new ring that each process is forming, once the process has reported its old ring's state in the commit token.
+   */
   readonly #forming = new Map<SimulatedProcess, string>();
 
   constructor(truth: WorldTruth) {

@@ -19,8 +19,8 @@ export class WithTwoNodesOneSideActs implements Checker {
     this.#acting.delete(process.name);
     if (!this.#truth.scenario.quorum.twoNode) return;
     const [peer] = absent;
-    // A node that shuts down gracefully has already stopped its resources. If both do so at once, each may see the
-    // other as gone.
+    // Ignore a node that is shutting down gracefully, because it has already stopped its resources. If both nodes shut
+    // down at once, each may see that the other has left.
     const isLeaving = this.#truth.recordOf(process)?.hasShutDown === true;
     const mayAct =
       !isLeaving && quorum.quorate && peer !== undefined && (peer.state === 'fenced' || peer.state === 'left');

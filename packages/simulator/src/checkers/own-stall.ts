@@ -2,7 +2,8 @@ import type { Incarnation, NodeId } from '@nyx/foundation';
 import { type Checker, type CoreStep, entryOf, type SimulatedProcess, Violation, type WorldTruth } from './checker.ts';
 
 /**
- * The fraction of a timeout that must have passed since the stall. A node notices its stall up to one heartbeat late.
+ * After its own stall, a node must wait at least this fraction of a timeout before declaring a failure. It is below 1
+ * because a node notices its stall up to one heartbeat late.
  */
 const SHARE_OF_WINDOW = 0.8;
 
@@ -21,8 +22,8 @@ export class OwnStallsCauseNoSuspicion implements Checker {
   }
 
   /**
-   * By process: when its links were last reconfigured. Removing a peer's only link makes the peer unreachable
-   * immediately.
+   * When each process's links were last reconfigured. A suspicion around that time is not checked, because removing the
+   * only link to a peer makes the peer unreachable immediately.
    */
   readonly #relinkedMs = new Map<string, number>();
 
@@ -37,7 +38,8 @@ export class OwnStallsCauseNoSuspicion implements Checker {
     if (input.type === 'peer-suspected') {
       const incarnation = reached.get(input.node);
       const accused = incarnation && { node: input.node, incarnation, name: `${input.node}/${incarnation}` };
-      // If the peer has really exited, the suspicion may rest on better evidence than a timeout.
+      // Check only suspicions of running peers. A node may detect that a peer has really exited without waiting for a
+      // timeout.
       if (accused && this.#truth.runs(accused))
         this.#check(process, this.#truth.suspicionAfterStallMs, `suspected ${accused.name}`);
     }

@@ -8,12 +8,19 @@ export class QuorumFollowsTheRule implements Checker {
   evaluations = 0;
   readonly #truth: WorldTruth;
   /**
-   * Nodes that have satisfied `wait-for-all` since their last boot or graceful shutdown, with the number of that boot.
+   * The nodes that have satisfied `wait-for-all` since their last boot or graceful shutdown. The value is the node's
+   * boot count at that time, so a reboot invalidates the entry.
    */
   readonly #complete = new Map<NodeId, number>();
-  /** Rings installed by at least one node that has already satisfied `wait-for-all`. */
+  /**
+   * The rings in which at least one member had already satisfied `wait-for-all`. The other members satisfy it too once
+   * they have synchronized with that member.
+   */
   readonly #knowing = new Set<string>();
-  /** Nodes that learn in the current step that `wait-for-all` is satisfied, with the last view of that step. */
+  /**
+   * The nodes that are learning from another member, in the current state machine step, that `wait-for-all` is
+   * satisfied. The value is the node's latest membership view in that step.
+   */
   readonly #turning = new Map<NodeId, MembershipView | null>();
 
   constructor(truth: WorldTruth) {
@@ -23,7 +30,8 @@ export class QuorumFollowsTheRule implements Checker {
   onView(process: SimulatedProcess, view: MembershipView): void {
     const members = view.configuration.members.map((member) => member.node);
     if (this.#truth.nodes.every((node) => members.includes(node))) this.#completes(process.node);
-    // One step can produce views from both before and after the other members' state arrived. Check only the last view.
+    // In the step in which a node learns that `wait-for-all` is satisfied, it can report membership views from both
+    // before and after that. Check only the last view.
     if (this.#turning.has(process.node)) this.#turning.set(process.node, view);
     else this.#judge(process, view);
   }
@@ -31,8 +39,8 @@ export class QuorumFollowsTheRule implements Checker {
   onStep({ node }: SimulatedProcess, { input, effects }: CoreStep): void {
     if (input.type === 'end-wait-for-all') this.#completes(node);
     for (const trace of effects.trace) {
-      // One step can both finish synchronizing the old ring and install the next ring, which then also satisfies
-      // `wait-for-all`.
+      // A node can learn that `wait-for-all` is satisfied and install its next ring in the same step. The members of
+      // that next ring then learn it too.
       const knows = this.#isComplete(node) || this.#turning.has(node);
       if (trace.type === 'installed' && knows) this.#knowing.add(ringName(trace.ring));
       if (trace.type !== 'synchronized' || this.#isComplete(node)) continue;
@@ -73,7 +81,7 @@ export class QuorumFollowsTheRule implements Checker {
     return this.#complete.get(node) === this.#truth.bootOf(node);
   }
 
-  /** Takes `expectedVotes` as given. A separate checker verifies that value. */
+  /** True if the members have enough votes for quorum. Trusts `expectedVotes`, which a separate checker verifies. */
   #hasVotes(members: readonly NodeId[], expectedVotes: number): boolean {
     const { votes, quorum } = this.#truth.scenario;
     const present = members.reduce((sum, node) => sum + (votes[node - 1] ?? 0), 0);

@@ -8,7 +8,7 @@ import { type Checker, type CoreStep, entryOf, type SimulatedProcess, Violation 
 export class FramesComeFromReachablePeers implements Checker {
   readonly property = 'a ring accepts frames only from the current incarnation of a reachable peer';
   evaluations = 0;
-  /** By process: the current incarnation of each reachable peer. */
+  /** For each process, the peers that it considers reachable, with their current incarnations. */
   readonly #reached = new Map<SimulatedProcess, Map<NodeId, Incarnation>>();
 
   onStep(process: SimulatedProcess, { input, effects }: CoreStep): void {

@@ -28,10 +28,13 @@ export class ReceivingMembersAreNotEvicted implements Checker {
   readonly property = 'a member that is receiving messages is not evicted';
   evaluations = 0;
   readonly #truth: WorldTruth;
-  /** By process and ring, because a token of an earlier ring may still be in flight. */
+  /**
+   * The token progress that each process has seen. Kept separately for each ring, because a token of an earlier ring
+   * may still arrive.
+   */
   readonly #seen = new Map<string, Seen>();
 
-  /** By process: its current ring. */
+  /** The ring that each process last installed. Keyed by process name. */
   readonly #rings = new Map<string, string>();
 
   constructor(truth: WorldTruth) {

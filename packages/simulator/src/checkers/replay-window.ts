@@ -2,7 +2,7 @@ import type { Incarnation, NodeId } from '@nyx/foundation';
 import type { BodyEffects, Packet } from '../world/body.ts';
 import { type Checker, entryOf, type SimulatedProcess, Violation, type WorldTruth } from './checker.ts';
 
-/** Only one in this many new datagrams is checked. */
+/** Sampling interval: one in this many first-time datagrams is checked for being wrongly rejected as a replay. */
 const SAMPLE = 16;
 /**
  * A datagram may be rejected as a replay once this many later datagrams of its sender have overtaken it
@@ -18,14 +18,14 @@ export class ReplayedDatagramsAreRejected implements Checker {
   readonly property = 'a replayed datagram is rejected, but a delayed datagram is not';
   evaluations = 0;
   readonly #truth: WorldTruth;
-  /** By process: the incarnation of each peer whose session the process has accepted. */
+  /** For each process, the peer incarnations from which it has accepted a session. */
   readonly #acceptedSessions = new Map<SimulatedProcess, Map<NodeId, Incarnation>>();
   /**
-   * By process: each datagram that has arrived, and whether at that time its session was accepted and the process was
-   * not stalled.
+   * The IDs of the datagrams that have reached each process. The value is true if, on the datagram's first arrival, the
+   * process had a session with the sender and was not stalled.
    */
   readonly #reached = new Map<SimulatedProcess, Map<number, boolean>>();
-  /** By process: the ID of the newest datagram received from each peer. IDs are numbered across all senders. */
+  /** The highest datagram ID that each process has received from each peer. All senders share one ID counter. */
   readonly #youngest = new Map<SimulatedProcess, Map<NodeId, number>>();
   /**
    * When each process's links were last reconfigured. A new link rejects datagrams that were encrypted before that
@@ -33,7 +33,10 @@ export class ReplayedDatagramsAreRejected implements Checker {
    */
   readonly #relinkedMs = new Map<SimulatedProcess, number>();
   #fresh = 0;
-  /** The rejection counters before the current packet was handled, or `null` if this packet is not checked. */
+  /**
+   * The node's counts of rejected datagrams before it handled the current packet, or `null` if this packet is not
+   * checked.
+   */
   #before: { readonly all: number; readonly replayed: number; readonly isRepeated: boolean } | null = null;
 
   constructor(truth: WorldTruth) {
@@ -55,8 +58,8 @@ export class ReplayedDatagramsAreRejected implements Checker {
     if (packet.isMisdirected) return;
     const reached = entryOf(this.#reached, process, () => new Map());
     const hasSession = this.#acceptedSessions.get(process)?.get(packet.from) === packet.incarnation;
-    // Skip two cases: a stalled process handles the packet later, and a packet that arrives before its session is
-    // accepted proves nothing.
+    // Check a packet only if the receiver has a session with the sender and is not stalled. Without a session a
+    // rejection proves nothing, and a stalled receiver handles the packet later.
     const isClear = hasSession && !this.#truth.isStalled(process.node);
     const wasClear = reached.get(packet.id);
     const isRepeated = wasClear !== undefined;

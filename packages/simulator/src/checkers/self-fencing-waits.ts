@@ -5,7 +5,10 @@ import { TAG_BYTES } from '@nyx/membership/core/protection/keyring';
 import type { BodyEffects, Packet } from '../world/body.ts';
 import { type Checker, entryOf, type SimulatedProcess, Violation, type WorldTruth } from './checker.ts';
 
-/** The fraction of the required wait that must have passed. Timers and clocks are rounded to whole milliseconds. */
+/**
+ * A member must wait at least this fraction of the required time before assuming that a lost node's watchdog has reset
+ * it. It is below 1 because timers and clocks are rounded to whole milliseconds.
+ */
 const SHARE_OF_TIME = 0.99;
 /**
  * The minimum safety margin added to the wait for a watchdog reset. The margin is otherwise a tenth of the watchdog
@@ -13,26 +16,26 @@ const SHARE_OF_TIME = 0.99;
  */
 const MARGIN_MS_MIN = 1000;
 /**
- * The wait covers three countdowns of two watchdog timeouts each: before a stalled write, before the device is closed
- * in a crash, and before the reset.
+ * How many watchdog timeouts a member must wait for a lost node's reset. A watchdog may fire two timeouts after a feed,
+ * and the node may feed it twice more: with a stalled write, and by closing the device in a crash.
  */
 const TIMEOUTS = 6;
 
 /**
- * Checks that a lost node is considered reset by its watchdog only after each member has reported that its own wait is
- * over. Each member must wait the full worst-case reset time from the last heartbeat it received from the node.
- * Independently of that formula, the host must really have been reset by then.
+ * Checks that a member assumes that a lost node was reset by its watchdog only after waiting the worst-case reset time,
+ * counted from the last heartbeat it accepted from that node. Also checks that the lost node's resources can no longer
+ * be running by then.
  *
- * Only heartbeats are answered, and a node needs those answers to feed its watchdog. So a rejected heartbeat, such as a
- * replay under a removed key, does not extend the wait.
+ * A rejected heartbeat, such as a replay under a removed key, does not extend the wait. It gets no reply, and the lost
+ * node needs replies to keep feeding its watchdog.
  */
 export class SelfFencingIsWaitedFor implements Checker {
   readonly property = 'a lost node is considered reset by its watchdog only after the full wait';
   evaluations = 0;
   readonly #truth: WorldTruth;
-  /** By process and peer incarnation: the send time of the latest heartbeat received. */
+  /** The send time of the latest heartbeat that each process has received from each peer incarnation. */
   readonly #heardMs = new Map<SimulatedProcess, Map<Incarnation, number>>();
-  /** By process: the peer incarnations for which it has reported that its wait is over. */
+  /** For each process, the lost peer incarnations whose watchdog reset it has finished waiting for. */
   readonly #said = new Map<SimulatedProcess, Set<Incarnation>>();
   /** How many datagrams the process had rejected before handling the current heartbeat. */
   #rejectedBefore: number | null = null;
@@ -44,7 +47,7 @@ export class SelfFencingIsWaitedFor implements Checker {
   onPacketArrived(process: SimulatedProcess, packet: Packet): void {
     this.#rejectedBefore = null;
     if (this.#truth.scenario.watchdogTimeoutMs === null || packet.isMisdirected || !isHeartbeat(packet)) return;
-    // A heartbeat queued for a stalled process will be received once the process resumes.
+    // Count a heartbeat that arrives at a stalled process as received, because the process will handle it on resuming.
     if (this.#truth.isStalled(process.node)) this.#hears(process, packet);
     else this.#rejectedBefore = this.#truth.rejectedDatagrams(process.node)?.all ?? null;
   }

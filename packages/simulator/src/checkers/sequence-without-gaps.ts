@@ -17,7 +17,7 @@ export class NoMessageIsLostToAContinuingMember implements Checker {
   readonly property = 'no message of the ring is skipped in a regular configuration';
   evaluations = 0;
   readonly #truth: WorldTruth;
-  /** By process: its current regular configuration and the number of messages delivered in that configuration. */
+  /** Each process's current regular ring configuration, and how many messages the process has delivered in it. */
   readonly #places = new Map<string, { readonly configuration: RingConfiguration; count: number } | null>();
 
   constructor(truth: WorldTruth) {

@@ -13,7 +13,7 @@ export class SilenceIsNoticedInTime implements Checker {
   readonly property = 'a peer that completes no round trip is suspected within the maximum suspicion timeout';
   evaluations = 0;
   readonly #truth: WorldTruth;
-  /** By process: the peers that its link layer reports as reachable. */
+  /** For each process, the peers that its link layer currently reports as reachable. */
   readonly #reached = new Map<string, Map<NodeId, Incarnation>>();
 
   constructor(truth: WorldTruth) {

@@ -15,9 +15,9 @@ export class StaleJoinsAreIgnored implements Checker {
   evaluations = 0;
   readonly #truth: WorldTruth;
   readonly #ring = new Map<string, string>();
-  /** By process and ring: when the process committed to the ring. */
+  /** When each process committed to each ring. Keyed by process name and ring. */
   readonly #agreedMs = new Map<string, number>();
-  /** By process and join message content: when that message was last sent. */
+  /** When each process last sent each distinct join message. Keyed by process name, then by the message's content. */
   readonly #sentMs = new Map<string, Map<string, number>>();
 
   constructor(truth: WorldTruth) {

@@ -13,20 +13,20 @@ import {
 } from '../world/supervised-programs.ts';
 import { entryOf, Violation } from './checker.ts';
 
-/** The maximum delay of replies and timers. */
+/** Timing tolerance of this checker: the maximum time by which a reply or a timer may be late. */
 const INEXACT_MS = 30;
 /** Tolerance for floating-point error in sums of times. */
 const ROUNDING_MS = 0.001;
 /** The minimum grace period between asking a process to exit and killing it. A longer check interval extends it. */
 const WARNING_MS_MIN = 1000;
-/** How long a restarted program has to register. */
+/** How long a supervised program has, after a restart, to register with the ring daemon. */
 const REGISTRATION_MS = 30_000;
 /** The initial restart backoff. It doubles with each further restart within a minute. */
 const PAUSE_MS = 250;
 const PAUSE_MS_MAX = 15_000;
 const MINUTE_MS = 60_000;
 
-/** The most recent events of one supervised program. */
+/** What the checker remembers about one supervised program, such as when it last hung, exited or was restarted. */
 interface History {
   /** True if the program has registered and has since neither deregistered nor exited after declaring itself failed. */
   isSupervised: boolean;
@@ -38,13 +38,13 @@ interface History {
   killedMs: number | null;
   restartedMs: number | null;
   /**
-   * True if the program was being monitored when quorum was lost. This counts as a failure, but must not keep the node
-   * unhealthy forever.
+   * True if the program was being monitored when the node lost quorum. The quorum loss counts as a failure of the
+   * program, but must not keep the node unhealthy forever.
    */
   lacksQuorum: boolean;
   /** True if a failure of the program has been reported and no recovery since. */
   isMissed: boolean;
-  /** When each restart was scheduled. */
+  /** The times at which restarts of this program were scheduled. */
   readonly restartsMs: number[];
 }
 
@@ -102,7 +102,8 @@ export class SupervisionGuaranteesHold implements SupervisionListener {
     const history = this.#of(program);
     history.endedMs = this.#nowMs();
     history.hungMs = null;
-    // If the program is started again, the ring daemon does not supervise it until it registers.
+    // Supervision ends when a program exits cleanly or declares itself unrecoverable. It resumes only when the program
+    // registers again.
     if (program.isGivenUp) Object.assign(history, { isSupervised: false, checkedMs: null });
   }
 

@@ -1,6 +1,6 @@
 import { type Checker, type SimulatedProcess, Violation, type WorldTruth } from './checker.ts';
 
-/** How long after a stall the suspicion timeout must remain increased. */
+/** How long after its own stall a node must keep using a longer timeout for suspecting its peers. */
 const MEMORY_MS = 9000;
 
 /**

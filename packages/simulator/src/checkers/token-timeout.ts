@@ -1,8 +1,8 @@
 import { type Checker, type CoreStep, ringName, type SimulatedProcess, Violation, type WorldTruth } from './checker.ts';
 
 /**
- * The fraction of the token timeout that must have passed. The member may have held the token, and clocks jump
- * slightly.
+ * A member must wait at least this fraction of the timeout before declaring the token late or lost. It is below 1
+ * because the member may have held the token before forwarding it, and clocks jump slightly.
  */
 const SHARE_OF_TIME = 0.85;
 
@@ -14,9 +14,9 @@ export class TokenTimeoutsAreRespected implements Checker {
   readonly property = 'the token is declared late or lost only after the respective timeout';
   evaluations = 0;
   readonly #truth: WorldTruth;
-  /** By process: the last token that it forwarded, and when it first sent that token. */
+  /** The last token that each process forwarded, and when the process first sent it. */
   readonly #passed = new Map<string, { readonly ring: string; readonly tokenSeq: number; readonly atMs: number }>();
-  /** By ring: the number of members, also for rings that are still forming. */
+  /** The number of members of each ring, including rings that are still forming. */
   readonly #sizes = new Map<string, number>();
 
   constructor(truth: WorldTruth) {
@@ -32,7 +32,8 @@ export class TokenTimeoutsAreRespected implements Checker {
     for (const frame of sent) {
       if (frame.type === 'commit-token') {
         this.#sizes.set(ringName(frame.ring), frame.members.length);
-        // From now on the process waits for the token of the new ring.
+        // Forget the old ring's token: after sending a commit token, the process waits for the new ring's token
+        // instead.
         this.#passed.delete(process.name);
       }
       if (frame.type !== 'token') continue;

@@ -5,7 +5,7 @@ import { type Checker, entryOf, ringName, type SimulatedProcess, Violation } fro
 export class TransitionalMembersComeFromOneOldRing implements Checker {
   readonly property = 'transitional members come from the same old ring and move to the same new ring';
   evaluations = 0;
-  /** By process: the rings that it has installed. */
+  /** The rings that each process has installed. Keyed by process name. */
   readonly #entered = new Map<string, Set<string>>();
   readonly #transitional = new Map<string, readonly string[]>();
 

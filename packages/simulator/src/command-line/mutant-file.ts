@@ -26,7 +26,7 @@ export interface Edit {
 export interface Mutant {
   readonly name: string;
   readonly description: string;
-  /** The arguments of `pnpm sim` that detect it. */
+  /** The arguments with which `pnpm sim` detects this mutant (a deliberate bug). */
   readonly caughtBy: readonly string[];
   readonly edits: readonly Edit[];
 }

@@ -8,7 +8,10 @@ import { type Mutant, MutantError, mutantNames, mutateSources, ROOT, readMutant 
 
 const MAIN = fileURLToPath(new URL('../main.ts', import.meta.url));
 const HOOK = new URL('./mutant-hook.ts', import.meta.url);
-/** Without the cache, every process strips the types of several hundred files again. */
+/**
+ * Enable Node's compile cache. Without it, every child process would strip the TypeScript types from several hundred
+ * files again.
+ */
 const ENVIRONMENT = { NODE_COMPILE_CACHE: join(ROOT, '.cache', 'compile'), ...process.env };
 
 const ADVICE =

@@ -13,7 +13,7 @@ import { SCENARIO_NAMES } from '../scenario/scenario.ts';
 export interface WorldOptions {
   readonly seed: number;
   readonly scenario: string | null;
-  /** The indexes of faults that are not injected. */
+  /** The indexes of faults to skip in this run. Used to minimize the fault list of a failing seed. */
   readonly skippedFaults?: ReadonlySet<number>;
   readonly onTrace?: (line: string) => void;
 }
@@ -38,7 +38,7 @@ export interface WorldKind {
   readonly option: string;
   readonly scenarioNames: readonly string[];
   readonly requiredCoverage: readonly string[];
-  /** Returns how many seeds cover a scenario completely. Absent for random simulations. */
+  /** Returns how many seeds are needed to run every case of a scenario once. Undefined for random simulations. */
   readonly size?: (scenario: string | null) => number;
   readonly run: (options: WorldOptions) => WorldResult;
 }

@@ -5,7 +5,7 @@ import type { BodyEffects } from '../world/body.ts';
 
 type AnyTrace = BodyEffects['trace'][number];
 
-/** The coverage counter for each trace type that has its own. */
+/** Maps trace event types to the names of their coverage counters. Not every type is listed. */
 const NAMES: Readonly<Record<string, string>> = {
   'consensus-timeout': 'consensus timeout',
   'messages-retransmitted': 'retransmission in operation',

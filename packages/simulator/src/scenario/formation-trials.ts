@@ -17,14 +17,18 @@ import {
 } from './trial-context.ts';
 
 /**
- * The time limit for a stalled node to rejoin after the others have formed a ring without it. No timeout is involved.
+ * The time limit for a stalled node to rejoin once it resumes, after the others have formed a ring without it.
+ * Rejoining must not wait for any protocol timeout.
  */
 const AWAKE_MS = 200;
 /** How many times a trial restarts a node that cannot join the ring. */
 const STARTS_OUTSIDE = 3;
 /** The time for the rings to stabilize after a link is cut. */
 const SETTLING_MS = 500;
-/** Tolerance for the token having been held when it was lost, and for the delay in reporting the loss. */
+/**
+ * Timing tolerance in the token loss test. A member may have been holding the token when it was dropped, and reporting
+ * the loss takes time.
+ */
 const TOKEN_SLACK_MS = 30;
 
 /**
@@ -58,7 +62,8 @@ function standsStillForLong(context: TrialContext): void {
   survive(context, node, boundMs, `a stall of node ${node.id} leads to a new ring of the others`);
   while (!node.answers) runFor(world, 1);
   world.network.loses = () => false;
-  // With more than two nodes, some may reach the node before others do. One consensus round then fails first.
+  // Allow more time with more than two nodes: the resumed node may reconnect to its peers at different moments, which
+  // makes the first consensus round fail.
   const awakeMs = world.hosts.length === 2 ? AWAKE_MS : SETTLED_MS;
   context.within(awakeMs, `node ${node.id} is back after its stall`, () => hasConverged(world));
 }
@@ -126,7 +131,7 @@ function diesInAMerge(context: TrialContext): void {
     world.start(ahead);
     runFor(world, SETTLING_MS);
   }
-  // With a hung disk, the node cannot reserve the higher ring numbers.
+  // Hang the node's disk, so that it cannot persist the other ring's higher sequence numbers.
   node.disk.hungUntilMs = Number.POSITIVE_INFINITY;
   world.network.healAll();
   context.traces(RETURN_MS, 'rings that can reach each other merge', ({ type }) => type === 'merge');
@@ -143,8 +148,8 @@ function diesInAMerge(context: TrialContext): void {
 }
 
 /**
- * A node leaves or is fenced while only one side of a partition can see it. After the merge, all members must know the
- * node's state.
+ * Tests a node that leaves or is fenced while only one side of a partition can see it. After the partition heals, all
+ * members must know that the node left or was fenced.
  */
 function endsBehindACut(context: TrialContext): void {
   const { world, random } = context;

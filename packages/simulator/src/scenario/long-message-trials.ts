@@ -27,7 +27,10 @@ const PART_BYTES = 900;
 const PART_LOSS = 0.1;
 /** The time for the link layer to stop using a datagram size that no longer arrives. */
 const LENGTH_GIVEN_UP_MS = 2000;
-/** The path MTU after it shrinks, the size of the test messages, and how long they are sent before it shrinks. */
+/**
+ * Parameters of the shrinking-MTU test: the reduced path MTU, the message size, and how long messages are sent before
+ * the MTU shrinks.
+ */
 const NARROW_BYTES = 1300;
 const LONG_BYTES = 10_000;
 const WIDE_MS = 1200;
@@ -115,7 +118,7 @@ function diesWithItsMessage(context: TrialContext): void {
     if (from === node.id) lostSeq ||= frame.seq;
     return from === node.id && frame.seq === lostSeq;
   };
-  // Alternating agreed and safe messages forces each into its own frame.
+  // Alternate between agreed and safe delivery, so that no two messages are packed into the same frame.
   for (let turn = 0; turn < FOLLOWING_MESSAGES; turn++) world.clients.multicast(node, 100, turn % 2 === 1);
   const untilMs = world.queue.nowMs + DISTURBED_DELIVERY_MS;
   while (lostSeq === 0 && world.queue.runNext(untilMs));

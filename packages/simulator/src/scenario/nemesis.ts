@@ -19,8 +19,8 @@ export interface Fault {
 }
 
 /**
- * The possible maximum delays from the start of a burst to its fault, and the range of token visits that a burst
- * message takes.
+ * Parameters for injecting a fault during a burst of long messages: the choices for the maximum delay until the fault,
+ * and the range of token visits needed to send one message.
  */
 const BURST_LEADS_MS = [0.5, 3, 12];
 const BURST_VISITS = [2, 12] as const;
@@ -204,8 +204,8 @@ export class Nemesis {
 
   #stall(node: SimulatedNode, random: SeededRandom): string {
     const durationMs = random.pick([10, 40, 120, 500]) * (0.5 + random.unit());
-    // Stall for up to slightly longer than the remaining countdown, so that some late feeds succeed and others come too
-    // late.
+    // Choose a stall of up to slightly more than the time left on the watchdog, so that the delayed feed sometimes
+    // prevents the reset and sometimes comes too late.
     const share = random.stream('late feed').unit() * 2;
     if (share < 1.2 && this.#world.watchdogs.stallNextFeed(node, (leftMs) => (this.#over ? 0 : share * leftMs)))
       return `node ${node.id} stalls before its next feed, for ${share.toFixed(2)} of its watchdog's countdown`;
@@ -281,7 +281,8 @@ export class Nemesis {
   #blackHole(node: SimulatedNode, random: SeededRandom): string {
     const bytesMax = random.between(150, 400);
     this.#world.network.swallow(node.id, bytesMax);
-    // Long enough for the ring to detect the problem, which takes thousands of token rotations.
+    // Keep dropping large packets for up to several seconds, because the ring needs thousands of token rotations to
+    // detect the problem.
     this.#world.queue.after(random.between(500, 4000), () => {
       if (!this.#over) this.#world.network.swallow(node.id, null);
     });
@@ -355,7 +356,10 @@ export class Nemesis {
     }
   }
 
-  /** Restores the links between two nodes. Does nothing after the fault phase, when any cut link belongs to a trial. */
+  /**
+   * Restores the links between two nodes. Does nothing after the fault phase, so that it cannot undo a cut made by a
+   * later timed test.
+   */
   #healBoth(left: NodeId, right: NodeId): void {
     if (this.#over) return;
     for (const link of this.#links()) {

@@ -2,7 +2,7 @@
 import type { ClusterWorld } from '../world/cluster-world.ts';
 import type { SeededRandom } from '../world/seeded-random.ts';
 
-/** The maximum delay between the first and the last node performing the same step. */
+/** The maximum delay between the first and the last node performing the same step of a key rotation. */
 const SKEW_MS = 250;
 const STEP_MS = 400;
 

@@ -2,10 +2,13 @@
 import type { ClusterWorld } from '../world/cluster-world.ts';
 import type { SeededRandom } from '../world/seeded-random.ts';
 
-/** The maximum delay between the first and the last node performing the same step. */
+/** The maximum delay between the first and the last node performing the same step of a link change. */
 const SKEW_MS = 100;
 const STEP_MS = 300;
-/** The offset between a link's two alternative subnets. It exceeds the number of links, so subnets never collide. */
+/**
+ * A link that changes its subnet moves by this many subnet numbers. This exceeds the number of links, so two links
+ * never share a subnet.
+ */
 const SUBNETS_APART = 10;
 
 /**

@@ -17,14 +17,14 @@ import { runTrials } from './trials.ts';
 /** The time limit for a repaired cluster to form one ring and become idle. */
 export const CONVERGENCE_MS = 6000;
 /**
- * The extended limit for delivering the message backlog once there is one ring. Rings with a low frame limit roll over
- * constantly and are slow.
+ * The time limit for delivering the message backlog once all nodes are in one ring. It is long because a ring with few
+ * sequence numbers keeps running out of them and re-forming.
  */
 const BACKLOG_MS = 20_000;
 
 /**
- * Extra time after a member sent corrupted frames. They can block the ring until it evicts a member for failing to
- * receive.
+ * Extra time allowed for convergence if a member sent corrupted frames. Such frames can block the ring until it evicts
+ * a member for failing to receive.
  */
 const AFTERMATH_MS = 8000;
 
@@ -34,17 +34,23 @@ const STABILITY_MS = 1000;
 /** The number of timed trials run on the repaired cluster. */
 const TRIALS = 8;
 
-/** The probability that the rings must first settle with some links still cut, and the time limit for that. */
+/**
+ * The probability that a run first repairs the network only partly, and the time limit for the rings to stabilize in
+ * that state.
+ */
 const PARTIAL_PROBABILITY = 0.25;
 const SETTLING_MS = 4000;
-/** Longer than a ring's maximum backoff between merge attempts. */
+/**
+ * How long the rings must stay unchanged while some links are still cut. It exceeds a ring's maximum backoff between
+ * merge attempts.
+ */
 const PARTIAL_STABILITY_MS = 4000;
 
 export interface RunOptions {
   readonly seed: number;
   /** The name of a predefined scenario, or `null` for a fully random one. */
   readonly scenario?: string | null;
-  /** The indexes of faults that are not injected. */
+  /** The indexes of faults to skip in this run. Used to minimize the fault list of a failing seed. */
   readonly skippedFaults?: ReadonlySet<number>;
   /** Called with each line of the trace. */
   readonly onTrace?: (line: string) => void;
@@ -119,7 +125,8 @@ function runPhases(world: ClusterWorld, nemesis: Nemesis, random: SeededRandom):
   scheduleLoad(world, random, scenario.faultPhaseMs);
   nemesis.begin();
   while (queue.runNext(scenario.faultPhaseMs));
-  // A partitioned host with a watchdog is reset instead of settling.
+  // Skip the partial network repair if the hosts have watchdogs, because a partitioned host would be reset instead of
+  // settling in a ring.
   const maySettle = world.hosts.length > 2 && scenario.watchdogTimeoutMs === null;
   if (maySettle && random.chance(PARTIAL_PROBABILITY)) settlePartially(world, nemesis);
   nemesis.healAll();
@@ -141,7 +148,7 @@ function runPhases(world: ClusterWorld, nemesis: Nemesis, random: SeededRandom):
     throw new Violation('a healed cluster stays in its ring', `${rings} became ${ringsOf(world)}`);
 }
 
-/** True if the checkers' final conditions already hold. They fail while a member is still catching up. */
+/** True if the checkers' end-of-run checks would pass now. They fail while a member is still catching up. */
 function hasSettled(world: ClusterWorld): boolean {
   try {
     world.checkEnd();

@@ -33,9 +33,9 @@ export interface FaultWeights {
 
 export interface Scenario {
   readonly nodeCount: number;
-  /** The number of links between two nodes. With 0, only the ring protocol runs, over modeled links. */
+  /** The number of links between two nodes. With 0, a simplified model replaces the real link layer. */
   readonly linkCount: number;
-  /** Used only if {@link linkCount} is 0. */
+  /** The timing of the simplified link model. Used only if {@link linkCount} is 0. */
   readonly modeledLinks: ModeledLinks;
   readonly policy: LinkPolicy;
   readonly heartbeatIntervalMs: number;
@@ -159,7 +159,10 @@ function drawQuorum(random: SeededRandom, nodeCount: number, twoNode: boolean): 
 
 /** Clusters larger than this get at most two links. More links would test nothing that small clusters do not. */
 const NODES_OF_MANY_LINKS = 4;
-/** With more paths than this, the heartbeat rate is halved, so that heartbeats do not dominate the simulation. */
+/**
+ * If the cluster has more network paths between its nodes than this, the heartbeat rate is halved, so that heartbeats
+ * do not dominate the simulation's run time.
+ */
 const PATHS_OF_FAST_HEARTBEATS = 12;
 
 function drawHeartbeats(
@@ -238,8 +241,8 @@ function drawLimits(random: SeededRandom, { nodeCount, frameBytesMax, ringFrames
     stuckRotationsMax: random.stream('rotations').chance(0.3)
       ? random.stream('stuck rotations').between(150, 500)
       : DEFAULT_RING_LIMITS.stuckRotationsMax,
-    // A ring must have enough sequence numbers for one message from every node at once. Otherwise each message restarts
-    // on the next ring forever.
+    // Limit the message size, so that one message from every node fits in one ring's sequence numbers. Otherwise the
+    // ring would run out of numbers and re-form, and the messages would restart forever.
     messageBytesMax: Math.min(
       250_000,
       Math.max(30_000, frameBytesMax * Math.min(250, Math.floor(ringFramesMax / (4 * nodeCount)))),
@@ -261,7 +264,8 @@ function drawScenario(random: SeededRandom): Scenario {
   const frameBytesMax = random.pick([700, 1500, 8000]);
   const policy = random.pick(['passive', 'active', 'round-robin'] as const);
   const heartbeats = drawHeartbeats(random, nodeCount, linkCount);
-  // Respects the minimum timeout that production requires (docs/internals/membership/watchdog.md).
+  // Keep the simulated watchdog timeout at or above the minimum that production requires
+  // (docs/internals/membership/watchdog.md).
   const watchdogTimeoutMs =
     watchdogShare && watchdogShare * (heartbeats.suspicionTimeoutMs + SIMULATED_TIMING.consensusTimeoutMs);
   const ringFramesMax = random.stream('numbers').chance(0.25)
@@ -279,7 +283,8 @@ function drawScenario(random: SeededRandom): Scenario {
     network: drawNetwork(random, lossy),
     timing: SIMULATED_TIMING,
     limits: drawLimits(random, { nodeCount, frameBytesMax, ringFramesMax }),
-    // Usually shrink the reassembly limit, so that a leak that would take hours in production hits it within seconds.
+    // In most runs, use a small reassembly buffer, so that a leak that would take hours to fill it in production fills
+    // it within seconds.
     openBytesMax: random.stream('unfinished frames').chance(0.8)
       ? OPEN_FRAMES * frameBytesMax * Math.max(1, linkCount)
       : OPEN_BYTES_MAX,

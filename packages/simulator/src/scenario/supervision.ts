@@ -63,7 +63,8 @@ function strike(host: SupervisedPrograms, judge: SupervisionGuaranteesHold, rand
   const fault = random.pick(['hang', 'hang', 'die', 'die', 'break', 'leave', 'give up', 'stall', 'quorum', 'quorum']);
   if (fault === 'stall') host.stall(random.pick([10, 100, 1500]));
   else if (fault === 'quorum') {
-    // Quorum changes come from the same event loop, so none can happen during a stall.
+    // Do not change quorum while the ring daemon is stalled: in production, quorum changes come from the stalled event
+    // loop itself.
     if (host.isStalled) return;
     judge.onQuorum(!judge.isQuorate);
     host.give({ type: 'quorum', quorate: judge.isQuorate });

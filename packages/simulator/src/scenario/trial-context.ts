@@ -18,8 +18,8 @@ export const FORMATION_MS = 30;
  */
 export const RETURN_MS = 1500;
 /**
- * The time limit when all nodes meet at once and several consensus rounds can fail. It equals the general convergence
- * limit.
+ * The time limit for forming one ring when all nodes meet at once, so that several consensus rounds can fail. It equals
+ * the limit for converging after the fault phase.
  */
 export const SETTLED_MS = 6000;
 /** The time limit for all links of a repaired cluster to come up. */
@@ -33,7 +33,7 @@ export const FLOOD_MS = 500;
 export interface Trial {
   readonly name: string;
   readonly isPossible: (world: ClusterWorld) => boolean;
-  /** True if few scenarios support the trial. Those that do always run it. */
+  /** True if few scenarios support this trial. It is then chosen ahead of the other trials whenever it is possible. */
   readonly isRare?: boolean;
   readonly run: (context: TrialContext) => void;
 }
@@ -47,12 +47,15 @@ export class TrialContext implements Checker {
   readonly world: ClusterWorld;
   readonly random: SeededRandom;
   tokens = 0;
-  /** Why members entered the gather state, prefixed with the previous state: `operational: token-lost`. */
+  /**
+   * The reasons why members started to form a new ring (entered the gather state), each prefixed with the previous
+   * state, such as `operational: token-lost`.
+   */
   readonly gathers = new Set<string>();
-  /** By departed node: the leave reasons that groups received. */
+  /** For each departed node, the leave reasons that were reported to process groups. */
   readonly reasons = new Map<NodeId, Set<string>>();
   #hears: (trace: Trace) => void = () => {};
-  /** By message: the nodes that have delivered it. */
+  /** The nodes that have delivered each message. Keyed by message ID. */
   readonly #delivered = new Map<string, Set<NodeId>>();
   #submitted = '';
 
@@ -104,8 +107,8 @@ export class TrialContext implements Checker {
   }
 
   /**
-   * Advances time until `isReached` returns true, and fails after `boundMs`. The limit grows if the suspicion timeout
-   * does, which happens when a link that was silent in the previous trial answers again.
+   * Advances virtual time until `isReached` returns true, and fails after `boundMs`. The limit is extended if the
+   * nodes' suspicion timeout grows meanwhile, as it does when a previously silent link answers again.
    */
   within(boundMs: number, words: string, isReached: () => boolean): void {
     const startMs = this.world.queue.nowMs;

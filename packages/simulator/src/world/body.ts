@@ -44,7 +44,9 @@ export interface OutgoingPacket {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly link: number;
-  /** The sender's incarnation. Among the receiving stacks, only the one with modeled links reads it. */
+  /**
+   * The sender's incarnation. Only the simplified link model reads this field on receipt; the real link layer does not.
+   */
   readonly incarnation: Incarnation;
   /** The destination address. */
   readonly address: string;
@@ -55,7 +57,7 @@ export interface OutgoingPacket {
 
 /** A packet in flight. */
 export interface Packet extends OutgoingPacket {
-  /** The sequence number of the send. Duplicated and replayed copies keep the same ID. */
+  /** A serial number assigned when the packet is sent. Duplicated and replayed copies keep the original's ID. */
   readonly id: number;
   readonly sentMs: number;
   /** True if an attacker redirected the packet, spoofed its source or modified it. */

@@ -15,7 +15,7 @@ export class Clients implements ClientsTruth {
   readonly #records: ProcessRecords;
   readonly #checkers: CheckerPanel;
   readonly #messages = new Map<string, WorkloadMessage>();
-  /** By process: how many messages its permanent client has sent. */
+  /** How many test messages each ring process's always-connected client has sent. Keyed by process name. */
   readonly #submitted = new Map<string, number>();
   readonly #throttled = new Set<string>();
   readonly #guests = new Set<string>();

@@ -169,7 +169,7 @@ export class ClusterWorld implements WorldTruth {
     return body instanceof NodeBody ? body.suspicionTimeoutMs(clockMs) : null;
   }
 
-  /** True if every link of the node is up. Modeled links always are. */
+  /** True if every link of the node is up. Always true with the simplified link model. */
   areLinksUp(id: NodeId): boolean {
     const { body, clockMs } = this.node(id);
     return !(body instanceof NodeBody) || body.areLinksUp(clockMs);

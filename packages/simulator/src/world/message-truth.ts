@@ -23,7 +23,7 @@ interface Sending {
   ring: string;
   highestSeq: number;
   assembler: EntryAssembler;
-  /** The frames of the entry that is still incomplete. */
+  /** The sequence numbers of the frames seen so far of a message that is not yet fully reassembled. */
   parts: number[];
 }
 
@@ -31,7 +31,7 @@ const ENTRY_BYTES_MAX = 2 ** 26;
 
 export class MessageTruth {
   readonly #places = new Map<string, Place>();
-  /** By ring: its messages in sequence order. */
+  /** The IDs of the messages sent on each ring, in sequence order. */
   readonly #sequences = new Map<string, string[]>();
   readonly #received = new Map<string, Set<string>>();
   readonly #sendings = new Map<string, Sending>();

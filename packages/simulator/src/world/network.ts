@@ -23,7 +23,7 @@ export const PERFECT_NETWORK: NetworkCharacter = {
   delayMaxMs: 0,
 };
 
-/** How many packets the simulated attacker keeps for replay, and its sampling interval in packets. */
+/** How many packets the simulated attacker keeps for replay, and how often it records one (every Nth packet). */
 const RECORDED_MAX = 60;
 const RECORD_INTERVAL = 17;
 /**
@@ -42,16 +42,16 @@ const COUNTER_AT = 32;
 export class Network {
   readonly #queue: EventQueue;
   readonly #random: SeededRandom;
-  /** The cut directions of individual links. */
+  /** The one-way cuts of single links, each encoded as a number from sender, recipient and link. */
   readonly #cuts = new Set<number>();
-  /** The directions that are cut on all links. */
+  /** The sender and recipient pairs that are cut on all links, each encoded as a number. */
   readonly #severed = new Set<number>();
   readonly #bytesMax = new Map<NodeId, number>();
   readonly #recorded: Packet[] = [];
   readonly #archive: Packet[] = [];
-  /** By sender incarnation and recipient: how many packets have been archived. */
+  /** How many initial packets the simulated attacker has recorded from each sender incarnation to each recipient. */
   readonly #firstCounts = new Map<Incarnation, number[]>();
-  /** By pair of nodes: since when no round trip has been possible. */
+  /** For each pair of nodes, the time since which no request and reply can pass between them. */
   readonly #closedSinceMs = new Map<string, number>();
   #sentCount = 0;
   #replayedMs = Number.NEGATIVE_INFINITY;
@@ -85,13 +85,17 @@ export class Network {
     this.#noteRoundTrip(left, right);
   }
 
-  /** Returns since when no single link between the two nodes has worked in both directions, or `null` if one does. */
+  /**
+   * Returns the time since which none of the links between the two nodes has worked in both directions, or `null` if
+   * one works now.
+   */
   closedSinceMs(left: NodeId, right: NodeId): number | null {
     return this.#closedSinceMs.get(pairKey(left, right)) ?? null;
   }
 
   /**
-   * When the attacker last replayed packets. A replayed packet whose original was lost counts as a valid late reply.
+   * When the simulated attacker last replayed packets. If the original packet was lost, the receiver accepts its replay
+   * as a late reply.
    */
   get replayedMs(): number {
     return this.#replayedMs;

@@ -34,7 +34,7 @@ export class NodeBody implements Body {
   readonly #options: NodeBodyOptions;
   /** This node's own addresses, by link. */
   #ownAddresses: readonly string[] = [];
-  /** By link: the node that owns each address. */
+  /** For each link, a map from IP address to the node that has that address. */
   #byAddress: readonly ReadonlyMap<string, NodeId>[] = [];
 
   constructor(options: NodeBodyOptions, membership: MembershipStepper, nowMs: number) {

@@ -66,7 +66,10 @@ export class RingBody implements Body {
     return true;
   }
 
-  /** Unlike real links, also passes on frames from earlier incarnations and from unreachable peers. */
+  /**
+   * Passes a received frame to the ring protocol. Unlike the real link layer, does not filter out frames from earlier
+   * incarnations or unreachable peers.
+   */
   receive(packet: Packet, nowMs: number): BodyEffects {
     const { from, incarnation, bytes: frame } = packet;
     if (packet.isMisdirected) return joined([]);
@@ -110,7 +113,7 @@ export class RingBody implements Body {
     return joined([beat, ...events.map((event) => this.#step(event, nowMs))]);
   }
 
-  /** Reports a peer as silent after one missed heartbeat, and again when it answers, as real links do. */
+  /** Reports when a peer misses one heartbeat and when it answers again, as the real link layer does. */
   #listen(node: NodeId, observed: Observed, nowMs: number): readonly SilenceDelivery[] {
     const { incarnation, reachable, lastAnswerMs, isCalledSilent } = observed;
     const answering = this.#roundTrip(node);

@@ -24,7 +24,10 @@ export interface Disk {
   setVotes: SetVotes | null;
   /** Every value of expected votes that the disk has ever stored. */
   readonly votesHeld: Set<number>;
-  /** Survives a process crash, but not a reboot or a graceful shutdown. */
+  /**
+   * True once the node has satisfied `wait-for-all`. The flag survives a process crash, but not a reboot or a graceful
+   * shutdown.
+   */
   waitForAllSatisfied: boolean;
   /** No write completes before this time. */
   hungUntilMs: number;
@@ -180,8 +183,8 @@ export class SimulatedNode {
   }
 
   /**
-   * Runs an action on the protocol stack that has no corresponding event. If the node is stalled, the action runs when
-   * it resumes.
+   * Calls `work` on the node's protocol stack, for actions that have no input event type. If the node is stalled, the
+   * call is deferred until it resumes.
    */
   act(work: Act): void {
     const process = this.#process;

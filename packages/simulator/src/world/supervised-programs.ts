@@ -27,7 +27,10 @@ export interface Program {
   isBroken: boolean;
   /** True if the program has exited cleanly or declared itself unrecoverable. */
   isGivenUp: boolean;
-  /** The state that the program last stored. `instance` counts its restarts by the ring daemon. */
+  /**
+   * The state that the supervised program last saved, or `null`. The next field, `instance`, counts how often the ring
+   * daemon has restarted the program.
+   */
   stored: number | null;
   instance: number;
 }
@@ -58,7 +61,10 @@ export class SupervisedPrograms {
   readonly #random: SeededRandom;
   readonly #listener: SupervisionListener;
   readonly #watched = new Set<number>();
-  /** By program: the ID of the supervised process. A newer process that has not registered yet may have replaced it. */
+  /**
+   * The ID of the process that the ring daemon supervises for each program. This may be an old process if a newer one
+   * has not registered yet.
+   */
   readonly #supervised = new Map<Program, number>();
   /** The processes that the ring daemon started itself. It is notified when they exit. */
   readonly #children = new Set<number>();

@@ -4,8 +4,8 @@ import type { Scenario } from '../scenario/scenario.ts';
 
 /** Returns the minimum time after a node's own stall before it may suspect a peer. */
 export const suspicionAfterStallMs = ({ linkCount, modeledLinks, heartbeatIntervalMs }: Scenario): number =>
-  // Real links also restart the timeout, but never exceed the maximum. After a long stall has used that up, a peer gets
-  // two heartbeat intervals to answer.
+  // The link model restarts its full suspicion timeout after a stall. The real link layer caps the total wait, so after
+  // a long stall it may give a peer only two heartbeat intervals to answer.
   linkCount === 0 ? modeledLinks.suspicionTimeoutMs : 2 * heartbeatIntervalMs;
 
 /** Returns the longest time that a running node may take to suspect a silent peer, regardless of earlier stalls. */

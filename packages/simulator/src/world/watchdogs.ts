@@ -25,7 +25,7 @@ const NO_EFFECTS: BodyEffects = { persist: [], send: [], timers: [], deliver: []
 
 /** The watchdog device of one host. */
 interface Device {
-  /** The time from a feed to the reset, as a multiple of the timeout. */
+  /** How long after the last feed this watchdog really resets the host, as a multiple of its configured timeout. */
   readonly slowness: number;
   /** When the device will reset the host, or `null` while it is not armed. */
   firesAtMs: number | null;
@@ -38,8 +38,8 @@ interface Device {
   /** True if the node has been quorate since its last boot or graceful shutdown. */
   hasBeenQuorate: boolean;
   /**
-   * The last incarnation that was quorate. Its resources outlive a process crash and may run until the host is reset or
-   * shuts down.
+   * The node's last incarnation that was quorate, and so may have started resources. Those survive a process crash and
+   * may run until the host is reset or shuts down.
    */
   runsFor: Incarnation | null;
 }
@@ -186,7 +186,7 @@ export class Watchdogs {
     });
   }
 
-  /** Decides whether to feed. This runs in the node's event loop, so a stalled node does not feed. */
+  /** Decides whether to feed the watchdog. This runs in the node's event loop, so a stalled node does not feed it. */
   #look(node: SimulatedNode, core: WatchdogCore, body: unknown, nowMs: number): BodyEffects {
     const device = this.#deviceOf(node);
     if (device.core !== core || !(body instanceof NodeBody)) return NO_EFFECTS;

@@ -15,7 +15,9 @@ export const GUEST_GROUP = 'guests';
  * The filler bytes for payloads. The pattern's length is prime, so that no two fragments of a payload are identical.
  */
 const FILLING = filling(65_521);
-/** Payloads are verified at every Nth byte. No fragment is shorter than this. */
+/**
+ * Only every Nth byte of a test payload is verified. No fragment is shorter than N bytes, so every fragment is sampled.
+ */
 const SAMPLE = 61;
 
 function filling(length: number): Uint8Array {

@@ -83,7 +83,7 @@ describe('the configuration', () => {
     cluster.cut('node-1');
     cluster.runFor(3000);
     const other = document('defaults: { stickiness: 8 }\n');
-    // Both operators wrongly confirm that the other node is off.
+    // An operator on each node runs `recover`, wrongly confirming that the other node is powered off.
     cluster.ask('node-1', { type: 'recover', confirm: ['node-2'] });
     cluster.ask('node-2', { type: 'recover', confirm: ['node-1'] });
     cluster.ask('node-1', configure);

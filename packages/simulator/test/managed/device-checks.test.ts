@@ -8,8 +8,8 @@ const CLEANUP = { type: 'cleanup', resource: null, node: null } as const;
 const FAILS = ['NYX_CLUSTER_FENCING_FAILS'];
 
 /**
- * Returns a cluster in which node-1's device has reported "off" for one round of checks. `device.says` controls its
- * further replies.
+ * Returns a cluster in which node-1's fence device has falsely reported "off" for one round of routine checks.
+ * `device.says` controls its further replies.
  */
 function calledOff(nodeCount = 2) {
   const device: { says: 'off' | null } = { says: 'off' };
@@ -86,7 +86,8 @@ describe('a fence device that reports correctly', () => {
         return null;
       },
     });
-    // The scene's checkers fail the test if any device is marked as unreliable.
+    // No explicit assertion is needed: the simulator's checkers fail the test if any fence device is marked as
+    // unreliable.
     for (const round of [1, 2, 3]) {
       scene.runUntil(() => count === round);
       scene.runFor(15_000);

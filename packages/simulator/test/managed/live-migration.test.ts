@@ -276,7 +276,8 @@ describe('a slow migration', () => {
       cluster.runFor(30_000);
       expect(cluster.log.filter((line) => line === `stop guest ${ends.target}`).length).toBeLessThan(10);
       expect(nodeOf(cluster)).toBe('nowhere');
-      // The target must assume that the resource can still arrive, so its watchdog must stay in effect.
+      // The migration target must assume that the resource can still arrive, so it must report that it may be running
+      // resources. That keeps watchdog self-fencing active.
       expect(cluster.core(ends.target).mayRunSomething()).toBe(true);
     },
   );

@@ -52,7 +52,8 @@ it('a peer that returns before it was recorded as lost is probed before its reso
         cluster.queue.after(5, () => scene.submit(dc, { type: 'cleanup', resource: 'backup', node: dc }));
       }
       if (phase !== 'losing' || operation !== 'start' || name !== dc) return;
-      // Give the peer more messages of its own than the DC has, so that the peer's state wins when the two merge.
+      // Send extra commands through the peer, so that it has applied more messages than the DC and its state wins when
+      // the two nodes merge.
       for (const afterMs of [1, 1, 1])
         cluster.queue.after(afterMs, () => scene.submit(peer, { type: 'cleanup', resource: 'queue', node: peer }));
       cluster.queue.after(40, () => {

@@ -37,7 +37,7 @@ export interface Answer {
 export interface SceneOptions {
   readonly nodeCount?: number;
   readonly document?: string;
-  /** By host: its configuration file, if that differs from `document`. */
+  /** The configuration file of each host whose file differs from `document`. */
   readonly documents?: Readonly<Record<string, string>>;
   /** Overrides the timing or outcome of an agent run. Returns `null` for a normal run. */
   readonly agent?: (operation: OperationInFlight, node: string) => Partial<AgentRun> | null;
@@ -76,7 +76,7 @@ class OperationLog implements ManagedChecker {
   readonly attributesWritten = new Map<string, Effects['attributesWritten'][number]>();
   /** The texts of the delivered alerts. */
   readonly alerts: string[] = [];
-  /** By host: how many times its manager has written the full state to disk. */
+  /** How many times each host's manager has written the full cluster state to disk. */
   readonly stateWrites = new Map<string, number>();
   /** The total number of planning steps across all managers. */
   plans = 0;
@@ -146,7 +146,7 @@ export class Scene {
     return scene;
   }
 
-  // Time.
+  // Methods that read and advance virtual time.
 
   get nowMs(): number {
     return this.cluster.queue.nowMs;
@@ -172,7 +172,7 @@ export class Scene {
     this.runUntil(() => conditionOf(this.cluster, null, 'settled') === null, TIMEOUT_MS, 'a settled cluster');
   }
 
-  // Hosts.
+  // Methods that act on the simulated hosts.
 
   host(name: string): ManagedHost {
     return this.cluster.host(name);
@@ -253,7 +253,7 @@ export class Scene {
     this.settle();
   }
 
-  // Operators.
+  // Methods that send commands as an operator would.
 
   /** Sends a command and returns an object whose `answer` is set when the reply arrives. */
   submit(name: string, command: ClusterCommand): { readonly answer: Reply | null } {
@@ -269,7 +269,7 @@ export class Scene {
     return request.answer ?? {};
   }
 
-  // Agents.
+  // Methods that read and write attributes as a resource agent would.
 
   /**
    * Writes attributes as an agent on the host would, and waits for the acknowledgment. Retries while the cluster is not
@@ -301,7 +301,7 @@ export class Scene {
     return this.#operationLog.stateWrites.get(name) ?? 0;
   }
 
-  // Observations.
+  // Methods that inspect the simulated cluster.
 
   /** Returns the host on which a resource really runs, or `null`. */
   placeOf(resource: string): string | null {
@@ -322,7 +322,7 @@ export class Scene {
     return this.#operationLog.alerts;
   }
 
-  /** The diverged histories that members have saved. */
+  /** The conflicting versions of the cluster state that members saved after their histories diverged. */
   get diverged(): readonly { readonly document: string }[] {
     return this.#operationLog.diverged;
   }

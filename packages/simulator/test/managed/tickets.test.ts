@@ -78,7 +78,8 @@ describe('a ticket change from booth', () => {
 describe('a revocation that one node has not received', () => {
   it('is not acknowledged by one of two nodes, because its peer may fence it', () => {
     const cluster = granted({ deviceWorks: (target) => target === 'node-1' });
-    // The token of an idle ring rests at node-1, so node-1 delivers its own message before any other node does.
+    // Let the ring go idle. Its token then rests at node-1, so node-1 delivers its own message before any other node
+    // does.
     cluster.runFor(2000);
     cluster.cut('node-2');
     const request = cluster.submit('node-1', REVOKE);

@@ -10,7 +10,7 @@ import { SERVICE, SINGLE_RESOURCES } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import { type ManagedChecker, type OperatorRequest, refusalOf } from './checker.ts';
 
-/** A request, expressed as setting one item to one value. */
+/** An operator's request, reduced to the setting that it changes and the new value. */
 interface Change {
   readonly of: string;
   readonly to: string;
@@ -56,8 +56,8 @@ export class AcknowledgedChangesStay implements ManagedChecker {
   }
 
   /**
-   * The names that can be put in maintenance mode, except those that were ever removed from the configuration. Removal
-   * also ends maintenance mode.
+   * Returns the targets whose maintenance mode is checked. Excludes any that were ever removed from the configuration,
+   * because removal also ends maintenance mode.
    */
   get #holdable(): readonly string[] {
     const documents = this.#cluster.requests.flatMap(({ command }) =>
@@ -104,7 +104,10 @@ export class AcknowledgedChangesStay implements ManagedChecker {
   }
 }
 
-/** True if the request has no known outcome. Such a request is not rejected and may take effect at any time. */
+/**
+ * True if the operator does not know the request's outcome. Such a request does not count as rejected, and may take
+ * effect at any time.
+ */
 const isUnknown = (request: OperatorRequest): boolean =>
   request.answer === null || refusalOf(request) === 'NYX_CLUSTER_OUTCOME_UNKNOWN';
 

@@ -18,10 +18,13 @@ interface Block {
   readonly atMs: number;
 }
 
-/** Commands that cause resources to be probed again, which ends their blocks. */
+/** Operator commands that cause resources to be probed again, and so unblock a resource blocked by `on-fail: block`. */
 const ENDS_BLOCKS: readonly string[] = ['cleanup', 'configure', 'maintenance'];
 const TOUCHES: readonly string[] = ['start', 'stop', 'promote', 'demote', 'migrate_to'];
-/** An operation scheduled before the failure was known can still arrive within this time. */
+/**
+ * Grace period after a resource becomes blocked. An operation scheduled before the failure was known may still begin
+ * within this time.
+ */
 const ON_ITS_WAY_MS = 20;
 
 export class BlockedResourcesAreNotTouched implements ManagedChecker {
@@ -38,7 +41,8 @@ export class BlockedResourcesAreNotTouched implements ManagedChecker {
   }
 
   onStep(host: ManagedHost, input: InputBody, effects: Effects): void {
-    // Failures are not replicated synchronously. After a membership change, the remaining managers may not know of one.
+    // After a membership change, enforce a block only if its failure is on every disk. Failures are replicated
+    // asynchronously, so the remaining managers may not know of the others.
     if (input.type === 'group') this.#keep((block) => this.#isOnAllDisks(block));
     if (input.type === 'recurring-report' && input.status === 'done' && input.exitCode === input.expectedExitCode)
       this.#keep((block) => block.host !== host || block.resource !== input.resource || block.operation !== 'monitor');

@@ -23,7 +23,7 @@ export interface OperatorRequest {
   readonly host: string;
   readonly command: ClusterCommand;
   readonly askedMs: number;
-  /** `null` until the reply arrives. Stays `null` if the manager exits first. */
+  /** The reply to the command. `null` until it arrives, and forever if the manager exits first. */
   answer: Reply | null;
   answeredMs: number | null;
 }
@@ -45,13 +45,13 @@ export interface ManagedChecker {
   /** The checked property, stated as a sentence. */
   readonly property: string;
   /**
-   * True if the property does not hold once an operator forces nodes to run without peers that have newer state
-   * (`nyxctl recover`).
+   * True if this checker's property cannot be guaranteed after `nyxctl recover`, which forces nodes to run without
+   * peers that may have newer state.
    */
   readonly needsOneHistory?: boolean;
   /** True if the property does not hold when the configuration fences nodes for resource failures. */
   readonly needsNoFencingOnFailure?: boolean;
-  /** How many times the property was evaluated in a situation where it applied. */
+  /** How many times the checker has tested its property in a situation where the property applied. */
   evaluations: number;
   /** Called when a resource starts or stops running on a host. */
   onActive?(host: ManagedHost, resource: string, isActive: boolean): void;

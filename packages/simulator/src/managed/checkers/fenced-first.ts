@@ -13,7 +13,7 @@ export class LostNodesAreFencedFirst implements ManagedChecker {
   readonly property = 'a lost node is fenced before its resources are started or promoted elsewhere';
   evaluations = 0;
   readonly #cluster: ManagedCluster;
-  /** By resource: the host on which it last ran or was promoted. */
+  /** The host on which each exclusive resource last ran, or each clone was last promoted. */
   readonly #lastHost = new Map<string, ManagedHost>();
 
   constructor(cluster: ManagedCluster) {
@@ -36,11 +36,13 @@ export class LostNodesAreFencedFirst implements ManagedChecker {
     for (const other of this.#cluster.hosts) {
       if (other === host || host.manager?.sees(other.id)) continue;
       this.evaluations++;
-      // A manager can start resources only after it has joined the cluster.
+      // Ignore a lost node whose manager is down or never joined the cluster, or that is fabric-fenced. It cannot start
+      // a conflicting resource.
       if (other.manager === null || !other.hasTakenPart || !this.#cluster.canWrite(other)) continue;
       // A node that knows it was removed from the configuration starts no resources.
       if (!other.manager.core.configuration?.nodes.some(({ name }) => name === other.name)) continue;
-      // The other side also records this host as the resource's last node, so it would fence this host first.
+      // This is safe if the lost node also records this host as the resource's last location, because it would fence
+      // this host before starting the resource.
       if (other.manager.core.state.lastNode[resource] === host.name) continue;
       throw new Violation(
         this.property,

@@ -10,7 +10,7 @@ export class MembersStartInOrder implements ManagedChecker {
   readonly property = 'a group member starts only after the preceding member';
   evaluations = 0;
   readonly #cluster: ManagedCluster;
-  /** By host and resource: the last operation since the host booted. */
+  /** The last operation on each resource on each host, since that host booted. */
   readonly #latest = new Map<string, string>();
 
   constructor(cluster: ManagedCluster) {
@@ -26,10 +26,12 @@ export class MembersStartInOrder implements ManagedChecker {
     this.#latest.set(`${host.name} ${resource}`, operation);
     const before = SERVICE_MEMBERS[SERVICE_MEMBERS.indexOf(resource) - 1];
     if (operation !== 'start' || before === undefined || this.#cluster.unorderedAction === 'start') return;
-    // An unmanaged member is never started. The following members proceed as if it were running.
+    // The cluster never starts an unmanaged member of a resource group, and starts the later members as if it were
+    // running.
     if (!host.manager || !managedResources(host.manager.core, host.name).includes(before)) return;
     this.evaluations++;
-    // The preceding member may have just crashed after its start. Its monitor will detect that.
+    // It is not a violation if the preceding group member was started and has just crashed. Its monitor will detect the
+    // crash.
     if (host.agents?.active.has(before) || this.#latest.get(`${host.name} ${before}`) === 'start') return;
     throw new Violation(this.property, `${host.name} is starting ${resource}, but ${before} is not running there`);
   }

@@ -6,16 +6,17 @@ import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import { type ManagedChecker, type OperatorRequest, refusalOf } from './checker.ts';
 
-/** A node may be fenced if its manager does not return within this time. */
+/** A node that is still in the ring may be fenced once its manager has been down or stalled for this long. */
 const MANAGER_RETURNS_MS = 45_000;
 /** How long a booting host has to join before it may be fenced. */
 const BOOT_MS = 60_000;
 /**
- * A node that rejoined less than this long ago may still be fenced, because the fencing was decided before it returned.
+ * Fencing a node within this time after it rejoined the ring is not a violation, because the decision may predate its
+ * return.
  */
 const SETTLED_MS = 2000;
 
-/** Error codes after which the request may still take effect. */
+/** Error codes that mean that an operator's request may take effect despite the error. */
 const CARRIED_OUT = ['NYX_CLUSTER_OUTCOME_UNKNOWN', 'NYX_CLUSTER_NOT_DURABLE'];
 
 /** True if the operator's command explicitly fences a node. */
@@ -30,9 +31,12 @@ export class NoNeedlessFencing implements ManagedChecker {
   readonly #wanted = new Set<string>();
   /** When each host last lost power. */
   readonly #powerLossMs = new Map<ManagedHost, number>();
-  /** The last time that no ring daemon was running. Knowledge from before that time may have been lost. */
+  /**
+   * When a power loss last left no ring daemon running on any host. The cluster may have forgotten node failures from
+   * before that time.
+   */
   #allDownMs = 0;
-  /** By pair of hosts: since when they have been in the same ring without interruption. */
+  /** For each pair of hosts, the time since which they have been in the same ring without interruption. */
   readonly #togetherSinceMs = new Map<string, number>();
 
   constructor(cluster: ManagedCluster) {
@@ -55,7 +59,10 @@ export class NoNeedlessFencing implements ManagedChecker {
     for (const host of this.#cluster.hosts) this.#noteCompany(host);
   }
 
-  /** Also checks on each membership change, because a short ring break can fall between two periodic checks. */
+  /**
+   * Updates which hosts share a ring on every membership change, because the periodic check could miss a brief
+   * separation.
+   */
   onStep(host: ManagedHost, { type }: InputBody): void {
     if (type === 'membership') this.#noteCompany(host);
   }

@@ -8,7 +8,10 @@ import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import type { ManagedChecker } from './checker.ts';
 
-/** Far more repetitions than faults and operators can cause within `WITHIN_MS`. */
+/**
+ * An operation that repeats more often than this within `WITHIN_MS` counts as a loop. Faults and operators cause far
+ * fewer repetitions.
+ */
 const TIMES_MAX = 100;
 const WITHIN_MS = 10_000;
 
@@ -16,7 +19,7 @@ export class OperationsDoNotLoop implements ManagedChecker {
   readonly property = 'no operation is repeated in an endless loop';
   evaluations = 0;
   readonly #cluster: ManagedCluster;
-  /** By operation, resource and host: the operation IDs seen in the current time window. */
+  /** The IDs of the agent runs in the current time window, for each combination of operation, resource and host. */
   readonly #begun = new Map<string, { readonly sinceMs: number; readonly ids: Set<string> }>();
 
   constructor(cluster: ManagedCluster) {

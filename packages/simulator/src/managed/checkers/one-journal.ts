@@ -13,9 +13,9 @@ export class TheJournalOnlyGrows implements ManagedChecker {
   readonly needsOneHistory = true;
   evaluations = 0;
   readonly #cluster: ManagedCluster;
-  /** By host: the text of each entry on its disk, by sequence number. */
+  /** The event log entries on each host's disk, as text, keyed by sequence number. */
   readonly #disks = new Map<ManagedHost, Map<number, string>>();
-  /** By host: the entries written since its last state record. */
+  /** The event log entries that each host has written since it last wrote its cluster state. */
   readonly #written = new Map<ManagedHost, readonly JournalEntry[]>();
   readonly #agreed = new Map<number, string>();
 
@@ -26,7 +26,7 @@ export class TheJournalOnlyGrows implements ManagedChecker {
   onWritten(host: ManagedHost, write: Write): void {
     if (write.type === 'journal') this.#written.set(host, [...(this.#written.get(host) ?? []), ...write.entries]);
     if (write.type !== 'state') return;
-    // An entry survives a restart only if the state record that follows it was also written.
+    // An event log entry survives a restart only if the cluster state was also written to disk after it.
     const entries = this.#written.get(host) ?? [];
     this.#written.delete(host);
     const disk = entryOf(this.#disks, host, () => new Map<number, string>());

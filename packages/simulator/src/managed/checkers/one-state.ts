@@ -6,17 +6,20 @@ import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import type { ManagedChecker } from './checker.ts';
 
-/** Managers that have been in the same ring for this long must agree. */
+/** Managers that have been in the same ring for this long must agree on the DC and the cluster state. */
 const AGREEMENT_MS = 15_000;
 
 export class ARingHasOneState implements ManagedChecker {
   readonly property = 'the managers of a ring have one DC and the same state';
   evaluations = 0;
   readonly #cluster: ManagedCluster;
-  /** By ring and set of managers: since when they have been together. */
+  /** The time since which each set of managers has been in the same ring. */
   readonly #since = new Map<string, number>();
   #before: ReadonlyMap<string, string> = new Map();
-  /** The manager and revision of the last state that was compared in full. */
+  /**
+   * Identifies the manager and state revision of the last full state comparison, so that the comparison is not
+   * repeated.
+   */
   #compared = '';
 
   constructor(cluster: ManagedCluster) {
@@ -56,13 +59,13 @@ export class ARingHasOneState implements ManagedChecker {
   }
 
   /**
-   * Compares the managers only if none has changed since the last check, because messages in flight cause brief
-   * differences.
+   * Checks that the managers of a ring have the same state. Skips the check if any manager's state has changed since
+   * the previous one, because messages in flight cause brief differences.
    */
   #judge(all: readonly ManagedHost[], marks: ReadonlyMap<string, string>): void {
     if (all.some(({ name }) => this.#before.get(name) !== marks.get(name))) return;
-    // Without quorum, a restarted manager waits with the state from its own disk. It does so even next to active
-    // managers if its state is newer.
+    // Without quorum, compare only the managers that have joined the cluster. A restarted manager may still be waiting
+    // with the state from its own disk, even beside active managers if its state is newer.
     const live = all.filter(takesPart);
     if (live.length === 0) return;
     const hosts = live.some(({ manager }) => manager?.core.status().quorum.quorate) ? all : live;
@@ -72,14 +75,18 @@ export class ARingHasOneState implements ManagedChecker {
     throw new Violation(this.property, words.join('; '));
   }
 
-  /** Compares the full states, once per revision, because two diverged histories can have the same length. */
+  /**
+   * Compares the managers' full states, once per revision. Equal revision numbers are not enough, because diverged
+   * states can have the same number.
+   */
   #compare([first, ...others]: readonly ManagedHost[]): void {
     const state = first?.manager?.core.state;
     if (!state || this.#compared === `${first.manager?.client} ${state.revision}`) return;
     this.#compared = `${first.manager?.client} ${state.revision}`;
     for (const { name, manager } of others) {
       const other = manager?.core.state;
-      // Different revisions mean that a message is still in flight.
+      // Compare two managers' states only at the same revision. Different revisions just mean that a message is still
+      // in flight.
       const part = other?.revision === state.revision ? differingPart(state, other) : null;
       if (part === null) continue;
       throw new Violation(this.property, `${first.name} and ${name} have the same revision but differ in "${part}"`);

@@ -14,7 +14,7 @@ import type { ManagerProcess } from '../world/manager-process.ts';
 import type { TicketTerms } from '../world/tickets.ts';
 import type { ManagedChecker } from './checker.ts';
 
-/** For each ticket attribute, the value that withholds the ticket. */
+/** For each ticket attribute, the value that forbids the dependent resources to run: not granted, or in standby. */
 const WITHHOLDS_IF = { granted: false, standby: true } as const;
 type Aspect = keyof typeof WITHHOLDS_IF;
 const ASPECTS: readonly Aspect[] = ['granted', 'standby'];
@@ -36,7 +36,7 @@ const isWithheldFor = ({ core }: ManagerProcess, owner: string, name: Aspect): b
   (findAttribute(core.state.agentAttributes, { scope: 'ticket', owner, name })?.value === 'true') ===
   WITHHOLDS_IF[name];
 
-/** The number of periodic checks after which the DC must have made a new plan. */
+/** After this many of the checker's periodic checks, the DC must have had time to make a new plan. */
 const LOOKS_TO_PLAN = 2;
 const STARTS: readonly string[] = ['start', 'migrate_to'];
 
@@ -92,8 +92,8 @@ export class TicketsAreEnforced implements ManagedChecker {
   }
 
   /**
-   * True if the manager must know that this attribute withholds the ticket. A ticket that was never granted counts as
-   * revoked.
+   * True if the manager must know by now that the ticket is revoked or in standby, whichever `aspect` selects. A ticket
+   * that was never granted counts as revoked.
    */
   #isSurelyWithheld(ticket: string, aspect: Aspect, manager: ManagerProcess): boolean {
     const words = [...this.#requests.values()].filter((word) => word.ticket === ticket && word.aspect === aspect);
@@ -135,7 +135,7 @@ export class TicketsAreEnforced implements ManagedChecker {
     const isFree = ({ manager, answers }: ManagedHost): boolean => {
       if (manager === null || !answers || !manager.core.mayStartAnew) return false;
       const { settled, holds, failures, fencing } = manager.core.state;
-      // Failed fencing is retried after a delay, and the cluster appears settled in the meantime.
+      // Also require that no fencing is pending. The cluster appears settled while it waits to retry failed fencing.
       return settled && holds.length + failures.length + fencing.length === 0;
     };
     if (!hosts.every(isFree)) return null;

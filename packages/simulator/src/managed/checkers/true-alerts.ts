@@ -23,11 +23,14 @@ export class AlertsAreTrue implements ManagedChecker {
   readonly #read = new Map<string, Reading>();
   /** The last alert about each service, and about redundancy. */
   readonly #last = new Map<string, { readonly event: string; readonly from: ManagedHost }>();
-  /** When the managers' group last changed on any node. Only such a change can lose a delivery confirmation. */
+  /**
+   * When any manager last saw the set of managers change. Only such a change can lose the record that an alert was
+   * delivered, and so justify a duplicate alert.
+   */
   #changedMs = 0;
   /**
-   * Resources that were active on too many nodes when an agent finished, because a test started them there or a
-   * fabric-fenced node kept running.
+   * Resources that were really active or promoted on too many nodes, so that a multiple-active alert about them is
+   * true. This happens when a test starts extra copies or a fabric-fenced node keeps running.
    */
   readonly #twice = new Set<string>();
 
@@ -65,7 +68,8 @@ export class AlertsAreTrue implements ManagedChecker {
     const name = `${news.seq} ${news.at}`;
     const before = this.#read.get(name);
     this.evaluations++;
-    // A node that is partitioned from the first sender cannot know of the alert. A duplicate is better than no alert.
+    // Allow a duplicate alert from a node that is partitioned from the first sender, because that node cannot know that
+    // the alert was sent.
     const isInTouch = before?.from === host || (before && host.manager?.sees(before.from.id)) === true;
     if (before && isInTouch && before.atMs - ON_ITS_WAY_MS > this.#changedMs)
       throw new Violation(this.property, `${host.name} sent a duplicate alert: ${news.text}`);

@@ -7,7 +7,10 @@ import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import type { ManagedChecker } from './checker.ts';
 
-/** A monitor detects any spontaneous change within this time. */
+/**
+ * How long the reported status may differ from reality. Within this time, a monitor detects any unplanned change of a
+ * resource.
+ */
 const NOTICED_MS = 35_000;
 const LOOKS_BETWEEN = 8;
 

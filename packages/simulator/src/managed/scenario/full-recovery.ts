@@ -14,8 +14,8 @@ import { wayOf } from '../world/host-agents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 
 /**
- * Returns the resources whose state is not checked. Service members depend on each other and on the promoted disk, so
- * if one of those is unmanaged, all members may be blocked.
+ * Returns the resources that the recovery check skips because of unmanaged resources. One unmanaged group member or
+ * disk can block the whole service group, so all its members are then skipped.
  */
 const untouchable = ({ unmanaged }: DocumentTerms): readonly string[] =>
   unmanaged === 'all'
@@ -95,7 +95,8 @@ export function describeIncompleteRecovery(
   if (missing !== undefined) return `${missing} is not running: ${why(missing)}`;
   const short = findIncompleteClone(cluster, terms);
   if (short !== null) return `${short.words}: ${why(short.id)}`;
-  // An unmanaged resource may still run with its old parameters, in which case no monitor finds it.
+  // An unmanaged resource may still be running with outdated parameters. Its monitor uses the current parameters and
+  // does not find it.
   const isFound = (resource: string): boolean =>
     cluster.hosts.some(({ agents }) => {
       const ways = agents?.waysOf(resource) ?? [];

@@ -8,7 +8,7 @@ import type { FenceOrder } from '../world/fence-devices.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import { MANAGED_FAULTS } from './managed-scenario.ts';
 
-/** Kinds of event log entries that must occur. */
+/** The kinds of event log entries that a large simulation run must produce at least once. */
 const JOURNAL_KINDS = [
   ...['node-joined', 'node-lost', 'node-left', 'quorum', 'dc', 'fencing-delayed', 'fencing-started'],
   ...['fencing-succeeded', 'fencing-failed', 'failure', 'failover', 'operation-failed', 'settled', 'configuration'],

@@ -59,9 +59,9 @@ export interface ManagedScenario {
   readonly hangProbability: number;
   /** The response time of each node's fence device, in order of node ID. */
   readonly deviceMs: readonly number[];
-  /** The fraction of a fence device's response time after which the power is off. */
+  /** When a simulated fence device cuts the power, as a fraction of its total response time. */
   readonly cutShare: number;
-  /** All hosts first boot within this time. */
+  /** Every host boots for the first time within this period after the simulation starts. */
   readonly firstBootsMs: number;
   readonly faults: ManagedFaultWeights;
   readonly faultIntervalMs: Range;
@@ -83,7 +83,10 @@ export const MANAGED_FAULTS = [
   ...['cutBriefly', 'freezeHost', 'hangHost', 'panicHost', 'cyclePower'],
 ] as (keyof ManagedFaultWeights)[];
 
-/** Faults with a low weight, because they destroy state that other faults need in order to have an effect. */
+/**
+ * The faults that are injected only rarely, because they destroy state that other faults need in order to have an
+ * effect.
+ */
 const RARE: readonly (keyof ManagedFaultWeights)[] = ['losePowerEverywhere', 'fence', 'leave', 'announceRestart'];
 
 function drawFaults(random: SeededRandom): ManagedFaultWeights {
@@ -152,7 +155,10 @@ const withFaults =
     faults: weightsOf((name) => (names.includes(name) ? 3 : 0)),
   });
 
-/** Draws one ticket for the service or its disk, plus one for the live-migrating resource if there is one. */
+/**
+ * Randomly generates ticket constraints: one for the service group or its disk, plus one for the live-migrating
+ * resource if there is one.
+ */
 function drawTickets(resources: readonly string[], random: SeededRandom): readonly TicketTerms[] {
   const need = (ticket: string, allows: string, isForPromotion: boolean): TicketTerms => ({
     ticket,
@@ -181,7 +187,10 @@ const ON_FAIL: readonly NonNullable<DocumentTerms['onFail']>[] = [
   { monitor: 'ignore', start: 'ignore', stop: 'block' },
 ];
 
-/** Tickets are granted and revoked repeatedly. Half of these scenarios also use `on-fail: block` or `ignore`. */
+/**
+ * A scenario in which tickets are granted and revoked repeatedly. Half of its runs also use `on-fail: block` or
+ * `ignore`.
+ */
 const withTickets: Narrowed = (drawn, random) => {
   const resources = drawn.terms.resources.filter((each) => !SINGLE_RESOURCES.includes(each) || each === MIGRATING);
   const onFail = random.chance(0.5) ? random.pick(ON_FAIL) : null;
@@ -233,7 +242,8 @@ const NAMED: Readonly<Record<string, Narrowed>> = {
     )(drawn),
     terms: { ...drawn.terms, fencing: 'disk' },
   }),
-  // The network flaps while slow fence devices are running, mostly against nodes that are still alive.
+  // A scenario in which the network flaps while slow fence devices are at work, mostly fencing nodes that are still
+  // alive.
   blinks: (drawn, random) => ({
     ...withFaults('cutBriefly', 'blackout', 'cutPair', 'fence', 'move', 'crashResource')(drawn),
     terms: { ...drawn.terms, fencing: random.chance(0.7) ? 'disk' : 'devices' },
@@ -241,7 +251,8 @@ const NAMED: Readonly<Record<string, Narrowed>> = {
     failProbability: 0.1,
     faultIntervalMs: [500, 5000],
   }),
-  // Slow live migrations in quick succession, with any fault possible between `migrate_to` and `migrate_from`.
+  // A scenario of slow live migrations in quick succession, so that faults can strike between `migrate_to` and
+  // `migrate_from`.
   migrations: (drawn) => ({
     ...drawn,
     terms: { ...drawn.terms, resources: [...SERVICE_MEMBERS, MIGRATING] },

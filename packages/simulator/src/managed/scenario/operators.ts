@@ -19,14 +19,17 @@ export type OperatorAct =
   | 'start'
   | 'restart';
 
-/** The retry interval. A request can be rejected, or lost when its manager exits. */
+/**
+ * How often the simulated operator retries ending maintenance modes and starting stopped resources. A request can be
+ * rejected, or lost when its manager exits.
+ */
 const RELEASE_INTERVAL_MS = 5000;
 
 const CHANGES = ['stickiness', 'maintenance', 'unmanaged', 'resource', 'parameter', 'node'] as const;
 
 export class Operators {
   readonly #cluster: ManagedCluster;
-  /** The settings of every configuration submitted so far, by its text. */
+  /** Maps the text of every configuration submitted so far to the settings from which it was generated. */
   readonly #written = new Map<string, DocumentTerms>();
   #latest: DocumentTerms;
   readonly #first: DocumentTerms;
@@ -124,11 +127,13 @@ export class Operators {
 
   #changed(random: SeededRandom): DocumentTerms {
     const latest = this.#latest;
-    // A new stickiness makes every configuration unique, so the current one identifies the request that submitted it.
+    // Increment the stickiness to make every submitted configuration unique, so that a checker can tell which request
+    // produced the current one.
     const stickiness = latest.stickiness + 1;
     if (latest.settings && random.chance(0.7))
       return { ...latest, stickiness, settings: otherSettings(latest.settings, random) };
-    // With tickets, resources are never removed or unmanaged, because the ticket guarantees would no longer apply.
+    // In scenarios with tickets, never remove a resource or make it unmanaged, because the cluster would then not stop
+    // it when its ticket is revoked.
     switch (random.pick(latest.tickets ? (['stickiness', 'parameter'] as const) : CHANGES)) {
       case 'stickiness':
         return { ...latest, stickiness };
@@ -145,14 +150,17 @@ export class Operators {
     }
   }
 
-  /** Returns the resource list with standalone resources removed or restored. */
+  /** Returns the resource list with standalone resources randomly removed or restored. */
   #otherResources(random: SeededRandom): readonly string[] {
     const { resources } = this.#latest;
     if (resources.length < this.#first.resources.length) return this.#first.resources;
     return resources.length > 3 ? resources.filter((each) => each !== random.pick(resources.slice(3))) : resources;
   }
 
-  /** Returns the node list with one node removed or restored. Removes a node only from clusters of four or more. */
+  /**
+   * Returns the node list with one node removed or a removed node restored. Only clusters of four or more nodes lose a
+   * node.
+   */
   #otherNodes(random: SeededRandom): readonly number[] {
     const { nodes } = this.#latest;
     if (nodes.length < this.#first.nodes.length || nodes.length < 4) return this.#first.nodes;
@@ -169,8 +177,8 @@ export class Operators {
 }
 
 /**
- * Randomly adds, removes or swaps some rare settings. Settings that can fence a node for a resource failure stay
- * unchanged.
+ * Randomly adds, removes or swaps some rarely used configuration settings. Settings that can fence a node for a
+ * resource failure stay unchanged.
  */
 function otherSettings(settings: readonly RareSetting[], random: SeededRandom): readonly RareSetting[] {
   return RARE_SETTINGS.flatMap((choices) => {

@@ -32,7 +32,7 @@ export class RandomBehavior implements ClusterBehavior {
     const effectAt = random.unit();
     const works: AgentRun = { durationMs, effectAt, takesEffect: true, exitCode: null };
     if (this.isCalm) return works;
-    // Stops fail less often than other operations, because each failed stop causes fencing.
+    // Make simulated stops fail less often than other operations, because each failed stop causes fencing.
     const share = operation === 'stop' ? 0.3 : 1;
     const takesEffect = random.chance(0.5);
     if (random.chance(share * hangProbability))
@@ -61,7 +61,10 @@ export class RandomBehavior implements ClusterBehavior {
     return { answerMs, looksAt: random.unit(), says, succeeds: succeeds || says !== null };
   }
 
-  /** Draws a run of a broken device: it either does nothing, or cuts the power without reporting success. */
+  /**
+   * Randomly chooses how a broken fence device fails: it either does nothing, or cuts the power without reporting
+   * success.
+   */
   #broken(answerMs: number, random: SeededRandom): FenceRun {
     const cutMs = random.chance(0.2) ? answerMs / 2 : null;
     return { cutMs, answerMs: random.chance(0.3) ? LONG_AFTER_MS : answerMs, succeeds: false };

@@ -26,7 +26,7 @@ import { WritingAgents } from './writing-agents.ts';
  * the 20 s timeout of a hung agent and the 30 s failure timeout.
  */
 export const RECOVERY_MS = 120_000;
-/** The cluster must then stay healthy for this long. */
+/** How long the simulated cluster must stay healthy after it has recovered from all faults. */
 const REST_MS = 3000;
 const LOOK_MS = 250;
 /**
@@ -41,7 +41,9 @@ export interface ManagedRunOptions {
   readonly scenario?: string | null;
   readonly skippedFaults?: ReadonlySet<number>;
   readonly onTrace?: (line: string) => void;
-  /** Skips the properties whose description contains one of these words, to reveal further violations. */
+  /**
+   * Disables the checkers whose property description contains one of these words, so that other violations can surface.
+   */
   readonly except?: readonly string[];
 }
 

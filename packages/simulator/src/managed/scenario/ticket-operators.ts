@@ -23,7 +23,7 @@ const TICKET_STATES: readonly TicketState[] = [
   'revoked',
   'standby',
 ];
-/** The retry interval. A request can be rejected, or lost when its manager exits. */
+/** How often a simulated ticket request is retried. A request can be rejected, or lost when its manager exits. */
 const REPEAT_MS = 5000;
 
 export class TicketOperators implements ManagedChecker {

@@ -17,7 +17,7 @@ interface Written {
 }
 
 const SCOPES = ['transient', 'private', 'permanent'] as const;
-/** An agent abandons a write after this time and tries again later. */
+/** A simulated agent stops waiting for an attribute write after this time, and writes again later. */
 const TIMEOUT_MS = 5000;
 
 export class WritingAgents implements ManagedChecker {
@@ -25,7 +25,7 @@ export class WritingAgents implements ManagedChecker {
   evaluations = 0;
   readonly #cluster: ManagedCluster;
   readonly #random: SeededRandom;
-  /** By host and scope: the latest write. */
+  /** The latest attribute write of each host in each attribute scope. */
   readonly #latest = new Map<string, Written>();
   readonly #open = new Map<string, Written>();
   #count = 0;
@@ -36,14 +36,18 @@ export class WritingAgents implements ManagedChecker {
     this.#random = random;
   }
 
-  /** Starts the writes. They stop at `untilMs`, so that all of them have propagated by the time the cluster settles. */
+  /**
+   * Starts the simulated agents' attribute writes. They stop at `untilMs`, so that all of them have propagated by the
+   * time the cluster settles.
+   */
   begin(untilMs: number): void {
     this.#untilMs = untilMs;
     for (const host of this.#cluster.hosts) for (const scope of SCOPES) this.#writeLater(host, scope);
   }
 
   #writeLater(host: ManagedHost, scope: (typeof SCOPES)[number]): void {
-    // Short delays imitate a monitor. Long delays imitate a start or a promotion.
+    // Wait a random time before the next attribute write. Short delays imitate writes from a monitor, and long ones
+    // writes from a start or a promotion.
     this.#cluster.queue.after(this.#random.pick([20, 300, 3000, 30_000]) * (0.5 + this.#random.unit()), () => {
       if (this.#cluster.queue.nowMs > this.#untilMs) return;
       const writeId = this.#write(host, scope);
@@ -89,7 +93,10 @@ export class WritingAgents implements ManagedChecker {
     }
   }
 
-  /** Checks the last writes on every node. The cluster has settled, so no write is still in flight. */
+  /**
+   * Checks that the last attribute values written by the agents are on every node. The cluster has settled, so no write
+   * is still in flight.
+   */
   atRest(): void {
     for (const written of this.#latest.values()) {
       const host = this.#cluster.host(written.change.owner);

@@ -41,7 +41,8 @@ function plainCommand(verb: string, [first = '', ...others]: readonly string[]):
 }
 
 function changedTerms(terms: DocumentTerms, [key = '', ...values]: readonly string[]): DocumentTerms {
-  // A new stickiness makes every configuration unique, so the current one identifies the request that submitted it.
+  // Increment the stickiness to make every submitted configuration unique, so that a checker can tell which request
+  // produced the current one.
   const changed = { ...terms, stickiness: terms.stickiness + 1 };
   if (key === 'nodes') return { ...changed, nodes: values.map(Number) };
   if (key === 'resources') return { ...changed, resources: values };

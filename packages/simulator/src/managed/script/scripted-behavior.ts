@@ -23,13 +23,13 @@ export function parseFenceRun([first = '', second]: readonly string[]): FenceRun
 }
 
 export class ScriptedBehavior implements ClusterBehavior {
-  /** By `RESOURCE ACTION NODE`: the agent's fault, or its duration in milliseconds. */
+  /** Scripted agent behavior, keyed by `RESOURCE ACTION NODE`: a fault, or the operation's duration in milliseconds. */
   readonly agents = new Map<string, number | 'fails' | 'hangs'>();
-  /** By node: how its fence device behaves when fencing. */
+  /** The scripted timing and outcome of fencing each node. */
   readonly devices = new Map<string, FenceRun>();
   /**
-   * By node: the power state that its fence device reports regardless of the real state. `nothing` means that the
-   * device cannot report it.
+   * The power state that the script makes each node's fence device report, regardless of the real state. `nothing`
+   * means that the device cannot report a state.
    */
   readonly words = new Map<string, 'on' | 'off' | 'nothing'>();
   readonly calledOff = new Set<string>();

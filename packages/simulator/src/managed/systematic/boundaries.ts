@@ -1,7 +1,8 @@
 /**
- * The message boundaries of a transition, and the faults that are injected at each.
+ * Lists the message boundaries of a cluster transition (the moments just before or after a message is sent or applied),
+ * and the faults to inject at each.
  *
- * A fault is paired only with the boundaries at which it makes a difference. For example, a one-way cut has the same
+ * A fault is injected only at boundaries where its timing makes a difference. For example, a one-way cut has the same
  * effect at any moment between two frames in its direction, so it is injected once, before the second frame.
  */
 import type { NodeId } from '@nyx/foundation';
@@ -28,12 +29,12 @@ export interface BoundaryFault {
 }
 
 /**
- * How long messages are lost before the partition follows. Longer than a stop, a plan and a start together, but too
- * short for the ring to evict the node.
+ * How long the `message-loss` fault drops messages before it partitions the node. Longer than a stop, a plan and a
+ * start together, but too short for the ring to evict the node.
  */
 const MESSAGE_LOSS_MS = 100;
 
-/** The faults to inject at a boundary, one per run. */
+/** Returns the faults to inject at this point in the message exchange. Each gets its own simulation run. */
 export function faultsAt(boundary: Boundary, nodeCount: number): readonly BoundaryFault[] {
   if (boundary.type === 'after-delivery') {
     return [
@@ -42,7 +43,7 @@ export function faultsAt(boundary: Boundary, nodeCount: number): readonly Bounda
     ];
   }
   const { from, to } = boundary;
-  // With two nodes, a cut around the sender is also a cut around the recipient.
+  // With two nodes, cutting off the sender also cuts off the recipient, so one fault covers both.
   const aroundSender = (...types: readonly BoundaryFault['type'][]): readonly BoundaryFault[] =>
     nodeCount > 2 ? types.map((type) => ({ type, node: from })) : [];
   if (boundary.type === 'after-frame') return [{ type: 'partition', node: to }, ...aroundSender('partition')];
@@ -68,8 +69,8 @@ export function carriesMessages({ bytes }: Packet): boolean {
 }
 
 /**
- * Reports each message boundary until a fault is injected. A fault injected from the callback takes effect exactly at
- * that boundary.
+ * Calls back at each point where a message is sent or applied, until a fault is injected. A fault injected from the
+ * callback takes effect exactly at that point.
  */
 export class BoundaryInjector {
   readonly #cluster: ManagedCluster;
@@ -111,7 +112,7 @@ export class BoundaryInjector {
         if (direction !== 'inbound') cluster.ring.network.cut(node, id, 0);
       }
     };
-    // The packet at the boundary has already passed the network's check for cut links, so check it again here.
+    // Cutting the link is too late for the packet that is being sent right now, so drop that packet explicitly.
     this.#drops = ({ from, to }) => !cluster.ring.network.passes(from, to);
     switch (type) {
       case 'partition':
@@ -123,7 +124,8 @@ export class BoundaryInjector {
       case 'message-loss':
         this.#drops = (packet) => packet.to === node && carriesMessages(packet);
         return queue.after(MESSAGE_LOSS_MS, () => cut('both'));
-      // A process is in the middle of a step here. It dies when that step ends, without any time passing.
+      // The fault is injected in the middle of a state machine step, so defer the crash until that step ends. No
+      // virtual time passes.
       case 'power-loss':
         this.#drops = ({ from }) => from === node;
         return queue.after(0, () => cluster.cutPower(host, 'injected fault'));
@@ -132,7 +134,7 @@ export class BoundaryInjector {
     }
   }
 
-  /** Ends the fault's effect on the network, and reports no more boundaries. */
+  /** Ends the injected fault's effect on the network, and stops reporting injection points. */
   heal(): void {
     this.#drops = () => false;
     this.#cluster.ring.network.healAll();

@@ -28,7 +28,7 @@ interface Layout {
 }
 
 export interface SystematicCase extends Layout {
-  /** The index of the boundary in the undisturbed run. */
+  /** Where to inject the fault: an index into the message boundaries recorded in a run without faults. */
   readonly boundary: number;
   readonly fault: BoundaryFault;
 }
@@ -46,7 +46,10 @@ const LAYOUTS: readonly Layout[] = [2, 3].flatMap((nodeCount) =>
   ),
 );
 
-/** The scenarios that a layout belongs to: `2-nodes` and `promotion-2`, for example. */
+/**
+ * Returns the names of the scenarios that include this transition and cluster size, such as `2-nodes` and
+ * `promotion-2`.
+ */
 const scenariosOf = ({ transition, nodeCount }: Layout): readonly string[] => [
   `${nodeCount}-nodes`,
   `${transition}-${nodeCount}`,
@@ -55,7 +58,7 @@ const scenariosOf = ({ transition, nodeCount }: Layout): readonly string[] => [
 export const SYSTEMATIC_SCENARIO_NAMES: readonly string[] = [...new Set(LAYOUTS.flatMap(scenariosOf))];
 
 const LOOK_MS = 50;
-/** Fencing is slow enough that both sides of a partition have time to start a resource first. */
+/** Make fencing slow, so that both sides of a partition would have time to start a resource before either is fenced. */
 const FENCING = parseFenceRun(['1s']);
 /** A fault lasts until the cluster has settled without the affected node, but at most this long. */
 const FAULT_MS = 10_000;
@@ -213,7 +216,7 @@ class Run {
     const dc = cluster.host(nameOfNode(this.#layout.dc));
     for (const host of hosts) {
       this.#behavior.devices.set(host.name, FENCING);
-      // The first member to write its state becomes the DC.
+      // Give the intended DC the fastest disk, because the first member to write its state becomes the DC.
       host.disk.flushMs = host === dc ? [1, 1] : [8, 8];
       cluster.boot(host, host === dc ? 0 : 500);
     }
@@ -235,8 +238,8 @@ class Run {
   }
 
   /**
-   * Returns a condition: every powered host is a member of one cluster, which has changed since this call and has
-   * settled again.
+   * Returns a predicate that becomes true once the cluster has changed since this call and has settled again, with
+   * every powered host as a member.
    */
   #hasSettledAgain(): () => boolean {
     const { hosts } = this.cluster;

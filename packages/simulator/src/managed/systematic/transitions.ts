@@ -21,7 +21,10 @@ export interface TransitionSetup {
 
 export interface Transition {
   readonly resources: readonly string[];
-  /** Brings the cluster into its starting position. No fault is injected until it has settled again. */
+  /**
+   * Sets up the cluster for the transition under test. No fault is injected until the cluster has settled after this
+   * setup.
+   */
   readonly prepare?: (stage: TransitionSetup) => void;
   readonly begin: (stage: TransitionSetup) => void;
 }

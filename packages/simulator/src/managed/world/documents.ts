@@ -11,7 +11,7 @@ export interface DocumentTerms {
   readonly nodes: readonly number[];
   readonly resources: readonly string[];
   readonly stickiness: number;
-  /** By resource: the value of its `variant` parameter. The parameter is not set for resources without an entry. */
+  /** The value of each resource's `variant` parameter. A resource without an entry does not have the parameter. */
   readonly variants: Readonly<Record<string, number>>;
   /** The unmanaged resources. `all` makes every resource unmanaged. */
   readonly unmanaged: 'all' | readonly string[];
@@ -26,7 +26,7 @@ export interface DocumentTerms {
   readonly fenceAction: 'off' | 'reboot';
   readonly settings?: readonly RareSetting[];
   readonly tickets?: readonly TicketTerms[];
-  /** By operation: its `on-fail` policy, if that is not the default recovery. */
+  /** The `on-fail` policy of each operation that does not use the default. */
   readonly onFail?: Readonly<Partial<Record<string, 'block' | 'ignore'>>>;
 }
 
@@ -38,7 +38,7 @@ export const SERVICE = 'service';
 export const SERVICE_MEMBERS: readonly string[] = ['disk', 'address', 'web'];
 /** A promotable clone that runs on every node and is promoted on the node that runs the service. */
 export const DATA = 'data';
-/** By clone: on how many nodes it may run at once. Includes clone names used only in tests. */
+/** The maximum number of nodes on which each clone may run at once. Includes clone names used only in tests. */
 const CLONE_PLACES: Readonly<Record<string, number>> = {
   [DATA]: Infinity,
   cache: Infinity,
@@ -77,11 +77,17 @@ export const parametersOf = ({ variants }: DocumentTerms, resource: string): Rea
 const settingsAt = ({ settings = [] }: DocumentTerms, place: SettingPlace): readonly string[] =>
   settings.flatMap((setting) => setting[place] ?? []);
 
-/** Returns the names of the resources that rare settings add, as they appear in the cluster state. */
+/**
+ * Returns the names, as in the cluster state, of the extra resources that the optional `settings` add to the
+ * configuration.
+ */
 export const addedResources = ({ settings = [] }: DocumentTerms): readonly string[] =>
   settings.flatMap(({ runs = [] }) => runs);
 
-/** Returns the rare settings for a place in the YAML, each with a leading comma, for appending to a mapping or list. */
+/**
+ * Returns the YAML that the optional `settings` add to one section of the configuration. Each item has a leading comma,
+ * for appending to a mapping or list.
+ */
 const more = (terms: DocumentTerms, place: SettingPlace): string =>
   settingsAt(terms, place)
     .map((setting) => `, ${setting}`)

@@ -15,7 +15,7 @@ export interface FenceRun {
 /** The timing and outcome of one power status query. */
 export interface PowerQueryRun {
   readonly answerMs: number;
-  /** The fraction of `answerMs` after which the device reads the power state. */
+  /** When the fence device samples the power state, as a fraction of its response time `answerMs`. */
   readonly looksAt: number;
   /** The state that the device reports regardless of the real one, or `null` to report the real state. */
   readonly says: 'on' | 'off' | null;

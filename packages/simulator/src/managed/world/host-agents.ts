@@ -71,14 +71,14 @@ export class HostAgents {
   /** The active resources that are promoted. */
   readonly promoted = new Set<string>();
   /**
-   * By resource: each agent and parameter combination with which it is running. A manually started resource has none
-   * and matches any.
+   * The agent and parameter combinations with which each resource is running on this host. A manually started resource
+   * has an empty list, and an agent finds it with any parameters.
    */
   readonly #ways = new Map<string, readonly string[]>();
   /** Resources whose last stop failed. */
   readonly stopFailed = new Set<string>();
   readonly #ports: AgentPorts;
-  /** By resource: the queue of agent runs. Only the first is executing. */
+  /** The queue of agent runs for each resource. Only the first run in each queue is executing. */
   readonly #runs = new Map<string, Running[]>();
   readonly #recurring = new Map<string, Recurring>();
   #report: (report: Report) => void = () => {};
@@ -187,7 +187,10 @@ export class HostAgents {
     for (const resource of [...this.active]) this.#set(resource, false);
   }
 
-  /** Starts a resource outside the cluster's control. Its agent finds it with any parameters. */
+  /**
+   * Starts a resource outside the cluster's control, as an administrator might. Its agent sees it as running, whatever
+   * parameters the agent is given.
+   */
   startByHand(resource: string): void {
     this.#set(resource, true);
   }
@@ -267,7 +270,10 @@ export class HostAgents {
     });
   }
 
-  /** How a resource crash is detected on this host before the next monitor, or `null` if it is not. */
+  /**
+   * The mechanism that reports a resource crash on this host immediately, or `null` if only the next monitor detects
+   * it.
+   */
   get detection(): string | null {
     return this.#ports.noticesDeaths ? 'kernel event' : null;
   }

@@ -78,7 +78,10 @@ export class ManagedCluster implements Checker {
   readonly registered = new Set<string>();
   /** The fence agents currently operating on the shared disk, each with the manager that started it. */
   readonly #atDisk: { readonly agents: HostAgents | null; readonly manager: ManagerProcess }[] = [];
-  /** Simulates a scheduler bug: actions of this kind lose their ordering. Only the final safety check delays them. */
+  /**
+   * Simulates a scheduler bug by removing all ordering dependencies of actions of this kind from every plan. Only the
+   * manager's last safety check before running an action can then hold it back.
+   */
   unorderedAction: 'start' | 'promote' | null = null;
   behavior: ClusterBehavior;
   readonly terms: ClusterTerms;
@@ -86,7 +89,7 @@ export class ManagedCluster implements Checker {
   readonly #signs: SignsOfLife;
   readonly #checkers: ManagedChecker[] = [];
   readonly #say: (words: string) => void;
-  /** By sequence number: the event log entry last written to the trace. */
+  /** The event log entry last written to the trace under each sequence number. */
   readonly #reported = new Map<number, string>();
   #clients = FIRST_CLIENT;
 
@@ -131,7 +134,7 @@ export class ManagedCluster implements Checker {
     this.#say(words);
   }
 
-  // Actions of operators and faults on hosts.
+  // Methods with which simulated operators and faults act on hosts.
 
   /** Powers a host on. Its ring daemon starts after `startsAfterMs`. */
   boot(host: ManagedHost, startsAfterMs = 0): void {
@@ -234,7 +237,7 @@ export class ManagedCluster implements Checker {
     return host.ring.incarnation === process.incarnation ? host.connection : null;
   }
 
-  // Managers.
+  // Methods that run the simulated managers.
 
   #plan(plan: Schedule): Schedule {
     if (this.unorderedAction === null) return plan;
@@ -362,7 +365,7 @@ export class ManagedCluster implements Checker {
     for (const checker of this.#checkers) checker.onAnswer?.(request);
   }
 
-  // Agents.
+  // Methods that run the simulated agents.
 
   #agentsOf(host: ManagedHost): HostAgents {
     return new HostAgents({

@@ -99,8 +99,8 @@ export class ManagerProcess {
   }
 
   /**
-   * Reports the link status to the manager. The simulated status does not otherwise change, so the report is repeated
-   * only if the cluster watches for removed nodes.
+   * Reports the link status to the manager. With `isRepeated`, repeats the report periodically, which the manager needs
+   * only while it watches for nodes that were removed from the cluster.
    */
   #look(detectionSkewMs: number, isRepeated: boolean): void {
     if (this.#isOver) return;

@@ -1,8 +1,9 @@
 /**
- * Rarely used configuration settings. The scheduler's own tests check their semantics; here they test the manager under
- * faults.
+ * Rarely used configuration settings that simulations add at random, to test the manager with them under faults. The
+ * scheduler's own tests check what they mean.
  *
- * With any combination of them, every resource can run once failures have expired, provided that no node is in standby.
+ * With any combination of these settings, every resource can run once failures have expired, provided that no node is
+ * in standby.
  */
 
 /** The place in the configuration where a setting is inserted. */
@@ -13,7 +14,7 @@ export type SettingPlace =
   | 'devices'
   | 'resources'
   | 'constraints'
-  /** Every resource that is not a clone. */
+  /** Applies the setting to every resource that is not a clone. */
   | 'primitives'
   | 'their operations'
   | 'their monitor'
@@ -39,7 +40,7 @@ const cache = (settings: string, constraints: string): RareSetting => ({
 const onFail = (place: SettingPlace, ...policies: readonly string[]): readonly RareSetting[] =>
   policies.map((policy) => ({ [place]: `on-fail: ${policy}` }));
 
-/** Lists of alternative settings. A configuration uses at most one from each list. */
+/** Groups of mutually exclusive settings. A generated configuration uses at most one setting from each group. */
 export const RARE_SETTINGS: readonly (readonly RareSetting[])[] = [
   onFail('their monitor', 'stop', 'standby', 'fence'),
   onFail('its monitor', 'demote', 'stop', 'standby'),

@@ -1,4 +1,7 @@
-/** Performs a manager's disk writes in order and reports the result for each token, as the production shell does. */
+/**
+ * Performs a simulated manager's disk writes in order, as production does. Reports the result of each write that
+ * carries a completion token.
+ */
 import type { InputBody, Write } from '@nyx/crm/core';
 import type { StateDisk } from './state-disk.ts';
 
@@ -20,7 +23,8 @@ export class StateWriter {
   }
 
   write(write: Write): void {
-    // A new state replaces the queued one, unless the queued write has a token that must be answered.
+    // A newer state replaces the state that is waiting to be written, unless the manager expects a completion report
+    // for that write.
     const last = this.#waiting.at(-1);
     if (write.type === 'state' && last?.type === 'state' && last.token === null) this.#waiting.pop();
     this.#waiting.push(write);

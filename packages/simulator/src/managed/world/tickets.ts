@@ -4,7 +4,7 @@ export interface TicketTerms {
   readonly ticket: string;
   /** The dependent resource or group, as named in the constraint. */
   readonly allows: string;
-  /** The primitives that `allows` stands for, as they appear in the cluster state. */
+  /** The primitive resources that depend on the ticket, named as in the cluster state. */
   readonly resources: readonly string[];
   readonly isForPromotion: boolean;
   readonly onLoss: 'stop' | 'demote' | 'fence' | 'freeze';
