@@ -31,7 +31,7 @@ export const Problem = Type.Object(
       Type.Record(
         Type.String(),
         Type.Union([Type.String(), Type.Number(), Type.Boolean(), Type.Null(), Type.Array(Type.String())]),
-        { description: 'The values mentioned in the message, in machine-readable form.' },
+        { description: 'The values mentioned in the error message, in machine-readable form.' },
       ),
     ),
   },
@@ -63,7 +63,9 @@ export const FailoverTestReport = Type.Object(
       description: 'A description of the slowest step of the failover; may be empty.',
     }),
     rejoined: Type.Boolean({ description: 'Whether the node has rejoined the cluster.' }),
-    failure: Type.Optional(Type.String({ maxLength: 200, description: 'The reason, if the test failed.' })),
+    failure: Type.Optional(
+      Type.String({ maxLength: 200, description: 'Why the failover test failed; absent if it passed.' }),
+    ),
   },
   { additionalProperties: false },
 );
@@ -72,7 +74,10 @@ export type FailoverTestReport = Static<typeof FailoverTestReport>;
 export const EventList = Type.Object(
   {
     oldest: Type.Integer({ description: 'The `seq` of the oldest entry in the event log; 0 if it is empty.' }),
-    missed: Type.Boolean({ description: 'Whether entries between `after` and the first returned one were discarded.' }),
+    missed: Type.Boolean({
+      description:
+        'True if some events after the sequence number `after` are missing because the event log has discarded them.',
+    }),
     events: Type.Array(Type.Ref('JournalEntry'), { description: 'The events, oldest first.' }),
   },
   { $id: 'EventList', additionalProperties: false },
@@ -108,7 +113,7 @@ export const CreatedToken = Type.Object(
     name: TokenName,
     scope: TokenScope,
     created: Type.String({ format: 'date-time' }),
-    token: Type.String({ description: 'The secret. It is shown only once and is not stored.' }),
+    token: Type.String({ description: "The token's secret. It is shown only once and is not stored." }),
   },
   { $id: 'CreatedToken', additionalProperties: false },
 );
@@ -144,7 +149,8 @@ export type CreatedSession = Static<typeof CreatedSession>;
 export const SessionView = Type.Object(
   {
     name: Type.String({
-      description: 'The name of the user or token. On the Unix socket, the unverified name that the client gave.',
+      description:
+        "The name of the user or token. For a request on the Unix socket, the client's self-declared name, which is not verified.",
     }),
     scope: TokenScope,
     expires: Nullable(
@@ -182,7 +188,7 @@ export const CertificateView = Type.Object(
     address: Nullable(Type.String({ description: 'The address of the TLS listener, such as `0.0.0.0:2224`.' })),
     names: Type.Optional(
       Type.Array(Type.String(), {
-        description: 'The names and addresses of this host, including addresses that may move to it.',
+        description: 'The names and addresses of this host, including floating addresses that may fail over to it.',
       }),
     ),
   },

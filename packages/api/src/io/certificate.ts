@@ -185,7 +185,7 @@ export async function currentCertificate(
   const { keyPem, certificatePem, authorityPem } = await issue(issuerProgram, task);
   const text = keyPem + certificatePem + authorityPem;
   const made = parseIssued(text);
-  assert(made !== null, 'a newly issued certificate can be parsed');
+  assert(made !== null, 'a newly issued certificate must be parsable');
   await writeStoredFile(path, text);
   return made.shown;
 }

@@ -118,6 +118,6 @@ async function issueCertificate({ secret, names, nowMs }: IssueTask): Promise<Is
 
 /** The worker thread's entry point: issues the certificate and posts it to the manager. */
 export async function serveIssue(): Promise<void> {
-  assert(parentPort !== null, 'the certificate issuer runs in a worker thread');
+  assert(parentPort !== null, 'the certificate issuer must run in a worker thread');
   parentPort.postMessage(await issueCertificate(workerData as IssueTask));
 }

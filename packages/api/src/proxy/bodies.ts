@@ -71,7 +71,7 @@ export class RequestBodies {
     if (bodyBytes > CONFIGURATION_BYTES_MAX)
       return new NyxError('NYX_API_BODY_TOO_LARGE', 'The request body exceeds 1 MiB.');
     if ((this.#heldBytes.get(caller) ?? 0) + moreBytes <= CALLER_BYTES_MAX) return null;
-    const detail = `The bodies of the open requests of ${caller} exceed 16 MiB in total.`;
+    const detail = `The requests that ${caller} has in progress exceed the limit of 16 MiB for their combined bodies.`;
     return new NyxError('NYX_API_BODIES_PENDING', detail, { data: { retryAfterS: 1 } });
   }
 
@@ -95,7 +95,7 @@ export class WriteQueue {
   async write(response: Writable, piece: Buffer): Promise<void> {
     const { promise, resolve, reject } = Promise.withResolvers<void>();
     const begin = (): void => void response.write(piece, (error) => (error ? reject(error) : resolve()));
-    const onClose = (): void => reject(new Error('The response was closed.'));
+    const onClose = (): void => reject(new Error('The response stream was closed before the data was written.'));
     response.once('close', onClose);
     if (this.#writes.add(begin).size === 1) begin();
     try {

@@ -19,7 +19,7 @@ const OVER_CHECK_MS = 10_000;
 
 /** Accepts remote requests and forwards them to the manager that started this thread. */
 export async function serveProxy(clock: MonotonicClock, wallClock: WallClock): Promise<void> {
-  assert(parentPort !== null, 'the proxy runs in a worker thread');
+  assert(parentPort !== null, 'the API proxy must run in a worker thread');
   const port = parentPort;
   const send = (message: MessageFromProxy): void => port.postMessage(message);
   const { bind, certificate, socketPath, tokens, consoleDirectory } = workerData as ProxyTask;

@@ -20,7 +20,7 @@ const Base = Type.Optional(
   Type.Integer({
     minimum: 0,
     description:
-      'The version that this change is based on. The change is refused if the configuration has changed since.',
+      'The configuration version that this change is based on. The change is refused if there is a newer version.',
   }),
 );
 const ORIGIN_DEFAULT = 'the request';
@@ -147,7 +147,7 @@ function historyRoutes(app: App, service: ClusterService): void {
       schema: {
         operationId: 'listConfigurationVersions',
         summary: 'List the configuration history, with the author and reason of each version',
-        description: 'Newest first. Only a limited number of versions is kept.',
+        description: 'Lists the newest configuration version first. Only a limited number of versions is kept.',
         tags: ['configuration'],
         response: { 200: Type.Array(Type.Ref('ConfigurationRevision')) },
       },
@@ -160,7 +160,7 @@ function historyRoutes(app: App, service: ClusterService): void {
     {
       schema: {
         operationId: 'getConfigurationVersion',
-        summary: 'Get a version of the configuration',
+        summary: 'Get a specific version of the configuration from the history',
         tags: ['configuration'],
         params: Type.Object({ version: Type.Integer({ minimum: 1 }) }),
         response: { 200: Type.Ref('RevisionWithDocument') },

@@ -17,7 +17,7 @@ export const agentRoutes: RoutePlugin = async (app, { equipment }) => {
   const open = new Set<{ readonly caller: string }>();
   const withinShare = <Answer>(caller: string, ask: () => Promise<Answer>): Promise<Answer> => {
     if ([...open].filter((each) => each.caller === caller).length >= OPEN_MAX) {
-      const detail = 'This caller has too many agent queries in progress.';
+      const detail = 'This caller has too many queries about installed agents in progress.';
       throw new NyxError('NYX_CLUSTER_TOO_MANY_QUERIES', detail, { data: { retryAfterS: 5 } });
     }
     const question = { caller };

@@ -60,7 +60,8 @@ export const eventRoutes: RoutePlugin = async (app, { service, streams }) => {
             after: Type.Optional(
               Type.Integer({
                 minimum: 0,
-                description: 'Return only events with a higher seq. The default, 0, returns all stored events.',
+                description:
+                  'Return only events with a sequence number (`seq`) above this value. The default, 0, returns all stored events.',
               }),
             ),
             format: Type.Optional(Type.Union([Type.Literal('json'), Type.Literal('stream')])),

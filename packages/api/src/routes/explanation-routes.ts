@@ -18,7 +18,8 @@ export const explanationRoutes: RoutePlugin = async (app, { service }) => {
         operationId: 'whyResource',
         summary: 'Explain the placement of a resource',
         description:
-          'Includes the facts that would have to change for the resource to run elsewhere, found by replanning without them.',
+          'The explanation includes the facts (such as constraints or failures) that would have to change for the resource ' +
+          'to run elsewhere. They are found by running the scheduler without them.',
         tags: ['reasons'],
         params: ResourceParams,
         response: { 200: Type.Unsafe<WhyAnswer>(Type.Ref('WhyAnswer')) },
@@ -39,7 +40,9 @@ export const explanationRoutes: RoutePlugin = async (app, { service }) => {
           {
             node: Type.String({ minLength: 1 }),
             role: Type.Optional(
-              Type.Literal('Promoted', { description: 'Explain why the resource is not promoted on the node.' }),
+              Type.Literal('Promoted', {
+                description: 'If true, explain why the resource is not promoted on the node.',
+              }),
             ),
           },
           { additionalProperties: false },
@@ -66,7 +69,7 @@ export const explanationRoutes: RoutePlugin = async (app, { service }) => {
             assume: Type.Array(Type.String({ minLength: 1, maxLength: 500 }), {
               minItems: 1,
               maxItems: ASSUMPTIONS_MAX,
-              description: 'The assumptions, applied in order.',
+              description: 'The hypothetical changes to the cluster, applied in order.',
             }),
           },
           { additionalProperties: false },

@@ -22,7 +22,7 @@ async function admitInvited(
   const currentVersion = (): number => service.configurationHistory()[0]?.version ?? 0;
   const { by, given } = await invitations.use(invitation, joiningNode.name);
   if (given !== undefined && given !== currentVersion()) {
-    const detail = `The invitation was used by ${joiningNode.name}, and the configuration has changed since.`;
+    const detail = `The invitation was already used by ${joiningNode.name}, and cannot be used again because the configuration has changed since.`;
     throw new NyxError('NYX_API_INVITATION_OVER', detail);
   }
   const files = await service.admit(joiningNode, { by, reason: `invited ${joiningNode.name}` });
@@ -40,7 +40,9 @@ export const joiningRoutes: RoutePlugin = async (app, { service, invitations, ce
         summary: 'Create an invitation for a host to join through this node',
         tags: ['joining'],
         response: {
-          201: Type.Ref('CreatedInvitation', { description: 'This response is the only copy of the invitation.' }),
+          201: Type.Ref('CreatedInvitation', {
+            description: 'The invitation is shown only in this response and cannot be retrieved later.',
+          }),
         },
       },
     },
@@ -64,7 +66,7 @@ export const joiningRoutes: RoutePlugin = async (app, { service, invitations, ce
       config: { scope: 'join' },
       schema: {
         operationId: 'joinCluster',
-        summary: 'Add a host to the cluster and return its configuration, key and secrets',
+        summary: 'Add a host to the cluster, and return the configuration, cluster key and secrets that it needs',
         description:
           'Authenticate with the secret of an invitation instead of a token. The response is sent once the configuration with the new ' +
           'node is committed. The same host may repeat the request until it has joined or the configuration changes.',

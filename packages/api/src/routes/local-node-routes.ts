@@ -31,8 +31,8 @@ export const localNodeRoutes: RoutePlugin = async (app, { service, certificate }
         operationId: 'announceRestart',
         summary: 'Notify the peers that nyxd is about to restart on this node',
         description:
-          'Resources keep running. If this node becomes unreachable within `withinMs`, the peers wait until that time is over ' +
-          'before they fence it. Until then there is no failover, even if the host dies. Refused if fencing is disabled.',
+          'Resources keep running during the restart. If this node becomes unreachable within `withinMs`, its peers postpone ' +
+          'fencing it until that time is over. Until then there is no failover, even if the host dies. Refused if fencing is disabled.',
         tags: ['this node'],
         querystring: ChangeQuery,
         body: Type.Object(

@@ -9,7 +9,7 @@ export const recoveryRoutes: RoutePlugin = async (app, { service }) => {
     {
       schema: {
         operationId: 'getRecovery',
-        summary: 'Show the absent nodes that block the cluster, and the risk of continuing without them',
+        summary: 'Show the absent nodes that the cluster is waiting for, and the risk of continuing without them',
         description: 'Checks whether each absent node responds on the network, which takes at most 3 s.',
         tags: ['nodes'],
         response: { 200: Type.Ref('Recovery') },

@@ -33,7 +33,9 @@ function moveRoute(app: App, service: ClusterService): void {
         tags: ['resources'],
         params: ResourceParams,
         querystring: ChangeQuery,
-        body: NodeChoice('The destination. If null or omitted, the best node other than the current one.'),
+        body: NodeChoice(
+          'The destination node. If null or omitted, the cluster picks the best node other than the current one.',
+        ),
         response: COMMAND_RESPONSES,
       },
     },
@@ -48,7 +50,10 @@ function moveRoute(app: App, service: ClusterService): void {
 
 const LIFECYCLE_TEXTS = {
   stop: ['Stop a resource', 'The resource stays stopped until `start` is called, even if the configuration changes.'],
-  start: ['Start a stopped resource', 'Undoes `stop` for the resource and all its members.'],
+  start: [
+    'Start a stopped resource',
+    'Undoes an earlier `stop` request for the resource and, for a group, for all its members.',
+  ],
   restart: ['Restart a resource', 'With `wait=settled`, responds once the resource has stopped and started again.'],
 } as const;
 

@@ -8,7 +8,8 @@ export const ringRoutes: RoutePlugin = async (app, { service }) => {
     {
       schema: {
         operationId: 'getRing',
-        summary: 'Get the ring status on this node: members, links, quorum, groups and statistics',
+        summary:
+          "Get the status of this node's ring process (membership layer): members, links, quorum, groups and statistics",
         tags: ['ring'],
         response: { 200: Type.Ref('RingView') },
       },
@@ -35,7 +36,7 @@ export const ringRoutes: RoutePlugin = async (app, { service }) => {
     {
       schema: {
         operationId: 'reloadFiles',
-        summary: "Reload keys, nodes and links from this node's files",
+        summary: "Make this node's ring process reload the cluster keys, node list and links from disk",
         description: 'Refused if the configuration file also changes settings that require a restart.',
         tags: ['ring'],
         response: { 200: Type.Ref('RingReport') },
@@ -50,7 +51,7 @@ export const ringRoutes: RoutePlugin = async (app, { service }) => {
       schema: {
         operationId: 'expectVotes',
         summary: 'Set the expected votes of the quorum',
-        description: 'The value takes effect once every present member has written it to disk.',
+        description: 'The new expected votes take effect once every current member has written them to disk.',
         tags: ['ring'],
         body: Type.Object({ votes: Type.Integer({ minimum: 1 }) }, { additionalProperties: false }),
         response: {

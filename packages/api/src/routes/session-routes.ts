@@ -27,7 +27,10 @@ function signedIn(request: FastifyRequest): string {
  */
 async function refuseDisguised({ url, routeOptions }: FastifyRequest): Promise<void> {
   if (pathOf(url) === routeOptions.url) return;
-  throw new NyxError('NYX_API_INVALID_REQUEST', `The path must be written as ${routeOptions.url}.`);
+  throw new NyxError(
+    'NYX_API_INVALID_REQUEST',
+    `The request path must be exactly ${routeOptions.url}; other spellings of it are refused.`,
+  );
 }
 
 interface SignIn {
@@ -39,10 +42,15 @@ interface SignIn {
 async function signIn(sessions: Sessions, { name, password, code }: SignIn): Promise<CreatedSession> {
   if (code !== undefined && name === undefined && password === undefined) return sessions.signInByCode(code);
   if (code === undefined && name !== undefined && password !== undefined) return sessions.signIn(name, password);
-  throw new NyxError('NYX_API_INVALID_REQUEST', 'The body needs either name and password, or code.');
+  throw new NyxError(
+    'NYX_API_INVALID_REQUEST',
+    'A sign-in request must contain either "name" and "password", or only "code".',
+  );
 }
 
-const Created = Type.Ref('CreatedSession', { description: 'This response is the only copy of the token.' });
+const Created = Type.Ref('CreatedSession', {
+  description: 'The session token is shown only in this response and cannot be retrieved later.',
+});
 
 function signInRoutes(app: App, { sessions }: RouteOptions): void {
   app.post(
@@ -80,10 +88,14 @@ function signInRoutes(app: App, { sessions }: RouteOptions): void {
       schema: {
         operationId: 'createSignInCode',
         summary: 'Create a one-time sign-in code for this node',
-        description: `The code is valid for five minutes. \`name\` defaults to the signed-in caller, or else to \`${USER_DEFAULT}\`.`,
+        description: `The sign-in code is valid for five minutes. \`name\` is the user to sign in as; it defaults to the signed-in caller, or else to \`${USER_DEFAULT}\`.`,
         tags: ['users'],
         body: optionalBody(Type.Object({ name: Type.Optional(UserName) }, { additionalProperties: false })),
-        response: { 201: Type.Ref('SignInCode', { description: 'This response is the only copy of the code.' }) },
+        response: {
+          201: Type.Ref('SignInCode', {
+            description: 'The sign-in code is shown only in this response and cannot be retrieved later.',
+          }),
+        },
       },
     },
     async (request, reply) => {

@@ -14,7 +14,9 @@ export const ticketRoutes: RoutePlugin = async (app, { service }) => {
         description:
           'Resources that depend on the ticket start when it is granted, and stop when it is revoked or in standby.',
         tags: ['resources'],
-        params: Type.Object({ ticket: Type.String({ description: 'A ticket named in a constraint.' }) }),
+        params: Type.Object({
+          ticket: Type.String({ description: 'The name of a ticket that a constraint refers to.' }),
+        }),
         querystring: ChangeQuery,
         body: Type.Object({ state: TicketState }, { additionalProperties: false }),
         response: COMMAND_RESPONSES,

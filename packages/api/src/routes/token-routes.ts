@@ -26,7 +26,11 @@ export const tokenRoutes: RoutePlugin = async (app, { tokens }) => {
         summary: 'Create an API token',
         tags: ['tokens'],
         body: Type.Object({ name: TokenName, scope: TokenScope }, { additionalProperties: false }),
-        response: { 201: Type.Ref('CreatedToken', { description: 'This response is the only copy of the secret.' }) },
+        response: {
+          201: Type.Ref('CreatedToken', {
+            description: "The token's secret is shown only in this response and cannot be retrieved later.",
+          }),
+        },
       },
     },
     async ({ body }, reply) => {

@@ -73,7 +73,8 @@ export const userRoutes: RoutePlugin = async (app, { service, sessions }) => {
       schema: {
         operationId: 'putUser',
         summary: 'Create or update a user on every node',
-        description: 'An existing user gets the new password and scope, and is signed out everywhere.',
+        description:
+          'If the user already exists, their password and scope are replaced and all their sessions are revoked.',
         tags: ['users'],
         params: Type.Object({ name: UserName }),
         querystring: ChangeQuery,

@@ -34,13 +34,14 @@ async function viewOf(
   const unavailable = (reason: string): PeerView => ({ node: peer.name, status: null, reason });
   if (fingerprint === null || address === null)
     return unavailable('this node has no TLS listener, so it cannot query its peers');
-  if (user === null) return unavailable('querying a peer requires a cluster user, and none exists');
+  if (user === null)
+    return unavailable('this node needs a cluster user account to sign in to its peers, and none exists');
   const { token } = sessions.begin(user);
   const port = address.slice(address.lastIndexOf(':') + 1);
   const asked = hostsOf(peer, reported).map(async (host) => {
     const client = createApiClient({ url: urlOf(host, port), token, fingerprint });
     const status = await client.status();
-    if (status.seenBy !== peer.name) throw new Error('the address now belongs to another node');
+    if (status.seenBy !== peer.name) throw new Error("a different node answered at this peer's address");
     return { client, status };
   });
   let view = unavailable('the node does not respond');

@@ -20,7 +20,7 @@ export const ChangeQuery = Type.Object(
       Type.String({ description: 'The maximum time to wait, such as `60s` (the default) or `5min`; at most `1h`.' }),
     ),
     reason: Type.Optional(
-      Type.String({ maxLength: 1000, description: 'The reason for the change, for the event log.' }),
+      Type.String({ maxLength: 1000, description: 'The reason for the change, which is recorded in the event log.' }),
     ),
   },
   { additionalProperties: false },
@@ -29,7 +29,7 @@ export type ChangeQuery = Static<typeof ChangeQuery>;
 
 /** The body field of requests that move all resources off nodes. */
 export const StopServices = Type.Optional(
-  Type.Boolean({ default: false, description: 'Proceed even if a service would then not run on any node.' }),
+  Type.Boolean({ default: false, description: 'Proceed even if this leaves a service with no node to run on.' }),
 );
 
 /** Makes a request body optional. Fastify passes null for a missing body, which is treated as an empty object. */

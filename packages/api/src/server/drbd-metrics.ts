@@ -6,16 +6,20 @@ import { family, type Labels, type Sample } from './metrics-text.ts';
 const OF_VOLUMES = [
   ['written', 'written', 'KiB written to the volume.'],
   ['read', 'read', 'KiB read from the volume.'],
-  ['al-writes', 'al_writes', 'Updates of the activity log.'],
-  ['bm-writes', 'bm_writes', 'Updates of the bitmap.'],
+  ['al-writes', 'al_writes', "The number of updates to the DRBD volume's activity log."],
+  ['bm-writes', 'bm_writes', "The number of updates to the DRBD volume's out-of-sync bitmap."],
   ['upper-pending', 'upper_pending', 'Block I/O requests that DRBD has not completed yet.'],
   ['lower-pending', 'lower_pending', 'DRBD requests that the backing device has not completed yet.'],
 ] as const;
 const OF_REPLICAS = [
   ['received', 'connections_received', 'KiB received from the peer.'],
   ['sent', 'connections_sent', 'KiB sent to the peer.'],
-  ['pending', 'connections_pending', 'Requests sent to the peer and not yet acknowledged.'],
-  ['unacked', 'connections_unacked', 'Requests received from the peer and not yet acknowledged.'],
+  ['pending', 'connections_pending', 'The number of DRBD requests sent to the peer that it has not acknowledged yet.'],
+  [
+    'unacked',
+    'connections_unacked',
+    'The number of DRBD requests received from the peer that this node has not acknowledged yet.',
+  ],
 ] as const;
 
 type Counted = readonly [Labels, ReplicationCounters];
@@ -75,10 +79,15 @@ export function drbdMetrics(volumes: readonly ReplicatedVolume[]): readonly stri
     family(
       'ha_cluster_drbd_connections',
       'gauge',
-      'The state of each peer replica, given in the labels. The value is always 1.',
+      "The DRBD role and disk state of each peer's replica, given in the labels. The value is always 1.",
       connections,
     ),
-    family('ha_cluster_drbd_connections_sync', 'gauge', 'Percentage of the replica that is in sync.', shares),
+    family(
+      'ha_cluster_drbd_connections_sync',
+      'gauge',
+      "The percentage of the peer's DRBD replica that is in sync with the local volume.",
+      shares,
+    ),
     ...counterFamilies(
       OF_REPLICAS,
       copies.map(({ copy, labels }) => [labels, copy.counters]),

@@ -117,7 +117,11 @@ function pacemakerMetrics(status: StatusView, monitoring: MonitoringView): strin
   });
   const name = (subject: string) => `ha_cluster_pacemaker_${subject}`;
   return [
-    gauge(name('config_last_change'), 'When the configuration last changed, in Unix time.', changedMs / 1000),
+    gauge(
+      name('config_last_change'),
+      'When the configuration last changed, in Unix time; 0 if unknown.',
+      changedMs / 1000,
+    ),
     family(
       name('fail_count'),
       // The metric name must match `ha_cluster_exporter`, but Prometheus does not allow the suffix `_count` on a gauge,
@@ -129,10 +133,15 @@ function pacemakerMetrics(status: StatusView, monitoring: MonitoringView): strin
     family(
       name('migration_threshold'),
       'gauge',
-      'The number of failures on a node after which a resource moves.',
+      'The number of failures on a node after which a resource moves away; +Inf if there is no limit.',
       perNode(({ id }) => thresholds.get(id) ?? SCORE_INFINITY),
     ),
-    family(name('location_constraints'), 'gauge', 'The score that a constraint gives a node.', locations),
+    family(
+      name('location_constraints'),
+      'gauge',
+      'The score that a location constraint gives a resource on a node.',
+      locations,
+    ),
     family(
       name('nodes'),
       'gauge',
@@ -185,18 +194,23 @@ function corosyncMetrics(status: StatusView, monitoring: MonitoringView): string
       members.map((node) => [{ local: node.name === status.seenBy, node: node.name, node_id: node.id }, node.votes]),
     ),
     gauge(name('quorate'), 'Whether this partition has quorum.', quorate),
-    family(name('quorum_votes'), 'gauge', 'Vote counts by type.', [
-      [{ type: 'expected_votes' }, expectedVotes],
-      [{ type: 'highest_expected' }, expectedVotes],
-      [{ type: 'quorum' }, twoNode ? 1 : Math.floor(expectedVotes / 2) + 1],
-      [{ type: 'total_votes' }, votes],
-    ]),
+    family(
+      name('quorum_votes'),
+      'gauge',
+      'Vote counts by type: expected, highest expected, needed for quorum, and present in this partition.',
+      [
+        [{ type: 'expected_votes' }, expectedVotes],
+        [{ type: 'highest_expected' }, expectedVotes],
+        [{ type: 'quorum' }, twoNode ? 1 : Math.floor(expectedVotes / 2) + 1],
+        [{ type: 'total_votes' }, votes],
+      ],
+    ),
     gauge(
       name('ring_errors'),
-      'The number of links on which a member node is unreachable.',
+      "The number of this node's links on which at least one member node is unreachable.",
       rings.filter(([, up]) => !up).length,
     ),
-    family(name('rings'), 'gauge', 'Whether every member node is reachable on the link.', rings),
+    family(name('rings'), 'gauge', '1 if this node can reach every other member on the link; 0 otherwise.', rings),
   ];
 }
 

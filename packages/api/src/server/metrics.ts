@@ -34,19 +34,27 @@ const countBy = (states: readonly string[], values: readonly string[]): Sample[]
 function clusterMetrics(status: StatusView): string[] {
   const managerStates = ['dc', 'member', 'joining', 'refused'];
   return [
-    gauge('nyx_up', 'Whether the manager on this node is responding.', 1),
+    gauge('nyx_up', 'Always 1: the resource manager on this node answered this request.', 1),
     gauge('nyx_quorate', 'Whether this partition has quorum.', status.quorum.quorate),
     gauge('nyx_votes', 'The number of quorum votes in this partition.', status.quorum.votes),
     gauge('nyx_expected_votes', 'The expected votes, from which quorum is computed.', status.quorum.expectedVotes),
-    gauge('nyx_settled', 'Whether no actions are running or planned.', status.settled),
+    gauge(
+      'nyx_settled',
+      '1 if the cluster is known to have no running or planned actions; 0 otherwise.',
+      status.settled,
+    ),
     family(
       'nyx_manager_state',
       'gauge',
-      'The state of the manager on this node; 1 for the current state.',
+      '1 for the state that the resource manager on this node is in; 0 for the other states.',
       managerStates.map((state) => [{ state }, Number(status.manager.state === state)]),
     ),
     gauge('nyx_configuration_version', 'The version of the current configuration.', status.configuration.version),
-    gauge('nyx_failures', 'Failed operations that were not cleaned up.', status.failures.length),
+    gauge(
+      'nyx_failures',
+      'The number of recorded operation failures that have not been cleared.',
+      status.failures.length,
+    ),
     gauge('nyx_warnings', 'The number of warnings in the cluster status.', status.warnings.length),
   ];
 }
@@ -70,18 +78,23 @@ function memberMetrics(status: StatusView, states: { node: readonly string[]; re
   const online = status.nodes.map((node): Sample => [{ node: node.name }, Number(node.state === 'online')]);
   return [
     family('nyx_nodes', 'gauge', 'The number of nodes in each state.', countBy(states.node, nodes)),
-    family('nyx_node_online', 'gauge', 'Whether the node may run resources.', online),
+    family('nyx_node_online', 'gauge', '1 if the node is online and not in standby; 0 otherwise.', online),
     family('nyx_node_dc', 'gauge', 'Whether the node is the DC.', dc),
     family(
       'nyx_node_state',
       'gauge',
-      'The state of each node; 1 for the current state.',
+      '1 for the state that the node is in; 0 for the other states.',
       status.nodes.flatMap((node) =>
         states.node.map((state): Sample => [{ node: node.name, state }, Number(node.state === state)]),
       ),
     ),
     family('nyx_resources', 'gauge', 'The number of resources in each state.', countBy(states.resource, resources)),
-    family('nyx_resource_active', 'gauge', 'Whether the resource is known to run on the node.', active),
+    family(
+      'nyx_resource_active',
+      'gauge',
+      '1 if the resource is known to be active on the node and has not failed; 0 otherwise.',
+      active,
+    ),
     family('nyx_resource_failures', 'gauge', 'Fail count of a resource on a node.', failCounts),
   ];
 }
@@ -100,13 +113,13 @@ function linkMetrics(status: StatusView): string[] {
     family(
       'nyx_link_round_trip_seconds',
       'gauge',
-      'Smoothed round-trip time; NaN before the first reply.',
+      'The smoothed round-trip time of the link to the peer; NaN if there is no measurement.',
       samples((link) => (link.roundTripUs === null ? Number.NaN : link.roundTripUs / 1e6)),
     ),
     family(
       'nyx_link_flaps_total',
       'counter',
-      'How often the link went down.',
+      'The number of times that the link to the peer has gone down.',
       samples((link) => link.flaps),
     ),
   ];
@@ -124,22 +137,28 @@ function fencingMetrics(status: StatusView, counts: EventCounts): string[] {
     gauge('nyx_fencing_enabled', 'Whether fencing is enabled; 0 only if explicitly disabled.', status.fencing.enabled),
     gauge(
       'nyx_fencing_delay_seconds',
-      'How long this node would currently wait before fencing a peer.',
+      'How long this node would delay fencing if its peer became unreachable now.',
       status.fencing.delay.ms / 1000,
     ),
-    family('nyx_fencing_device_up', 'gauge', 'Whether the fence device is working; 0 if it is failing.', devices),
+    family('nyx_fencing_device_up', 'gauge', '0 if the fence device is known to be failing; 1 otherwise.', devices),
     family(
       'nyx_fencing_pending_attempt',
       'gauge',
-      'The number of the fencing attempt in progress; 0 if none.',
+      'The attempt number of the pending fencing of the target; 0 if none is pending or no attempt has begun.',
       attempts,
     ),
-    family('nyx_fencing_attempts_total', 'counter', 'Fencing attempts, counted from the event log.', [
-      [{}, counts.of('fencing-started')],
-    ]),
-    family('nyx_fencing_failures_total', 'counter', 'Failed fencing attempts, counted from the event log.', [
-      [{}, counts.of('fencing-failed')],
-    ]),
+    family(
+      'nyx_fencing_attempts_total',
+      'counter',
+      'The number of fencing attempts in the cluster that this manager has seen since it started.',
+      [[{}, counts.of('fencing-started')]],
+    ),
+    family(
+      'nyx_fencing_failures_total',
+      'counter',
+      'The number of failed fencing attempts in the cluster that this manager has seen since it started.',
+      [[{}, counts.of('fencing-failed')]],
+    ),
   ];
 }
 
@@ -150,13 +169,13 @@ function serviceMetrics({ nodes, takeoverGaps }: StatusView, { services }: Monit
     family(
       'nyx_service_down',
       'gauge',
-      'Whether a top-level resource that should be running is known to be down.',
+      '1 if a service (top-level resource) should be running and is known to be down; 0 otherwise.',
       services.map(({ id, isAway }) => [{ service: id }, Number(isAway)]),
     ),
     family(
       'nyx_takeover_missing',
       'gauge',
-      'Whether losing the node would stop a service because no other node can take over.',
+      '1 if losing the node is known to stop a service because no other node can take over; 0 otherwise.',
       nodes.map(({ name }) => [{ node: name }, Number(gaps.some(({ node }) => node === name))]),
     ),
   ];

@@ -11,7 +11,7 @@ export const OPENAPI_BASE: NonNullable<FastifyDynamicSwaggerOptions['openapi']> 
   info: {
     title: 'Nyx',
     version: VERSION,
-    summary: 'Query the cluster through one node, and make changes to the cluster.',
+    summary: 'The Nyx API. Any node can report the state of the cluster and accept changes to it.',
     description:
       'Locally, root uses the Unix socket `/run/nyx/api.sock` without a token. Remote clients use TLS on port 2224 ' +
       'with a bearer token and a pinned certificate fingerprint. Errors are returned as ' +
@@ -28,8 +28,11 @@ export const OPENAPI_BASE: NonNullable<FastifyDynamicSwaggerOptions['openapi']> 
     { name: 'reasons', description: 'Explanations of resource placement, and what-if queries. Read-only.' },
     { name: 'simulation', description: 'Simulations of scenarios. Read-only.' },
     { name: 'this node', description: 'The node that serves the request.' },
-    { name: 'ring', description: 'The ring (membership and messaging) of the node that serves the request.' },
-    { name: 'users', description: 'Users, who can sign in on any node.' },
+    {
+      name: 'ring',
+      description: 'The ring process (membership and messaging layer) of the node that serves the request.',
+    },
+    { name: 'users', description: 'Cluster user accounts, which are valid on every node.' },
     { name: 'tokens', description: 'Tokens for remote access to the API of this node.' },
     { name: 'operation', description: 'Endpoints for monitoring tools and other programs.' },
   ],
