@@ -110,7 +110,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster created on unconfig
     );
     await gamma.must('systemctl stop nyxd; rm -r /etc/nyx /var/lib/nyx');
     const { status, stderr } = await gamma.run('nyxctl restore /mnt/shared/old');
-    expect([status, stderr]).toEqual([1, expect.stringContaining('The backup does not match')]);
+    expect([status, stderr]).toEqual([1, expect.stringContaining('The settings in the backup differ')]);
     await gamma.must(`${/reset this host: (.*)$/m.exec(stderr)?.[1]}`);
     await gamma.must(`cd /mnt/shared && ${pages.take('nyxctl restore web.nyx-backup')}`);
     await untilOnline(3);

@@ -31,14 +31,17 @@ const isTicketOption = (name: string): name is keyof typeof TICKET_STATES => Obj
 /** Options that inject a hypothetical change. Each may be repeated. */
 export const ASSUMPTION_OPTIONS: OptionDescriptions = {
   ...Object.fromEntries(Object.entries(NODE_STATES).map(([name, { help }]) => [name, { value: 'NODE', help }])),
-  'op-inject': { value: 'OP@NODE=CODE', help: 'Assume the operation has returned the exit code CODE' },
-  quorum: { value: 'yes|no', help: 'Assume this partition has or lacks quorum' },
+  'op-inject': { value: 'OP@NODE=CODE', help: 'Assume this operation returned exit code CODE on NODE' },
+  quorum: { value: 'yes|no', help: 'Assume the simulated cluster has quorum (yes) or not (no)' },
   'ticket-grant': { value: 'TICKET', help: 'Assume the ticket is granted' },
   'ticket-revoke': { value: 'TICKET', help: 'Assume the ticket is revoked' },
   'ticket-standby': { value: 'TICKET', help: 'Assume the ticket is in standby' },
   'ticket-activate': { value: 'TICKET', help: 'Assume the ticket is not in standby' },
-  attribute: { value: 'NODE:NAME=VALUE', help: 'Set a node attribute; omit =VALUE to unset it' },
-  utilization: { value: 'ID:NAME=NUMBER', help: "Set a node's capacity or a resource's utilization" },
+  attribute: {
+    value: 'NODE:NAME=VALUE',
+    help: 'Assume this node attribute value; without =VALUE, assume that the attribute is unset',
+  },
+  utilization: { value: 'ID:NAME=NUMBER', help: 'Assume this node capacity or resource utilization' },
   cleanup: { value: 'RESOURCE[@NODE]', help: "Assume the resource's failures are cleared" },
 };
 

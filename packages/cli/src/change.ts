@@ -25,7 +25,7 @@ export const CHANGE_OPTIONS: OptionDescriptions = {
 };
 
 /** The `--yes` option of commands that move all resources off a node. */
-export const STOP_SERVICES = { help: 'Proceed even if no other node can run a service' };
+export const STOP_SERVICES = { help: 'Proceed even if a service will stop because no other node can run it' };
 
 export interface Change {
   /** Sends the request to the API. Called once. */
@@ -97,7 +97,7 @@ export function printMoves(context: CommandContext, outcome: Outcome): void {
       terminal.print(warn(line));
   }
   const others = outcome.blocked.filter(({ wasBefore }) => wasBefore).map(({ resource }) => resource);
-  if (others.length > 0) terminal.print(dim(`Already blocked before this command: ${others.join(', ')}`));
+  if (others.length > 0) terminal.print(dim(`Resources already blocked before this command: ${others.join(', ')}`));
 }
 
 function exitCodeOfOutcome(outcome: Outcome | null, stopsOnPurpose: boolean): ExitCode {

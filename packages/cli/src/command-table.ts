@@ -216,7 +216,7 @@ export const COMMANDS: readonly { readonly heading: string; readonly entries: re
       },
       {
         words: 'announce-restart',
-        summary: 'Delay fencing of this node while nyxd restarts',
+        summary: 'Ask peers not to fence this node while nyxd restarts',
         load: async () => (await import('./commands/announce-restart.ts')).announceRestart,
       },
     ],

@@ -9,7 +9,10 @@ import { UsageError } from './usage-error.ts';
 
 export const OWN_NODE_OPTIONS: OptionDescriptions = {
   link: { value: 'ADDRESS', help: 'Local address to use for a link; repeat for each link, in order' },
-  name: { value: 'NAME', help: 'Fully qualified host name, if another node has the same short name' },
+  name: {
+    value: 'NAME',
+    help: "Use this host's fully qualified name as its node name, if another node has the same short name",
+  },
   timeout: { value: 'DURATION', help: 'Maximum time to wait (default: 120s)' },
 };
 
@@ -67,6 +70,6 @@ export async function ownNetworks(options: GivenOptions): Promise<OwnNetworks> {
 export function printUnusedInterfaces({ terminal }: CommandContext, { unfit }: LinkSelection): void {
   for (const { interfaceName, reason } of unfit) {
     if (interfaceName !== 'lo')
-      terminal.print(terminal.styles.dim(`  no link on ${interfaceName}: the interface ${reason}`));
+      terminal.print(terminal.styles.dim(`  ${interfaceName} is not used for a link: the interface ${reason}`));
   }
 }

@@ -15,7 +15,7 @@ export const FILE_OPTIONS: OptionDescriptions = {
     value: 'FILE',
     help: 'Use a configuration file instead of the live cluster, and assume that no resource is running yet',
   },
-  at: { value: 'TIME', help: 'Evaluate at this time, such as 2026-11-22T14:30:00Z' },
+  at: { value: 'TIME', help: 'Evaluate time-based rules as of this time, such as 2026-11-22T14:30:00Z' },
 };
 
 /**
@@ -52,7 +52,7 @@ async function modelOfCib(path: string, atMs: number | null, terminal: Terminal)
   const model = readCib(readInputFile(path), { nowMs, asSaved: atMs === null });
   if (model.nowMs !== nowMs) {
     terminal.note(
-      `Evaluating at ${new Date(model.nowMs).toISOString()}, when the CIB was saved. Use --at TIME for another time.`,
+      `Simulating as of ${new Date(model.nowMs).toISOString()}, when the CIB was saved. Use --at TIME for another time.`,
     );
   }
   return model;

@@ -149,7 +149,7 @@ export async function prepareReplica(host: DiskHost, wanted: ReplicaRequest): Pr
   if (known !== undefined && placesIn(known) !== placesIn(text)) {
     throw new NyxError('NYX_CLI_FILE_EXISTS', `/etc/drbd.d/${name}.res already exists for a different disk or link.`, {
       remedy:
-        "Select that file's link with --link, choose another name with --name, or delete the file if it is unused.",
+        'Use --link to select the link in the existing DRBD resource file, choose another name with --name, or delete the file if it is unused.',
     });
   }
   const device = `/dev/drbd${minor}`;

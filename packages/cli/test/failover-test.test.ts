@@ -85,7 +85,7 @@ describe('failover test', () => {
     };
     expect(await bed.ask('failover', 'test', '--yes', '--both', '--ask', url)).toMatchObject({
       code: 0,
-      stdout: expect.stringContaining('Failover to nyx-primary was not tested'),
+      stdout: expect.stringContaining('Failover in the other direction, to nyx-primary, was not tested'),
     });
     expect(bed.service.commands.map(({ type }) => type)).toEqual(['rehearse', 'report-rehearsal', 'move']);
   });

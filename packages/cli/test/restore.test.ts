@@ -10,7 +10,7 @@ import { nyxctlBed } from './nyxctl-bed.ts';
 const document = 'cluster: nyx\nnodes:\n  no-such-host: { id: 1, links: [10.1.0.1] }\nfencing: unfenced\n';
 
 it.each([
-  ['a single-node backup that may predate other nodes', {}, [], 'would be started a second time'],
+  ['a single-node backup that may predate other nodes', {}, [], 'would start a second copy of their services'],
   ['a backup of another host', {}, ['--alone'], 'is not in the backup'],
   ['a damaged backup', null, [], 'is not a backup'],
 ])('refuses %s', async (_, secrets, options, words) => {

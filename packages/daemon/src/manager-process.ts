@@ -147,7 +147,7 @@ function linksOf({ settings: { self, nodes } }: LocalConfiguration): WatchedAddr
 async function certificateSource({ settings }: LocalConfiguration, network: NetworkEvidence) {
   const { cluster, keyFile, self } = settings;
   const [clusterKey] = readKeyFile(keyFile);
-  assert(clusterKey !== undefined, 'a valid key file contains at least one key');
+  assert(clusterKey !== undefined, 'a valid key file must contain at least one key');
   return { cluster, clusterKey, names: await namesOfHost(self, network.watched) };
 }
 

@@ -64,7 +64,10 @@ export async function runRing(parts: RingProcessOptions): Promise<number> {
   await manager.end(how === 'left' ? MANAGER_EXIT_GRACE_MS : 0);
   notices.close();
   operator.close();
-  log.log('info', how === 'left' ? 'this node has left the cluster' : 'the ring stopped without a graceful shutdown');
+  log.log(
+    'info',
+    how === 'left' ? 'this node has left the cluster' : "this node's ring process stopped without a graceful shutdown",
+  );
   return how === 'left' ? 0 : 1;
 }
 

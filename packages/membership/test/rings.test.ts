@@ -135,7 +135,7 @@ describe('rings over UDP', () => {
       const refusals = () => rings[index]?.ring.status().refusedPeers ?? [];
       await reached(() => refusals().some((refusal) => refusal.peer === peer), refusals);
       expect(refusals().find((refusal) => refusal.peer === peer)?.reason).toMatch(
-        /^it uses cluster key [0-9a-f]{8}, but this node has [0-9a-f]{8}$/,
+        /^the peer uses cluster key [0-9a-f]{8}, but this node has [0-9a-f]{8}$/,
       );
     }
     const third = rings[2] as RingUnderTest;
@@ -174,7 +174,7 @@ describe('rings over UDP', () => {
     stranger.close();
     expect(one.ring.status().refusedPeers).toContainEqual({
       peer: '127.0.0.1',
-      reason: 'its address is not in the node list',
+      reason: "the sender's address is not in the node list",
     });
     expect(membersOf(one)).toHaveLength(2);
   });
@@ -511,7 +511,7 @@ describe('the clients of a ring', () => {
       );
     }
     expect(answers[0]).toContain('NYX_RING_CLIENT_MALFORMED');
-    expect(answers[1]).toContain('frame length exceeds the limit');
+    expect(answers[1]).toContain('protocol frame that exceeds the size limit');
     expect(answers[2]).toContain('NYX_RING_CLIENT_MALFORMED');
     expect(answers[3]).toContain('supports protocol versions 7 to 9');
     expect((await (await one.client()).status()).cluster).toBe('test');

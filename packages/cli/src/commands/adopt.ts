@@ -137,7 +137,9 @@ async function takeOver(handOver: HandOver): Promise<ExitCode> {
   if (outcome) printMoves(context, outcome);
   terminal.print('To finish, run these commands on each node, one node at a time:');
   for (const line of LEFT_TO_DO) terminal.print(`  ${line}`);
-  terminal.print(terminal.styles.dim(`Until then, you can undo the handover: ${program} adopt --undo`));
+  terminal.print(
+    terminal.styles.dim(`Until you run these commands, you can undo the handover: ${program} adopt --undo`),
+  );
   if (outcome?.settled === false) return EXIT.timedOut;
   return outcome !== null && outcome.blocked.length > 0 ? EXIT.failed : EXIT.done;
 }

@@ -118,7 +118,7 @@ export const backup: Command = {
     ];
     terminal.note(`Backed up ${listed(parts)} of cluster ${read.configuration.cluster}.`);
     if (held.length > 0)
-      terminal.note(`These current states will not be restored from the backup: ${held.join('; ')}.`);
+      terminal.note(`The backup will not restore these stop, standby or maintenance states: ${held.join('; ')}.`);
     if (replicatedDisks(read.configuration).length > 0)
       terminal.note('Not backed up: /etc/drbd.d/*.res. Copy these files too, and put them back before a restore.');
     terminal.note(terminal.noteStyles.dim('To re-create the cluster, run on each host: nyxctl restore FILE'));
@@ -174,8 +174,10 @@ function refuseOutdated({ configuration, warnings }: StatusView): void {
   if (configuration.version > 0 || !difference) return;
   throw new NyxError(
     'NYX_CLUSTER_SETTINGS_DIFFER',
-    `The backup does not match a node that is still running: ${printable(difference.message)}.`,
-    { remedy: `Create a new backup on that node. Before restoring it, reset this host: ${RESET_NODE_COMMAND}` },
+    `The settings in the backup differ from those of a running node: ${printable(difference.message)}.`,
+    {
+      remedy: `Create a new backup on the running node. Before restoring that backup, reset this host: ${RESET_NODE_COMMAND}`,
+    },
   );
 }
 
@@ -208,7 +210,7 @@ export const restore: Command = {
     if (nodes.length === 1 && !options.has('alone')) {
       throw new NyxError(
         'NYX_CLUSTER_CONFIRMATION',
-        `The backup contains only the node ${listed(names)}. If other nodes have joined since, their services would be started a second time here.`,
+        `The backup contains only the node ${listed(names)}. If other nodes joined after the backup was made, restoring it here would start a second copy of their services.`,
         {
           remedy:
             'If the cluster is running on other nodes, remove this node there and run nyxctl join here. Otherwise add --alone.',

@@ -42,7 +42,7 @@ export const configHistory: Command = {
     const versions = history.map(({ version }) => version);
     const isGap = versions.some((version, index) => index > 0 && (versions[index - 1] ?? 0) - version > 1);
     if (isGap)
-      terminal.print(terminal.styles.dim('The gaps in the version numbers are changes such as standby or stop.'));
+      terminal.print(terminal.styles.dim('Missing version numbers belong to commands such as standby or stop.'));
     return EXIT.done;
   },
 };

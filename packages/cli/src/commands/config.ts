@@ -82,7 +82,9 @@ export const configCheck: Command = {
   argumentsUsage: '[FILE]',
   argumentCount: [0, 1],
   options: {
-    'document-only': { help: 'Skip the checks of this host, for a file meant for another host' },
+    'document-only': {
+      help: 'Do not check the agents and files on this host; use for a configuration meant for another host',
+    },
     json: { help: 'Print the result as JSON' },
   },
   details: [

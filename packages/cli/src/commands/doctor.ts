@@ -23,7 +23,9 @@ async function examine(context: CommandContext): Promise<Examination> {
     const file = isThere
       ? ''
       : ` ${CONFIGURATION_FILE} does not exist yet, so only the basic requirements were checked.`;
-    terminal.note(`The manager is not responding. Only this host was checked, without tests from other nodes.${file}`);
+    terminal.note(
+      `The manager is not responding, so only this host was checked, and no other node tested its connection to this host.${file}`,
+    );
     terminal.note();
     const { examineHost } = await import('../host-inspection.ts');
     return examineHost(isThere ? readInputFile(CONFIGURATION_FILE) : '', CONFIGURATION_FILE);

@@ -53,7 +53,10 @@ const settingsHelp = (noun: Noun): string =>
   `KEY is a key of the configuration file, such as ${KEYS[noun]}. VALUE may use the YAML forms { ... } and [ ... ].`;
 
 const WHEN: OptionDescriptions = {
-  when: { value: 'CONDITION', help: 'Apply only while CONDITION is true, such as "weekdays 6 and hours 22-23"' },
+  when: {
+    value: 'CONDITION',
+    help: 'Change the settings that apply only while CONDITION is true, such as "weekdays 6 and hours 22-23"',
+  },
 };
 /** Only resources and defaults can have time-dependent settings, so only they take `--when`. */
 const optionsOf = ({ noun }: Shape): OptionDescriptions =>
@@ -158,9 +161,9 @@ const DEFAULTS: Shape = {
 };
 
 const PLACES: OptionDescriptions = {
-  group: { value: 'GROUP', help: 'Append to this group, creating the group if needed' },
-  clone: { help: 'Run an instance on every node' },
-  promotable: { help: 'Run an instance on every node and promote one' },
+  group: { value: 'GROUP', help: 'Append the resource to this group, creating the group if needed' },
+  clone: { help: 'Clone the resource: run an instance on every node' },
+  promotable: { help: 'Make a promotable clone: run an instance on every node and promote one' },
 };
 
 export const resourceAdd: Command = {

@@ -77,7 +77,7 @@ export const events: Command = {
   argumentCount: [0, 0],
   options: {
     follow: { help: 'Keep printing new events until Ctrl-C' },
-    since: { value: 'WHEN', help: 'Start after an event number, at a time, or a duration ago; 0 shows all events' },
+    since: { value: 'WHEN', help: 'Show events since this event number, time or duration ago; 0 shows all events' },
     json: { help: 'Print each event as one line of JSON' },
   },
   details: [
@@ -115,7 +115,7 @@ export const outagesCommand: Command = {
   argumentCount: [0, 0],
   options: { json: { help: 'Print each event as one line of JSON' } },
   details: [
-    'Each node keeps the events of up to 40 outages, even after they have been discarded from the event log. Beyond that, it ' +
+    'Each node keeps the events of up to 40 outages, even after they have been discarded from the event log. When there are more, it ' +
       'drops outages older than two weeks first, and then the shortest ones.',
   ],
   examples: [],

@@ -143,7 +143,8 @@ async function agree(context: CommandContext, { node, services, url }: Plan, opt
       : `Probing ${url} ${from}.`,
   );
   if (options.has('yes')) return true;
-  if (terminal.confirm === null) throw new UsageError('No terminal to confirm on.', 'Pass --yes to proceed.');
+  if (terminal.confirm === null)
+    throw new UsageError('Cannot ask for confirmation without a terminal.', 'Pass --yes to proceed.');
   return terminal.confirm(`Power off ${node}?`);
 }
 
@@ -261,7 +262,7 @@ function printResult({ terminal, program }: CommandContext, findings: FailoverTe
   terminal.print(
     dim(
       rejoined
-        ? `Failover to ${node} was not tested. While another node runs the services, run on ${node}: nyxctl failover test`
+        ? `Failover in the other direction, to ${node}, was not tested. To test it while another node runs the services, run on ${node}: nyxctl failover test`
         : `Next: ${program} status`,
     ),
   );
@@ -274,8 +275,8 @@ export const failoverTest: Command = {
   options: {
     yes: { help: 'Do not ask for confirmation' },
     ask: { value: 'URL', help: 'Service URL to probe: http://…, https://… or tcp://ADDRESS:PORT' },
-    both: { help: 'Move the services back afterwards, without powering off a second node' },
-    timeout: { value: 'DURATION', help: 'Maximum time to wait for the node to return (default: 10min)' },
+    both: { help: 'After the test, move the services back to the tested node, without powering off a second node' },
+    timeout: { value: 'DURATION', help: 'Maximum time to wait for the powered-off node to rejoin (default: 10min)' },
     json: { help: 'Print the result as JSON' },
   },
   details: [

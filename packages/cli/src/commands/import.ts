@@ -45,7 +45,7 @@ async function readSource(named: string | undefined, options: GivenOptions): Pro
   }
   const beside = corosync ?? (existsSync(COROSYNC_CONF) ? readFileSync(COROSYNC_CONF, 'utf8') : null);
   if (named !== undefined) return { cib: readInputFile(named), corosync };
-  const remedy = 'Start Pacemaker on this host, or specify a file: nyxctl import cib.xml';
+  const remedy = 'Start Pacemaker on this host, or specify a CIB file: nyxctl import cib.xml';
   return { cib: await readRunningCib(remedy), corosync: beside };
 }
 

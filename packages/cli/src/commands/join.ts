@@ -62,7 +62,7 @@ async function askToJoin(
 /** Rewords API errors for a joining host. Their default remedies are about API tokens and would not help. */
 function toJoinError(error: unknown, address: string): unknown {
   if (!isNyxError(error)) return error;
-  const again = 'create a new one with: nyxctl invite';
+  const again = 'create a new invitation with: nyxctl invite';
   switch (error.code) {
     case 'NYX_API_UNAUTHENTICATED':
       return new NyxError('NYX_API_INVITATION_OVER', `${address} does not recognize this invitation.`, {
@@ -94,7 +94,7 @@ async function installNode(address: string, { name, files }: Awaited<ReturnType<
   } catch (error) {
     if (!isNyxError(error)) throw error;
     const { code, message, remedy, data } = error;
-    const goOn = `Then run nyxctl join ${address} again with the same invitation. To cancel instead, run on ${address}: nyxctl remove ${name}`;
+    const goOn = `Then run nyxctl join ${address} again with the same invitation. To cancel the join instead, run on ${address}: nyxctl remove ${name}`;
     throw new NyxError(code, message, { remedy: `${remedy}. ${goOn}`.replace('..', '.'), data, cause: error });
   }
 }

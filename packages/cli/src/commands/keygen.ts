@@ -63,7 +63,7 @@ export const keygen: Command = {
     writeKeyFile(path, options.has('force'));
     context.terminal.print(`Wrote a new cluster key to ${path}, readable only by its owner.`);
     const copy = `ssh root@NODE install -D -m 0600 /dev/stdin ${resolve(path)} < ${path}`;
-    context.terminal.print(context.terminal.styles.dim(`Next, copy it to every node, for example: ${copy}`));
+    context.terminal.print(context.terminal.styles.dim(`Next, copy the key to every node, for example: ${copy}`));
     return EXIT.done;
   },
 };

@@ -58,7 +58,7 @@ function printHandover(context: CommandContext, outcome: NonNullable<CommandAnsw
   printMoves(context, { ...outcome, moved: outcome.moved.filter((move) => !unseen.includes(move)) });
   if (unseen.length === 0) return;
   context.terminal.print(`Stopped on this node: ${listed(unseen.map(({ resource }) => resource))}.`);
-  context.terminal.print('To check that they have failed over, run on another node: nyxctl status');
+  context.terminal.print('To check that the resources failed over, run on another node: nyxctl status');
 }
 
 /** Lists the unmanaged resources that keep running on this node. */

@@ -70,7 +70,7 @@ export const votesExpect: Command = {
   argumentCount: [1, 1],
   options: { json: { help: 'Print as JSON' } },
   details: [
-    'The value takes effect when every current member has written it to disk. It cannot be lower than the total votes of all nodes, ' +
+    'The expected votes take effect when every current member has written them to disk. They cannot be lower than the total votes of all nodes, ' +
       'because two partitions could then both have quorum.',
   ],
   examples: ['nyxctl votes expect 5'],

@@ -18,12 +18,12 @@ function refuseUnlessOff(node: NodeStatus, confirmed: string | null): void {
   const { name, state } = node;
   if (PRESENT.has(state)) {
     throw new NyxError('NYX_CLUSTER_NODE_IN_USE', `${name} is still a member of the cluster.`, {
-      remedy: `Stop it first by running on ${name}: systemctl disable --now nyxd. Then run this command again.`,
+      remedy: `Stop the node first by running on ${name}: systemctl disable --now nyxd. Then run this command again.`,
     });
   }
   if (confirmed !== name) {
     throw new NyxError('NYX_CLUSTER_CONFIRMATION', `${name} is unreachable and may still be running resources.`, {
-      remedy: `If you have verified that it is powered off: nyxctl remove ${name} --confirm=${name}`,
+      remedy: `If you have verified that the node is powered off: nyxctl remove ${name} --confirm=${name}`,
     });
   }
 }

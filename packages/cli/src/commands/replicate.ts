@@ -85,7 +85,7 @@ export function replicationAddresses(document: string, link: string): Readonly<R
  */
 export function isRunByCluster(document: string, name: string): boolean {
   const read = readConfiguration(document, 'the current configuration');
-  assert(read.ok, 'the current configuration is valid');
+  assert(read.ok, 'the current configuration must be valid');
   if (replicatedDisks(read.configuration).some((disk) => disk.name === name)) return true;
   const taken = read.configuration.resources.find(({ id }) => id === name || id === `${name}-files`);
   if (taken)
@@ -101,7 +101,7 @@ export function isRunByCluster(document: string, name: string): boolean {
  */
 export function requireService(document: string, service: string): void {
   const read = readConfiguration(document, 'the current configuration');
-  assert(read.ok, 'the current configuration is valid');
+  assert(read.ok, 'the current configuration must be valid');
   const names = placedPrimitives(read.configuration).flatMap(({ primitive, group, clone }) => [
     primitive.id,
     group,
@@ -145,10 +145,10 @@ export const replicate: Command = {
     name: { value: 'NAME', help: 'Name of the DRBD resource (default: data)' },
     for: {
       value: 'RESOURCE',
-      help: 'Resource or group that uses the data; it starts on the same node, after the mount',
+      help: 'Resource or group that uses the replicated data; it starts where the file system is mounted, after the mount',
     },
     link: { value: 'NUMBER', help: 'Link whose network carries the replication traffic (default: 0)' },
-    overwrite: { help: 'Destroy existing data on DISK, unless it has already been replicated' },
+    overwrite: { help: 'Destroy existing data on DISK, unless that data is a DRBD replica' },
     ...DRAFT_OPTIONS,
   },
   details: [

@@ -24,7 +24,7 @@ export const cleanup: Command = {
   summary: 'Clear resource failures and fail counts',
   argumentsUsage: '[RESOURCE]',
   argumentCount: [0, 1],
-  options: { node: { value: 'NODE', help: 'Clear only the failures on this node' }, ...CHANGE_OPTIONS },
+  options: { node: { value: 'NODE', help: 'Clear only the failures on the given node' }, ...CHANGE_OPTIONS },
   details: [
     'The cluster then tries the failed resources again. Without RESOURCE, clears the failures of all resources.',
   ],

@@ -44,8 +44,8 @@ export const simulateCommand: Command = {
   options: {
     ...FILE_OPTIONS,
     ...ASSUMPTION_OPTIONS,
-    'op-fail': { value: 'OP@NODE=CODE', help: 'Make the next run of the operation return CODE' },
-    'fencing-fail': { value: 'NODE', help: 'Make fencing of the node fail' },
+    'op-fail': { value: 'OP@NODE=CODE', help: 'Assume the next run of this operation returns CODE' },
+    'fencing-fail': { value: 'NODE', help: 'Assume fencing of the node fails' },
     run: { help: 'Simulate transitions until no actions remain' },
     scores: { help: "Show each resource's score on each node" },
     graph: { value: 'dot|json', help: 'Print the transition graph' },

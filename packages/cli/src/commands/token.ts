@@ -20,7 +20,7 @@ async function printTokenUsage(context: CommandContext, name: string): Promise<v
     terminal.note("This node's API is not listening for remote clients. For the reason, run: nyxctl status");
     return;
   }
-  terminal.note('To use it from another host:');
+  terminal.note('To use the token from another host:');
   terminal.note(`  nyxctl status --url https://${seenBy}:2224 --token-file FILE \\`);
   terminal.note(`    --fingerprint ${fingerprint.replaceAll(':', '')}`);
 }

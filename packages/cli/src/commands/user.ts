@@ -91,7 +91,7 @@ export const userSignOut: Command = {
   argumentCount: [1, 1],
   options: {},
   details: [
-    'Use this when a signed-in device is lost, for example. The password is not changed. To change it too: nyxctl passwd USER',
+    'Sign a user out when a signed-in device is lost, for example. The password is not changed. To change it too: nyxctl passwd USER',
   ],
   examples: ['nyxctl user sign-out alice'],
   async run(context, [name = '']) {

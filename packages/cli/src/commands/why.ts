@@ -92,7 +92,10 @@ export const whyNotCommand: Command = {
     role: { value: 'promoted', help: 'Explain why the resource is not promoted on NODE' },
     ...SHOWN_OPTIONS,
   },
-  details: ['If the resource does run on NODE, or is about to, the command says so.', WHERE_FROM],
+  details: [
+    'If the resource already runs on NODE, or is about to start there, why-not reports that instead of a reason.',
+    WHERE_FROM,
+  ],
   examples: ['nyxctl why-not nyx-service nyx-secondary', 'nyxctl why-not nyx-data nyx-secondary --role promoted'],
   async run(context, [resource = '', node = ''], options) {
     const answer = await askWhyNot(context, options, resource, node);

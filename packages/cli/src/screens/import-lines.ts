@@ -31,7 +31,7 @@ export function importLines(
       ? [
           '',
           styles.bold('corosync.conf is missing'),
-          '  Addresses, quorum and timing are unknown. Repeat the import with --corosync FILE and another --out.',
+          '  Node addresses, quorum and timing settings are unknown. Repeat the import with --corosync FILE and a new --out directory.',
         ]
       : []),
     ...(validationErrors.length === 0 ? [] : ['', styles.bold('Errors to fix in nyx.yaml')]),
@@ -42,7 +42,7 @@ export function importLines(
     `Written to ${directory}: nyx.yaml, report.txt${secrets.size > 0 ? `, and ${secrets.size} ${secrets.size === 1 ? 'secret' : 'secrets'} for /etc/nyx/secrets on every node` : ''}.`,
     styles.dim(
       blocking > 0
-        ? 'Next: resolve what blocks the import, then repeat it with another --out.'
+        ? 'Next: fix what blocks the import, then repeat it with a new --out directory.'
         : `Next: nyxctl config check ${directory}/nyx.yaml`,
     ),
   ];
@@ -78,7 +78,7 @@ function failureLines(
 ): readonly string[] {
   if (failures === null) return [];
   const { count, differences } = failures;
-  const tried = `With all nodes online and after any loss of one or two nodes (${count} cases)`;
+  const tried = `In ${count} simulated cases (all nodes online, or any one or two nodes lost)`;
   // Do not report identical placement if the import is blocked. The comparison ignores unsupported settings such as a
   // quorum device, so it would be falsely reassuring.
   if (differences.length === 0)

@@ -53,7 +53,9 @@ function restsOnLines(because: Because | null, { styles, columns }: Paper): read
   if (because === null) return [];
   const lines = because.sets.flatMap(({ facts, otherwise }, place) => [
     styles.bold(
-      place === 0 ? 'The outcome would change without these facts' : 'It would also change without these facts',
+      place === 0
+        ? 'The scheduler would decide differently without these facts'
+        : 'The scheduler would also decide differently without these facts',
     ),
     ...facts.flatMap((fact) => hangingText('  ● ', printable(fact.sentence), columns)),
     ...hangingText('    ', `without them: ${printable(otherwise)}`, columns).map((line) => styles.dim(line)),

@@ -161,7 +161,7 @@ function widthsOf(resources: readonly ResourceStatus[]): Widths {
 
 export function resourcesLines(status: StatusView, columns: number, styles: Styles): string[] {
   const { resources } = status;
-  if (status.manager.state === 'down') return [styles.dim('  unknown until the manager responds')];
+  if (status.manager.state === 'down') return [styles.dim('  resource states are unknown until the manager responds')];
   if (resources.length === 0) return [styles.dim('  none configured; to add one: nyxctl resource add --help')];
   const widths = widthsOf(resources);
   const shown = new Set<string>();

@@ -40,7 +40,7 @@ function assumptionLine(change: Injection): string {
     case 'cleanup':
       return `failures of ${change.resource}${change.node === undefined ? '' : ` on ${change.node}`} are cleared`;
     default:
-      return assertNever(change, 'kind of assumption');
+      return assertNever(change, 'unhandled kind of assumption');
   }
 }
 

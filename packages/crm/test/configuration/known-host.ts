@@ -80,7 +80,7 @@ export const KNOWN_HOST: ValidationEnvironment = {
   },
   checkTiming({ values: { heartbeatIntervalMs = 40, suspicionTimeoutMs = 320 } }, watchdogTimeoutMs) {
     if (suspicionTimeoutMs < 3 * heartbeatIntervalMs) {
-      return `suspicionTimeoutMs is ${suspicionTimeoutMs}, less than 3 heartbeat intervals of ${heartbeatIntervalMs}`;
+      return `suspicionTimeoutMs is ${suspicionTimeoutMs}, but must be at least 3 heartbeat intervals of ${heartbeatIntervalMs}`;
     }
     if (watchdogTimeoutMs === null || watchdogTimeoutMs >= 3 * suspicionTimeoutMs) return null;
     return `the watchdog timeout of ${watchdogTimeoutMs} ms could expire while a new ring is forming; with these timings it must be at least ${3 * suspicionTimeoutMs} ms`;

@@ -24,7 +24,7 @@ export interface RealtimeScheduling {
 }
 
 const run = promisify(execFile);
-const CONSEQUENCE = 'the ring runs at normal priority and can be delayed under high load';
+const CONSEQUENCE = 'the ring process runs at normal priority and can be delayed under high load';
 
 function refusal(program: string, error: unknown): string {
   const { code, stderr } = error as { code?: unknown; stderr?: string };

@@ -66,7 +66,7 @@ async function settleTimeout(path: string, fd: number, wantedMs: number, mayFeed
     const options = new DataView(support.buffer).getUint32(0, true);
     if ((options & OPTION_MAGIC_CLOSE) === 0) {
       throw new Error(
-        `the driver of ${path} stops the watchdog on close, so it would not reset the host after a crash`,
+        `the driver of ${path} stops the watchdog whenever the device is closed, so the host would not be reset if nyxd crashes`,
       );
     }
   }

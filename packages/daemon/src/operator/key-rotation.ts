@@ -89,7 +89,9 @@ export class KeyRotation {
           } else this.#onPayload(event.sender.node, event.payload);
         }
       } catch (error) {
-        this.#options.log.log('debug', 'lost the connection to the key rotation group', { reason: String(error) });
+        this.#options.log.log('debug', 'lost the connection to the process group that coordinates key rotation', {
+          reason: String(error),
+        });
       }
       this.#group = null;
     }
@@ -150,11 +152,11 @@ export class KeyRotation {
     const { log } = this.#options;
     try {
       if (work.type === 'hold') {
-        if (!this.#envelope) throw new Error('this node has no key pair for the rotation');
+        if (!this.#envelope) throw new Error('this node has no key pair with which to decrypt the new cluster key');
         this.#newKey = openKey(work.sealed, this.#envelope, work.initiatorKey, contextOf(rotation, this.#options.self));
       }
       const fresh = this.#newKey;
-      if (!fresh) throw new Error('this node has not received the new key');
+      if (!fresh) throw new Error('this node has not received the new cluster key');
       const others = this.#keys.filter((key) => !Buffer.from(key).equals(Buffer.from(fresh)));
       if (work.type === 'hold') this.#take([...others, fresh]);
       else this.#take(work.type === 'use' ? [fresh, ...others] : [fresh]);

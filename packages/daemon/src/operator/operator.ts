@@ -51,7 +51,7 @@ export class Operator {
 
   async #reload(): Promise<readonly string[]> {
     const ring = this.#ring;
-    if (!ring) throw new NyxError('NYX_RING_REQUEST_INVALID', 'The ring has not started yet.');
+    if (!ring) throw new NyxError('NYX_RING_REQUEST_INVALID', "This node's ring process is still starting.");
     const files = this.#options.read();
     const changes = await applyReload(ring, this.#files, files);
     this.#files = files;
@@ -61,7 +61,7 @@ export class Operator {
   }
 
   async #rotate(): Promise<readonly string[]> {
-    if (!this.#rotation) throw new NyxError('NYX_RING_REQUEST_INVALID', 'The ring has not started yet.');
+    if (!this.#rotation) throw new NyxError('NYX_RING_REQUEST_INVALID', "This node's ring process is still starting.");
     await this.#rotation.rotate();
     return [
       `All nodes now use a new cluster key, stored in ${this.#files.settings.keyFile}. The old key was deleted.`,

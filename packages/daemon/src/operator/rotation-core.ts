@@ -123,7 +123,9 @@ export class RotationCore {
     const absent = [...this.names.keys()].filter((node) => !this.#members.includes(node));
     if (this.#leading) return this.#refuse('a key rotation is already in progress');
     if (absent.length > 0) {
-      return this.#refuse(`${this.#listed(absent)} cannot take part and would be locked out by the new key`);
+      return this.#refuse(
+        `${this.#listed(absent)} cannot take part in the key rotation and would be locked out by the new key`,
+      );
     }
     this.#leading = { rotation, awaits: 'offer', offers: new Map(), confirmed: new Set() };
     this.#send({ step: 'begin', rotation, publicKey });
@@ -132,7 +134,7 @@ export class RotationCore {
   #onMembers(nodes: readonly number[]): void {
     const gone = this.#members.filter((node) => !nodes.includes(node));
     this.#members = nodes;
-    if (this.#leading && gone.length > 0) this.#giveUp(`${this.#listed(gone)} left during the rotation`);
+    if (this.#leading && gone.length > 0) this.#giveUp(`${this.#listed(gone)} left during the key rotation`);
     if (this.#following && gone.includes(this.#following.initiator)) this.#following = null;
   }
 

@@ -20,8 +20,8 @@ export const AGENT_ERRORS = {
     remedy: 'Run the agent manually with the action meta-data (fence agents: -o metadata) and check its output.',
   },
   NYX_AGENT_PARAMETER_UNKNOWN: {
-    meaning: 'The agent has no parameter with this name.',
-    remedy: 'Remove the parameter, or use the name that the message suggests.',
+    meaning: 'A configured parameter is unknown to the agent.',
+    remedy: 'Remove the parameter, or use the parameter name that the error message suggests.',
   },
   NYX_AGENT_PARAMETER_MISSING: {
     meaning: 'A required parameter of the agent is not set.',
@@ -32,7 +32,7 @@ export const AGENT_ERRORS = {
     remedy: 'Correct the value that the message names.',
   },
   NYX_AGENT_PARAMETER_DEPRECATED: {
-    meaning: 'The agent marks this parameter as deprecated.',
+    meaning: 'A configured parameter is marked as deprecated by the agent.',
     remedy: 'Use the parameter that the message suggests.',
   },
 } as const satisfies Readonly<Record<string, ErrorDescription>>;

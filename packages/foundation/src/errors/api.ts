@@ -17,10 +17,10 @@ export const API_ERRORS = {
   NYX_API_CERTIFICATE_MISMATCH: {
     meaning:
       "The server's certificate does not match the given fingerprint. The fingerprint also changes when the cluster key is replaced.",
-    remedy: 'Compare it with the fingerprint shown on the node itself: nyxctl token fingerprint',
+    remedy: 'Compare the given fingerprint with the one shown on the node itself: nyxctl token fingerprint',
   },
   NYX_API_INVALID_REQUEST: {
-    meaning: 'The request is not valid.',
+    meaning: 'The API request is not valid.',
     remedy: 'Correct the field that the message names; /openapi.json describes every request.',
   },
   NYX_API_UNKNOWN_ROUTE: {
@@ -48,7 +48,7 @@ export const API_ERRORS = {
     remedy: 'Choose another name, or revoke the old token first: nyxctl token revoke NAME',
   },
   NYX_API_UNAUTHENTICATED: {
-    meaning: 'The request has no valid token.',
+    meaning: 'The API request has no valid token.',
     remedy: 'Create a token on the node itself: nyxctl token create NAME',
   },
   NYX_API_SIGN_IN_FAILED: {
@@ -80,7 +80,8 @@ export const API_ERRORS = {
     remedy: 'Create a new invitation on a cluster node: nyxctl invite',
   },
   NYX_API_TOO_MANY_FAILURES: {
-    meaning: 'Too many requests with a wrong token or password came from this address, or from all addresses together.',
+    meaning:
+      'Too many requests with a wrong token or password came from this client address, or from all clients combined.',
     remedy: 'Wait for the time given in the response, then retry. A sign-in link works without waiting: nyxctl console',
   },
   NYX_API_BODY_TOO_LARGE: {
@@ -88,7 +89,7 @@ export const API_ERRORS = {
     remedy: 'The limit is 1 MiB for a configuration and 16 KiB for any other body.',
   },
   NYX_API_BODIES_PENDING: {
-    meaning: 'The pending requests of one token or user have more than 16 MiB of body data in total.',
+    meaning: 'The API requests in progress for one token or user exceed the limit of 16 MiB for their combined bodies.',
     remedy: 'Retry after the earlier requests have completed.',
   },
   NYX_API_UNSUPPORTED_MEDIA_TYPE: {
@@ -101,7 +102,7 @@ export const API_ERRORS = {
   },
   NYX_API_SOCKET_IN_USE: {
     meaning: 'Another process is listening on the socket of the REST API.',
-    remedy: 'Find the process with: ss -xlp src /run/nyx/api.sock',
+    remedy: 'Find the process that holds the API socket with: ss -xlp src /run/nyx/api.sock',
   },
   NYX_API_LISTENER_DOWN: {
     meaning: 'The REST API is not reachable from other hosts, because its TLS listener could not start.',
@@ -116,7 +117,8 @@ export const API_ERRORS = {
     remedy: 'Restore the file from a backup, or delete it and restart the service to create a new one.',
   },
   NYX_CLI_NOT_EDITED: {
-    meaning: 'The command could not edit this part of the configuration without altering the rest of the file.',
+    meaning:
+      'The command could not make the requested edit without also altering other parts of the configuration file.',
     remedy: 'Make the change manually: nyxctl edit',
   },
   NYX_CLI_EDITOR_FAILED: {
@@ -142,11 +144,11 @@ export const API_ERRORS = {
   NYX_CLI_DISK_FAILED: {
     meaning: 'Replication could not be set up for the disk.',
     remedy:
-      'Fix the cause that the message names, and repeat the command to resume. It needs the packages drbd-utils and e2fsprogs.',
+      'Fix the cause that the message names, and repeat the command to resume. The command needs the packages drbd-utils and e2fsprogs.',
   },
   NYX_CLI_FAILOVER_TEST_FAILED: {
     meaning: 'The failover test failed: the node could not be powered off, or clients still cannot reach its services.',
-    remedy: 'This is a real outage. Check the cluster with: nyxctl status',
+    remedy: 'The failed test may have left services down. Check the cluster with: nyxctl status',
   },
   NYX_CLI_NO_BACKUP: {
     meaning: 'The file is not a cluster backup, or its format version is not supported.',
@@ -167,6 +169,6 @@ export const API_ERRORS = {
   NYX_CLI_NOT_ADOPTED: {
     meaning: 'The running resources cannot be handed over between Pacemaker and Nyx now without affecting a service.',
     remedy:
-      'Fix the cause that the message names and repeat the command. The previous cluster manager is still in control.',
+      'Fix the cause that the message names and repeat the command. The cluster manager that managed the resources before the handover attempt still manages them.',
   },
 } as const satisfies Readonly<Record<string, ErrorDescription>>;

@@ -18,7 +18,7 @@ export const CLUSTER_ERRORS = {
     meaning:
       'A host that was removed from the cluster while powered off has started again with its old configuration. That host and the cluster cannot fence each other, so whichever of the two started later does not start any resources.',
     remedy:
-      'On the removed host, run: systemctl disable --now nyxd. If services are running on that host although its status says that it is waiting, power it off instead. The cluster then continues automatically.',
+      'On the removed host, run: systemctl disable --now nyxd. If nyxctl status on that host says that it is waiting but services are running there, power the host off instead. The remaining cluster then resumes automatically.',
   },
   NYX_CLUSTER_PEER_LOST: {
     meaning:
@@ -45,14 +45,16 @@ export const CLUSTER_ERRORS = {
       'To replace the existing node, run nyxctl leave on it, then run on a member: nyxctl remove NODE. Otherwise rename this host.',
   },
   NYX_CLUSTER_NO_COMMON_NETWORK: {
-    meaning: 'For each link, a new node must share a network with all other nodes.',
+    meaning:
+      'A new node cannot join unless, for each cluster link, it has an address in the same network as all other nodes.',
     remedy:
       'Give the new host an address in the network of each link, or specify its address for each link: nyxctl join ADDRESS --link ADDRESS',
   },
   NYX_CLUSTER_RESOURCE_IN_USE: {
     meaning:
       'An unmanaged resource that may be running cannot be removed, because it would keep running unmonitored. A running unique clone cannot be changed into another kind of resource.',
-    remedy: 'Stop the resource manually, then run: nyxctl cleanup. Or make it managed, so that removing it stops it.',
+    remedy:
+      'Stop the resource manually, then run: nyxctl cleanup. Or make the resource managed, so that the cluster stops it when it is removed.',
   },
   NYX_CLUSTER_REMOVED_RUNS: {
     meaning: 'A resource that was removed from the configuration has not been stopped yet.',
@@ -67,24 +69,27 @@ export const CLUSTER_ERRORS = {
     remedy: 'List the available versions with: nyxctl config history',
   },
   NYX_CLUSTER_DIVERGED: {
-    meaning: 'The configuration diverged between nodes. The version that was not chosen has been saved to a file.',
-    remedy: 'Compare the file with the current configuration and apply the correct one: nyxctl config apply FILE',
+    meaning:
+      'Nodes had conflicting versions of the configuration. The cluster kept one version and saved the other to a file.',
+    remedy:
+      'Compare the saved configuration file with the current configuration. If the saved one is correct, apply it: nyxctl config apply FILE',
   },
   NYX_CLUSTER_NOT_DURABLE: {
-    meaning: 'A member could not write the change to its disk, so the change was not made.',
-    remedy: "Free up space on that member's disk, or repair the disk, and repeat the command.",
+    meaning: 'The change was not made, because a cluster node could not write it to disk.',
+    remedy: "Free up space on the affected node's disk, or repair the disk, and repeat the command.",
   },
   NYX_CLUSTER_TOO_MANY_QUERIES: {
-    meaning: 'This caller has too many queries in progress.',
+    meaning: 'The query was refused, because this API client already has too many queries in progress.',
     remedy: 'Wait for the earlier queries to complete, then retry.',
   },
   NYX_CLUSTER_QUERY_TOO_COSTLY: {
     meaning: 'The query exceeded its time or memory limit. Nothing was changed.',
     remedy:
-      'Use a smaller configuration or fewer assumptions. If even a small query fails, check for a hang on this host, such as a stuck file system.',
+      'Repeat the query with a smaller configuration or fewer what-if assumptions. If even a small query fails, check for a hang on this host, such as a stuck file system.',
   },
   NYX_CLUSTER_OUTCOME_UNKNOWN: {
-    meaning: 'A member or the connection was lost during the change. The change may or may not be applied.',
+    meaning:
+      'A cluster node or the connection to the cluster was lost during the change, so it is unknown whether the change was applied.',
     remedy: 'Check the current configuration with: nyxctl config show',
   },
   NYX_CLUSTER_UNKNOWN_NODE: {
@@ -97,11 +102,11 @@ export const CLUSTER_ERRORS = {
   },
   NYX_CLUSTER_UNKNOWN_DEVICE: {
     meaning: 'The configuration has no fence device with this name.',
-    remedy: 'The devices are listed under fencing in: nyxctl config show',
+    remedy: 'List the fence devices (under the key fencing) with: nyxctl config show',
   },
   NYX_CLUSTER_UNKNOWN_ALERT: {
     meaning: 'The configuration has no alert recipient with this name.',
-    remedy: 'The recipients are listed under alerts in: nyxctl config show',
+    remedy: 'List the alert recipients (under the key alerts) with: nyxctl config show',
   },
   NYX_CLUSTER_UNKNOWN_TICKET: {
     meaning: 'No constraint refers to a ticket with this name.',
@@ -112,7 +117,7 @@ export const CLUSTER_ERRORS = {
     remedy: 'List the users with: nyxctl user list. To add a user: nyxctl passwd NAME',
   },
   NYX_CLUSTER_USER_CHANGED: {
-    meaning: 'Another request changed the user at the same time, so this change was not made.',
+    meaning: 'Another request changed the same user account at the same time, so this change was not made.',
     remedy: 'Sign in again and repeat the change.',
   },
   NYX_CLUSTER_TOO_MANY_USERS: {
@@ -120,7 +125,7 @@ export const CLUSTER_ERRORS = {
     remedy: 'Delete a user who no longer needs access: nyxctl user remove NAME',
   },
   NYX_CLUSTER_OLDER_MEMBER: {
-    meaning: 'A member runs an older version of Nyx that does not support this command.',
+    meaning: 'A cluster node runs an older version of Nyx that does not support this command.',
     remedy: 'Install the same version on all nodes, and repeat the command.',
   },
   NYX_CLUSTER_SERVICE_STOPS: {
@@ -129,7 +134,7 @@ export const CLUSTER_ERRORS = {
   },
   NYX_CLUSTER_MOVE_REFUSED: {
     meaning: 'The resource cannot be moved to the requested node.',
-    remedy: 'See where it runs, and why, with: nyxctl status',
+    remedy: 'See where the resource runs, and why, with: nyxctl status',
   },
   NYX_CLUSTER_NOT_MANAGED: {
     meaning: 'The resource cannot be started or stopped, because it is unmanaged or in maintenance mode.',
@@ -138,16 +143,17 @@ export const CLUSTER_ERRORS = {
   NYX_CLUSTER_START_REFUSED: {
     meaning:
       'The resource cannot be started or restarted, for example because its group is stopped or there is no running instance to restart.',
-    remedy: 'Find out why it is not running with: nyxctl why RESOURCE',
+    remedy: 'Find out why the resource is not running with: nyxctl why RESOURCE',
   },
   NYX_CLUSTER_FAILOVER_TEST_REFUSED: {
     meaning:
-      'A failover test cannot run now: a service would have no node to run on, or the result could not be observed.',
+      "A failover test cannot run now: a service would have no node to fail over to, or the test's result could not be observed.",
     remedy: 'Check the cluster with: nyxctl status',
   },
   NYX_CLUSTER_RESTART_REFUSED: {
-    meaning: 'A restart of nyxd cannot be announced, because the peers would not wait for this node to come back.',
-    remedy: 'Move the resources away instead: nyxctl leave',
+    meaning:
+      'The request to restart nyxd while its resources keep running was refused, because the other nodes would not wait for this node to return.',
+    remedy: 'Move the resources off this node and stop nyxd instead: nyxctl leave',
   },
   NYX_CLUSTER_OTHER_RESTARTS: {
     meaning: 'Another node is restarting nyxd, so this node must stay in the cluster until that node is back.',
@@ -169,7 +175,7 @@ export const CLUSTER_ERRORS = {
   NYX_CLUSTER_UNFENCING_FAILS: {
     meaning:
       'A node could not be unfenced (given access to a shared disk, for example), so resources that require unfencing run on other nodes.',
-    remedy: 'Fix the error that the fence agent reports on that node; unfencing is retried automatically.',
+    remedy: 'Fix the error that the fence agent reports on the affected node; unfencing is retried automatically.',
   },
   NYX_CLUSTER_STANDBY_ON_FAIL: {
     meaning: 'A node is in standby, because an operation with on-fail: standby failed on it.',
@@ -186,11 +192,12 @@ export const CLUSTER_ERRORS = {
   },
   NYX_CLUSTER_LINKS_DIFFER: {
     meaning: 'The links that a node is using differ from the links in the current configuration.',
-    remedy: 'On that node, update the file and reload it: nyxctl config show > /etc/nyx/nyx.yaml && nyxctl reload',
+    remedy:
+      'On the affected node, update the configuration file and reload it: nyxctl config show > /etc/nyx/nyx.yaml && nyxctl reload',
   },
   NYX_CLUSTER_PROMOTION_CLAIMED: {
     meaning:
-      'A replicated resource can be promoted on only one node, because the data on the other nodes may be outdated.',
+      'Only one particular node may promote a replicated resource now, because the data on the other nodes may be outdated.',
     remedy:
       'Bring the node with the up-to-date data back online. The other nodes then resynchronize automatically and can be promoted again.',
   },
@@ -210,7 +217,7 @@ export const CLUSTER_ERRORS = {
   NYX_CLUSTER_SETTINGS_DIFFER: {
     meaning: 'Two nodes differ in a setting that must be the same on all nodes.',
     remedy:
-      'Make the setting the same in both configuration files and restart nyxd. If one of the two hosts was removed from the cluster, run on it: systemctl disable --now nyxd',
+      'Make the differing setting the same in the configuration files of both nodes, and restart nyxd. If one of the two hosts was removed from the cluster, run on it: systemctl disable --now nyxd',
   },
   NYX_CLUSTER_STATE_UNREADABLE: {
     meaning: 'The state directory cannot be read or was written by a newer version.',
@@ -238,11 +245,11 @@ export const CLUSTER_ERRORS = {
   NYX_CLUSTER_DATA_PARTED: {
     meaning:
       'A replicated disk is no longer replicating: both nodes wrote to it while disconnected (split brain), or it was disconnected manually.',
-    remedy: "Decide which node's changes to discard, as described in docs/guides/drbd.md.",
+    remedy: "Decide which node's writes to the replicated disk to discard, as described in docs/guides/drbd.md.",
   },
   NYX_CLUSTER_DATA_DISK_LOST: {
     meaning: 'The backing disk of a replicated disk has failed or was detached. Data is read from the peer.',
-    remedy: 'Replace the disk, then on that node: drbdadm create-md NAME; drbdadm attach NAME',
+    remedy: 'Replace the failed disk, then run on its node: drbdadm create-md NAME; drbdadm attach NAME',
   },
   NYX_CLUSTER_RESOURCE_BANNED: {
     meaning:
@@ -260,7 +267,7 @@ export const CLUSTER_ERRORS = {
     remedy: 'Find the agent that keeps creating new attribute names with crm_attribute or attrd_updater.',
   },
   NYX_CLUSTER_MESSAGE_INVALID: {
-    meaning: 'A member sent a message that this version does not understand. The message was dropped.',
-    remedy: 'Install the same version on every node.',
+    meaning: 'This node dropped a message from another node, because the local version of Nyx does not understand it.',
+    remedy: 'Install the same version of Nyx on every node.',
   },
 } as const satisfies Readonly<Record<string, ErrorDescription>>;

@@ -28,7 +28,7 @@ export const CONFIG_ERRORS = {
   },
   NYX_CONFIG_ALIAS: {
     meaning: 'The configuration uses a YAML alias.',
-    remedy: 'Write the value out in full. Put settings for all resources under defaults.',
+    remedy: 'Replace the YAML alias with the full value. Put settings shared by all resources under the key defaults.',
   },
   NYX_CONFIG_DUPLICATE_KEY: {
     meaning: 'A key appears twice in the same mapping.',
@@ -47,7 +47,7 @@ export const CONFIG_ERRORS = {
     remedy: 'Use a value of the type that the message names.',
   },
   NYX_CONFIG_WRONG_VALUE: {
-    meaning: 'A value is not one of the allowed values.',
+    meaning: 'A configuration key has a value that is not among its allowed values.',
     remedy: 'Use one of the allowed values.',
   },
   NYX_CONFIG_OUT_OF_RANGE: {
@@ -71,7 +71,7 @@ export const CONFIG_ERRORS = {
     remedy: 'Give each resource and fence device a unique id.',
   },
   NYX_CONFIG_UNKNOWN_REFERENCE: {
-    meaning: 'A name refers to an object that is not in the configuration.',
+    meaning: 'The configuration refers to an object, such as a node or resource, that it does not define.',
     remedy: 'Correct the name, or add the missing object.',
   },
   NYX_CONFIG_DUPLICATE_NODE_ID: {
@@ -83,7 +83,7 @@ export const CONFIG_ERRORS = {
     remedy: "Use the node's IPv4 or IPv6 address on that network.",
   },
   NYX_CONFIG_DUPLICATE_ADDRESS: {
-    meaning: 'An address is used twice.',
+    meaning: 'The same link address appears twice in the node list.',
     remedy: 'Use a unique address for each link of each node.',
   },
   NYX_CONFIG_UNEQUAL_LINKS: {
@@ -100,7 +100,7 @@ export const CONFIG_ERRORS = {
   },
   NYX_CONFIG_TIMING: {
     meaning: 'The ring timing settings are inconsistent with each other.',
-    remedy: 'Change the value that the message names, or use a profile without overrides.',
+    remedy: 'Change the timing value that the message names, or use a timing profile without overrides.',
   },
   NYX_CONFIG_TWO_NODE: {
     meaning: 'The two-node quorum option requires exactly two nodes with one vote each.',
@@ -134,7 +134,8 @@ export const CONFIG_ERRORS = {
     remedy: 'Correct or replace the device as the message says. In a running cluster: nyxctl edit',
   },
   NYX_CONFIG_SELF_FENCING: {
-    meaning: 'Watchdog self-fencing is enabled in a cluster where a single node has quorum on its own.',
+    meaning:
+      'Watchdog self-fencing is enabled, but it is unsafe in this cluster because a single node has quorum on its own.',
     remedy: 'Remove self-fencing and add fence devices, or use three nodes with majority quorum.',
   },
   NYX_CONFIG_EMPTY_GROUP: {
@@ -151,7 +152,7 @@ export const CONFIG_ERRORS = {
   },
   NYX_CONFIG_ORDER_LOOP: {
     meaning: 'Mandatory order constraints form a cycle.',
-    remedy: 'Remove one of these constraints, or make it optional.',
+    remedy: 'Remove one of the order constraints in the cycle, or make it optional.',
   },
   NYX_CONFIG_DUPLICATE_CONSTRAINT: {
     meaning: 'Two constraints apply to the same resource and the same node.',
@@ -193,12 +194,13 @@ export const CONFIG_ERRORS = {
   },
   NYX_CONFIG_WITHOUT_EFFECT: {
     meaning: 'A setting has no effect in this configuration.',
-    remedy: 'Add the prerequisite that the message names, or remove the setting.',
+    remedy: 'Add the prerequisite that the message names, or remove the setting that has no effect.',
   },
   NYX_CONFIG_NO_LAST_RESORT: {
     meaning:
-      'A constraint makes a resource avoid a node with a finite score. If its total score there is negative, the resource does not start on that node, even if no other node is left.',
-    remedy: 'Prefer the other nodes instead, or write `score: must` if the resource must never run there.',
+      'A constraint makes a resource avoid a node with a finite score. This can act as a ban: if the total score on that node is negative, the resource does not start there, even if no other node is left.',
+    remedy:
+      'Make the resource prefer the other nodes instead, or write `score: must` if it must never run on the avoided node.',
   },
   NYX_CONFIG_PARAMETER_VALUE: {
     meaning: 'A parameter value does not have the type that the agent expects.',

@@ -9,29 +9,29 @@ export const RING_ERRORS = {
   NYX_RING_CONNECTION_LOST: {
     meaning:
       'The connection to the ring process was lost: the process stopped, restarted, or disconnected this client.',
-    remedy: 'Check the log: journalctl -u nyxd. Clients reconnect once the ring is back.',
+    remedy: 'Check the log: journalctl -u nyxd. Clients reconnect once the ring process is running again.',
   },
   NYX_RING_CLIENT_TOO_SLOW: {
     meaning:
-      'A client read its messages from the ring too slowly, and was disconnected so that it does not delay others.',
-    remedy: 'Make the client read its events without blocking on other work.',
+      'The ring process disconnected a local client that read its messages too slowly, so that other clients are not delayed.',
+    remedy: 'Change the client program so that it keeps reading events from the ring process while it does other work.',
   },
   NYX_RING_CLIENT_MALFORMED: {
-    meaning: 'A client sent the ring a malformed protocol frame.',
+    meaning: 'A local client sent the ring process a malformed protocol frame.',
     remedy:
       'Use the client library of the same release, or fix the client according to docs/internals/membership/client.md.',
   },
   NYX_RING_FORMAT_UNKNOWN: {
-    meaning: 'The two sides of a connection, or a file and its reader, have no format version in common.',
-    remedy: 'Use releases of Nyx that share a format version.',
+    meaning: 'The ring process and its client have no protocol version in common.',
+    remedy: 'Use the same release of Nyx for the ring process and its client.',
   },
   NYX_RING_REQUEST_INVALID: {
-    meaning: 'A client sent the ring an invalid request.',
+    meaning: 'A local client sent the ring process an invalid request.',
     remedy: 'Correct the request as the message says.',
   },
   NYX_RING_LEAVING: {
-    meaning: 'The ring is shutting down and accepts no more requests.',
-    remedy: 'Reconnect after the ring has restarted.',
+    meaning: 'This node is leaving the cluster, so its ring process refuses this request.',
+    remedy: 'Reconnect after nyxd has restarted on this node.',
   },
   NYX_RING_KEY_MISSING: {
     meaning: 'The cluster key file does not exist.',
@@ -55,8 +55,8 @@ export const RING_ERRORS = {
     remedy: 'Fix the cause that the message names, then run: nyxctl key rotate',
   },
   NYX_RING_SELF_UNKNOWN: {
-    meaning: "The ring was started with a node name that is not in the cluster's node list.",
-    remedy: 'Correct the name or the node list.',
+    meaning: "The ring process was started with a node name that is not in the cluster's node list.",
+    remedy: "Correct this node's name, or the node list in the configuration.",
   },
   NYX_RING_ADDRESS_INVALID: {
     meaning:
@@ -64,19 +64,19 @@ export const RING_ERRORS = {
     remedy: 'Give every node one unique address per link.',
   },
   NYX_RING_TIMING_INVALID: {
-    meaning: 'The timing values contradict each other or are out of bounds.',
-    remedy: 'Use one of the profiles fast, default and wide-area, or correct the value that the message names.',
+    meaning: 'The ring timing settings contradict each other or are out of range.',
+    remedy: 'Use one of the timing profiles fast, default and wide-area, or correct the value that the message names.',
   },
   NYX_RING_QUORUM_IMPOSSIBLE: {
-    meaning: 'The quorum options contradict each other or the node list.',
+    meaning: 'The quorum options contradict each other or do not fit the configured nodes.',
     remedy: 'Correct the option that the message names.',
   },
   NYX_RING_STATE_UNUSABLE: {
-    meaning: "The ring's state directory is unusable or contains a damaged file.",
+    meaning: 'The state directory of the ring process is unusable or contains a damaged file.',
     remedy: 'Check the directory that the message names, its permissions and the space left on its disk.',
   },
   NYX_RING_SOCKET_UNUSABLE: {
-    meaning: "The ring's client socket cannot be opened.",
+    meaning: 'The ring process cannot open the socket that its local clients connect to.',
     remedy: 'Check that no other nyxd is running and that its run directory belongs to root.',
   },
 } as const satisfies Readonly<Record<string, ErrorDescription>>;

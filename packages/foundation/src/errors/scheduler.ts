@@ -4,15 +4,15 @@ import type { ErrorDescription } from './error-description.ts';
 export const SCHEDULER_ERRORS = {
   NYX_SCHEDULER_INVALID_MODEL: {
     meaning: 'The cluster model given to the scheduler is inconsistent.',
-    remedy: 'Correct the item that the message names.',
+    remedy: 'Correct the part of the cluster model that the error message names.',
   },
   NYX_SCHEDULER_UNKNOWN_NAME: {
     meaning: 'A query or assumption names an object that does not exist in the cluster.',
     remedy: 'Use the name of an existing object.',
   },
   NYX_SCHEDULER_INVALID_CIB: {
-    meaning: 'The document is not a valid Pacemaker CIB (cluster information base).',
-    remedy: 'Correct the document at the line and column that the message names.',
+    meaning: 'The input is not a valid Pacemaker CIB (cluster information base).',
+    remedy: 'Correct the CIB at the line and column that the message names.',
   },
   NYX_SCHEDULER_UNSETTLED: {
     meaning: 'The scheduler could not compute a plan, because applying the order constraints did not converge.',
@@ -20,6 +20,6 @@ export const SCHEDULER_ERRORS = {
   },
   NYX_SCHEDULER_ASSUMPTION: {
     meaning: 'A what-if assumption could not be parsed.',
-    remedy: 'Use one of the forms that the message lists.',
+    remedy: 'Write the assumption in one of the forms that the error message lists.',
   },
 } as const satisfies Readonly<Record<string, ErrorDescription>>;

@@ -145,9 +145,10 @@ export function list<Value>(element: ElementType<Value>): FieldType<readonly Non
 export function readWithin(reader: Reader, readNext: () => void): void {
   const outerEnd = reader.len;
   const end = reader.uint32() + reader.pos;
-  if (end > outerEnd) throw new RangeError('a length prefix exceeds the enclosing message');
+  if (end > outerEnd) throw new RangeError('a length prefix points past the end of the enclosing protobuf message');
   reader.len = end;
   while (reader.pos < end) readNext();
-  if (reader.pos !== end) throw new RangeError('a length prefix does not match its content');
+  if (reader.pos !== end)
+    throw new RangeError('the length prefix of a protobuf field does not match the size of its content');
   reader.len = outerEnd;
 }

@@ -178,6 +178,8 @@ class OneOf<Value extends Alternative> implements FieldType<Value | null> {
   }
 
   read(): never {
-    throw new TypeError('a oneof is decoded through the tags of its alternatives');
+    throw new TypeError(
+      'a protobuf oneof cannot be read directly; it must be decoded through the tags of its alternatives',
+    );
   }
 }

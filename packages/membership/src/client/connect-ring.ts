@@ -138,7 +138,7 @@ class RingConnection implements RingClient {
     const self = this.#self;
     if (!self) throw this.#lost('not established');
     if (this.#groups.has(group)) {
-      throw new NyxError('NYX_RING_REQUEST_INVALID', `This connection is already a member of the group ${group}.`);
+      throw new NyxError('NYX_RING_REQUEST_INVALID', `This connection has already joined the process group ${group}.`);
     }
     const events = new UnreadEvents<GroupEvent>(() => this.#resumeIfDue());
     this.#groups.set(group, events);
@@ -267,7 +267,9 @@ class RingConnection implements RingClient {
   #multicast(group: string, payload: Uint8Array, safe: boolean): Promise<void> {
     if (this.#ended) return Promise.reject(this.#ended);
     if (!this.#groups.has(group)) {
-      return Promise.reject(new NyxError('NYX_RING_REQUEST_INVALID', `This connection has left the group ${group}.`));
+      return Promise.reject(
+        new NyxError('NYX_RING_REQUEST_INVALID', `This connection has left the process group ${group}.`),
+      );
     }
     if (payload.length > MESSAGE_BYTES_MAX) {
       const message = `The message has ${payload.length} bytes, but the limit is ${MESSAGE_BYTES_MAX}.`;
@@ -318,7 +320,9 @@ class RingConnection implements RingClient {
       this.#readFrames();
     } catch (error) {
       this.#end(
-        new NyxError('NYX_RING_CONNECTION_LOST', `The ring sent an invalid frame: ${String(error)}.`, { cause: error }),
+        new NyxError('NYX_RING_CONNECTION_LOST', `The ring process sent an invalid frame: ${String(error)}.`, {
+          cause: error,
+        }),
       );
       this.#socket.destroy();
     }
@@ -328,7 +332,7 @@ class RingConnection implements RingClient {
   #readFrames(): void {
     if (!this.#isPreambleRead && !this.#readPreamble()) return;
     for (let frame = this.#reader.next(); frame !== null; frame = this.#reader.next()) {
-      if (frame === 'too-long') throw new Error('the frame length exceeds the limit');
+      if (frame === 'too-long') throw new Error('a protocol frame from the ring process exceeds the size limit');
       const message = this.#messages.read(frame);
       if (message !== null) {
         this.#onMessage(message.fields.group, message.fields.sender, message.payload);
@@ -453,7 +457,7 @@ class RingConnection implements RingClient {
     if (this.#self) return this.#lost(error.code ?? error.message);
     return new NyxError(
       'NYX_RING_UNREACHABLE',
-      `Cannot connect to the ring on ${this.#path} (${error.code ?? error.message}).`,
+      `Cannot connect to the ring process on ${this.#path} (${error.code ?? error.message}).`,
       {
         data: { path: this.#path },
         cause: error,
@@ -462,9 +466,13 @@ class RingConnection implements RingClient {
   }
 
   #lost(words: string): NyxError {
-    return new NyxError('NYX_RING_CONNECTION_LOST', `Lost the connection to the ring on ${this.#path}: ${words}.`, {
-      data: { path: this.#path },
-    });
+    return new NyxError(
+      'NYX_RING_CONNECTION_LOST',
+      `Lost the connection to the ring process on ${this.#path}: ${words}.`,
+      {
+        data: { path: this.#path },
+      },
+    );
   }
 
   #end(reason: Error): void {

@@ -159,7 +159,7 @@ export class NodeCore {
         this.#stepRing(input, nowMs);
         break;
       default:
-        assertNever(input, 'every input of the node is handled');
+        assertNever(input, 'unhandled node input');
     }
     if (this.#isMembershipNew) this.#checkForResets(nowMs);
     return this.#takeEffects();

@@ -113,7 +113,11 @@ export class ClientConnection {
       const frame = this.#reader.next();
       if (frame === null) break;
       if (frame === 'too-long') {
-        this.refuse('NYX_RING_CLIENT_MALFORMED', 'The frame length exceeds the limit.', 'malformed');
+        this.refuse(
+          'NYX_RING_CLIENT_MALFORMED',
+          'The client sent a protocol frame that exceeds the size limit.',
+          'malformed',
+        );
         break;
       }
       this.#onFrame(frame);
@@ -153,7 +157,11 @@ export class ClientConnection {
     if (preamble === null) return false;
     const formats = decodePreamble(preamble);
     if (formats === null) {
-      this.refuse('NYX_RING_CLIENT_MALFORMED', 'The client did not send a valid preamble.', 'malformed');
+      this.refuse(
+        'NYX_RING_CLIENT_MALFORMED',
+        'The client did not open the connection with a valid protocol preamble.',
+        'malformed',
+      );
       return false;
     }
     this.#socket.write(encodePreamble(CLIENT_FORMAT, CLIENT_FORMAT));
@@ -161,7 +169,7 @@ export class ClientConnection {
       const range = `${formats.lowest} to ${formats.highest}`;
       this.refuse(
         'NYX_RING_FORMAT_UNKNOWN',
-        `The client supports protocol versions ${range}, but the ring supports only ${CLIENT_FORMAT}.`,
+        `The client supports protocol versions ${range}, but the ring process supports only ${CLIENT_FORMAT}.`,
         'malformed',
       );
       return false;

@@ -227,15 +227,16 @@ export class ClientService implements ConnectionOwner {
         break;
       case 'join-group':
         if (client.groups.has(request.group))
-          throw invalid(`This connection is already a member of the group ${request.group}.`);
-        if (client.groups.size >= GROUPS_MAX) throw invalid(`A connection cannot join more than ${GROUPS_MAX} groups.`);
+          throw invalid(`This connection has already joined the process group ${request.group}.`);
+        if (client.groups.size >= GROUPS_MAX)
+          throw invalid(`A connection cannot join more than ${GROUPS_MAX} process groups.`);
         client.groups.add(request.group);
         connection.send(ringFrames.done(number));
         this.#options.step({ type: 'client-join', client: connection.number, group: request.group });
         break;
       case 'leave-group':
         if (!client.groups.delete(request.group))
-          throw invalid(`This connection is not a member of the group ${request.group}.`);
+          throw invalid(`This connection is not a member of the process group ${request.group}.`);
         this.#options.step({ type: 'client-leave', client: connection.number, group: request.group });
         connection.send(ringFrames.done(number));
         break;
@@ -278,7 +279,7 @@ export class ClientService implements ConnectionOwner {
         connection.close();
         break;
       default:
-        assertNever(request, 'every request is served');
+        assertNever(request, 'unhandled client request');
     }
   }
 
@@ -335,7 +336,7 @@ export class ClientService implements ConnectionOwner {
         supervision.onClient({ type: 'mark-failed', client, reason: request.reason });
         break;
       default:
-        assertNever(request, 'every request of a supervised process is served');
+        assertNever(request, 'unhandled request from a supervised process');
     }
     connection.send(ringFrames.done(number));
   }
@@ -355,7 +356,11 @@ export class ClientService implements ConnectionOwner {
     const { messageBytesMax } = this.#options;
     // Multicasts are acknowledged cumulatively, so the only way to reject one is to close the connection.
     if (!client.groups.has(group)) {
-      connection.refuse('NYX_RING_REQUEST_INVALID', `Only members may send to the group ${group}.`, 'malformed');
+      connection.refuse(
+        'NYX_RING_REQUEST_INVALID',
+        `A client must join the process group ${group} before sending to it.`,
+        'malformed',
+      );
       return;
     }
     if (payload.length > messageBytesMax) {

@@ -67,7 +67,7 @@ class NodeKeyring implements Keyring {
 
   derive(keyId: string, sender: NodeId, session: Uint8Array): SessionKey {
     const key = this.#keys.get(keyId);
-    assert(key, 'a session key is derived only from a key in the keyring');
+    assert(key, 'a session key must be derived from a cluster key that is in the keyring');
     const info = `nyx session ${sender} ${this.#cluster}`;
     return new NodeSessionKey(hkdfSync('sha256', key, session, info, SHARED_KEY_BYTES));
   }
@@ -87,7 +87,7 @@ export function keyIdOf(key: Uint8Array): string {
  * encryption.
  */
 export function createNodeKeyring(cluster: string, keys: readonly Uint8Array[]): Keyring {
-  assert(keys.length > 0, 'a keyring holds at least one key');
-  for (const key of keys) assert(key.length === SHARED_KEY_BYTES, `a shared key has ${SHARED_KEY_BYTES} bytes`);
+  assert(keys.length > 0, 'a keyring must hold at least one key');
+  for (const key of keys) assert(key.length === SHARED_KEY_BYTES, `a cluster key must have ${SHARED_KEY_BYTES} bytes`);
   return new NodeKeyring(cluster, keys);
 }

@@ -46,7 +46,7 @@ export class ProcessControl {
 
   /** Records how the process was started. Throws `NYX_RING_REQUEST_INVALID` if that cannot be read from /proc. */
   remember(name: string, processId: number): void {
-    if (processId === process.pid) throw unusable(processId, 'it is the ring process itself');
+    if (processId === process.pid) throw unusable(processId, 'the ring process cannot supervise itself');
     try {
       this.#images.set(name, readImage(processId));
     } catch (cause) {

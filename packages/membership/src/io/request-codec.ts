@@ -121,9 +121,10 @@ function superviseOf(body: Extract<RequestBody, { type: 'supervise' }>): ClientR
     throw new MalformedFrame(`the name of a supervised process must have 1 to ${PROGRAM_NAME_MAX} characters`);
   }
   if (intervalMs > INTERVAL_MS_MAX) {
-    throw new MalformedFrame(`the interval of a supervised process must be at most ${INTERVAL_MS_MAX} ms`);
+    throw new MalformedFrame(`the heartbeat interval of a supervised process must be at most ${INTERVAL_MS_MAX} ms`);
   }
-  if (!isRecovery(recovery)) throw new MalformedFrame('the recovery policy must be quit, restart or report');
+  if (!isRecovery(recovery))
+    throw new MalformedFrame('the recovery policy of a supervised process must be quit, restart or report');
   const check = body.byPing ? 'ping' : 'event';
   const terms: SupervisionTerms = { name, check, intervalMs, recovery, whileQuorate, vital: !body.expendable };
   return { type: 'supervise', processId: processId === 0 ? null : processId, terms };

@@ -113,7 +113,7 @@ export class RingDriver {
         this.#options.store.storeVotes(request.set, (set) => this.step({ type: 'votes-stored', set }));
         break;
       default:
-        assertNever(request, 'every persist request is carried out');
+        assertNever(request, 'unhandled persist request');
     }
   }
 }

@@ -92,7 +92,7 @@ export class RingStore {
       `${this.#votesPath} does not contain expected votes in the format "${VOTES_FORMAT}".`,
       {
         data: { path: this.#votesPath },
-        remedy: 'Delete the file. This node will get the value from the other members.',
+        remedy: 'Delete the damaged file. This node will get the expected votes from the other members.',
       },
     );
   }
@@ -114,7 +114,7 @@ export class RingStore {
   /** Records that this node has been quorate, until the next boot or `forgetBoot`. */
   rememberQuorate(): void {
     this.#quorate.set(
-      'after a restart of Nyx, the watchdog will not reset this host for lack of quorum until it has been quorate again',
+      'if Nyx restarts, the watchdog will not reset this host for lack of quorum until the host has been quorate again',
     );
   }
 
@@ -130,7 +130,7 @@ export class RingStore {
       await replaceFile(this.#sequencePath, `${SEQUENCE_FORMAT}\n${upTo}\n`);
     } catch (error) {
       const fields = { path: this.#sequencePath, error, retryMs: RETRY_MS };
-      this.#options.log.log('error', 'cannot write the ring sequence reservation to disk; retrying', fields);
+      this.#options.log.log('error', 'cannot write the reserved ring sequence numbers to disk; retrying', fields);
       if (!this.#isClosed) this.#retry = setTimeout(() => void this.#writeSequence(onDurable), RETRY_MS);
       return;
     }
@@ -166,8 +166,8 @@ export class RingStore {
       {
         data: { path: this.#sequencePath },
         remedy:
-          'Delete the file only if all other nodes are running and this node is not a member. ' +
-          'This node will then get the sequence number from them.',
+          'Delete the damaged file only if all other nodes are running and this node is not a member. ' +
+          'This node will then get the ring sequence number from them.',
       },
     );
   }

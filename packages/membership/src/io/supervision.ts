@@ -119,7 +119,7 @@ export class Supervision {
         this.#owner.report(work.event);
         break;
       default:
-        assertNever(work, 'all work of supervision is carried out');
+        assertNever(work, 'unhandled process supervision action');
     }
   }
 

@@ -14,14 +14,18 @@ describe('the timing', () => {
     [
       'a suspicion timeout below three heartbeats',
       { suspicionTimeoutMs: 80 },
-      /less than 3 heartbeat intervals of 100/,
+      /must be at least 3 heartbeat intervals of 100/,
     ],
     [
       'a retransmit interval close to the token timeout',
       { tokenRetransmitMs: 900 },
-      /more than a third of tokenTimeoutMs, 1000/,
+      /must be at most a third of tokenTimeoutMs, 1000/,
     ],
-    ['a join timeout equal to the consensus timeout', { joinTimeoutMs: 1200 }, /not below consensusTimeoutMs, 1200/],
+    [
+      'a join timeout equal to the consensus timeout',
+      { joinTimeoutMs: 1200 },
+      /must be below consensusTimeoutMs, 1200/,
+    ],
     ['NaN', { mergeIntervalMs: Number.NaN }, /mergeIntervalMs is NaN/],
   ])('with %s is rejected, naming the setting', (_, change, words) => {
     expect(() => checkTiming({ ...TIMING_PROFILES.default, ...change })).toThrow(

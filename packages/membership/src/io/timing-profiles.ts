@@ -98,16 +98,18 @@ export function checkTiming(timing: TimingView, watchdogTimeoutMs: number | null
   if (timing.suspicionTimeoutMs < timing.heartbeatIntervalMs * BEATS_IN_SUSPICION) {
     refuse(
       `suspicionTimeoutMs is ${timing.suspicionTimeoutMs}, ` +
-        `less than ${BEATS_IN_SUSPICION} heartbeat intervals of ${timing.heartbeatIntervalMs}`,
+        `but must be at least ${BEATS_IN_SUSPICION} heartbeat intervals of ${timing.heartbeatIntervalMs}`,
     );
   }
   if (timing.tokenRetransmitMs * 3 > timing.tokenTimeoutMs) {
     refuse(
-      `tokenRetransmitMs is ${timing.tokenRetransmitMs}, more than a third of tokenTimeoutMs, ${timing.tokenTimeoutMs}`,
+      `tokenRetransmitMs is ${timing.tokenRetransmitMs}, but must be at most a third of tokenTimeoutMs, ${timing.tokenTimeoutMs}`,
     );
   }
   if (timing.joinTimeoutMs >= timing.consensusTimeoutMs) {
-    refuse(`joinTimeoutMs is ${timing.joinTimeoutMs}, not below consensusTimeoutMs, ${timing.consensusTimeoutMs}`);
+    refuse(
+      `joinTimeoutMs is ${timing.joinTimeoutMs}, but must be below consensusTimeoutMs, ${timing.consensusTimeoutMs}`,
+    );
   }
   const watchdogMsMin = WATCHDOG_SHARE * (timing.suspicionTimeoutMs + timing.consensusTimeoutMs);
   if (watchdogTimeoutMs !== null && watchdogTimeoutMs < watchdogMsMin) {

@@ -11,7 +11,7 @@ const SENTENCES: Readonly<Partial<Record<(LinksTrace | RingTrace)['type'], reado
   stalled: ['warn', 'the ring process stalled'],
   installed: ['info', 'a new ring has formed'],
   'token-late': ['warn', 'the ring token is late'],
-  'reservation-pending': ['warn', 'waiting for the ring sequence reservation to be written to disk'],
+  'reservation-pending': ['warn', 'waiting for the reserved ring sequence numbers to be written to disk'],
   'wait-for-all-ended': ['warn', 'wait-for-all was canceled: quorum no longer waits for all nodes'],
   merge: ['info', 'merging with another ring'],
 };

@@ -38,4 +38,4 @@ export function resetWithinMs(terms: GuardTerms): number {
 
 /** Explains why self-fencing is unsafe in a two-node cluster. */
 export const TWO_NODE_SELF_FENCING_PROBLEM =
-  'with two-node, each node is quorate on its own, so neither watchdog resets its node in a partition';
+  'with the two-node option, each node stays quorate on its own, so neither watchdog resets its node when the nodes lose contact';

@@ -166,12 +166,12 @@ export class WatchdogCore {
     if (!this.#hasBeenQuorate || !facts.runsResources) return null;
     const formingMs = nowMs - (this.#operationalAtMs ?? nowMs);
     if (formingMs > Math.max(FORMING_MS_MIN, FORMING_DETECTIONS * this.#detectionMs)) {
-      return `no ring has formed for ${Math.round(formingMs)} ms`;
+      return `this node has been unable to form a membership ring for ${Math.round(formingMs)} ms`;
     }
     if (!facts.quorate) return 'this node runs resources and has lost quorum';
     if (facts.twoNode || facts.answeredMs <= this.#detectionMs) return null;
     const since = Number.isFinite(facts.answeredMs) ? `for ${Math.round(facts.answeredMs)} ms` : 'yet';
-    return `this node runs resources and has had no reply from a quorum ${since}`;
+    return `this node runs resources and has had no reply from a quorum of nodes ${since}`;
   }
 }
 

@@ -81,19 +81,24 @@ export class DatagramAdmission {
     const { link, sourceAddress, bytes, nowMs } = datagram;
     const peer = this.#options.peerAt(link, sourceAddress);
     if (!peer) {
-      return this.#refuse('unlisted-address', sourceAddress, 'its address is not in the node list', nowMs);
+      return this.#refuse('unlisted-address', sourceAddress, "the sender's address is not in the node list", nowMs);
     }
     const reading = decodeHeader(bytes);
     if (!reading.ok) return this.#refuseUnreadable(peer, sourceAddress, reading, nowMs);
     const { header } = reading;
     if (!isSameTag(header.clusterTag, this.#keyring.clusterTag)) {
-      return this.#refuse('other-cluster', peer.node.name, 'it belongs to a cluster with a different name', nowMs);
+      return this.#refuse(
+        'other-cluster',
+        peer.node.name,
+        'the peer belongs to a cluster with a different name',
+        nowMs,
+      );
     }
     if (header.sender !== peer.id) {
       return this.#refuse(
         'wrong-sender',
         sourceAddress,
-        `it claims to be node ${header.sender}, but its address belongs to ${peer.node.name}`,
+        `the sender claims to be node ${header.sender}, but its address belongs to ${peer.node.name}`,
         nowMs,
       );
     }
@@ -101,7 +106,7 @@ export class DatagramAdmission {
       return this.#refuse(
         'wrong-recipient',
         peer.node.name,
-        `its datagrams are addressed to node ${header.recipient}, but this is node ${this.#options.self}`,
+        `the peer's datagrams are addressed to node ${header.recipient}, but this is node ${this.#options.self}`,
         nowMs,
       );
     }
@@ -109,7 +114,7 @@ export class DatagramAdmission {
       return this.#refuse(
         'wrong-link',
         peer.node.name,
-        `its datagrams for link ${header.link} arrive on link ${link}`,
+        `the peer's datagrams for link ${header.link} arrive on link ${link}`,
         nowMs,
       );
     }
@@ -117,7 +122,7 @@ export class DatagramAdmission {
       return this.#refuse(
         'unknown-key',
         peer.node.name,
-        `it uses cluster key ${header.keyId}, but this node has ${this.#keyring.keyIds.join(' and ')}`,
+        `the peer uses cluster key ${header.keyId}, but this node has ${this.#keyring.keyIds.join(' and ')}`,
         nowMs,
       );
     }
@@ -136,7 +141,7 @@ export class DatagramAdmission {
     const sealed = bytes.subarray(HEADER_BYTES);
     const opened = key.open(nonceOf(header.counter), bytes.subarray(0, HEADER_BYTES), sealed);
     if (!opened) {
-      const words = 'its datagrams fail authentication, so they are corrupted or forged';
+      const words = "the peer's datagrams fail authentication, so they are corrupted or forged";
       return this.#refuse('not-authentic', peer.node.name, words, datagram.nowMs);
     }
     window?.mark(header.counter);
@@ -179,10 +184,15 @@ export class DatagramAdmission {
     nowMs: number,
   ): Admission {
     if (reading.reason === 'unknown-format') {
-      const words = `it uses datagram format ${reading.format}, but this node supports format ${DATAGRAM_FORMAT}`;
+      const words = `the peer uses datagram format ${reading.format}, but this node supports format ${DATAGRAM_FORMAT}`;
       return this.#refuse('unknown-format', peer.node.name, words, nowMs);
     }
-    return this.#refuse(reading.reason, sourceAddress, 'its datagrams are truncated or are not Nyx datagrams', nowMs);
+    return this.#refuse(
+      reading.reason,
+      sourceAddress,
+      "the sender's datagrams are truncated or are not Nyx datagrams",
+      nowMs,
+    );
   }
 
   #drop(reason: DropReason): Admission {

@@ -256,7 +256,7 @@ export class LinkSender {
   #keyFor(peer: PeerLinks): string {
     const { keyIds } = this.#keyring;
     const preferred = keyIds[0];
-    assert(preferred !== undefined, 'there is at least one key');
+    assert(preferred !== undefined, 'the keyring must hold at least one cluster key');
     const { peerKeyIds } = peer.handshake;
     if (peerKeyIds.length === 0 || peerKeyIds.includes(preferred)) return preferred;
     return keyIds.find((keyId) => peerKeyIds.includes(keyId)) ?? preferred;

@@ -314,7 +314,7 @@ describe('links that are reconfigured at runtime', () => {
     const refused = () => world.at(0).core.view(world.nowMs).refusedPeers;
     world.changeLinks(0, [0, 5]);
     world.inject(0, 1, '10.0.1.2', new Uint8Array(60));
-    expect(refused()).toEqual([{ peer: '10.0.1.2', reason: 'its address is not in the node list' }]);
+    expect(refused()).toEqual([{ peer: '10.0.1.2', reason: "the sender's address is not in the node list" }]);
     world.changeLinks(1, [0, 5]);
     world.run(1000);
     expect(world.states(0)).toEqual(['up', 'up']);
@@ -409,7 +409,7 @@ describe('datagram authentication', () => {
       'another key',
       { keys: [new Uint8Array(32).fill(9)] },
       'unknown-key',
-      /it uses cluster key [0-9a-f]{8}, but this node has [0-9a-f]{8}/,
+      /the peer uses cluster key [0-9a-f]{8}, but this node has [0-9a-f]{8}/,
     ],
     ['another cluster name', { cluster: 'other' }, 'other-cluster', /a cluster with a different name/],
   ])('rejects a peer with %s, reports the reason on both sides, and keeps other peers', (_, setup, reason, words) => {

@@ -110,7 +110,7 @@ export class LinksCore {
         this.#trace({ type: 'local-address', link: input.link, problem: input.problem });
         break;
       default:
-        assertNever(input, 'every input of the links is handled');
+        assertNever(input, 'unhandled input to the link layer');
     }
     return this.#takeEffects();
   }
@@ -261,7 +261,7 @@ export class LinksCore {
         this.#onSettingsReport(peer, message, link, nowMs);
         break;
       default:
-        assertNever(message, 'every message of the links is handled');
+        assertNever(message, 'unhandled link-layer message');
     }
   }
 
@@ -282,7 +282,7 @@ export class LinksCore {
         this.#admit(peer, nowMs);
         break;
       case 'format-refused': {
-        const words = `it uses only unsupported datagram formats (${outcome.formats.join(', ')})`;
+        const words = `the peer uses only unsupported datagram formats (${outcome.formats.join(', ')})`;
         this.#traceIfAny(this.#ledger.refuse('format-refused', peer.node.name, words, nowMs));
         break;
       }
@@ -292,7 +292,7 @@ export class LinksCore {
         this.#sender.answerWithHello(peer, place.link, nowMs);
         break;
       default:
-        assertNever(outcome, 'every outcome of a hello is handled');
+        assertNever(outcome, 'unhandled handshake outcome');
     }
   }
 
@@ -302,7 +302,7 @@ export class LinksCore {
     if (peer.isReachable) this.#suspect(peer);
     peer.restart(nowMs);
     const incarnation = peer.handshake.accepted?.incarnation;
-    assert(incarnation, 'an accepted session has an incarnation');
+    assert(incarnation, "an accepted session must have the peer's incarnation number");
     this.#trace({ type: 'session-accepted', peer: peer.node.name, incarnation });
     this.#sender.greet(peer, nowMs);
     this.#sender.beat(peer, nowMs);
@@ -311,7 +311,7 @@ export class LinksCore {
   #onHeartbeat(peer: PeerLinks, heartbeat: Heartbeat, link: number, nowMs: number): void {
     const detector = peer.detectors[link];
     const probe = peer.probes[link];
-    assert(detector && probe, 'a heartbeat comes in on a link of the configuration');
+    assert(detector && probe, 'a heartbeat must arrive on a configured link');
     const echoesUs = heartbeat.echoSession === sessionMark(this.#sender.session);
     if (echoesUs) peer.handshake.confirmAcceptance();
     probe.onHeartbeat(heartbeat.paddingBytes, heartbeat.longestArrived, nowMs);

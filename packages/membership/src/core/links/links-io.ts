@@ -39,7 +39,7 @@ export interface LinksConfiguration {
 /** Returns this node's entry in the node list. */
 export function selfAmong({ self, nodes }: LinksConfiguration): LinkedNode {
   const node = nodes.find(({ id }) => id === self);
-  assert(node, 'this node is in the node list');
+  assert(node, 'this node must be in the node list');
   return node;
 }
 

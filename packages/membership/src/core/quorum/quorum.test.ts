@@ -97,7 +97,7 @@ describe('quorum', () => {
   const refused: readonly [string, readonly number[], QuorumOptions][] = [
     ['exactly two nodes', [1, 1, 1], { ...MAJORITY, twoNode: true }],
     ['exactly one vote', [1, 2], { ...MAJORITY, twoNode: true }],
-    ['expected votes are always 2', [1, 1], { twoNode: true, waitForAll: true, expectedVotes: 3 }],
+    ['expected votes must be 2', [1, 1], { twoNode: true, waitForAll: true, expectedVotes: 3 }],
     ['two partitions could both be quorate', [1, 1, 1], { ...MAJORITY, expectedVotes: 2 }],
     ['must be a positive integer', [1, 1, 1], { ...MAJORITY, expectedVotes: 0.5 }],
     ['at least one node must have a vote', [0, 0], MAJORITY],

@@ -69,7 +69,7 @@ export class RingContext {
     if (formats.min <= own.max && own.min <= formats.max) return true;
     if (known?.min !== formats.min || known.max !== formats.max) {
       const reason =
-        `it supports ring formats ${formats.min} to ${formats.max}, ` +
+        `the peer supports ring protocol versions ${formats.min} to ${formats.max}, ` +
         `but this node supports ${own.min} to ${own.max}`;
       this.outbox.trace({ type: 'peer-refused', node, reason });
     }

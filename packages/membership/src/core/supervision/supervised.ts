@@ -167,7 +167,7 @@ export class Supervised {
   onTimer(nowMs: number): readonly SupervisionWork[] {
     const { name, intervalMs } = this.terms;
     if (this.phase === 'checked' && intervalMs > 0 && this.silentMs(nowMs) >= intervalMs) {
-      return this.fail(`it has sent no heartbeat for ${this.silentMs(nowMs)} ms`, false, nowMs);
+      return this.fail(`the process has sent no heartbeat for ${this.silentMs(nowMs)} ms`, false, nowMs);
     }
     if (this.#pingAtMs !== null && nowMs >= this.#pingAtMs && this.client !== null) {
       this.#pingAtMs = nowMs + intervalMs / PINGS_PER_INTERVAL;

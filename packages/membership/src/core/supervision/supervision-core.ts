@@ -76,7 +76,7 @@ export class SupervisionCore {
 
   #admit(client: number, processId: number | null, terms: SupervisionTerms, nowMs: number): Registration {
     const refused = (reason: string): Registration => ({ accepted: false, reason });
-    if (this.#ofClient(client)) return refused('this connection is already supervised');
+    if (this.#ofClient(client)) return refused('this connection has already registered a process for supervision');
     if (terms.recovery !== 'report' && processId === null) return refused('the process did not report its PID');
     const known = this.#byName.get(terms.name);
     if (known?.phase === 'ending') return refused(`the previous process named ${terms.name} has not exited yet`);
@@ -121,7 +121,7 @@ export class SupervisionCore {
         this.#onGone(supervised, input.isClean, nowMs);
         break;
       default:
-        assertNever(input, 'every input of a supervised process is handled');
+        assertNever(input, 'unhandled input from a supervised process');
     }
   }
 
