@@ -137,7 +137,7 @@ async function stop(file: string, pidFile: string | null, call: BuiltinCall): Pr
   const pid = pidFile === null ? null : await runningAs(pidFile);
   const isInGroup = call.programs.groupProcesses().some((each) => each.pid === pid);
   if (pid !== null) await terminate(pid, call);
-  // If the resource has a cgroup, report success now: any nginx processes that remain in the cgroup are killed after
+  // If nginx ran in the resource's cgroup, report success now: any processes that remain in the cgroup are killed after
   // the stop.
   if (isInGroup) return SUCCESS;
   // Also search by command line: the pid file may be missing, or may name only the newer of two master processes during

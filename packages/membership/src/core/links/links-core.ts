@@ -161,8 +161,8 @@ export class LinksCore {
   }
 
   /**
-   * Records whether this node's partition is quorate. The node includes this in the reports that it sends to peers
-   * whose settings it rejects.
+   * Records whether this node's partition is quorate. The node includes this in the reports that it sends to peers that
+   * it rejects.
    */
   noteQuorum(quorate: boolean): void {
     this.#sender.quorate = quorate;
