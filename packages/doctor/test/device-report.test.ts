@@ -22,7 +22,7 @@ it.each([
 it.each([
   ['on', true, true, /: on$/],
   ['off', false, true, /: off$/],
-  ['off', true, false, /: off, although alpha is running/],
+  ['off', true, false, /: the device reports "off", although alpha is running/],
 ] as const)('reports a target that is %s (target responds: %s)', (power, answers, works, words) => {
   const devices = asked('beta', 'bmc', 'alpha').facts.devices.map((answer) => ({ ...answer, power }));
   const hosts = [{ node: 'beta', facts: { devices } }, ...(answers ? [asked('alpha', 'pdu', 'beta')] : [])];

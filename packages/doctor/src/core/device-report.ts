@@ -27,7 +27,7 @@ function attemptOf(node: string, answer: DeviceAnswer, hosts: readonly AskingHos
   if (isFalselyOff(answer, hosts)) {
     return {
       works: false,
-      message: `${summary}: off, although ${target} is running. Check whether the address or plug belongs to another machine.`,
+      message: `${summary}: the device reports "off", although ${target} is running. Check whether the device's address or plug belongs to another machine.`,
     };
   }
   return { works: true, message: power === undefined ? summary : `${summary}: ${power}` };

@@ -18,7 +18,8 @@ const DISK_FREE_MIN_BYTES = 256 * 1024 * 1024;
 
 const USUAL_CAUSES: Readonly<Record<string, string>> = {
   fence_ipmilan: ' A slow BMC may need the parameter cipher=3 or cipher=17, and then ipmitool_timeout=10.',
-  fence_virsh: ' If the guest names on the hypervisor differ from the node names, map them with `plugs`.',
+  fence_virsh:
+    " If the guest names on the hypervisor differ from the node names, map them with the fence device's `plugs` setting.",
 };
 
 const fencingFails: FindingKind = {
@@ -52,7 +53,7 @@ const fencingLies: FindingKind = {
           nodes: [node],
           message: `${device} (${agent}) reports to ${node} that ${target} is off, but ${target} is running: if it becomes unreachable, its resources may run on two nodes`,
           remedy:
-            "Check whether the address or plug belongs to another machine, and whether the fence agent parses the device's replies correctly.",
+            "Check whether the fence device's address or plug belongs to another machine, and whether the fence agent parses the device's replies correctly.",
           commands: [],
         })),
     ),
@@ -68,7 +69,8 @@ const fencingSlow: FindingKind = {
         .map(({ device, target, durationMs }) => ({
           nodes: [node],
           message: `${device} takes ${seconds(durationMs)} to report the power status of ${target} to ${node}: a failover takes at least that long`,
-          remedy: 'This is normal for some devices. Check whether the device is overloaded or its network is slow.',
+          remedy:
+            'Some fence devices are always this slow. Check whether the device is overloaded or its network is slow.',
           commands: [],
         })),
     ),
@@ -118,7 +120,9 @@ const drbdCallsPacemaker: FindingKind = {
 
 const watchdogUnusable: FindingKind = {
   severity: 'warning',
-  commands: { untriedBecause: 'a test cannot load kernel modules on the machine that it runs on' },
+  commands: {
+    untriedBecause: 'automated tests cannot try the suggested command, because they may not load kernel modules',
+  },
   look: ({ configuration, hosts }) =>
     hosts
       .filter(({ facts }) => configuration?.watchdog && facts.ring && facts.ring.watchdogTrouble !== '')
@@ -141,7 +145,7 @@ const watchdogUnused: FindingKind = {
       {
         nodes: having,
         message: `${listed(having)} ${having.length === 1 ? 'has' : 'have'} a watchdog that Nyx does not use: a hung host does not reset itself`,
-        remedy: 'Make sure that no other program uses the device, then add `watchdog` to the configuration.',
+        remedy: 'Make sure that no other program uses the watchdog device, then add `watchdog` to the configuration.',
         commands: [],
       },
     ];
@@ -201,7 +205,7 @@ const failoverUntested: FindingKind = {
           {
             nodes: [],
             message: 'failover has never been tested',
-            remedy: 'Run a test from the node that is not running the service: nyxctl failover test',
+            remedy: 'Test failover from a node that is not running the service: nyxctl failover test',
             commands: [],
           },
         ],

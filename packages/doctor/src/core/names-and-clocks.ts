@@ -67,7 +67,9 @@ const nameElsewhere: FindingKind = {
 
 const clockDiffers: FindingKind = {
   severity: 'warning',
-  commands: { untriedBecause: "all hosts in a test share the test machine's clock" },
+  commands: {
+    untriedBecause: 'automated tests cannot try the suggested command, because their hosts all share one clock',
+  },
   look({ hosts }): readonly Occurrence[] {
     const known = hosts.flatMap(({ node, clockMs }) => (clockMs === null ? [] : [{ node, clockMs }]));
     const [first, ...others] = known.toSorted((one, other) => one.clockMs - other.clockMs);

@@ -29,7 +29,8 @@ const conflictingUnitRuns: FindingKind = {
     conflictingUnits(examined, ({ isActive }) => isActive).map(({ node, units }) => ({
       nodes: [node],
       message: `${listed(units)} ${units.length === 1 ? 'is' : 'are'} running on ${node} and may interfere with the resources that Nyx manages`,
-      remedy: 'Stop and disable the other cluster software once nothing depends on it. Its resources stop with it.',
+      remedy:
+        'Stop and disable the other cluster software once nothing depends on it. This also stops the resources that it manages.',
       commands: [{ node, command: `systemctl disable --now ${units.join(' ')}` }],
     })),
 };
@@ -99,7 +100,8 @@ const nodeAbsent: FindingKind = {
 const nodeMute: FindingKind = {
   severity: 'fault',
   commands: {
-    untriedBecause: 'a hung manager is restarted automatically before a test could run the suggested command',
+    untriedBecause:
+      'automated tests cannot try the suggested command, because a hung manager is restarted automatically first',
   },
   look: ({ silent }) =>
     silent
@@ -122,7 +124,7 @@ const hostHalfSeen: FindingKind = {
         nodes: [node],
         message: `${node} could not check ${listed(facts.missed)}: the check failed or timed out`,
         remedy:
-          'Run the checks again when the host is less busy. If this persists, look for a hung process on that host.',
+          'Run the checks again when the host is less busy. If they keep failing, look for a hung process on that host.',
         commands: [],
       })),
 };

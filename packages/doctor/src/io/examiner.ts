@@ -166,7 +166,9 @@ export class Examiner implements Doctor {
         this.#settle();
       }
     } catch (error) {
-      this.#options.log.log('debug', 'stopped handling doctor requests', { reason: String(error) });
+      this.#options.log.log('debug', 'this node stopped answering nyxctl doctor requests from the cluster', {
+        reason: String(error),
+      });
     }
     this.#question?.all.resolve();
   }
@@ -187,7 +189,7 @@ export class Examiner implements Doctor {
     try {
       await this.#send({ format: 1, type: 'seen', question, clockMs, facts: await this.#look() });
     } catch (error) {
-      log.log('warn', "could not send this host's doctor results", { reason: String(error) });
+      log.log('warn', "could not send this host's nyxctl doctor results to the other nodes", { reason: String(error) });
     }
   }
 
