@@ -80,8 +80,8 @@ function fencingPhasesOf(entries: readonly JournalEntry[], { deadNode, lastPageM
   // If a power status query reported "off", fencing was complete at that moment. A fence agent run that started later
   // does not count toward the outage.
   const beginMs = timeOf(started && started.seq < done.seq ? started : done);
-  // A fencing delay ends early only when a power status query finds the node off. In that case, attribute the time to
-  // the query, not to the delay.
+  // Attribute the wait to the fencing delay only if the whole delay elapsed. Otherwise attribute it to the power status
+  // query.
   const wasHeldBack = delayed !== undefined && beginMs - timeOf(delayed) >= Number(delayed.data.delayMs);
   // The power query is sent before the node is declared lost. The event log has only its duration, so derive its start
   // time.

@@ -36,7 +36,10 @@ const isWithheldFor = ({ core }: ManagerProcess, owner: string, name: Aspect): b
   (findAttribute(core.state.agentAttributes, { scope: 'ticket', owner, name })?.value === 'true') ===
   WITHHOLDS_IF[name];
 
-/** After this many of the checker's periodic checks, the DC must have had time to make a new plan. */
+/**
+ * A resource may keep running without its ticket for this many periodic checks, which gives the DC time to plan its
+ * stop.
+ */
 const LOOKS_TO_PLAN = 2;
 const STARTS: readonly string[] = ['start', 'migrate_to'];
 

@@ -23,7 +23,10 @@ const TICKET_STATES: readonly TicketState[] = [
   'revoked',
   'standby',
 ];
-/** How often a simulated ticket request is retried. A request can be rejected, or lost when its manager exits. */
+/**
+ * How often the simulated operator retries its cleanups and ticket grants after the fault phase. A request can be
+ * rejected, or lost when its manager exits.
+ */
 const REPEAT_MS = 5000;
 
 export class TicketOperators implements ManagedChecker {
