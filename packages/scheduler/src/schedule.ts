@@ -36,7 +36,7 @@ function withinStack(plan: () => Schedule): Schedule {
     return plan();
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
-    const message = 'a chain of colocations is too long to schedule';
+    const message = 'a chain of colocation constraints is too long for the scheduler to process';
     throw new NyxError('NYX_SCHEDULER_INVALID_MODEL', message, { cause: error });
   }
 }

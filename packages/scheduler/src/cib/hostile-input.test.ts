@@ -52,7 +52,7 @@ describe('an error names the limit that is exceeded:', () => {
           )
           .join(''),
       ),
-      'chain of colocations is too long',
+      'chain of colocation constraints is too long',
     ],
     [
       'parts of a rule',
@@ -72,7 +72,7 @@ describe('an error names the limit that is exceeded:', () => {
     [
       'operations to order',
       cib(dummy('a') + dummy('b'), '<rsc_order id="o" first="a" first-action="reload-agent" then="b"/>'),
-      'is not an operation that can be ordered',
+      'is not a valid action for an ordering constraint',
     ],
   ])('%s', (_what, text, message) => {
     expect(plan(text)).toContain(message);

@@ -99,7 +99,10 @@ function readOperation(element: XmlElement, name: string): OrderedOperation | un
   if (text === undefined) return undefined;
   const operation = ORDERED.find((each) => each === text);
   if (!operation)
-    throw errorAt(element, `"${text}" is not an operation that can be ordered; use one of ${ORDERED.join(', ')}`);
+    throw errorAt(
+      element,
+      `"${text}" is not a valid action for an ordering constraint; use one of ${ORDERED.join(', ')}`,
+    );
   return operation;
 }
 
@@ -187,7 +190,7 @@ function locationTargets(document: CibDocument, known: KnownResources, element: 
   if (repeatsWhatVaries(pattern)) {
     throw errorAt(
       element,
-      `"${pattern}" repeats a group that contains repetitions or alternatives; simplify the pattern`,
+      `the regular expression "${pattern}" repeats a group that contains repetitions or alternatives; simplify the pattern`,
     );
   }
   let expression: RegExp;

@@ -148,7 +148,7 @@ class Search {
       facts = smaller;
     }
     const otherwise = yield* this.#otherwise(facts);
-    assert(otherwise !== null, 'a reduced set of facts must still change the decision');
+    assert(otherwise !== null, "removing the minimal set of decisive facts must change the scheduler's decision");
     return {
       facts,
       otherwise,

@@ -15,10 +15,10 @@ export function purposeOf(plan: Schedule, action: GraphAction): string {
     case 'monitor':
       return `${resource} is monitored every ${intervalWords(action.intervalMs)} while it is active there`;
     case 'cancel':
-      return 'the recurring monitor is no longer needed there';
+      return 'the recurring monitor is no longer needed on that node';
     case 'notify':
       return (
-        `the instances are notified ${action.notify?.type === 'pre' ? 'before' : 'after'} ` +
+        `the clone instances are notified ${action.notify?.type === 'pre' ? 'before' : 'after'} ` +
         `the ${action.notify?.operation}`
       );
     case 'fence':
@@ -28,7 +28,7 @@ export function purposeOf(plan: Schedule, action: GraphAction): string {
     case 'clearFailCount':
       return reason === null ? 'its fail count is cleared' : `its fail count is cleared: ${reasonWords(reason)}`;
     case 'deleteHistory':
-      return 'its operation history is no longer needed';
+      return "the resource's operation history on that node is no longer needed";
     case 'pseudo':
       return 'pseudo-action that only orders other actions';
     default:

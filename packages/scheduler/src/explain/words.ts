@@ -49,9 +49,11 @@ export function contributionWords({ kind, source, score }: ScoreContribution): s
     case 'promotion':
       return source === '' ? 'no promotion score was set' : `promotion score ${source.replace(/^master-/, 'of ')}`;
     case 'shutdown-lock':
-      return `it is locked to ${source} until that node rejoins`;
+      return `a shutdown lock holds it on ${source} until that node rejoins`;
     case 'clone-limit':
-      return score < 0 ? `${source} has reached its instance limit there` : `an instance of ${source}`;
+      return score < 0
+        ? `${source} already has its maximum number of instances on that node`
+        : `an instance of ${source}`;
     case 'target-role':
       return `it is set to be stopped (${source})`;
     case 'ticket':

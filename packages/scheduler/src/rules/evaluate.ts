@@ -45,7 +45,7 @@ export function holds(condition: Condition, context: RuleContext): boolean {
       return condition.intervalMs === undefined || condition.intervalMs === operation.intervalMs;
     }
     default:
-      return assertNever(condition, 'unknown kind of condition');
+      return assertNever(condition, 'unhandled kind of rule condition');
   }
 }
 

@@ -33,17 +33,20 @@ const MEASURES: Readonly<Record<string, readonly Measure[]>> = {
     {
       attribute: ({ parameters }) => parameters.name ?? `ethmonitor-${parameters.interface}`,
       description: ({ parameters }) =>
-        `monitors the link of ${parameters.interface ?? 'an interface'}: check that link`,
+        `monitors the network link of ${parameters.interface ?? 'an interface'}: check that link`,
     },
   ],
   pgsql: [
     { attribute: ({ id }) => `${id}-status`, description: () => 'reports the PostgreSQL replication state' },
-    { attribute: ({ id }) => `${id}-data-status`, description: () => 'reports whether the data is up to date' },
+    {
+      attribute: ({ id }) => `${id}-data-status`,
+      description: () => 'reports whether the PostgreSQL data is up to date',
+    },
   ],
   SAPInstance: [
     {
       attribute: ({ parameters }) => `runs_ers_${parameters.InstanceName?.split('_')[0]}`,
-      description: () => 'reports where the enqueue replication server runs',
+      description: () => 'reports where the SAP enqueue replication server runs',
     },
   ],
   HealthCPU: [{ attribute: () => '#health-cpu', description: () => 'monitors CPU idle time' }],

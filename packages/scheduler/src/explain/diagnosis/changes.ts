@@ -356,7 +356,9 @@ export function scoreCauses(
 ): readonly Cause[] {
   if (kind === 'location') return preferringLocation(lookup, source, member.resource, node);
   if (kind === 'node-score')
-    return [plainCause(`${node} has a node score that applies to every resource (${formatScore(score)})`)];
+    return [
+      plainCause(`${node} has a base score (${formatScore(score)}) that counts toward the placement of every resource`),
+    ];
   if (kind !== 'colocation' || source.startsWith('#')) return [];
   const [constraint] = lookup.colocations(source, member.resource);
   if (!constraint || 'sets' in constraint) {

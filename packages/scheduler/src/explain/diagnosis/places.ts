@@ -93,7 +93,9 @@ function lowering(
  * this.
  */
 function disconnected(member: ResourceAssignment, { node, available }: Candidate): readonly Cause[] {
-  return member.nextNode === null && !available ? [plainCause(`the connection to ${node} will be stopped`)] : [];
+  return member.nextNode === null && !available
+    ? [plainCause(`the connection to the remote node ${node} will be stopped`)]
+    : [];
 }
 
 /**
@@ -161,13 +163,16 @@ function causeOf(
       return [fabricFencedCause(node, source)];
     case 'shutdown-lock':
       return [
-        plainCause(`${base} is locked to ${source}, which was shut down gracefully, until that node rejoins`, {
-          remedy: remedy({
-            instructions: `bring ${source} back online`,
-            command: 'status',
-            assumption: `node ${source} up`,
-          }),
-        }),
+        plainCause(
+          `${base} may run only on ${source}, which was shut down gracefully, until that node rejoins (shutdown lock)`,
+          {
+            remedy: remedy({
+              instructions: `bring ${source} back online`,
+              command: 'status',
+              assumption: `node ${source} up`,
+            }),
+          },
+        ),
       ];
     case 'other':
       return [asScored(member, node, part)];

@@ -125,7 +125,7 @@ export function upToDateDataCause(lookup: PlanIndex, resource: string, away: rea
   const { node, at } = override;
   const lost =
     `bring ${node} back online. Only if it is permanently lost, ` +
-    `accept outdated data: /run/nyx/programs/drbd-unfence-peer ${override.resource}`;
+    `allow promotion with outdated data: /run/nyx/programs/drbd-unfence-peer ${override.resource}`;
   return plainCause(
     `only ${node} has had up-to-date data for ${override.resource} ` +
       `since ${writtenMomentWords(at)}; the other nodes are outdated`,

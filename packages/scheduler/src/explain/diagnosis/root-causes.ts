@@ -53,7 +53,9 @@ export function belowZero(
     {
       behind,
       isWeighed: true,
-      remedy: remedy({ instructions: `to keep ${node} as a last resort, prefer the other nodes instead` }),
+      remedy: remedy({
+        instructions: `to keep ${node} as a last resort, give the other nodes a positive score instead of giving it a negative one`,
+      }),
     },
   );
 }

@@ -102,7 +102,7 @@ export function whyUnmanaged(lookup: PlanIndex, member: ResourceAssignment): rea
   if (need && failures.length === 0) return [ticketNotHeld(lookup, need.ticket, stripInstance(resource))];
   return failures.map((failure) => {
     const setting = onFail(lookup, failure);
-    const why = setting === '' ? 'without fencing the cluster cannot confirm that it has stopped' : setting;
+    const why = setting === '' ? 'without fencing the cluster cannot confirm that the resource has stopped' : setting;
     return plainCause(`${why}, so an operator must intervene`, { behind: [failureCause(failure)] });
   });
 }

@@ -64,7 +64,7 @@ const inRole = (role: string | undefined): string => (role === undefined || role
 function describeLocation({ id, resource, node, score = 0, rules, role }: LocationConstraint): Described {
   const what = `${resource}${inRole(role)}`;
   if (rules || node === undefined) {
-    return { sentence: `constraint ${id} has a rule for where ${what} may run`, resources: [resource] };
+    return { sentence: `constraint ${id} uses a rule to decide where ${what} may run`, resources: [resource] };
   }
   const preference =
     score <= -INFINITY
