@@ -58,7 +58,7 @@ export const crmResource: AgentProgram = async ({ words }, cluster) => {
     case 'delete':
       return exchangeUtilization(cluster, known, options, command);
     case undefined:
-      throw unsupported('a call without a command option');
+      throw unsupported('a call without an action option such as --locate');
   }
 };
 

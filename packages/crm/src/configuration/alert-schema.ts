@@ -28,5 +28,5 @@ export const AlertSchema = Mapping({
       },
     ),
   ),
-  timeout: Type.Optional(Duration('The timeout for one delivery. Default: 10s.', 100, 5 * MINUTE)),
+  timeout: Type.Optional(Duration('The timeout for one attempt to deliver an alert. Default: 10s.', 100, 5 * MINUTE)),
 });

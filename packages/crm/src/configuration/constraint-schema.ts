@@ -4,7 +4,7 @@ import { SCORE_INFINITY } from './cluster-configuration.ts';
 import { Mapping, OneOf, Text } from './schema-vocabulary.ts';
 
 const Score = Type.Union([Type.Integer({ minimum: 0, maximum: SCORE_INFINITY - 1 }), Type.Literal('must')], {
-  description: 'The strength of the preference, which is weighed against stickiness. Default: 50.',
+  description: 'The score of the location preference, which is weighed against stickiness. Default: 50.',
 });
 
 const CollectiveScore = Type.Union([Type.Integer({ minimum: 1, maximum: SCORE_INFINITY - 1 }), Type.Literal('must')], {
@@ -54,7 +54,10 @@ const Location = Mapping(
 );
 
 const SameAttribute = Type.Optional(
-  Text('attribute-name', 'Treat nodes with the same value of this attribute as one location.'),
+  Text(
+    'attribute-name',
+    'For this colocation, nodes with the same value of this node attribute count as one location.',
+  ),
 );
 
 const Influence = Type.Optional(
@@ -67,7 +70,10 @@ const Influence = Type.Optional(
 const Colocation = Mapping(
   {
     colocate: Subjects,
-    with: Text('resource-reference', 'The resource to run with. It is placed first.'),
+    with: Text(
+      'resource-reference',
+      'The resource on whose node the dependent resource runs. It is placed before the dependent resource.',
+    ),
     score: Type.Optional(CollectiveScore),
     by: SameAttribute,
     influence: Influence,
@@ -81,7 +87,10 @@ const Colocation = Mapping(
 const Separation = Mapping(
   {
     separate: Subjects,
-    from: Text('resource-reference', 'The resource to stay away from. It is placed first.'),
+    from: Text(
+      'resource-reference',
+      'The resource whose node the dependent resource avoids. It is placed before the dependent resource.',
+    ),
     score: Type.Optional(CollectiveScore),
     by: SameAttribute,
     influence: Influence,
@@ -99,7 +108,10 @@ const Order = Mapping(
     order: Type.Array(
       Type.Union([
         Step,
-        Type.Array(Step, { minItems: 1, description: 'Steps that may run in any order.' }),
+        Type.Array(Step, {
+          minItems: 1,
+          description: 'Steps of an order constraint that are not ordered among themselves.',
+        }),
         Mapping({
           any: Type.Array(Step, {
             minItems: 1,
@@ -107,7 +119,10 @@ const Order = Mapping(
           }),
         }),
       ]),
-      { minItems: 2, description: 'The steps, in the order in which they run.' },
+      {
+        minItems: 2,
+        description: 'The steps of the order constraint, such as `start web`, in the order in which they run.',
+      },
     ),
     kind: Type.Optional(
       OneOf(
@@ -117,7 +132,8 @@ const Order = Mapping(
     ),
     symmetrical: Type.Optional(
       Type.Boolean({
-        description: 'Whether the opposite actions run in reverse order. Default: true, except with `serialize`.',
+        description:
+          'Whether the opposite actions (such as stop for start) run in reverse order. Default: true, except with `serialize`.',
       }),
     ),
   },

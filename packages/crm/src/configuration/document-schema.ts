@@ -54,7 +54,10 @@ const Timing = Type.Union([
   Mapping(
     {
       profile: Type.Optional(
-        OneOf(['fast', 'default', 'wide-area'], 'The profile that supplies the values that are not set here.'),
+        OneOf(
+          ['fast', 'default', 'wide-area'],
+          'The timing profile that supplies the timing values that are not set explicitly.',
+        ),
       ),
       'heartbeat-interval': Type.Optional(Duration('The interval between heartbeats on each link.', 5, 10 * SECOND)),
       'suspicion-timeout': Type.Optional(
@@ -70,7 +73,9 @@ const Timing = Type.Union([
       'token-retransmit': Type.Optional(
         Duration("The ring protocol's token is retransmitted after this time.", 5, 60 * SECOND),
       ),
-      'join-timeout': Type.Optional(Duration('The interval between join messages.', 5, 60 * SECOND)),
+      'join-timeout': Type.Optional(
+        Duration('The interval between join messages while the nodes agree on a new membership.', 5, 60 * SECOND),
+      ),
       'consensus-timeout': Type.Optional(
         Duration(
           'How long to wait for agreement on the membership before forming a ring without the unresponsive nodes.',
@@ -82,7 +87,7 @@ const Timing = Type.Union([
         Duration('The interval between messages that look for other rings to merge with.', 10, 300 * SECOND),
       ),
     },
-    { description: 'Individual values that override the profile.' },
+    { description: 'Individual timing values that override those of the timing profile.' },
   ),
 ]);
 
@@ -92,7 +97,7 @@ const Quorum = Mapping({
   ),
   'wait-for-all': Type.Optional(
     Type.Boolean({
-      description: 'After startup, wait until every node has been seen. Default: the value of `two-node`.',
+      description: 'After startup, withhold quorum until every node has been seen. Default: the value of `two-node`.',
     }),
   ),
 });
@@ -105,7 +110,7 @@ const FenceDevice = Mapping({
     Type.Array(Text('node-reference', 'A node.'), { description: 'The nodes that this device can fence.' }),
   ),
   parameters: Type.Optional(Entries('attribute-name', ParameterText, PARAMETERS)),
-  timeout: Type.Optional(Duration('The timeout for one run of the agent. Default: 60s.', SECOND, HOUR)),
+  timeout: Type.Optional(Duration('The timeout for one run of the fence agent. Default: 60s.', SECOND, HOUR)),
   action: Type.Optional(OneOf(['off', 'reboot'], 'The fencing action. Default: `off`.')),
   plugs: Type.Optional(
     Entries(
@@ -121,7 +126,7 @@ const FenceDevice = Mapping({
     }),
   ),
   delay: Type.Optional(
-    Duration('How long to wait after a node is lost before using this device. Default: no delay.', 0, HOUR),
+    Duration('How long to wait after a node is lost before using this fence device. Default: no delay.', 0, HOUR),
   ),
   unfence: Type.Optional(
     Type.Boolean({
@@ -148,7 +153,7 @@ const ON_FAIL = ['ignore', 'block', 'demote', 'stop', 'restart', 'standby', 'fen
 
 const Operation = Mapping({
   timeout: Type.Optional(OperationTimeout),
-  'on-fail': Type.Optional(OneOf(ON_FAIL, 'The response to a failure. Default: `restart`.')),
+  'on-fail': Type.Optional(OneOf(ON_FAIL, 'What the cluster does if this operation fails. Default: `restart`.')),
 });
 
 const Stop = Mapping({
@@ -170,7 +175,7 @@ const Monitor = Mapping({
       'The role to monitor. Default: any active role. `Stopped` checks the nodes where the resource must not be running.',
     ),
   ),
-  'on-fail': Type.Optional(OneOf(ON_FAIL, 'The response to a failure. Default: `restart`.')),
+  'on-fail': Type.Optional(OneOf(ON_FAIL, 'What the cluster does if this monitor fails. Default: `restart`.')),
   'check-level': Type.Optional(
     Type.Integer({
       minimum: 0,
@@ -442,7 +447,7 @@ export const DocumentSchema = Mapping({
     ),
   ),
   resources: Type.Optional(
-    Entries('identifier', Resource, 'The resources that the cluster manages, by ID.', LIMITS.resources),
+    Entries('identifier', Resource, 'The resources that the cluster manages, keyed by resource ID.', LIMITS.resources),
   ),
   constraints: Type.Optional(
     Type.Array(Constraint, {
@@ -450,7 +455,11 @@ export const DocumentSchema = Mapping({
       maxItems: LIMITS.constraints,
     }),
   ),
-  placement: Type.Optional(Mapping(Placement.properties, { description: 'Cluster-wide settings for choosing nodes.' })),
+  placement: Type.Optional(
+    Mapping(Placement.properties, {
+      description: 'Cluster-wide settings for choosing the nodes that resources run on.',
+    }),
+  ),
   maintenance: Type.Optional(
     Type.Boolean({
       description: 'Cluster-wide maintenance mode. If true, no resource is started, stopped or monitored.',

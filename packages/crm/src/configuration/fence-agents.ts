@@ -37,16 +37,16 @@ const AGENTS: ReadonlyMap<string, AgentBehavior> = new Map([
   ...named('drac5', { kind: 'bmc-or-chassis' }),
   ...named('scsi mpath', { kind: 'fabric', unfences: true }),
   ...named('brocade cisco_mds ifmib sanbox2', { kind: 'fabric', unfences: false }),
-  ...auxiliary('heuristics_ping', 'only tests the network of the node that runs it'),
-  ...auxiliary('dummy', 'only writes a local file'),
+  ...auxiliary('heuristics_ping', 'only pings from the node that runs it, and fences nothing'),
+  ...auxiliary('dummy', 'only writes a local file, and fences nothing'),
   ...auxiliary('compute', 'only marks a compute service as down in OpenStack'),
   ...auxiliary('evacuate', 'only asks OpenStack to restart instances elsewhere'),
-  ...unverified('sbd', 'only writes a message for the sbd daemon, which does not run without Corosync'),
+  ...unverified('sbd', 'only writes a fencing request for the sbd daemon, which does not run without Corosync'),
   ...unverified('watchdog', "does nothing without Pacemaker's fencer and the sbd daemon"),
-  ...unverified('crosslink', 'reports a node as off when it does not answer a ping'),
+  ...unverified('crosslink', 'reports a node as powered off merely because it does not answer a ping'),
   ...unverified('rcd_serial', 'toggles a serial line and succeeds even when no reset cable is connected'),
   ...unverified('legacy', 'runs Linux-HA plugins, some of which report success without fencing'),
-  ...unverified('ack_manual', 'only asks an operator for confirmation'),
+  ...unverified('ack_manual', 'only asks an operator to confirm that the node is down'),
 ]);
 
 /** Parameters that select the machine and override the plug that Nyx passes. */

@@ -61,7 +61,8 @@ const lasting = {
   ),
   'live-migration': Type.Optional(
     Type.Boolean({
-      description: 'If true, the resource moves without stopping, if its agent supports that. Default: false.',
+      description:
+        'If true, the resource is live-migrated instead of stopped and restarted, if its agent supports that. Default: false.',
     }),
   ),
   'built-in': Type.Optional(
@@ -93,7 +94,7 @@ export const meta = {
             'is-managed': MAINTENANCE_INSTEAD,
             maintenance: MAINTENANCE_INSTEAD,
             'built-in': 'Move this setting out of `when`. It cannot vary with time.',
-            parameters: 'Write the parameters under `parameters-on`, with the same condition.',
+            parameters: 'Write time-dependent parameters under `parameters-on`, with the same condition.',
           },
         },
       }),

@@ -101,7 +101,7 @@ export const Mapping = <Properties extends Record<string, TSchema>>(
 /** An agent parameter's value. Editors accept numbers and booleans too, but Nyx uses the text as written. */
 export const VerbatimText = Type.Unsafe<string>({
   type: ['string', 'number', 'boolean'],
-  description: 'Passed to the agent exactly as written.',
+  description: 'A parameter value that is passed to the agent exactly as written.',
   nyx: { form: 'verbatim' },
 });
 

@@ -92,7 +92,7 @@ export function toConfiguration(document: DocumentValue): ClusterConfiguration {
 
 function milliseconds(text: string): number {
   const value = parseDurationMs(text);
-  assert(value !== null, 'a validated duration can be parsed');
+  assert(value !== null, 'a duration that passed validation must be parsable');
   return value;
 }
 
@@ -180,7 +180,7 @@ function clone(id: string, value: CloneValue): CloneConfiguration {
 
 function copied(id: string, value: CloneValue): CloneConfiguration['copied'] {
   if (value.group !== undefined) return group(id, value.group, {});
-  assert(value.primitive !== undefined, 'a validated clone has a primitive or a group');
+  assert(value.primitive !== undefined, 'a clone that passed validation must have a primitive or a group');
   return primitive(id, value.primitive);
 }
 
@@ -252,7 +252,7 @@ function meta(value: MetaValue): WrittenMeta {
 function settingsWhile(value: NonNullable<MetaValue['when']>): Pick<WrittenMeta, 'when'> {
   const when = Object.entries(value).map(([text, settings]) => {
     const read = readCondition(text);
-    assert(read.ok, 'a validated condition can be parsed');
+    assert(read.ok, 'a condition that passed validation must be parsable');
     return { condition: read.condition, settings: meta(settings) };
   });
   return when.length === 0 ? {} : { when };

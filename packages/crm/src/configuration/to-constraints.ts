@@ -32,7 +32,7 @@ const textsOf = (written: string | readonly string[]): readonly string[] =>
 /** Parses a resource reference into its ID and optional role. */
 function instances(text: string) {
   const named = instancesNamed(text);
-  assert(named !== null, 'a validated resource reference can be parsed');
+  assert(named !== null, 'a resource reference that passed validation must be parsable');
   const { role, resource } = named;
   return { role, resource: resourceId(resource) };
 }
@@ -43,7 +43,7 @@ function location(
   subject: string,
 ): ConfiguredLocation {
   const nodes = nodesNamed(value.prefer ?? value.avoid ?? '');
-  assert(nodes !== null, 'a validated location constraint selects nodes');
+  assert(nodes !== null, 'a location constraint that passed validation must name a node or a condition');
   const strength = scoreOf(value.score ?? PREFERENCE_SCORE);
   const by = value['score-attribute'] ?? null;
   const { resource, role } = instances(subject);
@@ -85,7 +85,7 @@ function order(id: string, value: Extract<ConstraintValue, { order: unknown }>):
       isOneEnough,
       steps: steps.map((text) => {
         const step = orderedStep(text);
-        assert(step !== null, 'a validated order step can be parsed');
+        assert(step !== null, 'an order constraint step that passed validation must be parsable');
         return { action: step.action, resource: resourceId(step.resource) };
       }),
     }),

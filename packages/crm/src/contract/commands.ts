@@ -112,7 +112,7 @@ export const ClusterCommand = Type.Union(
     Type.Object({
       type: Type.Literal('fence'),
       node: Type.String(),
-      confirm: Type.String({ description: 'The node name again, as confirmation.' }),
+      confirm: Type.String({ description: 'The name of the node to fence, repeated as confirmation.' }),
     }),
     Type.Object(
       { type: Type.Literal('rehearse'), node: Type.String() },
@@ -134,7 +134,7 @@ export const ClusterCommand = Type.Union(
         }),
         isBack: Type.Boolean({ description: 'Whether the node has rejoined the cluster.' }),
         failure: Type.Optional(
-          Type.String({ maxLength: 200, description: 'Why the test failed; absent if it succeeded.' }),
+          Type.String({ maxLength: 200, description: 'Why the failover test failed; absent if it succeeded.' }),
         ),
       },
       { description: 'Record the result of a failover test.' },
@@ -149,7 +149,7 @@ export const ClusterCommand = Type.Union(
         Type.Integer({
           minimum: 0,
           description:
-            'The version that this change is based on. The change is refused if the configuration has changed since.',
+            'The configuration version that this change is based on. The change is refused if the configuration has changed since.',
         }),
       ),
     }),
@@ -205,10 +205,11 @@ export type ConfigurationChange = Omit<Extract<ClusterCommand, { type: 'configur
 export const CommandAcceptance = Type.Object(
   {
     seq: Type.Integer({
-      description: "The seq of the command's event. Events that result from the command have it as their `cause`.",
+      description:
+        'The sequence number of the event that logs the command. Events that result from the command have it as their `cause`.',
     }),
     version: Type.Integer({ description: 'The configuration version after the command.' }),
-    summary: Type.String({ description: 'One sentence that says what was changed.' }),
+    summary: Type.String({ description: 'One sentence that says what the command changed.' }),
     interruptsServices: Type.Optional(
       Type.Boolean({
         description:
@@ -229,7 +230,8 @@ export const CommandOutcome = Type.Object(
         from: Type.Union([Type.String(), Type.Null()]),
         to: Type.Union([Type.String(), Type.Null()]),
         isPromotion: Type.Boolean({
-          description: 'If true, `from` and `to` are the nodes of the promoted instance.',
+          description:
+            'If true, the promoted role moved: `from` and `to` are the old and new node of the promoted instance.',
         }),
         isRemoved: Type.Boolean({ description: 'The resource was removed from the configuration.' }),
       }),
@@ -254,8 +256,8 @@ export const CommandOutcome = Type.Object(
     incidents: Type.Optional(
       Type.Array(Type.Object({ resource: Type.String(), message: Type.String() }), {
         description:
-          'For each resource that failed, or was found running or promoted on too many nodes, ' +
-          'since the command: its latest such incident.',
+          'The latest incident of each resource since the command. ' +
+          'An incident is a failure, or being found running or promoted on too many nodes.',
       }),
     ),
   },

@@ -17,10 +17,13 @@ export const CommandPlan = Type.Object(
         },
         CLOSED,
       ),
-      { description: 'The additional actions that the change would cause, fencing first.' },
+      {
+        description:
+          'The additional actions that the configuration change would cause, with fencing actions listed first.',
+      },
     ),
     blocked: Type.Array(Type.Object({ resource: Type.String(), sentence: Type.String() }, CLOSED), {
-      description: 'The resources that the change would newly block.',
+      description: 'The resources that are not blocked now but would be after the configuration change.',
     }),
   },
   CLOSED,
@@ -38,7 +41,7 @@ export const ConfigurationPlan = Type.Object(
       description: 'Why the configuration would be refused even though it is valid; null if there is no such reason.',
     }),
     consequences: Type.Union([CommandPlan, Type.Null()], {
-      description: 'The predicted effects of the configuration; null if it would not be applied.',
+      description: 'The predicted effects of applying the configuration; null if it is invalid or would be refused.',
     }),
   },
   { $id: 'ConfigurationPlan', ...CLOSED },

@@ -18,7 +18,7 @@ export const AgentManual = Type.Object(
         required: Type.Boolean(),
         defaultValue: Type.Union([Type.String(), Type.Null()]),
         values: Type.Array(Type.String(), {
-          description: 'The allowed values; empty if the agent does not list them.',
+          description: "The parameter's allowed values; empty if the agent does not list them.",
         }),
       }),
       { description: "The agent's parameters, except deprecated ones and those that Nyx sets itself." },
@@ -40,7 +40,7 @@ export type AlertRecipientSummary = Static<typeof AlertRecipientSummary>;
 
 export const TestReport = Type.Object(
   {
-    works: Type.Boolean({ description: 'True if every attempt succeeded.' }),
+    works: Type.Boolean({ description: 'True if every attempt made by the test succeeded.' }),
     attempts: Type.Array(Type.Object({ works: Type.Boolean(), message: Type.String() }), { minItems: 1 }),
   },
   { $id: 'TestReport', additionalProperties: false },

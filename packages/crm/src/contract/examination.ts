@@ -28,7 +28,9 @@ export const Examination = Type.Object(
     seenBy: Type.String({ description: 'The node that handled the request.' }),
     nodes: Type.Array(Type.String(), { description: 'The nodes that ran the checks.' }),
     findings: Type.Array(Type.Ref('HostFinding'), { description: 'The findings, most severe first.' }),
-    passed: Type.Array(Type.String(), { description: 'The checks that passed, one sentence each.' }),
+    passed: Type.Array(Type.String(), {
+      description: 'The diagnostic checks that passed, each described in one sentence.',
+    }),
   },
   { $id: 'Examination', additionalProperties: false },
 );

@@ -23,28 +23,35 @@ export const BecauseSchema = Type.Object(
           facts: Type.Array(
             Type.Object(
               {
-                id: text('An id that is unique among all facts of the cluster.'),
-                kind: text('The type of fact: `failure`, `standby`, `location`, ...'),
-                sentence: text('The fact as a sentence.'),
+                id: text('The unique id of this fact (an input to scheduling, such as a constraint or a failure).'),
+                kind: text('The type of this scheduling input: `failure`, `standby`, `location`, ...'),
+                sentence: text('A sentence that describes this cause of the scheduling decision.'),
                 resources: texts,
                 nodes: texts,
               },
               CLOSED,
             ),
-            { minItems: 1, description: 'The facts that must all be removed to change the decision.' },
+            {
+              minItems: 1,
+              description:
+                'The facts (such as constraints or failures) that must all be removed to change the scheduling decision.',
+            },
           ),
-          otherwise: text('What would happen without these facts.'),
+          otherwise: text(
+            'What the scheduler would decide if the listed facts (such as constraints or failures) were removed.',
+          ),
           minimal: words('every-subset', 'each-fact'),
         },
         CLOSED,
       ),
       {
         description:
-          'Minimal sets of facts. Removing any one set changes the scheduling decision. Empty if none was found.',
+          'Minimal sets of facts (such as constraints or failures). Removing any one set changes the scheduling decision. Empty if none was found.',
       },
     ),
     complete: Type.Boolean({
-      description: 'False if the search for facts stopped early because it reached its limit of scheduler runs.',
+      description:
+        'False if the search for the causes of the decision stopped early because it reached its limit of scheduler runs.',
     }),
   },
   { $id: 'Because', ...CLOSED },
@@ -79,7 +86,7 @@ const EXPLANATION = {
         sentence: Type.String(),
         depth: Type.Integer({
           description:
-            'The nesting level: 0 explains the summary, 1 explains the preceding reason of level 0, and so on.',
+            'The nesting level of this reason: level 0 explains the summary, level 1 explains the preceding level 0 reason, and so on.',
         }),
       },
       CLOSED,
@@ -87,16 +94,20 @@ const EXPLANATION = {
   ),
   because: Type.Union([Type.Ref('Because'), Type.Null()], {
     description:
-      'The facts whose removal would change the decision, found by running the scheduler without them. ' +
+      'The facts (such as constraints or failures) whose removal would change the scheduling decision. ' +
       'Null if `reasons` is not empty or there is no problem to explain.',
   }),
   remarks: Type.Array(Type.String(), { description: 'Constraints on the resource that have no effect, and why.' }),
   suggestion: Nullable(
     Type.Object(
       {
-        instructions: Nullable(text('The steps to take, if a command alone is not enough.')),
+        instructions: Nullable(
+          text('Instructions for the operator, if a command alone cannot carry out the suggestion.'),
+        ),
         command: Nullable(text('The `nyxctl` arguments that carry out the suggestion.')),
-        assumption: Nullable(text('A `what-if` assumption that previews the effect of the suggestion.')),
+        assumption: Nullable(
+          text('The assumption to pass to `nyxctl what-if` to preview the effect of the suggested step.'),
+        ),
       },
       { ...CLOSED, description: 'The suggested next step.' },
     ),
@@ -139,7 +150,7 @@ export const WhyAnswerSchema = Type.Object(
         },
         CLOSED,
       ),
-      { description: "The fencing that the resource's actions wait for, followed by those actions." },
+      { description: "The resource's planned actions, preceded by any fencing actions that they wait for." },
     ),
     orders: Type.Array(Type.String(), {
       description: 'A description of each order constraint that involves the resource.',
@@ -162,7 +173,9 @@ export const WhyNotAnswerSchema = Type.Object(
 
 export const WhatIfAnswerSchema = Type.Object(
   {
-    assumed: Type.Array(Type.String(), { description: 'The assumptions as they were parsed.' }),
+    assumed: Type.Array(Type.String(), {
+      description: 'The hypothetical changes of the what-if query, as Nyx parsed them.',
+    }),
     differences: Type.Array(
       Type.Object(
         {
@@ -170,15 +183,15 @@ export const WhatIfAnswerSchema = Type.Object(
           before: Type.String(),
           after: Type.String(),
           runsBefore: Type.Boolean({
-            description: 'True if, without the assumptions, every member of the resource runs on some node.',
+            description: 'True if, without the what-if assumptions, every member of the resource runs on some node.',
           }),
           runsAfter: Type.Boolean({
-            description: 'True if, with the assumptions, every member of the resource runs on some node.',
+            description: 'True if, with the what-if assumptions, every member of the resource runs on some node.',
           }),
         },
         CLOSED,
       ),
-      { description: 'The resources whose placement would differ from the plan without the assumptions.' },
+      { description: 'The resources that the what-if assumptions would cause to be placed differently.' },
     ),
     changes: Type.Array(Type.String(), { description: 'All actions that the cluster would take, one sentence each.' }),
     summary: Type.Array(

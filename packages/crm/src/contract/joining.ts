@@ -32,7 +32,7 @@ export const NodeFiles = Type.Object(
     keyFile: Type.String({ description: 'The path at which to store the cluster key.' }),
     key: Type.String({ description: 'The content of the key file.' }),
     secrets: Type.Record(Type.String(), Type.String(), {
-      description: 'The content of each secret that the configuration names and that the responding node has.',
+      description: 'The content of each secret that the configuration refers to, if the responding node has its file.',
     }),
   },
   {

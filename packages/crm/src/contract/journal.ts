@@ -19,13 +19,15 @@ export const JournalKind = Type.Union(
       description: 'Fencing is delayed, for example so that the node running the service wins a fence race.',
     }),
     Type.Literal('fencing-started', { description: 'A fence agent was started.' }),
-    Type.Literal('fencing-succeeded', { description: 'The target was verified as fenced.' }),
+    Type.Literal('fencing-succeeded', { description: 'The target node was verified as fenced.' }),
     Type.Literal('fencing-failed', { description: 'A fence agent failed; fencing is retried.' }),
     Type.Literal('unfencing-succeeded', {
       description: 'A node was unfenced and has access to shared devices again.',
     }),
     Type.Literal('unfencing-failed', { description: 'A node could not be unfenced; unfencing is retried.' }),
-    Type.Literal('transition-started', { description: 'The cluster started executing a plan that has actions.' }),
+    Type.Literal('transition-started', {
+      description: 'The cluster started executing a non-empty scheduler plan (a transition).',
+    }),
     Type.Literal('operation-started', { description: 'A resource operation started.' }),
     Type.Literal('operation-finished', { description: 'A resource operation completed with the expected result.' }),
     Type.Literal('operation-failed', { description: 'A resource operation completed with an unexpected result.' }),
@@ -38,10 +40,12 @@ export const JournalKind = Type.Union(
     Type.Literal('service-back', { description: 'A service that was down is running again.' }),
     Type.Literal('redundancy-lost', { description: "No other node could take over a node's resources." }),
     Type.Literal('redundancy-back', { description: 'Failover is possible again.' }),
-    Type.Literal('settled', { description: 'All actions are done or blocked.' }),
+    Type.Literal('settled', { description: 'The cluster has settled: all planned actions are done or blocked.' }),
     Type.Literal('configuration', { description: 'A new version of the configuration was applied.' }),
     Type.Literal('command', { description: 'An operator or program requested a change.' }),
-    Type.Literal('attribute', { description: 'Node attributes set by agents triggered a plan that has actions.' }),
+    Type.Literal('attribute', {
+      description: 'Agents changed node attributes, which caused the scheduler to plan actions.',
+    }),
     Type.Literal('data', {
       description: 'A replica of a replicated disk became outdated, failed, or is up to date again.',
     }),
@@ -63,7 +67,9 @@ export const JournalEntry = Type.Object(
     message: Type.String({ description: 'A human-readable sentence.' }),
     node: Type.Union([Type.String(), Type.Null()]),
     resource: Type.Union([Type.String(), Type.Null()]),
-    cause: Type.Union([Type.Integer(), Type.Null()], { description: 'The seq of the event that caused this one.' }),
+    cause: Type.Union([Type.Integer(), Type.Null()], {
+      description: 'The sequence number of the event that caused this event.',
+    }),
     data: Type.Record(Type.String(), Type.Union([Type.String(), Type.Number(), Type.Boolean(), Type.Null()]), {
       description: 'Machine-readable details, such as durationMs, operation, exitCode, from and to.',
     }),

@@ -15,7 +15,8 @@ export const Override = Type.Object(
       }),
       Type.Literal('stop', { description: 'The resource is kept stopped.' }),
       Type.Literal('promotion', {
-        description: 'The resource can be promoted only on that node, because the data on the others may be outdated.',
+        description:
+          "The resource can be promoted only on the override's `node`, because the data on the other nodes may be outdated.",
       }),
     ]),
     node: Name,

@@ -11,10 +11,11 @@ const Nullable = <Schema extends Parameters<typeof Type.Union>[0][number]>(schem
 export const UnconfirmedNode = Type.Object(
   {
     name: Type.String(),
-    how: Type.String({ description: 'How the node became absent, in one sentence.' }),
+    how: Type.String({ description: 'One sentence that says why the node is absent from the cluster.' }),
     at: Nullable(Type.String({ format: 'date-time', description: 'When the absence was recorded.' })),
     addresses: Type.Array(Type.String(), {
-      description: 'The addresses that are checked for a response: its link addresses and the floating addresses.',
+      description:
+        'The addresses that are probed to detect whether the absent node is still running: its link addresses and the floating addresses.',
     }),
     answers: Nullable(
       Type.String({
@@ -44,14 +45,16 @@ export const Recovery = Type.Object(
         version: Type.Integer({ description: 'The version of the configuration.' }),
         decidedWith: Type.Array(Type.String(), {
           description:
-            'The members of the last primary partition that this node was part of, including the node itself.',
+            'The members (including this node) of the last partition that this node was in and that was allowed to run the cluster.',
         }),
         lastEventAt: Nullable(Type.String({ format: 'date-time' })),
       }),
-      { description: 'The stored state of each present node.' },
+      { description: 'The saved cluster state of each node that is currently a member.' },
     ),
     risk: Nullable(
-      Type.String({ description: 'What happens if the nodes are in fact still running, in one sentence.' }),
+      Type.String({
+        description: 'One sentence on what happens if the nodes confirmed as powered off are in fact still running.',
+      }),
     ),
   },
   { $id: 'Recovery', additionalProperties: false },

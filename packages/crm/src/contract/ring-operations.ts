@@ -10,7 +10,7 @@ import { type Static, Type } from 'typebox';
 export const RingReport = Type.Object(
   {
     done: Type.Array(Type.String(), {
-      description: 'What was done, one sentence each; empty if no change was needed.',
+      description: 'The steps that the operation performed, one sentence each; empty if no change was needed.',
     }),
   },
   { $id: 'RingReport', additionalProperties: false },
@@ -22,7 +22,8 @@ export const ExpectedVotesReport = Type.Object(
   {
     votes: Type.Integer(),
     committed: Type.Boolean({
-      description: 'True if every present member has written the value to disk; false if that is still in progress.',
+      description:
+        'True if every current member has written the new expected votes to disk; false if that is still in progress.',
     }),
   },
   { $id: 'ExpectedVotes', additionalProperties: false },

@@ -96,7 +96,7 @@ const Statistics = Type.Object(
     clientsGone: Counters,
     refusals: Counters,
   },
-  { description: 'Counters since the ring process started. Later releases may add more.' },
+  { description: 'Statistics counters since the ring process started. Later releases may add more counters.' },
 );
 
 const Supervised = Type.Object(
@@ -139,7 +139,7 @@ export const RingView = Type.Object(
         'The current failure detection timeout. It increases while this node is slow or its links lose heartbeats.',
     }),
     stalls: Type.Array(Type.Object({ agoMs: Type.Number(), stallMs: Type.Number() }, closed), {
-      description: "Recent stalls of the ring's event loop, newest first.",
+      description: "Recent stalls of the event loop of this node's ring process, newest first.",
     }),
     groups: Type.Array(Type.Object({ group: Type.String(), members: Type.Array(GroupMember) }, closed)),
     statistics: Statistics,

@@ -47,7 +47,7 @@ const SimulatedChange = Type.Union([
       node: Node,
       name: Text('The name of a node attribute.'),
       value: Type.Union([Type.String(), Type.Null()], {
-        description: 'The new value, or null to remove the attribute.',
+        description: 'The value to assume for the attribute, or null to assume that it is unset.',
       }),
       permanent: Type.Optional(Type.Boolean()),
     },
@@ -56,7 +56,7 @@ const SimulatedChange = Type.Union([
   Type.Object(
     {
       kind: Type.Literal('utilization'),
-      of: Text('A node (to set its capacity) or a primitive (to set its requirement).'),
+      of: Text('The node whose capacity, or the primitive whose utilization, is set for the simulation.'),
       name: Text('The name of the utilization attribute.'),
       value: Type.Integer(),
     },
@@ -70,14 +70,19 @@ export const SimulationRequest = Type.Object(
   {
     changes: Type.Array(SimulatedChange, {
       maxItems: LISTED_MAX,
-      description: 'The assumed changes, applied in order.',
+      description: 'The hypothetical changes to the cluster, which the simulation applies in order.',
     }),
     failures: Type.Array(Type.Object(OUTCOME, CLOSED), {
       maxItems: LISTED_MAX,
-      description: 'Operations that fail when the simulation runs them, once each.',
+      description: 'Operations that are made to fail in the simulation. Each entry causes one failure.',
     }),
-    fencingFails: Type.Array(Node, { maxItems: LISTED_MAX, description: 'Nodes whose fencing fails.' }),
-    run: Type.Boolean({ description: 'If true, simulate the execution of plans until no actions are left.' }),
+    fencingFails: Type.Array(Node, {
+      maxItems: LISTED_MAX,
+      description: 'Nodes whose fencing is made to fail in the simulation.',
+    }),
+    run: Type.Boolean({
+      description: 'If true, keep scheduling and simulating the planned actions until no actions are left.',
+    }),
     at: Type.Optional(
       Type.String({
         format: 'date-time',
@@ -194,10 +199,10 @@ export const SimulationSchema = Type.Object(
     remarks: Type.Array(Type.String(), { description: 'Constraints that have no effect, and why.' }),
     transitions: Type.Array(Transition, {
       minItems: 1,
-      description: 'The next plan of the scheduler; with `run`, every simulated plan that had actions.',
+      description: "The scheduler's next plan. If the request set `run`, every simulated plan that had actions.",
     }),
     settled: Type.Union([Type.Boolean(), Type.Null()], {
-      description: 'True if no actions are left at the end; null without `run`.',
+      description: 'True if no actions are left at the end of the simulation; null if the request did not set `run`.',
     }),
     after: Nullable(ClusterStatus),
   },

@@ -29,7 +29,9 @@ export type LinkStatus = Static<typeof LinkStatus>;
 export const NodeState = Type.Union(
   [
     Type.Literal('online', { description: 'A member that has the current cluster state and may run resources.' }),
-    Type.Literal('standby', { description: 'A member that may not run resources, by request or after a failure.' }),
+    Type.Literal('standby', {
+      description: 'A member in standby, by request or after a failure. It is not allowed to run resources.',
+    }),
     Type.Literal('joining', { description: 'A member that does not have the current cluster state yet.' }),
     Type.Literal('lost', { description: 'The node is unreachable and not fenced, so its resources cannot fail over.' }),
     Type.Literal('fencing', { description: 'The node is unreachable and is being fenced.' }),
@@ -49,7 +51,8 @@ export const NodeStatus = Type.Object(
     standby: Type.Boolean(),
     dc: Type.Boolean(),
     links: Type.Array(Type.Ref('LinkStatus'), {
-      description: 'The links from the responding node to this node; empty for the responding node itself.',
+      description:
+        'The links from the node that answered the request to the listed node; empty if they are the same node.',
     }),
     pending: Nullable(
       Type.String({
@@ -70,7 +73,9 @@ export const ResourceState = Type.Union(
     Type.Literal('starting'),
     Type.Literal('stopping'),
     Type.Literal('failed'),
-    Type.Literal('blocked', { description: 'The resource cannot proceed; `why` gives the reason.' }),
+    Type.Literal('blocked', {
+      description: 'The cluster cannot currently start, stop or recover the resource; `why` gives the reason.',
+    }),
     Type.Literal('maintenance', {
       description: 'The resource is in maintenance mode and is not monitored; `node` is where it was last seen.',
     }),
@@ -176,7 +181,9 @@ export const FencingStatus = Type.Object(
         agent: Type.String(),
         targets: Type.Array(Type.String()),
         state: Type.Union([Type.Literal('unknown'), Type.Literal('working'), Type.Literal('failing')]),
-        lastOffMs: Nullable(Type.Number({ description: "The duration of the device's slowest recent `off` action." })),
+        lastOffMs: Nullable(
+          Type.Number({ description: "The duration of the fence device's slowest recent `off` action." }),
+        ),
       }),
     ),
     delay: Type.Object(
@@ -214,11 +221,13 @@ export const ReplicaStatus = Type.Object(
       description: 'The DRBD connection state, which is `Connected` during normal replication.',
     }),
     donePercent: Nullable(Type.Number({ description: 'The progress of the resynchronization, if one is running.' })),
-    differingKib: Type.Number({ description: 'The amount of out-of-sync data, as far as that node knows.' }),
+    differingKib: Type.Number({
+      description: 'The amount of out-of-sync DRBD data, as reported by the node of this replica.',
+    }),
     frozen: Type.Optional(
       Type.Boolean({
         description:
-          'True if the replica has lost its peer and I/O is suspended until the cluster allows it to resume.',
+          'True if the DRBD replica has lost its peer and I/O is suspended until the cluster allows it to resume.',
       }),
     ),
   },
@@ -243,11 +252,13 @@ export type TakeoverGap = Static<typeof TakeoverGap>;
 /** The result of the most recent failover test. */
 export const FailoverTestResult = Type.Object(
   {
-    node: Type.String({ description: 'The node that was powered off.' }),
+    node: Type.String({ description: 'The node that the failover test powered off.' }),
     at: Type.String({ format: 'date-time' }),
     downtimeMs: Nullable(Type.Integer({ description: 'How long the services were down for clients.' })),
-    rejoined: Type.Boolean({ description: 'True if the node rejoined the cluster on its own.' }),
-    failure: Type.Optional(Type.String({ description: 'Why the test failed; absent if it succeeded.' })),
+    rejoined: Type.Boolean({
+      description: 'True if the node rejoined the cluster on its own after the failover test.',
+    }),
+    failure: Type.Optional(Type.String({ description: 'Why the failover test failed; absent if it succeeded.' })),
   },
   { $id: 'FailoverTestResult', additionalProperties: false },
 );
@@ -283,7 +294,7 @@ export const StatusView = Type.Object(
     configuration: Type.Object({
       version: Type.Integer({ description: 'The configuration version; 0 before the cluster is created.' }),
       digest: Type.String(),
-      author: Type.String({ description: 'The user, token or node that requested this version.' }),
+      author: Type.String({ description: 'The user, token or node that submitted this configuration version.' }),
     }),
     overrides: Type.Array(Type.Ref('Override'), {
       description: 'The active overrides: maintenance mode, stopped resources and promotion restrictions.',
@@ -309,7 +320,7 @@ export const StatusView = Type.Object(
     failures: Type.Array(Type.Ref('FailureStatus')),
     warnings: Type.Array(Type.Ref('Warning')),
     lastEvent: Type.Integer({
-      description: 'The seq of the newest event. Pass it as `after` to follow the events from here.',
+      description: 'The sequence number of the newest event. Pass it as `after` to receive only later events.',
     }),
   },
   { $id: 'StatusView', additionalProperties: false },

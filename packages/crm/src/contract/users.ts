@@ -36,7 +36,7 @@ export const PutUser = Type.Object(
     user: UserCredentials,
     replaces: Type.Union([Type.String(), Type.Null()], {
       description:
-        "The user's session secret when the record was read. The command is refused if it has changed since. Null skips this check.",
+        "The user's expected session secret, to detect concurrent changes: the command is refused if the stored one differs. Null skips this check.",
     }),
   },
   { description: 'Create or update a user, and revoke their sessions.' },

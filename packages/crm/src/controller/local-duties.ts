@@ -238,7 +238,7 @@ export class LocalDuties {
         });
         return;
       default:
-        return assertNever(input, 'every input type is handled');
+        return assertNever(input, 'unhandled controller input');
     }
   }
 

@@ -44,7 +44,7 @@ export function rehearse(
   // Such members first agree on a state, which may be another one than this node has.
   if (command.type === 'recover' && (rest.standing === 'apart' || !quorate)) {
     const message =
-      'cannot predict which resources would start: the remaining nodes schedule resources only after the recovery';
+      'the dry run cannot predict which resources would start: the remaining nodes schedule resources only after nyxctl recover has run';
     return refused({ code: 'NYX_CLUSTER_NOT_READY', message });
   }
   const context: ApplyContext = {

@@ -112,17 +112,20 @@ function convertQuorum({ corosync, members, options, decisions }: CorosyncConver
   }
   const votes = listed.reduce((sum, node) => sum + (node?.votes ?? 1), 0);
   if (Number(valueAt(corosync, 'quorum.expected_votes') ?? votes) !== votes) {
-    const reason = `Nyx expects the sum of the nodes' votes, which is ${votes}. Remove the key, or correct the node list`;
+    const reason = `Nyx always uses the sum of the nodes' votes (${votes}) as the expected votes. Remove expected_votes, or correct the node list`;
     decisions.set('corosync quorum.expected_votes', blocking(reason));
   }
   if (Number(valueAt(corosync, 'quorum.votes') ?? 1) !== 1) {
-    const reason = 'the key sets the votes of one node only. Set quorum_votes in the node list instead';
+    const reason = 'quorum.votes sets the votes of the local node only. Set quorum_votes in the node list instead';
     decisions.set('corosync quorum.votes', blocking(reason));
   }
   const wantsTwoNode = valueAt(corosync, 'quorum.two_node') === '1';
   const twoNode = wantsTwoNode && members.length === 2;
   if (wantsTwoNode && !twoNode) {
-    decisions.set('corosync quorum.two_node', changed('the key is left out, because it applies only to two nodes'));
+    decisions.set(
+      'corosync quorum.two_node',
+      changed('two_node is left out, because it applies only to clusters of exactly two nodes'),
+    );
   }
   const hasDevice = corosync.entries.some(({ path }) => path.startsWith('quorum.device'));
   if (members.length === 2 && !twoNode && !hasDevice && listed.every((node) => (node?.votes ?? 1) === 1)) {
@@ -133,7 +136,7 @@ function convertQuorum({ corosync, members, options, decisions }: CorosyncConver
   }
   if (options.noQuorumPolicy === 'ignore' && !twoNode && members.length > 1 && corosync.entries.length > 0) {
     const reason =
-      'with this policy, Pacemaker takes over resources without quorum, which Nyx never does. With two nodes, set two_node: 1 in corosync.conf; otherwise choose another policy';
+      'with no-quorum-policy=ignore, Pacemaker takes over resources without quorum, which Nyx never does. With two nodes, set two_node: 1 in corosync.conf; otherwise choose another policy';
     decisions.set('option no-quorum-policy', blocking(reason));
   }
   const waitForAll = valueAt(corosync, 'quorum.wait_for_all');
@@ -195,7 +198,7 @@ function judgeWatchdog(
   }
   if (timeoutMs > WATCHDOG_MAX_MS) {
     return blocking(
-      `the token timeout needs a watchdog timeout above the limit of ${formatDuration(WATCHDOG_MAX_MS)}. Lower the token timeout`,
+      `Corosync's token timeout would require a watchdog timeout above Nyx's limit of ${formatDuration(WATCHDOG_MAX_MS)}. Lower the token timeout`,
     );
   }
   if (beside) {

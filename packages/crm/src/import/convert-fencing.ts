@@ -183,7 +183,7 @@ function obstacleOf({ agent, parameters, conditionalParameters = [] }: Primitive
   const argument = parameters.pcmk_host_argument ?? 'plug';
   return HOST_ARGUMENTS.includes(argument)
     ? null
-    : `Nyx passes the target as the plug, not as ${argument}. Configure one device for each target`;
+    : `Nyx passes the target node to the fence agent in the parameter plug, not in ${argument}. Configure one device for each target`;
 }
 
 const hostMapOf = ({ parameters }: PrimitiveModel): readonly (readonly [host: string, plug: string])[] =>

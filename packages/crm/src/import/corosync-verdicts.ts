@@ -85,7 +85,7 @@ const WHOLE: ReadonlyMap<string, Judgement> = new Map([
   [
     'quorum.device',
     blocking(
-      'Nyx has no quorum device, so it cannot decide a split the same way. Either remove quorum.device and set two_node: 1, which needs two nodes with a working fence device for each, or replace the quorum device with a node, such as a third one',
+      'Nyx does not support a quorum device, so a network partition could have a different outcome. Either remove quorum.device and set two_node: 1, which needs two nodes with a working fence device for each, or replace the quorum device with another node',
     ),
   ],
   ['nozzle', blocking('Nyx has no nozzle network device. Move its traffic to another interface')],

@@ -9,7 +9,7 @@ type Judge = Judgement | ((value: string) => Judgement);
 type Table = Readonly<Record<string, Judge>>;
 
 const COMMENT = changed('descriptions are not imported. Add them as YAML comments');
-const WRITTEN_OUT = changed('replaced by its contents wherever it is referenced');
+const WRITTEN_OUT = changed('every reference to this element is replaced by a copy of its contents');
 const BY_PACEMAKER = changed("omitted because it is Pacemaker's internal bookkeeping");
 const PLANNED_WHEN_DUE = changed(
   'not needed, because Nyx runs the scheduler on every event and whenever a timer is due',
@@ -177,10 +177,10 @@ const OPTIONS: Table = {
   'default-action-timeout': TAKEN,
   'is-managed-default': TAKEN,
   'cluster-name': TAKEN,
-  'stonith-action': changed('in Nyx, the action is set on each fence device'),
-  'fencing-action': changed('in Nyx, the action is set on each fence device'),
-  'stonith-timeout': changed('in Nyx, the timeout is set on each fence device'),
-  'fencing-timeout': changed('in Nyx, the timeout is set on each fence device'),
+  'stonith-action': changed('in Nyx, the fencing action is set on each fence device'),
+  'fencing-action': changed('in Nyx, the fencing action is set on each fence device'),
+  'stonith-timeout': changed('in Nyx, the fencing timeout is set on each fence device'),
+  'fencing-timeout': changed('in Nyx, the fencing timeout is set on each fence device'),
   'stonith-max-attempts': changed('Nyx retries with increasing delays until the node is fenced'),
   'fencing-max-attempts': changed('Nyx retries with increasing delays until the node is fenced'),
   'concurrent-fencing': changed('Nyx always fences several nodes concurrently'),
@@ -332,9 +332,12 @@ export function judgePair(place: PairPlace, name: string, value: string): Judgem
     case 'timed-meta':
       return FIXED[name] ?? judgePair('meta', name, value);
     case 'meta':
-      return apply(META[name], changed('omitted because neither Pacemaker nor Nyx uses it'));
+      return apply(META[name], changed('omitted because neither Pacemaker nor Nyx uses this meta attribute'));
     case 'alert':
-      return apply(ALERT_META[name], changed('omitted because neither Pacemaker nor Nyx uses it'));
+      return apply(
+        ALERT_META[name],
+        changed('omitted because neither Pacemaker nor Nyx uses this alert meta attribute'),
+      );
     case 'operation':
       return name === 'OCF_CHECK_LEVEL' ? TAKEN : blocking('Nyx does not support per-operation parameters');
     case 'node':

@@ -54,7 +54,11 @@ export class DiskWriter {
         return this.#store.writeJournal(write.entries);
       case 'diverged': {
         const path = await this.#store.writeDiverged(write.file, write.text, write.document);
-        this.#log.log('warn', 'saved a diverged configuration history', { path });
+        this.#log.log(
+          'warn',
+          "saved this node's configuration history to a file because it diverged from the cluster's",
+          { path },
+        );
         return;
       }
     }

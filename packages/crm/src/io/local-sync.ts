@@ -61,9 +61,13 @@ export class LocalSync {
       setTimeout(() => {
         if (this.#configuration === configuration) this.#followWithRetry(before, configuration, editions);
       }, RETRY_MS).unref();
-      this.#options.log.log('warn', 'could not apply the current configuration to the local file and ring', {
-        reason: isNyxError(error) ? `${error.message} (${error.code})` : String(error),
-      });
+      this.#options.log.log(
+        'warn',
+        "could not apply the current configuration to this node's configuration file and ring process; will retry",
+        {
+          reason: isNyxError(error) ? `${error.message} (${error.code})` : String(error),
+        },
+      );
     });
   }
 

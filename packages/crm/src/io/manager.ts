@@ -280,7 +280,10 @@ class Manager implements RunningManager {
         reason: 'all managed resources on this node have stopped, and the node is leaving the cluster',
       });
     } catch (error) {
-      this.#finish({ kind: 'ring-lost', reason: `could not ask the ring to leave the cluster: ${String(error)}` });
+      this.#finish({
+        kind: 'ring-lost',
+        reason: `could not ask the local ring process to leave the cluster: ${String(error)}`,
+      });
     }
   }
 

@@ -69,10 +69,14 @@ async function nameOfBoot({ runDirectory, random, log }: OriginOptions): Promise
     await mkdir(runDirectory, { recursive: true });
     await writeFile(path, `${name}\n`);
   } catch (error) {
-    log.log('warn', 'could not save the boot ID; the next manager will assume that this host has rebooted', {
-      path,
-      reason: String(error),
-    });
+    log.log(
+      'warn',
+      'could not save the boot ID; when the cluster manager next starts, it will assume that this host has rebooted',
+      {
+        path,
+        reason: String(error),
+      },
+    );
   }
   return name;
 }

@@ -86,7 +86,7 @@ export class RingSession {
         this.#feed({ type: 'membership', view, silentMs });
         first();
       }
-      return new Error('the ring closed the membership stream');
+      return new Error('the local ring process closed the stream of membership updates');
     } catch (error) {
       return error instanceof Error ? error : new Error(String(error));
     }
@@ -106,7 +106,7 @@ export class RingSession {
         if (event.type === 'configuration') await this.#takeConfiguration(event);
         else this.#takeMessage(event.sender, event.payload);
       }
-      return new Error('the ring closed the group message stream');
+      return new Error('the local ring process closed the stream of group messages');
     } catch (error) {
       return error instanceof Error ? error : new Error(String(error));
     }
@@ -142,7 +142,7 @@ export class RingSession {
       this.#feed({ type: 'message', sender, sentEpochMs: decoded.epochMs, body: decoded.body });
       return;
     }
-    this.#log.log('error', 'dropped an invalid message from a manager', {
+    this.#log.log('error', "dropped an invalid message from a node's cluster manager", {
       code: 'NYX_CLUSTER_MESSAGE_INVALID' satisfies NyxErrorCode,
       sender: this.#nameOf(sender.node),
       reason: decoded.reason,
@@ -157,7 +157,10 @@ export class RingSession {
     this.#sending = this.#sending
       .then(() => group.multicast(payload))
       .catch((error: unknown) => {
-        this.#log.log('warn', 'could not send a message to the ring', { kind: body.type, reason: String(error) });
+        this.#log.log('warn', 'could not pass a multicast message to the local ring process', {
+          kind: body.type,
+          reason: String(error),
+        });
       });
   }
 
@@ -186,7 +189,10 @@ export class RingSession {
         incarnation as Parameters<RingClient['reportFenced']>[1],
       );
     } catch (error) {
-      this.#log.log('warn', 'could not report a fenced node to the ring', { node: id, reason: String(error) });
+      this.#log.log('warn', 'could not report a fenced node to the local ring process', {
+        node: id,
+        reason: String(error),
+      });
     }
   }
 
@@ -198,7 +204,10 @@ export class RingSession {
         incarnation as Parameters<RingClient['giveUp']>[1],
       );
     } catch (error) {
-      this.#log.log('warn', 'could not report a dead node to the ring', { node: id, reason: String(error) });
+      this.#log.log('warn', 'could not report a dead node to the local ring process', {
+        node: id,
+        reason: String(error),
+      });
     }
   }
 
@@ -210,11 +219,17 @@ export class RingSession {
   /** Cancels `wait-for-all`, so that this node can have quorum without having seen all nodes since it booted. */
   async endWaitForAll(): Promise<void> {
     try {
-      await this.#ring.endWaitForAll('the manager has determined that no other node can have run the cluster');
+      await this.#ring.endWaitForAll(
+        'the cluster manager has determined that no other node can have run the cluster without this node',
+      );
     } catch (error) {
-      this.#log.log('error', 'could not cancel wait-for-all; the ring is still waiting for all nodes', {
-        reason: String(error),
-      });
+      this.#log.log(
+        'error',
+        'could not cancel wait-for-all; the local ring process still withholds quorum until it has seen all nodes',
+        {
+          reason: String(error),
+        },
+      );
     }
   }
 

@@ -70,7 +70,7 @@ function fault(each: HostInterface, all: readonly HostInterface[]): string | nul
   if (!each.isConnected) return 'is down or has no carrier';
   if (each.kind !== null && OVER_ANOTHER.has(each.kind))
     return 'is a tunnel and would fail with the underlying network';
-  if (isWireless(each.name)) return 'is wireless and too unreliable for a link';
+  if (isWireless(each.name)) return 'is wireless and too unreliable for a cluster link';
   if (each.kind !== 'bridge') return null;
   const ports = all.filter(({ partOf }) => partOf === each.name);
   const isWithinHost = ports.every(({ kind }) => kind !== null && WITHIN_HOST.has(kind));

@@ -40,7 +40,7 @@ describe('selecting interfaces for links', () => {
       'has no permanent address',
       [card('eth1', null, { addresses: [{ address: 'fe80::1', prefix: 64, isLasting: false }] })],
     ],
-    ['is wireless and too unreliable for a link', [card('wlp3s0', '10.0.0.1')]],
+    ['is wireless and too unreliable for a cluster link', [card('wlp3s0', '10.0.0.1')]],
     ['is a tunnel and would fail with the underlying network', [card('wg0', '10.0.0.1', { kind: 'wireguard' })]],
     ['is a host-internal bridge', [card('docker0', '172.17.0.1/16', { kind: 'bridge' })]],
     [

@@ -32,7 +32,7 @@ export type AnswerMessage =
 
 /** Answers queries from the parent thread until this thread is terminated. */
 export function serveQueries(surroundings: Omit<ValidationEnvironment, 'agents'>): void {
-  assert(parentPort !== null, 'the query worker runs in a worker thread');
+  assert(parentPort !== null, 'the query worker must run in a worker thread');
   const port = parentPort;
   const advice = queryHandlers(surroundings);
   const answerTo = ({ question, about }: QueryMessage): AnswerMessage => {

@@ -30,7 +30,7 @@ describe('an unsafe fence device', () => {
     ['local file', `dummy, ${BOTH}`],
     ['OpenStack', `compute, ${BOTH}`],
     ['OpenStack', `evacuate, ${BOTH}`],
-    ['only tests the network', `heuristics_ping, ${BOTH}, with: [d1]`, `dummy, ${BOTH}`],
+    ['only pings from the node that runs it', `heuristics_ping, ${BOTH}, with: [d1]`, `dummy, ${BOTH}`],
     ['cannot find', `virsh, ${BOTH}, parameters: { missing_as_off: false }`],
     ['same machine', `ipmilan, ${BOTH}`],
     ['same machine', `redfish, ${BOTH}, plugs: { alpha: 1, beta: 2 }`],

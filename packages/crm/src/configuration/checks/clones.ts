@@ -38,7 +38,7 @@ function checkAtMost({ places, problems }: CheckContext, path: Path, value: numb
     code: 'NYX_CONFIG_OUT_OF_RANGE',
     message: `${pathName(path)} is ${value}, but the instance limit is ${most}`,
     allowed: `at most ${most}`,
-    remedy: 'Write a smaller number, or allow more instances.',
+    remedy: "Write a smaller number, or raise the clone's instance limit.",
   });
 }
 

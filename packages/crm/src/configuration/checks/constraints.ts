@@ -51,7 +51,7 @@ function checkPairs({ document, places, problems }: CheckContext): boolean {
     if (count <= LIMITS.constrainedPairs) continue;
     problems.report(places.value(['constraints', index]), {
       code: 'NYX_CONFIG_OUT_OF_RANGE',
-      message: `${pathName(['constraints', index])} brings the total of constrained resource pairs above ${LIMITS.constrainedPairs}`,
+      message: `with ${pathName(['constraints', index])}, the constraints link more than the limit of ${LIMITS.constrainedPairs} pairs of resources`,
       allowed: `at most ${LIMITS.constrainedPairs}`,
       remedy: 'Put related resources into groups, and constrain the groups.',
     });

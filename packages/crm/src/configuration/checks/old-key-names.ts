@@ -18,7 +18,7 @@ export function checkOldKeyNames({ spellings, places, problems, surroundings }: 
       message: `the key ${pathName([section, oldName])} was renamed to ${pathName([section, newName])}`,
       remedy: isIntroduced
         ? `Write \`${newName}\` instead.`
-        : `The old name still works here. Change it to \`${newName}\` after all nodes have been upgraded.`,
+        : `The old key name still works here. Change it to \`${newName}\` after all nodes have been upgraded.`,
     });
   }
 }

@@ -153,7 +153,7 @@ export function fencingDelay(tie: TieBreak, { ofSelf, ofPeer }: IsolationTimes):
       const why =
         tie.selfHeld > tie.peerHeld
           ? 'this node runs more single-instance or promoted resources'
-          : 'the nodes tie on resources and this node has the lower ID';
+          : 'both nodes run equally many single-instance or promoted resources and this node has the lower ID';
       return { ms: 0, origin: `${why}, so it fences first` };
     }
     case 1: {

@@ -75,7 +75,7 @@ function claimOn(
 }
 
 const ABSENCE_WORDS: Partial<Record<NodeCondition, string>> = {
-  left: 'which left the cluster and was not allowed to stop the resource. The resource starts when that node rejoins. If that node is powered off, run: nyxctl recover',
+  left: 'which left the cluster without stopping the resource, because stopping it was not allowed. The resource starts when that node rejoins. If that node is powered off, run: nyxctl recover',
   awaited: 'which still has time to rejoin',
   'manager-gone': 'where the cluster manager is not running',
 };

@@ -184,7 +184,7 @@ function accessModel(
 /** The agent of a configured resource, whose name was checked when the document was read. */
 function resourceAgent(name: string): ResourceAgent {
   const agent = parseAgentName(name);
-  assert(!isNyxError(agent), 'a configured resource names an agent');
+  assert(!isNyxError(agent), 'a configured resource must have a valid agent name');
   return agent;
 }
 
@@ -266,7 +266,7 @@ function primitiveModel(
   primitive: PrimitiveConfiguration,
 ): PrimitiveModel {
   const placed = placedPrimitive(configuration, primitive.id);
-  assert(placed, 'every configured primitive can be looked up by its ID');
+  assert(placed, 'every configured primitive must be found by its ID');
   return {
     kind: 'primitive',
     id: primitive.id,
@@ -285,7 +285,7 @@ function primitiveModel(
 /** What is written in place of a node: its name, or a condition, which was checked. */
 function conditionFor(written: string): Condition {
   const nodes = nodesNamed(written);
-  assert(nodes !== null, 'validated conditional parameters name a node or a condition');
+  assert(nodes !== null, 'a `parameters-on` key that passed validation must be a node name or a condition');
   return 'node' in nodes ? isNode(nodes.node) : nodes.condition;
 }
 

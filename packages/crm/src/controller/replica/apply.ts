@@ -100,7 +100,7 @@ function apply(context: ApplyContext, body: MessageBody): void {
     case 'alerts-delivered':
       return applyAlertsDelivered(context, body);
     default:
-      return assertNever(body, 'every message type is handled');
+      return assertNever(body, 'unhandled message type');
   }
 }
 

@@ -8,5 +8,5 @@ const NEW_NAMES = RENAMED_KEYS.map(({ section, newName }) => `${section}.${newNa
 export const KEY_TOO_NEW: Refusal = {
   code: 'NYX_CONFIG_UNKNOWN_KEY',
   message: `the configuration uses a key name that a node with an older Nyx release cannot read (${NEW_NAMES})`,
-  remedy: 'Upgrade all nodes first. Until then, keep the key as it is in: nyxctl config show',
+  remedy: 'Upgrade all nodes first. Until then, keep the old key name, as shown by: nyxctl config show',
 };

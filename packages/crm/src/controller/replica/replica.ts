@@ -63,7 +63,8 @@ interface GoingOn extends Pick<MessageOf<'go-on'>, 'recovery'> {
 
 const WORD_OVERTAKEN: Refusal = {
   code: 'NYX_CLUSTER_NOT_READY',
-  message: 'the confirmation is out of date: the membership has changed, or the cluster has already resumed',
+  message:
+    'the confirmation that the missing nodes are powered off is out of date: the membership has changed, or the cluster has already resumed',
   remedy: 'To see which nodes the cluster is waiting for now, run: nyxctl recover',
 };
 

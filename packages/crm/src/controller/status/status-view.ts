@@ -85,7 +85,7 @@ function ticketStatuses({ state, configuration }: StatusInput): Pick<StatusView,
 }
 
 function quorumReason({ membership, isRecovered }: StatusInput): string {
-  if (!membership) return 'the membership layer has not reported yet';
+  if (!membership) return 'the membership layer has not reported the quorum state yet';
   const { quorate, reason } = membership.quorum;
   return isRecovered && !quorate ? 'an operator confirmed that the other nodes are powered off' : reason;
 }

@@ -148,14 +148,14 @@ export function waitWarnings(input: StatusInput): Warning[] {
   const awaited = (remedy: string): Warning[] => [warning('NYX_CLUSTER_WAITING_FOR_PEERS', what, remedy)];
   if (agreement.kind === 'waiting' && state.founding === null) {
     const without =
-      'If a node will never join, remove it from the configuration file on the other nodes and restart them';
+      'If a node will never join, remove it from the configuration file on the other nodes and restart Nyx there';
     return awaited(`Start the missing nodes: systemctl start nyxd. ${without}.`);
   }
   if (input.standing !== 'apart') return [];
   if (agreement.kind === 'agreed' && agreement.behind.includes(self.name) && !input.isCurrent) return [];
   if (agreement.kind === 'agreed' && !input.isCurrent) {
     const others = listed(members.filter((name) => name !== self.name));
-    const anew = `If they are powered off, run systemctl restart nyxd on ${others}, then run on this node: nyxctl recover`;
+    const anew = `If the missing nodes are powered off, run systemctl restart nyxd on ${others}, then run on this node: nyxctl recover`;
     return awaited(`Start more nodes. ${anew}.`);
   }
   const absent = awaitedNodes(input);

@@ -105,7 +105,7 @@ function deviceRemedy(id: string, { disproof, callsOff, failsDespiteChecks, fail
   if (callsOff?.length) return `${mend}. Nyx checks it every minute; to check it now, run: nyxctl fence test ${id}`;
   if (disproof) return `${mend}, then run: nyxctl cleanup`;
   if (failsDespiteChecks)
-    return 'Status checks do not detect this failure. Make sure that the account on the device may control power, then run: nyxctl cleanup';
+    return "Status checks of the fence device do not detect this failure. Make sure that the device's login account is allowed to control power, then run: nyxctl cleanup";
   if (failedTestFor?.length) return `Repair the fence device, then run: nyxctl fence test ${id}`;
   return 'Repair the fence device. Nyx checks it every minute.';
 }
