@@ -57,12 +57,20 @@ describe('reading a document with an old key name', () => {
 });
 
 describe('during a rolling upgrade', () => {
-  function proposedDocuments(text: string, edition: number): readonly string[] {
-    const reading = readDocument(document(), '');
+  function proposedDocuments(
+    text: string,
+    edition: number,
+    { members = ['alpha', 'beta'], current = document() } = {},
+  ): readonly string[] {
+    const reading = readDocument(current, '');
     if (!reading.ok) throw new Error(reading.refusal.message);
     const context: ApplyContext = {
-      ...{ state: settledState(), configuration: reading.configuration, environment: cachingEnvironment() },
-      ...{ epoch: 'epoch', ring: 'ring', ringSeq: 1, groupChange: 1, members: ['alpha', 'beta'], edition },
+      ...{
+        state: { ...settledState(), document: current },
+        configuration: reading.configuration,
+        environment: cachingEnvironment(),
+      },
+      ...{ epoch: 'epoch', ring: 'ring', ringSeq: 1, groupChange: 1, members, edition },
       ...{ sender: 'alpha', writer: { by: 'alpha', epochMs: 0 }, consequences: [] },
       standing: 'primary',
     };
@@ -78,6 +86,12 @@ describe('during a rolling upgrade', () => {
   it('rejects the new name, as an older member does, until all members can read it', () => {
     expect(proposedDocuments(NEW, 2)).toEqual([]);
     expect(proposedDocuments(NEW, EDITION)).toEqual([NEW]);
+  });
+
+  it('rejects introducing the new name while a node is offline, but accepts it once the configuration has it', () => {
+    const edited = `${NEW}# edited\n`;
+    expect(proposedDocuments(edited, EDITION, { members: ['alpha'], current: OLD })).toEqual([]);
+    expect(proposedDocuments(edited, EDITION, { members: ['alpha'], current: NEW })).toEqual([edited]);
   });
 });
 
