@@ -37,7 +37,9 @@ describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
       `cp "$0" "$1/nyx-now.deb"
       dpkg-deb --raw-extract "$1/nyx-now.deb" "$1/later"
       sed -i 's/^Version: .*/Version: 99/' "$1/later/DEBIAN/control"
-      echo '# Another version' >>"$1/later/lib/systemd/system/nyxd.service"
+      mv "$1"/later/usr/lib/nyx/lib/nyx-query-worker.js "$1"/later/usr/lib/nyx/lib/nyx-renamed-worker.js
+       sed -i s/nyx-query-worker/nyx-renamed-worker/ "$1"/later/usr/lib/nyx/lib/*.js
+       echo '# Another version' >>"$1/later/lib/systemd/system/nyxd.service"
       dpkg-deb -Znone --build "$1/later" "$1/nyx-later.deb"
       rm -r "$1/later"`,
       built,
@@ -70,7 +72,9 @@ describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
       systemctl start nyxd.service`);
     await host.until('systemctl is-active web.service');
     const [daemon, web] = [await property('MainPID', 'nyxd.service'), await property('MainPID', 'web.service')];
-    await host.must(install('later'));
+    // The later version lacks a program that the running manager loads on demand. Skip the package's own checks, which
+    // would make the manager load it in time.
+    await host.must(`NYX_UPGRADE_ALONE=1 ${install('later')}`);
     expect(await property('MainPID', 'nyxd.service')).not.toBe(daemon);
     expect(await property('NeedDaemonReload', 'nyxd.service')).toBe('no');
     await host.until(`nyxctl status --json | grep -q '"state": "started"'`);

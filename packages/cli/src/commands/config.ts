@@ -53,13 +53,15 @@ async function checkBest(
     return { check: checkDocument(document, origin, {}), leftOut, next: null };
   }
   try {
-    const check = await context.api().checkConfiguration(document, origin);
-    return { check, leftOut: null, next: `config plan ${origin}` };
+    if (!options.has('local')) {
+      const check = await context.api().checkConfiguration(document, origin);
+      return { check, leftOut: null, next: `config plan ${origin}` };
+    }
   } catch (error) {
     if (context.isRemote || !isNyxError(error) || !MANAGER_SILENT.has(error.code)) throw error;
-    const { checkOnHost } = await import('../host-inspection.ts');
-    return { check: await checkOnHost(document, origin), leftOut: null, next: 'doctor' };
   }
+  const { checkOnHost } = await import('../host-inspection.ts');
+  return { check: await checkOnHost(document, origin), leftOut: null, next: 'doctor' };
 }
 
 function printCheck(context: CommandContext, origin: string, { check, leftOut, next }: Checked): void {
@@ -85,6 +87,7 @@ export const configCheck: Command = {
     'document-only': {
       help: 'Do not check the agents and files on this host; use for a configuration meant for another host',
     },
+    local: { help: 'Run the checks in nyxctl, without asking the running manager' },
     json: { help: 'Print the result as JSON' },
   },
   details: [
