@@ -18,7 +18,7 @@ function openEditor(path: string): void {
   const editor = process.env.VISUAL ?? process.env.EDITOR ?? 'vi';
   const { error, status } = spawnSync('/bin/sh', ['-c', `${editor} "$1"`, 'sh', path], { stdio: 'inherit' });
   if (error === undefined && status === 0) return;
-  const how = (error?.message ?? status === null) ? 'killed by a signal' : `exit code ${status}`;
+  const how = error?.message ?? (status === null ? 'killed by a signal' : `exit code ${status}`);
   throw new NyxError('NYX_CLI_EDITOR_FAILED', `The editor ${editor} failed: ${how}.`);
 }
 
