@@ -23,8 +23,10 @@ export function report(sentence: string, passed: boolean, seen = ''): void {
   findings.emit('finding', line, passed);
 }
 
-/** Polls `probe` until it returns true, and reports a failed check if the deadline passes first. */
+/** Polls `probe` until it returns true, and reports a failed check if it throws or the deadline passes first. */
 export async function eventually(sentence: string, probe: () => Promise<boolean>): Promise<void> {
-  const passed = await until(sentence, DEADLINE_MS, async () => ((await probe()) ? true : null)).catch(() => false);
-  report(sentence, passed);
+  await until(sentence, DEADLINE_MS, async () => ((await probe()) ? true : null)).then(
+    () => report(sentence, true),
+    (error) => report(sentence, false, String(error)),
+  );
 }
