@@ -225,8 +225,7 @@ class Manager implements RunningManager {
       if (timer.type === 'arm') this.#timers.arm(timer.id, timer.delayMs);
       else this.#timers.cancel(timer.id);
     }
-    // Report to the ring process that this node may run resources before starting any, so that watchdog protection is
-    // already active when they start.
+    // Before starting resources, tell the ring process, so that the watchdog already protects them.
     if (effects.statusChanged || effects.agents.length > 0) this.#session.tellOccupied(this.#core.mayRunSomething());
     for (const work of effects.agents) this.#agents.carryOut(work);
     for (const { id, incarnation } of effects.fenced) void this.#session.reportFenced(id, incarnation);
@@ -360,10 +359,7 @@ class Manager implements RunningManager {
     return [...editions(this.#core.state)];
   }
 
-  /**
-   * Returns the stored configuration that a submitted document counts as derived from: the same document if it is in
-   * the history (a rollback), otherwise the current configuration.
-   */
+  /** Returns a submitted document's basis: itself if it is in the history, else the current configuration. */
   #basisOf(document: string): string {
     const stored = this.#editions().map((edition) => edition.document);
     return stored.includes(document) ? document : (stored[0] ?? '');

@@ -29,20 +29,11 @@ import { PeerLinks } from './peer-links.ts';
 import { describeDifferences, NOT_LISTED_REASON, settingsText } from './settings-comparison.ts';
 import { StallMeter } from './stall-meter.ts';
 
-/**
- * After its own event loop has stalled, this node must run for this many heartbeat intervals before it suspects a peer
- * for exceeding the maximum suspicion timeout.
- */
+/** After a stall, this node runs for this many heartbeat intervals before it may suspect a peer. */
 const INTERVALS_AFTER_STALL = 2;
-/**
- * When a peer's heartbeat arrives, this node sends its own heartbeats early if they are due within this fraction of a
- * heartbeat interval. All nodes then wake up together.
- */
+/** Heartbeats due within this fraction of an interval are sent early when a peer's arrives, to share the wake-up. */
 const FOLLOWING_SHARE = 1 / 2;
-/**
- * After this node has sent its heartbeats in response to a peer's, it delays its heartbeat timer by this extra fraction
- * of an interval, so that the peer's next heartbeat arrives first.
- */
+/** The fraction of an interval by which a node that follows a peer's heartbeats delays its own timer. */
 const FOLLOWER_SLACK = 1 / 8;
 /** Number of extra heartbeats per interval on a link that has missed a reply, subject to `ASK_INTERVAL_MIN_MS`. */
 const ASKS_IN_INTERVAL = 4;
@@ -338,10 +329,7 @@ export class LinksCore {
     return this.#heartbeatDueMs - nowMs <= this.#configuration.timing.heartbeatIntervalMs * FOLLOWING_SHARE;
   }
 
-  /**
-   * Sends this node's heartbeats on receipt of a peer's, so that all nodes wake up together once per interval. The
-   * heartbeat timer is postponed. If it was already overdue, that lateness is recorded as if it had fired.
-   */
+  /** Sends this node's heartbeats on receipt of a peer's, so that all nodes wake up together once per interval. */
   #follow(nowMs: number): void {
     this.#observeLateness(nowMs - this.#timerAtMs, nowMs);
     this.#beat(nowMs);
@@ -481,10 +469,7 @@ export class LinksCore {
     return Math.max(nowMs + 1, earliestMs);
   }
 
-  /**
-   * Returns when to send the next extra heartbeats on links that have missed a reply, or infinity if there are none.
-   * The regular heartbeat timer notices missed replies, so that needs no separate wake-up.
-   */
+  /** Returns when to send extra heartbeats on links that have missed a reply, or infinity if there are none. */
   #nextAskMs(nowMs: number): number {
     const hasDoubt = this.#peers.some((peer) => peer.hasDoubt(nowMs));
     return hasDoubt ? Math.max(nowMs + 1, this.#askDueMs) : Number.POSITIVE_INFINITY;
