@@ -1,8 +1,6 @@
 /**
- * The I/O shell of the resource manager: connects the core to the ring, the disk, the agents and API callers.
- *
- * It makes no cluster decisions. Inputs are fed to the core one at a time, in order, and effects are carried out in the
- * order that the core's contract specifies.
+ * The manager's I/O shell: connects the core to the ring, the disk, the agents and API callers. It feeds inputs to the
+ * core one at a time and carries out the effects in their specified order. It makes no cluster decisions.
  */
 
 import { join } from 'node:path';
@@ -423,8 +421,7 @@ class Manager implements RunningManager {
   }
 
   recovery(): Promise<Recovery> {
-    // Concurrent callers share one round of probes for the absent nodes, so that a read-only user cannot flood the
-    // network.
+    // Concurrent callers share one round of probes, so that a read-only user cannot flood the network.
     this.#search ??= withAnswers(this.#core.recovery(), this.#options.network).finally(() => {
       this.#search = null;
     });
