@@ -94,7 +94,7 @@ async function replicaIsNotOverwritten(machine: VirtualMachine): Promise<void> {
   );
 }
 
-/** Starts a full resynchronization of the secondary and pauses it, so that its replica stays inconsistent. */
+/** Tests that an inconsistent replica cannot take over. Starts a full resynchronization of the secondary and pauses it, so that its replica stays inconsistent. */
 async function inconsistentReplicaCannotTakeOver(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
   const gaps = async (): Promise<string | undefined> =>
     (await statusOf(other))?.takeoverGaps?.map(({ why }) => why).join();
@@ -409,7 +409,7 @@ async function standbyIsUpgraded(holder: VirtualMachine, other: VirtualMachine):
 }
 
 /**
- * Causes a split brain by writing to the secondary by hand while replication is blocked, with DRBD's automatic recovery
+ * Tests split brain recovery. Causes one by writing to the secondary by hand while replication is blocked, with DRBD's automatic recovery
  * disabled.
  */
 async function splitBrainIsResolved(holder: VirtualMachine, other: VirtualMachine): Promise<void> {

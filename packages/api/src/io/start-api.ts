@@ -192,9 +192,7 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
   const directory = options.directory ?? API_DIRECTORY;
   const socketPath = options.socketPath ?? API_SOCKET_PATH;
   const parts = new ApiParts();
-  /**
-   * Opens one of the API's stores. An unusable file disables only that store and does not stop the API from starting.
-   */
+  // An unusable file disables only its own store, and does not stop the API from starting.
   const opened = async <Store>(open: () => Promise<Store>): Promise<Store | ReturnType<typeof unusable>> => {
     try {
       await mkdir(directory, { recursive: true, mode: 0o700 });
@@ -207,8 +205,7 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
   const invitations = await opened(() => openInvitationStore(join(directory, 'invitations.json'), options));
   const outages = await openOutageStore(join(directory, 'outages.json'), service, log);
   const sessions = new Sessions(options);
-  // Assume that clients have pinned this node's certificate if any API token exists, or if a store that might contain
-  // tokens is unreadable.
+  // Assume that clients have pinned this node's certificate if API tokens exist or their store is unreadable.
   const isPinned = (): boolean => tokens.stored().length > 0 || parts.warnings.length > 0;
   const loadCertificate = async (): Promise<ServerCertificate> => {
     const source = await options.certificateSource();
@@ -224,8 +221,7 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
     tokens,
     invitations,
     sessions,
-    // This request can arrive on the Unix socket before the TLS listener is up, so wait until that listener has started
-    // or failed.
+    // A request on the Unix socket can arrive early, so wait until the TLS listener has started or failed.
     certificate: async () => {
       await tlsTried.promise;
       await tls.renew();
@@ -245,8 +241,7 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
   }
   tlsTried.resolve();
   const close = async (): Promise<void> => {
-    // Close the Fastify application before the listeners. It ends the event streams cleanly, so that clients notice the
-    // shutdown.
+    // Close Fastify before the listeners: it ends the event streams cleanly, so that clients notice the shutdown.
     await app.close();
     await Promise.all([socket.close(), tls.close(), outages.close()]);
   };

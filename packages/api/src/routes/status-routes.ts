@@ -107,12 +107,7 @@ export const statusRoutes: RoutePlugin = async (app, options) => {
           'a client that misses three should treat its data as stale.',
         tags: ['status'],
         querystring: Type.Object(
-          {
-            after: Type.Integer({
-              minimum: 0,
-              description: 'Send only events with a sequence number (`seq`) above this value.',
-            }),
-          },
+          { after: Type.Integer({ minimum: 0, description: 'Send only events whose `seq` is above this value.' }) },
           { additionalProperties: false },
         ),
         response: { 200: Type.String() },

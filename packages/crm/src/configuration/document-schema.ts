@@ -1,8 +1,6 @@
 /**
- * The schema of the configuration file: its keys, their allowed values and their descriptions.
- *
- * The TypeScript type, the structural validation, the wording of its errors and the JSON Schema for editors are all
- * derived from it. `checks/` validates what a schema cannot express, such as references, files and agents.
+ * The schema of the configuration file. The TypeScript type, the structural validation and the JSON Schema for editors
+ * are derived from it. `checks/` validates what a schema cannot express, such as references, files and agents.
  */
 import { NODE_ID_MAX } from '@nyx/foundation';
 import { type Static, type TSchema, Type } from 'typebox';

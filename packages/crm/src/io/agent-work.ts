@@ -332,7 +332,7 @@ export class AgentRunner {
     };
   }
 
-  /** Runs one fence agent action. Returns the failure reason, which is empty on success. Never rejects. */
+  /** Runs one fence agent action. Returns the duration and the failure reason (empty on success). Never rejects. */
   async #useDevice(
     use: DeviceUse,
     target: string,

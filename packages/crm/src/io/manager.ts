@@ -389,8 +389,7 @@ class Manager implements RunningManager {
   }
 
   async planConfiguration(change: ConfigurationChange, caller: string, sight?: FileAccess): Promise<ConfigurationPlan> {
-    const agents = await this.#agentsNamed(change.document, caller);
-    const stored = this.#basisOf(change.document);
+    const [agents, stored] = [await this.#agentsNamed(change.document, caller), this.#basisOf(change.document)];
     return this.#queryWorker.ask(caller, 'plan', () => [this.#core.rehearsalBasis(), change, agents, sight, stored]);
   }
 
