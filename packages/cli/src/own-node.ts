@@ -70,6 +70,6 @@ export async function ownNetworks(options: GivenOptions): Promise<OwnNetworks> {
 export function printUnusedInterfaces({ terminal }: CommandContext, { unfit }: LinkSelection): void {
   for (const { interfaceName, reason } of unfit) {
     if (interfaceName !== 'lo')
-      terminal.print(terminal.styles.dim(`  ${interfaceName} is not used for a link: the interface ${reason}`));
+      terminal.print(terminal.styles.dim(`  ${interfaceName} is not used for a link: ${reason}`));
   }
 }

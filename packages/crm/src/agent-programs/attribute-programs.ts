@@ -9,7 +9,7 @@ import type { AttributeChange } from '../controller/messages.ts';
 import { type AgentAttribute, findAttribute } from '../controller/state/agent-attributes.ts';
 import { PROGRAM_EXIT } from './exit-codes.ts';
 import { baseName, nodeNamed, primitiveNamed } from './known-names.ts';
-import { type OptionSpec, type Options, parseProgramOptions, unsupported } from './option-words.ts';
+import { type OptionSpec, type Options, parseProgramOptions, unsupported, unsupportedCall } from './option-words.ts';
 import { type AgentProgram, type KnownCluster, ProgramFailure } from './program-call.ts';
 
 type Place = Pick<AgentAttribute, 'scope' | 'owner' | 'name'>;
@@ -224,7 +224,7 @@ export const attributeUpdater: AgentProgram = async ({ words }, cluster) => {
       return found.map((entry) => `name="${name}" host="${entry.owner}" value="${entry.value}"\n`).join('');
     }
     default:
-      throw new ProgramFailure(PROGRAM_EXIT.usage, 'no action was specified');
+      throw new ProgramFailure(PROGRAM_EXIT.usage, 'the command line has no option that selects an action');
   }
 };
 
@@ -259,7 +259,7 @@ export const failCounts: AgentProgram = async ({ words, resource: caller }, clus
   const written = options.get('node');
   const node = written ? nodeNamed(model, written) : cluster.self.name;
   if (options.has('delete')) {
-    if (options.has('operation')) throw unsupported('--operation with --delete');
+    if (options.has('operation')) throw unsupportedCall('Nyx does not support --operation with --delete');
     await cluster.submit({ type: 'cleanup', resource, node });
     return '';
   }

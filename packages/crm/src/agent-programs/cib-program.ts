@@ -7,7 +7,7 @@ import type { AttributeTable } from '../controller/state/agent-attributes.ts';
 import { elementsAt } from './element-path.ts';
 import { PROGRAM_EXIT } from './exit-codes.ts';
 import { baseName, primitivesIn } from './known-names.ts';
-import { parseProgramOptions, unsupported } from './option-words.ts';
+import { parseProgramOptions, unsupported, unsupportedCall } from './option-words.ts';
 import { PACEMAKER_FEATURE_SET } from './pacemaker-version.ts';
 import { type AgentProgram, type KnownCluster, ProgramFailure } from './program-call.ts';
 import { element, type XmlElementText, xmlText } from './xml-text.ts';
@@ -17,7 +17,8 @@ export const cibQuery: AgentProgram = async ({ words }, cluster) => {
     flags: { query: 'Q query', local: 'l local', verbose: 'V verbose', sync: 's sync-call' },
     values: { xpath: 'A xpath', scope: 'o scope', timeout: 't timeout' },
   });
-  if (!options.has('query')) throw unsupported('a call without --query (use nyxctl to make changes)');
+  if (!options.has('query'))
+    throw unsupportedCall('Nyx does not support cibadmin without --query (use nyxctl to make changes)');
   const cib = cibOf(await cluster.known(), cluster.name);
   const [xpath, scope] = [options.get('xpath'), options.get('scope')];
   if (xpath !== undefined) return search(cib, xpath);

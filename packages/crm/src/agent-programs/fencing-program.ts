@@ -2,7 +2,7 @@
 import { parseDurationMs } from '@nyx/foundation';
 import { PROGRAM_EXIT } from './exit-codes.ts';
 import { nodeNamed } from './known-names.ts';
-import { parseProgramOptions, unsupported } from './option-words.ts';
+import { parseProgramOptions, unsupportedCall } from './option-words.ts';
 import { type AgentProgram, type FencingRecord, type ProgramCluster, ProgramFailure } from './program-call.ts';
 import { element, programResult, type XmlElementText } from './xml-text.ts';
 
@@ -22,11 +22,14 @@ export const fencingProgram: AgentProgram = async ({ program, words }, cluster) 
   const history = options.get('history');
   if (history !== undefined) {
     if (options.get('format') !== 'xml')
-      throw unsupported('--history without --output-as=xml (use nyxctl events for readable output)');
+      throw unsupportedCall(
+        'Nyx does not support --history without --output-as=xml (use nyxctl events for readable output)',
+      );
     return programResult(program, words, [await fencingHistory(cluster, history)]);
   }
   const target = options.get('off') ?? options.get('reboot');
-  if (target === undefined) throw unsupported('a call without --fence, --reboot or --history');
+  if (target === undefined)
+    throw unsupportedCall('Nyx does not support stonith_admin without --fence, --reboot or --history');
   const tolerance = options.get('tolerance') ?? '0s';
   const toleranceMs = parseDurationMs(/^\d+$/.test(tolerance) ? `${tolerance}s` : tolerance);
   if (toleranceMs === null) throw new ProgramFailure(PROGRAM_EXIT.usage, `${tolerance} is not a valid duration`);

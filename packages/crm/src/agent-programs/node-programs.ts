@@ -1,6 +1,6 @@
 /** `crm_node`, `pacemakerd` and `crm_error`: report the node, the membership, the version and exit code meanings. */
 import { EXIT_MEANINGS, PROGRAM_EXIT } from './exit-codes.ts';
-import { parseProgramOptions, unsupported } from './option-words.ts';
+import { parseProgramOptions, unsupportedCall } from './option-words.ts';
 import { PACEMAKER_VERSION } from './pacemaker-version.ts';
 import { type AgentProgram, type KnownCluster, ProgramFailure } from './program-call.ts';
 
@@ -40,7 +40,7 @@ export const crmNode: AgentProgram = async ({ words }, cluster) => {
       return `${node.name}\n`;
     }
     case undefined:
-      throw new ProgramFailure(PROGRAM_EXIT.usage, 'no action was specified');
+      throw new ProgramFailure(PROGRAM_EXIT.usage, 'the command line has no option that selects an action');
   }
 };
 
@@ -66,6 +66,6 @@ export const errorMeanings: AgentProgram = ({ words }) => {
   if (words.some((word) => word === '-l' || word === '--list')) {
     return [...EXIT_MEANINGS].map(([code, meaning]) => `${String(code).padStart(3)}: ${meaning}\n`).join('');
   }
-  if (numbers.length === 0) throw unsupported('a call without a number');
+  if (numbers.length === 0) throw unsupportedCall('Nyx does not support crm_error without an exit code');
   return numbers.map((number) => `${EXIT_MEANINGS.get(Number(number)) ?? 'Unknown exit status'}\n`).join('');
 };

@@ -94,8 +94,8 @@ export function parseProgramOptions(words: readonly string[], known: OptionSpec)
   return new Options(given);
 }
 
-export const unsupported = (word: string): ProgramFailure =>
-  new ProgramFailure(
-    PROGRAM_EXIT.usage,
-    `Nyx does not support ${word}; see docs/reference/agent-programs.md for the supported options`,
-  );
+/** Returns the usage error for a call that Nyx does not support. `problem` is a whole clause. */
+export const unsupportedCall = (problem: string): ProgramFailure =>
+  new ProgramFailure(PROGRAM_EXIT.usage, `${problem}; see docs/reference/agent-programs.md for the supported options`);
+
+export const unsupported = (word: string): ProgramFailure => unsupportedCall(`Nyx does not support ${word}`);

@@ -3,7 +3,7 @@ import { type OperationRecord, resourceActivity } from '@nyx/scheduler';
 import { findAttribute } from '../controller/state/agent-attributes.ts';
 import { PROGRAM_EXIT } from './exit-codes.ts';
 import { baseName, nodeNamed, primitiveNamed, primitivesIn } from './known-names.ts';
-import { type OptionSpec, type Options, parseProgramOptions, unsupported } from './option-words.ts';
+import { type OptionSpec, type Options, parseProgramOptions, unsupportedCall } from './option-words.ts';
 import { type AgentProgram, type KnownCluster, type ProgramCluster, ProgramFailure } from './program-call.ts';
 
 const RESOURCE_OPTIONS: OptionSpec = {
@@ -58,7 +58,7 @@ export const crmResource: AgentProgram = async ({ words }, cluster) => {
     case 'delete':
       return exchangeUtilization(cluster, known, options, command);
     case undefined:
-      throw unsupported('a call without an action option such as --locate');
+      throw unsupportedCall('Nyx does not support crm_resource without an action option such as --locate');
   }
 };
 
@@ -96,7 +96,8 @@ async function exchangeUtilization(
 ): Promise<string> {
   // `crm_resource` supports only utilization attributes here. Resource parameters can be changed only in the
   // configuration, and an agent reads its own from its environment.
-  if (!options.has('utilization')) throw unsupported(`--${command}-parameter without --utilization`);
+  if (!options.has('utilization'))
+    throw unsupportedCall(`Nyx does not support --${command}-parameter without --utilization`);
   const name = options.required(command);
   const owner = primitiveNamed(model, options.required('resource')).id;
   const place = { scope: 'utilization', owner, name } as const;
@@ -141,7 +142,7 @@ export const crmSimulate: AgentProgram = async ({ words }, cluster) => {
   const options = parseProgramOptions(words, {
     flags: { live: 'L live-check', scores: 's show-scores', run: 'S simulate' },
   });
-  if (!options.has('live')) throw unsupported('a call without --live-check');
+  if (!options.has('live')) throw unsupportedCall('Nyx does not support crm_simulate without --live-check');
   const { transitions } = await cluster.plan();
   const lines = (transitions[0]?.summary ?? []).map(({ verb, resource, node, fromNode, toNode }) => {
     const places = [fromNode, toNode].filter((place) => place !== null);

@@ -11,7 +11,7 @@ import {
   resourceActivity,
 } from '@nyx/scheduler';
 import { baseName, primitivesIn } from './known-names.ts';
-import { parseProgramOptions, unsupported } from './option-words.ts';
+import { parseProgramOptions, unsupported, unsupportedCall } from './option-words.ts';
 import { PACEMAKER_VERSION } from './pacemaker-version.ts';
 import type { AgentProgram } from './program-call.ts';
 import { documentText, element, programResult, type XmlElementText } from './xml-text.ts';
@@ -30,7 +30,7 @@ export const crmStatus: AgentProgram = async ({ program, words }, cluster) => {
   const format = options.get('format');
   if (format !== undefined && format !== 'xml') throw unsupported(`--output-as=${format}`);
   if (format === undefined && !options.has('xml'))
-    throw unsupported('a call without XML output (use nyxctl status for readable output)');
+    throw unsupportedCall('Nyx does not support crm_mon without XML output (use nyxctl status for readable output)');
   const { model } = await cluster.known();
   const parts = statusParts(model, cluster.name);
   return format === 'xml'

@@ -21,7 +21,10 @@ export const AlertSchema = Mapping({
   user: Type.Optional(VerbatimText),
   events: Type.Optional(
     Type.Array(
-      OneOf(['service', 'redundancy', 'failover', 'fencing', 'failure', 'node', 'operation'], 'An event category.'),
+      OneOf(
+        ['service', 'redundancy', 'failover', 'fencing', 'failure', 'node', 'operation'],
+        'A category of events to send to this alert recipient.',
+      ),
       {
         description:
           'The events to send. Default: `service` and `redundancy`; for an alert agent, `fencing`, `node` and `operation`.',

@@ -18,7 +18,7 @@ const roleOf = (key: string): string => `Write the role before the name: \`${key
 /** One resource or a list of them. The constraint applies to each resource separately. */
 const Subjects = Type.Union([
   Text('resource-reference', 'A resource, such as `web` or `promoted data`.'),
-  Type.Array(Text('resource-reference', 'A resource.'), {
+  Type.Array(Text('resource-reference', 'A resource that the constraint applies to.'), {
     minItems: 1,
     description: 'Several resources. The constraint applies to each one separately.',
   }),

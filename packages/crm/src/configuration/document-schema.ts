@@ -105,7 +105,9 @@ const PARAMETERS = "The agent's parameters, with the names from its metadata.";
 const FenceDevice = Mapping({
   agent: Text('fence-agent', 'The fence agent, such as fence_ipmilan.'),
   targets: Type.Optional(
-    Type.Array(Text('node-reference', 'A node.'), { description: 'The nodes that this device can fence.' }),
+    Type.Array(Text('node-reference', 'A node that this device can fence.'), {
+      description: 'The nodes that this device can fence.',
+    }),
   ),
   parameters: Type.Optional(Entries('attribute-name', ParameterText, PARAMETERS)),
   timeout: Type.Optional(Duration('The timeout for one run of the fence agent. Default: 60s.', SECOND, HOUR)),
@@ -118,7 +120,7 @@ const FenceDevice = Mapping({
     ),
   ),
   with: Type.Optional(
-    Type.Array(Text('identifier', 'Another fence device.'), {
+    Type.Array(Text('identifier', 'Another fence device that must also fence the target.'), {
       description:
         'Other devices that must also fence the target, as with two power supplies. They are never used alone.',
     }),

@@ -37,16 +37,22 @@ const AGENTS: ReadonlyMap<string, AgentBehavior> = new Map([
   ...named('drac5', { kind: 'bmc-or-chassis' }),
   ...named('scsi mpath', { kind: 'fabric', unfences: true }),
   ...named('brocade cisco_mds ifmib sanbox2', { kind: 'fabric', unfences: false }),
-  ...auxiliary('heuristics_ping', 'only pings from the node that runs it, and fences nothing'),
-  ...auxiliary('dummy', 'only writes a local file, and fences nothing'),
-  ...auxiliary('compute', 'only marks a compute service as down in OpenStack'),
-  ...auxiliary('evacuate', 'only asks OpenStack to restart instances elsewhere'),
-  ...unverified('sbd', 'only writes a fencing request for the sbd daemon, which does not run without Corosync'),
-  ...unverified('watchdog', "does nothing without Pacemaker's fencer and the sbd daemon"),
-  ...unverified('crosslink', 'reports a node as powered off merely because it does not answer a ping'),
-  ...unverified('rcd_serial', 'toggles a serial line and succeeds even when no reset cable is connected'),
-  ...unverified('legacy', 'runs Linux-HA plugins, some of which report success without fencing'),
-  ...unverified('ack_manual', 'only asks an operator to confirm that the node is down'),
+  ...auxiliary('heuristics_ping', 'fence_heuristics_ping only pings from the node that runs it, and fences nothing'),
+  ...auxiliary('dummy', 'fence_dummy only writes a local file, and fences nothing'),
+  ...auxiliary('compute', 'fence_compute only marks a compute service as down in OpenStack'),
+  ...auxiliary('evacuate', 'fence_evacuate only asks OpenStack to restart instances elsewhere'),
+  ...unverified(
+    'sbd',
+    'fence_sbd only writes a fencing request for the sbd daemon, which does not run without Corosync',
+  ),
+  ...unverified('watchdog', "fence_watchdog does nothing without Pacemaker's fencer and the sbd daemon"),
+  ...unverified('crosslink', 'fence_crosslink reports a node as powered off merely because it does not answer a ping'),
+  ...unverified(
+    'rcd_serial',
+    'fence_rcd_serial toggles a serial line and succeeds even when no reset cable is connected',
+  ),
+  ...unverified('legacy', 'fence_legacy runs Linux-HA plugins, some of which report success without fencing'),
+  ...unverified('ack_manual', 'fence_ack_manual only asks an operator to confirm that the node is down'),
 ]);
 
 /** Parameters that select the machine and override the plug that Nyx passes. */
@@ -151,13 +157,13 @@ function ownDefect(device: FenceDevice, devices: readonly FenceDevice[]): Device
   const { id, agent } = device;
   const behavior = AGENTS.get(agent);
   const noProof = (reason: string, remedy: string): DeviceDefect => ({
-    problem: `fence device ${id} cannot prove that a node has stopped: ${agent} ${reason}`,
+    problem: `fence device ${id} cannot prove that a node has stopped: ${reason}`,
     remedy,
   });
   if (behavior?.kind === 'unverified') return noProof(behavior.reason, USE_A_REAL_DEVICE);
   if (hasFlag(device, 'missing_as_off')) {
     return noProof(
-      'with `missing_as_off` reports success for a machine that it cannot find, such as a migrated guest',
+      `${agent} with \`missing_as_off\` reports success for a machine that it cannot find, such as a migrated guest`,
       'Remove the parameter `missing_as_off`. The agent enables it whatever its value, even `false`.',
     );
   }

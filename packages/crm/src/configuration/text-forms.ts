@@ -264,11 +264,12 @@ function addressProblem(text: string, name: string): DocumentProblem | null {
   if (address?.usable) return null;
   const looksLikeName = /^[A-Za-z][A-Za-z0-9.-]*$/.test(text) && !text.includes(':');
   const withoutPrefix = text.replace(/\/\d+$/, '');
-  const reason =
-    address === null ? `cannot be ${quoted(text)}` : `is ${quoted(text)}, which is not a valid host address`;
   return {
     code: 'NYX_CONFIG_ADDRESS',
-    message: `${name} ${reason}`,
+    message:
+      address === null
+        ? `${name} cannot be ${quoted(text)}`
+        : `${name} is ${quoted(text)}, which is not a valid host address`,
     allowed: FORM_WORDS.address,
     remedy: parseAddress(withoutPrefix)?.usable
       ? `Write ${quoted(withoutPrefix)} without the prefix length.`

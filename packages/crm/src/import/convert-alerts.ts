@@ -90,7 +90,7 @@ function eventsOf(alert: XmlElement): readonly AlertEvent[] {
 
 function isEnabled({ decisions }: AlertConversion, element: XmlElement, { meta }: Settings): boolean {
   if (flagOf(meta.enabled, true)) return true;
-  decisions.set(idOf(element), changed('omitted because it is disabled'));
+  decisions.set(idOf(element), changed('the alert or recipient is omitted because it is disabled'));
   return false;
 }
 

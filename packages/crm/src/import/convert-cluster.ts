@@ -92,7 +92,7 @@ function namesIn(
   );
   const resources = usableNames([...new Set(model.resources.flatMap(idsWithin))], 'resource');
   for (const [id, name] of [...nodes.renamed, ...resources.renamed])
-    decisions.set(id, changed(`renamed to ${name}, because ${id} is not a valid name in Nyx`));
+    decisions.set(id, changed(`${id} is renamed to ${name}, because the original name is not valid in Nyx`));
   return {
     nodeNameOf: nodes.nameOf,
     // An imported clone takes the name of the resource that it wraps, because the operation history and the promotion

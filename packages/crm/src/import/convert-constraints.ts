@@ -34,8 +34,8 @@ export interface ConstraintConversion {
   readonly decisions: Decisions;
 }
 
-const GONE = changed('omitted because it refers to a resource or node that was not imported');
-const WITHIN = changed('omitted because a group already colocates and orders its members');
+const GONE = changed('the constraint is omitted because it refers to a resource or node that was not imported');
+const WITHIN = changed('the constraint is omitted because a group already colocates and orders its members');
 
 export function convertConstraints(
   conversion: ConstraintConversion,
@@ -98,7 +98,11 @@ function convertLocation(
   ): readonly ConfiguredLocation[] => {
     const limited = roleOf(role, subject.hasRoles);
     if (limited === undefined)
-      return decide(conversion, id, changed('omitted because it applies to a role that the resource never has'));
+      return decide(
+        conversion,
+        id,
+        changed('the constraint is omitted because it applies to a role that the resource never has'),
+      );
     const located = { kind: 'location', id, resource: resourceId(subject.name), role: limited, nodes } as const;
     return [{ ...located, score, scoreAttribute, discovery }];
   };
@@ -112,7 +116,11 @@ function convertLocation(
     // Drop a location rule with `role=Started`, which has no effect in Pacemaker: it matches only that exact role, and
     // no resource has it during placement.
     if (rule.role === 'Started')
-      return decide(conversion, id, changed('omitted because a rule with role=Started never matches during placement'));
+      return decide(
+        conversion,
+        id,
+        changed('the location rule is omitted because role=Started never matches during placement'),
+      );
     const condition = writable(rule.condition, conversion.nodeNameOf);
     // With `score-attribute`, the numeric score is ignored.
     const score = rule.scoreAttribute === undefined ? rule.score : PREFERENCE_SCORE;
@@ -123,7 +131,12 @@ function convertLocation(
         ? decide(conversion, id, GONE)
         : located(rule.role ?? constraint.role, nodeName(node), score, rule.scoreAttribute);
     }
-    if (condition === null) return decide(conversion, id, blocking('its rule cannot be expressed as a Nyx condition'));
+    if (condition === null)
+      return decide(
+        conversion,
+        id,
+        blocking('the rule of the location constraint cannot be expressed as a Nyx condition'),
+      );
     return located(rule.role ?? constraint.role, condition, score, rule.scoreAttribute);
   });
 }
@@ -174,12 +187,17 @@ function convertColocation(
   return pairs.flatMap((pair): readonly ConfiguredColocation[] => {
     const [dependent, primary] = [conversion.subject(pair.dependent), conversion.subject(pair.primary)];
     if (!dependent || !primary) return decide(conversion, id, GONE);
-    if (pair.score === 0) return decide(conversion, id, changed('omitted because a score of 0 has no effect'));
+    if (pair.score === 0)
+      return decide(conversion, id, changed('the colocation is omitted because a score of 0 has no effect'));
     if (conversion.isWithin(dependent.name, primary.name)) return decide(conversion, id, WITHIN);
     const dependentRole = boundRole(pair.dependentRole, dependent.hasRoles);
     const primaryRole = boundRole(pair.primaryRole, primary.hasRoles);
     if (dependentRole === undefined || primaryRole === undefined)
-      return decide(conversion, id, changed('omitted because it applies to a role that the resource never has'));
+      return decide(
+        conversion,
+        id,
+        changed('the constraint is omitted because it applies to a role that the resource never has'),
+      );
     return [
       {
         kind: 'colocation',

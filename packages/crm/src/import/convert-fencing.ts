@@ -169,7 +169,7 @@ function convertDevice(conversion: FencingConversion, device: PrimitiveModel): F
   const targets = targetsOf(conversion, device, converted).map(({ name }) => nodeName(conversion.nodeNameOf(name)));
   if (targets.length === 0) return null;
   const reason = model.options.fencingEnabled
-    ? 'moved to `fencing`. In Nyx a fence device is not a resource: it is not placed on a node, and Nyx monitors it automatically'
+    ? 'the device is moved to `fencing`. In Nyx a fence device is not a resource: it is not placed on a node, and Nyx monitors it automatically'
     : 'fencing is disabled, so the fence device is left out';
   decisions.set(id, changed(reason));
   const plugs = Object.entries(converted.plugs).filter(([name]) => targets.includes(nodeName(name)));

@@ -154,7 +154,10 @@ function convertPrimitive(
   for (const block of (model.conditionalParameters ?? []).toReversed()) {
     const condition = writable(block.condition, conversion.nodeNameOf);
     if (condition === null) {
-      conversion.decisions.set(model.id, blocking('the rule on its parameters cannot be expressed as a Nyx condition'));
+      conversion.decisions.set(
+        model.id,
+        blocking("a rule on the resource's parameters cannot be expressed as a Nyx condition"),
+      );
       continue;
     }
     const name = nodeIn(condition) ?? conditionText(condition);
@@ -206,7 +209,7 @@ function obstacleOf(model: PrimitiveModel): string | null {
 }
 
 const ONE_INTERVAL =
-  'omitted because Pacemaker does not run monitors that share an interval. Use different intervals to enable them';
+  'the monitor is omitted because Pacemaker does not run monitors that share an interval. Use different intervals to enable them';
 
 function convertOperations(
   decisions: Decisions,
@@ -290,9 +293,7 @@ export function convertWhen(
     if (written === null)
       decisions.set(
         id,
-        changed(
-          'the rule on its meta attributes cannot be expressed as a Nyx condition, so those attributes are omitted',
-        ),
+        changed('a rule on meta attributes cannot be expressed as a Nyx condition, so those attributes are omitted'),
       );
     return written === null || Object.keys(settings).length === 0 ? [] : [{ condition: written, settings }];
   });

@@ -23,5 +23,5 @@ export function corosyncDependency({ agent, parameters, conditionalParameters = 
   const user = LOCK_MANAGER_AGENT.test(type) ? type : used[0];
   return user === undefined
     ? null
-    : `${user} depends on cluster locking (DLM) and so on Corosync, which Nyx replaces. Use storage that one node activates at a time, or stay with Pacemaker`;
+    : `${user} depends on cluster locking (DLM) and therefore on Corosync, which Nyx replaces. Use storage that one node activates at a time, or stay with Pacemaker`;
 }

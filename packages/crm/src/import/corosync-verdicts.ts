@@ -23,7 +23,9 @@ const oneOf =
     allowed.test(value) ? TAKEN : blocking('the value is not valid for this key. Correct it in corosync.conf');
 
 const NUMBER = oneOf(/^\d+$/);
-const OWN_TRANSPORT = changed('Nyx sends unicast UDP to the addresses in the node list, on the port `ports.ring`');
+const OWN_TRANSPORT = changed(
+  'Nyx uses its own transport: unicast UDP to the addresses in the node list, on the port `ports.ring`',
+);
 const OWN_KEY = changed('Nyx protects its traffic with its own key. Create the key with: nyxctl keygen');
 const OWN_TUNING = changed('Nyx derives this protocol setting from `timing`, or does not need it');
 const OWN_PROCESS = changed('this setting applies only to the Corosync process');
@@ -68,10 +70,20 @@ const KEYS: ReadonlyMap<string, Judge> = new Map([
   ...keys(
     'quorum',
     'last_man_standing allow_downscale expected_votes_tracking',
-    whenEnabled('Nyx always requires a majority of all configured votes. Remove the key if that is acceptable'),
+    whenEnabled(
+      'Nyx always computes quorum from the votes of all configured nodes. Remove the key if that is acceptable',
+    ),
   ),
-  ...keys('quorum', 'auto_tie_breaker_node', changed('the key has an effect only with auto_tie_breaker')),
-  ...keys('quorum', 'last_man_standing_window', changed('the key has an effect only with last_man_standing')),
+  ...keys(
+    'quorum',
+    'auto_tie_breaker_node',
+    changed('the key is omitted because it has an effect only with auto_tie_breaker'),
+  ),
+  ...keys(
+    'quorum',
+    'last_man_standing_window',
+    changed('the key is omitted because it has an effect only with last_man_standing'),
+  ),
   ...keys('system', 'qb_ipc_type sched_rr priority move_to_root_cgroup allow_knet_handle_fallback', OWN_PROCESS),
   ...keys('system', 'state_dir', OWN_PROCESS),
   ...keys('qb', 'ipc_type', OWN_PROCESS),

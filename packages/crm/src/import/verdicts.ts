@@ -9,15 +9,21 @@ type Judge = Judgement | ((value: string) => Judgement);
 type Table = Readonly<Record<string, Judge>>;
 
 const COMMENT = changed('descriptions are not imported. Add them as YAML comments');
-const WRITTEN_OUT = changed('every reference to this element is replaced by a copy of its contents');
-const BY_PACEMAKER = changed("omitted because it is Pacemaker's internal bookkeeping");
-const PLANNED_WHEN_DUE = changed(
-  'not needed, because Nyx runs the scheduler on every event and whenever a timer is due',
+const WRITTEN_OUT = changed('the import replaces this reference with a copy of the settings that it refers to');
+const MATCHED_ONCE = changed(
+  'the import evaluates this selector once, and writes the settings for each resource, operation or node that matches',
 );
-const NO_LIMIT = changed('Nyx does not limit the number of parallel actions');
+const BY_PACEMAKER = changed("the setting is omitted because it is Pacemaker's internal bookkeeping");
+const PLANNED_WHEN_DUE = changed(
+  'the option is not needed, because Nyx runs the scheduler on every event and whenever a timer is due',
+);
+const NO_NETWORK_DELAY = changed('Nyx has no setting for how long the DC waits for a result after an action timeout');
+const NO_TRANSITION_DELAY = changed('Nyx has no setting that delays the start of a transition');
+const NO_DC_TIMEOUTS = changed('Nyx has no timeout settings for electing the DC or for nodes joining the DC');
+const NO_LIMIT = changed('Nyx has no setting that limits parallel actions by number or by system load');
 const WATCHDOG_UNUSED = changed('watchdog fencing is disabled, so the option is left out');
 const BY_AGENTS = changed(
-  'omitted because it is not a known cluster option. If an agent set it, the agent will set it again',
+  'the cluster option is omitted because the import does not recognize it. If an agent set it, the agent will set it again',
 );
 
 const isTrue = (value: string): boolean => /^(true|yes|on|y|1)$/i.test(value.trim());
@@ -59,7 +65,7 @@ const ELEMENTS: Readonly<Record<string, Table>> = {
     name: (value) =>
       ['start', 'stop', 'promote', 'demote', 'monitor', 'notify', 'migrate_to', 'migrate_from'].includes(value)
         ? TAKEN
-        : changed(`Nyx uses the agent's recommended timeout for ${value}`),
+        : changed(`Nyx uses the agent's recommended timeout for the operation ${value}`),
     interval: TAKEN,
     timeout: TAKEN,
     'on-fail': TAKEN,
@@ -79,7 +85,7 @@ const ELEMENTS: Readonly<Record<string, Table>> = {
     node: TAKEN,
     score: TAKEN,
     role: TAKEN,
-    'rsc-pattern': WRITTEN_OUT,
+    'rsc-pattern': MATCHED_ONCE,
     'resource-discovery': TAKEN,
   },
   rule: { score: TAKEN, role: TAKEN, 'boolean-op': TAKEN, 'score-attribute': TAKEN },
@@ -87,8 +93,8 @@ const ELEMENTS: Readonly<Record<string, Table>> = {
   date_expression: { operation: TAKEN, start: TAKEN, end: TAKEN },
   date_spec: dateFields(),
   duration: dateFields(),
-  rsc_expression: { class: WRITTEN_OUT, provider: WRITTEN_OUT, type: WRITTEN_OUT },
-  op_expression: { name: WRITTEN_OUT, interval: WRITTEN_OUT },
+  rsc_expression: { class: MATCHED_ONCE, provider: MATCHED_ONCE, type: MATCHED_ONCE },
+  op_expression: { name: MATCHED_ONCE, interval: MATCHED_ONCE },
   rsc_colocation: {
     rsc: TAKEN,
     'with-rsc': TAKEN,
@@ -136,9 +142,9 @@ const ELEMENTS: Readonly<Record<string, Table>> = {
     index: TAKEN,
     target: TAKEN,
     devices: TAKEN,
-    'target-pattern': WRITTEN_OUT,
-    'target-attribute': WRITTEN_OUT,
-    'target-value': WRITTEN_OUT,
+    'target-pattern': MATCHED_ONCE,
+    'target-attribute': MATCHED_ONCE,
+    'target-value': MATCHED_ONCE,
   },
 };
 
@@ -152,7 +158,7 @@ const WHOLE: Readonly<Record<string, Judgement>> = {
   acls: changed('Nyx controls access with tokens: nyxctl token'),
   bundle: blocking('Nyx does not support bundles yet'),
   select_attributes: blocking(NO_ATTRIBUTES),
-  lifetime: WRITTEN_OUT,
+  lifetime: changed('the import evaluates the lifetime once, and keeps the constraint only if it is in effect now'),
 };
 
 /** The verdicts for cluster options, including their older names. */
@@ -181,11 +187,13 @@ const OPTIONS: Table = {
   'fencing-action': changed('in Nyx, the fencing action is set on each fence device'),
   'stonith-timeout': changed('in Nyx, the fencing timeout is set on each fence device'),
   'fencing-timeout': changed('in Nyx, the fencing timeout is set on each fence device'),
-  'stonith-max-attempts': changed('Nyx retries with increasing delays until the node is fenced'),
-  'fencing-max-attempts': changed('Nyx retries with increasing delays until the node is fenced'),
+  'stonith-max-attempts': changed('Nyx retries fencing with increasing delays until the node is fenced'),
+  'fencing-max-attempts': changed('Nyx retries fencing with increasing delays until the node is fenced'),
   'concurrent-fencing': changed('Nyx always fences several nodes concurrently'),
   'priority-fencing-delay': changed('in a two-node fence race, Nyx always favors the node that runs more resources'),
-  'startup-fencing': changed('Nyx waits for nodes that it has never seen, and does not fence them automatically'),
+  'startup-fencing': changed(
+    'Nyx has no startup-fencing option. After all nodes restart, it treats a node that does not join in time as lost',
+  ),
   'stonith-watchdog-timeout': WATCHDOG_UNUSED,
   'fencing-watchdog-timeout': WATCHDOG_UNUSED,
   'have-watchdog': BY_PACEMAKER,
@@ -193,18 +201,18 @@ const OPTIONS: Table = {
   'dc-version': BY_PACEMAKER,
   'last-lrm-refresh': BY_PACEMAKER,
   'cluster-recheck-interval': PLANNED_WHEN_DUE,
-  'cluster-delay': PLANNED_WHEN_DUE,
-  'transition-delay': PLANNED_WHEN_DUE,
-  'crmd-transition-delay': PLANNED_WHEN_DUE,
-  'transition-idle-timeout': PLANNED_WHEN_DUE,
+  'cluster-delay': NO_NETWORK_DELAY,
+  'transition-delay': NO_TRANSITION_DELAY,
+  'crmd-transition-delay': NO_TRANSITION_DELAY,
+  'transition-idle-timeout': NO_NETWORK_DELAY,
   'batch-limit': NO_LIMIT,
   'migration-limit': NO_LIMIT,
   'load-threshold': NO_LIMIT,
   'node-action-limit': NO_LIMIT,
-  'dc-deadtime': changed('in Nyx, `timing` determines when a node is considered lost'),
-  'election-timeout': changed('in Nyx, `timing` determines when a node is considered lost'),
-  'join-finalization-timeout': changed('in Nyx, `timing` determines when a node is considered lost'),
-  'join-integration-timeout': changed('in Nyx, `timing` determines when a node is considered lost'),
+  'dc-deadtime': NO_DC_TIMEOUTS,
+  'election-timeout': NO_DC_TIMEOUTS,
+  'join-finalization-timeout': NO_DC_TIMEOUTS,
+  'join-integration-timeout': NO_DC_TIMEOUTS,
   'shutdown-escalation': changed('a Nyx node shuts down once all of its resources have stopped'),
   'pe-input-series-max': changed('Nyx records its decisions and their reasons in the event log'),
   'pe-warn-series-max': changed('Nyx records its decisions and their reasons in the event log'),
@@ -220,8 +228,8 @@ const OPTIONS: Table = {
     false,
     blocking('Nyx does not support shutdown locks. It always moves resources off a node that shuts down'),
   ),
-  'shutdown-lock-limit': changed('the option has an effect only with shutdown-lock'),
-  'node-pending-timeout': changed('Nyx always fences a node whose cluster manager does not join'),
+  'shutdown-lock-limit': changed('shutdown-lock-limit is omitted because it has an effect only with shutdown-lock'),
+  'node-pending-timeout': changed('Nyx always treats a node as lost if its cluster manager does not join in time'),
 };
 
 /** Meta attributes of resources. */
@@ -237,17 +245,19 @@ const META: Table = {
   ),
   'remote-node': blocking('Nyx does not support guest nodes yet'),
   container: blocking('Nyx does not support the `container` meta attribute yet'),
-  'container-attribute-target': blocking('Nyx does not support bundles yet'),
+  'container-attribute-target': blocking('Nyx does not support bundles or guest nodes yet'),
   'remote-port': blocking('Nyx does not support guest nodes yet'),
   'remote-addr': blocking('Nyx does not support guest nodes yet'),
   'remote-connect-timeout': blocking('Nyx does not support guest nodes yet'),
   'record-pending': BY_PACEMAKER,
   provides: (value) =>
-    value === 'unfencing' ? TAKEN : changed('omitted because only provides=unfencing has an effect'),
+    value === 'unfencing'
+      ? TAKEN
+      : changed('the meta attribute is omitted because only provides=unfencing has an effect'),
   requires: TAKEN,
 };
 
-const OWN_FENCER = changed('Nyx has its own delays, retries and actions for fencing, so the parameter is left out');
+const OWN_FENCER = changed('Nyx has no equivalent of this Pacemaker fencing setting, so the parameter is left out');
 
 /** Parameters of fence devices that Pacemaker interprets itself. */
 const FENCER_PARAMETERS: Table = {
@@ -332,11 +342,11 @@ export function judgePair(place: PairPlace, name: string, value: string): Judgem
     case 'timed-meta':
       return FIXED[name] ?? judgePair('meta', name, value);
     case 'meta':
-      return apply(META[name], changed('omitted because neither Pacemaker nor Nyx uses this meta attribute'));
+      return apply(META[name], changed('the meta attribute is omitted because the import does not recognize it'));
     case 'alert':
       return apply(
         ALERT_META[name],
-        changed('omitted because neither Pacemaker nor Nyx uses this alert meta attribute'),
+        changed('the alert meta attribute is omitted because the import does not recognize it'),
       );
     case 'operation':
       return name === 'OCF_CHECK_LEVEL' ? TAKEN : blocking('Nyx does not support per-operation parameters');

@@ -35,7 +35,7 @@ export interface LinkCandidate {
 export interface LinkSelection {
   /** The suitable interfaces. The one with the default route comes last, because it is usually the busiest. */
   readonly fit: readonly LinkCandidate[];
-  /** The other interfaces. Each reason is a phrase that follows the interface name. */
+  /** The other interfaces. Each reason is a clause that explains why the interface is not used for a link. */
   readonly unfit: readonly { readonly interfaceName: string; readonly reason: string }[];
 }
 
@@ -65,16 +65,16 @@ const OVER_ANOTHER: ReadonlySet<string> = new Set([
 const isWireless = (name: string): boolean => /^(wl|ww)/.test(name);
 
 function fault(each: HostInterface, all: readonly HostInterface[]): string | null {
-  if (each.isLoopback) return 'is a loopback interface';
-  if (each.partOf !== null) return `is a member of ${each.partOf}`;
-  if (!each.isConnected) return 'is down or has no carrier';
+  if (each.isLoopback) return 'the interface is a loopback interface';
+  if (each.partOf !== null) return `the interface is a member of ${each.partOf}`;
+  if (!each.isConnected) return 'the interface is down or has no carrier';
   if (each.kind !== null && OVER_ANOTHER.has(each.kind))
-    return 'is a tunnel and would fail with the underlying network';
-  if (isWireless(each.name)) return 'is wireless and too unreliable for a cluster link';
+    return 'the interface is a tunnel and would fail with the underlying network';
+  if (isWireless(each.name)) return 'the interface is wireless and too unreliable for a cluster link';
   if (each.kind !== 'bridge') return null;
   const ports = all.filter(({ partOf }) => partOf === each.name);
   const isWithinHost = ports.every(({ kind }) => kind !== null && WITHIN_HOST.has(kind));
-  return isWithinHost ? 'is a host-internal bridge' : null;
+  return isWithinHost ? 'the interface is a host-internal bridge' : null;
 }
 
 /** Returns the interface's permanent address, preferring IPv4. */
@@ -96,9 +96,11 @@ export function selectLinkInterfaces(interfaces: readonly HostInterface[]): Link
     const same = address && fit.find((taken) => isSameNetwork(taken, address));
     const reason =
       fault(each, interfaces) ??
-      (address === null ? 'has no permanent address' : null) ??
-      (same ? `is on the same network as ${same.interfaceName}, so it adds no redundancy` : null) ??
-      (fit.length === LINKS_MAX ? `is not needed, because a node can have at most ${LINKS_MAX} links` : null);
+      (address === null ? 'the interface has no permanent address' : null) ??
+      (same ? `the interface is on the same network as ${same.interfaceName}, so it adds no redundancy` : null) ??
+      (fit.length === LINKS_MAX
+        ? `the interface is not needed, because a node can have at most ${LINKS_MAX} links`
+        : null);
     if (reason !== null) unfit.push({ interfaceName: each.name, reason });
     else if (address) fit.push(address);
   }

@@ -50,20 +50,20 @@ describe('selecting interfaces for links', () => {
   ])('skips an interface that %s', (reason, interfaces) => {
     const { fit, unfit } = selectLinkInterfaces(interfaces);
     expect(fit).toEqual([]);
-    expect(unfit[0]).toEqual({ interfaceName: interfaces[0]?.name, reason });
+    expect(unfit[0]).toEqual({ interfaceName: interfaces[0]?.name, reason: `the interface ${reason}` });
   });
 
   it('picks a bridge with a physical port, but not the port itself', () => {
     const bridge = card('br0', '10.0.0.1', { kind: 'bridge' });
     const { fit, unfit } = selectLinkInterfaces([card('eth0', null, { partOf: 'br0' }), bridge]);
     expect(fit.map(({ interfaceName }) => interfaceName)).toEqual(['br0']);
-    expect(unfit).toEqual([{ interfaceName: 'eth0', reason: 'is a member of br0' }]);
+    expect(unfit).toEqual([{ interfaceName: 'eth0', reason: 'the interface is a member of br0' }]);
   });
 
   it('picks only one interface per subnet, and at most eight in total', () => {
     const same = selectLinkInterfaces([card('eth0', '10.0.0.1'), card('eth1', '10.0.0.2')]);
     expect(same.unfit).toEqual([
-      { interfaceName: 'eth1', reason: 'is on the same network as eth0, so it adds no redundancy' },
+      { interfaceName: 'eth1', reason: 'the interface is on the same network as eth0, so it adds no redundancy' },
     ]);
     expect(chosen(...Array.from({ length: 9 }, (_, index) => card(`eth${index}`, `10.0.${index}.1`)))).toHaveLength(8);
   });

@@ -31,10 +31,10 @@ function checkKey({ document, places, problems, surroundings }: CheckContext): v
   const place = places.value(['key']);
   const remedy = `Generate a key with \`nyxctl keygen\` on one node, and copy it to ${path} on the others.`;
   if (facts === null || facts.kind !== 'file') {
-    const what = facts === null ? 'does not exist' : 'is not a file';
     problems.report(place, {
       code: 'NYX_CONFIG_KEY_FILE_MISSING',
-      message: `the key file ${quoted(path)} ${what}`,
+      message:
+        facts === null ? `the key file ${quoted(path)} does not exist` : `the key file ${quoted(path)} is not a file`,
       remedy,
     });
     return;

@@ -11,19 +11,17 @@ export function checkRoles(context: CheckContext, found: FoundPrimitive): void {
   for (const { path: place, monitor } of monitorsOf(found)) {
     const { role = 'Started' } = monitor;
     if (role === 'Started' || role === 'Stopped') continue;
-    reportRole(
-      context,
-      context.places.value([...place, 'role']),
-      path,
-      `role ${quoted(role)}`,
-      '`Started` or `Stopped`',
-    );
+    reportRole(context, context.places.value([...place, 'role']), roleMessage(path, role), '`Started` or `Stopped`');
   }
   const { operations = {} } = primitive;
   for (const name of ['promote', 'demote', ...(clone === null ? ['notify'] : [])] as const) {
     if (operations[name as keyof typeof operations] === undefined) continue;
     const place = context.places.key([...path, 'operations', name]);
-    reportRole(context, place, path, `operation ${quoted(name)}`, 'start, stop, monitor');
+    const message =
+      name === 'notify'
+        ? `${pathName(path)} is not a clone, so it cannot have the operation ${quoted(name)}`
+        : `${pathName(path)} is not promotable, so it cannot have the operation ${quoted(name)}`;
+    reportRole(context, place, message, 'start, stop, monitor');
   }
   if (clone === null && path.length > 2) checkTargetRole(context, path, primitive);
 }
@@ -35,19 +33,21 @@ export function checkTargetRole(
 ): void {
   if (role !== 'Unpromoted') return;
   const place = context.places.value([...path, 'target-role']);
-  reportRole(context, place, path, `role ${quoted(role)}`, '`Started` or `Stopped`');
+  reportRole(context, place, roleMessage(path, role), '`Started` or `Stopped`');
 }
+
+const roleMessage = (path: Path, role: string): string =>
+  `${pathName(path)} is not promotable, so it cannot have the role ${quoted(role)}`;
 
 function reportRole(
   { problems }: CheckContext,
   place: ReturnType<CheckContext['places']['value']>,
-  path: Path,
-  what: string,
+  message: string,
   allowed: string,
 ): void {
   problems.report(place, {
     code: 'NYX_CONFIG_WRONG_VALUE',
-    message: `${pathName(path)} is not promotable, so it cannot have the ${what}`,
+    message,
     allowed,
     remedy: 'Remove the role or operation, or make the resource `promotable`.',
   });
