@@ -23,8 +23,8 @@ export const Problem = Type.Object(
     type: Type.String({ description: '`urn:nyx:error:` followed by the error code.' }),
     title: Type.String({ description: 'The general meaning of the error code.' }),
     status: Type.Integer({ description: 'The HTTP status.' }),
-    detail: Type.String({ description: 'The details of this occurrence of the error.' }),
-    instance: Type.String({ description: 'The requested path.' }),
+    detail: Type.String({ description: 'What went wrong in this particular request.' }),
+    instance: Type.String({ description: 'The URL path of the request that failed.' }),
     code: Type.String({ description: 'A code from the error catalog.' }),
     remedy: Type.String({ description: 'How to fix the problem, with a command if there is one.' }),
     data: Type.Optional(
@@ -56,13 +56,18 @@ export interface CommandAnswer {
 export const FailoverTestReport = Type.Object(
   {
     downtimeMs: Nullable(
-      Type.Integer({ minimum: 0, description: 'How long the services were unavailable to clients.' }),
+      Type.Integer({
+        minimum: 0,
+        description: 'How long the services were unavailable to clients during the failover test.',
+      }),
     ),
     slowest: Type.String({
       maxLength: 200,
       description: 'A description of the slowest step of the failover; may be empty.',
     }),
-    rejoined: Type.Boolean({ description: 'Whether the node has rejoined the cluster.' }),
+    rejoined: Type.Boolean({
+      description: 'Whether the node that the failover test powered off has rejoined the cluster.',
+    }),
     failure: Type.Optional(
       Type.String({ maxLength: 200, description: 'Why the failover test failed; absent if it passed.' }),
     ),
@@ -197,7 +202,10 @@ export const CertificateView = Type.Object(
 export type CertificateView = Static<typeof CertificateView>;
 
 export const PeerAddresses = Type.Object(
-  { node: Type.String(), hosts: Type.Array(Type.String(), { description: "The node's names and addresses." }) },
+  {
+    node: Type.String(),
+    hosts: Type.Array(Type.String(), { description: 'The known host names and addresses of this peer node.' }),
+  },
   { additionalProperties: false },
 );
 export type PeerAddresses = Static<typeof PeerAddresses>;

@@ -66,12 +66,13 @@ export async function openInvitationStore(
     },
     async use(name, node) {
       const invitation = entries().find((each) => each.name === name);
-      const over = (why: string): NyxError => new NyxError('NYX_API_INVITATION_OVER', `The invitation ${why}.`);
-      if (invitation === undefined) throw over('no longer exists');
-      if (Date.parse(invitation.expires) <= wallClock.epochMs()) throw over(`expired at ${invitation.expires}`);
+      const over = (message: string): NyxError => new NyxError('NYX_API_INVITATION_OVER', message);
+      if (invitation === undefined) throw over('The invitation no longer exists.');
+      if (Date.parse(invitation.expires) <= wallClock.epochMs())
+        throw over(`The invitation expired at ${invitation.expires}.`);
       await change((now) => {
         const used = now.find((each) => each.name === name);
-        if (used?.node !== null && used?.node !== node) throw over(`was already used by ${used?.node}`);
+        if (used?.node !== null && used?.node !== node) throw over(`The invitation was already used by ${used?.node}.`);
         return now.map((each) => (each.name === name ? { ...each, node } : each));
       });
       return entries().find((each) => each.name === name) ?? invitation;

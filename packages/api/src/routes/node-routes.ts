@@ -13,7 +13,7 @@ import type { RoutePlugin } from '../server/route-options.ts';
 
 export const NodeParams = Type.Object({ name: Type.String() });
 const Nodes = Type.Union([Type.Array(Type.String(), { minItems: 1 }), Type.Literal('all')], {
-  description: 'Node names, or `all`.',
+  description: 'The names of the nodes to put in or take out of standby, or `all`.',
 });
 
 type App = Parameters<RoutePlugin>[0];

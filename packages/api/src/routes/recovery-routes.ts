@@ -33,7 +33,7 @@ export const recoveryRoutes: RoutePlugin = async (app, { service }) => {
           {
             confirm: Type.Array(Type.String(), {
               minItems: 1,
-              description: 'The names of the nodes that are powered off.',
+              description: 'The nodes that you confirm are powered off. They are treated as fenced.',
             }),
           },
           { additionalProperties: false },

@@ -29,7 +29,7 @@ function moveRoute(app: App, service: ClusterService): void {
       schema: {
         operationId: 'moveResource',
         summary: 'Move a resource or group',
-        description: 'This is a one-time move that leaves no constraint behind.',
+        description: 'The resource is moved once; no location constraint is left behind.',
         tags: ['resources'],
         params: ResourceParams,
         querystring: ChangeQuery,

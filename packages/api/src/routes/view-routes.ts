@@ -44,7 +44,7 @@ async function viewOf(
     if (status.seenBy !== peer.name) throw new Error("a different node answered at this peer's address");
     return { client, status };
   });
-  let view = unavailable('the node does not respond');
+  let view = unavailable('the status of the node could not be retrieved at any known address');
   const learned = Promise.any(asked).then(async ({ client, status }) => {
     view = { node: peer.name, status, reason: null };
     const { names = [] } = await client.certificate();

@@ -58,7 +58,7 @@ export const ClusterCommand = Type.Union(
       type: Type.Literal('move'),
       resource: Type.String(),
       node: Type.Union([Type.String(), Type.Null()], {
-        description: 'The destination node. If null, the best node other than the current one.',
+        description: 'The node to move the resource to. If null, the best node other than the current one.',
       }),
     }),
     Type.Object(
@@ -126,13 +126,16 @@ export const ClusterCommand = Type.Union(
         type: Type.Literal('report-rehearsal'),
         node: Type.String(),
         awayMs: Type.Union([Type.Integer({ minimum: 0 }), Type.Null()], {
-          description: 'How long the services were down for clients; null if that could not be measured.',
+          description:
+            'How long the services were down for clients during the failover test; null if that could not be measured.',
         }),
         slowest: Type.String({
           maxLength: 200,
           description: 'A description of the slowest step of the failover; may be empty.',
         }),
-        isBack: Type.Boolean({ description: 'Whether the node has rejoined the cluster.' }),
+        isBack: Type.Boolean({
+          description: 'Whether the node that the failover test powered off has rejoined the cluster.',
+        }),
         failure: Type.Optional(
           Type.String({ maxLength: 200, description: 'Why the failover test failed; absent if it succeeded.' }),
         ),
@@ -141,7 +144,7 @@ export const ClusterCommand = Type.Union(
     ),
     Type.Object({
       type: Type.Literal('configure'),
-      document: Type.String({ description: 'The whole configuration file.' }),
+      document: Type.String({ description: 'The full text of the configuration file to apply.' }),
       origin: Type.String({
         description: 'The name to use for the configuration in error messages, such as a file name.',
       }),
@@ -157,7 +160,7 @@ export const ClusterCommand = Type.Union(
       {
         type: Type.Literal('recover'),
         confirm: Type.Array(Type.String(), {
-          description: 'The names of the absent nodes that the cluster is waiting for.',
+          description: 'The absent nodes that you confirm are powered off. They are treated as fenced.',
         }),
       },
       {

@@ -12,7 +12,9 @@ export const CommandPlan = Type.Object(
     changes: Type.Array(
       Type.Object(
         {
-          sentence: Type.String({ description: 'The action and its reason.' }),
+          sentence: Type.String({
+            description: 'A description of an action that the configuration change would cause, with its reason.',
+          }),
           interrupts: Type.Boolean({ description: 'True if the action stops a running resource, even briefly.' }),
         },
         CLOSED,

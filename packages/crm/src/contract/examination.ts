@@ -26,7 +26,7 @@ export const Examination = Type.Object(
   {
     at: Type.String({ format: 'date-time' }),
     seenBy: Type.String({ description: 'The node that handled the request.' }),
-    nodes: Type.Array(Type.String(), { description: 'The nodes that ran the checks.' }),
+    nodes: Type.Array(Type.String(), { description: 'The nodes that ran the `nyxctl doctor` checks.' }),
     findings: Type.Array(Type.Ref('HostFinding'), { description: 'The findings, most severe first.' }),
     passed: Type.Array(Type.String(), {
       description: 'The diagnostic checks that passed, each described in one sentence.',

@@ -118,13 +118,15 @@ const EXPLANATION = {
   members: Type.Array(
     Type.Object(
       {
-        resource: text('A primitive, or an instance as `id:N`.'),
+        resource: text('The id of a primitive resource, or `id:N` for an instance of a clone.'),
         currentRole: Role,
         currentNodes: texts,
         nextRole: Role,
         nextNode: Nullable(Type.String()),
         managed: Type.Boolean(),
-        candidates: Type.Array(Type.Ref('CandidateReasons'), { description: 'The candidate nodes, best first.' }),
+        candidates: Type.Array(Type.Ref('CandidateReasons'), {
+          description: 'The candidate nodes for running the resource, best first.',
+        }),
       },
       CLOSED,
     ),
@@ -142,8 +144,8 @@ export const WhyAnswerSchema = Type.Object(
         {
           action: Type.String(),
           kind: Type.String(),
-          sentence: text('A description of the action.'),
-          purpose: text('The purpose of the action.'),
+          sentence: text('A description of the planned action.'),
+          purpose: text('Why the scheduler planned the action.'),
           waitsFor: Type.Array(Type.String(), {
             description: 'The actions that must complete first; empty if this action starts immediately.',
           }),

@@ -7,7 +7,7 @@ const LINKS_MAX = 8;
 
 export const JoiningNode = Type.Object(
   {
-    name: Type.String({ maxLength: 64, description: 'The host name, which becomes the node name.' }),
+    name: Type.String({ maxLength: 64, description: 'The name of the joining host, which becomes its node name.' }),
     addresses: Type.Array(Type.String({ maxLength: 64 }), {
       maxItems: ADDRESSES_MAX,
       description:
@@ -30,7 +30,7 @@ export const NodeFiles = Type.Object(
     cluster: Type.String(),
     document: Type.String({ description: 'The current configuration, including the new node.' }),
     keyFile: Type.String({ description: 'The path at which to store the cluster key.' }),
-    key: Type.String({ description: 'The content of the key file.' }),
+    key: Type.String({ description: 'The content of the cluster key file.' }),
     secrets: Type.Record(Type.String(), Type.String(), {
       description: 'The content of each secret that the configuration refers to, if the responding node has its file.',
     }),

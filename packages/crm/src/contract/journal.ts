@@ -64,7 +64,7 @@ export const JournalEntry = Type.Object(
     }),
     by: Type.String({ description: 'The node that logged the event.' }),
     kind: JournalKind,
-    message: Type.String({ description: 'A human-readable sentence.' }),
+    message: Type.String({ description: 'A human-readable sentence that describes the event.' }),
     node: Type.Union([Type.String(), Type.Null()]),
     resource: Type.Union([Type.String(), Type.Null()]),
     cause: Type.Union([Type.Integer(), Type.Null()], {

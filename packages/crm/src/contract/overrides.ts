@@ -23,7 +23,10 @@ export const Override = Type.Object(
     resource: Type.Union([Type.String(), Type.Null()], {
       description: 'If both `node` and `resource` are null, the override applies to the whole cluster.',
     }),
-    at: Type.String({ format: 'date-time', description: 'When the override was set.' }),
+    at: Type.String({
+      format: 'date-time',
+      description: 'When the override (such as maintenance mode or a stop request) was set.',
+    }),
     ...Requester.properties,
   },
   { $id: 'Override', additionalProperties: false },

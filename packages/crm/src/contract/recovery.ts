@@ -12,7 +12,9 @@ export const UnconfirmedNode = Type.Object(
   {
     name: Type.String(),
     how: Type.String({ description: 'One sentence that says why the node is absent from the cluster.' }),
-    at: Nullable(Type.String({ format: 'date-time', description: 'When the absence was recorded.' })),
+    at: Nullable(
+      Type.String({ format: 'date-time', description: "When the node's absence from the cluster was recorded." }),
+    ),
     addresses: Type.Array(Type.String(), {
       description:
         'The addresses that are probed to detect whether the absent node is still running: its link addresses and the floating addresses.',

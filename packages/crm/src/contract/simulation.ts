@@ -19,7 +19,7 @@ const OUTCOME = {
     description: 'The interval of the operation; 0 for a one-off operation. A `monitor` with interval 0 is a probe.',
   }),
   node: Node,
-  exitCode: Type.Integer({ description: "The agent's exit code (OCF)." }),
+  exitCode: Type.Integer({ description: 'The OCF exit code that the agent is assumed to return in the simulation.' }),
   status: Type.Optional(words('done', 'timed-out', 'error', 'not-installed')),
 };
 

@@ -239,7 +239,7 @@ export const TakeoverGap = Type.Object(
   {
     node: Type.String(),
     resources: Type.Array(Type.String(), {
-      description: 'The ids of the top-level resources that could not fail over.',
+      description: 'The ids of the top-level resources that would not be able to fail over if the node failed now.',
     }),
     why: Type.String({
       description: 'Why no other node would be able to take over the resources if this node failed.',
@@ -254,7 +254,9 @@ export const FailoverTestResult = Type.Object(
   {
     node: Type.String({ description: 'The node that the failover test powered off.' }),
     at: Type.String({ format: 'date-time' }),
-    downtimeMs: Nullable(Type.Integer({ description: 'How long the services were down for clients.' })),
+    downtimeMs: Nullable(
+      Type.Integer({ description: 'How long the services were down for clients during the failover test.' }),
+    ),
     rejoined: Type.Boolean({
       description: 'True if the node rejoined the cluster on its own after the failover test.',
     }),

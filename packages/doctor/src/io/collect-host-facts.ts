@@ -68,7 +68,7 @@ export async function collectHostFacts(
   const self = nodeOfHost(configuration?.nodes ?? [], look.hostName);
   const others = configuration?.nodes.filter(({ name }) => name !== self?.name) ?? [];
   const own = await addressesHere().catch(() => null);
-  const missed = own === null ? ['its interfaces'] : [];
+  const missed = own === null ? ["the host's network interfaces"] : [];
   const links = own === null ? [] : await linksOf(self?.links ?? [], own);
   const part = async <Value>(what: string, promise: Promise<Value>, instead: Value): Promise<Value> => {
     const answer = await within(
@@ -80,15 +80,19 @@ export async function collectHostFacts(
   };
   const [names, peers, units, chains, problems, secrets, devices, ring, disk, drbdHandlers] = await Promise.all([
     Promise.all(others.map(async ({ name }) => ({ node: name as string, addresses: await addressesNamed(name) }))),
-    part('its connectivity to the other nodes', peersOf(others, links, configuration), []),
-    part('its services', look.catalogue.units(...EXAMINED_UNITS), null),
-    part('its firewall', inputChains(), []),
-    part('its agents and files', document === '' ? Promise.resolve([]) : look.problemsOf(document), []),
-    part('its secrets', secretDigests(look, document, configuration), []),
+    part("the host's connections to the other nodes", peersOf(others, links, configuration), []),
+    part("the host's systemd services", look.catalogue.units(...EXAMINED_UNITS), null),
+    part("the host's firewall rules", inputChains(), []),
+    part(
+      'the agents and files that the configuration needs',
+      document === '' ? Promise.resolve([]) : look.problemsOf(document),
+      [],
+    ),
+    part("the host's stored secrets", secretDigests(look, document, configuration), []),
     deviceAnswers(look, configuration, self?.name ?? ''),
-    part('its ring process', look.ringStatus(), null),
-    part('its free disk space', freeSpace(look.stateDirectory), null),
-    part('its DRBD configuration', pacemakerHandlersIn('/etc'), []),
+    part("the host's ring process (membership layer)", look.ringStatus(), null),
+    part("the host's free disk space", freeSpace(look.stateDirectory), null),
+    part("the host's DRBD configuration", pacemakerHandlersIn('/etc'), []),
   ]);
   return {
     hostName: look.hostName,
@@ -217,7 +221,9 @@ async function askDevice(
     const isKnown = succeeded && power !== 'unknown';
     // A fabric fencing agent (switch port or disk) reports no power state, but still counts as working.
     const works = isKnown || (succeeded && exitCode === 0);
-    const problem = works ? '' : exitReason || `the agent ended with status ${status} and did not report a power state`;
+    const problem = works
+      ? ''
+      : exitReason || `the fence agent ended with status ${status} and did not report a power state`;
     return { ...result, trouble: problem, durationMs, ...(isKnown ? { power } : {}) };
   } catch (error) {
     return { ...result, trouble: isNyxError(error) ? error.message : String(error), durationMs: 0 };

@@ -192,8 +192,11 @@ function whyAway({ state, configuration, epochMs }: ServiceView, { placed, names
     ({ resource, at }) => names.includes(resource) && at > isoTime(Math.max(0, epochMs - FRESH_MS)),
   );
   if (failure) {
-    const what = failure.operation === 'monitor' ? 'failed' : `failed to ${failure.operation}`;
-    return `${placed.primitive.id} ${what} on ${failure.node}: ${failure.reason}.`;
+    const what =
+      failure.operation === 'monitor'
+        ? `${placed.primitive.id} failed on ${failure.node}`
+        : `${placed.primitive.id} failed to ${failure.operation} on ${failure.node}`;
+    return `${what}: ${failure.reason}.`;
   }
   const others = state.nodes.flatMap((node) => nodeWords(state, node) ?? []);
   if (others.length === state.nodes.length) return `No node can run it: ${others.join(', ')}.`;

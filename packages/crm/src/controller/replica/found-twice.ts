@@ -16,7 +16,7 @@ type Finding = Pick<EndedOperation, 'resource' | 'node' | 'status' | 'exitCode'>
 
 export interface Twice {
   readonly resource: string;
-  readonly what: 'is active' | 'is promoted';
+  readonly what: 'active' | 'promoted';
   readonly node: string;
   readonly alsoOn: readonly string[];
 }
@@ -33,7 +33,7 @@ export function foundTwice(
   if (running !== 1 && (promoted !== 1 || exitCode !== OCF.promoted)) return null;
   const isSo = (name: string): boolean => (running === 1 ? isRunning : isPromoted)(recordsOf(state, resource, name));
   const alsoOn = state.nodes.map(({ name }) => name).filter((name) => name !== node && isSo(name));
-  return alsoOn.length === 0 ? null : { resource, what: running === 1 ? 'is active' : 'is promoted', node, alsoOn };
+  return alsoOn.length === 0 ? null : { resource, what: running === 1 ? 'active' : 'promoted', node, alsoOn };
 }
 
 /**
@@ -67,7 +67,7 @@ export function noteTwice(
   if (context.edition < 1 || places.length < 2 || !places.includes(node)) return;
   const seq = writeEntry(state, writer, {
     kind: 'multiply-active',
-    message: `${resource} ${what} on ${listed(places)} at the same time; only one node is allowed. Find out what started it, and check its data.`,
+    message: `${resource} is ${what} on ${listed(places)} at the same time; only one node is allowed. Find out what started it, and check its data.`,
     node,
     resource,
     cause,

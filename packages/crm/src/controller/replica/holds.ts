@@ -130,10 +130,12 @@ function maintenance(
       (hold) => hold.kind !== 'maintenance' || !(isWhole ? isOfCluster(hold) : isNamed(hold)),
     );
     const begun = scopes.map((scope): Override => ({ kind: 'maintenance', ...scope, ...asked }));
-    const what = isWhole ? 'the cluster is' : `${named} ${scopes.length === 1 ? 'is' : 'are'}`;
+    const what = isWhole
+      ? 'the cluster is now in maintenance mode'
+      : `${named} ${scopes.length === 1 ? 'is' : 'are'} now in maintenance mode`;
     return {
       holds: [...others, ...begun],
-      summary: `${what} now in maintenance mode: Nyx does not start, stop or monitor the affected resources`,
+      summary: `${what}: Nyx does not start, stop or monitor the affected resources`,
     };
   }
   const left = holds.filter((hold) => hold.kind !== 'maintenance' || !(isWhole || isNamed(hold)));

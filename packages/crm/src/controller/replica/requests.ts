@@ -170,10 +170,10 @@ function moveRefusal(state: ClusterState, resource: string, places: readonly str
 }
 
 const TICKET_WORDS: Readonly<Record<TicketState, string>> = {
-  granted: 'is granted',
-  revoked: 'is revoked',
-  standby: 'is in standby',
-  active: 'is no longer in standby',
+  granted: 'granted',
+  revoked: 'revoked',
+  standby: 'in standby',
+  active: 'no longer in standby',
 };
 
 function decideTicket(
@@ -185,7 +185,7 @@ function decideTicket(
   if (!configuration.constraints.some((each) => each.kind === 'ticket' && each.ticket === ticket))
     return unknownTicket(configuration, ticket);
   return {
-    summary: `ticket ${ticket} ${TICKET_WORDS[wanted]}`,
+    summary: `ticket ${ticket} is ${TICKET_WORDS[wanted]}`,
     durable: true,
     then() {
       for (const change of ticketChanges(ticket, wanted, writer.epochMs))

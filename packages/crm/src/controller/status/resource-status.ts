@@ -162,8 +162,11 @@ function reasonOf(input: StatusInput, model: ClusterModel, subject: Subject): st
   const { id, activity, awaited: awaits } = subject;
   const unheard = unheardOf(input, subject);
   if (!isCurrent) {
-    const seen = unheard.length === 0 ? 'was stopped' : `was running on ${listed(unheard)}`;
-    return `its current state is unknown; when this node was last a cluster member, it ${seen}`;
+    const seen =
+      unheard.length === 0
+        ? 'its current state is unknown; when this node was last a cluster member, it was stopped'
+        : `its current state is unknown; when this node was last a cluster member, it was running on ${listed(unheard)}`;
+    return seen;
   }
   if (unheard.length > 0 && awaits === null) {
     return `it was last seen on ${listed(unheard)}, where its state cannot be checked now`;
@@ -180,8 +183,11 @@ function reasonOf(input: StatusInput, model: ClusterModel, subject: Subject): st
 function maintenanceWords(hold: Readonly<Override>, activity: PrimitiveActivity | undefined): string {
   const { activeOn = [], promotedOn = [] } = activity ?? {};
   const promoted = promotedOn.length === 0 ? '' : `, promoted on ${listed(promotedOn)}`;
-  const seen = activeOn.length === 0 ? 'it was stopped' : `it was running on ${listed(activeOn)}${promoted}`;
-  return `put in maintenance mode by ${askerWords(hold)}. It is not monitored; when maintenance began, ${seen}`;
+  const seen =
+    activeOn.length === 0
+      ? 'when maintenance began, it was stopped'
+      : `when maintenance began, it was running on ${listed(activeOn)}${promoted}`;
+  return `put in maintenance mode by ${askerWords(hold)}. It is not monitored; ${seen}`;
 }
 
 function resourceState(input: StatusInput, configuration: ClusterConfiguration, subject: Subject): ResourceState {

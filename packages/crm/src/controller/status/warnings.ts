@@ -134,12 +134,10 @@ function fencingWarnings(input: StatusInput): Warning[] {
     }
     const record = state.devices[device.id];
     const amiss = record?.disproof
-      ? `is no longer trusted: ${record.disproof}`
-      : record?.trouble && isChecked(state, device) && `is not working: ${record.trouble}`;
+      ? `fence device ${device.id} is no longer trusted: ${record.disproof}`
+      : record?.trouble && isChecked(state, device) && `fence device ${device.id} is not working: ${record.trouble}`;
     if (!record || !amiss) continue;
-    warnings.push(
-      warning('NYX_CLUSTER_FENCING_FAILS', `fence device ${device.id} ${amiss}`, deviceRemedy(device.id, record)),
-    );
+    warnings.push(warning('NYX_CLUSTER_FENCING_FAILS', amiss, deviceRemedy(device.id, record)));
   }
   for (const operation of state.fencing) {
     if (operation.phase === 'no-device') {
