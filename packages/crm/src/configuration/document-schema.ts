@@ -105,7 +105,7 @@ const PARAMETERS = "The agent's parameters, with the names from its metadata.";
 const FenceDevice = Mapping({
   agent: Text('fence-agent', 'The fence agent, such as fence_ipmilan.'),
   targets: Type.Optional(
-    Type.Array(Text('node-reference', 'A node that this device can fence.'), {
+    Type.Array(Text('node-reference', 'A fencing target.'), {
       description: 'The nodes that this device can fence.',
     }),
   ),
