@@ -99,7 +99,7 @@ test("includes the agent's error output in the reason for a timeout", async () =
   bed.ocfAgent('Terse', 'echo "ERROR: no answer yet" >&2; sleep 600');
   const { executor } = bed.agents();
   const { exitReason } = await executor.execute(bed.request('Terse', 'start', { timeoutMs: TIME_TO_BEGIN_MS }));
-  expect(exitReason).toBe(`it timed out after ${TIME_TO_BEGIN_MS} ms: no answer yet`);
+  expect(exitReason).toBe(`the operation timed out after ${TIME_TO_BEGIN_MS} ms: no answer yet`);
 });
 
 test('truncates and sanitizes large binary output without blocking the agent', async () => {
@@ -118,7 +118,7 @@ test('kills the whole process group of a hung agent that ignores SIGTERM', async
   expect(result).toMatchObject({
     status: 'timed-out',
     exitCode: 1,
-    exitReason: `it timed out after ${TIME_TO_BEGIN_MS} ms`,
+    exitReason: `the operation timed out after ${TIME_TO_BEGIN_MS} ms`,
   });
   const pids = bed.read('pids').trim().split(' ').map(Number);
   expect(pids).toHaveLength(2);
@@ -220,7 +220,10 @@ test('canceling drops a queued operation and kills a running one', async () => {
   const [running, waiting] = [executor.execute(first), executor.execute(second)];
   await until('the first runs', () => bed.read('ran') !== '');
   expect(executor.cancel(second.operationId)).toBe(true);
-  expect(await waiting).toMatchObject({ status: 'cancelled', exitReason: 'it was canceled before it started' });
+  expect(await waiting).toMatchObject({
+    status: 'cancelled',
+    exitReason: 'the operation was canceled before it started',
+  });
   expect(executor.cancel(first.operationId)).toBe(true);
   expect(await running).toMatchObject({ status: 'cancelled' });
   expect(executor.cancel(first.operationId)).toBe(false);

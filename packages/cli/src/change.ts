@@ -54,8 +54,10 @@ const mentionedIn = (outcome: Outcome): ReadonlySet<string> =>
   new Set([...outcome.moved, ...outcome.restarted, ...newlyBlocked(outcome)].map(({ resource }) => resource));
 
 function moveWords({ from, to, isPromotion, isRemoved }: Outcome['moved'][number]): string {
-  const gone = 'removed from the configuration';
-  if (isRemoved) return to === null ? `${from} → stopped, ${gone}` : `still running on ${to}, ${gone}`;
+  if (isRemoved)
+    return to === null
+      ? `${from} → stopped, removed from the configuration`
+      : `still running on ${to}, removed from the configuration`;
   const nowhere = isPromotion ? 'not promoted' : 'nowhere';
   return `${from ?? nowhere} → ${to ?? nowhere}`;
 }

@@ -6,7 +6,7 @@ import bunzip from 'seek-bzip';
 const REASON_OF_ERRNO: Readonly<Record<string, string>> = {
   ENOENT: 'no such file',
   EACCES: 'permission denied',
-  EISDIR: 'it is a directory',
+  EISDIR: 'the path is a directory',
 };
 
 /** The magic bytes of a bzip2 file. Pacemaker compresses its scheduler inputs (`pe-input-7.bz2`) with bzip2. */

@@ -52,7 +52,8 @@ export async function runRing(parts: RingProcessOptions): Promise<number> {
   const ring = await startRing({
     ...ringOptions(parts, realtime),
     operator: operator.actions,
-    manager: () => manager?.view ?? { state: 'restarting', restarts: 0, reason: 'not started yet' },
+    manager: () =>
+      manager?.view ?? { state: 'restarting', restarts: 0, reason: 'the manager has not been started yet' },
     onSupervision,
   });
   log.log('info', 'the ring is up', { socket: ring.socketPath, realtime: realtime.reason });

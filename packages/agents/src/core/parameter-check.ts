@@ -16,11 +16,16 @@ const LIBRARY_PARAMETERS: ReadonlySet<string> = new Set(['trace_ra', 'trace_file
 /** Normalizes a parameter name: fence agents treat `-` and `_` as equal. */
 const comparable = (name: string, isFenceAgent: boolean): string => (isFenceAgent ? name.replaceAll('-', '_') : name);
 
-function valueProblem(parameter: ParameterDescription, value: string): string | null {
-  if (parameter.type === 'integer' && !INTEGER.test(value)) return 'is not an integer';
-  if (parameter.type === 'boolean' && !BOOLEAN.test(value)) return 'is not true or false';
+function valueProblem(agent: string, name: string, parameter: ParameterDescription, value: string): string | null {
+  const given = JSON.stringify(value);
+  if (parameter.type === 'integer' && !INTEGER.test(value)) {
+    return `${given} for the parameter ${name} of ${agent} is not an integer`;
+  }
+  if (parameter.type === 'boolean' && !BOOLEAN.test(value)) {
+    return `${given} for the parameter ${name} of ${agent} is not true or false`;
+  }
   if (parameter.type === 'select' && parameter.options.length > 0 && !parameter.options.includes(value)) {
-    return `is not one of ${parameter.options.join(', ')}`;
+    return `${given} for the parameter ${name} of ${agent} is not one of ${parameter.options.join(', ')}`;
   }
   return null;
 }
@@ -46,13 +51,13 @@ function problemsOfParameter(
   value: string | null,
 ): AgentProblem[] {
   const problems: AgentProblem[] = [];
-  const flaw = value === null ? null : valueProblem(parameter, value);
+  const flaw = value === null ? null : valueProblem(agent, name, parameter, value);
   if (flaw) {
     problems.push({
       severity: 'warning',
       code: 'NYX_AGENT_PARAMETER_INVALID',
       parameter: name,
-      message: `${JSON.stringify(value)} for the parameter ${name} of ${agent} ${flaw}`,
+      message: flaw,
       remedy: 'Check the description of the parameter and correct the value.',
     });
   }

@@ -87,8 +87,8 @@ test('the running state of a starting or stopping unit is unknown', () => {
 });
 
 test("the failure reason contains the unit's output and how the unit ended", () => {
-  expect(unitFailure(state({}), 'cannot bind')).toBe('cannot bind (its process exited with code 3)');
-  expect(unitFailure(state({ result: 'oom-kill' }), '')).toBe('it was killed because the system ran out of memory');
+  expect(unitFailure(state({}), 'cannot bind')).toBe("cannot bind (the unit's process exited with code 3)");
+  expect(unitFailure(state({ result: 'oom-kill' }), '')).toBe('a process of the unit was killed for lack of memory');
   expect(unitFailure(state({ activeState: 'inactive' }), 'bye')).toContain('was stopped outside the cluster');
 });
 

@@ -129,14 +129,14 @@ export function unusable(unit: string, { loadState, loadError }: UnitState): str
 }
 
 const RESULTS: Readonly<Record<string, string>> = {
-  timeout: 'it did not become ready within the timeout of its unit',
-  watchdog: 'its systemd watchdog timed out',
-  signal: 'its process was killed by a signal',
-  'core-dump': 'its process crashed',
-  'oom-kill': 'it was killed because the system ran out of memory',
-  protocol: 'it did not follow the startup protocol that its unit type requires',
-  resources: 'systemd lacked the resources to start it',
-  'start-limit-hit': 'it hit the start rate limit of its unit',
+  timeout: 'the unit hit one of its systemd timeouts',
+  watchdog: "the unit's systemd watchdog timed out",
+  signal: "the unit's process was killed by a signal",
+  'core-dump': "the unit's process crashed",
+  'oom-kill': 'a process of the unit was killed for lack of memory',
+  protocol: 'the service did not follow the startup protocol that its unit type requires',
+  resources: 'systemd lacked the resources to start the unit',
+  'start-limit-hit': 'the unit hit its start rate limit',
 };
 
 /**
@@ -156,7 +156,8 @@ export function startWithoutEffect(systemdLog: string): string {
  */
 export function unitFailure({ activeState, result, exitStatus }: UnitState, errorLine: string): string {
   if (activeState !== 'failed') return 'the unit is inactive: it exited or was stopped outside the cluster';
-  const what = result === 'exit-code' ? `its process exited with code ${exitStatus}` : (RESULTS[result] ?? result);
+  const what =
+    result === 'exit-code' ? `the unit's process exited with code ${exitStatus}` : (RESULTS[result] ?? result);
   return errorLine === '' ? what : `${errorLine} (${what})`;
 }
 

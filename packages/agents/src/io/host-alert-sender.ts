@@ -119,11 +119,11 @@ export class HostAlertSender implements AlertSender {
 function failure(program: string, { end }: AgentProcessOutcome, errorLine: string): string {
   const how =
     end.kind === 'exited'
-      ? `exited with code ${end.exitCode}`
+      ? `${program} exited with code ${end.exitCode}`
       : end.kind === 'not-started'
-        ? `could not be started: ${end.reason}`
+        ? `${program} could not be started: ${end.reason}`
         : end.kind === 'timed-out'
-          ? 'timed out'
-          : 'was killed by a signal';
-  return `${program} ${how}${errorLine === '' ? '' : `: ${errorLine}`}`;
+          ? `${program} timed out`
+          : `${program} was killed by a signal`;
+  return `${how}${errorLine === '' ? '' : `: ${errorLine}`}`;
 }

@@ -28,17 +28,15 @@ function failure(agent: string, outcome: AgentProcessOutcome): NyxError | null {
   const errorLine = errorSummaryLine(printableTail(outcome.stderr, REASON_CHARACTERS_MAX));
   const what =
     end.kind === 'exited'
-      ? `exited with code ${end.exitCode}`
+      ? `the metadata action of ${agent} exited with code ${end.exitCode}`
       : end.kind === 'timed-out'
-        ? `timed out after ${TIMEOUT_MS} ms`
+        ? `the metadata action of ${agent} timed out after ${TIMEOUT_MS} ms`
         : end.kind === 'not-started'
-          ? `could not be started: ${end.reason}`
-          : 'was killed by a signal';
-  return new NyxError(
-    'NYX_AGENT_METADATA_UNREADABLE',
-    `the metadata action of ${agent} ${what}${errorLine ? `: ${errorLine}` : ''}`,
-    { data: { agent } },
-  );
+          ? `the metadata action of ${agent} could not be started: ${end.reason}`
+          : `the metadata action of ${agent} was killed by a signal`;
+  return new NyxError('NYX_AGENT_METADATA_UNREADABLE', `${what}${errorLine ? `: ${errorLine}` : ''}`, {
+    data: { agent },
+  });
 }
 
 export class MetadataReader {

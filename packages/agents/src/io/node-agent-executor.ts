@@ -126,7 +126,7 @@ export class NodeAgentExecutor implements AgentExecutor {
     const lane = this.#lane(single.request.resource);
     if (lane.queue.remove(operationId)) {
       const nowMs = this.#parts.wallClock.epochMs();
-      const outcome = withoutRun('cancelled', 'it was canceled before it started', nowMs);
+      const outcome = withoutRun('cancelled', 'the operation was canceled before it started', nowMs);
       this.#settleSingle(operationId, operationResult(single.request, outcome, this.#waitedMs(single)));
       this.#pump(single.request.resource);
     } else lane.run?.cancel();

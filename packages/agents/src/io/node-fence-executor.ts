@@ -72,7 +72,7 @@ function endingOf(request: FenceRequest, metadata: AgentMetadata | null, outcome
     case 'signalled':
       return { ...ending('error', `${request.agent} was killed by ${end.signal}`), ...output };
     case 'cancelled':
-      return { ...ending('cancelled', 'it was canceled'), ...output };
+      return { ...ending('cancelled', 'the fencing action was canceled'), ...output };
     case 'timed-out':
       return { ...ending('timed-out', `${request.agent} timed out after ${request.timeoutMs} ms`), ...output };
     case 'not-started':
@@ -162,7 +162,7 @@ export class NodeFenceExecutor implements FenceExecutor {
     const { environment, records, surroundings } = this.#parts;
     const input = fenceInput(request, metadata);
     if ('refused' in input) return ending('error', input.refused, 'NYX_AGENT_PARAMETER_INVALID');
-    if (running.isCancelled) return ending('cancelled', 'it was canceled');
+    if (running.isCancelled) return ending('cancelled', 'the fencing action was canceled');
     const { operationId, device, agent, action } = request;
     const record = records.begin({ operationId, resource: device, agent, action, timeoutMs });
     try {
@@ -189,8 +189,10 @@ export class NodeFenceExecutor implements FenceExecutor {
   #log(request: FenceRequest, result: Ending, succeeded: boolean, durationMs: number): void {
     const { device, agent, action, target, operationId } = request;
     const of = target === undefined ? '' : ` of ${target}`;
-    const outcome = succeeded ? 'succeeded' : `failed: ${result.exitReason}`;
-    this.#parts.log.log(succeeded ? 'info' : 'error', `fencing action ${action}${of} by ${device} ${outcome}`, {
+    const message = succeeded
+      ? `fencing action ${action}${of} by ${device} succeeded`
+      : `fencing action ${action}${of} by ${device} failed: ${result.exitReason}`;
+    this.#parts.log.log(succeeded ? 'info' : 'error', message, {
       device,
       agent,
       action,

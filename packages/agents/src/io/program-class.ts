@@ -59,14 +59,14 @@ export function describeEnd(
         exitReason: `the agent was killed by ${end.signal}`,
       };
     case 'cancelled':
-      return { status: 'cancelled', exitCode: failed.exitCode, exitReason: 'it was canceled' };
+      return { status: 'cancelled', exitCode: failed.exitCode, exitReason: 'the operation was canceled' };
     case 'timed-out': {
-      const remains = end.stuck ? ', and its process is still running after SIGKILL' : '';
-      const exitReason = `it timed out after ${request.timeoutMs} ms${remains}`;
+      const remains = end.stuck ? ', and the agent is still running after SIGKILL' : '';
+      const exitReason = `the operation timed out after ${request.timeoutMs} ms${remains}`;
       return { status: 'timed-out', exitCode: failed.exitCode, exitReason };
     }
     case 'not-started':
-      return { status: 'error', ...failed, exitReason: `its process could not be started: ${end.reason}` };
+      return { status: 'error', ...failed, exitReason: `the agent could not be started: ${end.reason}` };
   }
 }
 
@@ -139,7 +139,7 @@ export class ProgramClass implements ResourceAgentClass {
       if (flaw !== null) return withoutRun('error', flaw, now(), 'NYX_AGENT_NOT_RUNNABLE');
       const argument = this.#convention.argument(request);
       if (argument === null) return unimplemented(request, now());
-      if (isCancelled) return withoutRun('cancelled', 'it was canceled', now());
+      if (isCancelled) return withoutRun('cancelled', 'the operation was canceled', now());
       const record = this.#records.begin(request);
       try {
         const group = this.#groups.groupFor(request);
@@ -168,7 +168,7 @@ export class ProgramClass implements ResourceAgentClass {
       }
     };
     const outcome = execute().catch((error: unknown) =>
-      withoutRun('error', `it could not be run: ${String(error)}`, now(), 'NYX_AGENT_NOT_RUNNABLE'),
+      withoutRun('error', `the operation could not be run: ${String(error)}`, now(), 'NYX_AGENT_NOT_RUNNABLE'),
     );
     return {
       outcome,

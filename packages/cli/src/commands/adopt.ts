@@ -118,7 +118,7 @@ async function letNyxBegin(handOver: HandOver, document: string): Promise<Comman
     terminal.note(
       before === 'true'
         ? 'Pacemaker is in maintenance mode, as before.'
-        : 'Pacemaker manages all resources, as before.',
+        : 'Pacemaker still manages the resources, as before.',
     );
     throw error;
   }
@@ -133,7 +133,7 @@ async function takeOver(handOver: HandOver): Promise<ExitCode> {
   const blockers = importObstacles(await readRunningCib(), readInputFile(COROSYNC_CONF), Date.now());
   if (blockers.length > 0) throw refusal(blockers);
   const { outcome } = await letNyxBegin(handOver, withManagement(document, true));
-  terminal.print('Nyx now manages all resources.');
+  terminal.print('Nyx has taken over resource management from Pacemaker.');
   if (outcome) printMoves(context, outcome);
   terminal.print('To finish, run these commands on each node, one node at a time:');
   for (const line of LEFT_TO_DO) terminal.print(`  ${line}`);
@@ -164,11 +164,11 @@ async function giveBack(handOver: HandOver): Promise<ExitCode> {
     if (obstacles.length > 0) throw refusal(obstacles);
   } catch (error) {
     await api.configure({ document, origin: ORIGIN }, null);
-    terminal.note('Nyx manages all resources, as before.');
+    terminal.note('Nyx still manages the resources, as before.');
     throw error;
   }
   await setMaintenanceMode(null);
-  terminal.print('Pacemaker now manages all resources. Nyx only observes them.');
+  terminal.print('Pacemaker has taken back resource management. Nyx only observes the resources.');
   return EXIT.done;
 }
 

@@ -54,14 +54,14 @@ function fencingFacts(status: StatusView, columns: number, styles: Styles): stri
     lines.push(...fact('', text, columns, styles, styles.dim));
   }
   for (const { target, attempt, state, reason, lastError } of pending) {
-    const doing = {
-      delayed: 'is delayed',
-      running: `is in progress (attempt ${attempt})`,
-      retrying: `is being retried (attempt ${attempt})`,
-      'no-device': 'is not possible (no fence device)',
+    const progress = {
+      delayed: `fencing of ${target} is delayed`,
+      running: `fencing of ${target} is in progress (attempt ${attempt})`,
+      retrying: `fencing of ${target} is being retried (attempt ${attempt})`,
+      'no-device': `fencing of ${target} is not possible (no fence device)`,
     }[state];
     const error = lastError === null ? '' : `; last error: ${printable(lastError)}`;
-    const text = `fencing of ${target} ${doing}: ${printable(reason)}${error}`;
+    const text = `${progress}: ${printable(reason)}${error}`;
     lines.push(
       ...fact('', text, columns, styles, state === 'delayed' || state === 'running' ? styles.warn : styles.bad),
     );

@@ -35,9 +35,12 @@ function nodeLines(node: UnconfirmedNode, now: string, { columns, styles }: Reco
 function diskLines({ disks, at }: Recovery, { columns, styles }: RecoveryScreenOptions): string[] {
   const entries = disks.map(({ node, version, decidedWith, lastEventAt }): readonly [string, string] => {
     const others = decidedWith.filter((name) => name !== node);
-    const last = others.length === 0 ? 'last ran the cluster alone' : `last ran the cluster with ${listed(others)}`;
     const events = lastEventAt === null ? 'no events' : `events until ${momentNear(lastEventAt, at)}`;
-    return [node, `configuration version ${version}, ${events}, ${last}`];
+    const state =
+      others.length === 0
+        ? `configuration version ${version}, ${events}, last ran the cluster alone`
+        : `configuration version ${version}, ${events}, last ran the cluster with ${listed(others)}`;
+    return [node, state];
   });
   return entries.length === 0
     ? []

@@ -10,21 +10,21 @@ import { clusterStatusLines } from './cluster-status-lines.ts';
 import { widest } from './text.ts';
 
 const NODE_WORDS = {
-  up: 'is online',
-  down: 'has shut down cleanly',
-  unclean: 'is lost (unclean)',
-  standby: 'is in standby',
-  online: 'is not in standby',
-  maintenance: 'is in maintenance mode',
-  managed: 'is not in maintenance mode',
-  shutdown: 'requests a shutdown',
-  fence: 'is to be fenced',
+  up: (node: string) => `${node} is online`,
+  down: (node: string) => `${node} has shut down cleanly`,
+  unclean: (node: string) => `${node} is lost (unclean)`,
+  standby: (node: string) => `${node} is in standby`,
+  online: (node: string) => `${node} is not in standby`,
+  maintenance: (node: string) => `${node} is in maintenance mode`,
+  managed: (node: string) => `${node} is not in maintenance mode`,
+  shutdown: (node: string) => `${node} requests a shutdown`,
+  fence: (node: string) => `${node} is to be fenced`,
 } as const;
 
 function assumptionLine(change: Injection): string {
   switch (change.kind) {
     case 'node':
-      return `${change.node} ${NODE_WORDS[change.state]}`;
+      return NODE_WORDS[change.state](change.node);
     case 'quorum':
       return change.quorate ? 'this partition has quorum' : 'this partition has no quorum';
     case 'ticket':

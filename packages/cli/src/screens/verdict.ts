@@ -103,7 +103,7 @@ function warningVerdict(status: StatusView): Verdict | null {
     return warn(`${nameOrCount(unmanaged)} ${isAre(unmanaged)} unmanaged and will not be recovered`);
   const absent = status.nodes.filter((node) => ['fenced', 'left', 'never-seen', 'joining'].includes(node.state));
   const [first] = absent;
-  if (absent.length === 1 && first) return warn(`${first.name} ${ABSENCE[first.state] ?? 'is absent'}`);
+  if (absent.length === 1 && first) return warn(ABSENCE[first.state]?.(first.name) ?? `${first.name} is absent`);
   if (absent.length > 1) return warn(`${counted(absent.length, 'node')} absent`);
   const claim = status.overrides.find(({ kind }) => kind === 'promotion');
   if (claim) return warn(`only ${claim.node} has up-to-date data for ${claim.resource}`);
@@ -120,11 +120,11 @@ function warningVerdict(status: StatusView): Verdict | null {
   return null;
 }
 
-const ABSENCE: Readonly<Record<string, string>> = {
-  fenced: 'was fenced and has not rejoined',
-  left: 'has left',
-  'never-seen': 'has not been seen yet',
-  joining: 'is joining',
+const ABSENCE: Readonly<Record<string, (node: string) => string>> = {
+  fenced: (node) => `${node} was fenced and has not rejoined`,
+  left: (node) => `${node} has left`,
+  'never-seen': (node) => `${node} has not been seen yet`,
+  joining: (node) => `${node} is joining`,
 };
 
 /**

@@ -1,5 +1,5 @@
 /** Monitors the network interfaces of the heartbeat links, to detect that this node itself has lost all links. */
-import { type InterfaceFault, interfaceFault, type OwnInterface } from './own-interfaces.ts';
+import { describeInterfaceFault, type InterfaceFault, interfaceFault, type OwnInterface } from './own-interfaces.ts';
 
 export class LinkInterfaces {
   readonly #addresses: readonly string[];
@@ -25,7 +25,8 @@ export class LinkInterfaces {
       return fault === null ? [] : [[name, fault]];
     });
     if (faults.length === 0 || faults.length < names.length) return null;
-    const isOwn = faults.every(([, fault]) => fault !== 'has no carrier');
-    return { reason: `all heartbeat links are down: ${faults.map((words) => words.join(' ')).join(', ')}`, isOwn };
+    const isOwn = faults.every(([, fault]) => fault !== 'no-carrier');
+    const details = faults.map(([name, fault]) => describeInterfaceFault(name, fault));
+    return { reason: `all heartbeat links are down: ${details.join(', ')}`, isOwn };
   }
 }

@@ -145,7 +145,7 @@ export class NetworkEvidence implements NetworkEvidencePort {
   #serviceNetworks(interfaces: readonly OwnInterface[]): readonly ServiceNetwork[] {
     for (const { address, interfaceName } of this.#watched.floating) {
       const known = this.#interfaceOf.get(address);
-      if (known !== undefined && interfaceFault(known) !== 'is gone') continue;
+      if (known !== undefined && interfaceFault(known) !== 'gone') continue;
       const name = interfaceName ?? interfaceFor(address, interfaces)?.name;
       if (name !== undefined) this.#interfaceOf.set(address, name);
     }

@@ -43,13 +43,19 @@ export function ownInterfaces(): readonly OwnInterface[] {
   });
 }
 
-export type InterfaceFault = 'is down' | 'has no carrier' | 'is gone';
+export type InterfaceFault = 'down' | 'no-carrier' | 'gone';
+
+/** Describes the fault as a clause. `subject` names the interface. */
+export function describeInterfaceFault(subject: string, fault: InterfaceFault): string {
+  if (fault === 'no-carrier') return `${subject} has no carrier`;
+  return fault === 'down' ? `${subject} is down` : `${subject} is gone`;
+}
 
 /** Returns why the interface cannot carry traffic, or `null` if it is up and has carrier. */
 export function interfaceFault(name: string): InterfaceFault | null {
-  if (!existsSync(`/sys/class/net/${name}`)) return 'is gone';
-  if ((Number(contents(device(name, 'flags'))) & IFF_UP) === 0) return 'is down';
-  return contents(device(name, 'carrier')) === '0' ? 'has no carrier' : null;
+  if (!existsSync(`/sys/class/net/${name}`)) return 'gone';
+  if ((Number(contents(device(name, 'flags'))) & IFF_UP) === 0) return 'down';
+  return contents(device(name, 'carrier')) === '0' ? 'no-carrier' : null;
 }
 
 /** Returns the interface whose subnet contains `address`, preferring the longest prefix. */

@@ -1,6 +1,6 @@
 /** Monitors one client network: checks this host's interface and probes other hosts on that network with ARP. */
 import type { ArpProber } from './arp-prober.ts';
-import { interfaceFault, neighborsOn, type OwnInterface } from './own-interfaces.ts';
+import { describeInterfaceFault, interfaceFault, neighborsOn, type OwnInterface } from './own-interfaces.ts';
 import { type ArpReply, PingTargets, type ProbedAddresses } from './ping-targets.ts';
 
 export interface NetworkCheck {
@@ -49,8 +49,9 @@ export class ServiceNetwork {
     const fault = interfaceFault(name);
     // Report an interface fault as a network failure, unless the interface is missing and has never been seen working.
     // That case is a configuration error.
-    if (fault !== null && (this.#wasSeen || fault !== 'is gone')) {
-      return { failure: `${name}, the interface for ${this.#floating.join(', ')}, ${fault}`, peerHeard: false };
+    if (fault !== null && (this.#wasSeen || fault !== 'gone')) {
+      const subject = `${name}, the interface for ${this.#floating.join(', ')},`;
+      return { failure: describeInterfaceFault(subject, fault), peerHeard: false };
     }
     this.#wasSeen ||= fault === null;
     const on = options.interfaces.find((each) => each.name === name);
@@ -70,8 +71,10 @@ export class ServiceNetwork {
     });
     const genuine = this.#pingTargets.genuine(answers, asked);
     const silent = this.#pingTargets.silent(genuine, asked, nowMs, whole);
-    const where = `on ${on.name}, the interface for ${this.#floating.join(', ')}`;
-    const failure = silent.length === 0 ? null : `no host replies ${where} (probed: ${silent.join(', ')})`;
+    const failure =
+      silent.length === 0
+        ? null
+        : `no host replies on ${on.name}, the interface for ${this.#floating.join(', ')} (probed: ${silent.join(', ')})`;
     return { failure, peerHeard: genuine.some(isOfPeer) };
   }
 

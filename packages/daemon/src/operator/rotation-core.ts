@@ -67,11 +67,11 @@ const NEXT: Readonly<Record<Exclude<ConfirmationStep, 'offer'>, 'use' | 'drop' |
   dropped: null,
 };
 const CONFIRMS = { hold: 'held', use: 'used', drop: 'dropped' } as const;
-const STEP_DESCRIPTIONS: Readonly<Record<ConfirmationStep, string>> = {
-  offer: 'answered',
-  held: 'stored the new key',
-  used: 'switched to the new key',
-  dropped: 'deleted the old key',
+const TIMEOUT_REASONS: Readonly<Record<ConfirmationStep, string>> = {
+  offer: 'not all nodes have answered in time',
+  held: 'not all nodes have stored the new key in time',
+  used: 'not all nodes have switched to the new key in time',
+  dropped: 'not all nodes have deleted the old key in time',
 };
 
 export class RotationCore {
@@ -109,9 +109,7 @@ export class RotationCore {
         this.#send({ step: 'failed', rotation: input.rotation, reason: input.reason });
         break;
       case 'timeout':
-        this.#giveUp(
-          `not all nodes have ${this.#pendingStepText()} in time; missing: ${this.#listed(this.#missing())}`,
-        );
+        this.#giveUp(`${this.#timeoutReason()}; missing: ${this.#listed(this.#missing())}`);
         break;
     }
     const work = this.#work;
@@ -221,8 +219,8 @@ export class RotationCore {
     return [...this.names.keys()].filter((node) => !this.#leading?.confirmed.has(node));
   }
 
-  #pendingStepText(): string {
-    return STEP_DESCRIPTIONS[this.#leading?.awaits ?? 'offer'];
+  #timeoutReason(): string {
+    return TIMEOUT_REASONS[this.#leading?.awaits ?? 'offer'];
   }
 
   #listed(nodes: readonly number[]): string {

@@ -105,7 +105,7 @@ class RingConnection implements RingClient {
     socket.on('data', (chunk) => this.#onData(chunk));
     socket.on('error', (error: NodeJS.ErrnoException) => this.#end(this.#describe(error)));
     socket.on('close', () => {
-      const reason = this.#ended ?? this.#refusal ?? this.#lost('closed by the ring');
+      const reason = this.#ended ?? this.#refusal ?? this.#lost('the ring process closed the connection');
       this.#end(reason);
       this.#closing.resolve(reason);
     });
@@ -136,7 +136,7 @@ class RingConnection implements RingClient {
 
   async join(group: string): Promise<GroupHandle> {
     const self = this.#self;
-    if (!self) throw this.#lost('not established');
+    if (!self) throw this.#lost('the connection has not been established');
     if (this.#groups.has(group)) {
       throw new NyxError('NYX_RING_REQUEST_INVALID', `This connection has already joined the process group ${group}.`);
     }
@@ -234,7 +234,7 @@ class RingConnection implements RingClient {
     if (this.#ended) return;
     if (this.#self) this.#sendDisconnect();
     else this.#socket.destroy();
-    this.#end(this.#lost('closed by this program'));
+    this.#end(this.#lost('this program closed the connection'));
   }
 
   /**

@@ -98,8 +98,10 @@ function checkExposure(path: string, stats: Stats): void {
   const isForeign = stats.uid !== 0 && stats.uid !== process.getuid?.();
   if ((mode & 0o077) === 0 && !isForeign) return;
   const octal = mode.toString(8).padStart(4, '0');
-  const words = isForeign ? `is owned by user ${stats.uid}` : `has mode ${octal}, which gives other users access to it`;
-  throw new NyxError('NYX_RING_KEY_EXPOSED', `The cluster key ${path} ${words}.`, {
+  const message = isForeign
+    ? `The cluster key ${path} is owned by user ${stats.uid}.`
+    : `The cluster key ${path} has mode ${octal}, which gives other users access to it.`;
+  throw new NyxError('NYX_RING_KEY_EXPOSED', message, {
     data: { path, mode: octal, owner: stats.uid },
     remedy:
       `Restrict access with: chown root ${path} && chmod 0600 ${path}. ` +
@@ -109,21 +111,23 @@ function checkExposure(path: string, stats: Stats): void {
 
 function parseKeyFile(path: string, text: string): readonly Uint8Array[] {
   const lines = text.trimEnd().split('\n');
-  const malformed = (words: string): NyxError =>
-    new NyxError('NYX_RING_KEY_MALFORMED', `The cluster key ${path} ${words}.`, {
+  const malformed = (message: string): NyxError =>
+    new NyxError('NYX_RING_KEY_MALFORMED', message, {
       data: { path },
       remedy: `Run nyxctl keygen ${path} to generate a new key and copy the file to every other node.`,
     });
   if (text.length > FILE_BYTES_MAX)
-    throw malformed(`has ${text.length} bytes, but a key file has at most ${FILE_BYTES_MAX}`);
-  if (lines[0] !== FORMAT_LINE) throw malformed(`does not begin with the line "${FORMAT_LINE}"`);
+    throw malformed(`The cluster key ${path} has ${text.length} bytes, but a key file has at most ${FILE_BYTES_MAX}.`);
+  if (lines[0] !== FORMAT_LINE)
+    throw malformed(`The cluster key ${path} does not begin with the line "${FORMAT_LINE}".`);
   const keyLines = lines.slice(1);
-  if (keyLines.length === 0) throw malformed('contains no key');
+  if (keyLines.length === 0) throw malformed(`The cluster key ${path} contains no key.`);
   keyLines.forEach((line, index) => {
     const digits = SHARED_KEY_BYTES * 2;
     if (!KEY_LINE.test(line)) {
       throw malformed(
-        `has ${line.length} characters in line ${index + 2}, where ${digits} hexadecimal digits are expected`,
+        `The cluster key ${path} has ${line.length} characters in line ${index + 2}, ` +
+          `where ${digits} hexadecimal digits are expected.`,
       );
     }
   });

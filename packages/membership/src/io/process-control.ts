@@ -75,7 +75,7 @@ export class ProcessControl {
   restart(name: string): void {
     const image = this.#images.get(name);
     if (!image) {
-      setImmediate(() => this.#events.onRestartFailed(name, 'its command line is unknown'));
+      setImmediate(() => this.#events.onRestartFailed(name, 'the command line of the process is unknown'));
       return;
     }
     let child: ChildProcess;

@@ -29,17 +29,17 @@ const injected = (model: ClusterModel, injection: Injection, sentence: string): 
 });
 
 const NODE_STATES = {
-  up: ['up', 'is online with no resources running yet'],
-  down: ['down', 'has shut down cleanly'],
-  unclean: ['unclean', 'is lost and not fenced'],
-  lost: ['unclean', 'is lost and not fenced'],
-  standby: ['standby', 'is in standby'],
-  online: ['online', 'is not in standby'],
-  unstandby: ['online', 'is not in standby'],
-  maintenance: ['maintenance', 'is in maintenance mode'],
-  managed: ['managed', 'is not in maintenance mode'],
-  leaving: ['shutdown', 'is shutting down'],
-  fenced: ['fence', 'is scheduled for fencing'],
+  up: ['up', (node: string) => `${node} is online with no resources running yet`],
+  down: ['down', (node: string) => `${node} has shut down cleanly`],
+  unclean: ['unclean', (node: string) => `${node} is lost and not fenced`],
+  lost: ['unclean', (node: string) => `${node} is lost and not fenced`],
+  standby: ['standby', (node: string) => `${node} is in standby`],
+  online: ['online', (node: string) => `${node} is not in standby`],
+  unstandby: ['online', (node: string) => `${node} is not in standby`],
+  maintenance: ['maintenance', (node: string) => `${node} is in maintenance mode`],
+  managed: ['managed', (node: string) => `${node} is not in maintenance mode`],
+  leaving: ['shutdown', (node: string) => `${node} is shutting down`],
+  fenced: ['fence', (node: string) => `${node} is scheduled for fencing`],
 } as const;
 
 const TICKET_STATES = ['granted', 'revoked', 'standby', 'active'] as const;
@@ -51,7 +51,7 @@ const FORMS: readonly Form[] = [
     apply: (model, { node = '', state = '' }) => {
       const known = NODE_STATES[state as keyof typeof NODE_STATES];
       if (!known) throw unknownWord('node state', state, Object.keys(NODE_STATES));
-      return injected(model, { kind: 'node', node, state: known[0] }, `${node} ${known[1]}`);
+      return injected(model, { kind: 'node', node, state: known[0] }, known[1](node));
     },
   },
   {

@@ -23,7 +23,7 @@ export function placementWords(model: ClusterModel, plan: Schedule, resource: st
   const assignment = plan.assignment.resources.find((each) => each.resource === resource);
   if (!assignment) return instancesWords(model, plan, resource);
   const { blocked, managed, nextNode, candidates } = assignment;
-  if (blocked) return withCauses('it is blocked', whyUnmanaged(new PlanIndex(model, plan), assignment));
+  if (blocked) return withCauses('the resource is blocked', whyUnmanaged(new PlanIndex(model, plan), assignment));
   if (!managed) return 'the cluster will not start or stop it';
   if (nextNode === null) return nowhereWords(model, plan, assignment);
   if (awaitsQuorum(model, plan, assignment)) return NO_QUORUM;
@@ -54,10 +54,10 @@ function heldBackWords(
   );
   const causes = entry ? whyChanged(new PlanIndex(model, plan), resource) : [];
   if (causes.length === 0) return null;
-  return withCauses(entry?.verb === 'Start' ? 'it cannot start' : 'it cannot be promoted', causes);
+  return withCauses(entry?.verb === 'Start' ? 'the resource cannot start' : 'the resource cannot be promoted', causes);
 }
 
-const NO_QUORUM = 'it cannot start because this partition has no quorum';
+const NO_QUORUM = 'the resource cannot start because this partition has no quorum';
 
 /** True if the start is blocked by loss of quorum. The scheduler still assigns a node in that case. */
 const awaitsQuorum = (model: ClusterModel, plan: Schedule, { resource, currentNodes }: ResourceAssignment): boolean =>
@@ -83,11 +83,12 @@ function instancesWords(model: ClusterModel, plan: Schedule, primitive: string):
   if (held !== null) return held;
   const nodesOf = (all: readonly ResourceAssignment[]): string => listed(all.flatMap(({ nextNode }) => nextNode ?? []));
   const clone = model.resources.find(({ id }) => id === first.top);
-  if (clone?.kind !== 'clone' || clone.meta.promotable !== 'true') return `it is assigned to ${nodesOf(placed)}`;
+  if (clone?.kind !== 'clone' || clone.meta.promotable !== 'true')
+    return `the resource is assigned to ${nodesOf(placed)}`;
   const promoted = placed.filter(({ nextRole }) => nextRole === 'Promoted');
-  if (promoted.length > 0) return `it is assigned to ${nodesOf(placed)}, promoted on ${nodesOf(promoted)}`;
+  if (promoted.length > 0) return `the resource is assigned to ${nodesOf(placed)}, promoted on ${nodesOf(promoted)}`;
   if (clone.meta['target-role'] === 'Unpromoted')
-    return `it is assigned to ${nodesOf(placed)}, and its target role is Unpromoted`;
+    return `the resource is assigned to ${nodesOf(placed)}, and its target role is Unpromoted`;
   return withCauses('it is not promoted on any node', whyPromotedNowhere(new PlanIndex(model, plan), primitive));
 }
 
@@ -106,9 +107,9 @@ function nowhereWords(model: ClusterModel, plan: Schedule, { resource }: Resourc
   const before = memberBefore(model, resource);
   const predecessor = plan.assignment.resources.find((each) => each.resource === before);
   if (predecessor?.nextNode === null)
-    return `it must run with ${stripInstance(predecessor.resource)}, which runs nowhere`;
+    return `the resource must run with ${stripInstance(predecessor.resource)}, which runs nowhere`;
   const reasons = causesToReasons(whyNowhere(new PlanIndex(model, plan), resource)).map(({ sentence }) => sentence);
-  return reasons.length === 0 ? 'no node can run it' : `it runs nowhere: ${reasons.join('; ')}`;
+  return reasons.length === 0 ? 'no node can run the resource' : `it runs nowhere: ${reasons.join('; ')}`;
 }
 
 /** Returns the group member that precedes the primitive, or `null`. */

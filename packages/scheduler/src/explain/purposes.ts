@@ -26,7 +26,9 @@ export function purposeOf(plan: Schedule, action: GraphAction): string {
     case 'shutdown':
       return `${node} requested a shutdown, and nothing blocks it`;
     case 'clearFailCount':
-      return reason === null ? 'its fail count is cleared' : `its fail count is cleared: ${reasonWords(reason)}`;
+      return reason === null
+        ? `the fail count of ${resource} is cleared`
+        : `the fail count of ${resource} is cleared: ${reasonWords(reason)}`;
     case 'deleteHistory':
       return "the resource's operation history on that node is no longer needed";
     case 'pseudo':
@@ -39,7 +41,7 @@ export function purposeOf(plan: Schedule, action: GraphAction): string {
 function fencingWords(plan: Schedule, { node, reason, operation }: GraphAction): string {
   if (operation === 'on') return `${node} must be unfenced before it may run resources`;
   const verdict = plan.nodes.find((each) => each.node === node);
-  return verdict?.reason ?? reason ?? 'it is unclean';
+  return verdict?.reason ?? reason ?? `${node} is unclean`;
 }
 
 function changeOf(plan: Schedule, { resource, node, reason }: GraphAction): string {
@@ -47,5 +49,9 @@ function changeOf(plan: Schedule, { resource, node, reason }: GraphAction): stri
   const entry = own.find(({ fromNode, toNode }) => fromNode === node || toNode === node) ?? own[0];
   const words = reason ?? entry?.reason ?? null;
   const because = words === null ? '' : `, because ${reasonWords(words)}`;
-  return entry ? `${changeWords(entry)}${because}` : words === null ? 'the plan requires it' : reasonWords(words);
+  return entry
+    ? `${changeWords(entry)}${because}`
+    : words === null
+      ? 'the plan requires this action'
+      : reasonWords(words);
 }

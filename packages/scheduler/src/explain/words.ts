@@ -38,8 +38,8 @@ export function contributionWords({ kind, source, score }: ScoreContribution): s
       return source.startsWith('#') ? 'the members of its group' : `constraint ${source}`;
     case 'failures':
       return source.startsWith('migration-threshold')
-        ? `it failed there too many times (${source})`
-        : `a failure bans it from that node (${source})`;
+        ? `the resource failed on that node too many times (${source})`
+        : `a failure bans the resource from that node (${source})`;
     case 'health':
       return `node health (node-health-strategy ${source})`;
     case 'fabric-fenced':
@@ -49,19 +49,19 @@ export function contributionWords({ kind, source, score }: ScoreContribution): s
     case 'promotion':
       return source === '' ? 'no promotion score was set' : `promotion score ${source.replace(/^master-/, 'of ')}`;
     case 'shutdown-lock':
-      return `a shutdown lock holds it on ${source} until that node rejoins`;
+      return `a shutdown lock holds the resource on ${source} until that node rejoins`;
     case 'clone-limit':
       return score < 0
         ? `${source} already has its maximum number of instances on that node`
         : `an instance of ${source}`;
     case 'target-role':
-      return `it is set to be stopped (${source})`;
+      return `the resource is set to be stopped (${source})`;
     case 'ticket':
       return `ticket ${source} is not granted or is in standby`;
     case 'quorum':
       return `there is no quorum (${source})`;
     case 'asymmetric':
-      return 'no constraint allows it there';
+      return 'no constraint allows the resource on that node';
     case 'node-unavailable':
       return `the node cannot run resources (${source})`;
     default:
@@ -197,10 +197,13 @@ export function changeWords(entry: SummaryEntry): string {
 }
 
 const REASONS: readonly (readonly [RegExp, (match: RegExpExecArray) => string])[] = [
-  [/^required (\S+) (\S+)$/, ([, what, task]) => `the ${task} of ${what} requires it`],
-  [/^unrunnable (\S+) (\S+)$/, ([, what, task]) => `it depends on the ${task} of ${what}, which is blocked`],
-  [/^colocation with (\S+)$/, ([, what]) => `it is colocated with ${what}, which cannot be assigned to a node`],
-  [/^node availability$/, () => 'no node can run it'],
+  [/^required (\S+) (\S+)$/, ([, what, task]) => `the ${task} of ${what} requires this action`],
+  [/^unrunnable (\S+) (\S+)$/, ([, what, task]) => `this action depends on the ${task} of ${what}, which is blocked`],
+  [
+    /^colocation with (\S+)$/,
+    ([, what]) => `the resource is colocated with ${what}, which cannot be assigned to a node`,
+  ],
+  [/^node availability$/, () => 'no node can run the resource'],
   [/^resource definition change$/, () => 'its parameters have changed'],
   [/^no quorum$/, () => 'this partition has no quorum'],
   [

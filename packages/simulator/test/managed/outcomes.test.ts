@@ -204,7 +204,7 @@ describe('a resource left running on two nodes by multiple-active: block', () =>
 
   it('is reported as blocked for that reason, not as about to stop', () => {
     const cluster = twice();
-    const why = 'it is blocked: single was found running on node-1 and node-2, and multiple-active is block';
+    const why = 'the resource is blocked: single was found running on node-1 and node-2, and multiple-active is block';
     expect(outcomeOf(cluster, CLEANUP).blocked).toEqual([{ resource: 'single', why, wasBefore: false }]);
     const { warnings } = cluster.core('node-2').status();
     expect(warnings.map(({ message }) => message)).toContain('single is active on node-1 and node-2 at the same time');

@@ -274,8 +274,8 @@ describe('explanations for blocked resources', () => {
     cluster.settle();
     expect(cluster.core('node-1').state.blocked).toEqual([
       { resource: 'disk', why: 'it runs nowhere: node-1 and node-2 are in standby' },
-      { resource: 'address', why: 'it must run with disk, which runs nowhere' },
-      { resource: 'web', why: 'it must run with address, which runs nowhere' },
+      { resource: 'address', why: 'the resource must run with disk, which runs nowhere' },
+      { resource: 'web', why: 'the resource must run with address, which runs nowhere' },
     ]);
   });
 

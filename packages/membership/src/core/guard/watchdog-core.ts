@@ -115,7 +115,7 @@ export class WatchdogCore {
   view(nowMs: number): WatchdogView {
     if (this.#timeoutMs === null) {
       const isWaiting = this.#unusableFor === null && this.#starvedFor !== null;
-      const reason = this.#unusableFor ?? this.#starvedFor ?? 'not opened yet';
+      const reason = this.#unusableFor ?? this.#starvedFor ?? 'the watchdog device has not been opened yet';
       return { state: isWaiting ? 'starved' : 'unusable', timeoutMs: null, reason, fedMsAgo: null };
     }
     const state = this.#starvedFor === null ? 'fed' : 'starved';
@@ -170,8 +170,9 @@ export class WatchdogCore {
     }
     if (!facts.quorate) return 'this node runs resources and has lost quorum';
     if (facts.twoNode || facts.answeredMs <= this.#detectionMs) return null;
-    const since = Number.isFinite(facts.answeredMs) ? `for ${Math.round(facts.answeredMs)} ms` : 'yet';
-    return `this node runs resources and has had no reply from a quorum of nodes ${since}`;
+    return Number.isFinite(facts.answeredMs)
+      ? `this node runs resources and has had no reply from a quorum of nodes for ${Math.round(facts.answeredMs)} ms`
+      : 'this node runs resources and has had no reply from a quorum of nodes yet';
   }
 }
 

@@ -148,7 +148,7 @@ export class SupervisionCore {
       return;
     }
     if (supervised.phase === 'failed') return;
-    this.#take(supervised.fail('its connection closed', false, nowMs));
+    this.#take(supervised.fail("the process's connection closed", false, nowMs));
   }
 
   #onQuorum(quorate: boolean, nowMs: number): void {

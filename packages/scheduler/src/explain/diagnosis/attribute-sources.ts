@@ -15,8 +15,8 @@ import { stoppedOnPurpose } from './requests.ts';
 interface Measure {
   /** Returns the name of the node attribute that the resource sets. */
   readonly attribute: (resource: PrimitiveModel) => string;
-  /** Returns a phrase that describes what the agent measures. It is printed after the resource name. */
-  readonly description: (resource: PrimitiveModel) => string;
+  /** Returns a sentence that says which resource sets the attribute and what its agent measures. */
+  readonly description: (attribute: string, resource: PrimitiveModel) => string;
 }
 
 /** The node attributes that each agent type sets, according to the agent's metadata. */
@@ -24,38 +24,60 @@ const MEASURES: Readonly<Record<string, readonly Measure[]>> = {
   ping: [
     {
       attribute: ({ parameters }) => parameters.name ?? 'pingd',
-      description: ({ parameters }) =>
-        `counts the reachable ping targets (${parameters.host_list ?? 'host_list'}): ` +
-        'check the network between them and the nodes',
+      description: (attribute, { id, parameters }) =>
+        `${attribute} is set by ${id}, which counts the reachable ping targets ` +
+        `(${parameters.host_list ?? 'host_list'}): check the network between them and the nodes`,
     },
   ],
   ethmonitor: [
     {
       attribute: ({ parameters }) => parameters.name ?? `ethmonitor-${parameters.interface}`,
-      description: ({ parameters }) =>
-        `monitors the network link of ${parameters.interface ?? 'an interface'}: check that link`,
+      description: (attribute, { id, parameters }) =>
+        `${attribute} is set by ${id}, which monitors the network link of ${parameters.interface ?? 'an interface'}: check that link`,
     },
   ],
   pgsql: [
-    { attribute: ({ id }) => `${id}-status`, description: () => 'reports the PostgreSQL replication state' },
+    {
+      attribute: ({ id }) => `${id}-status`,
+      description: (attribute, { id }) =>
+        `${attribute} is set by ${id}, which reports the PostgreSQL replication state`,
+    },
     {
       attribute: ({ id }) => `${id}-data-status`,
-      description: () => 'reports whether the PostgreSQL data is up to date',
+      description: (attribute, { id }) =>
+        `${attribute} is set by ${id}, which reports whether the PostgreSQL data is up to date`,
     },
   ],
   SAPInstance: [
     {
       attribute: ({ parameters }) => `runs_ers_${parameters.InstanceName?.split('_')[0]}`,
-      description: () => 'reports where the SAP enqueue replication server runs',
+      description: (attribute, { id }) =>
+        `${attribute} is set by ${id}, which reports where the SAP enqueue replication server runs`,
     },
   ],
-  HealthCPU: [{ attribute: () => '#health-cpu', description: () => 'monitors CPU idle time' }],
-  HealthIOWait: [{ attribute: () => '#health-iowait', description: () => 'monitors CPU I/O wait time' }],
-  HealthSMART: [{ attribute: () => '#health-smart', description: () => 'monitors the SMART status of the disks' }],
+  HealthCPU: [
+    {
+      attribute: () => '#health-cpu',
+      description: (attribute, { id }) => `${attribute} is set by ${id}, which monitors CPU idle time`,
+    },
+  ],
+  HealthIOWait: [
+    {
+      attribute: () => '#health-iowait',
+      description: (attribute, { id }) => `${attribute} is set by ${id}, which monitors CPU I/O wait time`,
+    },
+  ],
+  HealthSMART: [
+    {
+      attribute: () => '#health-smart',
+      description: (attribute, { id }) => `${attribute} is set by ${id}, which monitors the SMART status of the disks`,
+    },
+  ],
   attribute: [
     {
       attribute: ({ id, parameters }) => parameters.name ?? `opa-${id}`,
-      description: () => 'sets the attribute for as long as the resource runs',
+      description: (attribute, { id }) =>
+        `${attribute} is set by ${id}, which sets the attribute for as long as the resource runs`,
     },
   ],
 };
@@ -75,7 +97,7 @@ export function attributeCauses(lookup: PlanIndex, attribute: string, node: stri
     if (!measure) continue;
     const members = lookup.members(primitive.id);
     if (members.some(({ currentNodes }) => currentNodes.includes(node))) {
-      return [plainCause(`${attribute} is set by ${primitive.id}, which ${measure.description(primitive)}`)];
+      return [plainCause(measure.description(attribute, primitive))];
     }
     return [
       {

@@ -171,9 +171,12 @@ function tooFewBefore(lookup: PlanIndex, member: ResourceAssignment, id: string,
 /** Returns the cause "the resource cannot be probed yet". Starting it without a probe could make it multiple-active. */
 function notProbed(lookup: PlanIndex, resource: string): Cause {
   const away = lookup.model.nodes.filter(({ presence }) => presence === 'joining').map(({ name }) => name);
-  const where =
-    away.length === 0 ? 'everywhere' : `on ${listed(away)}, which ${away.length > 1 ? 'have' : 'has'} not joined yet`;
-  return plainCause(`${stripInstance(resource)} cannot yet be probed ${where}`, {
+  const sentence =
+    away.length === 0
+      ? `${stripInstance(resource)} cannot yet be probed everywhere`
+      : `${stripInstance(resource)} cannot yet be probed on ${listed(away)}, ` +
+        `which ${away.length > 1 ? 'have' : 'has'} not joined yet`;
+  return plainCause(sentence, {
     remedy: remedy({ command: 'status' }),
   });
 }
@@ -363,7 +366,11 @@ export function scoreCauses(
   const [constraint] = lookup.colocations(source, member.resource);
   if (!constraint || 'sets' in constraint) {
     return constraint
-      ? [plainCause(`constraint ${source} colocates it with other resources (${formatScore(score)})`)]
+      ? [
+          plainCause(
+            `constraint ${source} colocates ${stripInstance(member.resource)} with other resources (${formatScore(score)})`,
+          ),
+        ]
       : [];
   }
   const { dependent, primary, primaryRole } = constraint;

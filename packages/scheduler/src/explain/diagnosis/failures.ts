@@ -109,9 +109,9 @@ export function failuresBehind(lookup: PlanIndex, member: ResourceAssignment, no
 
 /** Descriptions of the OCF exit codes that ban a resource from the node regardless of its fail count (hard errors). */
 const LACKS: Readonly<Record<number, string>> = {
-  [OCF.invalidParameter]: 'its parameters are invalid on that node',
-  [OCF.unimplemented]: 'its agent does not implement the operation',
-  [OCF.insufficientPrivileges]: 'its agent has insufficient privileges',
+  [OCF.invalidParameter]: "the resource's parameters are invalid on that node",
+  [OCF.unimplemented]: 'the agent does not implement the operation',
+  [OCF.insufficientPrivileges]: 'the agent has insufficient privileges',
   [OCF.notInstalled]: 'required software is not installed',
 };
 

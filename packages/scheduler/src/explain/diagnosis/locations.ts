@@ -85,8 +85,11 @@ function banCause({ id, resource, role }: LocationConstraint, node: string, unti
       }),
     });
   }
-  const forbids = role === 'Promoted' ? `from being promoted on ${node}` : `from ${node}`;
-  return plainCause(`constraint ${id} bans ${resource} ${forbids}${until}${leftBehind(id)}`, { remedy: undoing(id) });
+  const sentence =
+    role === 'Promoted'
+      ? `constraint ${id} bans ${resource} from being promoted on ${node}${until}`
+      : `constraint ${id} bans ${resource} from ${node}${until}`;
+  return plainCause(sentence + leftBehind(id), { remedy: undoing(id) });
 }
 
 /** Describes a location preference for or against the node, such as `constraint home prefers alpha for web (100)`. */

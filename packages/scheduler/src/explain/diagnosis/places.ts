@@ -230,8 +230,10 @@ function withinSets(
     ),
   );
   const opposed = hardCauses(behind);
-  const tie = score < 0 ? 'must not run with' : 'must run with';
-  const words = `${stripInstance(member.resource)} ${tie} ${listed(others)} (constraint ${id})`;
+  const words =
+    score < 0
+      ? `${stripInstance(member.resource)} must not run with ${listed(others)} (constraint ${id})`
+      : `${stripInstance(member.resource)} must run with ${listed(others)} (constraint ${id})`;
   return [plainCause(words, { behind: opposed, isOutscored: opposed.length === 0 })];
 }
 

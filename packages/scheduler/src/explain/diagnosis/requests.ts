@@ -2,6 +2,7 @@
  * Explains why a resource is deliberately stopped or unmanaged, either by an operator's command or by the
  * configuration. Each cause includes the command that reverts it.
  */
+import { listed } from '@nyx/foundation';
 import type { OverrideModel } from '../../model/cluster-model.ts';
 import { stripInstance } from '../../state/names.ts';
 import type { Remedy } from '../reasons.ts';
@@ -99,20 +100,21 @@ export function clusterMaintenance({ model }: PlanIndex): Cause {
       });
 }
 
-/** Returns a phrase that follows the name of a node in maintenance mode, and the remedy that ends maintenance mode. */
+/** Returns a function that describes nodes in maintenance mode like this one, and the remedy that ends the mode. */
 export function nodeMaintenance({ model }: Pick<PlanIndex, 'model'>, node: string) {
   const assumption = `node ${node} managed`;
   const override = model.overrides?.find((each) => each.kind === 'maintenance' && each.node === node);
   if (override) {
     return {
-      words: `was put in maintenance mode ${describeRequester(override)}`,
+      say: (nodes: readonly string[]) =>
+        `${listed(nodes)} ${nodes.length > 1 ? 'were' : 'was'} put in maintenance mode ${describeRequester(override)}`,
       remedy: remedy({ command: `maintenance off ${node}`, assumption }),
     };
   }
-  const words = 'is in maintenance mode';
+  const say = (nodes: readonly string[]) => `${listed(nodes)} ${nodes.length > 1 ? 'are' : 'is'} in maintenance mode`;
   return model.overrides
-    ? { words, remedy: remedy({ command: `node unset ${node} maintenance`, assumption }) }
-    : { words, remedy: remedy({ instructions: `take ${node} out of maintenance mode`, assumption }) };
+    ? { say, remedy: remedy({ command: `node unset ${node} maintenance`, assumption }) }
+    : { say, remedy: remedy({ instructions: `take ${node} out of maintenance mode`, assumption }) };
 }
 
 /**

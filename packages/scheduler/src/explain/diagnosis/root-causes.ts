@@ -82,10 +82,12 @@ export function enoughInstances(lookup: PlanIndex, { resource, top }: ResourceAs
 
 export function ticketNotHeld({ model }: PlanIndex, ticket: string, resource: string): Cause {
   const state = model.tickets.find(({ id }) => id === ticket);
-  const words = state?.granted ? 'is in standby' : 'is not granted to this cluster';
   const constraint = model.constraints.tickets.find((each) => each.ticket === ticket);
   const named = constraint === undefined ? '' : ` (constraint ${constraint.id})`;
-  return plainCause(`${resource} requires ticket ${ticket}${named}, which ${words}`, {
+  const sentence = state?.granted
+    ? `${resource} requires ticket ${ticket}${named}, which is in standby`
+    : `${resource} requires ticket ${ticket}${named}, which is not granted to this cluster`;
+  return plainCause(sentence, {
     remedy: remedy({
       instructions: state?.granted ? null : `grant ${ticket} to this cluster after the other site has released it`,
       command: `ticket ${state?.granted ? 'activate' : 'grant'} ${ticket}`,
@@ -105,8 +107,11 @@ export function insufficientCapacityCause(lookup: PlanIndex, { resource }: Resou
     const free = size - others.reduce((sum, each) => sum + (neededBy(lookup, each.resource)[name] ?? 0), 0);
     return free < amount ? [`${amount} ${name} but ${node} has only ${Math.max(0, free)} of ${size} free`] : [];
   });
-  const words = short.length === 0 ? 'more capacity than the node has free' : listed(short);
-  return plainCause(`${stripInstance(resource)} needs ${words}`, {
+  const sentence =
+    short.length === 0
+      ? `${stripInstance(resource)} needs more capacity than the node has free`
+      : `${stripInstance(resource)} needs ${listed(short)}`;
+  return plainCause(sentence, {
     remedy: remedy({
       instructions: `move other resources off the node, or lower the utilization of ${stripInstance(resource)}`,
     }),

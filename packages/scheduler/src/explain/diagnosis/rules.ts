@@ -151,18 +151,16 @@ export function forbiddingRule(
   const where = conditionWords(rule.condition);
   const isTimed = attributesIn(rule.condition).length === 0;
   const link = isTimed ? 'while' : 'where';
-  const forbids = promotion
-    ? `bans ${resource} from being promoted ${link}`
-    : `bans ${resource} from ${isTimed ? 'every node' : 'nodes'} ${link}`;
+  const ban = promotion
+    ? `constraint ${id} bans ${resource} from being promoted ${link} ${where}`
+    : `constraint ${id} bans ${resource} from ${isTimed ? 'every node' : 'nodes'} ${link} ${where}`;
   const grounds = groundsOf(lookup, rule.condition, node);
   const read = new Set(grounds.flatMap((each) => (each.kind === 'attribute' ? [each.attribute] : [])));
   return {
     key: `rule ${id} ${where}`,
     nodes: [node],
     say: (nodes) =>
-      [`constraint ${id} ${forbids} ${where}`, describeMatchingValues(lookup, rule.condition, nodes)]
-        .filter((clause) => clause !== '')
-        .join('; '),
+      [ban, describeMatchingValues(lookup, rule.condition, nodes)].filter((clause) => clause !== '').join('; '),
     remedy: otherValue(lookup, rule.condition, grounds, node),
     behind: [...read].flatMap((attribute) => attributeCauses(lookup, attribute, node)),
     isEverywhere: isTimed,

@@ -73,7 +73,7 @@ function ignoredFailure(lookup: PlanIndex, members: readonly ResourceAssignment[
     return {
       sentence: `${found.resource} has failed on ${failure.node}, and the failure is ignored`,
       causes: [
-        plainCause(onFail(lookup, found) || 'it has on-fail=ignore', {
+        plainCause(onFail(lookup, found) || 'the failed operation has on-fail=ignore', {
           remedy: remedy({ instructions: `change on-fail if the cluster should recover ${found.resource}` }),
         }),
         failureCause(found),

@@ -66,13 +66,13 @@ function describeLocation({ id, resource, node, score = 0, rules, role }: Locati
   if (rules || node === undefined) {
     return { sentence: `constraint ${id} uses a rule to decide where ${what} may run`, resources: [resource] };
   }
-  const preference =
+  const sentence =
     score <= -INFINITY
-      ? `bans ${what} from ${node}`
+      ? `constraint ${id} bans ${what} from ${node}`
       : score < 0
-        ? `avoids ${node} for ${what} (${score})`
-        : `prefers ${node} for ${what} (${formatScore(score)})`;
-  return { sentence: `constraint ${id} ${preference}`, resources: [resource], nodes: [node] };
+        ? `constraint ${id} avoids ${node} for ${what} (${score})`
+        : `constraint ${id} prefers ${node} for ${what} (${formatScore(score)})`;
+  return { sentence, resources: [resource], nodes: [node] };
 }
 
 const resourcesOf = (sets: readonly ResourceSet[]): readonly string[] => sets.flatMap((set) => set.resources);
@@ -85,14 +85,11 @@ function describeColocation(constraint: ColocationConstraint | ColocationSetCons
   }
   const { dependent, dependentRole, primary, primaryRole, score } = constraint;
   const strength = Math.abs(score) >= INFINITY ? '' : ` (${score})`;
-  const verb =
+  const sentence =
     score < 0
-      ? `keeps ${dependent}${inRole(dependentRole)} away from`
-      : `colocates ${dependent}${inRole(dependentRole)} with`;
-  return {
-    sentence: `constraint ${id} ${verb} ${primary}${inRole(primaryRole)}${strength}`,
-    resources: [dependent, primary],
-  };
+      ? `constraint ${id} keeps ${dependent}${inRole(dependentRole)} away from ${primary}${inRole(primaryRole)}${strength}`
+      : `constraint ${id} colocates ${dependent}${inRole(dependentRole)} with ${primary}${inRole(primaryRole)}${strength}`;
+  return { sentence, resources: [dependent, primary] };
 }
 
 function describeOrder(constraint: OrderConstraint | OrderSetConstraint): Described {

@@ -141,10 +141,10 @@ function activeFacts(plan: Schedule): readonly Fact[] {
   return plan.assignment.resources.flatMap(({ resource, currentNodes, currentRole }) =>
     currentNodes.flatMap((node) => {
       const base = stripInstance(resource);
-      const leave = (kind: 'active' | 'promoted', words: string, records: readonly OperationRecord[]): Fact => ({
+      const leave = (kind: 'active' | 'promoted', sentence: string, records: readonly OperationRecord[]): Fact => ({
         id: `${kind} ${base} on ${node}`,
         kind,
-        sentence: `${base} ${words} on ${node}`,
+        sentence,
         resources: [base],
         nodes: [node],
         without: (model) => ({
@@ -153,8 +153,8 @@ function activeFacts(plan: Schedule): readonly Fact[] {
         }),
       });
       return [
-        ...(currentRole === 'Promoted' ? [leave('promoted', 'is promoted', STARTED)] : []),
-        leave('active', 'is active', FOUND_STOPPED),
+        ...(currentRole === 'Promoted' ? [leave('promoted', `${base} is promoted on ${node}`, STARTED)] : []),
+        leave('active', `${base} is active on ${node}`, FOUND_STOPPED),
       ];
     }),
   );

@@ -7,12 +7,12 @@ import type { NodeModel, NodePresence } from '../../model/node.ts';
 import type { Condition } from '../../model/rule.ts';
 import { configuredTree, type Fact, withoutKey } from './fact.ts';
 
-const PRESENCE_WORDS: Readonly<Record<Exclude<NodePresence, 'member'>, string>> = {
-  joining: 'has not joined yet',
-  failed: 'has lost its cluster manager',
-  lost: 'is lost and not fenced',
-  left: 'is offline',
-  neverSeen: 'has not been seen since the cluster started',
+const PRESENCE_WORDS: Readonly<Record<Exclude<NodePresence, 'member'>, (node: string) => string>> = {
+  joining: (node) => `${node} has not joined yet`,
+  failed: (node) => `${node} has lost its cluster manager`,
+  lost: (node) => `${node} is lost and not fenced`,
+  left: (node) => `${node} is offline`,
+  neverSeen: (node) => `${node} has not been seen since the cluster started`,
 };
 
 export function nodeFacts(model: ClusterModel): readonly Fact[] {
@@ -41,11 +41,11 @@ function changeNode(model: ClusterModel, name: string, change: (node: NodeModel)
 function stateFacts(node: NodeModel): readonly Fact[] {
   const { name } = node;
   const facts: Fact[] = [];
-  const add = (kind: Fact['kind'], words: string, change: (node: NodeModel) => NodeModel): void => {
+  const add = (kind: Fact['kind'], sentence: string, change: (node: NodeModel) => NodeModel): void => {
     facts.push({
       id: `${kind} ${name}`,
       kind,
-      sentence: `${name} ${words}`,
+      sentence,
       resources: [],
       nodes: [name],
       without: (model) => changeNode(model, name, change),
@@ -53,21 +53,25 @@ function stateFacts(node: NodeModel): readonly Fact[] {
   };
   const kind = node.kind ?? 'member';
   if (kind === 'member' && node.presence !== 'member') {
-    add('presence', PRESENCE_WORDS[node.presence], (each) => ({ ...each, presence: 'member' }));
+    add('presence', PRESENCE_WORDS[node.presence](name), (each) => ({ ...each, presence: 'member' }));
   }
-  if (node.standby) add('standby', 'is in standby', (each) => ({ ...each, standby: false }));
+  if (node.standby) add('standby', `${name} is in standby`, (each) => ({ ...each, standby: false }));
   if (node.maintenance || node.remoteState?.maintenance) {
-    add('maintenance', 'is in maintenance mode', (each) => ({
+    add('maintenance', `${name} is in maintenance mode`, (each) => ({
       ...each,
       maintenance: false,
       ...(each.remoteState ? { remoteState: { ...each.remoteState, maintenance: false } } : {}),
     }));
   }
   if (node.shutdownRequested) {
-    add('leaving', 'is shutting down', (each) => ({ ...each, shutdownRequested: false }));
+    add('leaving', `${name} is shutting down`, (each) => ({ ...each, shutdownRequested: false }));
   }
   if (node.fenceRequested !== undefined) {
-    add('fence-request', `is scheduled for fencing: ${node.fenceRequested}`, ({ fenceRequested: _, ...each }) => each);
+    add(
+      'fence-request',
+      `${name} is scheduled for fencing: ${node.fenceRequested}`,
+      ({ fenceRequested: _, ...each }) => each,
+    );
   }
   return facts;
 }
