@@ -74,7 +74,8 @@ export class ServiceNetwork {
     const failure =
       silent.length === 0
         ? null
-        : `no host replies on ${on.name}, the interface for ${this.#floating.join(', ')} (probed: ${silent.join(', ')})`;
+        : `no host replies on ${on.name}, the interface for ${this.#floating.join(', ')} ` +
+          `(probed: ${silent.join(', ')})`;
     return { failure, peerHeard: genuine.some(isOfPeer) };
   }
 

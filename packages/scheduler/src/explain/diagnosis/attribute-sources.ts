@@ -33,7 +33,8 @@ const MEASURES: Readonly<Record<string, readonly Measure[]>> = {
     {
       attribute: ({ parameters }) => parameters.name ?? `ethmonitor-${parameters.interface}`,
       description: (attribute, { id, parameters }) =>
-        `${attribute} is set by ${id}, which monitors the network link of ${parameters.interface ?? 'an interface'}: check that link`,
+        `${attribute} is set by ${id}, which monitors the network link of ` +
+        `${parameters.interface ?? 'an interface'}: check that link`,
     },
   ],
   pgsql: [

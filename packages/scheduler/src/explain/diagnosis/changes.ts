@@ -368,7 +368,8 @@ export function scoreCauses(
     return constraint
       ? [
           plainCause(
-            `constraint ${source} colocates ${stripInstance(member.resource)} with other resources (${formatScore(score)})`,
+            `constraint ${source} colocates ${stripInstance(member.resource)} with other resources ` +
+              `(${formatScore(score)})`,
           ),
         ]
       : [];

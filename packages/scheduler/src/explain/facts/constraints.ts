@@ -87,8 +87,10 @@ function describeColocation(constraint: ColocationConstraint | ColocationSetCons
   const strength = Math.abs(score) >= INFINITY ? '' : ` (${score})`;
   const sentence =
     score < 0
-      ? `constraint ${id} keeps ${dependent}${inRole(dependentRole)} away from ${primary}${inRole(primaryRole)}${strength}`
-      : `constraint ${id} colocates ${dependent}${inRole(dependentRole)} with ${primary}${inRole(primaryRole)}${strength}`;
+      ? `constraint ${id} keeps ${dependent}${inRole(dependentRole)} away from ` +
+        `${primary}${inRole(primaryRole)}${strength}`
+      : `constraint ${id} colocates ${dependent}${inRole(dependentRole)} with ` +
+        `${primary}${inRole(primaryRole)}${strength}`;
   return { sentence, resources: [dependent, primary] };
 }
 
