@@ -105,9 +105,7 @@ const PARAMETERS = "The agent's parameters, with the names from its metadata.";
 const FenceDevice = Mapping({
   agent: Text('fence-agent', 'The fence agent, such as fence_ipmilan.'),
   targets: Type.Optional(
-    Type.Array(Text('node-reference', 'A fencing target.'), {
-      description: 'The nodes that this device can fence.',
-    }),
+    Type.Array(Text('node-reference', 'A node to fence.'), { description: 'The nodes that this device can fence.' }),
   ),
   parameters: Type.Optional(Entries('attribute-name', ParameterText, PARAMETERS)),
   timeout: Type.Optional(Duration('The timeout for one run of the fence agent. Default: 60s.', SECOND, HOUR)),
