@@ -117,8 +117,8 @@ function activeFrom(records: readonly OperationRecord[]): number | null {
     else if (record.operation === 'monitor' && impliedByMonitor <= stop) {
       if (record.exitCode === 0 || record.exitCode === 8) impliedByMonitor = index;
     } else if (record.operation === 'promote' || (record.operation === 'demote' && impliedByRole <= stop)) {
-      // Use the latest promotion as the record since which the resource is active, because it has the digest of the
-      // parameters in use. A later demotion has no digest.
+      // If the history has no start, treat the latest promotion as the start: it has the digest of the parameters in
+      // use, and a later demotion does not.
       impliedByRole = index;
     }
   });

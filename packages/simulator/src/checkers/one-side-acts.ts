@@ -19,8 +19,8 @@ export class WithTwoNodesOneSideActs implements Checker {
     this.#acting.delete(process.name);
     if (!this.#truth.scenario.quorum.twoNode) return;
     const [peer] = absent;
-    // Ignore a node that is shutting down gracefully, because it has already stopped its resources. If both nodes shut
-    // down at once, each may see that the other has left.
+    // A node that is shutting down has stopped its resources, so it does not count as active. Otherwise, two nodes that
+    // shut down together and see each other leave would be reported as a violation.
     const isLeaving = this.#truth.recordOf(process)?.hasShutDown === true;
     const mayAct =
       !isLeaving && quorum.quorate && peer !== undefined && (peer.state === 'fenced' || peer.state === 'left');
