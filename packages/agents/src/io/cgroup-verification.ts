@@ -1,10 +1,11 @@
 /**
- * Verifies an agent's result against the processes in the resource's cgroup.
+ * Verifies an agent's result against the processes in the resource's cgroup, and kills those that a stop leaves behind.
  *
  * An agent finds its daemon by pid file or name, so it misses orphans, such as a worker that survives its killed master
- * process and keeps the port open. A stop therefore succeeds only once the cgroup is empty, and a monitor cannot report
- * "not running" while processes remain. A failed start needs no check, because a stop follows it. If the host has no
- * cgroups, or the resource was started outside its cgroup, the agent's result is used as is.
+ * process and keeps the port open. A stop therefore fails if any process survives being killed, and a monitor cannot
+ * report "not running" while processes remain. Shared host daemons are ignored. A failed start needs no check, because
+ * a stop follows it. If the host has no cgroups, or the resource was started outside its cgroup, the agent's result is
+ * used as is.
  */
 import type { MonotonicClock } from '@nyx/foundation';
 import type { OperationRequest } from '../contract.ts';

@@ -1,6 +1,6 @@
 /**
- * The event log (called the journal in the code): the cluster's events in agreed order. Each event refers to its cause,
- * so a failover can be traced back from its end to its trigger.
+ * The event log (called the journal in the code): the cluster's events in agreed order. An event refers to the event
+ * that caused it, if any, so a failover can be traced back from its end to its trigger.
  */
 import { type Static, Type } from 'typebox';
 
