@@ -54,6 +54,6 @@ it.each([
 
 it('checks only this host if the manager is unreachable, and says so', async () => {
   const { stdout, stderr } = await runHere('--socket', '/nonexistent', 'doctor', '--json');
-  expect(stderr).toContain('Only this host was checked');
+  expect(stderr).toContain('only this host was checked');
   expect(JSON.parse(stdout)).toMatchObject({ nodes: [expect.any(String)], findings: expect.any(Array) });
 });

@@ -75,7 +75,7 @@ const ELEMENTS: Readonly<Record<string, Table>> = {
     description: COMMENT,
     requires: changed('in Nyx, `requires` is set on the resource, not on an operation'),
     'start-delay': changed('Nyx does not delay operations'),
-    'interval-origin': changed('Nyx counts monitor intervals from the start of the resource'),
+    'interval-origin': changed('Nyx starts each monitor interval when the previous monitor ends'),
     'record-pending': BY_PACEMAKER,
     prereq: changed('in Nyx, `requires` is set on the resource, not on an operation'),
   },
@@ -190,7 +190,9 @@ const OPTIONS: Table = {
   'stonith-max-attempts': changed('Nyx retries fencing with increasing delays until the node is fenced'),
   'fencing-max-attempts': changed('Nyx retries fencing with increasing delays until the node is fenced'),
   'concurrent-fencing': changed('Nyx always fences several nodes concurrently'),
-  'priority-fencing-delay': changed('in a two-node fence race, Nyx always favors the node that runs more resources'),
+  'priority-fencing-delay': changed(
+    'in a two-node fence race, Nyx favors the active node unless its networks have failed',
+  ),
   'startup-fencing': changed(
     'Nyx has no startup-fencing option. After all nodes restart, it treats a node that does not join in time as lost',
   ),
