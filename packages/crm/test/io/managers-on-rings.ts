@@ -170,7 +170,9 @@ export class ManagerBed {
       })),
       port: 16_405,
       keys: [new Uint8Array(32).fill(1)],
-      timing: TIMING_PROFILES.default,
+      // All rings and managers share one event loop, which stalls for up to a second on a busy machine. With the
+      // default timeouts, one node would then fence the other.
+      timing: { ...TIMING_PROFILES.default, suspicionTimeoutMs: 4000, tokenTimeoutMs: 8000 },
       quorum: { twoNode: true, waitForAll: true },
       stateDirectory: join(this.directory, `ring-${name}`),
       runDirectory: join(this.directory, `run-${name}`),
