@@ -152,15 +152,12 @@ export function fencingDelay(tie: TieBreak, { ofSelf, ofPeer }: IsolationTimes):
     case 0: {
       const why =
         tie.selfHeld > tie.peerHeld
-          ? 'this node runs more single-instance or promoted resources'
-          : 'both nodes run equally many single-instance or promoted resources and this node has the lower ID';
+          ? 'this node runs more services'
+          : 'both nodes run equally many services and this node has the lower ID';
       return { ms: 0, origin: `${why}, so it fences first` };
     }
     case 1: {
-      const why =
-        tie.peerHeld > tie.selfHeld
-          ? 'the peer runs more single-instance or promoted resources'
-          : 'the peer has the lower node ID';
+      const why = tie.peerHeld > tie.selfHeld ? 'the peer runs more services' : 'the peer has the lower node ID';
       return yielding(`${why}, so it`, ofSelf.ms);
     }
     case 2:
