@@ -1,5 +1,5 @@
 description: The ring does not restart its timeouts after the node's own stall.
-caught-by: --seeds 150 --from 1
+caught-by: --seeds 150 --from 5
 edits:
   - file: packages/membership/src/core/ring/ring-core.ts
     find: |

@@ -1,5 +1,5 @@
 description: Quorum does not wait for all nodes after a boot.
-caught-by: --seeds 60 --from 1
+caught-by: --seeds 60 --from 5
 edits:
   - file: packages/membership/src/core/quorum/quorum.ts
     find: |
