@@ -14,7 +14,7 @@ if (reason !== null) process.stderr.write(`the tests of a former node are skippe
 /** Boots a host and returns its status once it either runs the service or reports that it is waiting. */
 async function bootBesideOther(host: SystemdHost): Promise<string> {
   host.powerOn();
-  await host.until(`${SERVES} || nyxctl status --json | grep -q 'has quorum, and its node list'`);
+  await host.until(`${SERVES} || nyxctl status --json | grep -qE 'has (its own )?quorum'`);
   return (await host.run('nyxctl status --json')).stdout;
 }
 

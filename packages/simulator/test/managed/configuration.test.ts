@@ -54,7 +54,7 @@ describe('the configuration', () => {
     [
       'timing',
       document('timing: fast\n'),
-      'to timing, update the configuration file on each node and restart the nodes',
+      'to timing, enable maintenance mode, update the configuration file on every node',
     ],
     ['nothing', changed, 'the configuration was changed via new.yaml'],
   ])('reports which changed settings each node reads only from its own file: %s', (_, text, words) => {
