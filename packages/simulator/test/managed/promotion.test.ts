@@ -311,3 +311,17 @@ describe('clone instances', () => {
     cluster.expectService('node-1');
   });
 });
+
+it('an unmanaged clone whose parameters have changed is not probed in a loop', () => {
+  // A probe uses the old parameters and finds the instance. A monitor uses the new ones and reports "not running", except
+  // on node-2, where the instance therefore stays active.
+  const cluster = started({
+    agent: ({ kind }, node) => (kind === 'monitor' && node === 'node-2' ? { exitCode: 0 } : null),
+  });
+  const document = onData({ variants: { [DATA]: 1 } }).replace(`  ${DATA}: {`, '$& is-managed: false,');
+  cluster.ask('node-1', { type: 'configure', document, origin: 'nyx.yaml' });
+  cluster.settle();
+  cluster.ask('node-1', { type: 'cleanup', resource: DATA, node: null });
+  cluster.settle();
+  expect(nodesWith(cluster, 'active')).toEqual(['node-1', 'node-2']);
+});
