@@ -94,6 +94,7 @@ export function readOptions(document: CibDocument, written: Readonly<Record<stri
     fenceRemoteWithoutQuorum: flag('fence-remote-without-quorum', false),
     nodePendingTimeoutMs: duration('node-pending-timeout', 0),
     startFailureIsFatal: flag('start-failure-is-fatal', true),
+    notConfiguredIsFatal: DEFAULT_OPTIONS.notConfiguredIsFatal,
     stopRemovedResources: flag('stop-removed-resources', true),
     cancelRemovedActions: flag('cancel-removed-actions', true),
     removeAfterStop: flag('remove-after-stop', false),

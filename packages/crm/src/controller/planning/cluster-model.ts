@@ -76,6 +76,8 @@ export function wholeModel(input: ModelInput): ClusterModel {
       fencingEnabled: fencing.enabled,
       fencingAction: 'off',
       startFailureIsFatal: defaults.startFailureIsFatal,
+      // Agents also return "not configured" for problems of one host, such as a missing network interface.
+      notConfiguredIsFatal: false,
       noQuorumPolicy: defaults.withoutQuorum,
       symmetricCluster: !placement.optIn,
       placementStrategy: placement.strategy,

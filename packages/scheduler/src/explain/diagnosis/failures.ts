@@ -113,18 +113,21 @@ const LACKS: Readonly<Record<number, string>> = {
   [OCF.unimplemented]: 'the agent does not implement the operation',
   [OCF.insufficientPrivileges]: 'the agent has insufficient privileges',
   [OCF.notInstalled]: 'required software is not installed',
+  [OCF.notConfigured]: 'its agent reports a configuration error',
 };
 
 function banOfNode(lookup: PlanIndex, failure: NodeFailure): readonly Cause[] {
   const { resource, node, count, last } = failure;
+  if (last?.exitCode === OCF.notConfigured && lookup.model.options.notConfiguredIsFatal) return [];
   const lack = last && LACKS[last.status === 'not-installed' ? OCF.notInstalled : last.exitCode];
-  if (!lack) return count > 0 && last?.exitCode !== OCF.notConfigured ? [tooManyFailures(lookup, failure)] : [];
+  if (!lack) return count > 0 ? [tooManyFailures(lookup, failure)] : [];
   const how = `${isProbe(last) ? 'probe' : last.operation}: ${quoted(last)}`;
   return [{ ...failureCause(failure), say: () => `${resource} cannot run on ${node}: ${lack} (${how})` }];
 }
 
 /** Returns failures with the OCF exit code "not configured", which bans the resource from every node. */
 function bansOfAllNodes(lookup: PlanIndex, { top }: ResourceAssignment): readonly Cause[] {
+  if (!lookup.model.options.notConfiguredIsFatal) return [];
   return lookup
     .members(top)
     .flatMap(({ resource }) => lookup.model.nodes.flatMap(({ name }) => failureOn(lookup, resource, name) ?? []))
