@@ -12,6 +12,7 @@ import { hasAccess } from './fencing/access.ts';
 import { PowerCheckDuty } from './fencing/power-check-duty.ts';
 import type { Observed, Result, Unfencing } from './messages.ts';
 import type { Controller } from './planning/controller.ts';
+import { changedMetadata } from './replica/agent-metadata.ts';
 import type { Consequence } from './replica/context.ts';
 import { makesRun, recordsOf } from './replica/records.ts';
 import type { Replica } from './replica/replica.ts';
@@ -223,20 +224,11 @@ export class LocalDuties {
       }
       case 'power-checked':
         return this.#powerChecks.take(input, replica, effects);
-      case 'described':
-        effects.send.push({
-          type: 'described',
-          agents: Object.fromEntries(
-            Object.entries(input.agents).map(([agent, description]) => [
-              agent,
-              description && {
-                agent: description.agent,
-                operations: description.operations.map((operation) => ({ ...operation })),
-              },
-            ]),
-          ),
-        });
+      case 'described': {
+        const agents = changedMetadata(replica.state, input.agents);
+        if (Object.keys(agents).length > 0) effects.send.push({ type: 'described', agents });
         return;
+      }
       default:
         return assertNever(input, 'unhandled controller input');
     }

@@ -32,6 +32,8 @@ export interface RingLiveness {
 
 const STATUSES: readonly string[] = ['done', 'timed-out', 'cancelled', 'not-installed', 'error'];
 const REASON_LENGTH_MAX = 500;
+/** How long a probe's result waits for the agent's metadata. An agent that hangs there must not delay a failover. */
+const METADATA_WAIT_MS = 2000;
 
 const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
@@ -54,6 +56,8 @@ export class AgentRunner {
   /** The health check in progress for each device, as the JSON of its request. */
   readonly #checks = new Map<string, string>();
   #checkCount = 0;
+  /** The metadata reads in progress for probes, by agent. */
+  readonly #metadataReads = new Map<string, Promise<void>>();
   /**
    * The operation IDs of the routine power status check in progress. Cleared when fencing or an urgent power query
    * cancels that check.
@@ -123,9 +127,22 @@ export class AgentRunner {
   }
 
   async #execute(operation: OperationInFlight): Promise<void> {
+    const metadataRead = operation.kind === 'probe' ? this.#readMetadataAgain(operation.agent) : null;
     const ending = await this.#run(operation);
+    if (metadataRead) await settledWithin(metadataRead, METADATA_WAIT_MS);
     const detection = this.#detection(operation.resource);
     this.#feed({ type: 'operation-ended', operationId: operation.operationId, detection, ...ending });
+  }
+
+  /**
+   * Every probe also reads the agent's metadata, because the agent may have been upgraded. The metadata is reported
+   * before the probe's result, so the start that follows the probe already gets the new timeout.
+   */
+  #readMetadataAgain(agent: string): Promise<void> {
+    const read =
+      this.#metadataReads.get(agent) ?? this.#describe([agent]).finally(() => this.#metadataReads.delete(agent));
+    this.#metadataReads.set(agent, read);
+    return read;
   }
 
   async #run(operation: OperationInFlight): Promise<Ending> {
@@ -416,6 +433,16 @@ export class AgentRunner {
     );
     this.#feed({ type: 'described', agents: Object.fromEntries(described) });
   }
+}
+
+function settledWithin(work: Promise<void>, limitMs: number): Promise<void> {
+  return new Promise((resolve) => {
+    const timer = setTimeout(resolve, limitMs);
+    void work.finally(() => {
+      clearTimeout(timer);
+      resolve();
+    });
+  });
 }
 
 const clip = (text: string): string =>

@@ -155,3 +155,37 @@ describe('a failure', () => {
     expect(cluster.core('node-2').state).toMatchObject({ failCounts: [], failures: [] });
   });
 });
+
+describe('a start that fails with "not configured"', () => {
+  it('moves the resource to the next node', () => {
+    const cluster = Scene.started({
+      agent: ({ operation, resource }, node) =>
+        operation === 'start' && resource === 'web' && node === 'node-1' ? { exitCode: 6, takesEffect: false } : null,
+    });
+    cluster.expectService('node-2');
+  });
+});
+
+describe('new metadata of an agent', () => {
+  it('changes the timeouts of later operations and restarts no resource', () => {
+    const timeouts: number[] = [];
+    const cluster = Scene.started({
+      agent: ({ operation, timeoutMs }) => {
+        if (operation === 'start') timeouts.push(timeoutMs);
+        return null;
+      },
+    });
+    const before = [...cluster.log];
+    const recommend = (name: string) => ({ name, timeoutMs: 300_000, intervalMs: null, depth: 0, role: null });
+    const operations = ['start', 'monitor'].map(recommend);
+    for (const agent of Object.keys(cluster.core('node-2').state.agents)) {
+      cluster.host('node-2').manager?.take({ type: 'described', agents: { [agent]: { agent, operations } } });
+      cluster.host('node-1').manager?.take({ type: 'described', agents: { [agent]: null } });
+    }
+    cluster.runFor(30_000);
+    expect(cluster.log).toEqual(before);
+    cluster.ask('node-1', { type: 'restart', resource: 'web' });
+    cluster.settle();
+    expect(timeouts.at(-1)).toBe(300_000);
+  });
+});

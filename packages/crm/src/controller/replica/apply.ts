@@ -8,6 +8,7 @@ import { assertNever } from '@nyx/foundation';
 import type { MessageBody } from '../messages.ts';
 import { plannedRevision } from '../state/cluster-state.ts';
 import { goesAsPlanned, turn } from '../state/follow-ups.ts';
+import { applyDescribed } from './agent-metadata.ts';
 import { applyAttributes, applyDampened } from './attributes.ts';
 import {
   applyChange,
@@ -25,7 +26,7 @@ import { isHolding } from './holds.ts';
 import { applyCaughtUp } from './manager-restart.ts';
 import { noteSent } from './migrations.ts';
 import { applyAlertsDelivered, applyNews } from './news.ts';
-import { applyDescribed, applyDiverged, applyObserved } from './observations.ts';
+import { applyDiverged, applyObserved } from './observations.ts';
 import { applyDispatch, applyReport, applyResult, applySettled } from './operations.ts';
 import { applyOverdue } from './presence.ts';
 import { applyRequest } from './requests.ts';

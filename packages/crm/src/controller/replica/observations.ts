@@ -1,5 +1,5 @@
 /**
- * Applies what nodes see of the ring: links, the vote, and nodes without a manager. And what agents advertise.
+ * Applies what nodes see of the ring: links, the vote, and nodes without a manager.
  */
 import type { ReplicatedCopy } from '../../ports.ts';
 import type { MessageOf, Observed } from '../messages.ts';
@@ -95,13 +95,6 @@ function copyNews(node: string, before: ReplicatedCopy, copy: ReplicatedCopy): s
         : null;
     default:
       return null;
-  }
-}
-
-/** The first description of an agent holds; one that a node lacks may come from another. */
-export function applyDescribed(context: ApplyContext, described: MessageOf<'described'>): void {
-  for (const [agent, description] of Object.entries(described.agents)) {
-    if ((context.state.agents[agent] ?? null) === null) context.state.agents[agent] = description;
   }
 }
 

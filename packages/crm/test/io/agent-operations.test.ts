@@ -1,0 +1,44 @@
+/** Tests how the agent runner prepares resource operations and reports their results. */
+import type { OperationRequest, OperationResult } from '@nyx/agents/contract';
+import { silentLog } from '@nyx/foundation';
+import { expect, test } from 'vitest';
+import type { InputBody } from '../../src/controller/effects.ts';
+import type { OperationInFlight } from '../../src/controller/state/cluster-state.ts';
+import { AgentRunner, type AgentRunnerPorts } from '../../src/io/agent-work.ts';
+import type { AgentRecommendations } from '../../src/ports.ts';
+
+const AGENT = 'ocf:site:Web';
+
+const PROBE: OperationInFlight = {
+  ...{ operationId: 'probe-1', kind: 'probe', resource: 'web', node: 'alpha', agent: AGENT, operation: 'monitor' },
+  ...{ intervalMs: 0, timeoutMs: 1000, expectedExitCode: 7, parameters: {}, secrets: {}, meta: {}, checkLevel: null },
+  ...{ digest: null, asStarted: false, migration: null, clone: null, notify: null, startedSeq: 1 },
+};
+
+/** Creates an agent runner whose agents all report "not running". */
+function runnerWith(ports: Partial<AgentRunnerPorts>) {
+  const fed: InputBody[] = [];
+  const requests: OperationRequest[] = [];
+  const execute = async (request: OperationRequest): Promise<Partial<OperationResult>> => {
+    requests.push(request);
+    return { status: 'done', exitCode: 7, exitReason: '', durationMs: 1 };
+  };
+  const executor = { onRecurringReport: () => () => {}, execute };
+  const all = { executor, describeAgent: async () => null, ...ports } as unknown as ConstructorParameters<
+    typeof AgentRunner
+  >[0];
+  const runner = new AgentRunner(all, { name: 'alpha', id: 1 }, (input) => fed.push(input), silentLog);
+  return { runner, fed, requests };
+}
+
+test('reads the metadata with every probe, and reports it before the result', async () => {
+  const reads: ((metadata: AgentRecommendations) => void)[] = [];
+  const { runner, fed, requests } = runnerWith({ describeAgent: () => new Promise((resolve) => reads.push(resolve)) });
+  for (const count of [1, 2]) {
+    runner.carryOut({ type: 'execute', operation: PROBE });
+    await expect.poll(() => requests).toHaveLength(count);
+    reads.pop()?.({ agent: AGENT, operations: [] });
+    await expect.poll(() => fed).toHaveLength(2);
+    expect(fed.splice(0).map(({ type }) => type)).toEqual(['described', 'operation-ended']);
+  }
+});
