@@ -14,7 +14,7 @@ export type { Environment } from './controller/replica/context.ts';
 export { findAttribute } from './controller/state/agent-attributes.ts';
 export type { ClusterState, OperationInFlight } from './controller/state/cluster-state.ts';
 export { editions } from './controller/state/editions.ts';
-export { maintenanceOf } from './controller/state/holds.ts';
+export { unmanagedBy } from './controller/state/holds.ts';
 export { ticketChanges } from './controller/state/tickets.ts';
 export { decodeMessage, encodeManagerMessage } from './io/codec.ts';
 export { cachingEnvironment } from './io/environment.ts';

@@ -33,7 +33,7 @@ function clusterAfter(...commands: readonly ClusterCommand[]): Pick<ModelInput, 
   for (const command of commands) {
     assert(isHoldingCommand(command), 'the command sets an override');
     const asked = { by: 'ada', reason: 'new disk', at: '2026-12-21T12:00:00.000Z' };
-    const held = heldAfter(configuration, state.holds, command, asked);
+    const held = heldAfter(configuration, state, command, asked);
     assert('holds' in held, `the command is accepted: ${JSON.stringify(held)}`);
     state.holds = held.holds;
   }
@@ -203,7 +203,7 @@ constraints:
     const history = well.history.map((entry) =>
       entry.resource === 'one' && nodes.includes(entry.node) ? { ...entry, operations: [failure] } : entry,
     );
-    const model = { ...well, history };
+    const model = { ...well, history, options: { ...well.options, notConfiguredIsFatal: true } };
     expect(placementWords(model, schedule(model), 'one')).toMatch(words);
     expect(sentencesOf(model, 'one')).toMatch(words);
   });

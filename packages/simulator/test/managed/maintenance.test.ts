@@ -60,6 +60,26 @@ describe('a node in maintenance mode', () => {
   });
 });
 
+describe('commands on a running resource that is not managed', () => {
+  const onNode = document().replace('node-1: { id: 1,', 'node-1: { maintenance: true, id: 1,');
+  it.each<readonly [string, ClusterCommand, string]>([
+    ['the cluster, in the configuration', configuring(document(KEPT)), 'nyxctl edit'],
+    ['its node, in the configuration', configuring(onNode), 'nyxctl edit'],
+    ['its node, by command', { type: 'maintenance', begins: true, nodes: ['node-1'], resources: [] }, 'off node-1'],
+  ])('give the same answer for every source of maintenance mode: %s', (_, begin, remedy) => {
+    const cluster = Scene.started();
+    cluster.ask('node-2', begin);
+    for (const type of ['restart', 'stop'] as const) {
+      expect(cluster.ask('node-2', { type, resource: 'web' }).refusal).toMatchObject({
+        code: 'NYX_CLUSTER_NOT_MANAGED',
+        remedy: expect.stringContaining(remedy),
+      });
+    }
+    const { acceptance } = cluster.ask('node-2', { type: 'start', resource: 'web' });
+    expect(acceptance?.summary).toContain('once it is managed again');
+  });
+});
+
 const OVER: ClusterCommand = { type: 'maintenance', begins: false, nodes: [], resources: [] };
 
 describe('the survivor of two nodes, with all resources unmanaged', () => {

@@ -2,13 +2,19 @@
  * `maintenance`, `stop` and `start`: what people want to be left alone or kept stopped, and the end of that. `claim-promotion` and
  * `release-promotion`: what replication wants to be promoted on one node alone.
  */
-import { type ClusterConfiguration, isPromotable, type PlacedPrimitive } from '../../configuration/index.ts';
+import {
+  type ClusterConfiguration,
+  isPromotable,
+  namesInState,
+  type PlacedPrimitive,
+} from '../../configuration/index.ts';
 import type { ClusterCommand, Requester } from '../../contract/commands.ts';
 import type { Override } from '../../contract/overrides.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
-import { isOfCluster, maintenanceOf, stopOf } from '../state/holds.ts';
+import { BY_CONFIGURATION, isOfCluster, stopOf, unmanagedBy } from '../state/holds.ts';
 import type { Refusal } from './context.ts';
 import { primitivesNamed, unknownNode, unknownResource } from './names.ts';
+import { mayRunAt } from './records.ts';
 
 type Holds = ClusterState['holds'];
 type Held = { readonly holds: Holds; readonly summary: string } | Refusal;
@@ -21,10 +27,11 @@ export const isHoldingCommand = (command: ClusterCommand): command is HoldingCom
 /** What is held once the command is in force; `at` is now. */
 export function heldAfter(
   configuration: ClusterConfiguration,
-  holds: Holds,
+  state: ClusterState,
   command: HoldingCommand,
   asked: Requester & Pick<Override, 'at'>,
 ): Held {
+  const { holds } = state;
   if (command.type === 'maintenance') return maintenance(configuration, holds, command, asked);
   if (command.type === 'claim-promotion') return claimPromotion(configuration, holds, command, asked);
   const { resource } = command;
@@ -34,8 +41,8 @@ export function heldAfter(
   }
   const placed = primitivesNamed(configuration, resource);
   if (placed.length === 0) return unknownResource(configuration, resource);
-  if (command.type === 'start') return start(holds, resource, placed);
-  const refusal = unmanagedRefusal(holds, resource, placed);
+  const refusal = unmanagedRefusal(state, configuration, resource);
+  if (command.type === 'start') return start(holds, resource, placed, refusal === null);
   if (refusal) return refusal;
   const others = holds.filter((hold) => hold.kind !== 'stop' || hold.resource !== resource);
   return {
@@ -64,26 +71,36 @@ function claimPromotion(
   };
 }
 
-/** Why nothing can be done with the resource, or `null`. */
-export function unmanagedRefusal(holds: Holds, name: string, placed: readonly PlacedPrimitive[]): Refusal | null {
+/**
+ * Returns the refusal of a command that would start or stop the resource `name`, or `null` if Nyx manages each of its
+ * primitives on every node where that primitive may be running.
+ */
+export function unmanagedRefusal(
+  state: ClusterState,
+  configuration: ClusterConfiguration,
+  name: string,
+): Refusal | null {
   const code = 'NYX_CLUSTER_NOT_MANAGED';
-  for (const each of placed) {
-    const { id } = each.primitive;
-    const hold = maintenanceOf(holds, each, null);
-    if (hold) {
-      const what = isOfCluster(hold) ? 'the cluster' : hold.resource;
-      const remedy = `End maintenance mode first: nyxctl maintenance off${isOfCluster(hold) ? '' : ` ${hold.resource}`}`;
-      return { code, message: `cannot start or stop ${name} while ${what} is in maintenance mode`, remedy };
-    }
-    if (!each.meta.isManaged) {
-      return { code, message: `cannot start or stop ${id}: the configuration sets is-managed: false` };
-    }
+  for (const placed of primitivesNamed(configuration, name)) {
+    const instances = namesInState(configuration, placed);
+    const nodes = state.nodes
+      .map((node) => node.name)
+      .filter((node) => instances.some((each) => mayRunAt(state, each, node)));
+    const [cause] = [null, ...nodes].flatMap((node) => unmanagedBy(state, configuration, placed, node) ?? []);
+    if (cause === undefined) continue;
+    if (cause === 'is-managed')
+      return { code, message: `cannot start or stop ${placed.primitive.id}: the configuration sets is-managed: false` };
+    const remedy =
+      cause.by === BY_CONFIGURATION
+        ? 'Remove maintenance: true from the configuration first: nyxctl edit'
+        : `End maintenance mode first: nyxctl maintenance off${isOfCluster(cause) ? '' : ` ${nameOf(cause)}`}`;
+    return { code, message: `cannot start or stop ${name} while ${nameOf(cause)} is in maintenance mode`, remedy };
   }
   return null;
 }
 
 /** A start of a group means everything in it, and ends what was said of single members. */
-function start(holds: Holds, resource: string, placed: readonly PlacedPrimitive[]): Held {
+function start(holds: Holds, resource: string, placed: readonly PlacedPrimitive[], isManaged: boolean): Held {
   const within = placed.map(({ primitive }) => primitive.id as string);
   const left = holds.filter(
     (hold) => hold.kind !== 'stop' || (hold.resource !== resource && !within.includes(hold.resource ?? '')),
@@ -101,8 +118,7 @@ function start(holds: Holds, resource: string, placed: readonly PlacedPrimitive[
       message: `cannot start ${each.primitive.id}: the configuration sets target-role: Stopped`,
     };
   }
-  const isLeftAlone = unmanagedRefusal(holds, resource, placed) !== null;
-  return { holds: left, summary: `${resource} is set to start${isLeftAlone ? ' once it is managed again' : ''}` };
+  return { holds: left, summary: `${resource} is set to start${isManaged ? '' : ' once it is managed again'}` };
 }
 
 function maintenance(

@@ -6,7 +6,7 @@ import { type ClusterConfiguration, isPromotable, namesInState } from '../../con
 import { activityOf } from '../planning/activity.ts';
 import type { RestartRequest } from '../state/cluster-state.ts';
 import { trigger, writeEntry } from '../state/journal.ts';
-import type { ApplyContext, Refusal, RequestOutcome } from './context.ts';
+import type { ApplyContext, RequestOutcome } from './context.ts';
 import { unmanagedRefusal } from './holds.ts';
 import { primitivesNamed, unknownResource } from './names.ts';
 import { mayRunAt } from './records.ts';
@@ -19,7 +19,7 @@ export function decideRestart(
   const placed = primitivesNamed(configuration, resource);
   const [first] = placed;
   if (!first) return unknownResource(configuration, resource);
-  const refusal: Refusal | null = unmanagedRefusal(state.holds, resource, placed);
+  const refusal = unmanagedRefusal(state, configuration, resource);
   if (refusal) return refusal;
   const activities = activityOf(state, configuration, writer.epochMs);
   const running = placed.map(({ primitive }) => activities.get(primitive.id)).filter((each) => each?.activeOn.length);

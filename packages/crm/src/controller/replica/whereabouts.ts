@@ -13,7 +13,7 @@ import {
 } from '../../configuration/index.ts';
 import { activityOf, type PrimitiveActivity } from '../planning/activity.ts';
 import { type ClusterState, counts } from '../state/cluster-state.ts';
-import { effectiveHolds, isKeptStopped, maintenanceOf } from '../state/holds.ts';
+import { isKeptStopped, unmanagedBy } from '../state/holds.ts';
 import type { ApplyContext, Idleness, Whereabout, Whereabouts } from './context.ts';
 import { mayRunAt, recordsOf } from './records.ts';
 import { startOf } from './starts.ts';
@@ -64,8 +64,7 @@ function whereaboutOf(
 
 function idlenessOf(state: ClusterState, configuration: ClusterConfiguration, placed: PlacedPrimitive): Idleness {
   if (isKeptStopped(state, placed)) return 'stopped';
-  const isLeftAlone = !placed.meta.isManaged || maintenanceOf(effectiveHolds(state, configuration), placed, null);
-  return isLeftAlone ? 'left-alone' : 'blocked';
+  return unmanagedBy(state, configuration, placed, null) === null ? 'blocked' : 'left-alone';
 }
 
 const hasFailed = ({ failCounts, failures }: ClusterState, names: readonly string[]): boolean =>

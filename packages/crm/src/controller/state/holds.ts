@@ -12,6 +12,9 @@ const namesOf = ({ primitive, group, clone }: PlacedPrimitive): readonly (string
   clone?.id,
 ];
 
+/** The author of a maintenance mode that the configuration sets. */
+export const BY_CONFIGURATION = 'the configuration';
+
 /** What people have asked for, and what the document has left alone. */
 export function effectiveHolds(
   { holds, edition }: Pick<ClusterState, 'holds' | 'edition'>,
@@ -21,7 +24,7 @@ export function effectiveHolds(
     kind: 'maintenance',
     node,
     resource,
-    by: 'the configuration',
+    by: BY_CONFIGURATION,
     reason: '',
     at: edition?.at ?? '',
   });
@@ -44,7 +47,22 @@ export function mayTakeOver(state: ClusterState, configuration: ClusterConfigura
   const holds = effectiveHolds(state, configuration);
   if (holds.some((hold) => hold.kind === 'maintenance' && isOfCluster(hold))) return false;
   const all = placedPrimitives(configuration);
-  return all.length === 0 || all.some((placed) => placed.meta.isManaged && !maintenanceOf(holds, placed, null));
+  return all.length === 0 || all.some((placed) => unmanagedBy(state, configuration, placed, null) === null);
+}
+
+/**
+ * Returns why Nyx must not start or stop the resource on the node: the maintenance mode that covers it, whether a
+ * command or the configuration set it, or `is-managed: false`. Returns `null` if the resource is managed. With `node`
+ * set to `null`, the maintenance mode of single nodes is ignored.
+ */
+export function unmanagedBy(
+  state: Pick<ClusterState, 'holds' | 'edition'>,
+  configuration: ClusterConfiguration,
+  placed: PlacedPrimitive,
+  node: string | null,
+): Readonly<Override> | 'is-managed' | null {
+  const maintenance = maintenanceOf(effectiveHolds(state, configuration), placed, node);
+  return maintenance ?? (placed.meta.isManaged ? null : 'is-managed');
 }
 
 export const isOfCluster = ({ node, resource }: Readonly<Override>): boolean => node === null && resource === null;

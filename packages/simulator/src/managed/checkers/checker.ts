@@ -8,10 +8,10 @@ import {
   type Effects,
   type InputBody,
   type ManagerCore,
-  maintenanceOf,
   type OperationInFlight,
   placedPrimitives,
   type Reply,
+  unmanagedBy,
   type Write,
 } from '@nyx/crm/core';
 import type { FenceOrder } from '../world/fence-devices.ts';
@@ -38,7 +38,7 @@ export const refusalOf = ({ answer }: OperatorRequest): string | null =>
  */
 export const managedResources = ({ configuration, state }: ManagerCore, node: string): readonly string[] =>
   (configuration ? placedPrimitives(configuration) : [])
-    .filter((placed) => placed.meta.isManaged && !maintenanceOf(state.holds, placed, node))
+    .filter((placed) => configuration && unmanagedBy(state, configuration, placed, node) === null)
     .map(({ primitive }): string => primitive.id);
 
 export interface ManagedChecker {
