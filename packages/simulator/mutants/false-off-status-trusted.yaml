@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/device-reports-running-host
 edits:
   - file: packages/crm/src/controller/replica/device-checks.ts
     find: |
-      check.word !== 'runs' || sender !== target
+      if (check.word !== 'runs') return;
     replace: |
-      check.word !== 'runs' || sender === target
+      if (check.word.length > 0) return;

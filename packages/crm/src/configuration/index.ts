@@ -82,9 +82,10 @@ export {
   readNewConfiguration,
   secretsNamed,
 } from './read-configuration.ts';
-export { pathAsWritten, RENAMED_KEYS } from './renamed-keys.ts';
+export { pathAsWritten } from './renamed-keys.ts';
 export { DRBD_HANDLER_REMEDY, PACEMAKER_DRBD_HANDLERS, replicatedDisks } from './replicated-disks.ts';
 export { stoppingBefore } from './stop-order.ts';
+export { toDocument } from './to-document.ts';
 export type {
   AgentDescription,
   CheckTiming,

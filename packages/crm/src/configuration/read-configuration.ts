@@ -34,10 +34,7 @@ export type ReadConfigurationResult =
       readonly configuration: ClusterConfiguration;
       /** The text without a byte order mark. This text is replicated, stored and displayed. */
       readonly document: string;
-      /**
-       * The minimum feature level (the cluster's compatibility version) that a node needs to understand all key names
-       * in the document.
-       */
+      /** The lowest feature level at which a node can read all keys and values in the document. */
       readonly featureLevel: number;
       readonly warnings: readonly ConfigurationError[];
     }
@@ -91,7 +88,7 @@ function readWith(
   if (!context || problems.hasErrors()) return { ok: false, errors: problems.inOrder() };
   // Schema validation found no errors, so no part of the document is missing.
   const configuration = toConfiguration(context.document as DocumentValue);
-  const featureLevel = Math.max(0, ...context.spellings.withNewName.map((key) => key.featureLevel));
+  const { featureLevel } = context;
   return { ok: true, configuration, document: text, featureLevel, warnings: problems.inOrder() };
 }
 
@@ -121,7 +118,7 @@ function readDocument(
   text: string,
   problems: ReturnType<typeof problemList>,
   surroundings: ValidationEnvironment,
-): CheckContext | null {
+): (CheckContext & { readonly featureLevel: number }) | null {
   const parsed = parseYaml(text, problems);
   if (!parsed) return null;
   const spellings = convertRenamedKeys(parsed);
@@ -129,8 +126,9 @@ function readDocument(
   const places = placesOf();
   const start = root.range?.[0] ?? 0;
   places.record([], null, { start, end: start + 1 });
-  const document = readShape(root, schemaNode(DocumentSchema), [], { places, problems }) as PartialDocument | undefined;
-  return document === undefined ? null : { text, document, spellings, places, problems, surroundings };
+  const reading = { places, problems, featureLevel: 1 };
+  const document = readShape(root, schemaNode(DocumentSchema), [], reading) as PartialDocument | undefined;
+  return document === undefined ? null : { ...reading, text, document, spellings, surroundings };
 }
 
 /**

@@ -16,6 +16,12 @@ import { formProblem, quoted } from './text-forms.ts';
 export interface ShapeReading {
   readonly places: Places;
   readonly problems: ProblemList;
+  /** The highest feature level among the keys and values read so far. */
+  featureLevel: number;
+}
+
+function noteUse({ nyx }: SchemaNode, reading: ShapeReading): void {
+  reading.featureLevel = Math.max(reading.featureLevel, nyx?.since ?? 1);
 }
 
 /** Validates `node` against `schema` and returns its value, or `undefined` if no part of it is valid. */
@@ -29,6 +35,7 @@ export function readShape(node: ParsedNode | null, schema: SchemaNode, path: Pat
     });
     return undefined;
   }
+  noteUse(schema, reading);
   const variants = variantsOf(schema);
   const mappings = variants.filter((variant) => variant.type === 'object');
   const list = variants.find((variant) => variant.type === 'array');
@@ -90,6 +97,7 @@ function readOneMapping(
   const map = isMap(node) ? node : null;
   const chosen = schemas.length === 1 ? schemas[0] : chooseVariant(map, schemas);
   if (!chosen) return reportNoVariant(schemas, path, reading);
+  noteUse(chosen, reading);
   if (chosen.nyx?.notYet !== undefined) return reportNotYet(map, chosen, path, reading);
   return chosen.patternProperties ? readEntries(map, chosen, path, reading) : readMapping(map, chosen, path, reading);
 }
@@ -262,6 +270,7 @@ function checkCount(
 }
 
 function readList(list: YAMLSeq.Parsed | null, schema: SchemaNode, path: Path, reading: ShapeReading): unknown {
+  noteUse(schema, reading);
   const items = list?.items ?? [];
   checkCount(list, { min: schema.minItems, max: schema.maxItems }, path, reading);
   return items.map((item, index) => {
@@ -274,8 +283,10 @@ function readList(list: YAMLSeq.Parsed | null, schema: SchemaNode, path: Path, r
 /** Reads a scalar with the first schema variant that accepts it. */
 function readScalar(node: Scalar.Parsed, schema: SchemaNode, path: Path, reading: ShapeReading): unknown {
   const variants = variantsOf(schema);
-  if (variants.some((variant) => variant.const !== undefined && variant.const === node.value)) return node.value;
+  const literal = variants.find((variant) => variant.const !== undefined && variant.const === node.value);
   const plain = variants.find((variant) => variant.const === undefined && takes(variant, node));
+  noteUse(literal ?? plain ?? schema, reading);
+  if (literal) return node.value;
   if (plain) return readPlain(node, plain, schema, path, reading);
   const literals = variants.flatMap((variant) => variant.const ?? []);
   if (literals.length === 0 || typeof node.value !== 'string') return wrongType(node, schema, path, reading);

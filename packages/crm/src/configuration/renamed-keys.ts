@@ -12,25 +12,13 @@ export interface RenamedKey {
   readonly section: 'defaults';
   readonly oldName: string;
   readonly newName: string;
-  /** The property of the parsed section that holds the value. */
-  readonly field: string;
-  /**
-   * The name that the field had before the rename. Configuration digests are still computed with this name, so that
-   * they match the digests that earlier releases stored.
-   */
-  readonly digestField: string;
-  /** The first feature level (`EDITION` in the controller) at which nodes can read `newName`. */
-  readonly featureLevel: number;
 }
 
-export const RENAMED_KEYS: readonly RenamedKey[] = [
+const RENAMED_KEYS: readonly RenamedKey[] = [
   {
     section: 'defaults',
     oldName: 'isolation-patience',
     newName: 'fencing-grace-period',
-    field: 'fencingGracePeriodMs',
-    digestField: 'isolationPatienceMs',
-    featureLevel: 3,
   },
 ];
 
@@ -44,12 +32,10 @@ function keyNodes(root: ParsedNode | null, section: string, name: string): reado
 /** How a document spells the renamed keys that it contains. */
 export interface KeySpellings {
   readonly withOldName: readonly RenamedKey[];
-  readonly withNewName: readonly RenamedKey[];
 }
 
 const spellingsIn = (root: ParsedNode | null): KeySpellings => ({
   withOldName: RENAMED_KEYS.filter(({ section, oldName }) => keyNodes(root, section, oldName).length > 0),
-  withNewName: RENAMED_KEYS.filter(({ section, newName }) => keyNodes(root, section, newName).length > 0),
 });
 
 /** Gives the old keys in the parsed YAML their new names, in place. Returns how the document spelled them. */

@@ -32,6 +32,11 @@ export type TextForm =
   | 'verbatim';
 
 export interface SchemaRule {
+  /**
+   * The feature level that introduced this key or value; 1 if absent. A configuration that uses it is refused until
+   * every node supports that level.
+   */
+  readonly since?: number;
   readonly form?: TextForm;
   /** The allowed range of a duration. */
   readonly minMs?: number;

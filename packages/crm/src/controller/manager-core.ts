@@ -370,7 +370,6 @@ export class ManagerCore {
       ready: inStep && findNode(state, this.#options.self.name)?.caughtUp === true,
       reason: this.#life.reason,
       schedule: this.#options.environment.schedule,
-      summaries: [...(this.#replica.round?.summaries.values() ?? [])],
     };
   }
 

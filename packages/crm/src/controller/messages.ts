@@ -67,21 +67,21 @@ export const Summary = Type.Object({
   silentMs: Type.Record(Type.String(), Type.Number()),
   absent: Type.Array(AbsentNode),
   /** What its copy has told people to be amiss while its members could not decide or had no majority, so that others may not know. */
-  toldApart: Type.Optional(Type.Array(Nullable(Name))),
+  toldApart: Type.Array(Nullable(Name)),
   /** The present boot of its host. */
-  boot: Type.Optional(Type.String()),
+  boot: Type.String(),
   /** Nodes that may have gone on while its host was off, whatever its disk says of them. */
-  rivals: Type.Optional(Type.Array(Name)),
+  rivals: Type.Array(Name),
   /** A node that it had lost may have cut it off, and gone on. */
-  mayBeCutOff: Type.Optional(Type.Boolean()),
+  mayBeCutOff: Type.Boolean(),
   /** It has not yet listened for former nodes for long enough. */
-  isListening: Type.Optional(Type.Boolean()),
+  isListening: Type.Boolean(),
   /** In words: who has a quorum apart from its node, because only one of the two lists the other. */
-  estrangement: Type.Optional(Nullable(Type.String())),
-  /** It takes commands about users. A member of an earlier version says nothing of them. */
-  knowsUsers: Type.Optional(Type.Boolean()),
-  /** The edition of the rules by which it applies messages, 0 where it says none: see `ApplyContext.edition`. */
-  edition: Type.Optional(Count),
+  estrangement: Nullable(Type.String()),
+  /** The highest feature level that the member supports. */
+  featureLevel: Count,
+  /** The feature level that a node needs in order to read the configuration in this member's replica. */
+  requiredLevel: Count,
 });
 export type Summary = Static<typeof Summary>;
 

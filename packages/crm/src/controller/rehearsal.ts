@@ -7,7 +7,7 @@ import type { ClusterCommand, Requester } from '../contract/commands.ts';
 import { clusterModel } from './planning/cluster-model.ts';
 import { applyMessage } from './replica/apply.ts';
 import { adoptConfiguration, commitProposals } from './replica/changes.ts';
-import { type ApplyContext, EDITION, type Environment, type Refusal } from './replica/context.ts';
+import type { ApplyContext, Environment, Refusal } from './replica/context.ts';
 import type { ClusterState } from './state/cluster-state.ts';
 
 /** The cluster as one member knows it, as plain data. */
@@ -56,7 +56,6 @@ export function rehearse(
     ring: '',
     ringSeq: 0,
     groupChange: 0,
-    edition: EDITION,
     writer: { by: rest.sender, epochMs },
     consequences: [],
   };

@@ -7,7 +7,6 @@ import { applyPlan, type ClusterModel, type Schedule } from '@nyx/scheduler';
 import { type ClusterConfiguration, primitiveOf } from '../configuration/index.ts';
 import type { ClusterCommand, CommandOutcome } from '../contract/commands.ts';
 import type { Effects } from './effects.ts';
-import type { Summary } from './messages.ts';
 import { takeoverGap } from './news/takeover.ts';
 import { outcomeSince } from './outcome.ts';
 import { clusterModel } from './planning/cluster-model.ts';
@@ -16,9 +15,9 @@ import { namedNodes } from './replica/changes.ts';
 import type { Acceptance, Consequence, Environment, Refusal, Whereabouts } from './replica/context.ts';
 import { primitivesNamed } from './replica/names.ts';
 import { decideMove, othersRestart } from './replica/requests.ts';
-import { olderMemberRefusal } from './replica/users.ts';
 import { whereaboutsIn, withoutRetried } from './replica/whereabouts.ts';
 import { type ClusterState, counts, type NodeRecord } from './state/cluster-state.ts';
+import { COMMAND_LEVELS, featureLevelRefusal } from './sync/feature-level.ts';
 import { isMajority, votersOf } from './sync/primary-component.ts';
 
 export interface SubmissionView {
@@ -32,8 +31,6 @@ export interface SubmissionView {
   readonly ready: boolean;
   readonly reason: string;
   readonly schedule: Environment['schedule'];
-  /** What the present members have told of themselves. */
-  readonly summaries: readonly Summary[];
 }
 
 type Answer = { readonly acceptance: Acceptance } | { readonly refusal: Refusal };
@@ -45,6 +42,9 @@ export function refusalBeforeSending(view: SubmissionView, command: ClusterComma
   const { configuration } = view;
   if (!view.ready || !configuration)
     return { code: 'NYX_CLUSTER_NOT_READY', message: `cannot accept commands yet: ${view.reason}` };
+  // An older member cannot decode an unknown command, so this check cannot wait until the command is delivered.
+  const tooNew = featureLevelRefusal(view.state, COMMAND_LEVELS[command.type]);
+  if (tooNew) return tooNew;
   if (!view.quorate && command.type !== 'leave' && command.type !== 'recover') {
     return {
       code: 'NYX_CLUSTER_NOT_QUORATE',
@@ -60,7 +60,7 @@ export function refusalBeforeSending(view: SubmissionView, command: ClusterComma
     return othersRestart(view.state, self, view.epochMs) ?? leaveRefusal(view, configuration, self);
   if (command.type === 'move') return moveRefusal(view, configuration, command.resource, command.node);
   if (command.type === 'rehearse') return rehearsalRefusal(view, configuration, command.node);
-  return olderMemberRefusal(view.summaries, command);
+  return null;
 }
 
 /** Refuses a move that would end the resource, not bring it to the node that is named, or be undone at once. */

@@ -46,7 +46,7 @@ constraints:
   - { order: [promote data, service] }
   - { locate: service, prefer: alpha }
 `;
-  const digest = '796cfd7063ed45badaaf0565d7182a31123d8e463bc27767b1d6f850a65d8569';
+  const digest = '7da6e16096bae88079a3a778e011df1e2d5dff33a14f5ec32425d4b2beb7e3cc';
   expect(readDocument(text, 'nyx.yaml')).toMatchObject({ digest });
   const changed = readDocument(
     text.replace('Dummy', 'Dummy, operations: { migrate-to: { timeout: 5min } }'),

@@ -1,37 +1,18 @@
 /** The pure functions that the manager core depends on: hashing, parsing a configuration, and scheduling. */
 import { createHash } from 'node:crypto';
 import { type Schedule, schedule } from '@nyx/scheduler';
-import { type ClusterConfiguration, RENAMED_KEYS, readConfiguration } from '../configuration/index.ts';
+import { readConfiguration, toDocument } from '../configuration/index.ts';
 import type { DocumentReading, Environment } from '../controller/replica/context.ts';
+import { FEATURE_LEVEL } from '../controller/sync/feature-level.ts';
 
 export const sha256 = (text: string): string => createHash('sha256').update(text, 'utf8').digest('hex');
-
-const NO_SETTINGS = JSON.stringify({ timeoutMs: null, onFail: null });
-/** Fields that were added in later releases, each with the JSON of its default value. */
-const LATER_KEYS: ReadonlyMap<string, string> = new Map([
-  ['migrateTo', NO_SETTINGS],
-  ['migrateFrom', NO_SETTINGS],
-]);
-
-/** Omits a newer field that has its default value, because digests are stored and compared across releases. */
-const unlessUnused = (key: string, value: unknown): unknown =>
-  LATER_KEYS.has(key) && LATER_KEYS.get(key) === JSON.stringify(value) ? undefined : value;
-
-/** Gives renamed fields their former names and keeps their order, so that a rename does not change any digest. */
-function withDigestFields(configuration: ClusterConfiguration): object {
-  const result = { ...configuration };
-  for (const { section, field, digestField } of RENAMED_KEYS) {
-    const entries = Object.entries(result[section]).map(([key, value]) => [key === field ? digestField : key, value]);
-    result[section] = Object.fromEntries(entries);
-  }
-  return result;
-}
 
 /** Parses a configuration without host-specific checks, so that every node gets the same result. */
 export function readDocument(document: string, origin: string): DocumentReading {
   const result = readConfiguration(document, origin);
   if (result.ok) {
-    const digest = sha256(JSON.stringify(withDigestFields(result.configuration), unlessUnused));
+    // The file form omits default values, so a release that adds a setting does not change the digest of a file without it.
+    const digest = sha256(JSON.stringify(toDocument(result.configuration)));
     const { configuration, featureLevel } = result;
     return { ok: true, configuration, document: result.document, digest, featureLevel };
   }
@@ -74,6 +55,7 @@ function cachingSchedule(plan: Environment['schedule']): Environment['schedule']
 export function cachingEnvironment(plan: Environment['schedule'] = schedule): Environment {
   const known = new Map<string, DocumentReading>();
   return {
+    featureLevel: FEATURE_LEVEL,
     digest: sha256,
     schedule: cachingSchedule(plan),
     readDocument(document, origin) {

@@ -4,7 +4,6 @@ import { noEffects } from '../../src/controller/effects.ts';
 import type { MessageBody } from '../../src/controller/messages.ts';
 import { Controller, type ControllerView } from '../../src/controller/planning/controller.ts';
 import { applyMessage } from '../../src/controller/replica/apply.ts';
-import { EDITION } from '../../src/controller/replica/context.ts';
 import type { OperationInFlight } from '../../src/controller/state/cluster-state.ts';
 import { cachingEnvironment, readDocument } from '../../src/io/environment.ts';
 import { document, settledState } from './two-nodes.ts';
@@ -29,7 +28,7 @@ function startingGroup() {
   const context = {
     ...shared,
     ...{ environment: cachingEnvironment(), ring: 'ring', ringSeq: 1, groupChange: 1, members: ['alpha', 'beta'] },
-    ...{ edition: EDITION, sender: 'alpha', writer: { by: 'alpha', epochMs: 0 }, consequences: [] },
+    ...{ sender: 'alpha', writer: { by: 'alpha', epochMs: 0 }, consequences: [] },
   };
   const controller = new Controller();
   const effects = noEffects();

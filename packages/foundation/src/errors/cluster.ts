@@ -125,8 +125,8 @@ export const CLUSTER_ERRORS = {
     remedy: 'Delete a user who no longer needs access: nyxctl user remove NAME',
   },
   NYX_CLUSTER_OLDER_MEMBER: {
-    meaning: 'A cluster node runs an older version of Nyx that does not support this command.',
-    remedy: 'Install the same version on all nodes, and repeat the command.',
+    meaning: 'A cluster node runs an older version of Nyx that does not support this command or configuration.',
+    remedy: 'Install the same version of Nyx on all nodes.',
   },
   NYX_CLUSTER_SERVICE_STOPS: {
     meaning: 'The command would leave a running service without any node to run on.',

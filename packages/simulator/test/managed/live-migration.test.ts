@@ -45,16 +45,12 @@ describe('a resource that can migrate', () => {
     },
   );
 
-  it.each([
-    ['no, if all members have the current feature level', undefined, false],
-    ['yes, if one member runs an older version', 'node-3', true],
-  ])('needs a new plan for migrate_from: %s', (_, older, isByPlan) => {
+  it('needs no new plan for migrate_from', () => {
     const dispatched: string[] = [];
     const { step } = ManagerCore.prototype;
     const spy = vi.spyOn(ManagerCore.prototype, 'step').mockImplementation(function (this: ManagerCore, input) {
       const effects = step.call(this, input);
       for (const body of effects.send) {
-        if (body.type === 'summary' && body.name === older) delete body.edition;
         if (body.type === 'dispatch') dispatched.push(...body.operations.map(({ operation }) => operation));
       }
       return effects;
@@ -64,7 +60,7 @@ describe('a resource that can migrate', () => {
     const { target } = move(cluster);
     cluster.settle();
     expect(cluster.log).toContain(`migrate_from guest ${target}`);
-    expect(dispatched.includes('migrate_from')).toBe(isByPlan);
+    expect(dispatched).not.toContain('migrate_from');
   });
 
   it('is also live-migrated off a node that is put in standby', () => {

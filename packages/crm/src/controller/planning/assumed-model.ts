@@ -23,6 +23,7 @@ export function assumedModel(configuration: ClusterConfiguration, epochMs: numbe
     impairedSinceMs: null,
     alertTrouble: null,
     boot: null,
+    featureLevel: null,
     isOnRecord: false,
     isGivenUp: false,
     fencedIncarnation: null,

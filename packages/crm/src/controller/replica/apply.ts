@@ -8,6 +8,7 @@ import { assertNever } from '@nyx/foundation';
 import type { MessageBody } from '../messages.ts';
 import { plannedRevision } from '../state/cluster-state.ts';
 import { goesAsPlanned, turn } from '../state/follow-ups.ts';
+import { isAdmitted } from './admission.ts';
 import { applyDescribed } from './agent-metadata.ts';
 import { applyAttributes, applyDampened } from './attributes.ts';
 import {
@@ -43,6 +44,12 @@ export function applyMessage(context: ApplyContext, body: MessageBody): void {
 
 function apply(context: ApplyContext, body: MessageBody): void {
   if (body.type === 'summary' || body.type === 'snapshot' || body.type === 'go-on') return;
+  if (body.type === 'news') context.state.newsRevisions += 1;
+  if (!isAdmitted(context, body)) {
+    // The message still counts as a revision, so that the DC plans again instead of waiting for its effect.
+    context.state.revision += 1;
+    return;
+  }
   // A settling names the revision that it was decided on, before itself.
   if (body.type === 'settled') applySettled(context, body);
   if (body.type === 'attributes') return applyAttributes(context, body);
@@ -51,13 +58,11 @@ function apply(context: ApplyContext, body: MessageBody): void {
     case 'settled':
       return;
     case 'caught-up':
-      if (body.epoch !== context.epoch) return;
       applyCaughtUp(context.state, context.sender, context.writer);
       noteStateWritten(context, body.revision, body.trouble);
       if (body.trouble === null && context.standing === 'primary') noteRecorded(context);
       return decideProposals(context);
     case 'recorded':
-      if (body.epoch !== context.epoch) return;
       noteStateWritten(context, body.revision, body.trouble);
       if (body.trouble === null) noteRecorded(context);
       return decideProposals(context);

@@ -22,7 +22,7 @@ export function applyAttributes(context: ApplyContext, { writeId, changes }: Mes
   }
   const { sender: node, consequences } = context;
   // Another site may be given a ticket as soon as booth has its answer: that must be worth as much as the answer to a person.
-  const isOfTicket = context.edition >= 1 && writeId !== null && changes.some(({ scope }) => scope === 'ticket');
+  const isOfTicket = writeId !== null && changes.some(({ scope }) => scope === 'ticket');
   consequences.push({ type: 'attributes-written', writeId: isOfTicket ? null : writeId, node, changes });
   if (!isOfTicket) return;
   // Also what was so already may be on no disk yet.
@@ -33,8 +33,7 @@ export function applyAttributes(context: ApplyContext, { writeId, changes }: Mes
 }
 
 /** The DC's word that the delay of an attribute is over. */
-export function applyDampened(context: ApplyContext, { epoch, name }: MessageOf<'dampened'>): void {
+export function applyDampened(context: ApplyContext, { name }: MessageOf<'dampened'>): void {
   const { state } = context;
-  if (epoch !== context.epoch || context.sender !== state.dc) return;
   state.agentAttributes = withoutDelay(state.agentAttributes, name);
 }

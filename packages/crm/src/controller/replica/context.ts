@@ -12,6 +12,8 @@ import type { Agreement, Standing } from '../sync/primary-component.ts';
 
 /** Pure functions that the core is built with. */
 export interface Environment {
+  /** The highest feature level that `readDocument` and the rest of this release support. */
+  readonly featureLevel: number;
   /** A collision-resistant digest; SHA-256 in hexadecimal. */
   readonly digest: Digest;
   /** The configuration that a document writes, or the first mistake in it. */
@@ -27,7 +29,7 @@ export type DocumentReading =
       readonly configuration: ClusterConfiguration;
       readonly document: string;
       readonly digest: string;
-      /** The lowest `EDITION` at which a node knows all the key names in the document. */
+      /** The lowest feature level at which a node can read all keys and values in the document. */
       readonly featureLevel: number;
     }
   | { readonly ok: false; readonly refusal: Refusal };
@@ -208,20 +210,7 @@ export interface ApplyContext {
   readonly groupChange: number;
   /** Names of the group's present members. */
   readonly members: readonly string[];
-  /**
-   * The latest edition of the rules that all of them know. Each member applies each message by itself, so a rule that makes another state of the same
-   * message is followed from its edition on: during an upgrade the copies would else come apart.
-   */
-  readonly edition: number;
   readonly sender: string;
   readonly writer: Writer;
   readonly consequences: Consequence[];
 }
-
-/**
- * The edition of this version. 1: a migration is received without a plan, and is on record as failed where its source was isolated; failures outlast a
- * probe; what is found twice is told and restarted; tickets are answered once disks have them.
- * 2: no dispatch or follow-up takes effect in a transitional configuration; a member that returns from an unnoticed partition is uncertain.
- * 3: the configuration may use the key `defaults.fencing-grace-period`.
- */
-export const EDITION = 3;

@@ -66,13 +66,13 @@ export function applyDeviceTested(context: ApplyContext, test: MessageOf<'device
  * the question and after the answer. A host that was losing its power does not answer, however late the others notice that.
  */
 export function applyPowerChecked(context: ApplyContext, check: MessageOf<'power-checked'>): void {
-  const { state, configuration, sender } = context;
+  const { state, configuration } = context;
   const { target } = check;
   const asked = configuration && powerLevels(configuration, target).find(({ device }) => device === check.device);
-  if (!asked || check.epoch !== context.epoch) return;
+  if (!asked) return;
   if (check.word === 'on') for (const { id } of asked.level) noteOn(context, id, target);
   if (check.word === 'off') context.consequences.push({ type: 'called-off', node: target, device: check.device });
-  if (check.word !== 'runs' || sender !== target) return;
+  if (check.word !== 'runs') return;
   const device = deviceRecord(state, check.device);
   const callsOff = device.callsOff ?? [];
   // What an isolation has disproved, no answer makes good.

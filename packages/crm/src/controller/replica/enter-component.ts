@@ -58,9 +58,9 @@ export function enterComponent(context: ApplyContext, entry: ComponentEntry): vo
   noteBoots(state, entry);
   // A rival that is here may run anything too, until it has told.
   for (const node of state.nodes)
-    if (names.includes(node.name) && source.rivals?.includes(node.name)) node.uncertain = true;
+    if (names.includes(node.name) && source.rivals.includes(node.name)) node.uncertain = true;
   // One of two nodes does not get here before its rival was seen to be off.
-  if (!source.twoNode && recoveries === 0) doubtDepartures(state, source.rivals ?? []);
+  if (!source.twoNode && recoveries === 0) doubtDepartures(state, source.rivals);
   applyAbsence(state, absentNodes(source, summaries, names), names);
   if (entry.areOthersOff)
     isolatedByWord(
@@ -86,8 +86,8 @@ export function enterComponent(context: ApplyContext, entry: ComponentEntry): vo
  * A partition can heal before this side has recorded the peer as lost. That peer may still have started resources on messages that never
  * arrived here, and its own records of them are about to be replaced.
  */
-function doubtDivergedMembers({ state, ringSeq, edition }: ApplyContext, { inStep }: Agreed): void {
-  if (edition < 2 || ringSeq === state.component.ringSeq) return;
+function doubtDivergedMembers({ state, ringSeq }: ApplyContext, { inStep }: Agreed): void {
+  if (ringSeq === state.component.ringSeq) return;
   for (const node of state.nodes) if (counts(node) && !inStep.includes(node.name)) node.uncertain = true;
 }
 
@@ -112,7 +112,8 @@ function tellNewBeginning({ state, writer }: ApplyContext, { present, summaries,
 function noteBoots(state: ClusterState, { present, summaries }: ComponentEntry): void {
   for (const { name, id, incarnation } of present) {
     const node = nodeRecord(state, name, id);
-    const boot = summaries.find((summary) => summary.name === name)?.boot ?? null;
+    const { boot = null, featureLevel = null } = summaries.find((summary) => summary.name === name) ?? {};
+    node.featureLevel = featureLevel;
     carryDoubtOver(state, name, incarnation, node.boot !== boot);
     node.boot = boot;
   }

@@ -64,7 +64,7 @@ export function noteTwice(
     .filter(({ name }) => name === node || alsoOn.includes(name))
     .filter((each) => isBeyondDoubt(state, resource, each, each.name !== node && !isManagedOn(each.name)))
     .map(({ name }) => name);
-  if (context.edition < 1 || places.length < 2 || !places.includes(node)) return;
+  if (places.length < 2 || !places.includes(node)) return;
   const seq = writeEntry(state, writer, {
     kind: 'multiply-active',
     message: `${resource} is ${what} on ${listed(places)} at the same time; only one node is allowed. Find out what started it, and check its data.`,

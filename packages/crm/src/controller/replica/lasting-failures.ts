@@ -52,11 +52,11 @@ function onFailOf(
 }
 
 /** A probe's result is on record: what was set aside there, and lasts, is so again. */
-export function recallFailures({ state, configuration, edition }: ApplyContext, place: Place): void {
+export function recallFailures({ state, configuration }: ApplyContext, place: Place): void {
   const aside = state.failuresAside.find(isAt(place));
   if (!aside) return;
   state.failuresAside = state.failuresAside.filter((other) => other !== aside);
-  if (edition < 1 || configuration === null) return;
+  if (configuration === null) return;
   const asking = (...policies: readonly OperationModel['onFail'][]): readonly OperationRecord[] =>
     aside.operations.filter((record) => policies.includes(onFailOf(configuration, place.resource, record)));
   const [lasting, blocking] = [asking('stop', 'standby'), asking('block')];

@@ -113,12 +113,12 @@ export function receives(state: ClusterState, { migration }: DispatchedOperation
  * from there: a plan that wants it elsewhere would stop it at both ends. Instances of a clone are left to the plan, which tells the others.
  */
 export function receptionOf(
-  { state, configuration, standing, edition }: ApplyContext,
+  { state, configuration, standing }: ApplyContext,
   { startedSeq: _, ...sent }: OperationInFlight,
 ): DispatchedOperation | null {
   const { resource, migration } = sent;
   const placed = configuration && primitiveOf(configuration, resource);
-  if (edition < 1 || sent.kind !== 'migrateTo' || migration === null || !placed || placed.clone !== null) return null;
+  if (sent.kind !== 'migrateTo' || migration === null || !placed || placed.clone !== null) return null;
   const { source: migrateSource, target: node } = migration;
   const action = { kind: 'migrateFrom', recordedAs: resource, node, migrateSource, migrateTarget: node } as const;
   if (!startOf(state, resource, node) || !maySafelyBegin(state, configuration, standing, action)) return null;
@@ -148,11 +148,11 @@ function expectAt(state: ClusterState, sent: OperationInFlight | StartRecord, ta
  * failed and is stopped first. That is no fault of the target, and does not count against it.
  */
 function noteBrokenOff(
-  { state, writer, edition }: ApplyContext,
+  { state, writer }: ApplyContext,
   { operationId: id, resource }: OperationInFlight,
   { source, target }: NonNullable<OperationInFlight['migration']>,
 ): void {
-  if (edition < 1 || !startOf(state, resource, target)) return;
+  if (!startOf(state, resource, target)) return;
   const ended: EndedOperation = {
     id,
     resource,

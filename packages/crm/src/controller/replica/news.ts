@@ -8,8 +8,6 @@ import type { ApplyContext } from './context.ts';
 
 export function applyNews(context: ApplyContext, news: MessageOf<'news'>): void {
   const { state, standing, writer } = context;
-  state.newsRevisions += 1;
-  if (news.epoch !== context.epoch || context.sender !== state.dc) return;
   const changed = news.troubles.map((trouble): Trouble => {
     const before = state.troubles.find(({ subject }) => subject === trouble.subject);
     const isFirstTold = trouble.isTold && before?.isTold !== true;
@@ -34,7 +32,7 @@ export function applyAlertsDelivered({ state }: ApplyContext, { deliveries }: Me
  */
 export function recallTold(context: ApplyContext, summaries: readonly Summary[], isLive: boolean): void {
   const { state, writer } = context;
-  for (const subject of new Set(summaries.flatMap(({ toldApart = [] }) => toldApart))) {
+  for (const subject of new Set(summaries.flatMap(({ toldApart }) => toldApart))) {
     const known = state.troubles.find((trouble) => trouble.subject === subject);
     if (known?.isTold) continue;
     const { epochMs } = writer;

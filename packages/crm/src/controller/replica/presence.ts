@@ -35,6 +35,7 @@ export function nodeRecord(state: ClusterState, name: string, id: number): NodeR
     impairedSinceMs: null,
     alertTrouble: null,
     boot: null,
+    featureLevel: null,
     isOnRecord: false,
     isGivenUp: false,
     fencedIncarnation: null,
@@ -203,7 +204,6 @@ export const isAlone = (state: ClusterState, present: readonly string[]): boolea
 /** A node has had its time to come back: it must be isolated before anything of it goes on elsewhere. */
 export function applyOverdue(context: ApplyContext, overdue: MessageOf<'overdue'>): void {
   const { state, writer } = context;
-  if (overdue.epoch !== context.epoch || context.sender !== state.dc) return;
   const node = findNode(state, overdue.node);
   if (!node || counts(node) || node.incarnation !== overdue.incarnation) return;
   if (!['awaited', 'manager-gone', 'member'].includes(node.condition)) return;

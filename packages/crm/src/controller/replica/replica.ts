@@ -11,19 +11,13 @@ import type { Envelope, MessageOf, Snapshot, Summary } from '../messages.ts';
 import { type ClusterState, emptyState, findNode } from '../state/cluster-state.ts';
 import { type Writer, writeEntry } from '../state/journal.ts';
 import { epochOf, ringText } from '../sync/epoch.ts';
+import { requiredFeatureLevel } from '../sync/feature-level.ts';
 import { type Agreed, goOnRegardless, isMajority, isRecorded, type Standing } from '../sync/primary-component.ts';
 import { rivalsOf } from '../sync/rivals.ts';
 import { type SyncRound, splitSnapshot, startRound, takePart, takeSummary } from '../sync/round.ts';
 import { applyMessage } from './apply.ts';
 import { adoptConfiguration } from './changes.ts';
-import {
-  type ApplyContext,
-  type Consequence,
-  EDITION,
-  type Environment,
-  type Refusal,
-  type Whereabouts,
-} from './context.ts';
+import type { ApplyContext, Consequence, Environment, Refusal, Whereabouts } from './context.ts';
 import { enterComponent, promote } from './enter-component.ts';
 import { lookAfterSenders, sendersIn } from './migrations.ts';
 import { nameOfId } from './names.ts';
@@ -95,7 +89,7 @@ export class Replica {
   /** A transitional configuration was delivered. Until the next regular one, the order may have gaps: messages of departed members. */
   #isTransitional = false;
   #goingOn: GoingOn | null = null;
-  #restraint: Restraint = {};
+  #restraint: Restraint = { isListening: false, estrangement: null };
   /** What this member has told in the present epoch. */
   #summary: Summary | null = null;
   #ring = '';
@@ -145,8 +139,6 @@ export class Replica {
 
   context(sender: { readonly name: string; readonly epochMs: number }): ApplyContext {
     const replica = this;
-    const edition = Math.min(EDITION, ...[...(this.round?.summaries.values() ?? [])].map((each) => each.edition ?? 0));
-    const hasGaps = this.#isTransitional && edition >= 2;
     return {
       state: this.state,
       environment: this.#environment,
@@ -158,12 +150,11 @@ export class Replica {
       },
       standing: this.inStep ? this.standing : 'apart',
       // The decisions of an epoch take effect only after its members have agreed, and only while each sees the same messages.
-      epoch: this.inStep && !hasGaps ? this.epoch : '',
+      epoch: this.inStep && !this.#isTransitional ? this.epoch : '',
       ring: this.#ring,
       ringSeq: this.#ringSeq,
       groupChange: this.#groupChange,
       members: this.members.map((member) => this.nameOf(member.node)),
-      edition,
       sender: sender.name,
       writer: { by: sender.name, epochMs: sender.epochMs },
       consequences: this.consequences,
@@ -198,7 +189,7 @@ export class Replica {
       this.members.map((member) => member.node),
     );
     this.#summary = this.#summarize(sight);
-    this.consequences.push({ type: 'send', body: { ...this.#summary, ...this.#restraint } });
+    this.consequences.push({ type: 'send', body: this.#summary });
   }
 
   /** Takes what holds this member back now. Members that have not begun hear of it, and agree anew. */
@@ -251,8 +242,9 @@ export class Replica {
       boot,
       rivals: fencing && this.#past === null ? rivalsOf(state, this.#self) : [],
       mayBeCutOff: this.#mayBeCutOff,
-      knowsUsers: true,
-      edition: EDITION,
+      ...this.#restraint,
+      featureLevel: this.#environment.featureLevel,
+      requiredLevel: requiredFeatureLevel(state, this.#environment),
       toldApart: state.troubles
         .filter(({ isTold, isToldApart }) => isToldApart || (isTold && canBeOverruled))
         .map(({ subject }) => subject),

@@ -20,12 +20,12 @@ export const isBeingIsolated = (state: ClusterState, node: string): boolean =>
   state.fencing.some(({ target, phase }) => target === node && phase === 'running');
 
 export function applyUnfencing(context: ApplyContext, step: Unfencing): void {
-  const { state, sender } = context;
+  const { state } = context;
   const node = findNode(state, step.node);
   if (!node || !counts(node) || node.incarnation !== step.incarnation) return;
   const known = recordOf(state, node.name);
   if (step.step !== 'started') return applyEnd(context, step, known);
-  if (step.epoch !== context.epoch || sender !== state.dc || known?.phase === 'running') return;
+  if (known?.phase === 'running') return;
   // Both may have been decided in one step.
   if (isBeingIsolated(state, node.name)) return;
   const { incarnation, attempt, definition } = step;
@@ -44,11 +44,11 @@ export function applyUnfencing(context: ApplyContext, step: Unfencing): void {
 
 /** An outcome counts only for what is awaited: the node may have been cut off since the agents began. */
 function applyEnd(
-  { state, sender, writer }: ApplyContext,
+  { state, writer }: ApplyContext,
   { step, node, attempt, reason, durationMs }: Unfencing,
   known: UnfencingRecord | undefined,
 ): void {
-  if (sender !== node || known?.phase !== 'running' || known.attempt !== attempt) return;
+  if (known?.phase !== 'running' || known.attempt !== attempt) return;
   const succeeded = step === 'succeeded';
   put(state, node, {
     ...known,

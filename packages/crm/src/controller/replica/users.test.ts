@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
-import type { Summary } from '../messages.ts';
 import { emptyState, type Proposal } from '../state/cluster-state.ts';
-import { olderMemberRefusal, usersAfter } from './users.ts';
+import { usersAfter } from './users.ts';
 
 const user = (name: string) =>
   ({ name, scope: 'read', passwordDigest: '', sessionSecret: name.padEnd(43, '-') }) as const;
@@ -14,13 +13,6 @@ it('a user change builds on earlier pending user changes, even with other propos
   state.proposals = [others, { kind: 'attributes' } as Proposal];
   expect(usersAfter(state, put('carol'))).toMatchObject({ users: ['alice', 'bob', 'carol'].map(user) });
   expect(usersAfter(state, { type: 'remove-user', name: 'alice' })).toMatchObject({ users: [user('bob')] });
-});
-
-it('a member with an older version blocks user changes but no other commands', () => {
-  const summaries = [{ name: 'alpha', knowsUsers: true }, { name: 'beta' }] as Summary[];
-  expect(olderMemberRefusal(summaries, put('alice'))).toMatchObject({ code: 'NYX_CLUSTER_OLDER_MEMBER' });
-  expect(olderMemberRefusal(summaries, { type: 'start', resource: 'web' })).toBeNull();
-  expect(olderMemberRefusal(summaries.slice(0, 1), put('alice'))).toBeNull();
 });
 
 it('rejects a new user at the user limit but still allows password changes', () => {

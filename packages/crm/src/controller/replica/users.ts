@@ -1,7 +1,6 @@
 /** `put-user`, `remove-user` and `end-sessions`: who may sign in, and which of their sessions are over. */
 import type { ClusterCommand } from '../../contract/commands.ts';
 import type { UserCredentials } from '../../contract/users.ts';
-import type { Summary } from '../messages.ts';
 import type { ClusterState, Proposal } from '../state/cluster-state.ts';
 import type { Refusal } from './context.ts';
 
@@ -62,14 +61,3 @@ const unknownUser = (name: string, users: readonly UserCredentials[]): Refusal =
   code: 'NYX_CLUSTER_UNKNOWN_USER',
   message: `unknown user "${name}"; existing users: ${users.map((user) => user.name).join(', ') || 'none'}`,
 });
-
-/** Why a command cannot be given yet, or `null`: a member of a version that knows no users would miss it, and all would wait for that member. */
-export function olderMemberRefusal(summaries: Iterable<Summary>, command: ClusterCommand): Refusal | null {
-  if (!isUserCommand(command)) return null;
-  const older = [...summaries].find(({ knowsUsers }) => knowsUsers !== true);
-  if (!older) return null;
-  return {
-    code: 'NYX_CLUSTER_OLDER_MEMBER',
-    message: `${older.name} runs an older version of Nyx that does not support users`,
-  };
-}

@@ -83,7 +83,7 @@ export interface Proposal {
   readonly documentDigest: string;
   readonly attributes: AttributesByNode;
   readonly holds: readonly Readonly<Override>[];
-  /** Absent: they are those before it, as with every change that members of earlier versions know. */
+  /** Absent if the change leaves the users as they are. */
   readonly users?: readonly UserCredentials[];
   /** It ends what has everything left alone, and was made while a lost node may be deciding too: that one is isolated for it. */
   readonly isolatesFirst: boolean;
@@ -125,8 +125,10 @@ export interface NodeRecord {
   impairedSinceMs: number | null;
   /** Which alerts it could not deliver, by its own word. */
   alertTrouble: string | null;
-  /** The boot of its host in which it last took part; a manager of an earlier version names none. */
+  /** The boot of its host in which it last took part; null if it never did. */
   boot: string | null;
+  /** The highest feature level that it supported when it last took part; null if that is unknown. */
+  featureLevel: number | null;
   /** Disks of a majority know it as a member: whoever decides later isolates it before anything of it is started elsewhere. */
   isOnRecord: boolean;
   /** It was waited for in vain, and is lost until it takes part again, whatever its ring says. */

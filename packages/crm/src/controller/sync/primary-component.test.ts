@@ -36,6 +36,14 @@ const summary = (name: string, changes: Partial<Summary> = {}): Summary => ({
   fencing: true,
   silentMs: {},
   absent: [],
+  toldApart: [],
+  boot: 'first',
+  rivals: [],
+  mayBeCutOff: false,
+  isListening: false,
+  estrangement: null,
+  featureLevel: 1,
+  requiredLevel: 1,
   ...changes,
 });
 const absent = (name: string, state: Summary['absent'][number]['state']): Pick<Summary, 'absent'> => ({

@@ -27,7 +27,11 @@ export type Standing = 'primary' | 'contender' | 'apart';
 
 export interface RefusedMember {
   readonly name: string;
-  readonly code: 'NYX_CLUSTER_CREATED_SEPARATELY' | 'NYX_CLUSTER_SETTINGS_DIFFER' | 'NYX_CLUSTER_FILES_DISAGREE';
+  readonly code:
+    | 'NYX_CLUSTER_CREATED_SEPARATELY'
+    | 'NYX_CLUSTER_SETTINGS_DIFFER'
+    | 'NYX_CLUSTER_FILES_DISAGREE'
+    | 'NYX_CLUSTER_OLDER_MEMBER';
   readonly reason: string;
 }
 
@@ -249,7 +253,7 @@ function waitAlone(source: Summary, peer: AbsentNode | undefined): Standing | Wa
       `${name} may have run the cluster alone and may have a newer state, so ${source.name} cannot continue without it`,
     );
   }
-  if (source.rivals?.includes(name)) {
+  if (source.rivals.includes(name)) {
     const reason = `an operator may have let ${name} run the cluster alone while ${source.name} was down. ${source.name} queries the fence device every 10 seconds, and continues once ${name} is powered off or has joined`;
     return { ...waiting(reason, source.name), rival: name };
   }
@@ -279,6 +283,10 @@ function refusalOf(summary: Summary, source: Summary): RefusedMember | null {
     const of = (one: Summary): string =>
       `${one.name} belongs to the cluster created by ${one.founding?.author} (${one.founding?.digest.slice(0, 12)})`;
     return { name: summary.name, code: 'NYX_CLUSTER_CREATED_SEPARATELY', reason: `${of(summary)}, ${of(source)}` };
+  }
+  if (summary.featureLevel < source.requiredLevel) {
+    const reason = `the configuration needs feature level ${source.requiredLevel}, which the Nyx release on ${summary.name} does not support`;
+    return { name: summary.name, code: 'NYX_CLUSTER_OLDER_MEMBER', reason };
   }
   const names = [...new Set([...Object.keys(source.shared), ...Object.keys(summary.shared)])];
   const differing = names.find((name) => source.shared[name] !== summary.shared[name]);

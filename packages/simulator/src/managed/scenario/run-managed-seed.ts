@@ -15,6 +15,7 @@ import { describeIncompleteRecovery } from './full-recovery.ts';
 import { ManagedCoverage } from './managed-coverage.ts';
 import { type ManagedFault, ManagedNemesis } from './managed-nemesis.ts';
 import { type ManagedScenario, makeManagedScenario } from './managed-scenario.ts';
+import { MixedReleases } from './mixed-releases.ts';
 import { Operators } from './operators.ts';
 import { RandomBehavior } from './random-behavior.ts';
 import { DETECTION_SKEW_MS, ringScenario } from './ring-scenario.ts';
@@ -94,6 +95,8 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
   const writers = new WritingAgents(cluster, random.stream('attributes'));
   const checkers = [...managedCheckers(cluster), ...checkersOf(cluster, scenario.terms), writers].filter(isWanted);
   for (const checker of [coverage, ...checkers]) cluster.addChecker(checker);
+  const releases = random.stream('releases');
+  if (releases.chance(0.25)) cluster.addChecker(new MixedReleases(cluster, scenario.terms.stickiness, releases));
   const operators = new Operators(cluster, scenario.terms);
   const parts = { scenario, behavior, operators };
   const nemesis = new ManagedNemesis(cluster, parts, random.stream('nemesis'), skippedFaults ?? new Set(), (fault) => {

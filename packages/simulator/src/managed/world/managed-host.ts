@@ -1,4 +1,5 @@
 /** One host of a simulated cluster: its power state, ring daemon, manager, disk and resources. */
+import type { Environment } from '@nyx/crm/core';
 import type { NodeId } from '@nyx/foundation';
 import type { SimulatedNode } from '../../world/simulated-node.ts';
 import { nameOfNode } from './documents.ts';
@@ -13,6 +14,8 @@ export class ManagedHost {
   readonly disk: StateDisk;
   /** The host's configuration file. Each starting manager reads its local settings from this file. */
   document: string;
+  /** Turns the production environment into that of the Nyx release on this host. Read when a manager starts. */
+  release = (environment: Environment): Environment => environment;
   /** The host's resources and agents since its last boot, or `null` while it is powered off. */
   agents: HostAgents | null = null;
   /** When the host was last powered on. */

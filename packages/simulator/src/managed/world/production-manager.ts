@@ -3,7 +3,7 @@ import { type ClusterState, type Environment, ManagerCore, settingsOfHost } from
 import type { ManagedHost } from './managed-host.ts';
 
 export interface ManagerStart {
-  readonly host: Pick<ManagedHost, 'name' | 'document' | 'poweredSinceMs'>;
+  readonly host: Pick<ManagedHost, 'name' | 'document' | 'poweredSinceMs' | 'release'>;
   /** An ID that is unique to this manager process. */
   readonly startId: string;
   /** The state recovered from disk, or `null`. */
@@ -14,7 +14,8 @@ export interface ManagerStart {
 const CONFIGURATION_FILE = '/etc/nyx/nyx.yaml';
 
 export function buildManager(start: ManagerStart): ManagerCore {
-  const { host, startId, recovered, environment } = start;
+  const { host, startId, recovered } = start;
+  const environment = host.release(start.environment);
   const { name: hostName, document } = host;
   const reading = environment.readDocument(document, CONFIGURATION_FILE);
   if (!reading.ok) throw new Error(reading.refusal.message);

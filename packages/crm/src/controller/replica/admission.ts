@@ -1,0 +1,61 @@
+/**
+ * Decides which messages take effect, by their epoch and their sender. `apply.ts` checks this table before it calls a
+ * handler, so handlers do not repeat the check.
+ *
+ * A decision is valid only in the epoch in which it was made, because it rests on that membership. A fact, such as the
+ * result of an agent, is valid whenever it arrives.
+ */
+import type { MessageBody, MessageOf, MessageType } from '../messages.ts';
+import type { ApplyContext } from './context.ts';
+
+type Rule<Body> = (context: ApplyContext, body: Body) => boolean;
+
+const always = (): boolean => true;
+
+const inThisEpoch: Rule<{ readonly epoch: string }> = (context, { epoch }) => epoch === context.epoch;
+
+const fromDcInThisEpoch: Rule<{ readonly epoch: string }> = (context, body) =>
+  inThisEpoch(context, body) && context.sender === context.state.dc;
+
+/** The messages that form the agreement. `replica.ts` handles them, and they never reach the state. */
+type SyncType = 'summary' | 'snapshot' | 'go-on';
+
+const RULES: { readonly [Type in Exclude<MessageType, SyncType>]: Rule<MessageOf<Type>> } = {
+  dispatch: fromDcInThisEpoch,
+  settled: fromDcInThisEpoch,
+  overdue: fromDcInThisEpoch,
+  dampened: fromDcInThisEpoch,
+  news: fromDcInThisEpoch,
+  'caught-up': inThisEpoch,
+  recorded: inThisEpoch,
+  // Only the target itself can prove that it is running.
+  'power-checked': (context, check) =>
+    inThisEpoch(context, check) && (check.word !== 'runs' || context.sender === check.target),
+  // A status reply of "off" is not a fact like the outcome of a fence agent: the host may have been powered on since.
+  fencing: (context, step) =>
+    step.step === 'failed' ||
+    (step.step === 'succeeded' && step.action !== 'status') ||
+    fromDcInThisEpoch(context, step),
+  unfencing: (context, step) =>
+    step.step === 'started' ? fromDcInThisEpoch(context, step) : context.sender === step.node,
+  // The DC reports a timeout for an operation that its node never answered.
+  result: ({ state, sender }, { operationId }) =>
+    sender === state.dc || !state.operations.some((each) => each.operationId === operationId && each.node !== sender),
+  report: always,
+  command: always,
+  found: always,
+  durable: always,
+  'not-durable': always,
+  'device-checked': always,
+  'device-tested': always,
+  observed: always,
+  described: always,
+  diverged: always,
+  attributes: always,
+  'alerts-delivered': always,
+};
+
+/** Whether the message takes effect, given its sender and the current epoch. */
+export function isAdmitted(context: ApplyContext, body: Exclude<MessageBody, { readonly type: SyncType }>): boolean {
+  return (RULES[body.type] as Rule<typeof body>)(context, body);
+}
