@@ -22,6 +22,10 @@ type StoredRecord =
   | { readonly kind: 'state'; readonly state: ClusterState }
   | { readonly kind: 'journal'; readonly entries: readonly JournalEntry[] };
 
+const STATE_START = Buffer.from('{"kind":"state",', 'latin1');
+
+const isStateRecord = (body: Buffer): boolean => STATE_START.equals(body.subarray(0, STATE_START.length));
+
 /** Bytes to write to the log, and their offset. */
 export interface LogWrite {
   readonly bytes: Buffer;
@@ -67,14 +71,17 @@ export class StateLog {
     if (format !== STATE_FORMAT) {
       throw unreadable(`${name} has the unsupported format ${format}; this release supports format ${STATE_FORMAT}`);
     }
-    const { records, end, damagedBytes } = readRecords(bytes);
+    const { bodies, end, damagedBytes } = readRecords(bytes);
     this.#sizeBytes = end;
-    return { state: this.#adopt(records), tornBytes: bytes.length - end, damagedBytes };
+    return { state: this.#adopt(bodies), tornBytes: bytes.length - end, damagedBytes };
   }
 
-  #adopt(records: readonly StoredRecord[]): ClusterState | null {
+  #adopt(bodies: readonly Buffer[]): ClusterState | null {
     let state: ClusterState | null = null;
-    for (const record of records) {
+    // Most of a log consists of superseded states, which need not be parsed.
+    const lastState = bodies.findLast(isStateRecord);
+    for (const body of bodies.filter((each) => each === lastState || !isStateRecord(each))) {
+      const record = JSON.parse(body.toString('utf8')) as StoredRecord;
       if (record.kind === 'state') state = record.state;
       else this.#keepEntries(record.entries);
     }
@@ -147,31 +154,32 @@ function encodeRecord(text: string): Buffer {
 const RECORD_START = Buffer.from('{"kind":"', 'latin1');
 
 /** Reads the record at offset `at`. Returns `null` if there is no valid record. */
-function readRecord(bytes: Buffer, at: number): { readonly record: StoredRecord; readonly end: number } | null {
+function readRecord(bytes: Buffer, at: number): { readonly body: Buffer; readonly end: number } | null {
   if (at + RECORD_HEADER_BYTES > bytes.length) return null;
   const length = bytes.readUInt32BE(at);
   const start = at + RECORD_HEADER_BYTES;
   if (length > RECORD_BYTES_MAX || start + length > bytes.length) return null;
   const body = bytes.subarray(start, start + length);
   if (crc32(body) !== bytes.readUInt32BE(at + 4)) return null;
-  return { record: JSON.parse(body.toString('utf8')) as StoredRecord, end: start + length };
+  return { body, end: start + length };
 }
 
 /**
- * Returns all valid records and the end of the last one. After a corrupt record, it searches for the next valid one.
+ * Returns the bodies of all valid records and the end of the last one. After a corrupt record, it searches for the next
+ * valid one.
  */
 function readRecords(bytes: Buffer): {
-  readonly records: readonly StoredRecord[];
+  readonly bodies: readonly Buffer[];
   readonly end: number;
   readonly damagedBytes: number;
 } {
-  const records: StoredRecord[] = [];
+  const bodies: Buffer[] = [];
   let end = HEADER_BYTES;
   let damagedBytes = 0;
   for (let at = end; at < bytes.length; ) {
     const found = readRecord(bytes, at);
     if (found) {
-      records.push(found.record);
+      bodies.push(found.body);
       damagedBytes += at - end;
       end = found.end;
       at = end;
@@ -181,7 +189,7 @@ function readRecords(bytes: Buffer): {
     if (next < 0) break;
     at = next - RECORD_HEADER_BYTES;
   }
-  return { records, end, damagedBytes };
+  return { bodies, end, damagedBytes };
 }
 
 export const unreadable = (message: string, cause?: unknown): NyxError =>
