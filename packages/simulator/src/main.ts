@@ -11,10 +11,9 @@ import { fileURLToPath } from 'node:url';
 import { Violation } from './checkers/checker.ts';
 import { minimize } from './command-line/minimize.ts';
 import { runMutants, runWithMutant } from './command-line/mutants.ts';
-import { type CommandOptions, readSimulationOptions, USAGE } from './command-line/options.ts';
+import { type CommandOptions, readSimulationOptions, usage } from './command-line/options.ts';
 import { addTallies, runMany, type Tally } from './command-line/run-many.ts';
-import { CLUSTERS, type WorldKind, type WorldResult } from './command-line/worlds.ts';
-import { runClusterScript } from './managed/script/run-cluster-script.ts';
+import { RINGS, type WorldKind, type WorldResult } from './command-line/worlds.ts';
 import { missingCoverage } from './scenario/coverage.ts';
 
 /** Runs with at least this many seeds must reach all required coverage. */
@@ -109,7 +108,8 @@ function runInProcess(from: number, count: number, options: CommandOptions): Pro
 const fromCaller = (path: string): string => resolve(process.env.INIT_CWD ?? '.', path);
 
 /** Runs a cluster script and prints its trace. Returns false on a violation. */
-function runScriptFile(path: string): boolean {
+async function runScriptFile(path: string): Promise<boolean> {
+  const { runClusterScript } = await import('./managed/script/run-cluster-script.ts');
   try {
     runClusterScript(readFileSync(fromCaller(path), 'utf8'), (line) => console.log(line));
     return true;
@@ -139,13 +139,13 @@ async function run(options: CommandOptions): Promise<number> {
 }
 
 const args = process.argv.slice(2);
-const options = readSimulationOptions(args);
+const options = await readSimulationOptions(args);
 if (typeof options === 'string') {
-  console.error(`${options}\n${USAGE}`);
+  console.error(`${options}\n${await usage()}`);
   process.exitCode = 2;
 } else if (options.mutant !== null) {
   const others = args.filter((arg, at) => !/^--mutant(=|$)/.test(arg) && args[at - 1] !== '--mutant');
   process.exitCode = runWithMutant(options.mutant, others);
-} else if (options.script !== null) process.exitCode = runScriptFile(options.script) ? 0 : 1;
-else if (options.mutants) process.exitCode = await runMutants(options.mutants, options.jobs, options.kind === CLUSTERS);
+} else if (options.script !== null) process.exitCode = (await runScriptFile(options.script)) ? 0 : 1;
+else if (options.mutants) process.exitCode = await runMutants(options.mutants, options.jobs, options.kind !== RINGS);
 else process.exitCode = await run(options);

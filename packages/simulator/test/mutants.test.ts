@@ -26,12 +26,12 @@ test.each([
   expect(own.length).toBeGreaterThanOrEqual(count);
 });
 
-test.each(MUTANTS)('$name changes the code, parses, and names a valid command', (mutant) => {
+test.each(MUTANTS)('$name changes the code, parses, and names a valid command', async (mutant) => {
   for (const [file, mutated] of mutateSources(mutant)) {
     expect(tokensOf(mutated)).not.toEqual(tokensOf(readSource(file)));
     expect(() => stripTypeScriptTypes(mutated)).not.toThrow();
   }
-  const options = readSimulationOptions(mutant.caughtBy);
+  const options = await readSimulationOptions(mutant.caughtBy);
   if (typeof options === 'string') expect.fail(options);
   if (options.script !== null) expect(existsSync(join(ROOT, options.script)), options.script).toBe(true);
 });

@@ -1,6 +1,6 @@
 /** The command-line options of `pnpm sim`. */
 import { parseArgs } from 'node:util';
-import { CLUSTERS, RINGS, SYSTEMATIC, type WorldKind } from './worlds.ts';
+import { loadClusterWorlds, RINGS, type WorldKind } from './worlds.ts';
 
 export interface CommandOptions {
   readonly kind: WorldKind;
@@ -21,7 +21,9 @@ export interface CommandOptions {
   readonly mutants: readonly string[] | null;
 }
 
-export const USAGE = `Usage: pnpm sim [--cluster] [--seeds N] [--from S] [--scenario NAME] [--json] [--jobs N] [--mutant NAME]
+export async function usage(): Promise<string> {
+  const { CLUSTERS, SYSTEMATIC } = await loadClusterWorlds();
+  return `Usage: pnpm sim [--cluster] [--seeds N] [--from S] [--scenario NAME] [--json] [--jobs N] [--mutant NAME]
                 [--until-violation]
        pnpm sim [--cluster] --seed S [--scenario NAME]
        pnpm sim --systematic [--scenario NAME] [--seeds N] [--from S] [--seed S] [--jobs N]
@@ -42,9 +44,15 @@ export const USAGE = `Usage: pnpm sim [--cluster] [--seeds N] [--from S] [--scen
   --mutant NAME    Apply a mutant from packages/simulator/mutants to this run
   --script FILE    Run a script of cluster events and expectations; see packages/simulator/test/clusters
   --mutants        Check that the named mutants (default: all) are caught; with --cluster: all that need a cluster`;
+}
+
+async function kindOf(flags: { readonly cluster?: boolean; readonly systematic?: boolean }): Promise<WorldKind> {
+  if (flags.systematic === true) return (await loadClusterWorlds()).SYSTEMATIC;
+  return flags.cluster === true ? (await loadClusterWorlds()).CLUSTERS : RINGS;
+}
 
 /** Returns the parsed options, or an error message if they are invalid. */
-export function readSimulationOptions(args: readonly string[]): CommandOptions | string {
+export async function readSimulationOptions(args: readonly string[]): Promise<CommandOptions | string> {
   const known = {
     cluster: { type: 'boolean' },
     systematic: { type: 'boolean' },
@@ -80,8 +88,7 @@ export function readSimulationOptions(args: readonly string[]): CommandOptions |
     numbers[name] = Number(text);
   }
   const scenario = values.scenario ?? null;
-  const random = values.cluster === true ? CLUSTERS : RINGS;
-  const kind = values.systematic === true ? SYSTEMATIC : random;
+  const kind = await kindOf(values);
   if (scenario !== null && !kind.scenarioNames.includes(scenario)) {
     return `unknown scenario ${scenario}; choose one of ${kind.scenarioNames.join(', ')}`;
   }

@@ -1,11 +1,4 @@
-/**
- * The three kinds of simulation: the ring protocol alone, whole clusters with random faults, and systematic fault
- * injection.
- */
-import { REQUIRED_MANAGED_COVERAGE } from '../managed/scenario/managed-coverage.ts';
-import { MANAGED_SCENARIO_NAMES } from '../managed/scenario/managed-scenario.ts';
-import { runManagedSeed } from '../managed/scenario/run-managed-seed.ts';
-import { caseOfSeed, runCase, SYSTEMATIC_SCENARIO_NAMES, systematicCases } from '../managed/systematic/run-case.ts';
+/** What a kind of simulation provides to the command line, and the simulation of the ring protocol alone. */
 import { REQUIRED_COVERAGE } from '../scenario/coverage.ts';
 import { runSeed } from '../scenario/run-seed.ts';
 import { SCENARIO_NAMES } from '../scenario/scenario.ts';
@@ -50,24 +43,5 @@ export const RINGS: WorldKind = {
   run: runSeed,
 };
 
-export const CLUSTERS: WorldKind = {
-  option: ' --cluster',
-  scenarioNames: MANAGED_SCENARIO_NAMES,
-  requiredCoverage: REQUIRED_MANAGED_COVERAGE,
-  run: runManagedSeed,
-};
-
-export const SYSTEMATIC: WorldKind = {
-  option: ' --systematic',
-  scenarioNames: SYSTEMATIC_SCENARIO_NAMES,
-  requiredCoverage: [],
-  size: (scenario) => systematicCases(scenario).length,
-  run({ seed, scenario, onTrace }) {
-    const chosen = caseOfSeed(scenario, seed);
-    const coverage = new Map([
-      [`transition: ${chosen.transition}`, 1],
-      [`fault: ${chosen.fault.type}`, 1],
-    ]);
-    return { seed, ...runCase(chosen, onTrace), faults: [], coverage };
-  },
-};
+/** Loads the simulations of whole clusters on demand. Loading the manager takes longer than most ring seeds. */
+export const loadClusterWorlds = () => import('./cluster-worlds.ts');

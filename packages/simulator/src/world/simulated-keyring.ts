@@ -53,6 +53,24 @@ function spread(hash: number, length: number): Uint8Array {
   return bytes;
 }
 
+const SLAB_BYTES = 16_384;
+let slab = new ArrayBuffer(0);
+let slabUsedBytes = 0;
+
+/**
+ * Returns zeroed, word-aligned bytes that share a buffer with other datagrams. Allocating and collecting an
+ * `ArrayBuffer` for each datagram would cost more than sealing it.
+ */
+function allocate(length: number): Uint8Array {
+  if (slabUsedBytes + length > slab.byteLength) {
+    slab = new ArrayBuffer(Math.max(SLAB_BYTES, length));
+    slabUsedBytes = 0;
+  }
+  const bytes = new Uint8Array(slab, slabUsedBytes, length);
+  slabUsedBytes += Math.ceil(length / WORD_BYTES) * WORD_BYTES;
+  return bytes;
+}
+
 /** Called for each datagram that is sealed with a key. */
 export type OnSealed = (key: string, nonce: Uint8Array) => void;
 
@@ -71,7 +89,7 @@ class SimulatedSessionKey implements SessionKey {
   seal(nonce: Uint8Array, header: Uint8Array, text: readonly Uint8Array[]): Uint8Array {
     this.#onSealed(this.#name, nonce);
     const length = text.reduce((sum, part) => sum + part.length, 0);
-    const sealed = new Uint8Array(header.length + length + TAG_BYTES);
+    const sealed = allocate(header.length + length + TAG_BYTES);
     sealed.set(header);
     let offset = header.length;
     for (const part of text) {

@@ -1,5 +1,6 @@
 /** The inputs for building a manager's production state machine. The simulator builds it only in this file. */
-import { type ClusterState, type Environment, ManagerCore, settingsOfHost } from '@nyx/crm/core';
+import type { StatusView } from '@nyx/crm/contract';
+import { type ClusterState, type Effects, type Environment, ManagerCore, settingsOfHost } from '@nyx/crm/core';
 import type { ManagedHost } from './managed-host.ts';
 
 export interface ManagerStart {
@@ -13,6 +14,24 @@ export interface ManagerStart {
 
 const CONFIGURATION_FILE = '/etc/nyx/nyx.yaml';
 
+/**
+ * Computes the status at most once per input. Checkers and waiting tests read the status far more often than a manager
+ * gets an input, and only an input can change it.
+ */
+class StatusCachingCore extends ManagerCore {
+  #status: StatusView | null = null;
+
+  override step(input: Parameters<ManagerCore['step']>[0]): Effects {
+    this.#status = null;
+    return super.step(input);
+  }
+
+  override status(): StatusView {
+    this.#status ??= super.status();
+    return this.#status;
+  }
+}
+
 export function buildManager(start: ManagerStart): ManagerCore {
   const { host, startId, recovered } = start;
   const environment = host.release(start.environment);
@@ -22,7 +41,7 @@ export function buildManager(start: ManagerStart): ManagerCore {
   const settings = settingsOfHost(reading.configuration, hostName);
   const self = settings?.nodes.find((node) => node.name === settings.self);
   if (!settings || !self) throw new Error(`${hostName} is not among the nodes of its configuration file`);
-  return new ManagerCore({
+  return new StatusCachingCore({
     self: {
       name: self.name,
       id: self.id,
