@@ -84,6 +84,7 @@ export {
 } from './read-configuration.ts';
 export { pathAsWritten } from './renamed-keys.ts';
 export { DRBD_HANDLER_REMEDY, PACEMAKER_DRBD_HANDLERS, replicatedDisks } from './replicated-disks.ts';
+export { unsafeRequirements, weakRequirementOf, withHonoredRequirements } from './requirements.ts';
 export { stoppingBefore } from './stop-order.ts';
 export { toDocument } from './to-document.ts';
 export type {

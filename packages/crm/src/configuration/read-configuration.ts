@@ -12,6 +12,7 @@ import { checkDeviceDefects, checkFencing } from './checks/fencing.ts';
 import { checkHostFiles, secretUses } from './checks/host-files.ts';
 import { checkNodes } from './checks/nodes.ts';
 import { checkOldKeyNames } from './checks/old-key-names.ts';
+import { checkRequirements } from './checks/requirements.ts';
 import { checkResources } from './checks/resources.ts';
 import { checkRingTiming } from './checks/timing.ts';
 import type { ClusterConfiguration } from './cluster-configuration.ts';
@@ -53,20 +54,27 @@ export function readConfiguration(
   origin: string,
   surroundings: ValidationEnvironment = {},
 ): ReadConfigurationResult {
-  return readWith(CHECKS, document, origin, surroundings);
+  return readWith([...CHECKS, ...HOST_CHECKS], document, origin, surroundings);
 }
 
 /**
  * Like {@link readConfiguration}, for a configuration that is about to be applied or to create a cluster. It also
- * reports unsafe fence devices and old key names. A committed configuration is never read this way, because a cluster
- * must keep a configuration that an earlier release accepted.
+ * reports unsafe fence devices, unsafe `requires` values and old key names. A committed configuration is never read
+ * this way, because a cluster must keep a configuration that an earlier release accepted.
  */
 export function readNewConfiguration(
   document: string | Uint8Array,
   origin: string,
   surroundings: ValidationEnvironment = {},
 ): ReadConfigurationResult {
-  return readWith([checkOldKeyNames, checkDeviceDefects, ...CHECKS], document, origin, surroundings);
+  const requirements = (context: CheckContext): void => checkRequirements(context, readStored);
+  const checks = [checkOldKeyNames, checkDeviceDefects, ...CHECKS, requirements, ...HOST_CHECKS];
+  return readWith(checks, document, origin, surroundings);
+}
+
+function readStored(document: string): ClusterConfiguration | null {
+  const read = readConfiguration(document, 'the stored configuration');
+  return read.ok ? read.configuration : null;
 }
 
 function readWith(
@@ -110,9 +118,9 @@ const CHECKS: readonly ((context: CheckContext) => void)[] = [
   checkConstraints,
   checkAlerts,
   checkClients,
-  checkAgents,
-  checkHostFiles,
 ];
+
+const HOST_CHECKS: typeof CHECKS = [checkAgents, checkHostFiles];
 
 function readDocument(
   text: string,

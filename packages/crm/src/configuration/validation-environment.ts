@@ -77,8 +77,8 @@ export interface ValidationEnvironment {
   readonly files?: HostFiles;
   readonly checkTiming?: CheckTiming;
   /**
-   * The stored configuration that the validated one was derived from. An outdated key name is an error unless the
-   * stored configuration already uses it.
+   * The stored configuration that the validated one was derived from. An outdated key name or an unsafe `requires`
+   * is an error unless the stored configuration already uses it.
    */
   readonly storedDocument?: string;
 }

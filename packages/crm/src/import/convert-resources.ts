@@ -330,7 +330,7 @@ export function convertMeta(meta: MetaAttributes): WrittenMeta {
   const maintenance = flag('maintenance');
   if (maintenance !== null) written.maintenance = maintenance;
   if (meta.critical !== undefined) written.critical = flagOf(meta.critical, true);
-  const requirement = REQUIREMENTS.find((each) => each === meta.requires);
+  const requirement = REQUIREMENTS.find((each) => each === meta.requires?.toLowerCase());
   if (requirement !== undefined) written.requires = requirement;
   const active = MULTIPLE_ACTIVE[meta['multiple-active'] ?? ''];
   if (active !== undefined) written.multipleActive = active;

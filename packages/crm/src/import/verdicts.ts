@@ -26,6 +26,11 @@ const BY_AGENTS = changed(
   'the cluster option is omitted because the import does not recognize it. If an agent set it, the agent will set it again',
 );
 
+const startsWithoutFencing = (value: string): Judgement =>
+  changed(
+    `a resource with requires=${value} starts before a lost node is fenced, so it can run twice. In a cluster that fences, Nyx refuses this value on a writable local Filesystem or a promotable resource, and with two-node, requires=quorum still waits for fencing`,
+  );
+
 const isTrue = (value: string): boolean => /^(true|yes|on|y|1)$/i.test(value.trim());
 /**
  * Returns a check for a boolean Pacemaker option that Nyx cannot configure. The option is imported if its value is
@@ -256,7 +261,7 @@ const META: Table = {
     value === 'unfencing'
       ? TAKEN
       : changed('the meta attribute is omitted because only provides=unfencing has an effect'),
-  requires: TAKEN,
+  requires: (value) => (['quorum', 'nothing'].includes(value.toLowerCase()) ? startsWithoutFencing(value) : TAKEN),
 };
 
 const OWN_FENCER = changed('Nyx has no equivalent of this Pacemaker fencing setting, so the parameter is left out');

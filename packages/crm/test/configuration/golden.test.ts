@@ -19,7 +19,12 @@ function problemsOf(name: string) {
 }
 
 /** Codes without a golden file: the input is too large, or only an edit or a new configuration triggers them. */
-const SHOWN_ELSEWHERE = ['NYX_CONFIG_TOO_LARGE', 'NYX_CONFIG_NOT_EDITED', 'NYX_CONFIG_UNSAFE_FENCE_DEVICE'];
+const SHOWN_ELSEWHERE = [
+  'NYX_CONFIG_TOO_LARGE',
+  'NYX_CONFIG_NOT_EDITED',
+  'NYX_CONFIG_UNSAFE_FENCE_DEVICE',
+  'NYX_CONFIG_UNSAFE_REQUIRES',
+];
 
 describe('validation messages', () => {
   test.each(names)('%s', async (name) => {

@@ -133,6 +133,11 @@ export const CONFIG_ERRORS = {
       'A fence device is configured so that it could report success while its target still runs, or could fence the wrong node. A running cluster does not use such a device.',
     remedy: 'Correct or replace the device as the message says. In a running cluster: nyxctl edit',
   },
+  NYX_CONFIG_UNSAFE_REQUIRES: {
+    meaning:
+      'A writable local file system or a promotable resource has requires: quorum or nothing, so it could be active on two nodes and corrupt its data. A running cluster ignores the value and waits for fencing.',
+    remedy: 'Remove requires, or write requires: fencing on the resource. In a running cluster: nyxctl edit',
+  },
   NYX_CONFIG_SELF_FENCING: {
     meaning:
       'Watchdog self-fencing is enabled, but it is unsafe in this cluster because a single node has quorum on its own.',

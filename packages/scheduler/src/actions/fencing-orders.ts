@@ -21,8 +21,18 @@ import { notifyAfterFencing } from './notify.ts';
 export function orderAgainstFencing(cluster: Cluster, fencing: Action, target: Node): void {
   for (const resource of cluster.resources.flatMap(primitivesOf)) {
     if (!resource.managed) continue;
-    orderStarts(resource, fencing, target);
+    if (target.online || !resource.ignoresLostNodes) orderStarts(resource, fencing, target);
     orderStops(cluster, resource, fencing, target);
+  }
+}
+
+/** Lets the resources that ignore lost nodes leave one that this partition cannot fence, without a stop there. */
+export function skipStopsWithoutFencing(cluster: Cluster, target: Node): void {
+  for (const resource of cluster.resources.flatMap(primitivesOf)) {
+    if (!resource.managed || !resource.ignoresLostNodes || (resource.needsQuorum && !cluster.quorate)) continue;
+    for (const action of resource.actions) {
+      if (action.node === target && action.task === 'stop') setFlag(action, ACTION.pseudo | ACTION.runnable);
+    }
   }
 }
 

@@ -6,7 +6,7 @@ import { order } from '../constraints/order.ts';
 import { type Action, type Cluster, isGuest, isRemoteOrGuest, type Node, type Resource } from '../state/cluster.ts';
 import { canFence, fenceAction } from '../state/fencing-need.ts';
 import { clearFlag, orderActions } from './action.ts';
-import { orderAgainstFencing } from './fencing-orders.ts';
+import { orderAgainstFencing, skipStopsWithoutFencing } from './fencing-orders.ts';
 import { ACTION, ORDER } from './flags.ts';
 import { fenceGuest } from './guest-fencing.ts';
 import { obtainAction } from './obtain.ts';
@@ -26,6 +26,8 @@ export function addFencingAndShutdowns(cluster: Cluster): void {
       orderAgainstFencing(cluster, fencing, node);
       if (node.isDc) dcDown = fencing;
       else addFencing(cluster, fencings, fencing);
+    } else if (node.unclean && !node.online) {
+      skipStopsWithoutFencing(cluster, node);
     } else if (!isRemoteOrGuest(node) && node.online && node.shutdown) {
       const shutdown = shutdownAction(cluster, node);
       if (node.isDc) dcDown = shutdown;

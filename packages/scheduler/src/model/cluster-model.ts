@@ -123,6 +123,12 @@ export interface ClusterModel {
    * They are probed there even if resource discovery is disabled. Each is named as in the operation history.
    */
   readonly suspected?: readonly { readonly resource: string; readonly node: string }[];
+  /**
+   * If true, a resource with `requires` set to `quorum` or `nothing` never waits for a lost node. By default, as in
+   * Pacemaker, it waits if the node cannot be fenced from this partition, and with `quorum` also if its state on that
+   * node is unknown. Its history on a joining node does not make it multiple-active.
+   */
+  readonly startsDespiteLostNodes?: boolean;
   readonly failCounts: readonly FailCount[];
   readonly inFlight: readonly InFlightAction[];
 }

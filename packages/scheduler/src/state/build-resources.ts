@@ -161,7 +161,7 @@ function blankState() {
  * node.
  */
 function requirements(cluster: Cluster, meta: MetaAttributes, fenceDevice: boolean, connection: boolean) {
-  const { options } = cluster.model;
+  const { options, startsDespiteLostNodes = false } = cluster.model;
   let requires = meta.requires?.toLowerCase();
   const known = ['nothing', 'quorum', 'fencing', 'unfencing'];
   if (requires === undefined || !known.includes(requires)) {
@@ -178,6 +178,8 @@ function requirements(cluster: Cluster, meta: MetaAttributes, fenceDevice: boole
     needsUnfencing: requires === 'unfencing',
     needsFencing: requires === 'fencing' || requires === 'unfencing',
     needsQuorum: requires !== 'nothing',
+    ignoresLostNodes:
+      startsDespiteLostNodes && options.fencingEnabled && (requires === 'quorum' || requires === 'nothing'),
   };
 }
 

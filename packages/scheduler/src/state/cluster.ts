@@ -187,6 +187,8 @@ export interface Resource {
   fenceDevice: boolean;
   needsFencing: boolean;
   needsQuorum: boolean;
+  /** See `ClusterModel.startsDespiteLostNodes`. */
+  ignoresLostNodes: boolean;
   needsUnfencing: boolean;
   remoteConnection: boolean;
   /** True until the resource has been assigned in this run. */

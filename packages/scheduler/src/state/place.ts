@@ -26,11 +26,13 @@ export function activeNodes(resource: Resource): ActiveNodes {
   let chosen: Node | null = null;
   let clean = 0;
   for (const node of nodes) {
-    const isClean = node.online && !node.unclean;
+    // A node that returns after such a resource has failed over still has its old history. Only its probe can show a
+    // second copy.
+    const isClean = node.online && !node.unclean && !(resource.ignoresLostNodes && node.pending);
     if (isClean) clean += 1;
     if (resource.partialSource) {
       if (node === resource.partialSource) chosen = node;
-    } else if (!resource.needsFencing && isClean && (!chosen?.online || chosen.unclean)) {
+    } else if (!resource.needsFencing && isClean && clean === 1) {
       chosen = node;
     }
     chosen ??= node;

@@ -157,3 +157,9 @@ describe('the configuration', () => {
     expect(refusal?.message).toContain('new.yaml');
   });
 });
+
+it('a committed configuration with an unsafe `requires` runs the service and shows a warning', () => {
+  const scene = Scene.started({ document: document('defaults: { requires: nothing }\n') });
+  scene.expectService('node-1');
+  expect(scene.warnings('node-2')).toEqual(['NYX_CONFIG_UNSAFE_REQUIRES']);
+});

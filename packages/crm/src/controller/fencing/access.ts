@@ -5,7 +5,13 @@
  * in again with that, it would write what it had held back over what others have written since.
  */
 import type { GraphAction } from '@nyx/scheduler';
-import { type ClusterConfiguration, placesOf, primitiveOf, unfencingDevices } from '../../configuration/index.ts';
+import {
+  type ClusterConfiguration,
+  placesOf,
+  primitiveOf,
+  unfencingDevices,
+  withHonoredRequirements,
+} from '../../configuration/index.ts';
 import { isProbed } from '../planning/safety.ts';
 import { makesRun, mayRunAt, mayRunOn } from '../replica/records.ts';
 import { FORGOTTEN, isBeingIsolated, isCutOff } from '../replica/unfencing.ts';
@@ -34,7 +40,7 @@ export const hasAccess = (state: ClusterState, node: string): boolean =>
 
 /** Whether a resource needs that its node is not cut off. What is gone from the configuration may need it. */
 function needsAccess(configuration: ClusterConfiguration, resource: string): boolean {
-  const requires = primitiveOf(configuration, resource)?.meta.requires ?? null;
+  const requires = primitiveOf(withHonoredRequirements(configuration), resource)?.meta.requires ?? null;
   return requires === null || requires === 'unfencing';
 }
 

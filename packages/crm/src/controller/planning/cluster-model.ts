@@ -27,6 +27,7 @@ import {
   type ResourceMeta,
   type SettingsWhile,
   type WrittenMeta,
+  withHonoredRequirements,
 } from '../../configuration/index.ts';
 
 import { nodesNamed } from '../../configuration/text-forms.ts';
@@ -65,7 +66,8 @@ export const clusterModel = (input: ModelInput): ClusterModel => withoutClearing
 
 /** The same with what nodes still run that were cut off. */
 export function wholeModel(input: ModelInput): ClusterModel {
-  const { state, configuration, epochMs, quorate } = input;
+  const { state, epochMs, quorate } = input;
+  const configuration = withHonoredRequirements(input.configuration);
   const { defaults, fencing, placement } = configuration;
   const holds = effectiveHolds(state, configuration);
   return {
@@ -107,6 +109,7 @@ export function wholeModel(input: ModelInput): ClusterModel {
     resourceDefaults: metaAttributes(defaults),
     ...(defaults.when ? { conditionalDefaults: conditionalMeta(defaults.when) } : {}),
     constraints: constraintModels(state, configuration),
+    startsDespiteLostNodes: true,
     overrides: state.holds,
     restarting: state.restarts.map(({ resource }) => resource),
     tickets: ticketModels(state.agentAttributes),

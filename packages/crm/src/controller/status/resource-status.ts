@@ -14,6 +14,7 @@ import {
   namesInState,
   type PlacedPrimitive,
   placedPrimitives,
+  weakRequirementOf,
 } from '../../configuration/index.ts';
 import type { Override } from '../../contract/overrides.ts';
 import type { InstanceStatus, ResourceState, ResourceStatus } from '../../contract/status-view.ts';
@@ -69,8 +70,28 @@ export function resourceStatuses(input: StatusInput): ResourceStatus[] {
         ({ resource, intervalMs, kind }) => names.includes(resource) && intervalMs === 0 && kind !== 'notify',
       ),
     };
-    return resourceStatus(input, configuration, model, placed, subject);
+    const lost = lostAfterFailover(input, configuration, subject);
+    if (!activity || lost.length === 0) return resourceStatus(input, configuration, model, placed, subject);
+    const reachable = { ...activity, activeOn: activeOn.filter((node) => !lost.includes(node)) };
+    const status = resourceStatus(input, configuration, model, placed, {
+      ...subject,
+      activity: reachable,
+      awaited: null,
+    });
+    const why = `its \`requires\` setting lets it run before lost nodes are fenced, so it may also be running on ${listed(lost)}`;
+    return { ...status, why };
   });
+}
+
+/** Returns the lost nodes that may run a second copy of a resource that is active here without waiting for fencing. */
+function lostAfterFailover(
+  input: StatusInput,
+  configuration: ClusterConfiguration,
+  subject: Subject,
+): readonly string[] {
+  if (!configuration.fencing.enabled || weakRequirementOf(configuration, subject.id) === null) return [];
+  if (!subject.activity?.activeOn.some((node) => isHeard(input, subject, node))) return [];
+  return input.state.nodes.filter(({ condition }) => condition === 'lost').map(({ name }) => name);
 }
 
 function resourceStatus(

@@ -1,7 +1,13 @@
 /** What people should settle, each with the command that settles it. */
 import { listed } from '@nyx/foundation';
 import type { RingStatus } from '@nyx/membership/client';
-import { deviceDefects, devicesFor, primitiveOf, unfencingDevices } from '../../configuration/index.ts';
+import {
+  deviceDefects,
+  devicesFor,
+  primitiveOf,
+  unfencingDevices,
+  unsafeRequirements,
+} from '../../configuration/index.ts';
 import type { ResourceStatus, Warning } from '../../contract/status-view.ts';
 import { stuckOn, unfencingTrouble } from '../fencing/access.ts';
 import { awaitedNodes } from '../replica/presence.ts';
@@ -29,6 +35,7 @@ export function warningsOf(input: StatusInput, resources: readonly ResourceStatu
     ...missingDeviceWarnings(input),
     ...unfencingWarnings(input),
     ...configurationWarnings(input),
+    ...requirementWarnings(input),
     ...linkWarnings(input, (message) => warning('NYX_CLUSTER_LINKS_DIFFER', message)),
     ...copyWarnings(input),
     ...activityWarnings(resources),
@@ -206,6 +213,15 @@ function configurationWarnings({ state, configuration }: StatusInput): Warning[]
   );
   return [...differences, ...divergences];
 }
+
+const requirementWarnings = ({ configuration }: StatusInput): Warning[] =>
+  (configuration ? unsafeRequirements(configuration) : []).map(({ problem }) =>
+    warning(
+      'NYX_CONFIG_UNSAFE_REQUIRES',
+      problem,
+      'Nyx ignores the value and waits for fencing. To remove it, run: nyxctl edit',
+    ),
+  );
 
 const banWarnings = ({ state }: StatusInput): Warning[] =>
   bansIn(state.agentAttributes).map(({ node, resource }) =>

@@ -8,6 +8,7 @@ import { nodesAllowedFor } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import type { ManagedChecker } from './checker.ts';
+import { disregardedHosts } from './unfenced-starts.ts';
 
 export class LostNodesAreFencedFirst implements ManagedChecker {
   readonly property = 'a lost node is fenced before its resources are started or promoted elsewhere';
@@ -33,8 +34,9 @@ export class LostNodesAreFencedFirst implements ManagedChecker {
     // ran here.
     if (operation !== (nodesAllowedFor(resource) > 1 ? 'promote' : 'start') || this.#lastHost.get(resource) === host)
       return;
+    const disregarded = disregardedHosts(this.#cluster, host, resource);
     for (const other of this.#cluster.hosts) {
-      if (other === host || host.manager?.sees(other.id)) continue;
+      if (other === host || host.manager?.sees(other.id) || disregarded.includes(other)) continue;
       this.evaluations++;
       // Ignore a lost node whose manager is down or never joined the cluster, or that is fabric-fenced. It cannot start
       // a conflicting resource.

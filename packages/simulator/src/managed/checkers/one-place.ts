@@ -1,17 +1,25 @@
 /** Checks that an exclusive resource runs on at most one host, and a clone on no more hosts than it has instances. */
+import type { OperationInFlight } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
 import { nodesAllowedFor } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import type { ManagedChecker } from './checker.ts';
+import { UnfencedStarts } from './unfenced-starts.ts';
 
 export class ExclusiveResourcesRunOnce implements ManagedChecker {
   readonly property = 'an exclusive resource runs on one node at most, not counting fabric-fenced nodes';
   evaluations = 0;
   readonly #cluster: ManagedCluster;
+  readonly #unfencedStarts: UnfencedStarts;
 
   constructor(cluster: ManagedCluster) {
     this.#cluster = cluster;
+    this.#unfencedStarts = new UnfencedStarts(cluster);
+  }
+
+  onOperation(host: ManagedHost, operation: OperationInFlight): void {
+    this.#unfencedStarts.note(host, operation);
   }
 
   onActive(host: ManagedHost, resource: string, isActive: boolean): void {
@@ -31,6 +39,7 @@ export class ExclusiveResourcesRunOnce implements ManagedChecker {
     this.evaluations++;
     const others = this.#cluster.hosts
       .filter((each) => each !== host && each.agents?.active.has(resource) && this.#cluster.canWrite(each))
+      .filter((each) => !this.#unfencedStarts.excuses(resource, host, each))
       .map(({ name }) => name);
     if (others.length >= nodesAllowedFor(resource) && this.#cluster.canWrite(host))
       throw new Violation(this.property, `${resource} runs on ${others.join(', on ')} and on ${host.name}`);

@@ -28,7 +28,7 @@
  *     ask 1 standby 2                 sends a command to a manager: standby, unstandby, move RESOURCE, cleanup,
  *                                     fence, leave, announce-restart 60s, recover NODE...
  *     ask 1 configure KEY VALUE ...   submits a configuration: `unmanaged web`, `unmanaged all`, `unmanaged none`,
- *                                     `nodes 1 2`, `failure-timeout 30s`
+ *                                     `nodes 1 2`, `failure-timeout 30s`, `resources web backup`, `requires backup quorum`
  *     run 5s                          advances virtual time
  *     until CONDITION [30s]           advances time until the condition holds, with a timeout (default: 60s)
  *     expect CONDITION                asserts that the condition holds now
@@ -38,7 +38,7 @@
  * Conditions:
  *
  *     settled                         every powered host is a member and has no pending work
- *     web on 2 | anywhere | nowhere   where a resource runs
+ *     web on 2 | anywhere | nowhere   where a resource runs; `on 1,2` names several hosts
  *     data promoted 2                 where a resource is promoted
  *     power 1 2                       exactly these hosts are powered on
  *     accepted | refused              the reply to the last request

@@ -25,6 +25,8 @@ export interface DocumentTerms {
   /** The action that a fence device performs. */
   readonly fenceAction: 'off' | 'reboot';
   readonly settings?: readonly RareSetting[];
+  /** The `requires` value of each resource that does not use the default. */
+  readonly requires?: Readonly<Record<string, string>>;
   readonly tickets?: readonly TicketTerms[];
   /** The `on-fail` policy of each operation that does not use the default. */
   readonly onFail?: Readonly<Partial<Record<string, 'block' | 'ignore'>>>;
@@ -107,13 +109,14 @@ function operationsOf(terms: DocumentTerms, resource: string): string {
 }
 
 function resourceLine(terms: DocumentTerms, resource: string): string {
-  const managed = isUnmanaged(terms, resource) ? ', is-managed: false' : '';
+  const requires = terms.requires?.[resource] ? `, requires: ${terms.requires[resource]}` : '';
+  const meta = `${isUnmanaged(terms, resource) ? ', is-managed: false' : ''}${requires}`;
   const live = resource === MIGRATING ? ', live-migration: true' : '';
   const written = parametersOf(terms, resource);
   const parameters = Object.keys(written).length > 0 ? `, parameters: ${JSON.stringify(written)}` : '';
   const primitive = `agent: "${agentOf(resource)}"${parameters}, operations: { ${operationsOf(terms, resource)} }`;
-  if (resource !== DATA) return `${resource}: { ${primitive}${managed}${live}${more(terms, 'primitives')} }`;
-  return `${resource}: { promotable: { notify: true${more(terms, 'promotable')} }, primitive: { ${primitive} }${managed} }`;
+  if (resource !== DATA) return `${resource}: { ${primitive}${meta}${live}${more(terms, 'primitives')} }`;
+  return `${resource}: { promotable: { notify: true${more(terms, 'promotable')} }, primitive: { ${primitive} }${meta} }`;
 }
 
 /** Constraints that let the disk be promoted on any node and make the service follow the promoted instance. */

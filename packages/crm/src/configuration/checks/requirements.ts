@@ -1,0 +1,53 @@
+/** Validates `requires: quorum` and `nothing`, which let a resource start before a lost node is fenced. */
+import type { ClusterConfiguration } from '../cluster-configuration.ts';
+import type { DocumentValue } from '../document-schema.ts';
+import type { Place } from '../document-text.ts';
+import { type PlacedPrimitive, placedPrimitives } from '../effective-meta.ts';
+import { unsafeRequirements, writtenRequirement } from '../requirements.ts';
+import { toConfiguration } from '../to-configuration.ts';
+import type { CheckContext } from './check-context.ts';
+
+/**
+ * Rejects a weak requirement on a resource that must never run twice. It is only a warning if the stored configuration
+ * already has it, so that an upgraded cluster can still be restarted and edited. Runs only on a document without errors.
+ */
+export function checkRequirements(
+  context: CheckContext,
+  readStored: (document: string) => ClusterConfiguration | null,
+): void {
+  const { document, problems, surroundings } = context;
+  if (problems.hasErrors()) return;
+  const configuration = toConfiguration(document as DocumentValue);
+  const unsafe = unsafeRequirements(configuration);
+  const stored = unsafe.length > 0 && surroundings.storedDocument ? readStored(surroundings.storedDocument) : null;
+  const known = new Set((stored ? unsafeRequirements(stored) : []).map(({ problem }) => problem));
+  for (const { placed, problem } of unsafe) {
+    const remedy = `Remove \`requires\`, or write \`requires: fencing\` on ${placed.clone?.id ?? placed.primitive.id}.`;
+    problems.report(placeOf(context, placed), {
+      severity: known.has(problem) ? 'warning' : 'error',
+      code: 'NYX_CONFIG_UNSAFE_REQUIRES',
+      message: problem,
+      remedy: known.has(problem) ? `${remedy} Until then, Nyx ignores the value and waits for fencing.` : remedy,
+    });
+  }
+  if (!configuration.fencing.enabled || !configuration.quorum.twoNode) return;
+  const waiting = placedPrimitives(configuration).find(
+    (placed) =>
+      writtenRequirement(configuration, placed) === 'quorum' && unsafe.every((each) => each.placed !== placed),
+  );
+  if (!waiting) return;
+  problems.report(placeOf(context, waiting), {
+    severity: 'warning',
+    code: 'NYX_CONFIG_WITHOUT_EFFECT',
+    message:
+      '`requires: quorum` still waits for fencing, because with `two-node` both sides of a partition have quorum',
+    remedy: 'Remove `requires`. If the resource may run on both nodes at once, write `requires: nothing`.',
+  });
+}
+
+/** Returns the position of the resource's own `requires`, or of its name if it inherits the value. */
+function placeOf({ places }: CheckContext, { primitive, group, clone }: PlacedPrimitive): Place {
+  const top = ['resources', clone?.id ?? group ?? primitive.id];
+  const own = group === null ? top : [...top, 'group', primitive.id];
+  return places.has([...own, 'requires']) ? places.value([...own, 'requires']) : places.key(own);
+}

@@ -1,0 +1,78 @@
+/** Tests which `requires` values are rejected, and which ones a cluster honors. */
+import { expect, test } from 'vitest';
+import { checkDocument, readConfiguration, weakRequirementOf } from '../../src/configuration/index.ts';
+import { importCluster } from '../../src/import/index.ts';
+
+const DEVICES = '{ power: { agent: fence_lab, targets: [a, b, c] } }';
+const THREE_NODES = 'a: { id: 1, links: [10.0.0.1] }, b: { id: 2, links: [10.0.0.2] }, c: { id: 3, links: [10.0.0.3] }';
+
+const documentOf = (resources: string, more = '', fencing = DEVICES): string =>
+  `cluster: test\nnodes: { ${THREE_NODES} }\nfencing: ${fencing}\nresources: { ${resources} }\n${more}\n`;
+const withTwoNodes = (document: string): string => document.replace(/, c: .*? }/, '').replace(', c]', ']');
+
+const DUMMY = 'agent: "ocf:heartbeat:Dummy"';
+const mount = (parameters: string): string => `agent: "ocf:heartbeat:Filesystem", parameters: { ${parameters} }`;
+const EXT4 = mount('fstype: ext4');
+
+const problemsOf = (document: string, storedDocument = '', origin = 'new.yaml'): readonly string[] =>
+  checkDocument(document, origin, { storedDocument }).problems.map(({ severity, code }) => `${severity} ${code}`);
+
+function honored(document: string): string | null {
+  const read = readConfiguration(document, 'stored.yaml');
+  if (!read.ok) throw new Error(read.errors.map(({ rendered }) => rendered).join('\n'));
+  return weakRequirementOf(read.configuration, 'x');
+}
+
+test.each([
+  documentOf(`x: { ${EXT4}, requires: quorum }`),
+  documentOf(`x: { ${mount('options: "ro,rw"')}, requires: nothing }`),
+  documentOf(`x: { ${mount('fstype: nfs')}, parameters-on: { b: { fstype: xfs } }, requires: quorum }`),
+  documentOf(`x: { ${EXT4}, when: { weekdays 6: { requires: nothing } } }`),
+  documentOf(`g: { group: { x: { ${EXT4} } }, requires: quorum }`),
+  documentOf(`x: { ${EXT4} }`, 'defaults: { requires: nothing }'),
+  documentOf('x: { template: t }', `templates: { t: { ${EXT4}, requires: quorum } }`),
+  documentOf(`x: { promotable: {}, primitive: { ${DUMMY} }, requires: quorum }`),
+])('an unsafe value is rejected when new, and loaded with a warning but ignored when stored (%#)', (document) => {
+  expect(problemsOf(document)).toEqual(['error NYX_CONFIG_UNSAFE_REQUIRES']);
+  expect(problemsOf(`${document}# edited\n`, document)).toEqual(['warning NYX_CONFIG_UNSAFE_REQUIRES']);
+  expect(problemsOf(document, '', '/etc/nyx/nyx.yaml')).toEqual(['warning NYX_CONFIG_UNSAFE_REQUIRES']);
+  expect(honored(document)).toBeNull();
+});
+
+test('an unsafe value in the stored configuration does not excuse one on another resource', () => {
+  const stored = documentOf(`y: { ${EXT4}, requires: quorum }`);
+  expect(problemsOf(stored.replace('y: { agent', 'x: { agent'), stored)).toEqual(['error NYX_CONFIG_UNSAFE_REQUIRES']);
+});
+
+test.each([
+  [null, documentOf(`x: { ${DUMMY} }, y: { ${DUMMY}, requires: nothing }`)],
+  [null, documentOf(`x: { ${EXT4}, requires: fencing }`, 'defaults: { requires: nothing }')],
+  ['quorum', documentOf(`g: { group: { x: { ${DUMMY} } }, requires: quorum }`)],
+  ['quorum', documentOf(`x: { ${mount('fstype: nfs4')}, requires: quorum }`)],
+  ['nothing', documentOf(`x: { ${mount('fstype: ext4, options: "noatime,ro"')}, requires: nothing }`)],
+  ['nothing', documentOf(`x: { ${EXT4}, requires: nothing }`, '', 'unfenced')],
+  ['nothing', withTwoNodes(documentOf(`x: { ${DUMMY}, requires: nothing }`))],
+])('a safe configuration is accepted, and the weak requirement of the resource is %s (%#)', (expected, document) => {
+  expect(problemsOf(document)).toEqual([]);
+  expect(honored(document)).toBe(expected);
+});
+
+test('with two nodes, `quorum` waits for fencing and the check says so', () => {
+  const document = withTwoNodes(documentOf(`x: { ${DUMMY} }`, 'defaults: { requires: quorum }'));
+  expect(problemsOf(document)).toEqual(['warning NYX_CONFIG_WITHOUT_EFFECT']);
+  expect(honored(document)).toBeNull();
+});
+
+test('the import reports each use of `quorum` and `nothing`', () => {
+  const primitives = ['quorum', 'fencing', 'nothing'].map(
+    (value) => `<primitive id="${value}" class="ocf" provider="heartbeat" type="Dummy">
+      <meta_attributes id="m-${value}"><nvpair id="r-${value}" name="requires" value="${value}"/></meta_attributes></primitive>`,
+  );
+  const cib = `<cib><configuration><crm_config/><nodes><node id="1" uname="a"/></nodes>
+    <resources>${primitives.join('')}</resources><constraints/></configuration><status/></cib>`;
+  const { findings } = importCluster({ cib, corosync: null, beside: false, nowMs: 0 }).account;
+  expect(findings.filter(({ what }) => what === 'meta requires').map(({ reason }) => reason)).toEqual([
+    expect.stringContaining('requires=quorum starts before a lost node is fenced'),
+    expect.stringContaining('requires=nothing starts before a lost node is fenced'),
+  ]);
+});

@@ -1,0 +1,8 @@
+description: With two nodes, a resource that requires only quorum starts before its lost node is fenced.
+caught-by: --script packages/simulator/test/clusters/requires-quorum-with-two-nodes.txt
+edits:
+  - file: packages/crm/src/configuration/requirements.ts
+    find: |
+      quorum.twoNode ? replaced(
+    replace: |
+      false ? replaced(

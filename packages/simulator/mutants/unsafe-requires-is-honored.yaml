@@ -1,0 +1,8 @@
+description: A local file system or a promotable resource that requires nothing does not wait for fencing.
+caught-by: --script packages/simulator/test/clusters/requires-ignored-on-data.txt
+edits:
+  - file: packages/crm/src/configuration/requirements.ts
+    find: |
+      unsafe.has(primitive)
+    replace: |
+      unsafe.size < 0
