@@ -13,6 +13,7 @@ export const EXIT = {
   unreachable: 3,
   refused: 4,
   timedOut: 5,
+  outcomeUnknown: 6,
 } as const;
 export type ExitCode = (typeof EXIT)[keyof typeof EXIT];
 
@@ -46,6 +47,7 @@ export function exitCodeOf(error: unknown): ExitCode {
   if (!isNyxError(error)) return EXIT.failed;
   if (UNREACHABLE.has(error.code)) return EXIT.unreachable;
   if (error.code === 'NYX_API_TIMED_OUT') return EXIT.timedOut;
+  if (error.code === 'NYX_CLUSTER_OUTCOME_UNKNOWN') return EXIT.outcomeUnknown;
   if (REFUSED.has(error.code)) return EXIT.refused;
   const { status } = error.data;
   if (status === 503) return EXIT.unreachable;

@@ -38,6 +38,7 @@ export function mainHelp({ styles, columns }: Paper): string[] {
     ...optionLines(options, optionWidth(options), columns),
     '',
     `${styles.bold('Exit codes')}  0 success  1 failed  2 usage  3 unreachable  4 refused  5 timed out`,
+    '            6 outcome unknown',
   ].flatMap((line) => foldLine(line, columns));
 }
 

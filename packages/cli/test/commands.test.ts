@@ -566,6 +566,8 @@ describe('the nyxctl process', () => {
     expect(await run(...move)).toMatchObject({ code: 5, stderr: '' });
     bed.service.refusal = new NyxError('NYX_CLUSTER_NOT_QUORATE', 'One vote of three.');
     expect(await run(...move)).toMatchObject({ code: 4, stdout: '' });
+    bed.service.refusal = new NyxError('NYX_CLUSTER_OUTCOME_UNKNOWN', 'The membership changed.');
+    expect(await run(...move)).toMatchObject({ code: 6, stderr: expect.stringContaining('may still take effect') });
   });
 
   it('exits with 0 if the reader closes the pipe early', async () => {

@@ -44,7 +44,7 @@ export async function leaveOnStop({ manager, log, announce }: StopParts): Promis
         announce(text);
         stopServices = true;
       } else if (
-        error.code === 'NYX_CLUSTER_NOT_READY' &&
+        (error.code === 'NYX_CLUSTER_NOT_READY' || error.code === 'NYX_CLUSTER_OUTCOME_UNKNOWN') &&
         isWorthWaiting(manager.status()) &&
         nowMs - readyMs < CATCHING_UP_MS
       ) {

@@ -1,4 +1,4 @@
-description: A local file system or a promotable resource that requires nothing does not wait for fencing.
+description: A local file system that requires nothing does not wait for fencing.
 caught-by: --script packages/simulator/test/clusters/requires-ignored-on-data.txt
 edits:
   - file: packages/crm/src/configuration/requirements.ts

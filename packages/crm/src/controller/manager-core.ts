@@ -186,6 +186,7 @@ export class ManagerCore {
   #takeGroup({ configuration, silentMs }: Extract<InputBody, { type: 'group' }>): void {
     this.#ring.noteSilence(silentMs, this.#nowMs);
     this.#replica.noteConfiguration(configuration);
+    if (configuration.left.length > 0) this.#submissions.noteMemberLost(this.#effects);
     this.#effects.statusChanged = true;
     // A transitional configuration says who moves on together; what the members are is said by the regular one that follows.
     if (configuration.kind === 'transitional') return;
@@ -295,6 +296,7 @@ export class ManagerCore {
     if (this.#life.takeTimer(id, this.#replica, this.#nowMs, this.#effects)) return;
     if (this.#disk.takeTimer(id, this.#replica, this.#effects)) return;
     if (this.#duties.takeTimer(id, this.#replica, this.#effects)) return;
+    if (this.#submissions.takeTimer(id, this.#effects)) return;
     if (this.#founding.takeTimer(id)) return this.#found();
     this.#controller.takeTimer(this.#controllerView(), id, this.#effects);
   }

@@ -36,6 +36,12 @@ export interface SubmissionView {
 type Answer = { readonly acceptance: Acceptance } | { readonly refusal: Refusal };
 /** For how many commands it is kept what they found. */
 const FOUND_MAX = 200;
+const DEADLINE_TIMER = 'submissions/deadline/';
+/**
+ * How long a pending command may stay unanswered after a member is lost. A majority decides it well within this time. One
+ * of two nodes can decide nothing until its peer is fenced, which may never happen.
+ */
+const PARTITION_DEADLINE_MS = 5000;
 
 /** Why a command that the node `self` was given is refused before it is sent, or `null`. What depends on the agreed order is checked there. */
 export function refusalBeforeSending(view: SubmissionView, command: ClusterCommand, self: string): Refusal | null {
@@ -210,6 +216,8 @@ export class Submissions {
   readonly #open = new Set<string>();
   readonly #unwritten = new Map<string, Unwritten>();
   readonly #found = new Map<number, Whereabouts>();
+  /** The commands whose deadline timer is running. */
+  readonly #deadlines = new Set<string>();
 
   begin(commandId: string): void {
     this.#open.add(commandId);
@@ -309,18 +317,34 @@ export class Submissions {
    * command that has led to that, whose answer is still to come.
    */
   abandon(cause: string | null, effects: Effects): void {
-    const refusal: Refusal = {
-      code: 'NYX_CLUSTER_OUTCOME_UNKNOWN',
-      message: 'the cluster membership changed while the command was in progress, so its outcome is unknown',
-    };
     for (const commandId of [...this.#open]) {
       if (commandId === cause) continue;
-      effects.replies.push({ commandId, refusal });
+      effects.replies.push({ commandId, refusal: OUTCOME_UNKNOWN });
       this.#open.delete(commandId);
     }
     for (const [commandId, request] of this.#unwritten)
-      if (commandId !== cause) reply(commandId, request, refusal, effects);
+      if (commandId !== cause) reply(commandId, request, OUTCOME_UNKNOWN, effects);
     this.#unwritten.clear();
+  }
+
+  /** Starts the deadline of every pending command. Further losses do not extend a deadline. */
+  noteMemberLost(effects: Effects): void {
+    for (const commandId of [...this.#open, ...this.#unwritten.keys()]) {
+      if (this.#deadlines.has(commandId)) continue;
+      this.#deadlines.add(commandId);
+      effects.timers.push({ type: 'arm', id: DEADLINE_TIMER + commandId, delayMs: PARTITION_DEADLINE_MS });
+    }
+  }
+
+  /** Answers a command whose deadline has passed. The command may still take effect. Returns false for any other timer. */
+  takeTimer(id: string, effects: Effects): boolean {
+    if (!id.startsWith(DEADLINE_TIMER)) return false;
+    const commandId = id.slice(DEADLINE_TIMER.length);
+    const request = this.#unwritten.get(commandId);
+    if (request) reply(commandId, request, OUTCOME_UNKNOWN, effects);
+    else if (this.#open.has(commandId)) effects.replies.push({ commandId, refusal: OUTCOME_UNKNOWN });
+    for (const pending of [this.#deadlines, this.#open, this.#unwritten]) pending.delete(commandId);
+    return true;
   }
 
   #remember(seq: number, found: Whereabouts): void {
@@ -346,6 +370,11 @@ function isOnEnoughDisks({ configuration, isRecovered }: SubmissionView, durable
   const nodes = configuration.nodes.map(({ name, id, votes }) => ({ name: name as string, id: id as number, votes }));
   return isMajority(nodes, durableOn);
 }
+
+const OUTCOME_UNKNOWN: Refusal = {
+  code: 'NYX_CLUSTER_OUTCOME_UNKNOWN',
+  message: 'the cluster membership changed while the command was in progress, so its outcome is unknown',
+};
 
 /** What is said of a ticket holds for these members all the same: it may stop what runs on without a quorum. */
 const KNOWN_HERE_ALONE: Refusal = {

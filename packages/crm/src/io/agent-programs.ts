@@ -164,7 +164,10 @@ export class AgentPrograms {
     });
     const timer = setTimeout(() => end.resolve(false), FENCING_WAIT_MS);
     try {
-      await service.submit({ type: 'fence', node, confirm: node });
+      await service.submit({ type: 'fence', node, confirm: node }).catch((error: unknown) => {
+        // The target may have been lost while the request was pending. The event log still shows whether it is fenced.
+        if (!isNyxError(error) || error.code !== 'NYX_CLUSTER_OUTCOME_UNKNOWN') throw error;
+      });
       if (await end.promise) return;
       throw new NyxError('NYX_CLUSTER_OUTCOME_UNKNOWN', `${node} was not fenced within ${FENCING_WAIT_MS / 1000} s`);
     } finally {

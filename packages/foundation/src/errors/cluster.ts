@@ -90,7 +90,8 @@ export const CLUSTER_ERRORS = {
   NYX_CLUSTER_OUTCOME_UNKNOWN: {
     meaning:
       'A cluster node or the connection to the cluster was lost during the change, so it is unknown whether the change was applied.',
-    remedy: 'Check the current configuration with: nyxctl config show',
+    remedy:
+      'The change may still take effect. When the nodes are in contact again or fenced, check it with nyxctl events or nyxctl config show before you repeat it.',
   },
   NYX_CLUSTER_UNKNOWN_NODE: {
     meaning: 'The command names a node that is not in the configuration.',

@@ -1,6 +1,6 @@
 /** The conditions that a cluster script can test. */
 import { assert } from '@nyx/foundation';
-import type { OperatorRequest } from '../checkers/checker.ts';
+import { type OperatorRequest, refusalOf } from '../checkers/checker.ts';
 import { nameOfNode } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 
@@ -15,6 +15,8 @@ export function conditionOf(cluster: ManagedCluster, latest: OperatorRequest | n
     case 'accepted':
     case 'refused':
       return answer(latest, first);
+    case 'outcome':
+      return latest && refusalOf(latest) === 'NYX_CLUSTER_OUTCOME_UNKNOWN' ? null : 'the request has no such reply';
     case 'standby':
       return standby(
         cluster,

@@ -42,6 +42,7 @@
  *     data promoted 2                 where a resource is promoted
  *     power 1 2                       exactly these hosts are powered on
  *     accepted | refused              the reply to the last request
+ *     outcome unknown                 the last request was answered with `NYX_CLUSTER_OUTCOME_UNKNOWN`
  *     standby 2 | no standby          which nodes are in standby
  *     one dc                          exactly one manager is the DC
  *     access 1                        the host can write to the shared disk
