@@ -3,9 +3,11 @@
  *
  * Each request uses a new connection and does not wait for earlier requests, because a connection to a dead host hangs.
  */
-import { request as httpRequest } from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import { connect } from 'node:net';
+
+// An `import` of `node:http` reads every export, and one of them loads a second HTTP client that Nyx does not use.
+const { request: httpRequest } = process.getBuiltinModule('node:http');
 
 const ANSWER_WITHIN_MS = 2000;
 
