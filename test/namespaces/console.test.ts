@@ -91,6 +91,8 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     await takeDown();
     mkdirSync(parent, { recursive: true });
     running = await beginCluster(parent);
+    // No test here measures downtime, and the client's 100 requests per second take processor time from the browser.
+    await running.watch.end();
     visitor = await Visitor.begin(running);
     await untilWhole(running);
   }, TEST_MS);

@@ -7,6 +7,15 @@ import { findProgram } from './packages.ts';
 
 /** Chromium flags that stop the browser from contacting outside servers. */
 const QUIET = ['--disable-background-networking', '--disable-component-update', '--disable-sync', '--disable-quic'];
+/**
+ * Even without a screen, Chromium starts two renderer processes for the address bar of each window, which cost more than
+ * the page. This flag replaces Playwright's, so it repeats the features that affect navigation or contact servers.
+ */
+const DISABLED_FEATURES = `--disable-features=${[
+  ...['WebUIOmniboxPopup', 'WebUIOmniboxAimPopup', 'AimEnabled', 'LensOverlay', 'MediaRouter', 'OptimizationHints'],
+  ...['NetworkTimeServiceQuerying', 'PreconnectToSearch', 'HttpsUpgrades', 'HttpsFirstBalancedModeAutoEnable'],
+  ...['PaintHolding', 'AvoidUnnecessaryBeforeUnloadCheckSync', 'DestroyProfileOnBrowserClose'],
+].join()}`;
 /** How long to wait for a page element. Long enough for a busy machine. */
 const PAGE_TIMEOUT_MS = DEADLINE_MS;
 const PASSWORD = 'a long enough password';
@@ -32,7 +41,7 @@ export class Visitor {
     const executablePath = findProgram('chromium');
     if (executablePath === null)
       throw new Error('Chromium is not installed. Run: pnpm lab packages --install --software');
-    return new Visitor(session, await chromium.launch({ executablePath, args: QUIET }));
+    return new Visitor(session, await chromium.launch({ executablePath, args: [...QUIET, DISABLED_FEATURES] }));
   }
 
   /** Returns the URL at which this browser can reach the node's console. */
@@ -75,7 +84,8 @@ export class Visitor {
 
   /** Returns the accessibility violations that axe finds on the page in its current state. */
   async barriersOf(page: Page): Promise<readonly string[]> {
-    const { violations } = await new AxeBuilder({ page }).analyze();
+    // By default axe opens another page for each analysis. Only cross-origin frames need that, and the console has none.
+    const { violations } = await new AxeBuilder({ page }).setLegacyMode().analyze();
     return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' ')}`);
   }
 
