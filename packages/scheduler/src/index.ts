@@ -21,6 +21,7 @@ export type {
 export { whatIf } from './explain/what-if.ts';
 export { askWhy, askWhyNot, why, whyNot } from './explain/why.ts';
 export { intervalWords, resultWords } from './explain/words.ts';
+export type { OnFail } from './history/on-fail.ts';
 export {
   type EndedOperation,
   type FailureSelection,
@@ -30,7 +31,7 @@ export {
   type RecordingRules,
   recordResult,
 } from './history/record-result.ts';
-export { changesResource, judgeResult, OCF, type ResultMeaning } from './history/result.ts';
+export { changesResource, judgeResult, OCF, plainExitCode, type ResultMeaning } from './history/result.ts';
 export { hasSurelyStopped, isSurelyUnpromoted } from './history/surely-stopped.ts';
 export type { ClusterModel, FenceDeviceModel, FencingLevel, OverrideModel } from './model/cluster-model.ts';
 export type {
@@ -70,7 +71,6 @@ export type {
   ConditionalMeta,
   GroupModel,
   MetaAttributes,
-  OnFail,
   OperationModel,
   Parameters,
   PrimitiveModel,

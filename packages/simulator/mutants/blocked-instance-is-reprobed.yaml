@@ -3,6 +3,5 @@ caught-by: --cluster --scenario tickets --seeds 1 --from 47
 edits:
   - file: packages/crm/src/controller/planning/safety.ts
     find: |
-      !isBlockedAt(state, configuration, place)
-    replace: |
-      place !== null
+      if (own.some(({ blocked }) => blocked)) return false;
+    replace: ''

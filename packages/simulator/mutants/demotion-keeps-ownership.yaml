@@ -1,8 +1,8 @@
 description: A node promotes a resource in place although its lost peer saw the demotion.
 caught-by: --systematic --scenario promotion-2 --from 93
 edits:
-  - file: packages/crm/src/controller/replica/ownership.ts
+  - file: packages/crm/src/controller/instances/ownership.ts
     find: |
-      isSurelyUnpromoted(records)
+      ownership.promote === 'active' && isConfirmedUnpromoted
     replace: |
-      hasSurelyStopped(records)
+      ownership.promote === 'active' && state === 'stopped'

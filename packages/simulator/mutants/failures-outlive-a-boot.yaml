@@ -3,5 +3,5 @@ caught-by: --script packages/simulator/test/clusters/reboot-clears-failures.txt
 edits:
   - file: packages/crm/src/controller/replica/manager-restart.ts
     find: |
-      forgetFailuresOf(state, { node: node.name });
+      for (const instance of instancesOn(state, node.name)) clearFailures(instance);
     replace: ''

@@ -1,7 +1,8 @@
 description: A promoted instance gives its node no advantage in the two-node fence race.
 caught-by: --script packages/simulator/test/clusters/promoted-on-the-higher-id.txt
 edits:
-  - file: packages/crm/src/controller/replica/records.ts
+  - file: packages/crm/src/controller/instances/queries.ts
     find: |
-      if (isPromoted(operations)) note(`promoted ${resource}`, node);
-    replace: ''
+      isPromoted(instance.state) ?
+    replace: |
+      false ?

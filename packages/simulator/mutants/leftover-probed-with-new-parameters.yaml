@@ -3,7 +3,8 @@ description: >-
   with.
 caught-by: --script packages/simulator/test/clusters/fabric-fenced-node-keeps-old-address.txt
 edits:
-  - file: packages/crm/src/controller/replica/manager-restart.ts
+  - file: packages/crm/src/controller/instances/node-events.ts
     find: |
-      recallLeftRunning(state, name);
-    replace: ''
+      isFabricFenced && instance.startedWith !== null
+    replace: |
+      false

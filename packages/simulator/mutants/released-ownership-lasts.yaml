@@ -1,8 +1,8 @@
 description: A node restarts a resource in place although its lost peer saw it stop.
 caught-by: --systematic --scenario replanned-switchover-2 --from 6
 edits:
-  - file: packages/crm/src/controller/replica/ownership.ts
+  - file: packages/crm/src/controller/instances/ownership.ts
     find: |
-      !hasStopped && online.has(node)
+      ownership[kind] === 'released' || !online.has(node)
     replace: |
-      online.has(node)
+      !online.has(node)

@@ -1,8 +1,8 @@
 description: A resource that was removed from the configuration but still runs is forgotten when all managers restart.
 caught-by: --script packages/simulator/test/clusters/removed-resource-and-manager-restart.txt
 edits:
-  - file: packages/crm/src/controller/planning/cluster-model.ts
+  - file: packages/crm/src/controller/planning/instance-model.ts
     find: |
-      [...state.history, ...removedWithoutRecord(state, configuration)]
+      primitive === undefined && startedWith !== null
     replace: |
-      [...state.history]
+      primitive === undefined && history.length > 0

@@ -3,5 +3,5 @@ caught-by: --script packages/simulator/test/clusters/read-only-disk.txt
 edits:
   - file: packages/crm/src/controller/replica/manager-restart.ts
     find: |
-      forgetResources(state, name);
+      reprobeNode(state, name);
     replace: ''

@@ -1,9 +1,8 @@
 description: Resources that a node left running at its graceful shutdown are forgotten.
 caught-by: --script packages/simulator/test/clusters/left-with-an-unmanaged-service.txt
 edits:
-  - file: packages/crm/src/controller/replica/presence.ts
+  - file: packages/crm/src/controller/instances/node-events.ts
     find: |
-      state.history.filter((entry) => entry.node !== node.name || mayRun(entry.operations));
+      if (!mayRun(instance)) endOnFailPolicies(instance);
     replace: |
-      state.history.filter((entry) => entry.node !== node.name);
-      state.starts = state.starts.filter((start) => start.node !== node.name);
+      sendEvent(instance, 'NODE_FENCED');

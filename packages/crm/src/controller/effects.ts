@@ -16,9 +16,9 @@ import type { ClusterCommand, Requester } from '../contract/commands.ts';
 import type { DeviceTest } from '../contract/equipment.ts';
 import type { JournalEntry } from '../contract/journal.ts';
 import type { AgentRecommendations, KernelAnswer, LocalNetworkFailure, ReplicatedCopy } from '../ports.ts';
+import type { OperationInFlight } from './instances/instance.ts';
 import type { AttributeChange, MessageBody } from './messages.ts';
 import type { Acceptance, Refusal } from './replica/context.ts';
-import type { OperationInFlight } from './state/cluster-state.ts';
 
 /** One thing that has happened. `nowMs` is monotonic; `epochMs` is civil time, for what people read. */
 export type Input = { readonly nowMs: number; readonly epochMs: number } & InputBody;

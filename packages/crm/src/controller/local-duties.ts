@@ -10,11 +10,11 @@ import { AttributeDuty } from './attribute-duty.ts';
 import type { Effects, InputBody } from './effects.ts';
 import { hasAccess } from './fencing/access.ts';
 import { PowerCheckDuty } from './fencing/power-check-duty.ts';
+import { historyOf, makesRun, operationsInFlight } from './instances/queries.ts';
 import type { Observed, Result, Unfencing } from './messages.ts';
 import type { Controller } from './planning/controller.ts';
 import { changedMetadata } from './replica/agent-metadata.ts';
 import type { Consequence } from './replica/context.ts';
-import { makesRun, recordsOf } from './replica/records.ts';
 import type { Replica } from './replica/replica.ts';
 import { canBeCutOff } from './replica/unfencing.ts';
 import { type ClusterState, findNode } from './state/cluster-state.ts';
@@ -236,9 +236,9 @@ export class LocalDuties {
 
   /** The digests that the operation was dispatched with: in flight at its first report, later in its record. */
   #digestOf(replica: Replica, operationId: string, resource: string): string | null {
-    const inFlight = replica.state.operations.find((operation) => operation.operationId === operationId);
+    const inFlight = operationsInFlight(replica.state).find((operation) => operation.operationId === operationId);
     if (inFlight) return inFlight.digest;
-    const record = recordsOf(replica.state, resource, this.#self).find((entry) => entry.id === operationId);
+    const record = historyOf(replica.state, resource, this.#self).find((entry) => entry.id === operationId);
     return record?.digests ? JSON.stringify(record.digests) : null;
   }
 
@@ -357,7 +357,7 @@ export class LocalDuties {
   /** Ends what still makes something run on this node, so that its leave waits for stops alone. */
   #endStarts({ state }: Replica, effects: Effects): void {
     if (findNode(state, this.#self)?.leaving !== true) return;
-    for (const { node, kind, operationId } of state.operations) {
+    for (const { node, kind, operationId } of operationsInFlight(state)) {
       if (node === this.#self && makesRun(kind)) effects.agents.push({ type: 'cancel', operationId });
     }
   }

@@ -256,7 +256,8 @@ export const Dispatch = Type.Object({
   revision: Count,
   cancels: Type.Array(Type.Object({ resource: Name, node: Name, operation: Name, intervalMs: Count })),
   clearFailCounts: Type.Array(ResourceOnNode),
-  deleteHistories: Type.Array(ResourceOnNode),
+  /** The instances whose state becomes `unknown`. */
+  reprobes: Type.Array(ResourceOnNode),
   /** Nodes that may take leave now. */
   shutdowns: Type.Array(Name),
   /** What instances have been told from now on. */

@@ -5,8 +5,8 @@
 import { listed } from '@nyx/foundation';
 import { placedPrimitives, primitiveOf, withoutNumber } from '../configuration/index.ts';
 import type { CommandOutcome } from '../contract/commands.ts';
+import { removedFrom } from './instances/configuration-changes.ts';
 import type { Whereabout, Whereabouts } from './replica/context.ts';
-import { removedFrom } from './replica/starts.ts';
 import { remainsOf } from './replica/whereabouts.ts';
 import type { ClusterState } from './state/cluster-state.ts';
 

@@ -6,7 +6,7 @@ import type { FenceRequest, OperationRequest, OperationResult, RecurringReport }
 import type { Log } from '@nyx/foundation';
 import type { DeviceUse } from '../configuration/index.ts';
 import type { AgentWork, Ending, InputBody } from '../controller/effects.ts';
-import type { OperationInFlight } from '../controller/state/cluster-state.ts';
+import type { OperationInFlight } from '../controller/instances/instance.ts';
 import type {
   AgentRecommendations,
   DescribeAgent,

@@ -1,10 +1,11 @@
 import { schedule } from '@nyx/scheduler';
 import { describe, expect, it } from 'vitest';
 import { noEffects } from '../../src/controller/effects.ts';
+import type { OperationInFlight } from '../../src/controller/instances/instance.ts';
+import { operationsInFlight } from '../../src/controller/instances/queries.ts';
 import type { MessageBody } from '../../src/controller/messages.ts';
 import { Controller, type ControllerView } from '../../src/controller/planning/controller.ts';
 import { applyMessage } from '../../src/controller/replica/apply.ts';
-import type { OperationInFlight } from '../../src/controller/state/cluster-state.ts';
 import { cachingEnvironment, readDocument } from '../../src/io/environment.ts';
 import { document, settledState } from './two-nodes.ts';
 
@@ -43,7 +44,7 @@ function startingGroup() {
     }
   };
   const end = (kind: OperationInFlight['kind'], exitCode: number): void => {
-    for (const { operationId } of state.operations.filter((each) => each.kind === kind)) {
+    for (const { operationId } of operationsInFlight(state).filter((each) => each.kind === kind)) {
       deliver({
         type: 'result',
         operationId,
@@ -65,7 +66,10 @@ function startingGroup() {
   controller.noteChange(view, effects);
   planOn();
   end('probe', NOT_RUNNING);
-  const inFlight = () => state.operations.map(({ kind, resource }) => `${kind} ${resource}`).toSorted();
+  const inFlight = () =>
+    operationsInFlight(state)
+      .map(({ kind, resource }) => `${kind} ${resource}`)
+      .toSorted();
   return { deliver, planOn, end, fireTimers, inFlight };
 }
 

@@ -1,12 +1,11 @@
 /** Tests the data for monitoring: configured values, node attributes, and which services are down. */
 import { assert } from '@nyx/foundation';
-import { recordResult } from '@nyx/scheduler';
 import { expect, test } from 'vitest';
 import { withChange } from '../../src/controller/state/agent-attributes.ts';
 import { monitoringView } from '../../src/controller/status/monitoring-view.ts';
 import type { StatusInput } from '../../src/controller/status/view-input.ts';
 import { cachingEnvironment } from '../../src/io/environment.ts';
-import { document, GROUP, settledState } from './two-nodes.ts';
+import { applyRuns, document, GROUP, settledState } from './two-nodes.ts';
 
 const CONSTRAINTS = `constraints:
   - { locate: service, prefer: alpha }
@@ -61,11 +60,7 @@ test('omits private attributes and attributes that do not belong to a node', () 
 test('reports a stopped service as down, unless this node is out of date or an operator stopped the service', () => {
   const state = settledState();
   for (const resource of GROUP) {
-    for (const node of ['alpha', 'beta']) {
-      const probe = { node, resource, agent: null, operation: 'monitor', intervalMs: 0, status: 'done' } as const;
-      const rules = { nowMs: 1_699_999_999_000, callId: 1, startFailureIsFatal: true, managed: true };
-      Object.assign(state, recordResult(state, { ...probe, exitCode: 7, expectedExitCode: 7 }, rules));
-    }
+    for (const node of ['alpha', 'beta']) applyRuns(state, { resource, node }, [['monitor', 0, 7]]);
   }
   const servicesOf = (change: Partial<StatusInput>) => monitoringView(inputWith({ state, ...change })).services;
   expect(servicesOf({})).toEqual([{ id: 'service', isAway: true }]);

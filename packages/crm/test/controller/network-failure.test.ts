@@ -1,12 +1,12 @@
 /** Resource failures during a network failure of a node are cleared when its network recovers. */
 import { assert } from '@nyx/foundation';
 import { expect, it } from 'vitest';
+import { listFailures } from '../../src/controller/instances/failures.ts';
 import type { Observed } from '../../src/controller/messages.ts';
 import { applyObserved } from '../../src/controller/replica/observations.ts';
 import { Replica } from '../../src/controller/replica/replica.ts';
-import { isoTime } from '../../src/controller/state/journal.ts';
 import { cachingEnvironment } from '../../src/io/environment.ts';
-import { document, settledState, TWO_NODES } from './two-nodes.ts';
+import { applyRuns, document, settledState, TWO_NODES } from './two-nodes.ts';
 
 const BROKEN_MS = 1_700_000_000_000;
 
@@ -29,10 +29,7 @@ it.each([
     applyObserved(replica.context({ name: 'alpha', epochMs }), observed);
   };
   tells('enp2s0 is switched off', BROKEN_MS);
-  const start = { operation: 'start', intervalMs: 0, exitCode: 1, reason: '' };
-  replica.state.failures = [{ resource: 'web', node, ...start, at: isoTime(failedMs) }];
-  replica.state.failCounts = [{ resource: 'web', node, operation: 'start', intervalMs: 0, count: 1, lastFailureMs: 0 }];
+  applyRuns(replica.state, { resource: 'web', node }, [['start', 0, 1]], { epochMs: failedMs });
   tells(null, BROKEN_MS + 10_000);
-  expect(replica.state.failures.map(({ resource }) => resource)).toEqual(left);
-  expect(replica.state.failCounts.map(({ resource }) => resource)).toEqual(left);
+  expect(listFailures(replica.state).map(({ resource }) => resource)).toEqual(left);
 });

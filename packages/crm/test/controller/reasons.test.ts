@@ -11,7 +11,7 @@ import { clusterModel, type ModelInput } from '../../src/controller/planning/clu
 import { heldAfter, isHoldingCommand } from '../../src/controller/replica/holds.ts';
 import { resourceStatuses } from '../../src/controller/status/resource-status.ts';
 import { cachingEnvironment } from '../../src/io/environment.ts';
-import { document, settledState } from './two-nodes.ts';
+import { applyRuns, document, settledState } from './two-nodes.ts';
 
 const CONSTRAINTS = `
   site: { agent: "ocf:heartbeat:apache" }
@@ -78,21 +78,11 @@ describe('a command that sets an override', () => {
 
 it('the status of a resource in maintenance mode says where it was running and promoted when maintenance began', () => {
   const { state, configuration } = clusterAfter({ type: 'maintenance', begins: true, nodes: [], resources: ['data'] });
-  const done = (operation: string, callId: number, expected = 0) =>
-    ({
-      id: operation,
-      operation,
-      intervalMs: 0,
-      callId,
-      status: 'done',
-      exitCode: expected,
-      expectedExitCode: expected,
-    }) as const;
-  const started = [done('monitor', 1, 7), done('start', 2)];
-  state.history = [
-    { node: 'alpha', resource: 'data', operations: [...started, done('promote', 3)] },
-    { node: 'beta', resource: 'data', operations: started },
-  ];
+  applyRuns(state, { resource: 'data', node: 'alpha' }, [
+    ['start', 0, 0],
+    ['promote', 0, 0],
+  ]);
+  applyRuns(state, { resource: 'data', node: 'beta' }, [['start', 0, 0]]);
   const input = { isCurrent: true, state, configuration, epochMs: NOW.epochMs, plan: null, membership: null };
   const statuses = resourceStatuses(input as unknown as Parameters<typeof resourceStatuses>[0]);
   expect(statuses.find(({ id }) => id === 'data')?.why).toContain(
@@ -126,13 +116,12 @@ describe('a resource that is not in its desired state', () => {
     assert(reading.ok, `the configuration is valid: ${JSON.stringify(reading)}`);
     const { configuration } = reading;
     const state = settledState();
-    state.history = placedPrimitives(configuration).flatMap(({ primitive: { id } }) =>
-      ['alpha', 'beta'].map((node) => {
-        const exitCode = running[id]?.includes(node) ? 0 : 7;
-        const probe = { id, operation: 'monitor', intervalMs: 0, callId: 1, exitCode, expectedExitCode: 7 };
-        return { node, resource: id, operations: [{ ...probe, status: 'done' as const }] };
-      }),
-    );
+    for (const { primitive } of placedPrimitives(configuration)) {
+      const { id: resource } = primitive;
+      for (const node of ['alpha', 'beta']) {
+        applyRuns(state, { resource, node }, [['monitor', 0, running[resource]?.includes(node) ? 0 : 7]]);
+      }
+    }
     return clusterModel({ state, configuration, ...NOW });
   }
   const AGENT = 'agent: "ocf:pacemaker:Stateful"';

@@ -1,3 +1,5 @@
+import { instanceRecord, sendEvent } from '../../src/controller/instances/instance.ts';
+import { type Blame, recordEnd } from '../../src/controller/instances/operations.ts';
 import { nodeRecord } from '../../src/controller/replica/presence.ts';
 import { type ClusterState, emptyState } from '../../src/controller/state/cluster-state.ts';
 
@@ -39,4 +41,33 @@ export function settledState(): ClusterState {
     });
   }
   return state;
+}
+
+/** The result of an operation: its name, interval in milliseconds and exit code. Exit code 124 stands for a timeout. */
+export type Run = readonly [operation: 'monitor' | 'start' | 'stop' | 'promote', intervalMs: number, exitCode: number];
+
+const BEGINS = { start: 'START', stop: 'STOP', promote: 'PROMOTE' } as const;
+
+/** Applies the results of `runs` to an instance, as if each had been dispatched and had ended at `epochMs`. */
+export function applyRuns(
+  state: ClusterState,
+  key: { readonly resource: string; readonly node: string },
+  runs: readonly Run[],
+  { epochMs = 0, blame = 'counted' }: { readonly epochMs?: number; readonly blame?: Blame } = {},
+): void {
+  const instance = instanceRecord(state, key);
+  for (const [operation, intervalMs, exitCode] of runs) {
+    if (operation !== 'monitor') sendEvent(instance, BEGINS[operation]);
+    const ended = {
+      ...key,
+      id: `${operation}-${intervalMs}`,
+      agent: null,
+      operation,
+      intervalMs,
+      status: exitCode === 124 ? 'timed-out' : 'done',
+      exitCode: exitCode === 124 ? 1 : exitCode,
+      expectedExitCode: operation === 'monitor' && intervalMs === 0 ? 7 : 0,
+    } as const;
+    recordEnd({ state, configuration: null, writer: { by: key.node, epochMs } }, instance, ended, blame);
+  }
 }

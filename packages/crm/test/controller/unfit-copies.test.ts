@@ -5,7 +5,7 @@ import { takeoverGap } from '../../src/controller/news/takeover.ts';
 import { clusterModel } from '../../src/controller/planning/cluster-model.ts';
 import { refusalBeforeSending } from '../../src/controller/submissions.ts';
 import { cachingEnvironment } from '../../src/io/environment.ts';
-import { document, settledState } from './two-nodes.ts';
+import { applyRuns, document, settledState } from './two-nodes.ts';
 
 const DISK = '  data: { promotable: {}, primitive: { agent: ocf:linbit:drbd, parameters: { drbd_resource: r0 } } }\n';
 
@@ -24,8 +24,7 @@ function clusterWith(disks: { readonly alpha: string; readonly beta: string }) {
   const state = settledState();
   for (const [node, disk] of Object.entries(disks)) {
     const operation = node === 'alpha' ? 'promote' : 'start';
-    const done = { intervalMs: 0, callId: 1, status: 'done', exitCode: 0, expectedExitCode: 0 } as const;
-    state.history = [...state.history, { resource: 'data', node, operations: [{ id: operation, operation, ...done }] }];
+    applyRuns(state, { resource: 'data', node }, [[operation, 0, 0]]);
     const copy = { name: 'r0', disk, connection: 'Connected', donePercent: null, differingKib: 0 };
     state.copies = { ...state.copies, [node]: [copy] };
   }

@@ -2,13 +2,13 @@
  * Status, simulation, the scheduler and the safety checks agree on where a resource runs, for any operation history.
  */
 import { assert } from '@nyx/foundation';
-import { describeStatus, type EndedOperation, hasSurelyStopped, recordResult, schedule } from '@nyx/scheduler';
+import { describeStatus, hasSurelyStopped, schedule } from '@nyx/scheduler';
 import { describe, expect, it } from 'vitest';
 import { clusterModel } from '../../src/controller/planning/cluster-model.ts';
 import type { ClusterState } from '../../src/controller/state/cluster-state.ts';
 import { resourceStatuses } from '../../src/controller/status/resource-status.ts';
 import { cachingEnvironment } from '../../src/io/environment.ts';
-import { document, settledState } from './two-nodes.ts';
+import { applyRuns, document, type Run, settledState } from './two-nodes.ts';
 
 const NOW_MS = 1_700_000_000_000;
 
@@ -19,7 +19,6 @@ const PROBES = [0, 1, 5, 7, 124].map((exitCode) => ['monitor', 0, exitCode] as c
 const LATER = (['start', 'stop'] as const)
   .flatMap((operation) => [0, 1, 124].map((exitCode) => [operation, 0, exitCode] as const))
   .concat([0, 1, 7].map((exitCode) => ['monitor', 10_000, exitCode] as never));
-type Run = readonly [operation: string, intervalMs: number, exitCode: number];
 
 /** Returns every history that consists of a probe and up to `length` later operations. */
 function shortHistories(length: number): readonly (readonly Run[])[] {
@@ -33,21 +32,9 @@ function shortHistories(length: number): readonly (readonly Run[])[] {
 /** Returns the state of a settled cluster in which web has the history `runs` on alpha and was only probed on beta. */
 function stateAfter(runs: readonly Run[], managed: boolean): ClusterState {
   const state = settledState();
-  const all = [...runs.map((run) => ['alpha', run] as const), ['beta', ['monitor', 0, 7]] as const];
-  all.forEach(([name, [operation, intervalMs, exitCode]], index) => {
-    const ended: EndedOperation = {
-      node: name,
-      resource: 'web',
-      agent: null,
-      operation,
-      intervalMs,
-      status: exitCode === 124 ? 'timed-out' : 'done',
-      exitCode: exitCode === 124 ? 1 : exitCode,
-      expectedExitCode: operation === 'monitor' && intervalMs === 0 ? 7 : 0,
-    };
-    const rules = { nowMs: NOW_MS + index, callId: index + 1, startFailureIsFatal: true, managed };
-    Object.assign(state, recordResult({ history: state.history, failCounts: state.failCounts }, ended, rules));
-  });
+  const options = { epochMs: NOW_MS, blame: managed ? 'counted' : 'listed' } as const;
+  applyRuns(state, { resource: 'web', node: 'alpha' }, runs, options);
+  applyRuns(state, { resource: 'web', node: 'beta' }, [['monitor', 0, 7]], options);
   return state;
 }
 
@@ -98,8 +85,9 @@ describe('the operation history', () => {
         expect(status.activeOn, told).toEqual(simulated.nodes);
         expect(status.state === 'stopped' || status.state === 'blocked', told).toBe(simulated.role === 'Stopped');
         if (simulated.failed) expect(status.state, told).toBe('failed');
-        for (const { node, operations } of state.history) {
-          if (hasSurelyStopped(operations)) expect(status.activeOn, told).not.toContain(node);
+        for (const { node, history, state: instanceState } of state.instances) {
+          if (hasSurelyStopped(history))
+            expect([instanceState, status.activeOn.includes(node)], told).toEqual(['stopped', false]);
         }
       }
     },

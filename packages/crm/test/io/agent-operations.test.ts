@@ -3,7 +3,7 @@ import type { OperationRequest, OperationResult } from '@nyx/agents/contract';
 import { silentLog } from '@nyx/foundation';
 import { expect, test } from 'vitest';
 import type { InputBody } from '../../src/controller/effects.ts';
-import type { OperationInFlight } from '../../src/controller/state/cluster-state.ts';
+import type { OperationInFlight } from '../../src/controller/instances/instance.ts';
 import { AgentRunner, type AgentRunnerPorts } from '../../src/io/agent-work.ts';
 import type { AgentRecommendations } from '../../src/ports.ts';
 

@@ -28,6 +28,9 @@ import { clearFailCount, obtainAction, stopAction } from './obtain.ts';
 import { cancelAction } from './recurring.ts';
 import { triggerUnfencing } from './unfencing.ts';
 
+/** An operation and the digests of the parameters that it ran with. */
+type Execution = Pick<OperationRecord, 'operation' | 'intervalMs' | 'digests'>;
+
 export function handleConfigChanges(cluster: Cluster): void {
   for (const node of cluster.nodes) {
     if (!node.maintenance && !isAvailable(node)) continue;
@@ -97,6 +100,10 @@ function checkEntry(cluster: Cluster, resource: Resource, node: Node, entry: Res
   const records = sortRecords(entry.operations);
   const first = activeFrom(records);
   if (first === null) return;
+  const hasStart = records.some(({ operation }) => operation === 'start' || operation === 'migrate_from');
+  if (!hasStart && entry.startDigests) {
+    differs(cluster, resource, node, { operation: 'start', intervalMs: 0, digests: entry.startDigests });
+  }
   records.slice(first).forEach((record) => {
     checkRecord(cluster, resource, node, record);
   });
@@ -150,7 +157,7 @@ function scheduleCancel(cluster: Cluster, resource: Resource, task: string, inte
 /**
  * Schedules the response to any difference between a history record and the configuration. Returns true if they differ.
  */
-function differs(cluster: Cluster, resource: Resource, node: Node, record: OperationRecord): boolean {
+function differs(cluster: Cluster, resource: Resource, node: Node, record: Execution): boolean {
   const { operation, intervalMs } = record;
   if (intervalMs > 0 && !findOperation(resource, operation, intervalMs)) {
     if (cluster.model.options.cancelRemovedActions) scheduleCancel(cluster, resource, operation, intervalMs, node);
@@ -170,7 +177,7 @@ function differs(cluster: Cluster, resource: Resource, node: Node, record: Opera
   return true;
 }
 
-function forceRestart(cluster: Cluster, resource: Resource, node: Node, record: OperationRecord): void {
+function forceRestart(cluster: Cluster, resource: Resource, node: Node, record: Execution): void {
   // If the parameters of a one-time operation changed (a start, a promotion, or a probe that found the resource
   // active), schedule a new start.
   const task = record.intervalMs === 0 ? 'start' : record.operation;

@@ -111,7 +111,7 @@ export function changeSince(
   cluster: Cluster,
   resource: Resource,
   node: Node,
-  record: OperationRecord,
+  record: Pick<OperationRecord, 'operation' | 'intervalMs' | 'digests'>,
 ): ParameterChange {
   const recorded = record.digests;
   if (recorded?.all === undefined) return 'none';

@@ -1,8 +1,10 @@
 /**
  * Reads a resource's operations from a CIB, including those of its template and the operation defaults for its agent.
  */
+
+import { isOnFail } from '../history/on-fail.ts';
 import { impliedMonitorMs } from '../model/implied-agents.ts';
-import type { ConditionalOnFail, OnFail, OperationModel, ResourceAgent, Role } from '../model/resource.ts';
+import type { ConditionalOnFail, OperationModel, ResourceAgent, Role } from '../model/resource.ts';
 import { parseMoment } from '../rules/calendar.ts';
 import type { RuleContext } from '../rules/evaluate.ts';
 import { type AttributeBlock, attributeBlocks, mergeBlocks } from './attribute-blocks.ts';
@@ -12,16 +14,6 @@ import { childrenOf, type XmlElement } from './xml-tree.ts';
 
 const OWN_ATTRIBUTES = new Set(['id', 'name', 'interval', 'description', 'id-ref']);
 const TYPED = new Set(['timeout', 'start-delay', 'interval-origin', 'on-fail', 'role', 'enabled', 'requires']);
-const ON_FAIL: readonly OnFail[] = [
-  'ignore',
-  'block',
-  'demote',
-  'stop',
-  'restart',
-  'standby',
-  'fence',
-  'restart-container',
-];
 
 export function readRole(text: string | undefined): Role | undefined {
   switch (text?.toLowerCase()) {
@@ -161,7 +153,7 @@ export function readSettings(
     ...(settings.timeout === undefined ? {} : { timeoutMs: readInterval(settings.timeout) }),
     ...(settings['start-delay'] === undefined ? {} : { startDelayMs: readInterval(settings['start-delay']) }),
     ...(origin === null ? {} : { intervalOriginMs: origin }),
-    ...(ON_FAIL.some((known) => known === onFail) ? { onFail: onFail as OnFail } : {}),
+    ...(isOnFail(onFail) ? { onFail } : {}),
     ...(role === undefined ? {} : { role }),
     ...(settings.enabled === undefined ? {} : { enabled: readBoolean(settings.enabled, true) }),
     ...(settings.requires === undefined ? {} : { requires: settings.requires }),

@@ -10,6 +10,7 @@
 import type { FailCount, OperationRecord, ResourceHistory } from '../model/history.ts';
 import type { OperationModel, ResourceAgent } from '../model/resource.ts';
 import { addScores, INFINITY } from '../model/score.ts';
+import { ON_FAIL_POLICIES } from './on-fail.ts';
 import { changesResource, judgeResult } from './result.ts';
 
 /** The operation history and fail counts, as contained in every cluster model. */
@@ -105,7 +106,9 @@ function withRecord(
 
 const outlivesStop = (configured: readonly OperationModel[], intervalMs: number): boolean =>
   intervalMs > 0 &&
-  configured.some((each) => each.intervalMs === intervalMs && (each.onFail === 'stop' || each.onFail === 'standby'));
+  configured.some(
+    (each) => each.intervalMs === intervalMs && each.onFail && ON_FAIL_POLICIES[each.onFail].survivesStop,
+  );
 
 const KEPT_FAILURE = '_last_failure_0';
 
@@ -163,10 +166,11 @@ export function forgetFailures<Known extends OperationHistory>(known: Known, sel
   return {
     ...known,
     failCounts: known.failCounts.filter((count) => !isSelected(count)),
-    history: known.history.map((entry) =>
-      isSelected(entry) && entry.operations.some(isKeptFailure)
-        ? { ...entry, operations: entry.operations.filter((record) => !isKeptFailure(record)) }
-        : entry,
-    ),
+    history: known.history.map((entry) => (isSelected(entry) ? withoutKeptFailures(entry) : entry)),
   };
 }
+
+const withoutKeptFailures = ({ earlierFailures: _, ...entry }: ResourceHistory): ResourceHistory => ({
+  ...entry,
+  operations: entry.operations.filter((record) => !isKeptFailure(record)),
+});

@@ -73,6 +73,21 @@ export interface ResourceHistory {
   readonly container?: string;
   readonly operations: readonly OperationRecord[];
   /**
+   * Failures from before the resource's state on this node last became unknown. They do not determine the state. A
+   * failure matters only if its `on-fail` policy survives a probe (`history/on-fail.ts`).
+   */
+  readonly earlierFailures?: readonly OperationRecord[];
+  /**
+   * The digests of the parameters that the resource runs with. Used if `operations` has no start, because a probe
+   * found the resource running.
+   */
+  readonly startDigests?: ParameterDigests;
+  /**
+   * The role that the plan assumes before `operations` is applied, instead of probing the resource. For example, a
+   * resource that was removed from the configuration cannot be probed, so it is assumed to run until it is stopped.
+   */
+  readonly assumedRole?: 'Started' | 'Promoted';
+  /**
    * If set, the resource has been locked to this node by a graceful shutdown since this time (Unix time in seconds).
    */
   readonly shutdownLock?: number;

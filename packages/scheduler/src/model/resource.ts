@@ -7,9 +7,9 @@
  * `promotable`, `globally-unique`, `interleave`, `ordered`, `notify`; for guest nodes `remote-node`, `remote-addr`, ...
  * Durations in meta attributes are strings with a unit.
  */
+import type { OnFail } from '../history/on-fail.ts';
 
 export type Role = 'Stopped' | 'Started' | 'Unpromoted' | 'Promoted';
-export type OnFail = 'ignore' | 'block' | 'demote' | 'stop' | 'restart' | 'standby' | 'fence' | 'restart-container';
 
 export type Parameters = Readonly<Record<string, string>>;
 export type MetaAttributes = Readonly<Record<string, string>>;

@@ -133,6 +133,7 @@ const withDigests = (model: ClusterModel, action: GraphAction): ClusterModel => 
     isOfAction(entry, action)
       ? {
           ...entry,
+          ...(entry.startDigests && action.digests ? { startDigests: action.digests } : {}),
           operations: entry.operations.map((record) =>
             record.intervalMs === 0 && record.digests && action.digests
               ? { ...record, digests: action.digests }

@@ -2,6 +2,7 @@
  * Applies each node's operation history to the resources: matches entries to resources, determines where each resource
  * is active, and applies its failure handling.
  */
+import { assertNever } from '@nyx/foundation';
 import { clearFlag, operationKey, setFlag, setNextRole } from '../actions/action.ts';
 import { ACTION } from '../actions/flags.ts';
 import { demoteAction, forgetShutdownLock, obtainAction, stopAction } from '../actions/obtain.ts';
@@ -22,7 +23,7 @@ import {
 import { forgetFailCounts } from './failures.ts';
 import { fenceNode } from './fencing-need.ts';
 import { sortRecords } from './history-index.ts';
-import { forgetChangedFailures, type Replay, replayRecord } from './history-replay.ts';
+import { forgetChangedFailures, type Replay, replayEarlierFailure, replayRecord, setActive } from './history-replay.ts';
 import { findHistoryResource, linkRemovedContainer } from './history-resource.ts';
 import { ban } from './node-scores.ts';
 import { HANDLING } from './operations.ts';
@@ -116,16 +117,20 @@ function readNode(cluster: Cluster, node: Node): void {
 
 function readEntry(cluster: Cluster, node: Node, entry: ResourceHistory): void {
   const locked = cluster.model.options.shutdownLock && entry.shutdownLock !== undefined;
-  if (entry.operations.length === 0 && !locked) return;
+  const { earlierFailures = [], assumedRole } = entry;
+  const isEmpty = entry.operations.length === 0 && earlierFailures.length === 0 && assumedRole === undefined;
+  if (isEmpty && !locked) return;
   const resource = findHistoryResource(cluster, node, entry);
   if (!resource) return;
   if (locked) applyShutdownLock(cluster, resource, node, entry.shutdownLock as number);
-  if (entry.operations.length === 0) return;
+  if (isEmpty) return;
   const savedRole = resource.role;
-  resource.role = ROLE.unknown;
+  resource.role = assumedRole === 'Promoted' ? ROLE.promoted : ROLE.unknown;
+  if (assumedRole === 'Started') setActive(resource);
   const records = sortRecords(entry.operations);
   const replay: Replay = { node, resource, handling: HANDLING.ignore, lastFailure: null };
   for (const record of records) replayRecord(cluster, replay, record);
+  for (const record of earlierFailures) replayEarlierFailure(cluster, replay, record);
   noteRecurring(cluster, resource, node, records);
   applyState(cluster, resource, node, replay);
   const wanted = targetRole(resource);
@@ -284,7 +289,10 @@ function applyHandling(cluster: Cluster, resource: Resource, node: Node, handlin
     case HANDLING.resetRemote:
       resetRemote(cluster, resource, node);
       break;
+    case HANDLING.ignore:
+      break;
     default:
+      assertNever(handling, 'unhandled failure handling');
   }
 }
 

@@ -19,6 +19,10 @@ export function indexHistory(
   return byNode;
 }
 
+/** Returns all records of a history entry, including the failures from before its latest probe. */
+export const allRecordsOf = ({ earlierFailures, operations }: ResourceHistory): readonly OperationRecord[] =>
+  earlierFailures ? [...earlierFailures, ...operations] : operations;
+
 export const historyOf = (cluster: Cluster, node: string, resource: string): readonly OperationRecord[] =>
   cluster.history.get(node)?.get(resource)?.operations ?? [];
 

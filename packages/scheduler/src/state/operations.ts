@@ -1,7 +1,8 @@
 /**
  * Resolves the effective settings of a resource's operation: interval, timeout, role and failure handling (`on-fail`).
  */
-import type { OnFail, OperationModel } from '../model/resource.ts';
+import { isOnFail, ON_FAIL_POLICIES, type OnFail } from '../history/on-fail.ts';
+import type { OperationModel } from '../model/resource.ts';
 import { holds } from '../rules/evaluate.ts';
 import { type Cluster, type Resource, ROLE, type RoleRank } from './cluster.ts';
 import { rankOf } from './meta.ts';
@@ -20,6 +21,23 @@ export const HANDLING = {
   fence: 9,
 } as const;
 export type Handling = (typeof HANDLING)[keyof typeof HANDLING];
+
+const HANDLING_OF: Readonly<Record<OnFail, Handling>> = {
+  ignore: HANDLING.ignore,
+  block: HANDLING.block,
+  demote: HANDLING.demote,
+  stop: HANDLING.stop,
+  restart: HANDLING.restart,
+  standby: HANDLING.standby,
+  fence: HANDLING.fence,
+  'restart-container': HANDLING.restartContainer,
+};
+
+/** True if a failure that is handled this way stays in effect when the resource is probed again. */
+export const survivesProbe = (handling: Handling): boolean =>
+  Object.entries(HANDLING_OF).some(
+    ([policy, its]) => its === handling && isOnFail(policy) && ON_FAIL_POLICIES[policy].survivesProbe,
+  );
 
 export interface FailureHandling {
   readonly handling: Handling;
@@ -95,27 +113,10 @@ export function failureHandling(
 
 function handlingOf(cluster: Cluster, resource: Resource, name: string, intervalMs: number): Handling {
   const { fencingEnabled } = cluster.model.options;
-  switch (configuredOnFail(cluster, resource, name, intervalMs)) {
-    case 'block':
-      return HANDLING.block;
-    case 'fence':
-      return fencingEnabled ? HANDLING.fence : HANDLING.stop;
-    case 'standby':
-      return HANDLING.standby;
-    case 'ignore':
-      return HANDLING.ignore;
-    case 'stop':
-      return HANDLING.stop;
-    case 'demote':
-      return HANDLING.demote;
-    case 'restart-container':
-      if (resource.container) return HANDLING.restartContainer;
-      break;
-    case 'restart':
-      return HANDLING.restart;
-    default:
-      if (resource.container) return HANDLING.restartContainer;
-  }
+  const onFail = configuredOnFail(cluster, resource, name, intervalMs);
+  if (onFail === 'fence' && !fencingEnabled) return HANDLING.stop;
+  if (onFail !== undefined && onFail !== 'restart-container') return HANDLING_OF[onFail];
+  if (resource.container) return HANDLING.restartContainer;
   // A connection whose agent comes only from a template has no remote node to reset.
   const hasNode = resource.remoteConnection && !resource.model?.agentInherited;
   if (hasNode && !(name === 'monitor' && intervalMs === 0) && name !== 'start') {

@@ -1,5 +1,5 @@
 /** Tests clones: the number of instances, their placement, and ordering with other resources. */
-import type { ClusterCommand } from '@nyx/crm/core';
+import { type ClusterCommand, listFailures } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { document } from './documents.ts';
 import { Scene, type SceneOptions } from './scene.ts';
@@ -22,7 +22,7 @@ describe('a clone', () => {
     expect(nodesOf(cluster, 'cache')).toEqual(['node-1', 'node-2', 'node-3']);
     const before = cluster.log.length;
     cluster.host('node-2').agents?.crashResource('cache');
-    cluster.runUntil(() => cluster.core('node-1').state.failures.length > 0, 30_000, 'a failure');
+    cluster.runUntil(() => listFailures(cluster.core('node-1').state).length > 0, 30_000, 'a failure');
     cluster.settle();
     expect(cluster.log.slice(before)).toEqual(['stop cache node-2', 'start cache node-2']);
   });

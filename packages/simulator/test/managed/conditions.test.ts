@@ -2,7 +2,9 @@
  * Tests that constraints that depend on node attributes, the time or a ticket apply exactly while their condition
  * holds.
  */
+
 import type { TicketState } from '@nyx/crm/contract';
+import { findInstance } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { document } from './documents.ts';
 import { Scene } from './scene.ts';
@@ -79,7 +81,7 @@ defaults: { stickiness: 100, when: { from ${later()}: { stickiness: 0 } } }
     cluster.runFor(LATER_MS);
     cluster.settle();
     expect(ways()).toEqual(['ocf:heartbeat:IPaddr2 {"variant":"2"}']);
-    const started = cluster.core('node-1').state.starts.find(({ resource }) => resource === 'address');
+    const started = findInstance(cluster.core('node-1').state, 'address', 'node-1')?.startedWith;
     expect(started?.secrets).toEqual({ key: 'later' });
     cluster.ask('node-1', { type: 'standby', nodes: ['node-1'], stopServices: false });
     cluster.settle();
@@ -178,7 +180,9 @@ describe('a monitor for the stopped role', () => {
     });
     cluster.runFor(60_000);
     cluster.expectService('node-1');
-    const operation = cluster.core('node-1').state.history.find(({ resource }) => resource === 'disk');
+    const operation = cluster
+      .core('node-1')
+      .state.instances.find(({ resource, history }) => resource === 'disk' && history.length > 0);
     expect(operation).toBeDefined();
     cluster.host('node-2').agents?.startByHand('disk');
     cluster.runUntil(() => cluster.log.includes('stop disk node-2'), 60_000, 'a stop of the second one');

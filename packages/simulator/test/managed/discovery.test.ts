@@ -17,7 +17,7 @@ describe.each([
     cluster.expectService('node-1');
     cluster.lose('node-1');
     cluster.expectService('node-2');
-    expect(cluster.core('node-2').state.history.filter(({ node }) => node === 'node-3')).toEqual([]);
+    expect(cluster.core('node-2').state.instances.filter(({ node }) => node === 'node-3')).toEqual([]);
   });
 
   it('a monitor for the stopped role does not run on the third node', () => {
@@ -25,10 +25,10 @@ describe.each([
       `${constraint} }\n  - { ${constraint.replace('service', 'watched')}`,
       '  watched: { agent: "ocf:heartbeat:Dummy", operations: { monitor: { interval: 7s, role: Stopped } } }\n',
     );
-    const { history, settled } = cluster.core('node-1').state;
-    const watching = history.filter(({ operations }) => operations.some(({ intervalMs }) => intervalMs === 7000));
+    const { instances, settled } = cluster.core('node-1').state;
+    const watching = instances.filter(({ history }) => history.some(({ intervalMs }) => intervalMs === 7000));
     expect([settled, watching.length]).toEqual([true, 1]);
-    expect(history.filter(({ node }) => node === 'node-3')).toEqual([]);
+    expect(instances.filter(({ node }) => node === 'node-3')).toEqual([]);
   });
 
   it('the third node can shut down gracefully', () => {

@@ -1,11 +1,16 @@
 /** Tests that each resource failure is counted once, and forgotten when it is no longer relevant. */
+import { historyOf, listFailures } from '@nyx/crm/core';
 import { assert } from '@nyx/foundation';
 import { describe, expect, it } from 'vitest';
 import { document } from './documents.ts';
 import { Scene } from './scene.ts';
 
 const countOf = (cluster: Scene, resource: string): number =>
-  cluster.core('node-2').state.failCounts.reduce((sum, each) => sum + (each.resource === resource ? each.count : 0), 0);
+  cluster
+    .core('node-2')
+    .state.instances.filter((instance) => instance.resource === resource)
+    .flatMap(({ failures }) => failures)
+    .reduce((sum, { count }) => sum + count, 0);
 
 const statusOf = (cluster: Scene, resource: string) => {
   const status = cluster
@@ -17,7 +22,7 @@ const statusOf = (cluster: Scene, resource: string) => {
 };
 
 const hasFailed = (cluster: Scene, resource: string) => (): boolean =>
-  cluster.core('node-1').state.failures.some((failure) => failure.resource === resource);
+  listFailures(cluster.core('node-1').state).some((failure) => failure.resource === resource);
 
 const withWeb = (settings: string, extra = ''): string =>
   document(extra).replace(/nginx", operations: .*/, `nginx", ${settings} }`);
@@ -38,10 +43,7 @@ describe('a failure', () => {
 
   it('counts once if the monitor first reports an error and then "not running"', () => {
     const cluster = Scene.started({ document: withWeb('operations: { monitor: { interval: 10s, on-fail: block } }') });
-    const monitor = cluster
-      .core('node-1')
-      .state.history.find(({ resource, node }) => resource === 'web' && node === 'node-1')
-      ?.operations.find(({ intervalMs }) => intervalMs > 0);
+    const monitor = historyOf(cluster.core('node-1').state, 'web', 'node-1').find(({ intervalMs }) => intervalMs > 0);
     assert(monitor !== undefined, 'the resource is watched');
     for (const exitCode of [1, 7]) {
       cluster.host('node-1').manager?.take({
@@ -60,7 +62,7 @@ describe('a failure', () => {
       });
       cluster.runFor(100);
     }
-    expect(cluster.core('node-2').state.failures).toMatchObject([{ resource: 'web', exitCode: 7 }]);
+    expect(listFailures(cluster.core('node-2').state)).toMatchObject([{ resource: 'web', exitCode: 7 }]);
     expect(countOf(cluster, 'web')).toBe(1);
   });
 
@@ -152,7 +154,7 @@ describe('a failure', () => {
     cluster.lose('node-1');
     cluster.boot('node-1');
     cluster.settle();
-    expect(cluster.core('node-2').state).toMatchObject({ failCounts: [], failures: [] });
+    expect(listFailures(cluster.core('node-2').state)).toEqual([]);
   });
 });
 

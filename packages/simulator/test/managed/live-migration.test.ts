@@ -2,7 +2,7 @@
  * Tests that a live-migrating resource runs on at most one node at any time, whatever happens to the source or the
  * target.
  */
-import { ManagerCore, type OperationInFlight } from '@nyx/crm/core';
+import { listFailures, ManagerCore, type OperationInFlight } from '@nyx/crm/core';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { document } from './documents.ts';
 import { Scene, type SceneOptions } from './scene.ts';
@@ -337,7 +337,7 @@ describe('nodes that cannot be a migration target', () => {
     cluster.runFor(5000);
     cluster.restartManager(nodeOf(cluster));
     cluster.runFor(5000);
-    const { starts } = cluster.core('node-1').state;
+    const starts = cluster.core('node-1').state.instances.filter(({ startedWith }) => startedWith !== null);
     expect(starts.filter(({ resource }) => resource === 'guest').map(({ node }) => node)).toEqual([nodeOf(cluster)]);
   });
 
@@ -346,7 +346,7 @@ describe('nodes that cannot be a migration target', () => {
     const cluster = withGuest({ document: document(`  ${guest}\n`, 3) });
     const failedOn = nodeOf(cluster);
     cluster.crash('guest');
-    cluster.runUntil(() => cluster.core(failedOn).state.failures.length > 0, 30_000, 'a failure');
+    cluster.runUntil(() => listFailures(cluster.core(failedOn).state).length > 0, 30_000, 'a failure');
     cluster.settle();
     const seen = () => {
       const { nodes } = cluster.core(failedOn).status();

@@ -31,7 +31,11 @@ function failed(operation: string, policy: string): { readonly cluster: Scene; r
     isBroken = true;
     cluster.ask('node-1', { type: 'restart', resource: 'single' });
   }
-  cluster.runUntil(() => cluster.cluster.hosts.every(({ name }) => cluster.onDisk(name)?.failures.length === 1));
+  cluster.runUntil(() =>
+    cluster.cluster.hosts.every(({ name }) =>
+      cluster.onDisk(name)?.instances.some(({ failures }) => failures.length > 0),
+    ),
+  );
   cluster.settle();
   isBroken = false;
   return { cluster, node };

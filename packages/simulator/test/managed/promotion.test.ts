@@ -1,5 +1,5 @@
 /** Tests promotable clones: where the promoted instance runs, the order of operations, and clone notifications. */
-import type { OperationInFlight } from '@nyx/crm/core';
+import { listFailures, type OperationInFlight } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { DATA, documentOf, SERVICE_MEMBERS } from '../../src/managed/world/documents.ts';
 import { Scene, type SceneOptions } from './scene.ts';
@@ -207,7 +207,7 @@ describe('a promotable resource', () => {
   it('is recovered in place if its promoted instance crashes, and a cleanup clears the fail count', () => {
     const cluster = started();
     cluster.host('node-1').agents?.crashResource(DATA);
-    cluster.runUntil(() => cluster.core('node-1').state.failures.length > 0, 30_000, 'a failure');
+    cluster.runUntil(() => listFailures(cluster.core('node-1').state).length > 0, 30_000, 'a failure');
     cluster.settle();
     cluster.expectService('node-1');
     expect(

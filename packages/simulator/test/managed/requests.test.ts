@@ -1,6 +1,7 @@
 /**
  * Tests operator commands: the durability of acknowledgments, the explanations for rejections, and graceful shutdown.
  */
+import { listFailures, operationsInFlight } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { document, GROUP } from './documents.ts';
 import { Scene } from './scene.ts';
@@ -151,7 +152,7 @@ describe('an acknowledged request', () => {
   const failedOnce = (): Scene => {
     const cluster = Scene.started();
     cluster.crash('web');
-    cluster.runUntil(() => cluster.core('node-1').state.failCounts.length > 0, 30_000, 'a counted failure');
+    cluster.runUntil(() => listFailures(cluster.core('node-1').state).length > 0, 30_000, 'a counted failure');
     cluster.settle();
     cluster.runFor(2000);
     return cluster;
@@ -159,7 +160,7 @@ describe('an acknowledged request', () => {
 
   it('is on the disk of every current member', () => {
     const cluster = failedOnce();
-    expect(cluster.onDisk('node-2')?.failCounts).toHaveLength(1);
+    expect(cluster.onDisk('node-2')?.instances.flatMap(({ failures }) => failures)).toHaveLength(1);
     for (const command of [
       { type: 'cleanup', resource: 'web', node: null },
       { type: 'move', resource: 'service', node: 'node-2' },
@@ -170,7 +171,7 @@ describe('an acknowledged request', () => {
         const state = cluster.onDisk(name);
         expect(state?.lastSeq, `${command.type} on ${name}`).toBeGreaterThanOrEqual(acceptance?.seq ?? Infinity);
         expect(state?.journal.some((entry) => entry.seq === acceptance?.seq)).toBe(true);
-        expect(state?.failCounts).toEqual([]);
+        expect(state && listFailures(state)).toEqual([]);
       }
     }
   });
@@ -229,7 +230,8 @@ describe('a graceful shutdown during a start operation', () => {
     });
     cluster.boot('node-1');
     cluster.boot('node-2');
-    const isStarting = () => cluster.core('node-1').state.operations.some((entry) => entry.resource === resource);
+    const isStarting = () =>
+      operationsInFlight(cluster.core('node-1').state).some((entry) => entry.resource === resource);
     cluster.runUntil(() => cluster.placeOf('disk') === 'node-1' && isStarting(), 30_000, `a start of ${resource}`);
     return cluster;
   };
@@ -244,7 +246,7 @@ describe('a graceful shutdown during a start operation', () => {
       expect(cluster.log).toContain(`stop ${resource} node-1`);
       expect(cluster.fenced).toEqual([]);
       const { state } = cluster.core('node-2');
-      expect(state.failCounts).toEqual([]);
+      expect(listFailures(state)).toEqual([]);
       expect(state.nodes[0]?.condition).toBe('left');
       expect(state.journal.filter((entry) => entry.kind === 'failure')).toEqual([]);
     }
@@ -253,7 +255,7 @@ describe('a graceful shutdown during a start operation', () => {
   it('does not cancel a start that finishes within the grace period', () => {
     const cluster = Scene.started({ agent: ({ kind }) => (kind === 'start' ? { durationMs: 3000 } : null) });
     cluster.ask('node-1', { type: 'move', resource: 'service', node: 'node-2' });
-    const isStarting = () => cluster.core('node-2').state.operations.some((entry) => entry.kind === 'start');
+    const isStarting = () => operationsInFlight(cluster.core('node-2').state).some((entry) => entry.kind === 'start');
     cluster.runUntil(isStarting, 30_000, 'a start on node-2');
     cluster.ask('node-2', { type: 'leave', stopServices: true });
     cluster.runUntil(() => cluster.host('node-2').hasLeft, 30_000, 'node-2 gone');

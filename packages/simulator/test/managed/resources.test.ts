@@ -1,5 +1,5 @@
 /** Tests resource placement and the order of starts and stops. */
-import type { JournalEntry } from '@nyx/crm/core';
+import { historyOf, type JournalEntry, operationsInFlight } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { document, GROUP } from './documents.ts';
 import { Scene, type SceneOptions } from './scene.ts';
@@ -163,11 +163,13 @@ describe('a slow probe', () => {
     const cluster = Scene.started({ ...slowly('unrelated', 'node-2'), document: withUnrelated });
     cluster.kill('node-2');
     cluster.runUntil(() => cluster.log.includes('fenced node-2 by node-1'), 20_000, 'node-2 fenced');
-    const isProbed = (node: string): boolean =>
-      cluster.core('node-1').state.history.some((entry) => entry.node === node && entry.resource === 'unrelated');
+    const isProbed = (node: string): boolean => historyOf(cluster.core('node-1').state, 'unrelated', node).length > 0;
     cluster.boot('node-2');
     cluster.runUntil(
-      () => cluster.core('node-1').state.operations.some(({ kind, node }) => kind === 'probe' && node === 'node-2'),
+      () =>
+        operationsInFlight(cluster.core('node-1').state).some(
+          ({ kind, node }) => kind === 'probe' && node === 'node-2',
+        ),
       20_000,
       'node-2 being probed',
     );

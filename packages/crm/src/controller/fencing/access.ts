@@ -12,8 +12,9 @@ import {
   unfencingDevices,
   withHonoredRequirements,
 } from '../../configuration/index.ts';
+import { listFailures } from '../instances/failures.ts';
+import { makesRun, mayRunAt, mayRunOn, operationsInFlight } from '../instances/queries.ts';
 import { isProbed } from '../planning/safety.ts';
-import { makesRun, mayRunAt, mayRunOn } from '../replica/records.ts';
 import { FORGOTTEN, isBeingIsolated, isCutOff } from '../replica/unfencing.ts';
 import { type ClusterState, counts, findNode, type NodeRecord, type UnfencingRecord } from '../state/cluster-state.ts';
 
@@ -46,7 +47,7 @@ function needsAccess(configuration: ClusterConfiguration, resource: string): boo
 
 /** What a node that was cut off while it ran has yet to stop; `null` while that is not known. */
 function stillToStop(state: ClusterState, configuration: ClusterConfiguration, node: string): readonly string[] | null {
-  const isBusy = state.operations.some((operation) => operation.node === node && operation.kind !== 'monitor');
+  const isBusy = operationsInFlight(state).some((operation) => operation.node === node && operation.kind !== 'monitor');
   return isBusy || !isProbed(state, configuration, node) ? null : mayRunOn(state, node);
 }
 
@@ -102,7 +103,7 @@ export function accessAwaited(state: ClusterState, configuration: ClusterConfigu
 /** What a node that was cut off while it ran could not stop, with the agents' own words; `null` where it did, or has yet to. */
 export function stuckOn(state: ClusterState, node: string): string | null {
   if (!isCutOff(state, node)) return null;
-  const failed = state.failures.filter((failure) => failure.node === node && failure.operation === 'stop');
+  const failed = listFailures(state).filter((failure) => failure.node === node && failure.operation === 'stop');
   return failed.length === 0 ? null : failed.map(({ resource, reason }) => `${resource} (${reason})`).join(', ');
 }
 
@@ -128,4 +129,4 @@ const RISES: readonly GraphAction['kind'][] = ['start', 'promote', 'migrateTo'];
 export const mayLetItselfIn = (state: ClusterState, node: string): boolean =>
   accessRecord(state, node)?.phase === 'running' &&
   (mayRunOn(state, node).length > 0 ||
-    state.operations.some((operation) => operation.node === node && makesRun(operation.kind)));
+    operationsInFlight(state).some((operation) => operation.node === node && makesRun(operation.kind)));

@@ -9,6 +9,7 @@ import type { ClusterModel, Schedule } from '@nyx/scheduler';
 import { placedPrimitives } from '../../configuration/index.ts';
 import type { TakeoverGap } from '../../contract/status-view.ts';
 import type { Effects } from '../effects.ts';
+import { operationsInFlight } from '../instances/queries.ts';
 import type { Environment } from '../replica/context.ts';
 import { plannedRevision } from '../state/cluster-state.ts';
 import type { Subject, Trouble } from '../state/troubles.ts';
@@ -174,8 +175,8 @@ export class NewsDuty {
 }
 
 /** One message tells of all services, once they have stopped. */
-const hasStopsLeft = ({ operations }: NewsView['state'], { graph }: Schedule): boolean =>
-  [...operations, ...graph.actions].some(({ kind }) => kind === 'stop');
+const hasStopsLeft = (state: NewsView['state'], { graph }: Schedule): boolean =>
+  [...operationsInFlight(state), ...graph.actions].some(({ kind }) => kind === 'stop');
 
 const copied = (gaps: readonly TakeoverGap[] | null) =>
   gaps?.map(({ node, resources, why }) => ({ node, resources: [...resources], why })) ?? null;

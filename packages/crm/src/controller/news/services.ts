@@ -13,11 +13,12 @@ import {
   placedPrimitives,
 } from '../../configuration/index.ts';
 import type { JournalEntry } from '../../contract/journal.ts';
+import { listFailures } from '../instances/failures.ts';
+import { makesRun, mayRunAt, operationsInFlight } from '../instances/queries.ts';
 import { activityIn, type PrimitiveActivity } from '../planning/activity.ts';
 import { awaitsProbe } from '../planning/discovery.ts';
 import { isCatchingUpUncertain } from '../planning/safety.ts';
 import { frozenCopy } from '../planning/unfit-copies.ts';
-import { makesRun, mayRunAt } from '../replica/records.ts';
 import { isHidden } from '../state/agent-attributes.ts';
 import { type ClusterState, counts, findNode, type NodeRecord } from '../state/cluster-state.ts';
 import { effectiveHolds, isKeptStopped, maintenanceOf } from '../state/holds.ts';
@@ -188,7 +189,7 @@ function whyAway({ state, configuration, epochMs }: ServiceView, { placed, names
       : '';
     return `It was running on ${lost.name}, which is not responding${isOpen}.`;
   }
-  const failure = state.failures.findLast(
+  const failure = listFailures(state).findLast(
     ({ resource, at }) => names.includes(resource) && at > isoTime(Math.max(0, epochMs - FRESH_MS)),
   );
   if (failure) {
@@ -204,7 +205,7 @@ function whyAway({ state, configuration, epochMs }: ServiceView, { placed, names
   const last = record
     ? `It was running on ${record.name}${absence ? `, but ${absence}` : ''}.`
     : 'It has never been started.';
-  const start = state.operations.find(({ resource, kind }) => names.includes(resource) && makesRun(kind));
+  const start = operationsInFlight(state).find(({ resource, kind }) => names.includes(resource) && makesRun(kind));
   if (start) return `${last} It is starting on ${start.node}.`;
   const blocked = state.blocked.find(({ resource }) => resource === placed.primitive.id);
   return blocked ? `${last} ${capital(blocked.why)}.` : last;

@@ -4,7 +4,7 @@
  */
 import type { ClusterConfiguration } from '../../configuration/index.ts';
 import type { Effects } from '../effects.ts';
-import { mayRunSomething } from '../replica/records.ts';
+import { mayRunSomething } from '../instances/queries.ts';
 import { type ClusterState, counts, type NodeRecord } from '../state/cluster-state.ts';
 
 const TIMER_PREFIX = 'absence/';

@@ -4,7 +4,7 @@
  * It knows what the replicated state knows: probes, members that catch up, nodes that are to be isolated. Why a plan has a
  * resource where it has it, the scheduler says (`placementWords`).
  */
-import { type ClusterModel, hasSurelyStopped, isSurelyUnpromoted, placementWords, type Schedule } from '@nyx/scheduler';
+import { type ClusterModel, placementWords, type Schedule } from '@nyx/scheduler';
 import {
   type ClusterConfiguration,
   namesInState,
@@ -13,8 +13,9 @@ import {
   primitiveOf,
   withoutNumber,
 } from '../../configuration/index.ts';
-import { recordsOf } from '../replica/records.ts';
-import { type ClusterState, counts, type NodeCondition, type OperationInFlight } from '../state/cluster-state.ts';
+import type { OperationInFlight } from '../instances/instance.ts';
+import { isConfirmedUnpromoted, operationsInFlight, stateOf } from '../instances/queries.ts';
+import { type ClusterState, counts, type NodeCondition } from '../state/cluster-state.ts';
 import { isKeptStopped } from '../state/holds.ts';
 import { awaitsProbe, isUnsought } from './discovery.ts';
 import { isCatchingUpUncertain, mayBeGivenMore } from './safety.ts';
@@ -38,7 +39,7 @@ export function awaited(state: ClusterState, configuration: ClusterConfiguration
   }
   for (const { name, condition } of state.nodes) {
     const words = ABSENCE_WORDS[condition];
-    const isOnRecord = names.some((each) => recordsOf(state, each, name).length > 0);
+    const isOnRecord = names.some((each) => stateOf(state, each, name) !== 'unknown');
     const claim = words === undefined || !isOnRecord ? null : claimOn(state, configuration, names, name);
     if (claim !== null) return `it may be ${claim} on ${name}, ${words}`;
   }
@@ -51,7 +52,7 @@ export function awaited(state: ClusterState, configuration: ClusterConfiguration
   const where = unprobed.map((node) => node.name).join(', ');
   const isProbed = ({ kind, resource: name }: OperationInFlight): boolean => kind === 'probe' && names.includes(name);
   const isSent = ({ kind, resource: name }: OperationInFlight): boolean => kind === 'migrateTo' && names.includes(name);
-  return state.operations.some(isSent) && !state.operations.some(isProbed)
+  return operationsInFlight(state).some(isSent) && !operationsInFlight(state).some(isProbed)
     ? `it will be probed on ${where} after its live migration ends`
     : `it is being probed on ${where}`;
 }
@@ -67,9 +68,8 @@ function claimOn(
   for (const name of names) {
     if (isUnsought(state, configuration, name, node)) continue;
     const { running, promoted } = placesOf(configuration, name);
-    const records = recordsOf(state, name, node);
-    if (isFew(running) && !hasSurelyStopped(records)) return 'running';
-    if (promoted > 0 && isFew(promoted) && !isSurelyUnpromoted(records)) return 'promoted';
+    if (isFew(running) && stateOf(state, name, node) !== 'stopped') return 'running';
+    if (promoted > 0 && isFew(promoted) && !isConfirmedUnpromoted(state, name, node)) return 'promoted';
   }
   return null;
 }

@@ -2,7 +2,7 @@
  * Translates configuration and replicated state into the scheduler's model, by the rules of
  * `docs/internals/scheduler/model.md`. The one place where the two vocabularies meet. Decides nothing about placement.
  */
-import { assert, isNyxError, parseAgentName } from '@nyx/foundation';
+import { assert } from '@nyx/foundation';
 import {
   type CloneModel,
   type ClusterModel,
@@ -10,10 +10,7 @@ import {
   DEFAULT_OPTIONS,
   type InFlightAction,
   type NodeModel,
-  type OperationRecord,
   type PrimitiveModel,
-  type ResourceAgent,
-  type ResourceHistory,
   type ResourceModel,
 } from '@nyx/scheduler';
 
@@ -23,7 +20,6 @@ import {
   type ConfiguredParameters,
   type PrimitiveConfiguration,
   placedPrimitive,
-  primitiveOf,
   type ResourceMeta,
   type SettingsWhile,
   type WrittenMeta,
@@ -32,23 +28,17 @@ import {
 
 import { nodesNamed } from '../../configuration/text-forms.ts';
 import { accessRecord, definitionOf, unfencingTrouble } from '../fencing/access.ts';
-import { placesAside, standsByMeanwhile } from '../replica/lasting-failures.ts';
-import { type KnownNode, knownNodes, makesRun, mayRunOn, recordsOf } from '../replica/records.ts';
-import { readDigests, startOf } from '../replica/starts.ts';
+import type { OperationInFlight } from '../instances/instance.ts';
+import { type KnownNode, knownNodes, mayRunOn, operationsInFlight } from '../instances/queries.ts';
 import { plannedNumbers, plannedValues } from '../state/agent-attributes.ts';
-import {
-  type ClusterState,
-  counts,
-  findNode,
-  type NodeRecord,
-  type OperationInFlight,
-} from '../state/cluster-state.ts';
+import { type ClusterState, counts, findNode, type NodeRecord } from '../state/cluster-state.ts';
 import { effectiveHolds, isOfCluster } from '../state/holds.ts';
 import { ticketModels } from '../state/tickets.ts';
 import { withoutClearing } from './clearing.ts';
 import { cloneAttributes } from './clone-model.ts';
 import { constraintModels, isNode } from './constraint-models.ts';
 import { heldResource } from './held-model.ts';
+import { instanceModels, resourceAgent } from './instance-model.ts';
 import { operationModels } from './operation-settings.ts';
 
 export interface ModelInput {
@@ -113,11 +103,7 @@ export function wholeModel(input: ModelInput): ClusterModel {
     overrides: state.holds,
     restarting: state.restarts.map(({ resource }) => resource),
     tickets: ticketModels(state.agentAttributes),
-    history: histories(state, configuration),
-    suspected: [...state.starts, ...placesAside(state, configuration)]
-      .filter(({ resource, node }) => recordsOf(state, resource, node).length === 0)
-      .map(({ resource, node }) => ({ resource, node })),
-    failCounts: state.failCounts.map((count) => ({ ...count })),
+    ...instanceModels(state, configuration),
     inFlight: inFlight(state),
   };
 }
@@ -157,8 +143,7 @@ function nodeModel(
     id: String(id),
     name,
     presence: node ? presenceOf(state, node) : 'left',
-    standby:
-      !isConfigured || (state.attributes[name]?.standby ?? false) || standsByMeanwhile(state, configuration, name),
+    standby: !isConfigured || (state.attributes[name]?.standby ?? false),
     shutdownRequested: node?.leaving ?? false,
     ...(request ? { fenceRequested: request.reason } : {}),
     maintenance: effectiveHolds(state, configuration).some((hold) => hold.kind === 'maintenance' && hold.node === name),
@@ -184,13 +169,6 @@ function accessModel(
   if (phase === 'cut-off') return { unfencedAt: 1 };
   const fabricFencedReason = unfencingTrouble(state, configuration, name);
   return fabricFencedReason === null ? {} : { unfencedAt: 1, fabricFencedReason };
-}
-
-/** The agent of a configured resource, whose name was checked when the document was read. */
-function resourceAgent(name: string): ResourceAgent {
-  const agent = parseAgentName(name);
-  assert(!isNyxError(agent), 'a configured resource must have a valid agent name');
-  return agent;
 }
 
 const duration = (milliseconds: number): string => `${milliseconds}ms`;
@@ -302,89 +280,11 @@ const parameterTexts = (written: ConfiguredParameters): Readonly<Record<string, 
     ]),
   );
 
-function histories(state: ClusterState, configuration: ClusterConfiguration): readonly ResourceHistory[] {
-  const recorded = [...state.history, ...removedWithoutRecord(state, configuration)].map((entry) => {
-    const agent =
-      startOf(state, entry.resource, entry.node)?.agent ?? primitiveOf(configuration, entry.resource)?.primitive.agent;
-    return {
-      node: entry.node,
-      resource: entry.resource,
-      ...(agent === undefined ? {} : { agent: resourceAgent(agent) }),
-      operations: [...forgottenStart(state, entry), ...entry.operations],
-    };
-  });
-  return withUncertainStarts(state, recorded);
-}
-
-/**
- * The start of what was found running by a probe: later records of a promotion or demotion do not tell with which parameters it runs, and
- * those may have changed since.
- */
-function forgottenStart(
-  state: ClusterState,
-  { resource, node, operations }: ResourceHistory,
-): readonly OperationRecord[] {
-  const digest = startOf(state, resource, node)?.digest ?? null;
-  if (digest === null || operations.some(({ operation }) => operation === 'start' || operation === 'migrate_from'))
-    return [];
-  const start = runningSince(state, `${resource} as it was started`);
-  return [{ ...start, callId: 0, digests: readDigests(digest) }];
-}
-
-/** What is gone from the configuration is never probed: where nothing is on record of it, it counts as running until it was stopped. */
-const removedWithoutRecord = (state: ClusterState, configuration: ClusterConfiguration): readonly ResourceHistory[] =>
-  state.starts
-    .filter(
-      ({ resource, node }) => !primitiveOf(configuration, resource) && recordsOf(state, resource, node).length === 0,
-    )
-    .map(({ resource, node }) => ({
-      resource,
-      node,
-      operations: [runningSince(state, `${resource} as it was started`)],
-    }));
-
-const runningSince = (state: ClusterState, id: string, operation = 'start'): OperationRecord => ({
-  id,
-  operation,
-  intervalMs: 0,
-  callId: state.callId + 1,
-  status: 'done',
-  exitCode: 0,
-  expectedExitCode: 0,
-});
-
 const ends = ({ migration }: OperationInFlight) =>
   migration ? { migrateSource: migration.source, migrateTarget: migration.target } : {};
 
-/** A migration that nobody has ended: what it moves may be at either end. */
-const unfinished = (state: ClusterState, { operationId, operation }: OperationInFlight): OperationRecord => ({
-  ...runningSince(state, operationId, operation),
-  status: 'pending',
-  exitCode: 193,
-});
-
-/** What was being started on a node when it was lost may run there: it counts as running until the node's fate is known. */
-function withUncertainStarts(state: ClusterState, recorded: readonly ResourceHistory[]): readonly ResourceHistory[] {
-  const uncertain = state.operations.filter((operation) => {
-    const node = findNode(state, operation.node);
-    return node !== undefined && !counts(node) && (makesRun(operation.kind) || operation.kind === 'migrateTo');
-  });
-  return uncertain.reduce<readonly ResourceHistory[]>((histories, operation) => {
-    const record = operation.migration
-      ? { ...unfinished(state, operation), ...ends(operation) }
-      : runningSince(state, operation.operationId, operation.operation);
-    const isOf = (entry: ResourceHistory): boolean =>
-      entry.resource === operation.resource && entry.node === operation.node;
-    const known = histories.find(isOf);
-    if (!known) return histories.concat({ node: operation.node, resource: operation.resource, operations: [record] });
-    return histories.map((entry) =>
-      entry === known ? { ...entry, operations: [...entry.operations, record] } : entry,
-    );
-  }, recorded);
-}
-
 function inFlight(state: ClusterState): readonly InFlightAction[] {
-  const operations = state.operations
+  const operations = operationsInFlight(state)
     .filter((operation) => {
       const node = findNode(state, operation.node);
       return node !== undefined && counts(node);
@@ -410,7 +310,7 @@ const beingTold = (state: ClusterState): readonly InFlightAction[] =>
       : round.instances
           .filter(
             ({ resource, node }) =>
-              !state.operations.some(
+              !operationsInFlight(state).some(
                 (each) => each.resource === resource && each.node === node && each.kind === round.operation,
               ),
           )

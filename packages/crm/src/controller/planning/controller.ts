@@ -15,12 +15,12 @@ import { FencingDuty, type FencingView, type RestartPromise } from '../fencing/f
 import { type PowerAnswer, PowerDuty } from '../fencing/power-duty.ts';
 import { SilenceDuty, type SilenceView } from '../fencing/silence-duty.ts';
 import { UnfencingDuty } from '../fencing/unfencing-duty.ts';
+import { makesRun, mayRunOn, operationsInFlight } from '../instances/queries.ts';
 import { advance, begin } from '../machine.ts';
 import type { MessageBody } from '../messages.ts';
 import { LastWord } from '../news/last-word.ts';
 import { NewsDuty } from '../news/news-duty.ts';
 import type { Environment } from '../replica/context.ts';
-import { makesRun, mayRunOn } from '../replica/records.ts';
 import type { AttributeTable } from '../state/agent-attributes.ts';
 import { type ClusterState, counts, findNode, plannedRevision } from '../state/cluster-state.ts';
 import type { Standing } from '../sync/primary-component.ts';
@@ -162,7 +162,7 @@ export class Controller {
     if (quorate && standing === 'primary') this.#unfencing.reconcile(view, effects);
     for (const node of clearingNodes(state)) this.#clear(view, node, effects);
     const startsWait = awaitsFirstProbes(state, plan);
-    const awaitsLook = awaitsSecondLook({ state, configuration, epochMs, quorate }, plan, view.schedule);
+    const awaitsLook = awaitsSecondLook(state, model, plan, view.schedule);
     const unsure = unsurePlaces(state, configuration, plan);
     const allowed = readyActions(plan, (action) => restartsInPlace(state, configuration, action)).filter(
       (action) =>
@@ -192,7 +192,7 @@ export class Controller {
       // An operation under way may tell.
       unsure: unsure.filter(
         ({ resource, node }) =>
-          !state.operations.some(
+          !operationsInFlight(state).some(
             (each) => each.resource === resource && [each.node, each.migration?.target].includes(node),
           ),
       ),
@@ -319,7 +319,7 @@ const isBeingRecorded = (state: ClusterState, configuration: ClusterConfiguratio
 
 /** Nothing is under way, and no fencing will lead to more by itself soon. */
 function isQuiet(state: ClusterState): boolean {
-  const busy = state.operations.some((operation) => {
+  const busy = operationsInFlight(state).some((operation) => {
     const node = findNode(state, operation.node);
     return node !== undefined && counts(node);
   });

@@ -4,8 +4,7 @@
  */
 import { type Condition, holds } from '@nyx/scheduler';
 import { type ClusterConfiguration, primitiveOf } from '../../configuration/index.ts';
-import { recordsOf } from '../replica/records.ts';
-import { startOf } from '../replica/starts.ts';
+import { mayRunAt, stateOf } from '../instances/queries.ts';
 import { plannedValues } from '../state/agent-attributes.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 
@@ -22,7 +21,7 @@ export function isUnsought(
     .filter((constraint) => constraint.kind === 'location')
     .filter((location) => location.discovery !== 'always' && ids.includes(location.resource));
   if (locations.length === 0) return false;
-  if (recordsOf(state, resource, node).length > 0 || startOf(state, resource, node) !== undefined) return false;
+  if (stateOf(state, resource, node) !== 'unknown' || mayRunAt(state, resource, node)) return false;
   const attributes = attributesOf(state, configuration, node);
   // What cannot be told here is left to the plan, which has starts wait for the probes that it makes.
   const isMeant = (nodes: string | Condition): boolean | null => {
@@ -41,7 +40,7 @@ export const awaitsProbe = (
   configuration: ClusterConfiguration,
   resource: string,
   node: string,
-): boolean => recordsOf(state, resource, node).length === 0 && !isUnsought(state, configuration, resource, node);
+): boolean => stateOf(state, resource, node) === 'unknown' && !isUnsought(state, configuration, resource, node);
 
 const NODE_NAME = '#uname';
 

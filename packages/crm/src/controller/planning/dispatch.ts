@@ -8,8 +8,9 @@ import {
   type PrimitiveConfiguration,
   primitiveOf,
 } from '../../configuration/index.ts';
+import { findInstance } from '../instances/instance.ts';
+import { operationsInFlight, startParametersOf } from '../instances/queries.ts';
 import type { Dispatch, DispatchedOperation, FollowUp } from '../messages.ts';
-import { startOf } from '../replica/starts.ts';
 import { type ClusterState, plannedRevision } from '../state/cluster-state.ts';
 import { isNotified } from './clone-model.ts';
 import { SECRET_PREFIX } from './cluster-model.ts';
@@ -77,12 +78,12 @@ export function dispatchOf(input: DispatchInput): Dispatch | null {
     revision: plannedRevision(state),
     cancels: onNode('cancel'),
     clearFailCounts: onNode('clearFailCount').map(place),
-    deleteHistories: [...onNode('deleteHistory').map(place), ...input.unsure],
+    reprobes: [...onNode('deleteHistory').map(place), ...input.unsure],
     shutdowns: ready.flatMap((action) => (action.kind === 'shutdown' && action.node !== null ? [action.node] : [])),
     notices: [...notices],
   };
-  const { cancels, clearFailCounts, deleteHistories, shutdowns } = dispatch;
-  const parts: readonly (readonly unknown[])[] = [operations, cancels, clearFailCounts, deleteHistories, shutdowns];
+  const { cancels, clearFailCounts, reprobes, shutdowns } = dispatch;
+  const parts: readonly (readonly unknown[])[] = [operations, cancels, clearFailCounts, reprobes, shutdowns];
   const isNews = JSON.stringify(notices) !== JSON.stringify(state.notices);
   if (parts.every((part) => part.length === 0) && !isNews && followUps === null) return null;
   const announce = announcement(input, operations);
@@ -117,7 +118,7 @@ function followUpsOf(input: DispatchInput, begun: readonly Begun[]): FollowUp[] 
   if (isFollowed === null) return null;
   const isStep = (action: GraphAction): boolean => FOLLOWING_KINDS.has(action.kind) && isFollowed(action);
   const ids = new Map(
-    [...underWay(state, plan), ...begun]
+    [...underWay(operationsInFlight(state), plan), ...begun]
       .filter(({ action }) => isStep(action))
       .map(({ action, operation }) => [action.id, operation.operationId]),
   );
@@ -142,7 +143,7 @@ function followUpsOf(input: DispatchInput, begun: readonly Begun[]): FollowUp[] 
  * A plan takes a start or promotion in flight for done. A stop or demotion that it has not asked for is none of its steps: the plan has the resource stay as it
  * was, and does not know yet what comes of it.
  */
-const underWay = ({ operations }: ClusterState, { graph }: Schedule): readonly Begun[] =>
+const underWay = (operations: readonly DispatchedOperation[], { graph }: Schedule): readonly Begun[] =>
   graph.actions
     .filter(({ kind, inFlight, inFlightOnly }) => inFlight && !(inFlightOnly && (kind === 'stop' || kind === 'demote')))
     .flatMap((action) => {
@@ -161,12 +162,10 @@ function operationOf(input: DispatchInput, action: GraphAction, operationId: str
   const { recordedAs: resource, node } = action;
   if (resource === null || node === null) return null;
   const placed = primitiveOf(input.configuration, resource);
-  const start = startOf(input.state, resource, node);
+  const start = startParametersOf(findInstance(input.state, resource, node));
   const configured = placed ? asConfigured(placed.primitive, action) : null;
   const isOther =
-    configured !== null &&
-    start !== undefined &&
-    !(start.agent === configured.agent && start.digest === configured.digest);
+    configured !== null && start !== null && !(start.agent === configured.agent && start.digest === configured.digest);
   const asStarted = action.kind === 'probe' && isOther;
   const what = start && (asStarted || KINDS_AS_STARTED.has(action.kind)) ? start : configured;
   if (!what) return null;
@@ -178,7 +177,7 @@ function operationOf(input: DispatchInput, action: GraphAction, operationId: str
     agent: what.agent,
     operation: action.kind === 'probe' ? 'monitor' : action.operation,
     intervalMs: action.intervalMs,
-    timeoutMs: (placed ? null : start?.stopTimeoutMs) ?? action.timeoutMs,
+    timeoutMs: (placed ? null : start?.removal?.stopTimeoutMs) ?? action.timeoutMs,
     expectedExitCode: action.expectedExitCode,
     parameters: { ...what.parameters },
     secrets: { ...what.secrets },
@@ -216,7 +215,7 @@ function cloneContext(
 function notificationOf(input: DispatchInput, telling: Telling): DispatchedOperation | null {
   const { clone, resource, node, type, operation } = telling;
   const { state, configuration } = input;
-  const start = startOf(state, resource, node);
+  const start = startParametersOf(findInstance(state, resource, node));
   const placed = primitiveOf(configuration, resource);
   if (!start || !placed) return null;
   const settings = operationModels(configuration, placed, state.agents[start.agent] ?? null);

@@ -7,6 +7,7 @@
  */
 import type { Schedule } from '@nyx/scheduler';
 import type { Effects } from '../effects.ts';
+import { operationsInFlight } from '../instances/queries.ts';
 import type { Dispatch } from '../messages.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import { isOvertaken } from '../state/follow-ups.ts';
@@ -33,7 +34,7 @@ export class HeadStart {
   /** Whether a plan that is due has to wait. The result of a step, a turn or the timer makes it due again. */
   putsOffPlan(state: ClusterState, effects: Effects): boolean {
     if (this.#dispatch === null) return false;
-    if (!isOvertaken(state, this.#dispatch) && state.operations.some(isStartOrStop)) return true;
+    if (!isOvertaken(state, this.#dispatch) && operationsInFlight(state).some(isStartOrStop)) return true;
     this.end(effects);
     return false;
   }

@@ -1,7 +1,7 @@
 /** When the two ends of a live migration are stopped, where a plan has a stop ready that had better wait. */
 import type { GraphAction } from '@nyx/scheduler';
 import type { Effects } from '../effects.ts';
-import { hasSent, recordsOf } from '../replica/records.ts';
+import { hasMigratedAway, historyOf, operationsInFlight } from '../instances/queries.ts';
 import { type ClusterState, counts } from '../state/cluster-state.ts';
 
 /**
@@ -9,7 +9,7 @@ import { type ClusterState, counts } from '../state/cluster-state.ts';
  * Until what has just migrated is stopped at its source, a plan moves it on by a stop and a start; the plan after that stop has it migrate again.
  */
 export function sourcesFirst(state: ClusterState, ready: readonly GraphAction[]): readonly GraphAction[] {
-  const stops = [...state.operations, ...ready.map((action) => ({ ...action, resource: action.recordedAs }))];
+  const stops = [...operationsInFlight(state), ...ready.map((action) => ({ ...action, resource: action.recordedAs }))];
   const present = state.nodes.filter(counts).map(({ name }) => name);
   const atSources = stops.filter(
     ({ kind, resource, node }) =>
@@ -17,7 +17,7 @@ export function sourcesFirst(state: ClusterState, ready: readonly GraphAction[])
       resource !== null &&
       node !== null &&
       present.includes(node) &&
-      hasSent(recordsOf(state, resource, node)),
+      hasMigratedAway(historyOf(state, resource, node)),
   );
   return ready.filter(({ kind, recordedAs, node }) => {
     const first = atSources.filter(({ resource }) => resource === recordedAs);
@@ -37,7 +37,7 @@ export class TargetStops {
 
   /** `ready` without the stops whose pause is not over. For those that stay in it a pause begins. */
   paced(state: ClusterState, ready: readonly GraphAction[], effects: Effects): readonly GraphAction[] {
-    const sent = state.operations.filter(({ kind }) => kind === 'migrateTo');
+    const sent = operationsInFlight(state).filter(({ kind }) => kind === 'migrateTo');
     return ready.filter(({ kind, recordedAs, node }) => {
       if (kind !== 'stop') return true;
       const arriving = sent.find(({ resource, migration }) => resource === recordedAs && migration?.target === node);

@@ -13,8 +13,9 @@ import {
   namesInState,
   placedPrimitives,
 } from '../../configuration/index.ts';
+import type { Instance } from '../instances/instance.ts';
+import { historyOf, mayRun, operationsInFlight } from '../instances/queries.ts';
 import type { Notice } from '../messages.ts';
-import { mayRun, recordsOf } from '../replica/records.ts';
 import { type ClusterState, counts, findNode } from '../state/cluster-state.ts';
 import { isNotified } from './clone-model.ts';
 import { continued, isTold, listsOf, TOLD_OPERATIONS, type ToldOperation } from './instance-lists.ts';
@@ -123,7 +124,7 @@ const carryOut = (
 function goOn(part: Part, known: Notice, round: Round): CloneStep | null {
   const { state, names, wanted, audience } = part;
   const { operation, phase, instances } = round;
-  const isBusy = state.operations.some(
+  const isBusy = operationsInFlight(state).some(
     ({ kind, resource, node }) =>
       names.has(resource) && isThere(state, node) && kind === (phase === 'meanwhile' ? operation : 'notify'),
   );
@@ -145,7 +146,7 @@ function beginNext(part: Part, known: Notice | null): CloneStep {
   const { state, configuration, plan, clone, names, wanted, audience } = part;
   const { triggerSeq } = state;
   const before = known?.triggerSeq === triggerSeq ? known : null;
-  const isolated = audience.length === 0 ? [] : state.isolated.filter(({ resource }) => names.has(resource));
+  const isolated = audience.length === 0 ? [] : instancesWhere(state, names, (each) => each.needsStopNotification);
   const operation = TOLD_OPERATIONS.find((kind) => wanted.some((action) => action.kind === kind));
   if (operation === undefined && isolated.length === 0)
     return { notice: before && { ...before, round: null }, tellings: [], begun: [] };
@@ -175,13 +176,24 @@ const placesOfActions = (actions: readonly GraphAction[]): Place[] =>
 
 /** Whether the operation was carried out there, and not in vain. */
 const hasEnded = (state: ClusterState, operation: ToldOperation, { resource, node }: Place): boolean =>
-  recordsOf(state, resource, node).some(
+  historyOf(state, resource, node).some(
     (record) =>
       record.operation === operation && record.status === 'done' && record.exitCode === record.expectedExitCode,
   );
 
 /** The instances that can be told something. */
 const activeInstances = (state: ClusterState, names: ReadonlySet<string>): readonly Place[] =>
-  state.history
-    .filter(({ resource, node, operations }) => names.has(resource) && isThere(state, node) && mayRun(operations))
+  instancesWhere(
+    state,
+    names,
+    (each) => isThere(state, each.node) && mayRun(each) && each.state !== 'unknown' && each.state !== 'starting',
+  );
+
+const instancesWhere = (
+  { instances }: ClusterState,
+  names: ReadonlySet<string>,
+  isSelected: (instance: Instance) => boolean,
+): Place[] =>
+  instances
+    .filter((each) => names.has(each.resource) && isSelected(each))
     .map(({ resource, node }) => ({ resource, node }));

@@ -5,6 +5,7 @@
  * doing before.
  */
 import type { Effects } from '../effects.ts';
+import { operationsInFlight } from '../instances/queries.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 
 const TIMER_PREFIX = 'operation/';
@@ -19,7 +20,7 @@ export class OperationWatch {
 
   /** Watches exactly what is in flight. */
   reconcile(state: ClusterState, effects: Effects): void {
-    const inFlight = new Map(state.operations.map(({ operationId, timeoutMs }) => [operationId, timeoutMs]));
+    const inFlight = new Map(operationsInFlight(state).map(({ operationId, timeoutMs }) => [operationId, timeoutMs]));
     for (const id of this.#watched.keys()) if (!inFlight.has(id)) this.#drop(id, effects);
     for (const [id, timeoutMs] of inFlight) {
       if (this.#watched.has(id)) continue;

@@ -6,8 +6,8 @@
  */
 import type { GraphAction } from '@nyx/scheduler';
 import { type ClusterConfiguration, primitiveOf, withoutNumber } from '../../configuration/index.ts';
-import { mayBePromotedAt } from '../replica/records.ts';
-import { startOf } from '../replica/starts.ts';
+import { findInstance } from '../instances/instance.ts';
+import { mayBePromotedAt, operationsInFlight, removedInstances, startParametersOf } from '../instances/queries.ts';
 import { type ClusterState, counts, findNode } from '../state/cluster-state.ts';
 
 const isEnding = ({ kind }: Pick<GraphAction, 'kind'>): boolean => kind === 'stop' || kind === 'demote';
@@ -21,9 +21,9 @@ export function inOrderOfRemoval(
   configuration: ClusterConfiguration,
   ready: readonly GraphAction[],
 ): readonly GraphAction[] {
-  const removed = state.starts.filter(({ resource }) => !primitiveOf(configuration, resource));
+  const removed = removedInstances(state, configuration);
   if (removed.length === 0) return ready;
-  const underWay = state.operations.filter(({ node }) => {
+  const underWay = operationsInFlight(state).filter(({ node }) => {
     const record = findNode(state, node);
     return record !== undefined && counts(record);
   });
@@ -47,10 +47,10 @@ export function inOrderOfRemoval(
     const { kind, recordedAs: resource, node } = action;
     if (resource === null || node === null) return true;
     const agent = primitiveOf(configuration, resource)?.primitive.agent;
-    const start = startOf(state, resource, node);
+    const start = startParametersOf(findInstance(state, resource, node));
     if (agent === undefined && kind === 'demote' && isNeedless(resource, node)) return false;
-    if (agent === undefined) return !isEnding(action) || !start?.stopsAfter?.some((id) => endingIds.has(id));
-    const isNew = kind === 'probe' && start === undefined;
-    return !isNew || !going.some((each) => each.node === node && each.agent === agent);
+    if (agent === undefined) return !isEnding(action) || !start?.removal?.stopsAfter.some((id) => endingIds.has(id));
+    const isNew = kind === 'probe' && start === null;
+    return !isNew || !going.some((each) => each.node === node && each.startedWith?.agent === agent);
   });
 }

@@ -1,51 +1,34 @@
 /**
- * Which stops and demotions wait until it is known again what runs.
+ * Decides which stops and demotions wait for probes.
  *
- * What was started on a node and is looked at again (its manager has come back, or somebody had its failures forgotten) has no place in the plan
- * before that, and what runs with it seems to have none either. So a stop waits if it is wanted for that reason alone: if nobody would want it
- * were everything found as it was. What a person, a failure, a lost ticket or a lost quorum has stopped does not wait for a slow agent.
+ * While a running instance is being probed again, after a manager restart or a cleanup, the plan does not know where it
+ * runs, so the resources that depend on it seem to have no valid node. A stop waits if the plan would not contain it
+ * once the probes find everything unchanged. A stop for any other reason does not wait for a slow probe.
  */
-import { type GraphAction, OCF, type ResourceHistory, type Schedule } from '@nyx/scheduler';
-import { startOf } from '../replica/starts.ts';
+import type { ClusterModel, GraphAction, Schedule } from '@nyx/scheduler';
+import { mayRunAt } from '../instances/queries.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
-import { clusterModel, type ModelInput } from './cluster-model.ts';
+import { assumingUnchanged } from './instance-model.ts';
 
-type Place = Pick<ResourceHistory, 'resource' | 'node'>;
-
-/** Tells of an action of `plan` whether it waits for a probe on its node. */
+/** Returns a test of whether an action of `plan`, which was made from `model`, waits for a probe on its node. */
 export function awaitsSecondLook(
-  input: ModelInput,
+  state: ClusterState,
+  model: ClusterModel,
   plan: Schedule,
-  schedule: (model: ReturnType<typeof clusterModel>) => Schedule,
+  schedule: (model: ClusterModel) => Schedule,
 ): (action: GraphAction) => boolean {
-  const places = plan.graph.actions.flatMap(({ kind, recordedAs: resource, node }): readonly Place[] =>
-    kind === 'probe' && resource !== null && node !== null && startOf(input.state, resource, node)
+  const probed = plan.graph.actions.flatMap(({ kind, recordedAs: resource, node }) =>
+    kind === 'probe' && resource !== null && node !== null && mayRunAt(state, resource, node)
       ? [{ resource, node }]
       : [],
   );
-  // Another plan is made only where something is to stop beside a probe.
-  let asItWas: Schedule | null = null;
+  // The second plan is made only if it is needed.
+  let unchanged: Schedule | null = null;
   return ({ kind, recordedAs, node }) => {
-    if ((kind !== 'stop' && kind !== 'demote') || !places.some((place) => place.node === node)) return false;
-    asItWas ??= schedule(clusterModel({ ...input, state: foundAsItWas(input.state, places) }));
-    return !asItWas.graph.actions.some(
+    if ((kind !== 'stop' && kind !== 'demote') || !probed.some((key) => key.node === node)) return false;
+    unchanged ??= schedule(assumingUnchanged(model, state, probed));
+    return !unchanged.graph.actions.some(
       (other) => other.kind === kind && other.recordedAs === recordedAs && other.node === node,
     );
-  };
-}
-
-/** The state once probes have found everything in these places as it was last. */
-function foundAsItWas(state: ClusterState, places: readonly Place[]): ClusterState {
-  const isAt = ({ resource, node }: Place): boolean =>
-    places.some((place) => place.resource === resource && place.node === node);
-  const found = places.map(({ resource, node }): ResourceHistory => {
-    const exitCode = state.lastPromoted[resource] === node ? OCF.promoted : OCF.ok;
-    const probe = { id: `${resource} as it was`, operation: 'monitor', intervalMs: 0, callId: state.callId + 1 };
-    return { resource, node, operations: [{ ...probe, status: 'done', exitCode, expectedExitCode: exitCode }] };
-  });
-  return {
-    ...state,
-    history: [...state.history.filter((entry) => !isAt(entry)), ...found],
-    operations: state.operations.filter((operation) => operation.kind !== 'probe' || !isAt(operation)),
   };
 }

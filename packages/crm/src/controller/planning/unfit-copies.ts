@@ -5,7 +5,7 @@
  * copy is needed. A copy that is promoted already is left to the agent's score: its service works, and may have no other place.
  */
 import { type ClusterConfiguration, replicatedDisks } from '../../configuration/index.ts';
-import { isPromoted, recordsOf } from '../replica/records.ts';
+import { isPromoted, stateOf } from '../instances/queries.ts';
 import { type ClusterState, counts } from '../state/cluster-state.ts';
 
 /** By DRBD's states of a disk. */
@@ -29,7 +29,7 @@ export const unfitCopies = (state: ClusterState, configuration: ClusterConfigura
       const flaw = FLAWS.get(disk);
       if (flaw === undefined) return [];
       return replicatedDisks(configuration)
-        .filter((each) => each.name === name && !isPromoted(recordsOf(state, each.primitive, node)))
+        .filter((each) => each.name === name && !isPromoted(stateOf(state, each.primitive, node)))
         .map(({ resource, primitive }) => ({
           resource,
           primitive,

@@ -5,6 +5,8 @@
  * A decision is valid only in the epoch in which it was made, because it rests on that membership. A fact, such as the
  * result of an agent, is valid whenever it arrives.
  */
+
+import { operationsInFlight } from '../instances/queries.ts';
 import type { MessageBody, MessageOf, MessageType } from '../messages.ts';
 import type { ApplyContext } from './context.ts';
 
@@ -40,7 +42,8 @@ const RULES: { readonly [Type in Exclude<MessageType, SyncType>]: Rule<MessageOf
     step.step === 'started' ? fromDcInThisEpoch(context, step) : context.sender === step.node,
   // The DC reports a timeout for an operation that its node never answered.
   result: ({ state, sender }, { operationId }) =>
-    sender === state.dc || !state.operations.some((each) => each.operationId === operationId && each.node !== sender),
+    sender === state.dc ||
+    !operationsInFlight(state).some((each) => each.operationId === operationId && each.node !== sender),
   report: always,
   command: always,
   found: always,

@@ -5,6 +5,8 @@
  * equal consequences, on every member.
  */
 import { assertNever } from '@nyx/foundation';
+import { noteSent } from '../instances/migrations.ts';
+import { applyReport, applyResult } from '../instances/results.ts';
 import type { MessageBody } from '../messages.ts';
 import { plannedRevision } from '../state/cluster-state.ts';
 import { goesAsPlanned, turn } from '../state/follow-ups.ts';
@@ -21,14 +23,13 @@ import {
 } from './changes.ts';
 import type { ApplyContext } from './context.ts';
 import { applyDeviceChecked, applyDeviceTested, applyPowerChecked } from './device-checks.ts';
+import { applyDispatch, applySettled } from './dispatches.ts';
 import { noteRecorded } from './enter-component.ts';
 import { applyFencing } from './fencing.ts';
 import { isHolding } from './holds.ts';
 import { applyCaughtUp } from './manager-restart.ts';
-import { noteSent } from './migrations.ts';
 import { applyAlertsDelivered, applyNews } from './news.ts';
 import { applyDiverged, applyObserved } from './observations.ts';
-import { applyDispatch, applyReport, applyResult, applySettled } from './operations.ts';
 import { applyOverdue } from './presence.ts';
 import { applyRequest } from './requests.ts';
 import { applyUnfencing } from './unfencing.ts';

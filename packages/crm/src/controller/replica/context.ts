@@ -4,8 +4,9 @@
 import type { NyxErrorCode } from '@nyx/foundation';
 import type { ClusterModel, Schedule } from '@nyx/scheduler';
 import type { ClusterConfiguration } from '../../configuration/index.ts';
+import type { OperationInFlight } from '../instances/instance.ts';
 import type { AttributeChange, MessageBody, Snapshot } from '../messages.ts';
-import type { ClusterState, OperationInFlight } from '../state/cluster-state.ts';
+import type { ClusterState } from '../state/cluster-state.ts';
 import type { Writer } from '../state/journal.ts';
 import type { Digest } from '../state/lineage.ts';
 import type { Agreement, Standing } from '../sync/primary-component.ts';

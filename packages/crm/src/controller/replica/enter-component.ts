@@ -3,6 +3,8 @@
  * them, and the record of the new component.
  */
 import { listed } from '@nyx/foundation';
+import { endInstancesOn } from '../instances/node-events.ts';
+import { expireOwnership } from '../instances/ownership.ts';
 import type { Summary } from '../messages.ts';
 import { type ClusterState, counts } from '../state/cluster-state.ts';
 import { turn } from '../state/follow-ups.ts';
@@ -10,9 +12,8 @@ import { trigger, writeEntry } from '../state/journal.ts';
 import { type Agreed, isMajority, isRecorded, nextComponent, votersOf } from '../sync/primary-component.ts';
 import { commitProposals, decideProposals } from './changes.ts';
 import type { ApplyContext } from './context.ts';
-import { applyArrival, beginFromDisk, forgetResources } from './manager-restart.ts';
+import { applyArrival, beginFromDisk } from './manager-restart.ts';
 import { noteToldByAll, recallTold } from './news.ts';
-import { expireOwnership } from './ownership.ts';
 import {
   announceConditions,
   applyAbsence,
@@ -22,7 +23,7 @@ import {
   nodeRecord,
   type Presence,
 } from './presence.ts';
-import { canBeCutOff, carryDoubtOver, noteCutOff } from './unfencing.ts';
+import { canBeCutOff, carryDoubtOver, isCutOff, noteCutOff } from './unfencing.ts';
 
 export interface ComponentEntry {
   readonly agreement: Agreed;
@@ -129,8 +130,7 @@ function dropOvertakenRecords(state: ClusterState, { agreement, source, summarie
     if (cameFrom === null || component.recoveries <= source.component.recoveries) continue;
     for (const { name, uncertain } of state.nodes) {
       if (!uncertain || component.members.includes(name)) continue;
-      forgetResources(state, name);
-      state.starts = state.starts.filter(({ node }) => node !== name);
+      endInstancesOn(state, name, isCutOff(state, name));
     }
   }
 }

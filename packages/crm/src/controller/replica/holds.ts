@@ -10,11 +10,11 @@ import {
 } from '../../configuration/index.ts';
 import type { ClusterCommand, Requester } from '../../contract/commands.ts';
 import type { Override } from '../../contract/overrides.ts';
+import { mayRunAt } from '../instances/queries.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import { BY_CONFIGURATION, isOfCluster, stopOf, unmanagedBy } from '../state/holds.ts';
 import type { Refusal } from './context.ts';
 import { primitivesNamed, unknownNode, unknownResource } from './names.ts';
-import { mayRunAt } from './records.ts';
 
 type Holds = ClusterState['holds'];
 type Held = { readonly holds: Holds; readonly summary: string } | Refusal;

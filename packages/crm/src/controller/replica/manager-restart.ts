@@ -4,23 +4,24 @@
  * What a node runs goes on without its manager. So a record that it may run something goes only once its resources were
  * probed there, the node was isolated, or it has stopped them; being away is no reason.
  */
+
+import { clearFailures, instancesOn } from '../instances/instance.ts';
+import { noteStateFromDisk, reprobeNode } from '../instances/node-events.ts';
+import { mayRun } from '../instances/queries.ts';
 import { withoutTransientOf } from '../state/agent-attributes.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import { findNode } from '../state/cluster-state.ts';
 import { trigger, type Writer, writeEntry } from '../state/journal.ts';
 import { disproveFencing } from './fencing.ts';
-import { dropRecords } from './lasting-failures.ts';
-import { forgetFailuresOf } from './operations.ts';
 import { abandonFencingBy, determineDc, nodeRecord, noteFenced, type Presence } from './presence.ts';
-import { mayRun } from './records.ts';
-import { abandonUnfencing, doubtAccess, FORGOTTEN, isCutOff, recallLeftRunning } from './unfencing.ts';
+import { abandonUnfencing, doubtAccess, FORGOTTEN, isCutOff } from './unfencing.ts';
 
 /** Marks a node as present and not caught up. What it may run stays on record until it is probed. */
 export function applyArrival(state: ClusterState, arrival: Presence): void {
   const node = nodeRecord(state, arrival.name, arrival.id);
   // Its failures belong to the start in which they happened: a restart or a reboot is what cures them.
   if (node.incarnation !== arrival.incarnation) {
-    forgetFailuresOf(state, { node: node.name });
+    for (const instance of instancesOn(state, node.name)) clearFailures(instance);
     node.backByMs = 0;
     state.agentAttributes = withoutTransientOf(state.agentAttributes, node.name);
     // Whoever wanted it isolated meant the start that is over.
@@ -64,8 +65,7 @@ export function applyCaughtUp(state: ClusterState, name: string, writer: Writer)
   node.isGivenUp = false;
   state.lastRank += 1;
   node.memberSince = state.lastRank;
-  forgetResources(state, name);
-  recallLeftRunning(state, name);
+  reprobeNode(state, name);
   state.fencing = state.fencing.filter((operation) => operation.target !== name || operation.phase === 'running');
   const cause = node.conditionSeq || null;
   node.conditionSeq = writeEntry(state, writer, {
@@ -83,31 +83,21 @@ export function applyCaughtUp(state: ClusterState, name: string, writer: Writer)
  * may have been started since, because disks are written a moment later than things are done.
  */
 export function beginFromDisk(state: ClusterState): void {
-  state.operations = [];
   state.fencing = [];
   state.fenceRequests = [];
   state.moves = [];
   state.restarts = [];
   state.notices = [];
-  state.isolated = [];
-  state.detection = {};
-  state.implementations = {};
   state.blocked = [];
   state.takeoverGaps = null;
   state.triggerSeq = null;
   state.announcedTriggerSeq = null;
   state.transitionSeq = null;
   state.dc = null;
-  state.ranBefore = [...new Set(state.starts.map(({ resource }) => resource))];
-  dropRecords(state, (entry) => !mayRun(entry.operations));
+  state.ranBefore = [...new Set(state.instances.filter(mayRun).map(({ resource }) => resource))];
+  noteStateFromDisk(state);
   for (const node of state.nodes) {
     node.uncertain = node.condition !== 'fenced' && node.condition !== 'left';
     doubtAccess(state, node.name, FORGOTTEN);
   }
-}
-
-/** Drops what was known of a node's resources: it runs nothing any more, or it is being probed. */
-export function forgetResources(state: ClusterState, name: string): void {
-  dropRecords(state, (entry) => entry.node === name);
-  state.operations = state.operations.filter((operation) => operation.node !== name);
 }

@@ -2,11 +2,12 @@
  * Applies what nodes see of the ring: links, the vote, and nodes without a manager.
  */
 import type { ReplicatedCopy } from '../../ports.ts';
+import { listFailures } from '../instances/failures.ts';
+import { clearFailures, instanceRecord } from '../instances/instance.ts';
 import type { MessageOf, Observed } from '../messages.ts';
 import { findNode, type NodeRecord } from '../state/cluster-state.ts';
 import { isoTime, trigger, writeEntry } from '../state/journal.ts';
 import type { ApplyContext } from './context.ts';
-import { forgetFailuresOf } from './operations.ts';
 import { announceConditions, applyAbsence } from './presence.ts';
 
 export function applyObserved(context: ApplyContext, observed: Observed): void {
@@ -53,9 +54,9 @@ function noteImpairment({ state, writer }: ApplyContext, node: NodeRecord, impai
     trigger(state, writeEntry(state, writer, { kind: 'network', message, node: node.name }));
   if (impairment !== null) return tell(`${node.name} has a network failure: ${impairment}`);
   const since = isoTime((sinceMs ?? 0) - FAILED_BEFORE_MS);
-  const failed = state.failures.filter((failure) => failure.node === node.name && failure.at >= since);
+  const failed = listFailures(state).filter((failure) => failure.node === node.name && failure.at >= since);
   const resources = [...new Set(failed.map(({ resource }) => resource))];
-  for (const resource of resources) forgetFailuresOf(state, { resource, node: node.name });
+  for (const resource of resources) clearFailures(instanceRecord(state, { resource, node: node.name }));
   const free = resources.length === 0 ? '' : `, so ${resources.join(', ')} can run there again`;
   tell(`the network of ${node.name} has recovered${free}`);
 }

@@ -3,13 +3,15 @@
  *
  * Decides what becomes of what ran on an absent node: nothing, until its fate is known.
  */
+
+import { endInstancesOn, noteNodeLeft } from '../instances/node-events.ts';
+import { holdings, mayRunOn } from '../instances/queries.ts';
 import type { AbsentNode, MessageOf, Summary } from '../messages.ts';
 import { withoutTransientOf } from '../state/agent-attributes.ts';
 import { type ClusterState, counts, findNode, type NodeCondition, type NodeRecord } from '../state/cluster-state.ts';
 import { trigger, type Writer, writeEntry } from '../state/journal.ts';
 import type { ApplyContext } from './context.ts';
-import { holdings, mayRun, mayRunAt, mayRunOn } from './records.ts';
-import { abandonUnfencing, doubtAccess } from './unfencing.ts';
+import { abandonUnfencing, doubtAccess, isCutOff } from './unfencing.ts';
 
 export interface Presence {
   readonly name: string;
@@ -129,18 +131,11 @@ export function setAbsent(state: ClusterState, node: NodeRecord, condition: Node
 function forgetAll(state: ClusterState, node: NodeRecord): void {
   state.agentAttributes = withoutTransientOf(state.agentAttributes, node.name);
   abandonUnfencing(state, node.name);
-  const runsElsewhere = (resource: string): boolean =>
-    state.nodes.some(({ name }) => name !== node.name && mayRunAt(state, resource, name));
-  const ended = mayRunOn(state, node.name).filter(runsElsewhere);
-  state.isolated.push(...ended.map((resource) => ({ resource, node: node.name })));
+  endInstancesOn(state, node.name, isCutOff(state, node.name));
   node.leaving = false;
   node.isOnRecord = false;
   node.isGivenUp = false;
   node.uncertain = false;
-  state.history = state.history.filter((entry) => entry.node !== node.name);
-  state.failuresAside = state.failuresAside.filter((entry) => entry.node !== node.name);
-  state.starts = state.starts.filter((start) => start.node !== node.name);
-  state.operations = state.operations.filter((operation) => operation.node !== node.name);
   state.fencing = state.fencing.filter((operation) => operation.target !== node.name);
   state.fenceRequests = state.fenceRequests.filter((request) => request.target !== node.name);
 }
@@ -152,8 +147,7 @@ function forgetStopped(state: ClusterState, node: NodeRecord): void {
   node.isOnRecord = false;
   node.isGivenUp = false;
   node.uncertain = false;
-  state.history = state.history.filter((entry) => entry.node !== node.name || mayRun(entry.operations));
-  state.operations = state.operations.filter((operation) => operation.node !== node.name);
+  noteNodeLeft(state, node.name);
   state.fencing = state.fencing.filter((operation) => operation.target !== node.name);
 }
 

@@ -7,6 +7,7 @@
  */
 import type { GroupConfiguration, GroupLeaveReason, GroupMember } from '@nyx/membership/client';
 import type { ClusterConfiguration } from '../../configuration/index.ts';
+import { probeAfterSenders, sendersIn } from '../instances/migrations.ts';
 import type { Envelope, MessageOf, Snapshot, Summary } from '../messages.ts';
 import { type ClusterState, emptyState, findNode } from '../state/cluster-state.ts';
 import { type Writer, writeEntry } from '../state/journal.ts';
@@ -19,7 +20,6 @@ import { applyMessage } from './apply.ts';
 import { adoptConfiguration } from './changes.ts';
 import type { ApplyContext, Consequence, Environment, Refusal, Whereabouts } from './context.ts';
 import { enterComponent, promote } from './enter-component.ts';
-import { lookAfterSenders, sendersIn } from './migrations.ts';
 import { nameOfId } from './names.ts';
 import { oweAlerts } from './news.ts';
 import { isAlone, type Presence } from './presence.ts';
@@ -276,7 +276,7 @@ export class Replica {
     const recoveries = isWordTaken(context, body) ? 1 : 0;
     const senders = sendersIn(this.state);
     applyMessage(context, body);
-    lookAfterSenders(context, senders);
+    probeAfterSenders(context, senders);
     followRestarts(context);
     oweAlerts(context);
     if (this.inStep && this.standing === 'primary') this.state.heard = this.state.revision;
@@ -333,7 +333,7 @@ export class Replica {
       recoveries,
       areOthersOff: this.#goingOn?.areOthersOff ?? false,
     });
-    lookAfterSenders(context, senders);
+    probeAfterSenders(context, senders);
     oweAlerts(context);
     if (!agreement.live) this.consequences.push({ type: 'adopted' });
     if (agreement.source === this.#self.name && agreement.behind.length > 0) {

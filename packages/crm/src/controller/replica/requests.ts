@@ -6,6 +6,7 @@
 import { formatDuration } from '@nyx/foundation';
 import { type ClusterConfiguration, namesInState, placedPrimitives } from '../../configuration/index.ts';
 import type { Requester, TicketState } from '../../contract/commands.ts';
+import { cleanUpInstance } from '../instances/failures.ts';
 import type { MessageOf } from '../messages.ts';
 import { activityOf } from '../planning/activity.ts';
 import { withChange, withoutBan } from '../state/agent-attributes.ts';
@@ -19,7 +20,6 @@ import { trustDevicesAgain } from './device-checks.ts';
 import { decideFence } from './fence-requests.ts';
 import { lastNodeRefusal, lastVoteRefusal } from './last-node.ts';
 import { primitivesNamed, unknownNode, unknownResource, unknownTicket } from './names.ts';
-import { lookAnew } from './operations.ts';
 import { awaitedNodes, isolatedByWord } from './presence.ts';
 import { decideRehearsal, noteRehearsal } from './rehearsals.ts';
 import { decideRestart } from './restarts.ts';
@@ -214,7 +214,7 @@ function decideCleanup(
       if (resource === null) trustDevicesAgain(state, configuration);
       for (const placed of primitives) {
         for (const name of node === null ? known : [node]) {
-          for (const recorded of namesInState(configuration, placed)) lookAnew(state, recorded, name);
+          for (const recorded of namesInState(configuration, placed)) cleanUpInstance(state, recorded, name);
           state.agentAttributes = withoutBan(state.agentAttributes, placed.primitive.id, name);
         }
       }

@@ -3,13 +3,13 @@
  * meanwhile. It comes back where it was, if that can run it.
  */
 import { type ClusterConfiguration, isPromotable, namesInState } from '../../configuration/index.ts';
+import { mayRunAt, operationsInFlight } from '../instances/queries.ts';
 import { activityOf } from '../planning/activity.ts';
 import type { RestartRequest } from '../state/cluster-state.ts';
 import { trigger, writeEntry } from '../state/journal.ts';
 import type { ApplyContext, RequestOutcome } from './context.ts';
 import { unmanagedRefusal } from './holds.ts';
 import { primitivesNamed, unknownResource } from './names.ts';
-import { mayRunAt } from './records.ts';
 
 export function decideRestart(
   { state, writer }: ApplyContext,
@@ -51,8 +51,9 @@ export function followRestarts(context: ApplyContext): void {
   const hasStopped = ({ resource }: RestartRequest): boolean => {
     const names = primitivesNamed(configuration, resource).flatMap((placed) => namesInState(configuration, placed));
     return (
-      !state.operations.some((operation) => names.includes(operation.resource) && operation.kind !== 'monitor') &&
-      !state.nodes.some((node) => names.some((name) => mayRunAt(state, name, node.name)))
+      !operationsInFlight(state).some(
+        (operation) => names.includes(operation.resource) && operation.kind !== 'monitor',
+      ) && !state.nodes.some((node) => names.some((name) => mayRunAt(state, name, node.name)))
     );
   };
   startAgain(context, state.restarts.filter(hasStopped));

@@ -2,8 +2,9 @@
  * Applies what becomes of a node's access to what fence devices can cut it off from.
  */
 import { type ClusterConfiguration, devicesFor, fencingLevelOf } from '../../configuration/index.ts';
+import { endFabricFencedInstancesOn } from '../instances/node-events.ts';
 import type { Unfencing } from '../messages.ts';
-import { type ClusterState, counts, findNode, type StartRecord, type UnfencingRecord } from '../state/cluster-state.ts';
+import { type ClusterState, counts, findNode, type UnfencingRecord } from '../state/cluster-state.ts';
 import { trigger, writeEntry } from '../state/journal.ts';
 import type { ApplyContext } from './context.ts';
 
@@ -79,13 +80,9 @@ export const canBeCutOff = (configuration: ClusterConfiguration | null, node: st
 
 /** A device has isolated the node. One that was left running must stop what it ran before it is let in again. */
 export function noteIsolated({ state, configuration }: ApplyContext, node: string, device: string | null): void {
-  const isOfNode = (start: StartRecord): boolean => start.node === node;
-  if (!leavesRunning(configuration, device)) {
-    state.leftRunning = state.leftRunning.filter((start) => !isOfNode(start));
-    return put(state, node, null);
-  }
-  state.leftRunning = joined(state.starts.filter(isOfNode), state.leftRunning);
-  noteCutOff(state, node);
+  if (leavesRunning(configuration, device)) return noteCutOff(state, node);
+  endFabricFencedInstancesOn(state, node);
+  put(state, node, null);
 }
 
 /** The node stops everything before it is unfenced. */
@@ -98,21 +95,6 @@ export function noteCutOff(state: ClusterState, node: string): void {
     unfencedMs: null,
     trouble: null,
   });
-}
-
-/** Both, where of a resource on a node the first one knows how it was started last. */
-const joined = (latest: readonly StartRecord[], earlier: readonly StartRecord[]): readonly StartRecord[] => [
-  ...latest,
-  ...earlier.filter(({ resource, node }) =>
-    latest.every((start) => start.resource !== resource || start.node !== node),
-  ),
-];
-
-/** The node that was cut off is back: what it was left with is on record again, so that it can be stopped as it was started. */
-export function recallLeftRunning(state: ClusterState, node: string): void {
-  const left = state.leftRunning.filter((start) => start.node === node);
-  state.starts = joined(state.starts, left);
-  state.leftRunning = state.leftRunning.filter((start) => !left.includes(start));
 }
 
 export const isCutOff = (state: ClusterState, node: string): boolean => recordOf(state, node)?.phase === 'cut-off';

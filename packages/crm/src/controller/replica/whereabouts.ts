@@ -11,12 +11,11 @@ import {
   type PlacedPrimitive,
   placedPrimitives,
 } from '../../configuration/index.ts';
+import { mayRunAt, stateOf } from '../instances/queries.ts';
 import { activityOf, type PrimitiveActivity } from '../planning/activity.ts';
 import { type ClusterState, counts } from '../state/cluster-state.ts';
 import { isKeptStopped, unmanagedBy } from '../state/holds.ts';
 import type { ApplyContext, Idleness, Whereabout, Whereabouts } from './context.ts';
-import { mayRunAt, recordsOf } from './records.ts';
-import { startOf } from './starts.ts';
 
 /** What a command finds that is about to be carried out; null where no configuration is in force. */
 export const foundBy = ({ state, configuration, writer }: ApplyContext): Whereabouts | null =>
@@ -42,7 +41,7 @@ function whereaboutOf(
 ): Whereabout {
   const names = namesInState(configuration, placed);
   const isForgotten = (name: string, node: string): boolean =>
-    recordsOf(state, name, node).length === 0 && startOf(state, name, node) !== undefined;
+    stateOf(state, name, node) === 'unknown' && mayRunAt(state, name, node);
   const present = presentNodes(state);
   const running = present.filter((node) => activeOn.includes(node) || names.some((name) => isForgotten(name, node)));
   const promoted = present.filter(
@@ -67,8 +66,8 @@ function idlenessOf(state: ClusterState, configuration: ClusterConfiguration, pl
   return unmanagedBy(state, configuration, placed, null) === null ? 'blocked' : 'left-alone';
 }
 
-const hasFailed = ({ failCounts, failures }: ClusterState, names: readonly string[]): boolean =>
-  [...failCounts, ...failures].some(({ resource }) => names.includes(resource));
+const hasFailed = ({ instances }: ClusterState, names: readonly string[]): boolean =>
+  instances.some(({ resource, failures }) => failures.length > 0 && names.includes(resource));
 
 const presentNodes = (state: ClusterState): readonly string[] => state.nodes.filter(counts).map(({ name }) => name);
 

@@ -5,14 +5,14 @@
  * by the functions under `replica/`. So equal histories give equal states, and any member can
  * take charge at once. It is plain data: it is sent as a snapshot and written to disk as it stands.
  */
-import type { FailCount, ResourceHistory } from '@nyx/scheduler';
 import type { Requester } from '../../contract/commands.ts';
 import type { JournalEntry } from '../../contract/journal.ts';
 import type { Override } from '../../contract/overrides.ts';
 import type { TakeoverGap } from '../../contract/status-view.ts';
 import type { UserCredentials } from '../../contract/users.ts';
 import type { AgentRecommendations, ReplicatedCopy } from '../../ports.ts';
-import type { DispatchedOperation, FollowUp, Notice } from '../messages.ts';
+import type { Instance } from '../instances/instance.ts';
+import type { FollowUp, Notice } from '../messages.ts';
 import type { AttributeTable } from './agent-attributes.ts';
 import type { EarlierEdition, Edition } from './editions.ts';
 import type { OwedAlert, Trouble } from './troubles.ts';
@@ -149,44 +149,6 @@ export interface NodeRecord {
   /** What each side held when it was lost, for the tie-break: see `holdings` and `fencing/delay.ts`. */
   heldAtLoss: number;
   othersHeldAtLoss: number;
-}
-
-export interface FailureRecord {
-  readonly resource: string;
-  readonly node: string;
-  readonly operation: string;
-  readonly intervalMs: number;
-  readonly exitCode: number | null;
-  readonly reason: string;
-  readonly at: string;
-}
-
-/** An operation that a node was told to carry out and has not answered yet. */
-export type OperationInFlight = DispatchedOperation & { readonly startedSeq: number };
-
-/**
- * What a resource was started with on a node, kept until it has surely stopped there: it is stopped with the same, whatever the
- * configuration says by then. A service that was found running counts as started with what it was looked for.
- */
-export type StartRecord = Pick<
-  DispatchedOperation,
-  'resource' | 'node' | 'agent' | 'parameters' | 'secrets' | 'meta' | 'digest'
-> & {
-  /** How long its stop may take, once the configuration does not say so any more; null while it does. */
-  readonly stopTimeoutMs: number | null;
-  /** What its agent was told of its clone: some know by that alone that there are roles. */
-  readonly clone?: NonNullable<DispatchedOperation['clone']>;
-  /** The primitives that stop before it, once the configuration does not say so any more. */
-  readonly stopsAfter?: readonly string[];
-};
-
-/** A node's right to start or promote a resource again while a peer is unreachable. See `replica/ownership.ts`. */
-export interface Ownership {
-  readonly kind: 'start' | 'promote';
-  readonly resource: string;
-  readonly node: string;
-  /** The current members have seen the resource stop (or be demoted) there. */
-  hasStopped: boolean;
 }
 
 export type FencingPhase = 'delayed' | 'running' | 'retrying' | 'no-device';
@@ -334,33 +296,20 @@ export interface ClusterState {
   formerNodes: { readonly name: string; readonly id: number }[];
   /** The last rank that was given out, see {@link NodeRecord.memberSince}. */
   lastRank: number;
-  /** What is on record of operations, in the scheduler's own form. Only `recordResult` and its like change it. */
-  history: readonly ResourceHistory[];
-  /** Rises with each recorded operation. */
+  /** One record for each resource instance on each node. See `instances/instance.ts`. */
+  instances: Instance[];
+  /** Increases with each recorded result, and orders the history records. */
   callId: number;
-  starts: readonly StartRecord[];
-  ownership: Ownership[];
-  failCounts: readonly FailCount[];
-  /** Records of failures where the resource is being probed anew: see `replica/lasting-failures.ts`. */
-  failuresAside: readonly ResourceHistory[];
-  failures: FailureRecord[];
-  operations: OperationInFlight[];
   /** What begins once operations in flight have succeeded; see `follow-ups.ts`. */
   followUps: readonly FollowUp[];
   /** The planned revision at which something last happened that another plan must look at before more begins. */
   turnedAt: number;
   /** How far instances of clones have been told of what is done with others. */
   notices: Notice[];
-  /** Instances that ended with the isolation of their node, while others run on that have yet to be told. */
-  isolated: { readonly resource: string; readonly node: string }[];
   /** Where each resource last ran, by its name on record. */
   lastNode: Record<string, string>;
   /** Where each promotable resource was last promoted. */
   lastPromoted: Record<string, string>;
-  /** How a death of the resource is noticed where it runs now. */
-  detection: Record<string, string>;
-  /** Of resources whose agent exists in two forms, which one runs them now. */
-  implementations: Record<string, string>;
   fencing: FencingOperation[];
   fenceRequests: RequestedFencing[];
   devices: Record<string, DeviceRecord>;
@@ -368,8 +317,6 @@ export interface ClusterState {
   copies: Record<string, readonly ReplicatedCopy[]>;
   /** One for each node that was unfenced or cut off. */
   unfencing: readonly UnfencingRecord[];
-  /** What nodes had been given to run when they were cut off; it is among `starts` again once they are back. */
-  leftRunning: readonly StartRecord[];
   moves: MoveRequest[];
   restarts: readonly RestartRequest[];
   agents: Record<string, AgentRecommendations | null>;
@@ -408,7 +355,6 @@ export interface ClusterState {
 
 export const LINEAGE_MAX = 256;
 export const JOURNAL_MAX = 2000;
-export const FAILURES_MAX = 100;
 
 /** A cluster that has not been founded. */
 export function emptyState(): ClusterState {
@@ -436,28 +382,18 @@ export function emptyState(): ClusterState {
     nodes: [],
     formerNodes: [],
     lastRank: 0,
-    history: [],
+    instances: [],
     callId: 0,
-    starts: [],
-    ownership: [],
-    failCounts: [],
-    failuresAside: [],
-    failures: [],
-    operations: [],
     followUps: [],
     turnedAt: 0,
     notices: [],
-    isolated: [],
     lastNode: {},
     lastPromoted: {},
-    detection: {},
-    implementations: {},
     fencing: [],
     fenceRequests: [],
     devices: {},
     copies: {},
     unfencing: [],
-    leftRunning: [],
     moves: [],
     restarts: [],
     agents: {},

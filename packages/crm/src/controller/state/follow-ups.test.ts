@@ -1,12 +1,18 @@
 import { describe, expect, it } from 'vitest';
+import type { OperationInFlight } from '../instances/instance.ts';
+import { instanceRecord } from '../instances/instance.ts';
 import type { Dispatch, FollowUp } from '../messages.ts';
-import { type ClusterState, emptyState, type OperationInFlight } from './cluster-state.ts';
+import { type ClusterState, emptyState } from './cluster-state.ts';
 import { isOvertaken, replaceFollowUps, takeFollowing, turn } from './follow-ups.ts';
 
 const operation = (operationId: string) => ({ operationId }) as OperationInFlight;
 const followUp = (operationId: string, ...after: string[]): FollowUp => ({ after, operation: operation(operationId) });
 
-const busyWith = (...ids: readonly string[]): ClusterState => ({ ...emptyState(), operations: ids.map(operation) });
+function busyWith(...ids: readonly string[]): ClusterState {
+  const state = emptyState();
+  for (const id of ids) instanceRecord(state, { resource: id, node: 'alpha' }).pending = [operation(id)];
+  return state;
+}
 const idsOf = (operations: readonly { readonly operationId: string }[]) => operations.map((each) => each.operationId);
 
 describe('a follow-up operation', () => {

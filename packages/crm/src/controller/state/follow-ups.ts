@@ -5,6 +5,8 @@
  * begin it, on all members and in the agreed order. It holds as long as everything goes as the plan had it: whatever else happens that a plan
  * depends on is a turn, and after a turn only another plan says what follows.
  */
+
+import { operationsInFlight } from '../instances/queries.ts';
 import type { Dispatch, DispatchedOperation, MessageBody } from '../messages.ts';
 import { type ClusterState, plannedRevision } from './cluster-state.ts';
 
@@ -24,7 +26,7 @@ export const isOvertaken = ({ turnedAt }: ClusterState, { revision }: Dispatch):
 
 /** Takes over what follows the operations that are in flight now. What waits for others is left to the next plan. */
 export function replaceFollowUps(state: ClusterState, followUps: NonNullable<Dispatch['followUps']>): void {
-  const begun = new Set(state.operations.map(({ operationId }) => operationId));
+  const begun = new Set(operationsInFlight(state).map(({ operationId }) => operationId));
   const awaited = new Set(begun);
   state.followUps = followUps.filter(({ after, operation: { operationId } }) => {
     if (begun.has(operationId) || !after.every((id) => awaited.has(id))) return false;

@@ -2,7 +2,7 @@
 import { deviceDefects, type FenceDevice } from '../../configuration/index.ts';
 import type { FencingStatus } from '../../contract/status-view.ts';
 import { afterPatience, fencingDelay, isolationTimes, withDelayOfDevice } from '../fencing/delay.ts';
-import { holdings } from '../replica/records.ts';
+import { holdings } from '../instances/queries.ts';
 import { type ClusterState, counts } from '../state/cluster-state.ts';
 import type { StatusInput } from './view-input.ts';
 

@@ -7,9 +7,9 @@
 import { floatingAddresses } from '../../configuration/floating-addresses.ts';
 import { placedPrimitives } from '../../configuration/index.ts';
 import type { Recovery, UnconfirmedNode } from '../../contract/recovery.ts';
+import { mayRunAt } from '../instances/queries.ts';
 import type { Summary } from '../messages.ts';
 import { awaitedNodes } from '../replica/presence.ts';
-import { mayRun, recordsOf } from '../replica/records.ts';
 import { counts, findNode, type NodeRecord } from '../state/cluster-state.ts';
 import { isoTime } from '../state/journal.ts';
 import type { StatusInput } from './view-input.ts';
@@ -78,7 +78,7 @@ function addressesOf(input: StatusInput, name: string): string[] {
   if (!configuration) return [];
   const links = configuration.nodes.find((node) => node.name === name)?.links ?? [];
   const runsHere = (resource: string): boolean =>
-    state.nodes.some((node) => counts(node) && mayRun(recordsOf(state, resource, node.name)));
+    state.nodes.some((node) => counts(node) && mayRunAt(state, resource, node.name));
   const served = atStakeOn(input, name).filter((resource) => !runsHere(resource));
   return [...links, ...floatingAddresses(configuration, served).map(({ address }) => address)];
 }

@@ -18,11 +18,12 @@ import {
 } from '../../configuration/index.ts';
 import type { Override } from '../../contract/overrides.ts';
 import type { InstanceStatus, ResourceState, ResourceStatus } from '../../contract/status-view.ts';
+import type { Instance, OperationInFlight } from '../instances/instance.ts';
+import { historyOf, operationsInFlight } from '../instances/queries.ts';
 import { activityIn, type PrimitiveActivity } from '../planning/activity.ts';
 import { awaited } from '../planning/awaited.ts';
 import { clusterModel } from '../planning/cluster-model.ts';
-import { recordsOf } from '../replica/records.ts';
-import { type ClusterState, counts, findNode, type OperationInFlight } from '../state/cluster-state.ts';
+import { counts, findNode } from '../state/cluster-state.ts';
 import { effectiveHolds, maintenanceOf, stopOf } from '../state/holds.ts';
 import { askerWords, isoTime } from '../state/journal.ts';
 import type { StatusInput } from './view-input.ts';
@@ -66,7 +67,7 @@ export function resourceStatuses(input: StatusInput): ResourceStatus[] {
       maintenance: maintenanceOf(holds, placed, place),
       stop: stopOf(state.holds, placed),
       awaited: awaited(state, configuration, id),
-      operation: state.operations.find(
+      operation: operationsInFlight(state).find(
         ({ resource, intervalMs, kind }) => names.includes(resource) && intervalMs === 0 && kind !== 'notify',
       ),
     };
@@ -107,8 +108,10 @@ function resourceStatus(
   const isKnown = (node: string): boolean => subject.watchedOn.includes(node) && isHeard(input, subject, node);
   const activeOn = seenOn.filter(isKnown);
   const promotedOn = activity?.promotedOn.filter(isKnown) ?? [];
-  const detections = names.flatMap((name) => state.detection[name] ?? []);
-  const implementations = names.flatMap((name) => state.implementations[name] ?? []);
+  const instances = state.instances.filter(({ resource }) => names.includes(resource));
+  const active = instances.filter(({ node }) => activeOn.includes(node));
+  const detections = active.flatMap(({ detection }) => detection ?? []);
+  const implementations = active.flatMap(({ implementation }) => implementation ?? []);
   const place = promotedOn[0] ?? activeOn[0];
   return {
     id,
@@ -117,13 +120,13 @@ function resourceStatus(
     state: resourceState(input, configuration, subject),
     managed: activity?.instances.every(({ managed }) => managed) ?? true,
     node: place ?? operation?.node ?? seenOn[0] ?? null,
-    since: place === undefined ? null : activeSince(state, names, place),
+    since: place === undefined ? null : activeSince(instances, place),
     activeOn,
     instances: clone && instanceStatuses(isKnown, configuration, clone, activity?.instances ?? []),
     operation: operation ? operationWords(operation) : null,
-    failCounts: failCounts(state, names),
-    detection: activeOn.length === 0 ? null : (detections[0] ?? monitorInterval(state, names)),
-    implementation: (activeOn.length === 0 ? undefined : implementations[0]) ?? null,
+    failCounts: failCounts(instances),
+    detection: activeOn.length === 0 ? null : (detections[0] ?? monitorInterval(instances)),
+    implementation: implementations[0] ?? null,
     why: reasonOf(input, model, subject),
   };
 }
@@ -134,10 +137,10 @@ function operationWords({ kind, operation, node, migration }: OperationInFlight)
 }
 
 /** When the resource last began to be what it is on the node, by the records that are kept of it there. */
-function activeSince({ history }: ClusterState, names: readonly string[], node: string): string | null {
-  const begins = history
-    .filter((entry) => entry.node === node && names.includes(entry.resource))
-    .flatMap(({ operations }) => operations)
+function activeSince(instances: readonly Instance[], node: string): string | null {
+  const begins = instances
+    .filter((instance) => instance.node === node)
+    .flatMap(({ history }) => history)
     .filter(({ operation, exitCode }) => ['start', 'promote', 'migrate_from'].includes(operation) && exitCode === 0)
     .flatMap(({ lastChangeMs }) => lastChangeMs ?? []);
   return begins.length === 0 ? null : isoTime(Math.max(...begins));
@@ -163,7 +166,7 @@ function isHeard({ isCurrent, state }: StatusInput, { names }: Subject, name: st
   const node = findNode(state, name);
   if (!isCurrent || node === undefined || !counts(node)) return false;
   const isWatched = (resource: string): boolean =>
-    recordsOf(state, resource, name).some(({ intervalMs }) => intervalMs > 0);
+    historyOf(state, resource, name).some(({ intervalMs }) => intervalMs > 0);
   return state.fencing.every(({ target }) => target !== name) || names.some(isWatched);
 }
 
@@ -231,19 +234,18 @@ function resourceState(input: StatusInput, configuration: ClusterConfiguration, 
   return isStuck || activity?.instances.some(({ blocked }) => blocked) ? 'blocked' : 'stopped';
 }
 
-function failCounts(state: ClusterState, names: readonly string[]): Record<string, number> {
+function failCounts(instances: readonly Instance[]): Record<string, number> {
   const counted: Record<string, number> = {};
-  for (const count of state.failCounts) {
-    if (!names.includes(count.resource)) continue;
-    counted[count.node] = Math.min(1_000_000, (counted[count.node] ?? 0) + count.count);
+  for (const { node, failures } of instances) {
+    for (const { count } of failures) if (count > 0) counted[node] = Math.min(1_000_000, (counted[node] ?? 0) + count);
   }
   return counted;
 }
 
-function monitorInterval(state: ClusterState, names: readonly string[]): string | null {
-  const intervals = state.history
-    .filter((entry) => names.includes(entry.resource))
-    .flatMap((entry) => entry.operations.filter((record) => record.intervalMs > 0).map((record) => record.intervalMs));
+function monitorInterval(instances: readonly Instance[]): string | null {
+  const intervals = instances
+    .flatMap(({ history }) => history.map(({ intervalMs }) => intervalMs))
+    .filter((ms) => ms > 0);
   const shortest = Math.min(...intervals);
   return intervals.length === 0 ? null : `monitor every ${intervalWords(shortest)}`;
 }

@@ -3,7 +3,8 @@
  * shows differs from another's only in what it sees of the ring.
  */
 import type { NodeState, NodeStatus, StatusView } from '../../contract/status-view.ts';
-import { knownNodes } from '../replica/records.ts';
+import { listFailures } from '../instances/failures.ts';
+import { knownNodes } from '../instances/queries.ts';
 import { counts, findNode, type NodeRecord } from '../state/cluster-state.ts';
 import { effectiveHolds } from '../state/holds.ts';
 import { isoTime } from '../state/journal.ts';
@@ -24,6 +25,9 @@ const MANAGER_STATES = {
   inCharge: 'dc',
   refused: 'refused',
 } as const;
+
+/** The status lists only the latest failures. */
+const FAILURES_SHOWN = 100;
 
 export function statusView(input: StatusInput): StatusView {
   const { state, membership } = input;
@@ -60,7 +64,9 @@ export function statusView(input: StatusInput): StatusView {
       ? (state.takeoverGaps?.map((gap) => ({ ...gap, resources: [...gap.resources] })) ?? null)
       : null,
     lastFailoverTest: lastFailoverTest(input),
-    failures: state.failures.map(({ intervalMs: _, ...failure }) => failure),
+    failures: listFailures(state)
+      .slice(-FAILURES_SHOWN)
+      .map(({ intervalMs: _, ...failure }) => failure),
     warnings: warningsOf(input, resources),
     lastEvent: state.lastSeq,
   };

@@ -4,13 +4,12 @@
  * Every wait has a bound, or a command that is named beside it with what it risks: docs/internals/crm/control.md lists them all.
  */
 import { formatDuration } from '@nyx/foundation';
-import { hasSurelyStopped } from '@nyx/scheduler';
 import { placedPrimitives } from '../../configuration/index.ts';
 import type { Warning } from '../../contract/status-view.ts';
 import { accessAwaited } from '../fencing/access.ts';
+import { mayRunOn, operationsInFlight, stateOf } from '../instances/queries.ts';
 import { PATIENCE_MS } from '../planning/absence-watch.ts';
 import { awaitedNodes } from '../replica/presence.ts';
-import { mayRunOn, recordsOf } from '../replica/records.ts';
 import type { FencingOperation, NodeRecord } from '../state/cluster-state.ts';
 import { mayTakeOver } from '../state/holds.ts';
 import type { StatusInput } from './view-input.ts';
@@ -84,8 +83,8 @@ export const atStakeOn = (
     .filter(
       (id) =>
         standing === 'apart' ||
-        !hasSurelyStopped(recordsOf(state, id, name)) ||
-        state.operations.some((operation) => operation.resource === id && operation.node === name),
+        stateOf(state, id, name) !== 'stopped' ||
+        operationsInFlight(state).some((operation) => operation.resource === id && operation.node === name),
     );
 
 const namesOf = (nodes: readonly NodeRecord[]): string => listed(nodes.map((node) => node.name));

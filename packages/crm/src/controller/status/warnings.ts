@@ -1,15 +1,10 @@
 /** What people should settle, each with the command that settles it. */
 import { listed } from '@nyx/foundation';
 import type { RingStatus } from '@nyx/membership/client';
-import {
-  deviceDefects,
-  devicesFor,
-  primitiveOf,
-  unfencingDevices,
-  unsafeRequirements,
-} from '../../configuration/index.ts';
+import { deviceDefects, devicesFor, unfencingDevices, unsafeRequirements } from '../../configuration/index.ts';
 import type { ResourceStatus, Warning } from '../../contract/status-view.ts';
 import { stuckOn, unfencingTrouble } from '../fencing/access.ts';
+import { removedInstances } from '../instances/queries.ts';
 import { awaitedNodes } from '../replica/presence.ts';
 import type { RingWatch } from '../ring-watch.ts';
 import { bansIn } from '../state/agent-attributes.ts';
@@ -242,11 +237,9 @@ function activityWarnings(resources: readonly ResourceStatus[]): Warning[] {
 
 /** What is gone from the configuration and may still run: it is in no list of resources. */
 const removalWarnings = ({ state, configuration }: StatusInput): Warning[] =>
-  state.starts
-    .filter(({ resource }) => configuration && !primitiveOf(configuration, resource))
-    .map(({ resource, node }) =>
-      warning(
-        'NYX_CLUSTER_REMOVED_RUNS',
-        `${resource} was removed from the configuration but may still be running on ${node}`,
-      ),
-    );
+  (configuration ? removedInstances(state, configuration) : []).map(({ resource, node }) =>
+    warning(
+      'NYX_CLUSTER_REMOVED_RUNS',
+      `${resource} was removed from the configuration but may still be running on ${node}`,
+    ),
+  );

@@ -3,6 +3,7 @@ import { isProbe, judgeResult, OCF } from '../../history/result.ts';
 import type { OperationRecord } from '../../model/history.ts';
 import { INFINITY, parseScore } from '../../model/score.ts';
 import type { ResourceAssignment } from '../../plan/schedule.ts';
+import { allRecordsOf } from '../../state/history-index.ts';
 import { metaDurationMs } from '../../state/meta.ts';
 import { stripInstance } from '../../state/names.ts';
 import { momentWords, resultWords } from '../words.ts';
@@ -26,7 +27,7 @@ export function failureOn({ model }: PlanIndex, resource: string, node: string):
   const base = stripInstance(resource);
   const isOwn = (entry: { readonly node: string; readonly resource: string }): boolean =>
     entry.node === node && stripInstance(entry.resource) === base;
-  const records = model.history.filter(isOwn).flatMap(({ operations }) => operations.filter(isBad));
+  const records = model.history.filter(isOwn).flatMap(allRecordsOf).filter(isBad);
   const last = records.toSorted((left, right) => right.callId - left.callId)[0] ?? null;
   const count = model.failCounts.filter(isOwn).reduce((sum, each) => Math.min(INFINITY, sum + each.count), 0);
   return last === null && count === 0 ? null : { resource: base, node, count, last };
@@ -86,8 +87,8 @@ function stoppedByFailure(lookup: PlanIndex, resource: string): readonly Cause[]
   return stopping.flatMap(({ name, intervalMs }) =>
     lookup.model.history
       .filter((entry) => stripInstance(entry.resource) === own?.id)
-      .filter(({ operations }) =>
-        operations.some((each) => each.operation === name && each.intervalMs === intervalMs && isBad(each)),
+      .filter((entry) =>
+        allRecordsOf(entry).some((each) => each.operation === name && each.intervalMs === intervalMs && isBad(each)),
       )
       .flatMap(({ node }) => failureOn(lookup, resource, node) ?? [])
       .map((failure) => ({

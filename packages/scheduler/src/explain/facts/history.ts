@@ -7,6 +7,7 @@ import type { ClusterModel } from '../../model/cluster-model.ts';
 import type { InFlightAction, OperationRecord, ResourceHistory } from '../../model/history.ts';
 import { formatScore } from '../../model/score.ts';
 import type { Schedule } from '../../plan/schedule.ts';
+import { allRecordsOf } from '../../state/history-index.ts';
 import { stripInstance } from '../../state/names.ts';
 import { resultWords } from '../words.ts';
 import type { Fact } from './fact.ts';
@@ -53,7 +54,9 @@ function failureFacts(model: ClusterModel): readonly Fact[] {
       ...changed,
       failCounts: changed.failCounts.filter((entry) => !isOf(entry, node, resource)),
       history: changed.history.map((entry) =>
-        isOf(entry, node, resource) ? { ...entry, operations: entry.operations.map(asExpected) } : entry,
+        isOf(entry, node, resource)
+          ? { ...entry, earlierFailures: [], operations: entry.operations.map(asExpected) }
+          : entry,
       ),
     }),
   }));
@@ -62,7 +65,7 @@ function failureFacts(model: ClusterModel): readonly Fact[] {
 function describeFailure(model: ClusterModel, node: string, resource: string): string {
   const failed = model.history
     .filter((entry) => isOf(entry, node, resource))
-    .flatMap((entry) => entry.operations.filter(hasFailed));
+    .flatMap((entry) => allRecordsOf(entry).filter(hasFailed));
   const count = model.failCounts
     .filter((entry) => isOf(entry, node, resource))
     .reduce((sum, entry) => Math.min(1_000_000, sum + entry.count), 0);
@@ -103,18 +106,15 @@ function parameterFacts(model: ClusterModel, plan: Schedule): readonly Fact[] {
       sentence: `${resource} was started on ${node} with parameters that may differ from the current ones`,
       resources: [stripInstance(resource)],
       nodes: [node],
-      without: (changed: ClusterModel) =>
-        changeHistory(changed, node, resource, (records) => records.map(({ digests: _, ...record }) => record)),
+      without: (changed: ClusterModel) => withoutDigests(changed, node, resource),
     }));
 }
 
-function changeHistory(
-  model: ClusterModel,
-  node: string,
-  resource: string,
-  change: (records: readonly OperationRecord[]) => readonly OperationRecord[],
-): ClusterModel {
-  const changed = (entry: ResourceHistory): ResourceHistory => ({ ...entry, operations: change(entry.operations) });
+function withoutDigests(model: ClusterModel, node: string, resource: string): ClusterModel {
+  const changed = ({ startDigests: _start, ...entry }: ResourceHistory): ResourceHistory => ({
+    ...entry,
+    operations: entry.operations.map(({ digests: _, ...record }) => record),
+  });
   return {
     ...model,
     history: model.history.map((entry) =>

@@ -2,7 +2,14 @@
  * Checks that a resource that failed an operation with `on-fail: block` is not touched on any node. The block ends when
  * an operator intervenes, the resource's monitor succeeds again, or its node restarts Nyx or is fenced.
  */
-import type { ClusterState, Effects, InputBody, JournalEntry, OperationInFlight } from '@nyx/crm/core';
+import {
+  type ClusterState,
+  type Effects,
+  findInstance,
+  type InputBody,
+  type JournalEntry,
+  type OperationInFlight,
+} from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
 import { nodesAllowedFor } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
@@ -70,7 +77,7 @@ export class BlockedResourcesAreNotTouched implements ManagedChecker {
 
   #isOnAllDisks({ host, resource }: Block): boolean {
     const has = (state: ClusterState | null): boolean =>
-      state?.failCounts.some((count) => count.node === host.name && count.resource === resource) ?? false;
+      (state && findInstance(state, resource, host.name))?.failures.some(({ count }) => count > 0) ?? false;
     return this.#cluster.hosts.every(({ disk }) => has(disk.read()));
   }
 

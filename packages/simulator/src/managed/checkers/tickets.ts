@@ -6,7 +6,14 @@
  * Requests overlap, and the outcome of some is unknown. So a ticket counts as withheld only if a request to withhold it
  * was acknowledged, and every opposite request had finished before that one was sent.
  */
-import { type Effects, findAttribute, type InputBody, type OperationInFlight, ticketChanges } from '@nyx/crm/core';
+import {
+  type Effects,
+  findAttribute,
+  type InputBody,
+  listFailures,
+  type OperationInFlight,
+  ticketChanges,
+} from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
@@ -137,9 +144,9 @@ export class TicketsAreEnforced implements ManagedChecker {
     const { hosts } = this.#cluster;
     const isFree = ({ manager, answers }: ManagedHost): boolean => {
       if (manager === null || !answers || !manager.core.mayStartAnew) return false;
-      const { settled, holds, failures, fencing } = manager.core.state;
+      const { settled, holds, fencing } = manager.core.state;
       // Also require that no fencing is pending. The cluster appears settled while it waits to retry failed fencing.
-      return settled && holds.length + failures.length + fencing.length === 0;
+      return settled && holds.length + listFailures(manager.core.state).length + fencing.length === 0;
     };
     if (!hosts.every(isFree)) return null;
     for (const { name, manager, agents } of hosts) {

@@ -3,8 +3,7 @@
  * that every resource can run.
  */
 
-import type { Effects, InputBody } from '@nyx/crm/core';
-import { type TicketState, ticketChanges } from '@nyx/crm/core';
+import { type Effects, type InputBody, listFailures, type TicketState, ticketChanges } from '@nyx/crm/core';
 import type { SeededRandom } from '../../world/seeded-random.ts';
 import type { ManagedChecker } from '../checkers/checker.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
@@ -103,7 +102,7 @@ export class TicketOperators implements ManagedChecker {
     if (!host || !core) return 'no manager is responding';
     const isDue = queue.nowMs >= this.#repeatMs;
     if (isDue) this.#repeatMs = queue.nowMs + REPEAT_MS;
-    if (core.state.failures.length > 0) {
+    if (listFailures(core.state).length > 0) {
       if (isDue) this.#cluster.ask(host, { type: 'cleanup', resource: null, node: null });
       return 'failures have not been cleaned up';
     }

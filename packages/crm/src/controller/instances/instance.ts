@@ -1,0 +1,158 @@
+/**
+ * The record of one resource instance on one node, and the only functions that change its state or clear it. A missing
+ * record is the same as a blank one: the state is `unknown`, and Nyx has never started the resource there.
+ */
+import { forgetFailures, judgeResult, type OperationRecord } from '@nyx/scheduler';
+import type { DispatchedOperation } from '../messages.ts';
+import type { ClusterState } from '../state/cluster-state.ts';
+import { type InstanceEvent, type InstanceState, isBusy, nextState } from './instance-machine.ts';
+
+/** Identifies an instance. For a globally unique clone, `resource` includes the instance number (`web:1`). */
+export interface InstanceKey {
+  readonly resource: string;
+  readonly node: string;
+}
+
+/** An operation that was dispatched and has no result yet. `startedSeq` is its `operation-started` event. */
+export type OperationInFlight = DispatchedOperation & { readonly startedSeq: number };
+
+/**
+ * The agent and parameters that an instance was started with, or that the probe used that found it running. The instance
+ * is stopped with the same ones, even if the configuration has changed: the node still has the old IP address.
+ */
+export type StartParameters = Pick<
+  DispatchedOperation,
+  'agent' | 'parameters' | 'secrets' | 'meta' | 'digest' | 'clone'
+> & {
+  /** Set when the resource is removed from the configuration, which then no longer says how to stop it. */
+  readonly removal: { readonly stopTimeoutMs: number | null; readonly stopsAfter: readonly string[] } | null;
+};
+
+/** The failures of one operation and interval since the last cleanup. */
+export interface Failure {
+  readonly latest: OperationRecord;
+  /** The fail count. 0 if the failures did not count, for example because the resource was unmanaged. */
+  readonly count: number;
+  /**
+   * The failure was still in the history when the state became `unknown`. The scheduler then gets it separately, so that
+   * an `on-fail` policy such as `block` stays in effect.
+   */
+  readonly predatesProbe: boolean;
+}
+
+/** Whether the node may restart (or promote) the instance while a peer is unreachable. See `ownership.ts`. */
+export type Ownership = 'none' | 'active' | 'released';
+
+export interface Instance extends InstanceKey {
+  state: InstanceState;
+  /** Set from `started` or `stopped` on, until anything happens that could promote the instance. */
+  isConfirmedUnpromoted: boolean;
+  /** `null` once the instance is confirmed stopped, and if it has never run on the node. */
+  startedWith: StartParameters | null;
+  /** At most one operation that is not recurring, and the recurring monitors that await their first result. */
+  pending: readonly OperationInFlight[];
+  /** The latest result of each operation since the state was last `unknown`. This is the scheduler's input. */
+  history: readonly OperationRecord[];
+  failures: readonly Failure[];
+  ownership: { start: Ownership; promote: Ownership };
+  /** The instance ended when its node was fenced, and the other instances of its clone have not been notified yet. */
+  needsStopNotification: boolean;
+  /** How the node detects a crash between monitors, and whether the OCF script or the built-in agent runs the resource. */
+  detection: string | null;
+  implementation: string | null;
+}
+
+export const findInstance = (state: ClusterState, resource: string, node: string): Instance | undefined =>
+  state.instances.find((instance) => instance.resource === resource && instance.node === node);
+
+export const instancesOn = (state: ClusterState, node: string): readonly Instance[] =>
+  state.instances.filter((instance) => instance.node === node);
+
+/** Returns the record of an instance, and creates a blank one if there is none. */
+export function instanceRecord(state: ClusterState, { resource, node }: InstanceKey): Instance {
+  const known = findInstance(state, resource, node);
+  if (known) return known;
+  const instance: Instance = {
+    resource,
+    node,
+    state: 'unknown',
+    isConfirmedUnpromoted: false,
+    startedWith: null,
+    pending: [],
+    history: [],
+    failures: [],
+    ownership: { start: 'none', promote: 'none' },
+    needsStopNotification: false,
+    detection: null,
+    implementation: null,
+  };
+  state.instances.push(instance);
+  return instance;
+}
+
+/** Removes the blank records, such as those of resources that were removed from the configuration and have stopped. */
+export function removeBlankInstances(state: ClusterState): void {
+  state.instances = state.instances.filter(
+    ({ state: current, startedWith, pending, failures, ownership, needsStopNotification }) =>
+      current !== 'unknown' ||
+      startedWith !== null ||
+      pending.length + failures.length > 0 ||
+      ownership.start !== 'none' ||
+      ownership.promote !== 'none' ||
+      needsStopNotification,
+  );
+}
+
+/** After these events, the result of a pending operation either never arrives or is out of date. */
+const ENDS_PENDING: readonly InstanceEvent[] = ['RESULTS_MISSED', 'NODE_JOINED', 'NODE_FENCED', 'NODE_FABRIC_FENCED'];
+
+/** Applies an event to the instance: changes its state, and drops what no longer holds in the new state. */
+export function sendEvent(instance: Instance, event: InstanceEvent): void {
+  const state = nextState(instance.state, event);
+  instance.state = state;
+  // A start or a stop cannot promote the instance.
+  if (state !== 'starting' && state !== 'stopping') {
+    instance.isConfirmedUnpromoted = state === 'started' || state === 'stopped';
+  }
+  if (ENDS_PENDING.includes(event)) instance.pending = [];
+  if (state === 'stopped' || event === 'NODE_FENCED') instance.startedWith = null;
+  // A busy instance gets its next state from the result, but a cleanup still has to discard the failures before it.
+  if (state === 'unknown' || state === 'fabricFenced' || (event === 'REPROBE' && isBusy(state))) resetHistory(instance);
+  if (event === 'NODE_FENCED' || event === 'NODE_FABRIC_FENCED') endOnFailPolicies(instance);
+}
+
+function resetHistory(instance: Instance): void {
+  const failed = instance.history.filter((record) => judgeResult(record) === 'failed');
+  instance.failures = instance.failures.map((failure) =>
+    failure.count > 0 && failed.some((record) => isSameOperation(record, failure.latest))
+      ? { ...failure, predatesProbe: true }
+      : failure,
+  );
+  instance.history = [];
+  instance.detection = null;
+}
+
+type OperationName = Pick<OperationRecord, 'operation' | 'intervalMs'>;
+
+export const isSameOperation = (one: OperationName, other: OperationName): boolean =>
+  one.operation === other.operation && one.intervalMs === other.intervalMs;
+
+/** Ends the `on-fail` policies of failures from before the latest probe. Their fail counts stay. */
+export function endOnFailPolicies(instance: Instance): void {
+  if (instance.failures.length === 0) return;
+  instance.failures = instance.failures.map((failure) => ({ ...failure, predatesProbe: false }));
+}
+
+/** Clears the failures and fail counts. The state stays: a failed start may have left the resource partly active. */
+export function clearFailures(instance: Instance): void {
+  const { resource, node, history: operations } = instance;
+  const { history } = forgetFailures({ history: [{ resource, node, operations }], failCounts: [] }, {});
+  instance.history = history[0]?.operations ?? [];
+  instance.failures = [];
+}
+
+/** Records the parameters that the instance runs with from now on. */
+export function setStartParameters(instance: Instance, source: DispatchedOperation | StartParameters): void {
+  const { agent, parameters, secrets, meta, digest, clone } = source;
+  instance.startedWith = { agent, parameters, secrets, meta, digest, clone, removal: null };
+}

@@ -1,0 +1,214 @@
+/** Applies the results that nodes report: updates the instance, writes the events, and begins the follow-ups. */
+import { listed } from '@nyx/foundation';
+import { isRepeated, judgeResult, OCF, resultWords } from '@nyx/scheduler';
+import { placesOf, primitiveOf } from '../../configuration/index.ts';
+import type { Report, Result } from '../messages.ts';
+import { maySafelyBegin } from '../planning/safety.ts';
+import type { ApplyContext } from '../replica/context.ts';
+import { findNode } from '../state/cluster-state.ts';
+import { takeFollowing, turn } from '../state/follow-ups.ts';
+import { unmanagedBy } from '../state/holds.ts';
+import { trigger, writeEntry } from '../state/journal.ts';
+import {
+  findInstance,
+  type Instance,
+  type InstanceKey,
+  instanceRecord,
+  type OperationInFlight,
+  sendEvent,
+  setStartParameters,
+} from './instance.ts';
+import { receptionOf } from './migrations.ts';
+import { findMultipleActive, type MultipleActive, reportMultipleActive } from './multiple-active.ts';
+import { type Blame, beginOperation, describeOperation, type Ended, endedOperation, recordEnd } from './operations.ts';
+import { mayRun, operationsInFlight } from './queries.ts';
+
+/** Applies the result of an operation. It is ignored if the operation is no longer in flight. */
+export function applyResult(context: ApplyContext, result: Result): void {
+  const { state } = context;
+  const operation = operationsInFlight(state).find(({ operationId }) => operationId === result.operationId);
+  if (!operation) return;
+  const instance = instanceRecord(state, operation);
+  instance.pending = instance.pending.filter((other) => other !== operation);
+  const ended = endedOperation(context, operation, result);
+  if (operation.kind === 'notify') {
+    writeEnd(context, operation, ended, result, null);
+    return;
+  }
+  // A start that is canceled for a shutdown must not keep the resource off the node later.
+  const isCanceled = result.status === 'cancelled' && findNode(state, operation.node)?.leaving === true;
+  const meaning = judgeResult(ended);
+  recordEnd(context, instance, ended, isCanceled ? 'none' : blameFor(context, instance));
+  updateStartParameters(context, instance, operation, meaning !== 'failed');
+  const multiple = operation.kind === 'probe' ? findMultipleActive(context, ended) : null;
+  const seq = writeEnd(context, operation, ended, result, multiple);
+  if (multiple !== null) reportMultipleActive(context, multiple, (node) => isManaged(context, { ...ended, node }), seq);
+  if (operation.kind !== 'stop') noteSupervision(instance, result);
+  if (isCanceled) return;
+  if (meaning === 'failed') writeFailure(context, ended, `: ${ended.operation} ${resultWords(ended)}`, seq, {});
+  else if (multiple === null) noteLocation(context, instance, operation, seq);
+  else trigger(state, seq);
+  if (meaning !== 'expected') return turn(state);
+  beginFollowUps(context, operation.operationId);
+  const reception = receptionOf(context, operation);
+  if (reception && isManaged(context, reception)) {
+    beginOperation(context, reception, state.transitionSeq ?? state.triggerSeq);
+  }
+}
+
+/** Applies a result of a recurring monitor: its first one, or one that differs from the one before. */
+export function applyReport(context: ApplyContext, report: Report): void {
+  const { state, sender: node } = context;
+  const { resource } = report;
+  const instance = findInstance(state, resource, node);
+  const inFlight = instance?.pending.find(({ operationId }) => operationId === report.operationId);
+  const before = instance?.history.find(({ id }) => id === report.operationId);
+  // The monitor has been canceled since, so its result is out of date.
+  if (!instance || (!inFlight && !before)) return;
+  instance.pending = instance.pending.filter((other) => other !== inFlight);
+  const ended = endedOperation(context, { ...report, node }, report);
+  noteSupervision(instance, report);
+  if (isRepeated({ history: [{ resource, node, operations: instance.history }], failCounts: [] }, ended)) return;
+  // A resource that dies in stages reports several different errors, but has failed only once.
+  const isNew = !before || judgeResult(before) !== 'failed';
+  recordEnd(context, instance, ended, isNew ? blameFor(context, instance) : 'listed');
+  if (inFlight && instance.state !== 'stopped') updateStartParameters(context, instance, inFlight, false);
+  if (judgeResult(ended) !== 'failed') {
+    if (inFlight && mayRun(instance)) state.lastNode[resource] ??= node;
+    // If probes found two promoted instances, the one that gets a monitor is the one that stays promoted.
+    if (inFlight && ended.exitCode === OCF.promoted) state.lastPromoted[resource] = node;
+    return;
+  }
+  const detector = report.trigger === 'kernel event' ? 'a kernel event' : 'its monitor';
+  const detail = ` (detected by ${detector}): ${resultWords(ended)}`;
+  writeFailure(context, ended, detail, inFlight?.startedSeq ?? null, { trigger: report.trigger });
+  const multiple = findMultipleActive(context, ended);
+  if (multiple !== null) {
+    reportMultipleActive(context, multiple, (other) => isManaged(context, { resource, node: other }), state.lastSeq);
+  }
+}
+
+function updateStartParameters(
+  { configuration }: ApplyContext,
+  instance: Instance,
+  operation: OperationInFlight,
+  hasSucceeded: boolean,
+): void {
+  if (instance.state === 'stopped') {
+    // The instance does not run with its old parameters, but it may run with the configured ones. A removed resource
+    // needs no record at all.
+    const isConfigured = configuration !== null && primitiveOf(configuration, instance.resource) !== undefined;
+    if (operation.asStarted || !isConfigured) sendEvent(instance, 'REPROBE');
+  } else if (mayRun(instance)) {
+    const isReloaded = operation.kind === 'reload' && hasSucceeded;
+    if (instance.startedWith === null || isReloaded) setStartParameters(instance, operation);
+  }
+}
+
+/** Begins the operations that waited only for this one. If the safety check refuses one, the plan is aborted. */
+function beginFollowUps(context: ApplyContext, operationId: string): void {
+  const { state, configuration, standing } = context;
+  // Between a transitional configuration and the next agreement, this member may have missed a message that aborted the
+  // plan on its peers.
+  if (context.epoch === '') return turn(state);
+  for (const operation of takeFollowing(state, operationId)) {
+    const { kind, resource: recordedAs, node } = operation;
+    const action = { kind, recordedAs, node, migrateSource: null, migrateTarget: null };
+    if (configuration === null || !maySafelyBegin(state, configuration, standing, action)) return turn(state);
+    beginOperation(context, operation, state.transitionSeq ?? state.triggerSeq);
+  }
+}
+
+function isManaged({ configuration, state }: ApplyContext, { resource, node }: InstanceKey): boolean {
+  const placed = configuration && primitiveOf(configuration, resource);
+  return !placed || unmanagedBy(state, configuration, placed, node) === null;
+}
+
+const blameFor = (context: ApplyContext, key: InstanceKey): Blame => (isManaged(context, key) ? 'counted' : 'listed');
+
+function writeEnd(
+  { state, writer }: ApplyContext,
+  operation: OperationInFlight,
+  ended: Ended,
+  result: Result,
+  multiple: MultipleActive | null,
+): number {
+  const failed = judgeResult(ended) === 'failed';
+  const remark = result.exitReason ? ` (${result.exitReason})` : '';
+  const also = multiple === null ? '' : `; it is ${multiple.role} there and also on ${listed(multiple.alsoOn)}`;
+  const outcome = failed ? `failed: ${resultWords(ended)}` : `completed${remark}${also}`;
+  return writeEntry(state, writer, {
+    kind: failed ? 'operation-failed' : 'operation-finished',
+    message: `${describeOperation(operation)} of ${operation.resource} on ${operation.node} ${outcome}`,
+    node: operation.node,
+    resource: operation.resource,
+    cause: operation.startedSeq,
+    data: {
+      operation: operation.operation,
+      intervalMs: operation.intervalMs,
+      exitCode: result.exitCode,
+      expectedExitCode: operation.expectedExitCode,
+      durationMs: result.durationMs,
+      ...(multiple === null || failed ? {} : { alsoOn: multiple.alsoOn.join(', ') }),
+    },
+  });
+}
+
+/** Writes the `failure` event, and makes it the cause of the next transition. */
+function writeFailure(
+  context: ApplyContext,
+  { resource, node, operation, intervalMs, exitCode, expectedExitCode }: Ended,
+  detail: string,
+  cause: number | null,
+  data: Readonly<Record<string, string>>,
+): void {
+  const { state, writer } = context;
+  const unmanaged = isManaged(context, { resource, node }) ? '' : '; it is unmanaged, so Nyx does not recover it';
+  const seq = writeEntry(state, writer, {
+    kind: 'failure',
+    message: `${resource} failed on ${node}${detail}${unmanaged}`,
+    node,
+    resource,
+    cause,
+    data: { operation, intervalMs, exitCode, expectedExitCode, ...data },
+  });
+  trigger(state, seq);
+}
+
+const STARTING_KINDS: readonly OperationInFlight['kind'][] = ['start', 'migrateFrom'];
+
+/** Records where the resource last ran and was promoted. Writes a `failover` event if an exclusive role has moved. */
+function noteLocation(
+  { state, writer, configuration }: ApplyContext,
+  instance: Instance,
+  { kind }: OperationInFlight,
+  seq: number,
+): void {
+  const { resource, node } = instance;
+  const places = configuration && placesOf(configuration, resource);
+  const note = (last: Record<string, string>, isExclusive: boolean, role: string): void => {
+    const before = last[resource];
+    last[resource] = node;
+    if (!isExclusive || before === undefined || before === node) return;
+    writeEntry(state, writer, {
+      kind: 'failover',
+      message: `${resource} is now ${role} on ${node} (previously on ${before})`,
+      node,
+      resource,
+      cause: seq,
+      data: { from: before, to: node },
+    });
+  };
+  if (mayRun(instance)) note(state.lastNode, STARTING_KINDS.includes(kind) && places?.running === 1, 'running');
+  if (instance.state === 'promoted') note(state.lastPromoted, kind === 'promote' && places?.promoted === 1, 'promoted');
+}
+
+/** Records how the node runs and watches the instance, as reported with a result that found it running. */
+function noteSupervision(
+  instance: Instance,
+  { exitCode, detection, implementation }: Pick<Result, 'exitCode' | 'detection' | 'implementation'>,
+): void {
+  if (exitCode !== OCF.ok && exitCode !== OCF.promoted) return;
+  instance.detection = detection;
+  instance.implementation = implementation ?? instance.implementation;
+}

@@ -1,0 +1,74 @@
+/** Applies the DC's decisions about a transition: the operations that it dispatches, and its end. */
+
+import { clearFailures, instanceRecord, removeBlankInstances, sendEvent } from '../instances/instance.ts';
+import { beginOperation, cancelMonitor } from '../instances/operations.ts';
+import { operationsInFlight } from '../instances/queries.ts';
+import type { Dispatch, MessageOf } from '../messages.ts';
+import { counts, plannedRevision } from '../state/cluster-state.ts';
+import { isOvertaken, replaceFollowUps } from '../state/follow-ups.ts';
+import { trigger, writeEntry } from '../state/journal.ts';
+import type { ApplyContext } from './context.ts';
+import { startAgain } from './restarts.ts';
+
+/** Begins the next actions of a plan. Its follow-ups are dropped if the plan was aborted after it was made. */
+export function applyDispatch(context: ApplyContext, dispatch: Dispatch): void {
+  const { state } = context;
+  const { followUps } = dispatch;
+  const isCurrent = !isOvertaken(state, dispatch);
+  const cause = announce(context, dispatch);
+  for (const key of dispatch.clearFailCounts) clearFailures(instanceRecord(state, key));
+  for (const key of dispatch.reprobes) sendEvent(instanceRecord(state, key), 'REPROBE');
+  for (const cancel of dispatch.cancels) cancelMonitor(context, cancel);
+  state.notices = dispatch.notices;
+  for (const key of state.notices.flatMap(({ round }) => round?.instances ?? [])) {
+    instanceRecord(state, key).needsStopNotification = false;
+  }
+  for (const operation of dispatch.operations) beginOperation(context, operation, cause);
+  if (followUps !== null && isCurrent) replaceFollowUps(state, followUps);
+  for (const node of dispatch.shutdowns) context.consequences.push({ type: 'take-leave', node });
+}
+
+/** Writes the `transition-started` event, if there is a new one. Returns the event that causes the operations. */
+function announce(context: ApplyContext, { announce: words, because }: Dispatch): number | null {
+  const { state, writer } = context;
+  if (words === null) return state.transitionSeq ?? state.triggerSeq;
+  if (because !== null) {
+    trigger(state, writeEntry(state, writer, { kind: 'attribute', message: because, cause: state.triggerSeq }));
+  }
+  state.announcedTriggerSeq = state.triggerSeq;
+  state.transitionSeq = writeEntry(state, writer, {
+    kind: 'transition-started',
+    message: words,
+    cause: state.triggerSeq,
+  });
+  return state.transitionSeq;
+}
+
+/** Ends the transition: the DC has no more actions that can run. Moves end too, even if they did not complete. */
+export function applySettled(context: ApplyContext, settled: MessageOf<'settled'>): void {
+  const { state } = context;
+  if (settled.revision !== plannedRevision(state)) return;
+  const online = state.nodes.filter(counts).map(({ name }) => name);
+  if (operationsInFlight(state).some(({ node }) => online.includes(node))) return;
+  // A restart whose stop is blocked must not leave the resource stopped later: the operator wants it to run.
+  if (state.restarts.length > 0) return startAgain(context, state.restarts);
+  const cause = state.triggerSeq;
+  state.settled = true;
+  state.blocked = settled.blocked.map((entry) => ({ ...entry }));
+  state.moves = [];
+  state.notices = [];
+  for (const instance of state.instances) instance.needsStopNotification = false;
+  removeBlankInstances(state);
+  state.triggerSeq = null;
+  state.announcedTriggerSeq = null;
+  state.transitionSeq = null;
+  state.ranBefore = [];
+  const blocked =
+    settled.blocked.length === 0 ? '' : `; blocked: ${settled.blocked.map((entry) => entry.resource).join(', ')}`;
+  writeEntry(state, context.writer, {
+    kind: 'settled',
+    message: `the cluster has settled${blocked}`,
+    cause,
+    data: { version: state.version?.sequence ?? 0, blocked: settled.blocked.length },
+  });
+}
