@@ -1,6 +1,6 @@
 /** The command-line options of `pnpm sim`. */
 import { parseArgs } from 'node:util';
-import { loadClusterWorlds, RINGS, type WorldKind } from './worlds.ts';
+import { RINGS, type WorldKind } from './worlds.ts';
 
 export interface CommandOptions {
   readonly kind: WorldKind;
@@ -20,6 +20,9 @@ export interface CommandOptions {
   /** The names of the mutants to check; empty for all, `null` without `--mutants`. */
   readonly mutants: readonly string[] | null;
 }
+
+/** Loads the simulations of whole clusters on demand. Loading the manager takes longer than most ring seeds. */
+const loadClusterWorlds = () => import('./cluster-worlds.ts');
 
 export async function usage(): Promise<string> {
   const { CLUSTERS, SYSTEMATIC } = await loadClusterWorlds();

@@ -42,6 +42,3 @@ export const RINGS: WorldKind = {
   requiredCoverage: REQUIRED_COVERAGE,
   run: runSeed,
 };
-
-/** Loads the simulations of whole clusters on demand. Loading the manager takes longer than most ring seeds. */
-export const loadClusterWorlds = () => import('./cluster-worlds.ts');
