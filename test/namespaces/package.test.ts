@@ -81,6 +81,18 @@ describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
     expect(await property('MainPID', 'web.service')).toBe(web);
   });
 
+  it('upgrades a build without feature levels only in maintenance mode, while resources keep running', async () => {
+    const [daemon, web] = [await property('MainPID', 'nyxd.service'), await property('MainPID', 'web.service')];
+    const { stderr } = await host.run(`rm /usr/lib/nyx/feature-levels; NYX_UPGRADE_ALONE=1 ${install('later')}`);
+    expect(stderr).toContain('the cluster is not in maintenance mode');
+    expect(await property('MainPID', 'nyxd.service')).toBe(daemon);
+    await host.must(`nyxctl maintenance on && ${install('later')}`);
+    expect(await property('MainPID', 'nyxd.service')).not.toBe(daemon);
+    await host.until('nyxctl maintenance off');
+    await host.until(`nyxctl status --json | grep -q '"state": "started"'`);
+    expect(await property('MainPID', 'web.service')).toBe(web);
+  });
+
   it('stops its resources even if nyxd is stopped right after a restart', async () => {
     await host.must('systemctl restart nyxd.service && systemctl stop nyxd.service');
     expect(await property('Result', 'nyxd.service')).toBe('success');

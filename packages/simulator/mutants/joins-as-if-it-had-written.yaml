@@ -1,8 +1,8 @@
 description: A pending change counts as written on a joining member that cannot write to its disk.
 caught-by: --script packages/simulator/test/clusters/joins-with-a-read-only-disk.txt
 edits:
-  - file: packages/crm/src/controller/manager-core.ts
+  - file: packages/crm/src/controller/member-reports.ts
     find: |
-      this.#tellCaughtUp(caughtUpAt, trouble)
+      this.#reportCaughtUp(caughtUpAt, trouble, effects)
     replace: |
-      this.#tellCaughtUp(caughtUpAt, null)
+      this.#reportCaughtUp(caughtUpAt, null, effects)

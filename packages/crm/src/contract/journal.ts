@@ -49,7 +49,9 @@ export const JournalKind = Type.Union(
     Type.Literal('data', {
       description: 'A replica of a replicated disk became outdated, failed, or is up to date again.',
     }),
-    Type.Literal('divergence', { description: 'The configuration diverged between nodes.' }),
+    Type.Literal('divergence', {
+      description: 'The configuration diverged between nodes, or the state of a node is inconsistent.',
+    }),
   ],
   { $id: 'JournalKind' },
 );

@@ -39,6 +39,8 @@ export class DiskDuty {
   trouble: string | null = null;
   /** A second history that was kept and that the others must hear of. */
   kept: { readonly versions: string; readonly file: string } | null = null;
+  /** The tokens of writes that were not made because the replica has a fault. The disk keeps the last good state. */
+  readonly withheld: string[] = [];
   readonly #divergedDirectory: string;
   readonly #purposes = new Map<string, Purpose>();
   #tokens = 0;
@@ -95,13 +97,17 @@ export class DiskDuty {
 
   #write(replica: Replica, effects: Effects, purpose: Purpose | null): void {
     if (!replica.isPrimary) return;
-    this.#writeJournal(replica, effects);
     let token: string | null = null;
     if (purpose) {
       this.#tokens += 1;
       token = String(this.#tokens);
       this.#purposes.set(token, purpose);
     }
+    if (replica.integrity.fault !== null) {
+      if (token !== null) this.withheld.push(token);
+      return;
+    }
+    this.#writeJournal(replica, effects);
     effects.writes.push({ type: 'state', text: JSON.stringify({ ...replica.state, journal: [] }), token });
   }
 

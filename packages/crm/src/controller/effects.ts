@@ -40,6 +40,8 @@ export type InputBody =
     }
   /** The next message in the agreed order. `sentEpochMs` is the sender's civil time. */
   | { readonly type: 'message'; readonly sender: GroupMember; readonly sentEpochMs: number; readonly body: MessageBody }
+  /** A member sent a message that this release cannot decode. */
+  | { readonly type: 'unreadable-message'; readonly node: number; readonly reason: string }
   /** A write that carried this token is on disk. */
   | { readonly type: 'persisted'; readonly token: string }
   | { readonly type: 'persist-failed'; readonly token: string | null; readonly reason: string }

@@ -14,12 +14,13 @@ import { DiskDuty } from './disk-duty.ts';
 import { type Effects, type Input, type InputBody, noEffects } from './effects.ts';
 import type { SilenceView } from './fencing/silence-duty.ts';
 import { Founding } from './founding.ts';
+import { Freeze } from './freeze.ts';
 import { mayRunSomething } from './instances/queries.ts';
 import { Life } from './life/life.ts';
 import { LocalDuties } from './local-duties.ts';
-import type { Envelope, Observed } from './messages.ts';
+import { MemberReports } from './member-reports.ts';
+import type { Envelope } from './messages.ts';
 import { Alerting } from './news/alerting.ts';
-import { OwnTroubles, type TroubleNews } from './own-troubles.ts';
 import { clusterModel } from './planning/cluster-model.ts';
 import { Controller, type ControllerView } from './planning/controller.ts';
 import { mayBeGivenMore } from './planning/safety.ts';
@@ -29,7 +30,6 @@ import type { Consequence, Environment } from './replica/context.ts';
 import { type Membership, Replica } from './replica/replica.ts';
 import { recoveryRefusal } from './replica/requests.ts';
 import { RingWatch } from './ring-watch.ts';
-import { clientsReach } from './state/agent-attributes.ts';
 import { type ClusterState, findNode, plannedRevision } from './state/cluster-state.ts';
 import { recoveryView } from './status/recovery-view.ts';
 import { statusView } from './status/status-view.ts';
@@ -60,9 +60,8 @@ export class ManagerCore {
   readonly #life = new Life(this.#controller.power);
   readonly #founding = new Founding();
   readonly #ring = new RingWatch();
-  readonly #troubles = new OwnTroubles();
-  /** What a dead predecessor's agents had left running is over. */
-  #swept = false;
+  readonly #reports: MemberReports;
+  readonly #freeze: Freeze;
   #reportedSeq: number;
   #nowMs = 0;
   #epochMs = 0;
@@ -73,14 +72,22 @@ export class ManagerCore {
     this.#replica = new Replica(options.self, options.environment, options.recovered);
     this.#duties = new LocalDuties(options.self.name);
     this.#disk = new DiskDuty(options.divergedDirectory, this.#replica.state);
+    this.#reports = new MemberReports(options.self.name, this.#replica, this.#ring, this.#disk);
+    this.#freeze = new Freeze(this.#replica);
     this.#reportedSeq = this.#replica.state.lastSeq;
   }
 
-  /** Takes one input and returns the work that it leads to. */
+  /** Takes one input and returns the work that it leads to. An exception freezes the cluster instead of ending the manager. */
   step(input: Input): Effects {
     this.#nowMs = input.nowMs;
     this.#epochMs = input.epochMs;
     this.#effects = noEffects();
+    this.#replica.integrity.guard(`handling the input "${input.type}"`, () => this.#step(input));
+    this.#freeze.finishStep(this.#isInCharge(), this.#quorate, this.#effects);
+    return this.#effects;
+  }
+
+  #step(input: Input): void {
     const { state } = this.#replica;
     const [revision, planned] = [state.revision, plannedRevision(state)];
     this.#take(input);
@@ -89,7 +96,7 @@ export class ManagerCore {
     else if (state.revision !== revision) this.#disk.noteChange(state, this.#effects);
     this.#publishJournal();
     this.#alerting.follow(this.#replica, this.#isInCharge(), this.#epochMs, this.#effects);
-    return this.#effects;
+    this.#reports.failWithheldWrites(this.#effects);
   }
 
   #take(input: InputBody): void {
@@ -101,9 +108,9 @@ export class ManagerCore {
       case 'message':
         return this.#takeMessage({ sender: input.sender, epochMs: input.sentEpochMs, body: input.body });
       case 'persisted':
-        return this.#takeWritten(input.token, null);
+        return this.#reports.takeWritten(input.token, null, this.#effects);
       case 'persist-failed':
-        return this.#takeWritten(input.token, input.reason);
+        return this.#reports.takeWritten(input.token, input.reason, this.#effects);
       case 'timer':
         return this.#takeTimer(input.id);
       case 'plan':
@@ -116,16 +123,17 @@ export class ManagerCore {
         return this.#alerting.noteDelivered(input);
       case 'file-written':
         this.#replica.fileDigest = input.digest;
-        return this.#noteTrouble(this.#troubles.take(input));
+        return this.#reports.takeTrouble(input, this.#effects);
       case 'impairment':
       case 'alert-trouble':
       case 'copies':
-        return this.#noteTrouble(this.#troubles.take(input));
+        return this.#reports.takeTrouble(input, this.#effects);
       case 'clients-answered':
         return this.#controller.noteClients(input, this.#epochMs);
       case 'swept':
-        this.#swept = true;
-        return this.#catchUp();
+        return this.#reports.noteSwept(this.#effects);
+      case 'unreadable-message':
+        return this.#ring.noteUnreadable(this.#replica.nameOf(input.node), input.reason, this.#effects);
       case 'silence':
         return this.#takeSilence(input);
       case 'kernel-known':
@@ -142,8 +150,8 @@ export class ManagerCore {
     const quorum = this.#ring.takeView(input.view);
     this.#ring.noteSilence(input.silentMs, this.#nowMs);
     this.#effects.statusChanged = true;
-    if (quorum && this.#isInCharge()) this.#observe({ quorum });
-    this.#tellOfAbsent();
+    if (quorum && this.#isInCharge()) this.#reports.observe({ quorum }, this.#effects);
+    if (this.#isInCharge()) this.#reports.reportAbsent(this.#effects);
   }
 
   #takeSilence(silence: Extract<InputBody, { type: 'silence' }>): void {
@@ -157,30 +165,6 @@ export class ManagerCore {
     const { configuration, state, standing, inStep } = this.#replica;
     if (!inStep || !configuration || standing === 'apart' || !this.#quorate) return null;
     return { self: this.#options.self, state, configuration, nowMs: this.#nowMs };
-  }
-
-  #observe(news: Partial<Observed>): void {
-    const silentMs = this.#ring.silence();
-    this.#effects.send.push({ type: 'observed', quorum: null, links: [], absent: [], silentMs, ...news });
-  }
-
-  /** Whoever is not in step with the others tells them once it is. */
-  #noteTrouble(news: TroubleNews): void {
-    if (news.observed !== null) this.#effects.statusChanged = true;
-    if (this.#replica.inStep) this.#tell(news);
-  }
-
-  #tell({ observed, isReached }: TroubleNews): void {
-    if (observed !== null) this.#observe(observed);
-    if (isReached !== null) this.#effects.send.push(clientsReach(this.#options.self.name, isReached));
-  }
-
-  #tellOfAbsent(): void {
-    if (!this.#isInCharge()) return;
-    const { state, epoch, members } = this.#replica;
-    const present = members.map((member) => this.#replica.nameOf(member.node));
-    const absent = this.#ring.absentNews(state, epoch, present);
-    if (absent.length > 0) this.#observe({ absent });
   }
 
   #takeGroup({ configuration, silentMs }: Extract<InputBody, { type: 'group' }>): void {
@@ -197,10 +181,13 @@ export class ManagerCore {
       absent: this.#ring.absent(this.#replica.roster, configuration, this.#replica.departures),
       silentMs: this.#ring.silence(),
     });
+    this.#freeze.noteEpoch();
+    this.#ring.unreadablePeers.clear();
     this.#controller.noteEpoch(this.#effects);
   }
 
   #takeMessage(envelope: Envelope): void {
+    this.#freeze.takeMessage(envelope, this.#effects);
     this.#replica.takeMessage(envelope);
     // Whether another node could take over is shown, and no reason to plan.
     this.#effects.statusChanged ||= envelope.body.type === 'news';
@@ -226,7 +213,7 @@ export class ManagerCore {
         this.#effects.agents.push({ type: 'cancel-all-recurring' });
         return;
       case 'in-step':
-        return this.#catchUp();
+        return this.#reports.catchUp(this.#effects);
       case 'wait-ended':
         this.#effects.endWaitForAll = true;
         return;
@@ -264,35 +251,8 @@ export class ManagerCore {
     this.#life.takeAgreement(agreement, this.#replica.state, name, this.#effects);
   }
 
-  /** Tells the others that this member has the state, once it is on disk and this node's old agents have ended. */
-  #catchUp(): void {
-    if (!this.#replica.mustCatchUp || !this.#swept) return;
-    const { revision } = this.#replica.state;
-    // Members that may not decide leave what is on their disks as it is.
-    if (this.#replica.isPrimary) this.#disk.writeForCatchingUp(this.#replica, this.#effects);
-    else this.#tellCaughtUp(revision, null);
-  }
-
-  #tellCaughtUp(revision: number, trouble: string | null): void {
-    if (!this.#replica.mustCatchUp) return;
-    this.#effects.send.push({ type: 'caught-up', epoch: this.#replica.epoch, revision, trouble });
-    this.#tell(this.#troubles.all(this.#disk.trouble));
-    const { kept } = this.#disk;
-    if (kept) this.#effects.send.push({ type: 'diverged', ...kept });
-    this.#disk.kept = null;
-  }
-
-  /** Taking part needs no disk: what is replicated is at the peers. Changes are refused as long as one cannot be written to. */
-  #takeWritten(token: string | null, trouble: string | null): void {
-    if (this.#disk.note(trouble)) {
-      this.#effects.statusChanged = true;
-      if (this.#replica.inStep) this.#observe({ disk: trouble });
-    }
-    const caughtUpAt = this.#disk.takeWritten(token, trouble, this.#replica, this.#effects);
-    if (caughtUpAt !== null) this.#tellCaughtUp(caughtUpAt, trouble);
-  }
-
   #takeTimer(id: string): void {
+    if (this.#freeze.takeTimer(id, this.#isInCharge(), this.#effects)) return;
     if (this.#life.takeTimer(id, this.#replica, this.#nowMs, this.#effects)) return;
     if (this.#disk.takeTimer(id, this.#replica, this.#effects)) return;
     if (this.#duties.takeTimer(id, this.#replica, this.#effects)) return;
@@ -308,9 +268,9 @@ export class ManagerCore {
     if (this.#replica.inStep) this.#life.follow(this.#replica.state, this.#options.self.name, this.#effects);
     this.#duties.tend(this.#replica, this.#effects);
     this.#controller.noteState(this.#replica.state, this.#nowMs, this.#effects);
-    this.#tellOfAbsent();
-    this.#found();
     if (!this.#isInCharge()) return;
+    this.#reports.reportAbsent(this.#effects);
+    this.#found();
     this.#controller.noteChange(this.#controllerView(), this.#effects);
   }
 
@@ -349,7 +309,8 @@ export class ManagerCore {
       quorate: this.#quorate,
       detectionSkewMs: this.#ring.detectionSkewMs,
       silentMs: (name) => this.#ring.silentForMs(name, this.#nowMs),
-      selfImpaired: this.#troubles.impairment,
+      selfImpaired: this.#reports.troubles.impairment,
+      isFrozen: this.#freeze.isFrozen,
       schedule: this.#options.environment.schedule,
       idPrefix: `${this.#options.self.name}-${this.#options.startId}`,
     };
@@ -376,6 +337,7 @@ export class ManagerCore {
   }
 
   #submit({ commandId, command, asker }: Extract<InputBody, { type: 'submit' }>): void {
+    if (this.#freeze.takeCommand(commandId, command, this.#effects)) return;
     const { epoch, round, state } = this.#replica;
     const isWaiting = round?.agreement?.kind === 'waiting' && state.founding !== null;
     // Members that wait apply nothing: the word of a person is what ends that.
@@ -398,7 +360,7 @@ export class ManagerCore {
     const refusalsChanged = this.#ring.takeLinks(input);
     this.#ring.formerNodes.take(input.conflictingPeers, this.#replica, this.#effects);
     if (refusalsChanged || changed.length > 0) this.#effects.statusChanged = true;
-    if (changed.length > 0 && this.#replica.inStep) this.#observe({ links: changed });
+    if (changed.length > 0 && this.#replica.inStep) this.#reports.observe({ links: changed }, this.#effects);
   }
 
   #publishJournal(): void {
@@ -410,7 +372,13 @@ export class ManagerCore {
 
   /** The status as this node sees it, at the time of the last input. */
   status(): StatusView {
-    return statusView(this.statusInput());
+    try {
+      return statusView(this.statusInput());
+    } catch (error) {
+      if (!this.#freeze.isFrozen) throw error;
+      // The status must report the fault even if the scheduler fails on this state.
+      return statusView({ ...this.#statusInputWithoutPlan(), configuration: null, isCurrent: false });
+    }
   }
 
   /** What to know before saying that absent nodes are off; whether they answer on a network is for the shell to find out. */
@@ -420,8 +388,12 @@ export class ManagerCore {
 
   /** What every view of the cluster is made of. */
   statusInput(): StatusInput {
-    const { state, configuration, inStep, standing, round, members } = this.#replica;
     const model = this.schedulerModel();
+    return { ...this.#statusInputWithoutPlan(), plan: model && this.#options.environment.schedule(model) };
+  }
+
+  #statusInputWithoutPlan(): StatusInput {
+    const { state, configuration, inStep, standing, round, members } = this.#replica;
     return {
       self: this.#options.self,
       cluster: this.#options.cluster,
@@ -439,10 +411,13 @@ export class ManagerCore {
       membership: this.#ring.membership,
       links: this.#ring.links,
       refusedPeers: this.#ring.refusedPeers,
-      plan: model && this.#options.environment.schedule(model),
+      plan: null,
       detectionSkewMs: this.#ring.detectionSkewMs,
-      selfImpaired: this.#troubles.impairment,
-      localWarnings: localWarnings(this.#options.self.name, this.#disk.trouble, round?.agreement ?? null, this.#ring),
+      selfImpaired: this.#reports.troubles.impairment,
+      localWarnings: [
+        ...this.#freeze.warnings(),
+        ...localWarnings(this.#options.self.name, this.#disk.trouble, round?.agreement ?? null, this.#ring),
+      ],
     };
   }
 
@@ -462,6 +437,7 @@ export class ManagerCore {
   mayRunSomething(): boolean {
     const { state, configuration, inStep } = this.#replica;
     const { name } = this.#options.self;
+    if (this.fault !== null) return true;
     return !inStep || !findNode(state, name)?.caughtUp || mayRunSomething(state, configuration, name);
   }
 
@@ -486,6 +462,11 @@ export class ManagerCore {
     const { name } = this.#options.self;
     const isCaughtUp = findNode(state, name)?.caughtUp ?? false;
     return isPrimary && isCaughtUp && configuration !== null && mayBeGivenMore(state, configuration, name);
+  }
+
+  /** Why this member cannot trust its replica, or `null`. */
+  get fault(): Replica['integrity']['fault'] {
+    return this.#replica.integrity.fault;
   }
 
   /** The replicated state. Not to be changed. */

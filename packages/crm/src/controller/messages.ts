@@ -10,6 +10,7 @@ import { ClusterCommand, Requester } from '../contract/commands.ts';
 import { DeviceChecked, DeviceTested, PowerChecked } from './fencing/device-messages.ts';
 import { Count, Epoch, Name, Nullable, OneOf, Texts } from './message-parts.ts';
 import { AlertsDelivered, News } from './news/news-messages.ts';
+import { DigestMessage, FaultMessage, ResyncMessage } from './sync/integrity-messages.ts';
 
 /**
  * A node that is not in the group, by the word of the sender's ring. `without-manager`: the ring has the node, the group has not.
@@ -82,6 +83,8 @@ export const Summary = Type.Object({
   featureLevel: Count,
   /** The feature level that a node needs in order to read the configuration in this member's replica. */
   requiredLevel: Count,
+  /** The member cannot trust its replica: see `sync/integrity.ts`. */
+  hasFault: Type.Boolean(),
 });
 export type Summary = Static<typeof Summary>;
 
@@ -442,6 +445,9 @@ export const MESSAGE_SCHEMAS = {
   'caught-up': CaughtUp,
   recorded: Recorded,
   'go-on': GoOn,
+  digest: DigestMessage,
+  fault: FaultMessage,
+  resync: ResyncMessage,
   overdue: Overdue,
   command: Command,
   found: Found,

@@ -59,7 +59,7 @@ export function rehearse(
     writer: { by: rest.sender, epochMs },
     consequences: [],
   };
-  adoptConfiguration(context);
+  if (state.version) adoptConfiguration(context);
   const before = modelOf(context, quorate);
   applyMessage(context, { type: 'command', commandId: 'rehearsal', command, asker });
   for (const consequence of context.consequences)

@@ -11,6 +11,7 @@ import type {
   MembershipView,
   RingStatus,
 } from '@nyx/membership/client';
+import type { Effects } from './effects.ts';
 import type { AbsentNode, Observed } from './messages.ts';
 import { conditionAfter } from './replica/presence.ts';
 import { type ClusterState, findNode } from './state/cluster-state.ts';
@@ -35,6 +36,8 @@ export class RingWatch {
   /** By how much two nodes may differ in noticing that they lost each other. */
   detectionSkewMs = DETECTION_SKEW_MS;
   readonly formerNodes = new FormerNodeWatch();
+  /** The members whose messages could not be decoded in this epoch, with the reason. */
+  readonly unreadablePeers = new Map<string, string>();
   #silentMs: Readonly<Record<string, number>> = {};
   /** By name: when a node that was silent was last heard. */
   readonly #heardMs = new Map<string, number>();
@@ -52,6 +55,11 @@ export class RingWatch {
     this.refusedPeers = refusedPeers;
     this.detectionSkewMs = detectionSkewMs;
     return isOther;
+  }
+
+  noteUnreadable(name: string, reason: string, effects: Effects): void {
+    this.unreadablePeers.set(name, reason);
+    effects.statusChanged = true;
   }
 
   get quorate(): boolean {

@@ -4,6 +4,7 @@ import { type Schedule, schedule } from '@nyx/scheduler';
 import { readConfiguration, toDocument } from '../configuration/index.ts';
 import type { DocumentReading, Environment } from '../controller/replica/context.ts';
 import { FEATURE_LEVEL } from '../controller/sync/feature-level.ts';
+import { readSnapshot } from './state-reader.ts';
 
 export const sha256 = (text: string): string => createHash('sha256').update(text, 'utf8').digest('hex');
 
@@ -57,6 +58,7 @@ export function cachingEnvironment(plan: Environment['schedule'] = schedule): En
   return {
     featureLevel: FEATURE_LEVEL,
     digest: sha256,
+    readSnapshot,
     schedule: cachingSchedule(plan),
     readDocument(document, origin) {
       const key = `${origin}\n${document}`;

@@ -48,6 +48,15 @@ export async function readOrigin(options: OriginOptions): Promise<Origin> {
       bytes: recovered.damagedBytes,
     });
   }
+  if (recovered.convertedBecause !== null) {
+    log.log(
+      'warn',
+      'converted the stored state: the configuration, users and history are kept, and all resources will be probed again',
+      {
+        reason: recovered.convertedBecause,
+      },
+    );
+  }
   const file = { path, digest: reading.digest, document: reading.document };
   return { file, settings, store, recovered: recovered.state, boot: await nameOfBoot(options) };
 }

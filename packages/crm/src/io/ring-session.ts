@@ -147,6 +147,7 @@ export class RingSession {
       sender: this.#nameOf(sender.node),
       reason: decoded.reason,
     });
+    this.#feed({ type: 'unreadable-message', node: sender.node, reason: decoded.reason });
   }
 
   /** Multicasts a message, in call order. If the ring connection has failed, the message is logged and dropped. */

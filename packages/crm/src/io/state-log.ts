@@ -8,10 +8,14 @@
 import { crc32 } from 'node:zlib';
 import { NyxError } from '@nyx/foundation';
 import type { JournalEntry } from '../contract/journal.ts';
-import { type ClusterState, emptyState, JOURNAL_MAX } from '../controller/state/cluster-state.ts';
+import { type ClusterState, JOURNAL_MAX } from '../controller/state/cluster-state.ts';
+import { readDocument } from './environment.ts';
+import { readStoredState } from './state-reader.ts';
 
 const MAGIC = 'nyxstate';
-export const STATE_FORMAT = 1;
+export const STATE_FORMAT = 2;
+/** The format of builds without feature levels. Its records look the same, but those builds must not read a newer state. */
+const PREVIOUS_FORMAT = 1;
 const HEADER_BYTES = MAGIC.length + 1;
 const RECORD_HEADER_BYTES = 8;
 /** The log is compacted once it exceeds this size. */
@@ -38,11 +42,14 @@ export interface Recovered {
   readonly tornBytes: number;
   /** The size of corrupt data between valid records. Its content is lost unless a later record supersedes it. */
   readonly damagedBytes: number;
+  /** Why the runtime part of the stored state was discarded (`state/salvage.ts`), or `null` if it was not. */
+  readonly convertedBecause: string | null;
 }
 
 export class StateLog {
   #sizeBytes = HEADER_BYTES;
   #latest: string | null = null;
+  #hasPreviousFormat = false;
   #journal: JournalEntry[] = [];
   /**
    * Event log entries that have not been flushed to disk yet. The next write to the state log includes them, whatever
@@ -62,21 +69,22 @@ export class StateLog {
 
   /**
    * Parses a log, and positions further writes after its last complete record. Returns `null` if there is no complete
-   * header. Throws `NYX_CLUSTER_STATE_UNREADABLE` for an unknown format; `name` is the file name for that message.
+   * header. Throws `NYX_CLUSTER_STATE_UNREADABLE` for an unknown format or an unusable state; `name` is the file name for that message.
    */
   recover(bytes: Buffer, name: string): Recovered | null {
     if (bytes.length < HEADER_BYTES) return null;
     const format = bytes[MAGIC.length];
     if (bytes.toString('latin1', 0, MAGIC.length) !== MAGIC) throw unreadable(`${name} is not a Nyx state log`);
-    if (format !== STATE_FORMAT) {
+    this.#hasPreviousFormat = format === PREVIOUS_FORMAT;
+    if (format !== STATE_FORMAT && !this.#hasPreviousFormat) {
       throw unreadable(`${name} has the unsupported format ${format}; this release supports format ${STATE_FORMAT}`);
     }
     const { bodies, end, damagedBytes } = readRecords(bytes);
     this.#sizeBytes = end;
-    return { state: this.#adopt(bodies), tornBytes: bytes.length - end, damagedBytes };
+    return { ...this.#adopt(bodies, name), tornBytes: bytes.length - end, damagedBytes };
   }
 
-  #adopt(bodies: readonly Buffer[]): ClusterState | null {
+  #adopt(bodies: readonly Buffer[], name: string): Pick<Recovered, 'state' | 'convertedBecause'> {
     let state: ClusterState | null = null;
     // Most of a log consists of superseded states, which need not be parsed.
     const lastState = bodies.findLast(isStateRecord);
@@ -85,11 +93,16 @@ export class StateLog {
       if (record.kind === 'state') state = record.state;
       else this.#keepEntries(record.entries);
     }
-    if (!state) return null;
+    if (!state) return { state, convertedBecause: null };
     const { lastSeq } = state;
     // Drop event log entries that are newer than the last stored state, because the state changes that they describe
     // were lost.
-    return { ...emptyState(), ...state, journal: this.#journal.filter((entry) => entry.seq <= lastSeq) };
+    const journal = this.#journal.filter((entry) => entry.seq <= lastSeq);
+    try {
+      return readStoredState({ ...state, journal }, readDocument);
+    } catch (error) {
+      throw unreadable(`${name} contains an unusable state: ${String(error)}`, error);
+    }
   }
 
   #keepEntries(entries: readonly JournalEntry[]): void {
@@ -128,9 +141,9 @@ export class StateLog {
     this.#unflushed = [];
   }
 
-  /** Returns a compacted log with the journal and the latest state if this log is too large, otherwise `null`. */
+  /** Returns a compacted log with the journal and the latest state if this log is too large or has the previous format, otherwise `null`. */
   rewritten(): Buffer | null {
-    if (this.#sizeBytes <= COMPACT_ABOVE_BYTES || this.#latest === null) return null;
+    if (this.#latest === null || (this.#sizeBytes <= COMPACT_ABOVE_BYTES && !this.#hasPreviousFormat)) return null;
     const journal = encodeRecord(JSON.stringify({ kind: 'journal', entries: this.#journal }));
     return Buffer.concat([StateLog.header(), journal, encodeRecord(this.#latest)]);
   }
@@ -138,6 +151,7 @@ export class StateLog {
   /** Records that the result of {@link rewritten} has replaced the old log. */
   replaced(bytes: Buffer): void {
     this.#sizeBytes = bytes.length;
+    this.#hasPreviousFormat = false;
     this.#unflushed = [];
   }
 }

@@ -37,7 +37,7 @@ export class StateStore {
     });
     const recovered = this.#log.recover(bytes, this.#path);
     this.#hasLog = recovered !== null;
-    return recovered ?? { state: null, tornBytes: bytes.length, damagedBytes: 0 };
+    return recovered ?? { state: null, tornBytes: bytes.length, damagedBytes: 0, convertedBecause: null };
   }
 
   /** Opens the log for writing, and creates it if necessary. */

@@ -220,6 +220,12 @@ export const CLUSTER_ERRORS = {
     remedy:
       'Make the differing setting the same in the configuration files of both nodes, and restart nyxd. If one of the two hosts was removed from the cluster, run on it: systemctl disable --now nyxd',
   },
+  NYX_CLUSTER_STATE_INCONSISTENT: {
+    meaning:
+      'A node cannot trust its replica of the cluster state, because of a bug in Nyx or a configuration that its release cannot read. Resources keep running, but are not recovered, and changes are refused.',
+    remedy:
+      'Save the output of nyxctl events --since 0 --json for a bug report. To resynchronize the state, run: nyxctl cleanup',
+  },
   NYX_CLUSTER_STATE_UNREADABLE: {
     meaning: 'The state directory cannot be read or was written by a newer version.',
     remedy:

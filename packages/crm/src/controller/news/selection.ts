@@ -63,6 +63,9 @@ function eventOf(entry: JournalEntry): AlertEvent | null {
     case 'redundancy-lost':
     case 'redundancy-back':
       return 'redundancy';
+    // An inconsistent state suspends failover.
+    case 'divergence':
+      return entry.data.code === 'NYX_CLUSTER_STATE_INCONSISTENT' ? 'redundancy' : null;
     case 'failure':
       return 'failure';
     case 'node-joined':

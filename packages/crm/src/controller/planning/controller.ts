@@ -6,7 +6,7 @@
  */
 
 import type { PeerSilence } from '@nyx/membership/client';
-import type { Schedule } from '@nyx/scheduler';
+import type { GraphAction, Schedule } from '@nyx/scheduler';
 import type { SnapshotFrom } from 'xstate';
 import { type ClusterConfiguration, placedPrimitives } from '../../configuration/index.ts';
 import type { Effects, InputBody } from '../effects.ts';
@@ -15,6 +15,7 @@ import { FencingDuty, type FencingView, type RestartPromise } from '../fencing/f
 import { type PowerAnswer, PowerDuty } from '../fencing/power-duty.ts';
 import { SilenceDuty, type SilenceView } from '../fencing/silence-duty.ts';
 import { UnfencingDuty } from '../fencing/unfencing-duty.ts';
+import { mayRunWhileFrozen } from '../freeze.ts';
 import { makesRun, mayRunOn, operationsInFlight } from '../instances/queries.ts';
 import { advance, begin } from '../machine.ts';
 import type { MessageBody } from '../messages.ts';
@@ -52,6 +53,8 @@ export interface ControllerView extends FencingView {
   readonly standing: Standing;
   readonly epochMs: number;
   readonly quorate: boolean;
+  /** The replica of a member has a fault: see `../freeze.ts`. */
+  readonly isFrozen: boolean;
   /** Unique in the cluster and for this manager's life: what operation ids begin with. */
   readonly idPrefix: string;
   readonly schedule: Environment['schedule'];
@@ -143,7 +146,8 @@ export class Controller {
     if (!view) return this.#take({ type: 'NOTHING_READY' }, effects);
     const before = effects.send.length;
     const isPutOff = this.#headStart.putsOffPlan(view.state, effects);
-    if (!isPutOff && agentsAreDescribed(view.state, view.configuration)) this.#decide(view, effects);
+    if (view.isFrozen) this.#decideWhileFrozen(view, effects);
+    else if (!isPutOff && agentsAreDescribed(view.state, view.configuration)) this.#decide(view, effects);
     this.#watch.reconcile(view.state, effects);
     this.#account(before, effects);
   }
@@ -222,6 +226,20 @@ export class Controller {
     armRecheck(plan, epochMs, effects);
   }
 
+  /** Dispatches only the part of the plan that a frozen cluster may carry out. */
+  #decideWhileFrozen(view: ControllerView, effects: Effects): void {
+    const { state, configuration, standing } = view;
+    const plan = view.schedule(clusterModel(view));
+    if (mayIsolate(view)) this.#fencing.reconcile(view, plan, effects);
+    const ready = readyActions(plan).filter(
+      (action) =>
+        mayRunWhileFrozen(view, action.kind, action.node) &&
+        (action.kind !== 'shutdown' || this.#mayLeave(state, action.node, [])) &&
+        maySafelyBegin(state, configuration, standing, action),
+    );
+    this.#dispatchOnly(view, plan, ready, effects);
+  }
+
   /** Whether the node can be told to take leave, and has not been: it must not run what the plan has forgotten. */
   #mayLeave(state: ClusterState, node: string | null, unsure: ReturnType<typeof unsurePlaces>): boolean {
     if (node === null || this.#shutdownsSent.includes(node)) return false;
@@ -237,18 +255,26 @@ export class Controller {
 
   /** Has a node that was cut off while it ran stop everything. */
   #clear(view: ControllerView, node: string, effects: Effects): void {
-    const { state, configuration, epochMs, quorate, epoch } = view;
+    const { state, configuration, epochMs, quorate } = view;
     const plan = view.schedule(clearingModel(wholeModel({ state, configuration, epochMs, quorate }), node));
     const ready = readyActions(plan).filter(
       (action) => action.node === node && maySafelyBegin(state, configuration, 'apart', action),
     );
+    this.#dispatchOnly(view, plan, ready, effects);
+  }
+
+  /** Dispatches `ready` without notifications or follow-ups. */
+  #dispatchOnly(view: ControllerView, plan: Schedule, ready: readonly GraphAction[], effects: Effects): void {
+    const { state, configuration, epoch } = view;
     const step = { ready, notices: state.notices, tellings: [] };
     const nextOperationId = (): string => this.#nextOperationId(view);
     const isFollowed = null;
     const dispatch = dispatchOf({
       ...{ epoch, state, configuration, plan, step, isFollowed, unsure: [], news: null, nextOperationId },
     });
-    if (dispatch) effects.send.push(dispatch);
+    if (!dispatch) return;
+    this.#shutdownsSent = [...this.#shutdownsSent, ...dispatch.shutdowns];
+    effects.send.push(dispatch);
   }
 
   /** Takes a timer that fired; false where it is none of the controller's. */
@@ -261,7 +287,7 @@ export class Controller {
     const before = effects.send.length;
     const taken =
       this.#fencing.takeTimer(view, id, effects) ||
-      this.#watch.takeTimer(view !== null, id, effects) ||
+      this.#watch.takeTimer(view?.isFrozen === false, id, effects) ||
       this.#absences.takeTimer(id, view && mayIsolate(view) ? view : null, effects);
     if (!taken) return false;
     this.#noteSent(before, effects);
@@ -299,7 +325,11 @@ export class Controller {
 }
 
 /** Members that may not decide for the cluster isolate nobody; one of two that lost each other may, to be able to decide. */
-const mayIsolate = ({ quorate, standing }: ControllerView): boolean => quorate && standing !== 'apart';
+const mayIsolate = (view: ControllerView): boolean =>
+  view.quorate && view.standing !== 'apart' && !isFencingFrozen(view);
+
+/** A frozen cluster fences only when an operator asks for it. */
+const isFencingFrozen = ({ isFrozen, state }: ControllerView): boolean => isFrozen && state.fenceRequests.length === 0;
 
 /** Whether a message changes what the next plan starts from, and is sent by the DC alone. */
 const isDecision = (body: MessageBody): boolean =>

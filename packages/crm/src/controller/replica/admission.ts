@@ -19,7 +19,7 @@ const inThisEpoch: Rule<{ readonly epoch: string }> = (context, { epoch }) => ep
 const fromDcInThisEpoch: Rule<{ readonly epoch: string }> = (context, body) =>
   inThisEpoch(context, body) && context.sender === context.state.dc;
 
-/** The messages that form the agreement. `replica.ts` handles them, and they never reach the state. */
+/** The messages that form the agreement. They arrive before any epoch is agreed, so the round checks them (`sync/round.ts`). */
 type SyncType = 'summary' | 'snapshot' | 'go-on';
 
 const RULES: { readonly [Type in Exclude<MessageType, SyncType>]: Rule<MessageOf<Type>> } = {
@@ -30,6 +30,10 @@ const RULES: { readonly [Type in Exclude<MessageType, SyncType>]: Rule<MessageOf
   news: fromDcInThisEpoch,
   'caught-up': inThisEpoch,
   recorded: inThisEpoch,
+  // Replicas that differ may also disagree about the DC.
+  digest: inThisEpoch,
+  fault: inThisEpoch,
+  resync: always,
   // Only the target itself can prove that it is running.
   'power-checked': (context, check) =>
     inThisEpoch(context, check) && (check.word !== 'runs' || context.sender === check.target),

@@ -29,7 +29,7 @@ import { applyFencing } from './fencing.ts';
 import { isHolding } from './holds.ts';
 import { applyCaughtUp } from './manager-restart.ts';
 import { applyAlertsDelivered, applyNews } from './news.ts';
-import { applyDiverged, applyObserved } from './observations.ts';
+import { applyDiverged, applyFault, applyObserved } from './observations.ts';
 import { applyOverdue } from './presence.ts';
 import { applyRequest } from './requests.ts';
 import { applyUnfencing } from './unfencing.ts';
@@ -45,6 +45,7 @@ export function applyMessage(context: ApplyContext, body: MessageBody): void {
 
 function apply(context: ApplyContext, body: MessageBody): void {
   if (body.type === 'summary' || body.type === 'snapshot' || body.type === 'go-on') return;
+  if (body.type === 'digest' || body.type === 'resync') return;
   if (body.type === 'news') context.state.newsRevisions += 1;
   if (!isAdmitted(context, body)) {
     // The message still counts as a revision, so that the DC plans again instead of waiting for its effect.
@@ -100,6 +101,8 @@ function apply(context: ApplyContext, body: MessageBody): void {
       return applyDescribed(context, body);
     case 'diverged':
       return applyDiverged(context, body);
+    case 'fault':
+      return applyFault(context, body);
     case 'dampened':
       return applyDampened(context, body);
     case 'news':

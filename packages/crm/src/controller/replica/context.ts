@@ -19,6 +19,8 @@ export interface Environment {
   readonly digest: Digest;
   /** The configuration that a document writes, or the first mistake in it. */
   readonly readDocument: (document: string, origin: string) => DocumentReading;
+  /** Parses and validates a snapshot. Throws if the text is not a state. */
+  readonly readSnapshot: (text: string) => ClusterState;
   /** The scheduler. */
   readonly schedule: (model: ClusterModel) => Schedule;
 }

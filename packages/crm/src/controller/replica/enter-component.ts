@@ -52,7 +52,8 @@ export function enterComponent(context: ApplyContext, entry: ComponentEntry): vo
   state.lastSeq = Math.max(...summaries.map((summary) => summary.lastSeq));
   doubtDivergedMembers(context, agreement);
   for (const member of present) {
-    if (!agreement.live || agreement.behind.includes(member.name)) applyArrival(state, member);
+    // After a fault the records of resources may be wrong, and a member without quorum must find all that it has to stop.
+    if (!agreement.live || source.hasFault || agreement.behind.includes(member.name)) applyArrival(state, member);
   }
   const names = present.map((member) => member.name);
   if (!agreement.live) tellNewBeginning(context, entry);

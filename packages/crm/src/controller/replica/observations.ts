@@ -7,6 +7,7 @@ import { clearFailures, instanceRecord } from '../instances/instance.ts';
 import type { MessageOf, Observed } from '../messages.ts';
 import { findNode, type NodeRecord } from '../state/cluster-state.ts';
 import { isoTime, trigger, writeEntry } from '../state/journal.ts';
+import { faultMessage } from '../sync/integrity.ts';
 import type { ApplyContext } from './context.ts';
 import { announceConditions, applyAbsence } from './presence.ts';
 
@@ -109,4 +110,13 @@ export function applyDiverged(context: ApplyContext, diverged: MessageOf<'diverg
     data: { file: diverged.file, versions: diverged.versions },
   });
   state.divergences.push({ node: sender, versions: diverged.versions, file: diverged.file, seq });
+}
+
+/** Logs the fault of a member. `freeze.ts` acts on it, outside the replicated state. */
+export function applyFault({ state, sender, writer }: ApplyContext, { reason, stack }: MessageOf<'fault'>): void {
+  const data = { code: 'NYX_CLUSTER_STATE_INCONSISTENT', stack };
+  trigger(
+    state,
+    writeEntry(state, writer, { kind: 'divergence', message: faultMessage(sender, reason), node: sender, data }),
+  );
 }

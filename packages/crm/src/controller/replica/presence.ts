@@ -74,6 +74,8 @@ export function conditionAfter(node: NodeRecord, word: AbsentNode): NodeConditio
     case 'without-manager':
       return node.isGivenUp ? 'lost' : 'manager-gone';
     case 'left':
+      // It has not taken part since the stored state was converted, so nothing records which resources it left running.
+      if (node.featureLevel === null) return node.isGivenUp ? 'lost' : 'awaited';
       return 'left';
     case 'fenced':
       return sameStart ? 'fenced' : 'lost';

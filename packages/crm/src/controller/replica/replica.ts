@@ -13,9 +13,11 @@ import { type ClusterState, emptyState, findNode } from '../state/cluster-state.
 import { type Writer, writeEntry } from '../state/journal.ts';
 import { epochOf, ringText } from '../sync/epoch.ts';
 import { requiredFeatureLevel } from '../sync/feature-level.ts';
+import { Integrity } from '../sync/integrity.ts';
 import { type Agreed, goOnRegardless, isMajority, isRecorded, type Standing } from '../sync/primary-component.ts';
 import { rivalsOf } from '../sync/rivals.ts';
 import { type SyncRound, splitSnapshot, startRound, takePart, takeSummary } from '../sync/round.ts';
+import { isAdmitted } from './admission.ts';
 import { applyMessage } from './apply.ts';
 import { adoptConfiguration } from './changes.ts';
 import type { ApplyContext, Consequence, Environment, Refusal, Whereabouts } from './context.ts';
@@ -79,6 +81,7 @@ export class Replica {
   fileDigest: string | null = null;
   /** What follows for this member, in the order in which it was decided. */
   readonly consequences: Consequence[] = [];
+  readonly integrity: Integrity;
   /** The epoch whose agreement this copy is part of. */
   #agreedIn: string | null = null;
   /**
@@ -103,9 +106,25 @@ export class Replica {
   constructor(self: Membership, environment: Environment, recovered: ClusterState | null) {
     this.#self = self;
     this.#environment = environment;
-    this.state = { ...emptyState(), ...recovered };
-    if (this.state.version) adoptConfiguration(this.context({ name: self.name, epochMs: 0 }));
+    this.integrity = new Integrity(environment.digest);
+    this.state = recovered ?? emptyState();
+    this.#adoptState('loading the stored state');
     this.consequences.length = 0;
+  }
+
+  /** Derives the configuration from a state that this member did not build itself. */
+  #adoptState(activity: string): void {
+    this.configuration = null;
+    const context = this.context({ name: this.#self.name, epochMs: 0 });
+    if (this.state.version) this.#change(activity, () => adoptConfiguration(context));
+  }
+
+  /** Runs `work`, which changes the state. An exception or a violated invariant becomes a fault. */
+  #change(activity: string, work: () => void): void {
+    this.integrity.guard(activity, () => {
+      work();
+      this.integrity.checkInvariants(this.state);
+    });
   }
 
   /** Whether this member's state is the group's, in the present epoch. */
@@ -244,6 +263,7 @@ export class Replica {
       mayBeCutOff: this.#mayBeCutOff,
       ...this.#restraint,
       featureLevel: this.#environment.featureLevel,
+      hasFault: this.integrity.fault !== null,
       requiredLevel: requiredFeatureLevel(state, this.#environment),
       toldApart: state.troubles
         .filter(({ isTold, isToldApart }) => isToldApart || (isTold && canBeOverruled))
@@ -273,6 +293,13 @@ export class Replica {
     const { body } = envelope;
     const sender = { name: this.nameOf(envelope.sender.node), epochMs: envelope.epochMs };
     const context = this.context(sender);
+    if (body.type !== 'digest') {
+      this.integrity.noteApplied();
+      this.#change(`applying a ${body.type} message`, () => this.#applyBody(context, sender, body));
+    } else if (isAdmitted(context, body)) this.integrity.compare(this.state, sender.name, body);
+  }
+
+  #applyBody(context: ApplyContext, sender: Parameters<Replica['context']>[0], body: Envelope['body']): void {
     const recoveries = isWordTaken(context, body) ? 1 : 0;
     const senders = sendersIn(this.state);
     applyMessage(context, body);
@@ -324,18 +351,20 @@ export class Replica {
     this.standing = agreement.standing;
     const wasSoleLast = source.twoNode && this.state.component.members.length === 1;
     const context = this.context({ name: agreement.source, epochMs: this.#summaryTimes.get(sourceId) ?? 0 });
-    const senders = sendersIn(this.state);
-    enterComponent(context, {
-      agreement,
-      source,
-      summaries: [...round.summaries.values()],
-      present: this.#presentMembers(agreement),
-      recoveries,
-      areOthersOff: this.#goingOn?.areOthersOff ?? false,
+    this.#change('applying a membership change', () => {
+      const senders = sendersIn(this.state);
+      enterComponent(context, {
+        agreement,
+        source,
+        summaries: [...round.summaries.values()],
+        present: this.#presentMembers(agreement),
+        recoveries,
+        areOthersOff: this.#goingOn?.areOthersOff ?? false,
+      });
+      probeAfterSenders(context, senders);
+      oweAlerts(context);
     });
-    probeAfterSenders(context, senders);
-    oweAlerts(context);
-    if (!agreement.live) this.consequences.push({ type: 'adopted' });
+    if (!agreement.live || source.hasFault) this.consequences.push({ type: 'adopted' });
     if (agreement.source === this.#self.name && agreement.behind.length > 0) {
       const parts = splitSnapshot(this.epoch, JSON.stringify(this.state));
       // Its own disk must not call it the sole last one any more when another member begins to count.
@@ -369,13 +398,19 @@ export class Replica {
     const agreement = round?.agreement;
     const isBehind = agreement?.kind === 'agreed' && agreement.behind.includes(this.#self.name) && !this.inStep;
     if (!round || !isBehind || !takePart(round, part) || round.snapshot === null) return;
-    // A source of an earlier version does not have all that a state has here.
-    this.state = { ...emptyState(), ...(JSON.parse(round.snapshot) as ClusterState) };
+    const { snapshot } = round;
+    const state = this.integrity.guard(`reading the state of ${agreement.source}`, () =>
+      this.#environment.readSnapshot(snapshot),
+    );
+    if (state === null) return;
+    this.state = state;
+    this.integrity.fault = null;
+    if ([...round.summaries.values()].some(({ name, hasFault }) => name === agreement.source && hasFault))
+      this.integrity.raise(`it is a copy of the inconsistent state on ${agreement.source}`);
     this.#agreedIn = this.epoch;
     this.#past = this.epoch;
     this.standing = agreement.standing;
-    this.configuration = null;
-    if (this.state.version) adoptConfiguration(this.context({ name: this.#self.name, epochMs: 0 }));
+    this.#adoptState(`adopting the state of ${agreement.source}`);
     this.consequences.push({ type: 'adopted' });
     this.#comeInStep(round);
   }
@@ -401,6 +436,7 @@ export class Replica {
   /** This copy is the group's as of the sync point. From here on every member does the same, whether it had the state or took it over. */
   #comeInStep(round: SyncRound): void {
     this.#departures.clear();
+    this.integrity.noteSyncPoint();
     this.consequences.push({ type: 'in-step' });
     if (this.#goingOn !== null && this.isPrimary) this.#endWait(this.#goingOn);
     for (const held of round.held.splice(0)) this.#apply(held);

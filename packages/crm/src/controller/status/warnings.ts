@@ -51,7 +51,11 @@ export function localWarnings(
   self: string,
   diskTrouble: string | null,
   agreement: Agreement | null,
-  { refusedPeers, formerNodes: { finding } }: Pick<RingWatch, 'refusedPeers' | 'formerNodes'>,
+  {
+    refusedPeers,
+    unreadablePeers,
+    formerNodes: { finding },
+  }: Pick<RingWatch, 'refusedPeers' | 'unreadablePeers' | 'formerNodes'>,
 ): Warning[] {
   const refused = [...(agreement?.refused ?? []), ...refusedPeers.map(refusalByRing)];
   const isSaidByWait = agreement?.kind === 'waiting' && agreement.reason === finding;
@@ -59,6 +63,13 @@ export function localWarnings(
     ...(finding === null || isSaidByWait ? [] : [warning('NYX_CLUSTER_FORMER_NODE', finding)]),
     ...(diskTrouble === null ? [] : [diskWarning(self, diskTrouble)]),
     ...refused.map(({ code, reason }) => warning(code, reason)),
+    // Without that member's summary there is no agreement, and without an agreement no member starts anything.
+    ...[...(agreement === null ? unreadablePeers : [])].map(([peer, reason]) =>
+      warning(
+        'NYX_CLUSTER_MESSAGE_INVALID',
+        `no resources are started or recovered, because ${peer} runs an incompatible release of Nyx (${reason})`,
+      ),
+    ),
   ];
 }
 

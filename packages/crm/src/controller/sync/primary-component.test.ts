@@ -44,6 +44,7 @@ const summary = (name: string, changes: Partial<Summary> = {}): Summary => ({
   estrangement: null,
   featureLevel: 1,
   requiredLevel: 1,
+  hasFault: false,
   ...changes,
 });
 const absent = (name: string, state: Summary['absent'][number]['state']): Pick<Summary, 'absent'> => ({

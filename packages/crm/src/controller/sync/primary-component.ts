@@ -176,13 +176,14 @@ function agreed(
   };
 }
 
-/** The copy with the latest record; then one that is live, because it knows what runs; then the one that heard most of that component. */
+/** The copy with the latest record; then one that is live, because it knows what runs; then one without a fault; then the one that heard most of that component. */
 function latestCopy(summaries: readonly Summary[]): Summary | null {
   const ranked = [...summaries].sort(
     (left, right) =>
       Number(right.founding !== null) - Number(left.founding !== null) ||
       compareComponents(right.component, left.component) ||
       Number(right.cameFrom !== null) - Number(left.cameFrom !== null) ||
+      Number(left.hasFault) - Number(right.hasFault) ||
       right.heard - left.heard ||
       right.revision - left.revision,
   );
@@ -195,7 +196,10 @@ function latestCopy(summaries: readonly Summary[]): Summary | null {
  */
 const isInStep = (summary: Summary, source: Summary): boolean =>
   summary === source ||
-  (source.cameFrom !== null && summary.cameFrom === source.cameFrom && summary.revision === source.revision);
+  (source.cameFrom !== null &&
+    summary.cameFrom === source.cameFrom &&
+    summary.revision === source.revision &&
+    summary.hasFault === source.hasFault);
 
 const votesOf = (nodes: Summary['nodes'], names: readonly string[]): number =>
   nodes.filter((node) => names.includes(node.name)).reduce((sum, node) => sum + node.votes, 0);

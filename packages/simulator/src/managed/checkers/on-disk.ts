@@ -38,6 +38,8 @@ export class AcknowledgedChangesAreOnDisk implements ManagedChecker {
 
   onAnswer({ id, host: name, command, answer }: OperatorRequest): void {
     if (answer === null || !('acceptance' in answer)) return;
+    // In a frozen cluster, a cleanup only restarts managers, and a node with a fault writes nothing.
+    if (this.#cluster.host(name).manager?.toleratesFaults) return;
     const { acceptance } = answer;
     const { hosts } = this.#cluster;
     const lacking = (host: ManagedHost): boolean => !this.#hasChange(host, id, acceptance);

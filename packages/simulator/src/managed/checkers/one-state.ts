@@ -49,7 +49,7 @@ export class ARingHasOneState implements ManagedChecker {
     const byRing = new Map<string, ManagedHost[]>();
     for (const host of this.#cluster.hosts) {
       const ring = host.ring.body?.membership.ring();
-      if (!ring || !host.answers) continue;
+      if (!ring || !host.answers || host.manager?.toleratesFaults) continue;
       const key = `${ring.seq}.${ring.representative}`;
       byRing.set(key, [...(byRing.get(key) ?? []), host]);
     }

@@ -34,6 +34,8 @@ export function conditionOf(cluster: ManagedCluster, latest: OperatorRequest | n
       return findLogEntry(cluster, 'node-lost');
     case 'unlogged':
       return findLogEntry(cluster, second);
+    case 'warning':
+      return warning(cluster, Number(second), others[0]);
     case 'status':
       return status(cluster, Number(second), others);
     default:
@@ -111,4 +113,10 @@ function place({ hosts }: ManagedCluster, resource: string, word: string, id: st
   return isSo
     ? null
     : `${resource} ${isPromotion ? 'is promoted' : 'runs'} ${places.length > 0 ? `on ${places.join(' ')}` : 'nowhere'}`;
+}
+
+function warning(cluster: ManagedCluster, node: number, code: string | undefined): string | null {
+  const { warnings = [] } = cluster.host(nameOfNode(node)).manager?.core.status() ?? {};
+  const codes = warnings.map((each): string => each.code);
+  return codes.some((each) => each === code) ? null : `the warnings are: ${codes.join(' ') || 'none'}`;
 }

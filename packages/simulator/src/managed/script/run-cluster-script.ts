@@ -24,6 +24,8 @@
  *     device 1 says on|off|nothing    forces the reply to power status queries; `says so` restores true replies
  *     freeze 1 5s | hang 1 5s         stalls the whole host | stalls its processes while its kernel still answers
  *     scheduler hurries starts        removes the ordering dependencies of starts (or `promotions`) from all plans
+ *     release 1 current|next          sets the release of later managers; only `next` can read a changed configuration
+ *     corrupt 1 counter|lineage       makes a replica differ from the others | makes it break an invariant
  *     kill web                        crashes a resource wherever it runs
  *     ask 1 standby 2                 sends a command to a manager: standby, unstandby, move RESOURCE, cleanup,
  *                                     fence, leave, announce-restart 60s, recover NODE...
@@ -48,6 +50,7 @@
  *     access 1                        the host can write to the shared disk
  *     none lost                       no event log reports a lost node
  *     unlogged service-down           no event log has an entry of that kind
+ *     warning 1 CODE                  a manager's status has a warning with that code
  *     status 1 web stopped            the state of a resource as reported by a manager
  */
 import { assert } from '@nyx/foundation';
@@ -55,7 +58,9 @@ import { Violation } from '../../checkers/checker.ts';
 import { SeededRandom } from '../../world/seeded-random.ts';
 import { managedCheckers } from '../checkers/all-checkers.ts';
 import type { OperatorRequest } from '../checkers/checker.ts';
+import { releaseOf } from '../scenario/mixed-releases.ts';
 import { DETECTION_SKEW_MS, ringScenario } from '../scenario/ring-scenario.ts';
+import { corrupt } from '../world/corruption.ts';
 import { DATA, type DocumentTerms, documentOf, nameOfNode, SERVICE_MEMBERS } from '../world/documents.ts';
 import { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
@@ -67,6 +72,7 @@ import { parseFenceRun, ScriptedBehavior } from './scripted-behavior.ts';
 
 const TIMEOUT_MS = 60_000;
 const LOOK_MS = 20;
+const STICKINESS = 100;
 
 /** Runs a cluster script. Throws a {@link Violation} if a property or an expectation fails. */
 export function runClusterScript(text: string, onTrace: (line: string) => void = () => {}): void {
@@ -132,7 +138,7 @@ class ClusterScript {
     const terms: DocumentTerms = {
       nodes: ids,
       resources: option === 'promotable' ? [...SERVICE_MEMBERS, DATA] : SERVICE_MEMBERS,
-      stickiness: 100,
+      stickiness: STICKINESS,
       variants: {},
       unmanaged: [],
       failureTimeout: '1h',
@@ -220,8 +226,14 @@ class ClusterScript {
       case 'ask':
         return this.#ask(cluster, words);
       default:
-        assert(false, `unknown script command: ${verb}`);
+        for (const host of this.#hosts(first)) this.#alter(host, verb, second);
     }
+  }
+
+  #alter(host: ManagedHost, verb: string, how: string): void {
+    if (verb === 'corrupt') return corrupt(this.#present, host, how);
+    assert(verb === 'release', `unknown script command: ${verb}`);
+    host.release = releaseOf(how === 'next' ? 'next' : 'current', ({ defaults }) => defaults.stickiness > STICKINESS);
   }
 
   #teach(nodes: string, word: string): void {

@@ -13,6 +13,7 @@ import {
 } from '@nyx/crm/core';
 import type { ConflictingPeer, MembershipView } from '@nyx/membership';
 import type { NodeDelivery } from '@nyx/membership/core/node';
+import { Violation } from '../../checkers/checker.ts';
 import type { EventQueue } from '../../world/event-queue.ts';
 import { SimulatedAlertSender } from './alert-sender.ts';
 import type { RingConnection } from './ring-connection.ts';
@@ -49,6 +50,8 @@ export class ManagerProcess {
   readonly startedMs: number;
   /** Peers with a conflicting node list. Simulated nodes always list each other, so only tests set this. */
   conflictingPeers: readonly ConflictingPeer[] = [];
+  /** True if a test has corrupted a state on purpose. Otherwise a manager with a fault is a violation. */
+  toleratesFaults = false;
   readonly #ports: ManagerPorts;
   readonly #alertSender: SimulatedAlertSender;
   readonly #inbox: InputBody[] = [];
@@ -136,6 +139,9 @@ export class ManagerProcess {
     if (input.type === 'membership') this.#view = input.view;
     const effects = this.core.step({ ...this.#ports.now(), ...input });
     this.#ports.onStep(input, effects);
+    const { fault } = this.core;
+    if (fault !== null && !this.toleratesFaults)
+      throw new Violation('no manager finds its state inconsistent or throws', `${fault.reason}\n${fault.stack}`);
     this.#carryOut(effects);
   }
 

@@ -1,0 +1,145 @@
+/**
+ * Freezes the cluster while the replica of any member has a fault (`sync/integrity.ts`), and ends the freeze on request.
+ *
+ * Resources keep running, but nothing is started, moved or recovered, and changes are refused. The healthy members
+ * freeze too: with two replicas that differ, Nyx cannot know which one is right. This state is deliberately not
+ * replicated, because it must work when replication does not.
+ */
+import type { ClusterConfiguration } from '../configuration/index.ts';
+import type { ClusterCommand } from '../contract/commands.ts';
+import type { Warning } from '../contract/status-view.ts';
+import type { AgentWork, Effects } from './effects.ts';
+import type { Envelope } from './messages.ts';
+import type { Replica } from './replica/replica.ts';
+import { type ClusterState, findNode } from './state/cluster-state.ts';
+import { ticketModels } from './state/tickets.ts';
+import { warning } from './status/warning.ts';
+import { faultMessage } from './sync/integrity.ts';
+import type { Standing } from './sync/primary-component.ts';
+
+const DIGEST_TIMER = 'freeze/digest';
+/** Long enough to keep the cost of the digest out of a failover, and to cover a burst of messages with one comparison. */
+const DIGEST_DELAY_MS = 5000;
+const RESTART_TIMER = 'freeze/restart';
+/** Gives the reply to the operator time to leave the process. */
+const RESTART_DELAY_MS = 500;
+
+/** An operator must still be able to shut down, restart or fence a node. */
+const ALLOWED_COMMANDS: readonly ClusterCommand['type'][] = ['leave', 'announce-restart', 'fence', 'recover'];
+
+interface FrozenView {
+  readonly state: ClusterState;
+  readonly configuration: ClusterConfiguration | null;
+  readonly standing: Standing;
+  readonly quorate: boolean;
+}
+
+/**
+ * Whether an action of this kind may run on `node` in a frozen cluster. A resource is stopped only if another node or
+ * site may be about to start it: after a loss of quorum or of a ticket, or when its node shuts down.
+ */
+export function mayRunWhileFrozen(view: FrozenView, kind: string, node: string | null): boolean {
+  if (kind === 'probe' || kind === 'monitor') return true;
+  if (kind !== 'stop' && kind !== 'demote' && kind !== 'shutdown') return false;
+  const { state, configuration, standing, quorate } = view;
+  if (!quorate || standing === 'apart' || (node !== null && findNode(state, node)?.leaving)) return true;
+  const held = ticketModels(state.agentAttributes).filter(({ granted, standby }) => granted && !standby);
+  return (configuration?.constraints ?? []).some(
+    (each) => each.kind === 'ticket' && !held.some(({ id }) => id === each.ticket),
+  );
+}
+
+/** A member with a fault also checks its own orders: they may come from the very message that caused the fault. */
+function isSafeWithFault(view: FrozenView, work: AgentWork): boolean {
+  if (work.type === 'fence') return view.state.fenceRequests.some(({ target }) => target === work.target);
+  return work.type !== 'execute' || mayRunWhileFrozen(view, work.operation.kind, work.operation.node);
+}
+
+export class Freeze {
+  readonly #replica: Replica;
+  /** The faults that members have reported in this epoch, by node name. */
+  readonly #reported = new Map<string, string>();
+  #announcedIn: string | null = null;
+  #isDigestDue = false;
+
+  constructor(replica: Replica) {
+    this.#replica = replica;
+  }
+
+  get isFrozen(): boolean {
+    return this.#replica.integrity.fault !== null || this.#reported.size > 0;
+  }
+
+  /** A new epoch has begun. A member whose fault outlasts the agreement reports it again. */
+  noteEpoch(): void {
+    this.#reported.clear();
+  }
+
+  takeMessage({ sender, body }: Envelope, effects: Effects): void {
+    const replica = this.#replica;
+    if (body.type === 'fault' && body.epoch === replica.epoch) {
+      this.#reported.set(replica.nameOf(sender.node), body.reason);
+      effects.statusChanged = true;
+    }
+    if (body.type === 'resync' && replica.integrity.fault !== null)
+      effects.timers.push({ type: 'arm', id: RESTART_TIMER, delayMs: RESTART_DELAY_MS });
+  }
+
+  /** Answers a command that a frozen cluster does not handle in the usual way. Returns false for any other command. */
+  takeCommand(commandId: string, { type }: ClusterCommand, effects: Effects): boolean {
+    if (!this.isFrozen || ALLOWED_COMMANDS.includes(type)) return false;
+    if (type !== 'cleanup') {
+      const message = this.warnings()
+        .map((each) => each.message)
+        .join('; ');
+      effects.replies.push({ commandId, refusal: { code: 'NYX_CLUSTER_STATE_INCONSISTENT', message } });
+      return true;
+    }
+    const { lastSeq: seq, version } = this.#replica.state;
+    const summary = 'the cluster managers with an inconsistent state are restarting; resources keep running';
+    effects.send.push({ type: 'resync' });
+    effects.replies.push({ commandId, acceptance: { seq, version: version?.sequence ?? 0, summary } });
+    return true;
+  }
+
+  /** Takes a timer. Returns false if the timer belongs to another part. */
+  takeTimer(id: string, isDc: boolean, effects: Effects): boolean {
+    const { integrity, state, epoch } = this.#replica;
+    if (id === RESTART_TIMER) effects.restart = 'an operator asked to resynchronize the cluster state';
+    if (id !== DIGEST_TIMER) return id === RESTART_TIMER;
+    if (this.#wantsDigest(isDc)) effects.send.push(integrity.digestMessage(state, epoch));
+    this.#isDigestDue = false;
+    return true;
+  }
+
+  #wantsDigest(isDc: boolean): boolean {
+    return isDc && !this.isFrozen && this.#replica.members.length > 1 && !this.#replica.integrity.isCompared;
+  }
+
+  /** Completes the effects of a step: schedules the next comparison, or reports a fault and removes unsafe work. */
+  finishStep(isDc: boolean, quorate: boolean, effects: Effects): void {
+    if (!this.#isDigestDue && this.#wantsDigest(isDc)) {
+      this.#isDigestDue = true;
+      effects.timers.push({ type: 'arm', id: DIGEST_TIMER, delayMs: DIGEST_DELAY_MS });
+    }
+    const { integrity, epoch, inStep, round, state, configuration, standing } = this.#replica;
+    if (integrity.fault === null) return;
+    // A member that still waits for a snapshot is about to lose its fault.
+    if (this.#announcedIn !== epoch && (inStep || round?.snapshot)) {
+      this.#announcedIn = epoch;
+      effects.send.push({ type: 'fault', epoch, ...integrity.fault });
+    }
+    const view = { state, configuration, standing, quorate };
+    const planned = effects.agents.splice(0);
+    effects.agents.push(
+      ...planned.filter((work) => integrity.guard('checking an action', () => isSafeWithFault(view, work))),
+    );
+  }
+
+  warnings(): Warning[] {
+    const replica = this.#replica;
+    const faults = new Map(this.#reported);
+    if (replica.integrity.fault) faults.set(replica.nameOf(replica.selfId), replica.integrity.fault.reason);
+    return [...faults].map(([node, reason]) => warning('NYX_CLUSTER_STATE_INCONSISTENT', faultMessage(node, reason)));
+  }
+}

@@ -1,0 +1,36 @@
+/**
+ * The invariants of the replicated state. A replica checks them after each message, and when it adopts a snapshot or
+ * the stored state. A violation is a bug in Nyx; `sync/integrity.ts` describes the response.
+ *
+ * They run hundreds of times during a takeover, so each must be cheap: no scheduling, parsing or pass over the journal.
+ */
+import { type ClusterState, counts, findNode } from './state/cluster-state.ts';
+
+const areUnique = (values: readonly unknown[]): boolean => new Set(values).size === values.length;
+
+/** Each key states a property. Its function tells whether a state has that property. */
+const INVARIANTS: Readonly<Record<string, (state: ClusterState) => boolean>> = {
+  'each node has one record': ({ nodes }) => areUnique(nodes.map(({ name }) => name)),
+  'only a member is caught up': ({ nodes }) => nodes.every((node) => !node.caughtUp || node.condition === 'member'),
+  'exactly the online nodes have a rank': ({ nodes, lastRank }) =>
+    nodes.every((node) => counts(node) === node.memberSince > 0 && node.memberSince <= lastRank),
+  'the DC is online': (state) => state.dc === null || findNode(state, state.dc)?.caughtUp === true,
+  'each node has at most one fencing operation': ({ fencing }) => areUnique(fencing.map(({ target }) => target)),
+  'each node has at most one unfencing record': ({ unfencing }) => areUnique(unfencing.map(({ node }) => node)),
+  'the configuration version is the head of the lineage': ({ version, lineage }) =>
+    version?.digest === lineage.at(-1)?.digest && version?.sequence === lineage.at(-1)?.sequence,
+  'a cluster has a configuration exactly if it was created': ({ version, founding }) =>
+    (version === null) === (founding === null),
+  'pending changes are in the order of their revisions': ({ proposals, revision }) =>
+    proposals.every((proposal, index) => proposal.revision <= (proposals[index + 1]?.revision ?? revision)),
+  'no event has a number above the last one': ({ journal, lastSeq, alertedSeq }) =>
+    (journal.at(-1)?.seq ?? 0) <= lastSeq && alertedSeq <= lastSeq,
+};
+
+const ENTRIES = Object.entries(INVARIANTS);
+
+/** Describes the first invariant that `state` violates. Returns `null` if all hold. */
+export function invariantViolation(state: ClusterState): string | null {
+  const violated = ENTRIES.find(([, holds]) => !holds(state));
+  return violated ? `the invariant "${violated[0]}" is violated` : null;
+}

@@ -1,0 +1,92 @@
+/** What this member reports to the others about itself: that it has caught up, its own problems, and its view of the ring. */
+import type { DiskDuty } from './disk-duty.ts';
+import type { Effects } from './effects.ts';
+import type { Observed } from './messages.ts';
+import { OwnTroubles, type TroubleNews } from './own-troubles.ts';
+import type { Replica } from './replica/replica.ts';
+import type { RingWatch } from './ring-watch.ts';
+import { clientsReach } from './state/agent-attributes.ts';
+
+export class MemberReports {
+  readonly troubles = new OwnTroubles();
+  readonly #self: string;
+  readonly #replica: Replica;
+  readonly #ring: RingWatch;
+  readonly #disk: DiskDuty;
+  /** The agents that a previous manager left running have ended. */
+  #isSwept = false;
+
+  constructor(self: string, replica: Replica, ring: RingWatch, disk: DiskDuty) {
+    this.#self = self;
+    this.#replica = replica;
+    this.#ring = ring;
+    this.#disk = disk;
+  }
+
+  observe(news: Partial<Observed>, effects: Effects): void {
+    const silentMs = this.#ring.silence();
+    effects.send.push({ type: 'observed', quorum: null, links: [], absent: [], silentMs, ...news });
+  }
+
+  /** A member that is not in step reports its problems when it has caught up. */
+  takeTrouble(input: Parameters<OwnTroubles['take']>[0], effects: Effects): void {
+    const news = this.troubles.take(input);
+    if (news.observed !== null) effects.statusChanged = true;
+    if (this.#replica.inStep) this.#report(news, effects);
+  }
+
+  #report({ observed, isReached }: TroubleNews, effects: Effects): void {
+    if (observed !== null) this.observe(observed, effects);
+    if (isReached !== null) effects.send.push(clientsReach(this.#self, isReached));
+  }
+
+  /** Reports the absent nodes about which the ring knows more than the state. Only the DC does this. */
+  reportAbsent(effects: Effects): void {
+    const { state, epoch, members } = this.#replica;
+    const present = members.map((member) => this.#replica.nameOf(member.node));
+    const absent = this.#ring.absentNews(state, epoch, present);
+    if (absent.length > 0) this.observe({ absent }, effects);
+  }
+
+  noteSwept(effects: Effects): void {
+    this.#isSwept = true;
+    this.catchUp(effects);
+  }
+
+  /** Reports that this member has the state, once the state is on disk and this node's old agents have ended. */
+  catchUp(effects: Effects): void {
+    if (!this.#replica.mustCatchUp || !this.#isSwept) return;
+    // Only the primary partition writes to disk.
+    if (this.#replica.isPrimary) this.#disk.writeForCatchingUp(this.#replica, effects);
+    else this.#reportCaughtUp(this.#replica.state.revision, null, effects);
+  }
+
+  #reportCaughtUp(revision: number, trouble: string | null, effects: Effects): void {
+    if (!this.#replica.mustCatchUp) return;
+    effects.send.push({ type: 'caught-up', epoch: this.#replica.epoch, revision, trouble });
+    this.#report(this.troubles.all(this.#disk.trouble), effects);
+    const { kept } = this.#disk;
+    if (kept) effects.send.push({ type: 'diverged', ...kept });
+    this.#disk.kept = null;
+  }
+
+  /** A member without a writable disk stays in the cluster, because its peers have the state. Changes are refused meanwhile. */
+  takeWritten(token: string | null, trouble: string | null, effects: Effects): void {
+    if (this.#disk.note(trouble)) {
+      effects.statusChanged = true;
+      if (this.#replica.inStep) this.observe({ disk: trouble }, effects);
+    }
+    this.#endWrite(token, trouble, effects);
+  }
+
+  /** Reports the writes that were withheld because of a fault as failed, so that the other members do not wait for them. */
+  failWithheldWrites(effects: Effects): void {
+    for (const token of this.#disk.withheld.splice(0))
+      this.#endWrite(token, 'its cluster state is inconsistent', effects);
+  }
+
+  #endWrite(token: string | null, trouble: string | null, effects: Effects): void {
+    const caughtUpAt = this.#disk.takeWritten(token, trouble, this.#replica, effects);
+    if (caughtUpAt !== null) this.#reportCaughtUp(caughtUpAt, trouble, effects);
+  }
+}

@@ -1,0 +1,47 @@
+/**
+ * Converts a stored state that this release cannot use as it is, because an older build wrote it or it is inconsistent.
+ *
+ * Only the fields that cannot be discovered again are kept. The others, such as resource records and fencing
+ * operations, start empty, and every node is probed before resources start. So those fields can change their form freely.
+ */
+import type { Environment } from '../replica/context.ts';
+import { nodeRecord } from '../replica/presence.ts';
+import { type ClusterState, emptyState, type NodeRecord } from './cluster-state.ts';
+
+const KEPT_FIELDS: readonly (keyof ClusterState)[] = [
+  // The configuration, its history, and the changes that may have been acknowledged.
+  ...(['founding', 'version', 'lineage', 'document', 'edition', 'earlier', 'proposals', 'divergences'] as const),
+  // Decisions of operators, and tickets, bans and permanent attributes.
+  ...(['attributes', 'holds', 'users', 'agentAttributes'] as const),
+  // These fields decide whose state wins, and whether a node may continue alone.
+  ...(['revision', 'heard', 'component', 'recordedOn', 'soleOnDisk', 'formerNodes'] as const),
+  // A fence device that has lied stays untrusted, and a fabric-fenced node must stop its resources before it is unfenced.
+  ...(['devices', 'unfencing'] as const),
+  // The event log, and the alerts that are still to be sent.
+  ...(['journal', 'lastSeq', 'troubles', 'owedAlerts', 'alertedSeq', 'lastRehearsal'] as const),
+];
+
+const KEPT_NODE_FIELDS: readonly (keyof NodeRecord)[] = [
+  ...(['condition', 'conditionSeq', 'incarnation', 'boot', 'isOnRecord', 'fencedIncarnation', 'fencedBy'] as const),
+];
+
+const pick = <Whole extends object>(whole: Partial<Whole>, keys: readonly (keyof Whole)[]): Partial<Whole> =>
+  Object.fromEntries(keys.filter((key) => key in whole).map((key) => [key, whole[key]])) as Partial<Whole>;
+
+/** Returns a state with the kept fields of `stored`. May throw if they are malformed; the caller validates the result. */
+export function salvageState(stored: Partial<ClusterState>, readDocument: Environment['readDocument']): ClusterState {
+  const state = { ...emptyState(), ...pick(stored, KEPT_FIELDS) };
+  for (const old of stored.nodes ?? []) {
+    const node = Object.assign(nodeRecord(state, old.name, old.id), pick(old, KEPT_NODE_FIELDS));
+    // A node leaves its unmanaged resources running, and the records of those are gone now.
+    if (node.condition === 'left') node.condition = 'awaited';
+  }
+  // Older builds computed the digest of a document differently.
+  const digestOf = (document: string): string => {
+    const reading = readDocument(document, 'the stored configuration');
+    return reading.ok ? reading.digest : '';
+  };
+  state.documentDigest = digestOf(state.document);
+  state.proposals = state.proposals.map((proposal) => ({ ...proposal, documentDigest: digestOf(proposal.document) }));
+  return state;
+}

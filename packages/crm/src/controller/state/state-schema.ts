@@ -1,0 +1,261 @@
+/**
+ * The schema of the replicated state, which validates snapshots and the stored state.
+ *
+ * To add or change a field of `ClusterState`, change it here too. The compiler names each field that differs.
+ */
+import { type Static, type TSchema, Type } from 'typebox';
+import { JournalKind } from '../../contract/journal.ts';
+import { Override } from '../../contract/overrides.ts';
+import { TakeoverGap } from '../../contract/status-view.ts';
+import { UserCredentials } from '../../contract/users.ts';
+import { INSTANCE_STATES } from '../instances/instance-machine.ts';
+import { Nullable, OneOf } from '../message-parts.ts';
+import { Described, Dispatch, MESSAGE_SCHEMAS, Observed, Summary } from '../messages.ts';
+import type { ClusterState } from './cluster-state.ts';
+
+const { Array: List, Object: Fields, Optional } = Type;
+const [Text, Num, Flag] = [Type.String(), Type.Number(), Type.Boolean()];
+const [TextOrNull, NumOrNull, TextList] = [Nullable(Text), Nullable(Num), List(Text)];
+const Table = <Value extends TSchema>(value: Value) => Type.Record(Type.String(), value);
+
+const EDITION = { version: Num, at: Text, by: Text, reason: Text, origin: Text };
+const OPERATION = Dispatch.properties.operations.items.properties;
+const NodeAttributes = Table(Fields({ standby: Flag }));
+
+const Proposal = Fields({
+  commandId: Text,
+  author: Text,
+  asker: Fields({ by: Text, reason: Text }),
+  at: Text,
+  ring: Text,
+  kind: OneOf('founding', 'configuration', 'attributes'),
+  summary: Text,
+  origin: TextOrNull,
+  document: Text,
+  documentDigest: Text,
+  attributes: NodeAttributes,
+  holds: List(Override),
+  users: Optional(List(UserCredentials)),
+  isolatesFirst: Flag,
+  revision: Num,
+  durableOn: TextList,
+});
+
+const NodeRecord = Fields({
+  name: Text,
+  id: Num,
+  condition: OneOf('member', 'manager-gone', 'awaited', 'lost', 'fenced', 'left', 'never-seen'),
+  caughtUp: Flag,
+  incarnation: NumOrNull,
+  memberSince: Num,
+  conditionSeq: NumOrNull,
+  leaving: Flag,
+  diskTrouble: TextOrNull,
+  impairment: TextOrNull,
+  impairedSinceMs: NumOrNull,
+  alertTrouble: TextOrNull,
+  boot: TextOrNull,
+  featureLevel: NumOrNull,
+  isOnRecord: Flag,
+  isGivenUp: Flag,
+  fencedIncarnation: NumOrNull,
+  fencedBy: TextOrNull,
+  struckLateMs: Num,
+  backByMs: Num,
+  uncertain: Flag,
+  heldAtLoss: Num,
+  othersHeldAtLoss: Num,
+});
+
+const AgentAttribute = Fields({
+  scope: MESSAGE_SCHEMAS.attributes.properties.changes.items.properties.scope,
+  owner: Text,
+  name: Text,
+  value: TextOrNull,
+  planned: TextOrNull,
+  delayMs: Num,
+});
+
+const OperationRecord = Fields({
+  id: Text,
+  operation: Text,
+  intervalMs: Num,
+  callId: Num,
+  status: OneOf(
+    ...(['pending', 'done', 'cancelled', 'timed-out', 'not-supported', 'error', 'hard-error', 'fatal-error'] as const),
+    ...(['not-installed', 'not-connected', 'invalid'] as const),
+  ),
+  exitCode: Num,
+  expectedExitCode: Num,
+  exitReason: Optional(Text),
+  lastChangeMs: Optional(Num),
+  lastRunMs: Optional(Num),
+  digests: Optional(
+    Fields({
+      all: Optional(Text),
+      restart: Optional(Text),
+      restartParameters: Optional(TextList),
+      secure: Optional(Text),
+      secureParameters: Optional(TextList),
+    }),
+  ),
+  migrateSource: Optional(Text),
+  migrateTarget: Optional(Text),
+  transition: Optional(Fields({ uuid: Text, transition: Num, action: Num })),
+});
+
+const Ownership = OneOf('none', 'active', 'released');
+
+const Instance = Fields({
+  resource: Text,
+  node: Text,
+  state: OneOf(...INSTANCE_STATES),
+  isConfirmedUnpromoted: Flag,
+  startedWith: Nullable(
+    Fields({
+      agent: Text,
+      parameters: Table(Text),
+      secrets: Table(Text),
+      meta: Table(Text),
+      digest: TextOrNull,
+      clone: OPERATION.clone,
+      removal: Nullable(Fields({ stopTimeoutMs: NumOrNull, stopsAfter: TextList })),
+    }),
+  ),
+  pending: List(Fields({ ...OPERATION, startedSeq: Num })),
+  history: List(OperationRecord),
+  failures: List(Fields({ latest: OperationRecord, count: Num, predatesProbe: Flag })),
+  ownership: Fields({ start: Ownership, promote: Ownership }),
+  needsStopNotification: Flag,
+  detection: TextOrNull,
+  implementation: TextOrNull,
+});
+
+const FencingOperation = Fields({
+  target: Text,
+  incarnation: NumOrNull,
+  phase: OneOf('delayed', 'running', 'retrying', 'no-device'),
+  attempt: Num,
+  device: TextOrNull,
+  agent: TextOrNull,
+  action: Text,
+  by: TextOrNull,
+  reason: Text,
+  causeSeq: NumOrNull,
+  sinceMs: Num,
+  delayMs: Num,
+  lastError: TextOrNull,
+  startedSeq: NumOrNull,
+});
+
+const UnfencingRecord = Fields({
+  node: Text,
+  incarnation: NumOrNull,
+  phase: OneOf('cut-off', 'running', 'failed', 'done'),
+  attempt: Num,
+  definition: Text,
+  unfencedMs: NumOrNull,
+  trouble: TextOrNull,
+});
+
+const DeviceRecord = Fields({
+  state: OneOf('unknown', 'working', 'failing'),
+  trouble: TextOrNull,
+  offDurationsMs: List(Num),
+  checkDurationsMs: Optional(List(Num)),
+  disproof: TextOrNull,
+  callsOff: Optional(TextList),
+  failedTestFor: Optional(TextList),
+  failsDespiteChecks: Optional(Flag),
+});
+
+const JournalEntry = Fields({
+  seq: Num,
+  at: Text,
+  by: Text,
+  kind: JournalKind,
+  message: Text,
+  node: TextOrNull,
+  resource: TextOrNull,
+  cause: NumOrNull,
+  data: Table(Type.Union([Text, Num, Flag, Type.Null()])),
+});
+
+const Schema = Fields({
+  revision: Num,
+  component: Summary.properties.component,
+  founding: Summary.properties.founding,
+  version: Nullable(
+    Fields({ sequence: Num, digest: Text, predecessor: Text, ring: Text, author: Text, by: Text, at: Text }),
+  ),
+  lineage: Summary.properties.lineage,
+  document: Text,
+  documentDigest: Text,
+  edition: Nullable(Fields(EDITION)),
+  earlier: List(Fields({ ...EDITION, start: Num, end: Num, text: Text })),
+  attributes: NodeAttributes,
+  holds: List(Override),
+  users: List(UserCredentials),
+  agentAttributes: List(AgentAttribute),
+  lightRevisions: Fields({ private: Num, transient: Num }),
+  heard: Num,
+  recordedOn: TextList,
+  soleOnDisk: TextOrNull,
+  proposals: List(Proposal),
+  divergences: List(Fields({ node: Text, versions: Text, file: Text, seq: Num })),
+  files: List(Fields({ node: Text, path: Text, digest: Text })),
+  nodes: List(NodeRecord),
+  formerNodes: List(Fields({ name: Text, id: Num })),
+  lastRank: Num,
+  instances: List(Instance),
+  callId: Num,
+  followUps: Dispatch.properties.followUps.anyOf[0],
+  turnedAt: Num,
+  notices: Dispatch.properties.notices,
+  lastNode: Table(Text),
+  lastPromoted: Table(Text),
+  fencing: List(FencingOperation),
+  fenceRequests: List(Fields({ target: Text, seq: Num, reason: Text, isRehearsal: Flag })),
+  devices: Table(DeviceRecord),
+  copies: Table(List(Observed.properties.copies.items)),
+  unfencing: List(UnfencingRecord),
+  moves: List(Fields({ resource: Text, to: TextOrNull, from: Text, seq: Num })),
+  restarts: List(Fields({ resource: Text, top: Text, from: TextOrNull, seq: Num })),
+  agents: Described.properties.agents,
+  settled: Flag,
+  blocked: List(Fields({ resource: Text, why: Text })),
+  triggerSeq: NumOrNull,
+  announcedTriggerSeq: NumOrNull,
+  transitionSeq: NumOrNull,
+  troubles: List(Fields({ ...MESSAGE_SCHEMAS.news.properties.troubles.items.properties, isToldApart: Flag })),
+  ranBefore: TextList,
+  takeoverGaps: Nullable(List(TakeoverGap)),
+  lastRehearsal: Nullable(Fields({ node: Text, at: Text, awayMs: NumOrNull, isBack: Flag, failure: Optional(Text) })),
+  owedAlerts: List(Fields({ alert: Text, seq: Num, atMs: Num })),
+  alertedSeq: Num,
+  newsRevisions: Num,
+  dc: TextOrNull,
+  journal: List(JournalEntry),
+  lastSeq: Num,
+});
+
+/** `Value` without `readonly`, and with optional keys made required, so that one missing on either side is noticed. */
+type Plain<Value> = Value extends readonly (infer Item)[]
+  ? Plain<Item>[]
+  : Value extends object
+    ? { -readonly [Key in keyof Value]-?: Plain<Value[Key]> | (undefined extends Value[Key] ? 'optional' : never) }
+    : Value;
+
+type DifferingKeys<Left, Right> =
+  | Exclude<keyof Left, keyof Right>
+  | {
+      [Key in keyof Right]: Key extends keyof Left ? (Right[Key] extends Left[Key] ? never : Key) : never;
+    }[keyof Right];
+
+type Accepted = Plain<Static<typeof Schema>>;
+type Differing = DifferingKeys<Accepted, Plain<ClusterState>> | DifferingKeys<Plain<ClusterState>, Accepted>;
+
+/** Accepts exactly the values of the type `ClusterState`. Does not compile if the two differ. */
+export const ClusterStateSchema: [Differing] extends [never]
+  ? TSchema
+  : { schemaDiffersFromClusterStateIn: Differing } = Schema;

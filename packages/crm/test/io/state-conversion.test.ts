@@ -1,0 +1,84 @@
+/** A stored state that this release cannot use as it is keeps everything that probes cannot discover again. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { assert } from '@nyx/foundation';
+import { expect, it, onTestFinished } from 'vitest';
+import { mayRunSomething } from '../../src/controller/instances/queries.ts';
+import { invariantViolation } from '../../src/controller/invariants.ts';
+import { conditionAfter } from '../../src/controller/replica/presence.ts';
+import type { ClusterState } from '../../src/controller/state/cluster-state.ts';
+import { stateDigest } from '../../src/controller/sync/state-digest.ts';
+import { readDocument, sha256 } from '../../src/io/environment.ts';
+import { STATE_FORMAT, StateLog } from '../../src/io/state-log.ts';
+import { StateStore } from '../../src/io/state-store.ts';
+
+/** Written by the last build without feature levels: three nodes in maintenance mode, of which node-3 has left. */
+const OLD: ClusterState = JSON.parse(
+  readFileSync(new URL('state-without-feature-levels.json', import.meta.url), 'utf8'),
+);
+
+function logOf(state: object, format = STATE_FORMAT): Buffer {
+  const log = new StateLog();
+  log.journal(OLD.journal);
+  const bytes = Buffer.concat([StateLog.header(), log.state(JSON.stringify({ ...state, journal: [] })).bytes]);
+  bytes[8] = format;
+  return bytes;
+}
+
+function recover(bytes: Buffer) {
+  const { state, convertedBecause } = new StateLog().recover(bytes, 'state.log') ?? {};
+  assert(state, 'the log has a state');
+  return { state, convertedBecause };
+}
+
+const { state: converted } = recover(logOf(OLD, 1));
+
+it('keeps the configuration, its history, users, overrides, attributes and events of an older build', () => {
+  const { document, version, lineage, earlier, users, holds, attributes, agentAttributes, component, journal } = OLD;
+  expect([earlier, users, holds, agentAttributes, journal].every(({ length }) => length > 0)).toBe(true);
+  expect(converted).toMatchObject({ document, version, lineage, earlier, users, holds, attributes });
+  expect(converted).toMatchObject({ agentAttributes, component, journal });
+  expect(readDocument(document, '')).toMatchObject({ digest: converted.documentDigest });
+  expect(invariantViolation(converted)).toBeNull();
+});
+
+it('assumes that every node may run resources until it is probed, even a node that leaves gracefully', () => {
+  const reading = readDocument(converted.document, '');
+  assert(reading.ok, 'the configuration is valid');
+  expect(converted.nodes.map(({ condition }) => condition)).toEqual(['member', 'member', 'awaited']);
+  for (const node of converted.nodes) {
+    expect(mayRunSomething(converted, reading.configuration, node.name)).toBe(true);
+    expect(conditionAfter(node, { name: node.name, state: 'left', incarnation: node.incarnation })).toBe('awaited');
+  }
+});
+
+it('converts a state only if it is malformed or breaks an invariant, and rejects one with unusable users', () => {
+  expect(recover(logOf(converted))).toEqual({ state: converted, convertedBecause: null });
+  expect(recover(logOf({ ...converted, moves: [{}] })).convertedBecause).toContain('/moves/0');
+  expect(recover(logOf({ ...converted, dc: 'node-9' }))).toEqual({
+    state: converted,
+    convertedBecause: expect.stringContaining('DC'),
+  });
+  expect(() => recover(logOf({ ...converted, users: [{ name: 'alice' }] }))).toThrow('/users/0');
+});
+
+it('rewrites the log in the new format at the first write, so that an older build rejects it', async () => {
+  const directory = mkdtempSync(join(tmpdir(), 'nyx-state-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const path = join(directory, 'state.log');
+  writeFileSync(path, logOf(OLD, 1));
+  const { store } = await StateStore.open(directory);
+  await store.writeState(JSON.stringify({ ...converted, journal: [] }));
+  await store.close();
+  expect(readFileSync(path)[8]).toBe(STATE_FORMAT);
+  expect(recover(readFileSync(path))).toEqual({ state: converted, convertedBecause: null });
+});
+
+it('has a digest that ignores key order and wording, but not facts', () => {
+  const digestWith = (request: ClusterState['fenceRequests'][number]): string =>
+    stateDigest({ ...converted, fenceRequests: [request] }, sha256);
+  const digest = digestWith({ target: 'node-1', seq: 1, reason: 'requested', isRehearsal: false });
+  expect(digestWith({ isRehearsal: false, reason: 'asked for', seq: 1, target: 'node-1' })).toBe(digest);
+  expect(digestWith({ target: 'node-2', seq: 1, reason: 'requested', isRehearsal: false })).not.toBe(digest);
+});

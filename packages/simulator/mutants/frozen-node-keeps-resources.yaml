@@ -1,0 +1,8 @@
+description: A node with an inconsistent state does not stop its resources when it loses quorum.
+caught-by: --script packages/simulator/test/clusters/inconsistent-node-loses-quorum.txt
+edits:
+  - file: packages/crm/src/controller/freeze.ts
+    find: |
+      !quorate || standing === 'apart' ||
+    replace: |
+      (!quorate && standing === 'contender') ||

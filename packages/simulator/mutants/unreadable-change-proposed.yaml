@@ -1,0 +1,8 @@
+description: A configuration is proposed although a member runs a release that cannot read it.
+caught-by: --script packages/simulator/test/clusters/new-value-during-upgrade.txt
+edits:
+  - file: packages/crm/src/controller/replica/changes.ts
+    find: |
+      if (tooNew) return tooNew;
+    replace: |
+      void tooNew;
