@@ -5,11 +5,11 @@
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 
-const PACKAGES = fileURLToPath(new URL('../../', import.meta.url));
-const GENERATORS = ['foundation/tools/generate-error-reference.ts'];
+const ROOT = fileURLToPath(new URL('../../../', import.meta.url));
+const GENERATORS = ['packages/foundation/tools/generate-error-reference.ts', 'tools/generate/state-diagrams.ts'];
 
 const statuses = GENERATORS.map((generator) => {
-  const run = spawnSync(process.execPath, [PACKAGES + generator, ...process.argv.slice(2)], { stdio: 'inherit' });
+  const run = spawnSync(process.execPath, [ROOT + generator, ...process.argv.slice(2)], { stdio: 'inherit' });
   return run.status ?? 1;
 });
 process.exit(Math.max(...statuses));

@@ -32,7 +32,7 @@ export {
   recordResult,
 } from './history/record-result.ts';
 export { changesResource, judgeResult, OCF, plainExitCode, type ResultMeaning } from './history/result.ts';
-export { hasSurelyStopped, isSurelyUnpromoted } from './history/surely-stopped.ts';
+export { hasSurelyStopped } from './history/surely-stopped.ts';
 export type { ClusterModel, FenceDeviceModel, FencingLevel, OverrideModel } from './model/cluster-model.ts';
 export type {
   ColocationConstraint,

@@ -1,12 +1,13 @@
 description: A start does not wait for the fencing of a node that may run the same resource.
 caught-by: --script packages/simulator/test/clusters/final-check-before-start.txt
 edits:
-  - file: packages/crm/src/controller/planning/controller.ts
+  - file: packages/crm/src/controller/planning/gates.ts
     find: |
       restartsInPlace(state, configuration, action)
     replace: |
       action.kind === 'start'
-  - file: packages/crm/src/controller/planning/controller.ts
+  - file: packages/crm/src/controller/planning/gates.ts
     find: |
-      maySafelyBegin(state, configuration, standing, action) &&
-    replace: ''
+      isExclusive(input, action)
+    replace: |
+      action !== null

@@ -196,7 +196,10 @@ const Transition = Type.Object(
 export const SimulationSchema = Type.Object(
   {
     before: ClusterStatus,
-    remarks: Type.Array(Type.String(), { description: 'Constraints that have no effect, and why.' }),
+    remarks: Type.Array(Type.String(), {
+      description:
+        'Constraints that have no effect, and why. Without assumptions, also the actions that the DC holds back.',
+    }),
     transitions: Type.Array(Transition, {
       minItems: 1,
       description: "The scheduler's next plan. If the request set `run`, every simulated plan that had actions.",

@@ -4,6 +4,8 @@
  *
  * They run hundreds of times during a takeover, so each must be cheap: no scheduling, parsing or pass over the journal.
  */
+import { changesResource } from '@nyx/scheduler';
+import { isBusy } from './instances/instance-machine.ts';
 import { type ClusterState, counts, findNode } from './state/cluster-state.ts';
 
 const areUnique = (values: readonly unknown[]): boolean => new Set(values).size === values.length;
@@ -15,6 +17,14 @@ const INVARIANTS: Readonly<Record<string, (state: ClusterState) => boolean>> = {
   'exactly the online nodes have a rank': ({ nodes, lastRank }) =>
     nodes.every((node) => counts(node) === node.memberSince > 0 && node.memberSince <= lastRank),
   'the DC is online': (state) => state.dc === null || findNode(state, state.dc)?.caughtUp === true,
+  'an instance is busy exactly while an operation that changes it is in flight': ({ instances }) =>
+    instances.every(
+      ({ state, pending }) => isBusy(state) === pending.some(({ operation }) => changesResource(operation)),
+    ),
+  'an instance that needs a probe has no history': ({ instances }) =>
+    instances.every(({ state, history }) => state !== 'unknown' || history.length === 0),
+  'a stopped instance has no start parameters': ({ instances }) =>
+    instances.every(({ state, startedWith }) => state !== 'stopped' || startedWith === null),
   'each node has at most one fencing operation': ({ fencing }) => areUnique(fencing.map(({ target }) => target)),
   'each node has at most one unfencing record': ({ unfencing }) => areUnique(unfencing.map(({ node }) => node)),
   'the configuration version is the head of the lineage': ({ version, lineage }) =>

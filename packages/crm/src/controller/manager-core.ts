@@ -10,6 +10,8 @@ import type { ClusterConfiguration } from '../configuration/index.ts';
 import type { CommandOutcome } from '../contract/commands.ts';
 import type { Recovery } from '../contract/recovery.ts';
 import type { StatusView } from '../contract/status-view.ts';
+import { may } from './authority/authority.ts';
+import { isMembershipDurableFor } from './authority/durability.ts';
 import { DiskDuty } from './disk-duty.ts';
 import { type Effects, type Input, type InputBody, noEffects } from './effects.ts';
 import type { SilenceView } from './fencing/silence-duty.ts';
@@ -23,7 +25,6 @@ import type { Envelope } from './messages.ts';
 import { Alerting } from './news/alerting.ts';
 import { clusterModel } from './planning/cluster-model.ts';
 import { Controller, type ControllerView } from './planning/controller.ts';
-import { mayBeGivenMore } from './planning/safety.ts';
 import { planForNothing } from './planning/warm-up.ts';
 import { basisOf, type RehearsalBasis } from './rehearsal.ts';
 import type { Consequence, Environment } from './replica/context.ts';
@@ -163,7 +164,8 @@ export class ManagerCore {
   /** What a member goes by that has the votes and the state, whoever is in charge. */
   #silenceView(): SilenceView | null {
     const { configuration, state, standing, inStep } = this.#replica;
-    if (!inStep || !configuration || standing === 'apart' || !this.#quorate) return null;
+    if (!inStep || !configuration || !may({ state, configuration, standing, quorate: this.#quorate }, 'fence'))
+      return null;
     return { self: this.#options.self, state, configuration, nowMs: this.#nowMs };
   }
 
@@ -323,10 +325,11 @@ export class ManagerCore {
   }
 
   #submissionView(): SubmissionView {
-    const { state, configuration, inStep } = this.#replica;
+    const { state, configuration, standing, inStep } = this.#replica;
     return {
       state,
       configuration,
+      standing,
       epochMs: this.#epochMs,
       quorate: this.#quorate,
       isRecovered: this.#isRecovered,
@@ -461,7 +464,7 @@ export class ManagerCore {
     const { isPrimary, state, configuration } = this.#replica;
     const { name } = this.#options.self;
     const isCaughtUp = findNode(state, name)?.caughtUp ?? false;
-    return isPrimary && isCaughtUp && configuration !== null && mayBeGivenMore(state, configuration, name);
+    return isPrimary && isCaughtUp && configuration !== null && isMembershipDurableFor(state, configuration, name);
   }
 
   /** Why this member cannot trust its replica, or `null`. */

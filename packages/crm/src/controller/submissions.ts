@@ -6,6 +6,8 @@ import { listed } from '@nyx/foundation';
 import { applyPlan, type ClusterModel, type Schedule } from '@nyx/scheduler';
 import { type ClusterConfiguration, primitiveOf } from '../configuration/index.ts';
 import type { ClusterCommand, CommandOutcome } from '../contract/commands.ts';
+import { wouldHaveQuorum } from './authority/authority.ts';
+import { isDurable } from './authority/durability.ts';
 import type { Effects } from './effects.ts';
 import { takeoverGap } from './news/takeover.ts';
 import { outcomeSince } from './outcome.ts';
@@ -17,13 +19,15 @@ import { primitivesNamed } from './replica/names.ts';
 import { decideMove, othersRestart } from './replica/requests.ts';
 import { whereaboutsIn, withoutRetried } from './replica/whereabouts.ts';
 import { type ClusterState, counts, type NodeRecord } from './state/cluster-state.ts';
+import { commitRefusal } from './status/denials.ts';
 import { COMMAND_LEVELS, featureLevelRefusal } from './sync/feature-level.ts';
-import { isMajority, votersOf } from './sync/primary-component.ts';
+import type { Standing } from './sync/primary-component.ts';
 
 export interface SubmissionView {
   readonly state: ClusterState;
   readonly configuration: ClusterConfiguration | null;
   readonly epochMs: number;
+  readonly standing: Standing;
   readonly quorate: boolean;
   /** The members decide by the word of a person, whatever their votes: see {@link Replica.isRecovered}. */
   readonly isRecovered: boolean;
@@ -51,12 +55,8 @@ export function refusalBeforeSending(view: SubmissionView, command: ClusterComma
   // An older member cannot decode an unknown command, so this check cannot wait until the command is delivered.
   const tooNew = featureLevelRefusal(view.state, COMMAND_LEVELS[command.type]);
   if (tooNew) return tooNew;
-  if (!view.quorate && command.type !== 'leave' && command.type !== 'recover') {
-    return {
-      code: 'NYX_CLUSTER_NOT_QUORATE',
-      message: 'this partition does not have quorum, so it cannot change the cluster',
-    };
-  }
+  // Quorum is local knowledge, so it is checked here. The members check their standing when the command is delivered.
+  if (!view.quorate && command.type !== 'leave' && command.type !== 'recover') return commitRefusal(view);
   if (command.type === 'standby' && !command.stopServices) {
     const names = namedNodes(configuration, command.nodes);
     if ('code' in names) return names;
@@ -132,7 +132,7 @@ function leaveRefusal(view: SubmissionView, configuration: ClusterConfiguration,
   const staying = view.state.nodes
     .filter((node) => counts(node) && !node.leaving && node.name !== self)
     .map(({ name }) => name);
-  if (refusal || configuration.quorum.twoNode || isMajority(votersOf(configuration), staying)) return refusal;
+  if (refusal || wouldHaveQuorum(configuration, { voters: staying })) return refusal;
   return serviceStop({ ...view, quorate: false }, configuration, [self], `without the vote of ${self}`);
 }
 
@@ -364,12 +364,8 @@ export class Submissions {
   }
 }
 
-/** Whether an effect outlives the loss of power of all nodes: any members that may decide later have one of these disks among them. */
-function isOnEnoughDisks({ configuration, isRecovered }: SubmissionView, durableOn: readonly string[]): boolean {
-  if (!configuration || configuration.quorum.twoNode || isRecovered) return durableOn.length > 0;
-  const nodes = configuration.nodes.map(({ name, id, votes }) => ({ name: name as string, id: id as number, votes }));
-  return isMajority(nodes, durableOn);
-}
+const isOnEnoughDisks = ({ configuration, isRecovered }: SubmissionView, disks: readonly string[]): boolean =>
+  isDurable(configuration, isRecovered, { disks });
 
 const OUTCOME_UNKNOWN: Refusal = {
   code: 'NYX_CLUSTER_OUTCOME_UNKNOWN',

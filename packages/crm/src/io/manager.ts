@@ -404,7 +404,7 @@ class Manager implements RunningManager {
   }
 
   simulate(request: SimulationRequest, caller: string): Promise<Simulation> {
-    return this.#queryWorker.ask(caller, 'simulate', () => [this.#modelNow(), request]);
+    return this.#queryWorker.ask(caller, 'simulate', () => [this.#modelNow(), request, this.#core.rehearsalBasis()]);
   }
 
   why(resource: string, caller: string): Promise<WhyAnswer> {

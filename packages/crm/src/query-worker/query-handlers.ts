@@ -5,7 +5,7 @@
  */
 
 import { NyxError } from '@nyx/foundation';
-import { type ClusterModel, simulate, whatIf, why, whyNot } from '@nyx/scheduler';
+import { type ClusterModel, schedule, simulate, whatIf, why, whyNot } from '@nyx/scheduler';
 import {
   agentsNamed,
   checkDocument,
@@ -20,6 +20,7 @@ import type { ConfigurationCheck } from '../contract/configuration-check.ts';
 import type { CommandPlan, ConfigurationPlan } from '../contract/configuration-plan.ts';
 import type { SimulationRequest } from '../contract/simulation.ts';
 import { type RehearsalBasis, rehearse } from '../controller/rehearsal.ts';
+import { heldActionSentences } from '../controller/status/held-actions.ts';
 import { cachingEnvironment, readDocument } from '../io/environment.ts';
 import { withJoiningNode } from '../joining/index.ts';
 
@@ -39,6 +40,14 @@ function planCommand(basis: RehearsalBasis, command: PlannedCommand, by: string)
   const { refusal, consequences } = rehearse(basis, cachingEnvironment(), command, { by, reason: '' });
   if (refusal !== null) throw new NyxError(refusal.code, refusal.message, refusal);
   return consequences;
+}
+
+/** Describes the actions of the next plan that the DC would hold back. */
+function heldActions(model: ClusterModel, { state, standing, quorate }: RehearsalBasis): readonly string[] {
+  const reading = readDocument(state.document, '');
+  if (!reading.ok) return [];
+  const { configuration } = reading;
+  return heldActionSentences({ state, configuration, standing, quorate, model, plan: schedule(model), schedule });
 }
 
 /** Returns the query handlers by name. `surroundings` describes this host, except for its agents. */
@@ -78,8 +87,12 @@ export const queryHandlers = (surroundings: Omit<ValidationEnvironment, 'agents'
       storedDocument = '',
     ) => planOf(basis, change, check(change.document, change.origin, agents, sight, storedDocument)),
     planCommand,
-    simulate: (model: ClusterModel, { at, ...request }: SimulationRequest) =>
-      simulate(at === undefined ? model : { ...model, nowMs: Date.parse(at) }, request),
+    simulate(model: ClusterModel, { at, ...request }: SimulationRequest, basis: RehearsalBasis) {
+      const simulation = simulate(at === undefined ? model : { ...model, nowMs: Date.parse(at) }, request);
+      // The gates read the replicated state, which does not reflect any assumptions.
+      const held = at === undefined && request.changes.length === 0 ? heldActions(model, basis) : [];
+      return { ...simulation, remarks: [...simulation.remarks, ...held] };
+    },
     why,
     whyNot,
     whatIf,

@@ -28,7 +28,14 @@ function clusterWith(disks: { readonly alpha: string; readonly beta: string }) {
     const copy = { name: 'r0', disk, connection: 'Connected', donePercent: null, differingKib: 0 };
     state.copies = { ...state.copies, [node]: [copy] };
   }
-  const view = { state, configuration: reading.configuration, schedule, epochMs: 0, quorate: true };
+  const view = {
+    state,
+    configuration: reading.configuration,
+    schedule,
+    epochMs: 0,
+    quorate: true,
+    standing: 'primary' as const,
+  };
   const member = { ...view, isRecovered: false, ready: true, reason: '', summaries: [] };
   const model = clusterModel(view);
   const plan = schedule(model);

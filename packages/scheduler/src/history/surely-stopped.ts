@@ -1,6 +1,5 @@
 /**
- * Checks whether a resource is confirmed stopped on a node. This safety check runs before the resource is started
- * elsewhere.
+ * Checks whether the history of a resource on a node confirms that it is stopped.
  *
  * It is stricter than `resource-activity.ts`, where the configuration can make a failure ignored or expired. Only a
  * successful stop, or a probe that found the resource inactive, counts as confirmation. A recurring monitor that
@@ -23,18 +22,6 @@ const latestOf = (records: readonly OperationRecord[]): OperationRecord | undefi
 
 const confirmsAbsence = ({ intervalMs, expectedExitCode, exitCode, status }: OperationRecord): boolean =>
   intervalMs > 0 && expectedExitCode === OCF.notRunning && exitCode === OCF.notRunning && status === 'done';
-
-/**
- * True if the resource is confirmed not promoted on the node: it is confirmed stopped, or its latest operation started,
- * demoted or found it unpromoted. This safety check runs before another instance is promoted.
- */
-export function isSurelyUnpromoted(records: readonly OperationRecord[]): boolean {
-  const latest = latestOf(records);
-  if (latest === undefined || hasSurelyStopped(records)) return latest !== undefined;
-  return latest.status === 'done' && plainExitCode(latest) === OCF.ok && LEAVES_UNPROMOTED.has(latest.operation);
-}
-
-const LEAVES_UNPROMOTED = new Set(['start', 'demote', 'monitor']);
 
 /** True if the records of one resource on one node confirm that it is stopped. False if there are no records. */
 export function hasSurelyStopped(records: readonly OperationRecord[]): boolean {

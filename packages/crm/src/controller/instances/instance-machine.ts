@@ -112,8 +112,10 @@ const snapshotOf = (state: InstanceState) => {
   return instanceMachine.resolveState({ value: rest.length === 0 ? state : { [group ?? '']: state }, context: {} });
 };
 
+const BUSY_STATES: ReadonlySet<string> = new Set(Object.keys(instanceMachine.states.busy?.states ?? {}));
+
 /** Whether an operation that changes the instance is in flight in this state. */
-export const isBusy = (state: InstanceState): boolean => instanceMachine.getStateNodeById(state).parent?.key === 'busy';
+export const isBusy = (state: InstanceState): boolean => BUSY_STATES.has(state);
 
 /** The machine has no context, so each transition is computed once. A takeover applies thousands of them. */
 const transitions = new Map<string, InstanceState>();

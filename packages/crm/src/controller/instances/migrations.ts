@@ -94,7 +94,7 @@ export function receptionOf(
   const { source: migrateSource, target: node } = migration;
   const action = { kind: 'migrateFrom', recordedAs: resource, node, migrateSource, migrateTarget: node } as const;
   const isExpected = startParametersOf(findInstance(state, resource, node)) !== null;
-  if (!isExpected || !maySafelyBegin(state, configuration, standing, action)) return null;
+  if (!isExpected || !maySafelyBegin({ state, configuration, standing }, action)) return null;
   const operation = 'migrate_from';
   const settings = operationModels(configuration, placed, state.agents[sent.agent] ?? null);
   const timeoutMs = settings.find(({ name }) => name === operation)?.timeoutMs ?? sent.timeoutMs;

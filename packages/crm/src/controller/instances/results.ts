@@ -107,14 +107,14 @@ function updateStartParameters(
 
 /** Begins the operations that waited only for this one. If the safety check refuses one, the plan is aborted. */
 function beginFollowUps(context: ApplyContext, operationId: string): void {
-  const { state, configuration, standing } = context;
+  const { state } = context;
   // Between a transitional configuration and the next agreement, this member may have missed a message that aborted the
   // plan on its peers.
   if (context.epoch === '') return turn(state);
   for (const operation of takeFollowing(state, operationId)) {
     const { kind, resource: recordedAs, node } = operation;
     const action = { kind, recordedAs, node, migrateSource: null, migrateTarget: null };
-    if (configuration === null || !maySafelyBegin(state, configuration, standing, action)) return turn(state);
+    if (!maySafelyBegin(context, action)) return turn(state);
     beginOperation(context, operation, state.transitionSeq ?? state.triggerSeq);
   }
 }

@@ -15,12 +15,12 @@ import {
   primitiveOf,
 } from '../../configuration/index.ts';
 import type { TakeoverGap } from '../../contract/status-view.ts';
+import { wouldHaveQuorum } from '../authority/authority.ts';
 import { endedResources } from '../planning/ended-resources.ts';
 import { unfitCopies } from '../planning/unfit-copies.ts';
 import type { Environment } from '../replica/context.ts';
 import { isHidden } from '../state/agent-attributes.ts';
 import { type ClusterState, counts } from '../state/cluster-state.ts';
-import { isMajority, votersOf } from '../sync/primary-component.ts';
 import { nodeWords } from './node-words.ts';
 import { serviceOf } from './services.ts';
 
@@ -89,7 +89,7 @@ function obstacleTo({ state, configuration }: TakeoverView, node: string): strin
   const words = others.flatMap((other) => nodeWords(state, other) ?? []);
   if (words.length === others.length) return words.length === 0 ? 'there is no other node' : words.join(', ');
   const present = others.filter(counts).map(({ name }) => name);
-  if (!configuration.quorum.twoNode && !isMajority(votersOf(configuration), present))
+  if (!wouldHaveQuorum(configuration, { voters: present }))
     return `${present.join(' and ')} alone would not have quorum`;
   if (!configuration.fencing.enabled || configuration.watchdog?.selfFencing) return null;
   const devices = devicesFor(configuration, node).filter((device) => !levelDefect(configuration, device));

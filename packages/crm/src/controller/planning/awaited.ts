@@ -13,12 +13,14 @@ import {
   primitiveOf,
   withoutNumber,
 } from '../../configuration/index.ts';
+import { isMembershipDurableFor } from '../authority/durability.ts';
 import type { OperationInFlight } from '../instances/instance.ts';
 import { isConfirmedUnpromoted, operationsInFlight, stateOf } from '../instances/queries.ts';
 import { type ClusterState, counts, type NodeCondition } from '../state/cluster-state.ts';
 import { isKeptStopped } from '../state/holds.ts';
+import { denialReason } from '../status/denials.ts';
 import { awaitsProbe, isUnsought } from './discovery.ts';
-import { isCatchingUpUncertain, mayBeGivenMore } from './safety.ts';
+import { isCatchingUpUncertain } from './safety.ts';
 
 /** What one must wait for before anything of a resource may be done, or `null`. */
 export function awaited(state: ClusterState, configuration: ClusterConfiguration, resource: string): string | null {
@@ -43,8 +45,8 @@ export function awaited(state: ClusterState, configuration: ClusterConfiguration
     const claim = words === undefined || !isOnRecord ? null : claimOn(state, configuration, names, name);
     if (claim !== null) return `it may be ${claim} on ${name}, ${words}`;
   }
-  if (!state.nodes.some((node) => counts(node) && mayBeGivenMore(state, configuration, node.name)))
-    return 'too few nodes can write the cluster membership to disk';
+  if (!state.nodes.some((node) => counts(node) && isMembershipDurableFor(state, configuration, node.name)))
+    return denialReason({ state }, 'membership-not-durable');
   const unprobed = state.nodes.filter(
     (node) => counts(node) && names.some((name) => awaitsProbe(state, configuration, name, node.name)),
   );

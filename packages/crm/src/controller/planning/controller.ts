@@ -6,9 +6,11 @@
  */
 
 import type { PeerSilence } from '@nyx/membership/client';
-import type { GraphAction, Schedule } from '@nyx/scheduler';
+import type { ClusterModel, GraphAction, Schedule } from '@nyx/scheduler';
 import type { SnapshotFrom } from 'xstate';
 import { type ClusterConfiguration, placedPrimitives } from '../../configuration/index.ts';
+import { may } from '../authority/authority.ts';
+import { isMembershipDurableFor } from '../authority/durability.ts';
 import type { Effects, InputBody } from '../effects.ts';
 import { accessRecord, awaitsAccess } from '../fencing/access.ts';
 import { FencingDuty, type FencingView, type RestartPromise } from '../fencing/fencing-duty.ts';
@@ -16,7 +18,7 @@ import { type PowerAnswer, PowerDuty } from '../fencing/power-duty.ts';
 import { SilenceDuty, type SilenceView } from '../fencing/silence-duty.ts';
 import { UnfencingDuty } from '../fencing/unfencing-duty.ts';
 import { mayRunWhileFrozen } from '../freeze.ts';
-import { makesRun, mayRunOn, operationsInFlight } from '../instances/queries.ts';
+import { operationsInFlight } from '../instances/queries.ts';
 import { advance, begin } from '../machine.ts';
 import type { MessageBody } from '../messages.ts';
 import { LastWord } from '../news/last-word.ts';
@@ -31,21 +33,14 @@ import { blockedResources } from './awaited.ts';
 import { clearingModel, clearingNodes } from './clearing.ts';
 import { clusterModel, wholeModel } from './cluster-model.ts';
 import { dispatchOf } from './dispatch.ts';
+import { hasStoppedAll, runGates } from './gates.ts';
 import { HeadStart } from './head-start.ts';
-import { sourcesFirst, TargetStops } from './migration-stops.ts';
+import { TargetStops } from './migration-stops.ts';
 import { readyActions } from './next-steps.ts';
 import { stepNotices, toldInstances } from './notices.ts';
 import { OperationWatch } from './operation-watch.ts';
-import { inOrderOfRemoval } from './removal-order.ts';
-import {
-  awaitsFirstProbes,
-  isCatchingUpUncertain,
-  mayBeGivenMore,
-  maySafelyBegin,
-  restartsInPlace,
-  unsurePlaces,
-} from './safety.ts';
-import { awaitsSecondLook } from './second-look.ts';
+import { isCatchingUpUncertain, isProbed, maySafelyBegin } from './safety.ts';
+
 import { type TransitionEvent, transitionMachine } from './transition-machine.ts';
 
 export interface ControllerView extends FencingView {
@@ -85,7 +80,7 @@ export class Controller {
   noteChange(view: ControllerView | null, effects: Effects): void {
     this.#take({ type: 'CHANGED' }, effects);
     const before = effects.send.length;
-    if (view && mayIsolate(view)) this.#fencing.beginForLost(view, effects);
+    if (view && may(view, 'fence')) this.#fencing.beginForLost(view, effects);
     this.#noteSent(before, effects);
   }
 
@@ -158,26 +153,16 @@ export class Controller {
   }
 
   #decide(view: ControllerView, effects: Effects): void {
-    const { state, configuration, epochMs, quorate, standing } = view;
+    const { state, configuration, epochMs, quorate } = view;
     const model = clusterModel({ state, configuration, epochMs, quorate });
     const plan = view.schedule(model);
-    if (mayIsolate(view)) this.#fencing.reconcile(view, plan, effects);
-    // Whoever may have been cut off by others lets nobody in.
-    if (quorate && standing === 'primary') this.#unfencing.reconcile(view, effects);
+    if (may(view, 'fence')) this.#fencing.reconcile(view, plan, effects);
+    if (may(view, 'unfence')) this.#unfencing.reconcile(view, effects);
     for (const node of clearingNodes(state)) this.#clear(view, node, effects);
-    const startsWait = awaitsFirstProbes(state, plan);
-    const awaitsLook = awaitsSecondLook(state, model, plan, view.schedule);
-    const unsure = unsurePlaces(state, configuration, plan);
-    const allowed = readyActions(plan, (action) => restartsInPlace(state, configuration, action)).filter(
-      (action) =>
-        !(action.kind === 'shutdown' && action.node === state.dc && this.#lastWord.holdsLeave(view, model, effects)) &&
-        !(startsWait && (makesRun(action.kind) || action.kind === 'migrateTo')) &&
-        !awaitsAccess(state, configuration, action) &&
-        !awaitsLook(action) &&
-        maySafelyBegin(state, configuration, standing, action) &&
-        (action.kind !== 'shutdown' || this.#mayLeave(state, action.node, unsure)),
+    const { passed, unconfirmed: unsure } = runGates({ ...view, model, plan });
+    const due = passed.filter(
+      ({ kind, node }) => kind !== 'shutdown' || this.#isShutdownDue(view, model, node, effects),
     );
-    const due = sourcesFirst(state, inOrderOfRemoval(state, configuration, allowed));
     const ready = this.#targetStops.paced(state, due, effects);
     // What is found may lead to another plan.
     const isLooking = plan.graph.actions.some(({ kind }) => kind === 'probe');
@@ -228,24 +213,20 @@ export class Controller {
 
   /** Dispatches only the part of the plan that a frozen cluster may carry out. */
   #decideWhileFrozen(view: ControllerView, effects: Effects): void {
-    const { state, configuration, standing } = view;
     const plan = view.schedule(clusterModel(view));
-    if (mayIsolate(view)) this.#fencing.reconcile(view, plan, effects);
+    if (may(view, 'fence')) this.#fencing.reconcile(view, plan, effects);
+    const mayShutDown = (node: string | null): boolean =>
+      node !== null && !this.#shutdownsSent.includes(node) && hasStoppedAll(view, node, []);
     const ready = readyActions(plan).filter(
-      (action) =>
-        mayRunWhileFrozen(view, action.kind, action.node) &&
-        (action.kind !== 'shutdown' || this.#mayLeave(state, action.node, [])) &&
-        maySafelyBegin(state, configuration, standing, action),
+      ({ kind, node }) => mayRunWhileFrozen(view, kind, node) && (kind !== 'shutdown' || mayShutDown(node)),
     );
     this.#dispatchOnly(view, plan, ready, effects);
   }
 
-  /** Whether the node can be told to take leave, and has not been: it must not run what the plan has forgotten. */
-  #mayLeave(state: ClusterState, node: string | null, unsure: ReturnType<typeof unsurePlaces>): boolean {
-    if (node === null || this.#shutdownsSent.includes(node)) return false;
-    // The plan knows nothing of what a node runs that was cut off.
-    const isCleared = !clearingNodes(state).includes(node) || mayRunOn(state, node).length === 0;
-    return isCleared && !unsure.some((place) => place.node === node);
+  /** A shutdown is dispatched once. The DC's own waits until its alerts are sent. */
+  #isShutdownDue(view: ControllerView, model: ClusterModel, node: string | null, effects: Effects): boolean {
+    if (node === view.state.dc && this.#lastWord.holdsLeave(view, model, effects)) return false;
+    return node !== null && !this.#shutdownsSent.includes(node);
   }
 
   #nextOperationId({ idPrefix }: ControllerView): string {
@@ -258,7 +239,7 @@ export class Controller {
     const { state, configuration, epochMs, quorate } = view;
     const plan = view.schedule(clearingModel(wholeModel({ state, configuration, epochMs, quorate }), node));
     const ready = readyActions(plan).filter(
-      (action) => action.node === node && maySafelyBegin(state, configuration, 'apart', action),
+      (action) => action.node === node && mayBeginWhileFenced(view, node, action),
     );
     this.#dispatchOnly(view, plan, ready, effects);
   }
@@ -288,7 +269,7 @@ export class Controller {
     const taken =
       this.#fencing.takeTimer(view, id, effects) ||
       this.#watch.takeTimer(view?.isFrozen === false, id, effects) ||
-      this.#absences.takeTimer(id, view && mayIsolate(view) ? view : null, effects);
+      this.#absences.takeTimer(id, view && may(view, 'fence') ? view : null, effects);
     if (!taken) return false;
     this.#noteSent(before, effects);
     return true;
@@ -303,7 +284,7 @@ export class Controller {
     effects: Effects,
   ): void {
     this.#silence.take(member, name, silence, effects);
-    if (!silence.isSilent && view && mayIsolate(view)) this.#fencing.noteHeard(view, name, effects);
+    if (!silence.isSilent && view && may(view, 'fence')) this.#fencing.noteHeard(view, name, effects);
   }
 
   noteKernel(member: SilenceView | null, answer: Extract<InputBody, { type: 'kernel-known' }>, effects: Effects): void {
@@ -314,7 +295,7 @@ export class Controller {
   notePower(member: SilenceView | null, view: ControllerView | null, answer: PowerAnswer, effects: Effects): void {
     if (!member || !this.power.take(answer, member.nowMs)) return;
     this.#silence.notePower(member, answer.target, effects);
-    if (!view || !mayIsolate(view)) return;
+    if (!view || !may(view, 'fence')) return;
     this.#fencing.notePower(view, answer.target, effects);
   }
 
@@ -324,12 +305,11 @@ export class Controller {
   }
 }
 
-/** Members that may not decide for the cluster isolate nobody; one of two that lost each other may, to be able to decide. */
-const mayIsolate = (view: ControllerView): boolean =>
-  view.quorate && view.standing !== 'apart' && !isFencingFrozen(view);
-
-/** A frozen cluster fences only when an operator asks for it. */
-const isFencingFrozen = ({ isFrozen, state }: ControllerView): boolean => isFrozen && state.fenceRequests.length === 0;
+/** A fabric-fenced node is treated like one without quorum, and shuts down only after all its probes. */
+const mayBeginWhileFenced = ({ state, configuration }: ControllerView, node: string, action: GraphAction): boolean =>
+  action.kind === 'shutdown'
+    ? isProbed(state, configuration, node)
+    : maySafelyBegin({ state, configuration, standing: 'apart' }, action);
 
 /** Whether a message changes what the next plan starts from, and is sent by the DC alone. */
 const isDecision = (body: MessageBody): boolean =>
@@ -344,7 +324,7 @@ const agentsAreDescribed = (state: ClusterState, configuration: ClusterConfigura
 
 /** Whether disks that work have yet to say who takes part: starts wait for that. */
 const isBeingRecorded = (state: ClusterState, configuration: ClusterConfiguration): boolean =>
-  state.nodes.some((node) => counts(node) && !mayBeGivenMore(state, configuration, node.name)) &&
+  state.nodes.some((node) => counts(node) && !isMembershipDurableFor(state, configuration, node.name)) &&
   state.nodes.some((node) => counts(node) && node.diskTrouble === null && !state.recordedOn.includes(node.name));
 
 /** Nothing is under way, and no fencing will lead to more by itself soon. */

@@ -3,13 +3,14 @@
  * them, and the record of the new component.
  */
 import { listed } from '@nyx/foundation';
+import { isMembershipDurable } from '../authority/durability.ts';
 import { endInstancesOn } from '../instances/node-events.ts';
 import { expireOwnership } from '../instances/ownership.ts';
 import type { Summary } from '../messages.ts';
 import { type ClusterState, counts } from '../state/cluster-state.ts';
 import { turn } from '../state/follow-ups.ts';
 import { trigger, writeEntry } from '../state/journal.ts';
-import { type Agreed, isMajority, isRecorded, nextComponent, votersOf } from '../sync/primary-component.ts';
+import { type Agreed, isMajority, nextComponent, votersOf } from '../sync/primary-component.ts';
 import { commitProposals, decideProposals } from './changes.ts';
 import type { ApplyContext } from './context.ts';
 import { applyArrival, beginFromDisk } from './manager-restart.ts';
@@ -189,7 +190,7 @@ export function noteRecorded({ state, sender, configuration }: ApplyContext): vo
   if (!state.recordedOn.includes(sender)) state.recordedOn.push(sender);
   if (state.component.members.length === 1) state.soleOnDisk = sender;
   else if (state.soleOnDisk === sender) state.soleOnDisk = null;
-  if (configuration === null || !isRecorded(state, configuration)) return;
+  if (configuration === null || !isMembershipDurable(state, configuration)) return;
   for (const node of state.nodes) if (node.condition === 'member') node.isOnRecord = true;
 }
 

@@ -3,9 +3,9 @@
  * (`submissions.ts`), and knew nothing of the other. No plan is made here, so it only sees that no node at all would be left, or too few votes.
  */
 import type { ClusterConfiguration } from '../../configuration/index.ts';
+import { wouldHaveQuorum } from '../authority/authority.ts';
 import { activityOf } from '../planning/activity.ts';
 import { counts } from '../state/cluster-state.ts';
-import { isMajority, votersOf } from '../sync/primary-component.ts';
 import type { ApplyContext, Refusal } from './context.ts';
 
 /** Why the nodes `names` may not be emptied unasked, or `null`; `how` says by what. A standby that is not in force yet counts. */
@@ -27,10 +27,10 @@ export function lastNodeRefusal(
 /** Why the sender may not take its vote away unasked while others are leaving, or `null`. */
 export function lastVoteRefusal(context: ApplyContext, configuration: ClusterConfiguration): Refusal | null {
   const { state, sender } = context;
-  if (configuration.quorum.twoNode || configuration.defaults.withoutQuorum !== 'stop') return null;
+  if (configuration.defaults.withoutQuorum !== 'stop') return null;
   const others = state.nodes.filter((node) => counts(node) && node.name !== sender);
   const staying = others.filter(({ leaving }) => !leaving).map(({ name }) => name);
-  if (staying.length === others.length || isMajority(votersOf(configuration), staying)) return null;
+  if (staying.length === others.length || wouldHaveQuorum(configuration, { voters: staying })) return null;
   return endOfServices(context, configuration, `without the vote of ${sender}`);
 }
 

@@ -7,6 +7,7 @@
  */
 import type { GroupConfiguration, GroupLeaveReason, GroupMember } from '@nyx/membership/client';
 import type { ClusterConfiguration } from '../../configuration/index.ts';
+import { isMembershipDurable } from '../authority/durability.ts';
 import { probeAfterSenders, sendersIn } from '../instances/migrations.ts';
 import type { Envelope, MessageOf, Snapshot, Summary } from '../messages.ts';
 import { type ClusterState, emptyState, findNode } from '../state/cluster-state.ts';
@@ -14,7 +15,7 @@ import { type Writer, writeEntry } from '../state/journal.ts';
 import { epochOf, ringText } from '../sync/epoch.ts';
 import { requiredFeatureLevel } from '../sync/feature-level.ts';
 import { Integrity } from '../sync/integrity.ts';
-import { type Agreed, goOnRegardless, isMajority, isRecorded, type Standing } from '../sync/primary-component.ts';
+import { type Agreed, goOnRegardless, isMajority, type Standing } from '../sync/primary-component.ts';
 import { rivalsOf } from '../sync/rivals.ts';
 import { type SyncRound, splitSnapshot, startRound, takePart, takeSummary } from '../sync/round.ts';
 import { isAdmitted } from './admission.ts';
@@ -231,7 +232,7 @@ export class Replica {
     const { state, configuration } = this;
     const digest = (state.founding && this.fileDigest) ?? file.digest;
     const fencing = configuration?.fencing.enabled ?? true;
-    const isOnRecord = configuration === null || isRecorded(state, configuration);
+    const isOnRecord = configuration === null || isMembershipDurable(state, configuration);
     const canBeOverruled = this.#past !== null && !(isOnRecord && isMajority(this.roster, state.component.members));
     return {
       type: 'summary',

@@ -6,6 +6,7 @@
 import { formatDuration } from '@nyx/foundation';
 import { type ClusterConfiguration, namesInState, placedPrimitives } from '../../configuration/index.ts';
 import type { Requester, TicketState } from '../../contract/commands.ts';
+import { may, wouldHaveQuorum } from '../authority/authority.ts';
 import { cleanUpInstance } from '../instances/failures.ts';
 import type { MessageOf } from '../messages.ts';
 import { activityOf } from '../planning/activity.ts';
@@ -13,8 +14,8 @@ import { withChange, withoutBan } from '../state/agent-attributes.ts';
 import { type ClusterState, counts, findNode, type NodeRecord } from '../state/cluster-state.ts';
 import { askerWords, trigger, writeEntry } from '../state/journal.ts';
 import { ticketChanges } from '../state/tickets.ts';
-import { isMajority, votersOf } from '../sync/primary-component.ts';
-import { NOT_FOUNDED, standingRefusal } from './changes.ts';
+import { commitRefusal } from '../status/denials.ts';
+import { NOT_FOUNDED } from './changes.ts';
 import type { ApplyContext, Refusal, RequestOutcome } from './context.ts';
 import { trustDevicesAgain } from './device-checks.ts';
 import { decideFence } from './fence-requests.ts';
@@ -31,8 +32,8 @@ type CommandMessage = MessageOf<'command'>;
 const ALWAYS_ALLOWED: ReadonlySet<string> = new Set(['leave', 'announce-restart', 'recover']);
 
 function permission(context: ApplyContext, type: CommandMessage['command']['type']): Refusal | null {
-  if (ALWAYS_ALLOWED.has(type) || (type === 'fence' && context.standing === 'contender')) return null;
-  return standingRefusal(context);
+  if (ALWAYS_ALLOWED.has(type) || (type === 'fence' && may(context, 'fence'))) return null;
+  return commitRefusal(context);
 }
 
 /** Applies a request; its answer is a consequence for whoever was asked. */
@@ -56,7 +57,7 @@ export function applyRequest(context: ApplyContext, message: CommandMessage): vo
   trigger(state, seq);
   outcome.then(seq);
   // Until the members may decide nothing of theirs goes to the disk.
-  const durable = outcome.durable && context.standing === 'primary';
+  const durable = outcome.durable && may(context, 'commit');
   const acceptance = { seq, version: state.version?.sequence ?? 0, summary: outcome.summary, ...outcome.details };
   const { commandId } = message;
   consequences.push({ type: 'accepted', commandId, acceptance, found, answer: durable ? 'written' : 'now' });
@@ -307,9 +308,9 @@ export function othersRestart({ nodes }: ClusterState, self: string, epochMs: nu
 
 /** What the others give up while the vote of the sender is missing; empty where that is nothing. */
 function missingVoteWords({ state, sender, writer }: ApplyContext, configuration: ClusterConfiguration): string {
-  const { quorum, defaults } = configuration;
+  const { defaults } = configuration;
   const others = state.nodes.filter((node) => counts(node) && node.name !== sender).map(({ name }) => name);
-  if (quorum.twoNode || isMajority(votersOf(configuration), others)) return '';
+  if (wouldHaveQuorum(configuration, { voters: others })) return '';
   if (defaults.withoutQuorum === 'ignore' || defaults.withoutQuorum === 'freeze') return '';
   const affected = [...activityOf(state, configuration, writer.epochMs).values()]
     .filter(({ instances }) =>

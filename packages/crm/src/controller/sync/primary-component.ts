@@ -12,7 +12,7 @@
  */
 import type { ClusterConfiguration } from '../../configuration/index.ts';
 import type { Summary } from '../messages.ts';
-import type { ClusterState, ComponentRecord } from '../state/cluster-state.ts';
+import type { ComponentRecord } from '../state/cluster-state.ts';
 import { compareLineage, missingVersions } from '../state/lineage.ts';
 
 /**
@@ -96,18 +96,6 @@ export function nextComponent(
 /** The configured nodes and their votes. */
 export const votersOf = ({ nodes }: ClusterConfiguration): Summary['nodes'] =>
   nodes.map(({ name, id, votes }) => ({ name, id, votes }));
-
-/**
- * Whether any later primary component has a member whose disk knows this one. Before that nothing may be begun that those would have to know of.
- * One of two nodes goes on alone by its own disk, so that must not call it the sole last one any more.
- */
-export function isRecorded(state: ClusterState, configuration: ClusterConfiguration): boolean {
-  const { component, recordedOn, soleOnDisk } = state;
-  if (configuration.quorum.twoNode) return soleOnDisk === null || component.members.length === 1;
-  const nodes = votersOf(configuration);
-  // A minority decides by the word of a person alone.
-  return isMajority(nodes, recordedOn) || !isMajority(nodes, component.members);
-}
 
 /** Agrees on how to go on. `summaries` are those of all members, in ascending order of node id. */
 export function agree(summaries: readonly Summary[]): Agreement {

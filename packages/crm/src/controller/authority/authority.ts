@@ -1,0 +1,89 @@
+/**
+ * Decides whether the members of this partition may start, promote, fence or commit now. No other code derives that from
+ * quorum or standing. Whether a change is safely stored is a separate question; see `durability.ts`.
+ */
+import { assertNever } from '@nyx/foundation';
+import { type ClusterConfiguration, weakRequirementOf } from '../../configuration/index.ts';
+import { isOwner } from '../instances/ownership.ts';
+import type { ClusterState } from '../state/cluster-state.ts';
+import type { Standing } from '../sync/primary-component.ts';
+import { isMembershipDurableFor } from './durability.ts';
+
+/** The members that share this node's state. */
+export interface Partition {
+  readonly state: ClusterState;
+  readonly configuration: ClusterConfiguration | null;
+  readonly standing: Standing;
+  /**
+   * Whether this node's ring is quorate. Absent while a message is applied: members learn of quorum at different times,
+   * so it must not affect the replicated state. Starts ignore it, because the scheduler applies `without-quorum`.
+   */
+  readonly quorate?: boolean;
+  /** Whether a member's state is inconsistent (`../freeze.ts`). Absent while a message is applied, for the same reason. */
+  readonly isFrozen?: boolean;
+}
+
+export type Intent =
+  | { readonly kind: 'start' | 'promote'; readonly resource: string; readonly node: string }
+  /** `commit` is any change to the configuration or the overrides. */
+  | { readonly kind: 'fence' | 'unfence' | 'commit' };
+
+/** Why an intent is denied. `status/denials.ts` has the text for operators. */
+export type Denial =
+  | 'no-quorum'
+  | 'frozen'
+  /** One of two nodes has lost its peer, which may be running the cluster too. */
+  | 'peer-not-fenced'
+  /** A later primary partition might not know that it has to fence the node. */
+  | 'membership-not-durable';
+
+/** Returns why the partition may not act on the intent now, or `null` if it may. */
+export function denialOf(partition: Partition, intent: Intent): Denial | null {
+  const { state, standing, quorate = true, isFrozen = false } = partition;
+  // A frozen cluster fences only when an operator asks for it.
+  if (isFrozen && (intent.kind !== 'fence' || state.fenceRequests.length === 0)) return 'frozen';
+  switch (intent.kind) {
+    case 'start':
+    case 'promote':
+      return startDenial(partition, intent);
+    case 'fence':
+      // A contender has to fence its peer in order to become the primary partition.
+      return quorate && standing !== 'apart' ? null : 'no-quorum';
+    case 'unfence':
+    case 'commit':
+      return quorate ? STANDING_DENIALS[standing] : 'no-quorum';
+    default:
+      return assertNever(intent, 'unhandled intent');
+  }
+}
+
+export const may = (partition: Partition, kind: 'fence' | 'unfence' | 'commit'): boolean =>
+  denialOf(partition, { kind }) === null;
+
+const STANDING_DENIALS: Readonly<Record<Standing, Denial | null>> = {
+  primary: null,
+  contender: 'peer-not-fenced',
+  apart: 'no-quorum',
+};
+
+function startDenial(partition: Partition, intent: Extract<Intent, { readonly node: string }>): Denial | null {
+  const { state, configuration, standing } = partition;
+  if (configuration === null) return 'membership-not-durable';
+  // An inquorate node keeps feeding its watchdog while it runs nothing, yet the majority counts it as fenced once the
+  // timeout has passed. So it must start nothing, not even a resource that it owns.
+  if (standing === 'apart' && configuration.watchdog?.selfFencing) return 'no-quorum';
+  if (isOwner(state, intent)) return null;
+  const denial = weakRequirementOf(configuration, intent.resource) === 'nothing' ? null : STANDING_DENIALS[standing];
+  return denial ?? (isMembershipDurableFor(state, configuration, intent.node) ? null : 'membership-not-durable');
+}
+
+/** The voters that are present. Unlike `Disks`, a voter need not store the cluster state. */
+export interface Voters {
+  readonly voters: readonly string[];
+}
+
+/** Whether these voters would have quorum by themselves, for example after another node has left. */
+export function wouldHaveQuorum({ quorum, nodes }: ClusterConfiguration, { voters }: Voters): boolean {
+  const votesOf = (some: typeof nodes): number => some.reduce((sum, { votes }) => sum + votes, 0);
+  return quorum.twoNode || 2 * votesOf(nodes.filter(({ name }) => voters.includes(name))) > votesOf(nodes);
+}

@@ -1,0 +1,88 @@
+/**
+ * The gates between a plan and its dispatch. The scheduler says which actions are ready; each gate can hold some of them
+ * back, for a reason that the scheduler's model does not contain. Gates are pure, so `nyxctl simulate` runs them too.
+ */
+import type { ClusterModel, GraphAction, Schedule } from '@nyx/scheduler';
+import type { ClusterConfiguration } from '../../configuration/index.ts';
+import type { Partition } from '../authority/authority.ts';
+import { awaitsAccess } from '../fencing/access.ts';
+import type { InstanceKey } from '../instances/instance.ts';
+import { makesRun, mayRunOn } from '../instances/queries.ts';
+import { clearingNodes } from './clearing.ts';
+import { sourcesFirst } from './migration-stops.ts';
+import { readyActions } from './next-steps.ts';
+import { inOrderOfRemoval } from './removal-order.ts';
+import { awaitsFirstProbes, isExclusive, isProbed, restartsInPlace, startDenialOf, unsurePlaces } from './safety.ts';
+import { awaitsSecondLook } from './second-look.ts';
+
+export interface GateInput extends Partition {
+  readonly configuration: ClusterConfiguration;
+  readonly model: ClusterModel;
+  /** The plan for `model`. */
+  readonly plan: Schedule;
+  readonly schedule: (model: ClusterModel) => Schedule;
+}
+
+/** `unconfirmed` are the instances that the plan treats as stopped or unpromoted although their state does not prove it. */
+type Gate = (
+  actions: readonly GraphAction[],
+  input: GateInput,
+  unconfirmed: readonly InstanceKey[],
+) => readonly GraphAction[];
+
+/** Each gate returns the actions that may pass. They run in this order. */
+const GATES = {
+  authority: (actions, input) => actions.filter((action) => startDenialOf(input, action) === null),
+  'first-probes': (actions, { state, plan }) =>
+    awaitsFirstProbes(state, plan) ? actions.filter(({ kind }) => !makesRun(kind) && kind !== 'migrateTo') : actions,
+  exclusivity: (actions, input) => actions.filter((action) => isExclusive(input, action)),
+  unfencing: (actions, { state, configuration }) =>
+    actions.filter((action) => !awaitsAccess(state, configuration, action)),
+  reprobe: (actions, { state, model, plan, schedule }) => {
+    const waits = awaitsSecondLook(state, model, plan, schedule);
+    return actions.filter((action) => !waits(action));
+  },
+  shutdown: (actions, input, unconfirmed) =>
+    actions.filter(
+      ({ kind, node }) => kind !== 'shutdown' || (node !== null && hasStoppedAll(input, node, unconfirmed)),
+    ),
+  'removal-order': (actions, { state, configuration }) => inOrderOfRemoval(state, configuration, actions),
+  'migration-source': (actions, { state }) => sourcesFirst(state, actions),
+} as const satisfies Readonly<Record<string, Gate>>;
+
+export type GateName = keyof typeof GATES;
+
+/** Whether the plan's stops are all that the node needs before it shuts down. */
+export function hasStoppedAll(
+  { state, configuration }: Pick<GateInput, 'state' | 'configuration'>,
+  node: string,
+  unconfirmed: readonly InstanceKey[],
+): boolean {
+  // The plan does not contain the resources that a fabric-fenced node still runs.
+  if (clearingNodes(state).includes(node) && mayRunOn(state, node).length > 0) return false;
+  return isProbed(state, configuration, node) && unconfirmed.every((instance) => instance.node !== node);
+}
+
+export interface GateResult {
+  /** The actions that may begin now, in the order of the plan. */
+  readonly passed: readonly GraphAction[];
+  /** The other ready actions, each with the first gate that held it back. */
+  readonly held: readonly { readonly action: GraphAction; readonly gate: GateName }[];
+  /** The instances that must be probed again before the plan can rely on their state. */
+  readonly unconfirmed: readonly InstanceKey[];
+}
+
+/** Runs the ready actions of a plan through all gates. */
+export function runGates(input: GateInput): GateResult {
+  const { state, configuration, plan } = input;
+  const unconfirmed = unsurePlaces(state, configuration, plan);
+  const held: GateResult['held'][number][] = [];
+  let passed = readyActions(plan, (action) => restartsInPlace(state, configuration, action));
+  for (const gate of Object.keys(GATES) as GateName[]) {
+    const before = passed;
+    passed = GATES[gate](before, input, unconfirmed);
+    if (passed.length === before.length) continue;
+    for (const action of before) if (!passed.includes(action)) held.push({ action, gate });
+  }
+  return { passed, held, unconfirmed };
+}

@@ -1,0 +1,28 @@
+/** Explains which ready actions of a plan the DC holds back, and why. */
+import type { GraphAction } from '@nyx/scheduler';
+import { type GateInput, type GateName, runGates } from '../planning/gates.ts';
+import { startDenialOf } from '../planning/safety.ts';
+import { denialReason } from './denials.ts';
+
+const REASONS: Readonly<Record<Exclude<GateName, 'authority'>, string>> = {
+  'first-probes': 'the first probes of all resources have not finished',
+  exclusivity: 'the resource may still be running or promoted on another node',
+  unfencing: 'the node has not been unfenced',
+  reprobe: 'the resources that were running on the node are being probed again',
+  shutdown: 'the node may still be running resources',
+  'removal-order': 'a resource that was removed from the configuration has to stop first',
+  'migration-source': 'the resource has to stop on the source of its live migration first',
+};
+
+function reasonOf(input: GateInput, gate: GateName, action: GraphAction): string {
+  return gate === 'authority' ? denialReason(input, startDenialOf(input, action) ?? 'no-quorum') : REASONS[gate];
+}
+
+/** Returns one sentence for each held action. */
+export const heldActionSentences = (input: GateInput): readonly string[] =>
+  runGates(input).held.map(({ action, gate }) => {
+    const { kind, operation, recordedAs, node } = action;
+    const subject =
+      recordedAs === null ? `${kind} of ${node}` : `${kind === 'probe' ? kind : operation} of ${recordedAs} on ${node}`;
+    return `The ${subject} is held back by the ${gate} gate: ${reasonOf(input, gate, action)}.`;
+  });
