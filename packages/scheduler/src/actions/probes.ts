@@ -121,6 +121,7 @@ function mayProbe(cluster: Cluster, resource: Resource, node: Node): boolean {
   if (resource.container && !resource.remoteConnection) return false;
   if (resource.removed || resource.known.has(node)) return false;
   if (isSuspected(cluster, resource, node)) return true;
+  if (node.model?.runsNothingElse) return false;
   // Only the bundle's own primitive can run on a bundle node.
   return isDiscoveryAllowed(resource, node) && (!node.ofBundle || resource.scores.get(node)?.probe === 'exclusive');
 }

@@ -43,6 +43,11 @@ export interface NodeModel {
     readonly seen: boolean;
     readonly connectionHost?: string;
   };
+  /**
+   * True if the node is known to run nothing except the resources in its history and in `suspected`. No other resource
+   * is probed there, so none waits for the node to join.
+   */
+  readonly runsNothingElse?: boolean;
   /** If true, resources move off this node and none start on it. */
   readonly standby?: boolean;
   /** If true, resources on this node are not started, stopped or monitored. */

@@ -180,3 +180,17 @@ describe('a slow probe', () => {
     expect(isProbed('node-2')).toBe(false);
   });
 });
+
+it('a resource that was left running on a node that shut down does not block the failover of other resources', () => {
+  const extra = '  single: { agent: "ocf:heartbeat:Dummy" }\nconstraints:\n  - { locate: single, prefer: node-1 }\n';
+  const cluster = Scene.started({ document: document(extra) });
+  cluster.ask('node-1', { type: 'move', resource: 'service', node: 'node-1' });
+  cluster.settle();
+  cluster.ask('node-1', { type: 'maintenance', begins: true, nodes: [], resources: ['single'] });
+  cluster.ask('node-1', { type: 'leave', stopServices: false });
+  cluster.ask('node-2', { type: 'stop', resource: 'service' });
+  cluster.runUntil(() => cluster.core('node-2').status().nodes[0]?.state === 'left' && !cluster.placeOf('disk'));
+  cluster.ask('node-2', { type: 'start', resource: 'service' });
+  cluster.runUntil(() => cluster.placeOf('web') === 'node-2');
+  expect(cluster.placeOf('single')).toBe('node-1');
+});

@@ -144,6 +144,7 @@ function nodeModel(
     name,
     presence: node ? presenceOf(state, node) : 'left',
     standby: !isConfigured || (state.attributes[name]?.standby ?? false),
+    ...(node?.condition === 'left' && { runsNothingElse: true }),
     shutdownRequested: node?.leaving ?? false,
     ...(request ? { fenceRequested: request.reason } : {}),
     maintenance: effectiveHolds(state, configuration).some((hold) => hold.kind === 'maintenance' && hold.node === name),
