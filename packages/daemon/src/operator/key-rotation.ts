@@ -4,10 +4,17 @@
  */
 import { randomBytes } from 'node:crypto';
 import { type Log, NyxError } from '@nyx/foundation';
-import { generateKey, type LinkedNode, type RunningRing, replaceKeyFile } from '@nyx/membership';
+import { generateKey, keyIdOf, type LinkedNode, type RunningRing, replaceKeyFile } from '@nyx/membership';
 import { type GroupHandle, ringConnections } from '@nyx/membership/client';
 import { type EnvelopeKeys, generateEnvelopeKeys, openKey, sealKey } from './key-envelope.ts';
-import { RotationCore, type RotationInput, type RotationMessage, type RotationWork } from './rotation-core.ts';
+import {
+  type KeyStep,
+  keysAfter,
+  RotationCore,
+  type RotationInput,
+  type RotationMessage,
+  type RotationWork,
+} from './rotation-core.ts';
 
 const GROUP = 'nyx.keys';
 /** Timeout for the whole rotation. Each step needs only a few messages and one small file write. */
@@ -33,6 +40,8 @@ export class KeyRotation {
   #group: GroupHandle | null = null;
   #envelope: EnvelopeKeys | null = null;
   #newKey: Uint8Array | null = null;
+  /** The key file writes and the offers, which run one at a time. A write can outlast the rotation that it belongs to. */
+  #queue: Promise<void> = Promise.resolve();
   #asked: PromiseWithResolvers<void> | null = null;
 
   constructor(options: KeyRotationOptions) {
@@ -126,17 +135,23 @@ export class KeyRotation {
         // Generate a key pair, unless this node started the key rotation: it then already has one, and sent the public
         // key in the `begin` message.
         if (!this.#asked || !this.#envelope) this.#envelope = generateEnvelopeKeys();
-        this.#send({ step: 'offer', rotation: work.rotation, publicKey: this.#envelope.publicKey });
+        this.#offer(work.rotation, this.#envelope.publicKey);
         return;
       case 'distribute':
-        this.#distribute(work.rotation, work.offers);
+        this.#distribute(work);
         return;
       default:
-        this.#change(work);
+        this.#queue = this.#queue.then(() => this.#change(work));
     }
   }
 
-  #distribute(rotation: string, offers: ReadonlyMap<number, string>): void {
+  #offer(rotation: string, publicKey: string): void {
+    this.#queue = this.#queue.then(() =>
+      this.#send({ step: 'offer', rotation, publicKey, keyIds: this.#keys.map(keyIdOf) }),
+    );
+  }
+
+  #distribute({ rotation, offers, keep }: Extract<RotationWork, { type: 'distribute' }>): void {
     const envelope = this.#envelope;
     if (!envelope) return;
     const key = generateKey();
@@ -144,10 +159,10 @@ export class KeyRotation {
       String(node),
       sealKey(key, envelope, offered, contextOf(rotation, node)),
     ]);
-    this.#send({ step: 'hold', rotation, sealed: Object.fromEntries(sealed) });
+    this.#send({ step: 'hold', rotation, sealed: Object.fromEntries(sealed), keep });
   }
 
-  #change(work: Extract<RotationWork, { type: 'hold' | 'use' | 'drop' }>): void {
+  async #change(work: KeyStep): Promise<void> {
     const { rotation } = work;
     const { log } = this.#options;
     try {
@@ -157,9 +172,7 @@ export class KeyRotation {
       }
       const fresh = this.#newKey;
       if (!fresh) throw new Error('this node has not received the new cluster key');
-      const others = this.#keys.filter((key) => !Buffer.from(key).equals(Buffer.from(fresh)));
-      if (work.type === 'hold') this.#take([...others, fresh]);
-      else this.#take(work.type === 'use' ? [fresh, ...others] : [fresh]);
+      await this.#take(keysAfter(work, this.#keys, fresh, keyIdOf));
       log.log('info', 'completed a step of the cluster key rotation', { step: work.type });
       this.#step({ type: 'done', rotation, step: work.type });
     } catch (error) {
@@ -173,8 +186,8 @@ export class KeyRotation {
    * Writes the key file before using the keys, so that after a crash this node restarts with the keys that its peers
    * expect.
    */
-  #take(keys: readonly Uint8Array[]): void {
-    replaceKeyFile(this.#options.keyFile, keys);
+  async #take(keys: readonly Uint8Array[]): Promise<void> {
+    await replaceKeyFile(this.#options.keyFile, keys);
     this.#keys = keys;
     this.#options.ring.replaceKeys(keys);
     this.#options.onKeys(keys);

@@ -1,5 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { RotationCore, type RotationInput, type RotationMessage, type RotationWork } from './rotation-core.ts';
+import {
+  keysAfter,
+  RotationCore,
+  type RotationInput,
+  type RotationMessage,
+  type RotationWork,
+} from './rotation-core.ts';
 
 const NAMES = new Map([
   [1, 'one'],
@@ -13,6 +19,8 @@ class Bed {
   readonly keys = new Map([...NAMES.keys()].map((id) => [id, ['old']]));
   readonly answers: (string | null)[] = [];
   readonly order: { readonly node: number; readonly message: RotationMessage }[] = [];
+  /** The key that the next rotation distributes. */
+  fresh = 'new';
   /** Called after each change of a node's keys. */
   onKeys: () => void = () => {};
   /** Makes the given step fail on the given node. */
@@ -49,11 +57,14 @@ class Bed {
         this.answers.push(work.refusal);
         return;
       case 'offer':
-        this.order.push({ node: id, message: { step: 'offer', rotation: work.rotation, publicKey: `public ${id}` } });
+        this.order.push({
+          node: id,
+          message: { step: 'offer', rotation: work.rotation, publicKey: `public ${id}`, keyIds: held },
+        });
         return;
       case 'distribute': {
         const sealed = Object.fromEntries([...work.offers.keys()].map((node) => [String(node), 'new']));
-        this.order.push({ node: id, message: { step: 'hold', rotation: work.rotation, sealed } });
+        this.order.push({ node: id, message: { step: 'hold', rotation: work.rotation, sealed, keep: work.keep } });
         return;
       }
       default: {
@@ -61,9 +72,10 @@ class Bed {
           this.give(id, { type: 'error', rotation: work.rotation, reason: 'the disk is full' });
           return;
         }
-        const others = held.filter((key) => key !== 'new');
-        const after = { hold: [...others, 'new'], use: ['new', ...others], drop: ['new'] }[work.type];
-        this.keys.set(id, after);
+        this.keys.set(
+          id,
+          keysAfter(work, held, this.fresh, (key) => key),
+        );
         this.onKeys();
         this.give(id, { type: 'done', rotation: work.rotation, step: work.type });
       }
@@ -89,6 +101,7 @@ describe('key rotation', () => {
     expect(bed.answers).toEqual([null]);
     expect([...bed.keys.values()]).toEqual([['new'], ['new'], ['new']]);
     expect(isShared).toBe(true);
+    bed.fresh = 'newer';
     bed.ask(1, 'again');
     bed.deliver();
     expect(bed.answers).toEqual([null, null]);
@@ -118,10 +131,28 @@ describe('key rotation', () => {
     expect(bed.answers).toEqual([expect.stringContaining('the disk is full')]);
     expect(bed.understandEachOther).toBe(true);
     bed.broken = null;
+    bed.fresh = 'newer';
     bed.ask(2, 'again');
     bed.deliver();
     expect(bed.answers.at(-1)).toBeNull();
-    expect([...bed.keys.values()]).toEqual([['new'], ['new'], ['new']]);
+    expect([...bed.keys.values()]).toEqual([['newer'], ['newer'], ['newer']]);
+  });
+
+  it('keeps the key files small, and every first key on all nodes, however often it fails', () => {
+    const bed = new Bed();
+    bed.onKeys = () => {
+      const lists = [...bed.keys.values()];
+      for (const list of lists) expect(list.length).toBeLessThanOrEqual(NAMES.size + 1);
+      for (const [first = ''] of lists) for (const list of lists) expect(list).toContain(first);
+    };
+    for (let attempt = 0; attempt < 60; attempt += 1) {
+      const step = attempt < 20 ? 'hold' : (['use', 'use', 'hold', 'use', 'drop'][attempt % 5] ?? '');
+      bed.broken = { node: 1 + (attempt % 3), step };
+      bed.fresh = `key ${attempt}`;
+      bed.ask(1 + (attempt % 2), `attempt ${attempt}`);
+      bed.deliver();
+      expect(bed.answers.at(-1)).toContain('the disk is full');
+    }
   });
 
   it('keeps a shared key if a node leaves after any message', () => {

@@ -4,14 +4,27 @@
  * The node that receives the request coordinates. A step starts only after all nodes have confirmed the previous one,
  * so any two nodes always share a key: all nodes store the new key before any node encrypts with it, and all encrypt
  * with it before any node deletes the old key. If a rotation is interrupted, the nodes can still communicate, and it
- * can be retried. The caller provides encryption, file access and timers.
+ * can be retried. Each attempt deletes the unused keys of earlier attempts, so the key file stays small however often
+ * the rotation fails. The caller provides encryption, file access and timers.
  */
 
 /** Rotation messages, delivered in agreed order. The new key is encrypted separately for each node. */
 export type RotationMessage =
   | { readonly step: 'begin'; readonly rotation: string; readonly publicKey: string }
-  | { readonly step: 'offer'; readonly rotation: string; readonly publicKey: string }
-  | { readonly step: 'hold'; readonly rotation: string; readonly sealed: Readonly<Record<string, string>> }
+  /** `keyIds` are the IDs of the sender's cluster keys, in the order of its key file. */
+  | {
+      readonly step: 'offer';
+      readonly rotation: string;
+      readonly publicKey: string;
+      readonly keyIds: readonly string[];
+    }
+  /** `keep` are the IDs of the old keys that stay in the key files until the last step. */
+  | {
+      readonly step: 'hold';
+      readonly rotation: string;
+      readonly sealed: Readonly<Record<string, string>>;
+      readonly keep: readonly string[];
+    }
   | { readonly step: 'use' | 'drop'; readonly rotation: string }
   /** Confirms that the sender has completed a step and written its key file. */
   | { readonly step: 'held' | 'used' | 'dropped'; readonly rotation: string }
@@ -37,9 +50,20 @@ export type RotationWork =
    */
   | { readonly type: 'offer'; readonly rotation: string }
   /** Generate the new cluster key and send it to each node, encrypted with that node's public key. */
-  | { readonly type: 'distribute'; readonly rotation: string; readonly offers: ReadonlyMap<number, string> }
-  /** Decrypt the new key, append it to the key file, and start accepting it for incoming traffic. */
-  | { readonly type: 'hold'; readonly rotation: string; readonly initiatorKey: string; readonly sealed: string }
+  | {
+      readonly type: 'distribute';
+      readonly rotation: string;
+      readonly offers: ReadonlyMap<number, string>;
+      readonly keep: readonly string[];
+    }
+  /** Decrypt the new key, write it after the keys in `keep` to the key file, and start accepting it for incoming traffic. */
+  | {
+      readonly type: 'hold';
+      readonly rotation: string;
+      readonly initiatorKey: string;
+      readonly sealed: string;
+      readonly keep: readonly string[];
+    }
   /** Move the new key to the front of the key file and start encrypting with it. */
   | { readonly type: 'use'; readonly rotation: string }
   /** Delete all keys except the new one. */
@@ -52,6 +76,7 @@ interface Leading {
   readonly rotation: string;
   awaits: ConfirmationStep;
   readonly offers: Map<number, string>;
+  readonly keyIds: (readonly string[])[];
   readonly confirmed: Set<number>;
 }
 
@@ -73,6 +98,30 @@ const TIMEOUT_REASONS: Readonly<Record<ConfirmationStep, string>> = {
   used: 'not all nodes have switched to the new key in time',
   dropped: 'not all nodes have deleted the old key in time',
 };
+
+/** Leaves room for the new key among the 16 keys that a node can announce to its peers. */
+const KEPT_KEYS_MAX = 8;
+
+/**
+ * Returns the IDs of the keys that the nodes encrypt with: for each node, its first key that all nodes have. An
+ * interrupted rotation can leave the nodes with different first keys.
+ */
+function keysInUse(lists: readonly (readonly string[])[]): readonly string[] {
+  const isShared = (keyId: string): boolean => lists.every((list) => list.includes(keyId));
+  return [...new Set(lists.flatMap((list) => list.find(isShared) ?? []))].slice(0, KEPT_KEYS_MAX);
+}
+
+/** A step that changes the key file. */
+export type KeyStep = Extract<RotationWork, { type: 'hold' | 'use' | 'drop' }>;
+
+/** Returns a node's keys after `step`. Throws if the step would leave the node without a key that its peers have. */
+export function keysAfter<Key>(step: KeyStep, keys: readonly Key[], fresh: Key, idOf: (key: Key) => string): Key[] {
+  const others = keys.filter((key) => idOf(key) !== idOf(fresh));
+  if (step.type !== 'hold') return step.type === 'use' ? [fresh, ...others] : [fresh];
+  const kept = others.filter((key) => step.keep.includes(idOf(key)));
+  if (kept.length === 0) throw new Error('the key file was replaced during the key rotation');
+  return [...kept, fresh];
+}
 
 export class RotationCore {
   readonly #self: number;
@@ -125,7 +174,7 @@ export class RotationCore {
         `${this.#listed(absent)} cannot take part in the key rotation and would be locked out by the new key`,
       );
     }
-    this.#leading = { rotation, awaits: 'offer', offers: new Map(), confirmed: new Set() };
+    this.#leading = { rotation, awaits: 'offer', offers: new Map(), keyIds: [], confirmed: new Set() };
     this.#send({ step: 'begin', rotation, publicKey });
   }
 
@@ -174,14 +223,17 @@ export class RotationCore {
       return;
     }
     const sealed = message.sealed[String(this.#self)];
-    if (sealed !== undefined) this.#work.push({ type: 'hold', rotation, initiatorKey, sealed });
+    if (sealed !== undefined) this.#work.push({ type: 'hold', rotation, initiatorKey, sealed, keep: message.keep });
   }
 
   #lead(node: number, message: Extract<RotationMessage, { step: ConfirmationStep }>): void {
     const isOver = message.step === 'dropped' && this.#following?.rotation === message.rotation;
     const leading = this.#leading;
     if (leading?.rotation === message.rotation && leading.awaits === message.step) {
-      if (message.step === 'offer') leading.offers.set(node, message.publicKey);
+      if (message.step === 'offer') {
+        leading.offers.set(node, message.publicKey);
+        leading.keyIds.push(message.keyIds);
+      }
       leading.confirmed.add(node);
       if (this.#missing().length === 0) this.#advance(leading);
     }
@@ -192,8 +244,10 @@ export class RotationCore {
     const { rotation } = leading;
     leading.confirmed.clear();
     if (leading.awaits === 'offer') {
+      const keep = keysInUse(leading.keyIds);
+      if (keep.length === 0) return this.#giveUp('no cluster key is in the key files of all nodes');
       leading.awaits = 'held';
-      this.#work.push({ type: 'distribute', rotation, offers: leading.offers });
+      this.#work.push({ type: 'distribute', rotation, offers: leading.offers, keep });
       return;
     }
     const next = NEXT[leading.awaits];

@@ -15,10 +15,10 @@ function written(name: string, text: string, mode = 0o600): string {
 }
 
 describe('the key file', () => {
-  it('is written with mode 0600 and read back unchanged', () => {
+  it('is written with mode 0600 and read back unchanged', async () => {
     const path = join(directory, 'made.key');
     const key = generateKey();
-    replaceKeyFile(path, [key]);
+    await replaceKeyFile(path, [key]);
     expect(statSync(path).mode & 0o777).toBe(0o600);
     expect(readKeyFile(path)).toEqual([key]);
   });

@@ -5,20 +5,9 @@
  * encryption. During a key rotation the file has two keys. See docs/internals/membership/protection.md.
  */
 import { randomBytes } from 'node:crypto';
-import {
-  closeSync,
-  constants,
-  fstatSync,
-  fsyncSync,
-  openSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  type Stats,
-  writeFileSync,
-} from 'node:fs';
-import { dirname } from 'node:path';
+import { closeSync, constants, fstatSync, openSync, readFileSync, type Stats } from 'node:fs';
 import { NyxError } from '@nyx/foundation';
+import { replaceFile } from '@nyx/foundation/files';
 import { SHARED_KEY_BYTES } from './node-keyring.ts';
 
 const FORMAT_LINE = 'nyx-key 1';
@@ -36,26 +25,11 @@ export function formatKeyFile(keys: readonly Uint8Array[]): string {
 }
 
 /**
- * Replaces the key file atomically and durably, so a power failure leaves either the old or the new file. Throws file
- * system errors.
+ * Replaces the key file atomically and durably, so a power failure leaves either the old or the new file. Does not
+ * block, because a slow disk would stall the ring and get this node fenced. Rejects with file system errors.
  */
-export function replaceKeyFile(path: string, keys: readonly Uint8Array[]): void {
-  const besides = `${path}.new`;
-  rmSync(besides, { force: true });
-  const descriptor = openSync(besides, constants.O_WRONLY | constants.O_CREAT | constants.O_EXCL, 0o600);
-  try {
-    writeFileSync(descriptor, formatKeyFile(keys));
-    fsyncSync(descriptor);
-  } finally {
-    closeSync(descriptor);
-  }
-  renameSync(besides, path);
-  const directory = openSync(dirname(path), constants.O_RDONLY);
-  try {
-    fsyncSync(directory);
-  } finally {
-    closeSync(directory);
-  }
+export function replaceKeyFile(path: string, keys: readonly Uint8Array[]): Promise<void> {
+  return replaceFile(path, formatKeyFile(keys));
 }
 
 /**
