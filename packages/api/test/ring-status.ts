@@ -80,6 +80,7 @@ export const ringStatus = (): Awaited<ReturnType<RingOperations['status']>> => (
   watchdog: { state: 'fed', timeoutMs: 10_000, reason: '', fedMsAgo: 120 },
   realtime: { active: true, reason: 'SCHED_RR, priority 2' },
   drops: { 'not-authentic': 4 },
+  differingTimings: [],
   refusedPeers: [{ peer: 'nyx-third', reason: 'it has another key' }],
   conflictingPeers: [],
   manager: { state: 'up', restarts: 0, reason: '' },

@@ -40,12 +40,25 @@ function nodesOf(ring: RingStatus): NodeStatus[] {
   ].sort((left, right) => left.id - right.id);
 }
 
-const warningsOf = (ring: RingStatus): Warning[] =>
-  ring.refusedPeers.map(({ peer, reason }) => ({
-    code: 'NYX_CLUSTER_SETTINGS_DIFFER',
-    message: `Peer ${peer} was rejected: ${reason}`,
-    remedy: 'Use the same cluster key and settings on both nodes, then: systemctl restart nyxd',
-  }));
+function refusalWarning({ peer, reason, cause }: RingStatus['refusedPeers'][number]): Warning {
+  const message = `Peer ${peer} was rejected: ${reason}`;
+  switch (cause) {
+    case 'duplicate-node':
+      return {
+        code: 'NYX_CLUSTER_DUPLICATE_NODE',
+        message: reason,
+        remedy: 'Disconnect or power off the host that is the copy.',
+      };
+    case 'ring-state-unwritable':
+      return { code: 'NYX_CLUSTER_STATE_UNWRITABLE', message, remedy: 'Repair the file system, or free space on it.' };
+    default:
+      return {
+        code: 'NYX_CLUSTER_SETTINGS_DIFFER',
+        message,
+        remedy: 'Use the same cluster key and settings on both nodes, then: systemctl restart nyxd',
+      };
+  }
+}
 
 /**
  * Converts a ring status to a cluster status. `error` is the reason why the manager did not respond; the ring's own
@@ -71,7 +84,7 @@ export function statusOfRing(ring: RingStatus, error: NyxError, at: string): Sta
     takeoverGaps: null,
     lastFailoverTest: null,
     failures: [],
-    warnings: warningsOf(ring),
+    warnings: ring.refusedPeers.map(refusalWarning),
     lastEvent: 0,
   };
 }

@@ -271,6 +271,25 @@ export interface ConflictingPeer {
   readonly isListed: boolean;
 }
 
+/** A host that the ring keeps out. */
+export interface RefusedPeer {
+  /** The node's name, or the host's address if no node has that address. */
+  readonly peer: string;
+  readonly reason: string;
+  /**
+   * Set if the cause is not a differing key or setting. `duplicate-node`: two hosts run as this node.
+   * `ring-state-unwritable`: the local node cannot reserve a ring sequence number for a ring with this peer.
+   */
+  readonly cause?: 'duplicate-node' | 'ring-state-unwritable';
+}
+
+/** A peer's failure detection settings, in milliseconds. */
+export interface PeerTiming {
+  readonly peer: string;
+  readonly heartbeatIntervalMs: number;
+  readonly suspicionTimeoutMs: number;
+}
+
 /** The ring status that `nyxctl` shows. It is available even while the manager is down. */
 export interface RingStatus {
   readonly cluster: string;
@@ -292,7 +311,9 @@ export interface RingStatus {
   readonly realtime: { readonly active: boolean; readonly reason: string };
   readonly drops: DropCounters;
   /** Peers rejected for a reason that an operator must fix, such as a different key, cluster name or local settings. */
-  readonly refusedPeers: readonly { readonly peer: string; readonly reason: string }[];
+  readonly refusedPeers: readonly RefusedPeer[];
+  /** Peers whose failure detection settings differed from this node's when they were last heard. */
+  readonly differingTimings: readonly PeerTiming[];
   readonly conflictingPeers: readonly ConflictingPeer[];
   readonly manager: {
     readonly state: 'up' | 'restarting' | 'down';

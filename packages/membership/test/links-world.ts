@@ -3,12 +3,12 @@
  * millisecond unless a test intercepts it.
  */
 import { type Incarnation, incarnation, type NodeId, nodeId, nodeName, type Random } from '@nyx/foundation';
-import type { PeerSilence } from '../src/contract.ts';
+import type { PeerSilence, TimingView } from '../src/contract.ts';
 import type { FrameToSend, LinkEvent } from '../src/core/boundary.ts';
 import { LinksCore } from '../src/core/links/links-core.ts';
 import type { LinkedNode, LinkPolicy, LinksEffects, LinksTrace } from '../src/core/links/links-io.ts';
 import { createNodeKeyring } from '../src/io/node-keyring.ts';
-import { TIMING_PROFILES } from '../src/io/timing-profiles.ts';
+import { ringTimingOf, TIMING_PROFILES } from '../src/io/timing-profiles.ts';
 
 export const KEY = new Uint8Array(32).fill(7);
 const TIMING = TIMING_PROFILES.default;
@@ -39,6 +39,7 @@ export interface NodeSetup {
   readonly cluster?: string;
   readonly settings?: Readonly<Record<string, string>>;
   readonly policy?: LinkPolicy;
+  readonly timing?: TimingView;
 }
 
 export interface WorldNode {
@@ -203,7 +204,8 @@ export class LinksWorld {
         self: nodeId(index + 1),
         incarnation: started,
         nodes: list,
-        timing: TIMING,
+        timing: setup.timing ?? TIMING,
+        ringIntervals: ringTimingOf(setup.timing ?? TIMING),
         policy: setup.policy ?? 'passive',
         settings: setup.settings ?? { port: '5405' },
       },

@@ -1,15 +1,16 @@
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
-import { statSync } from 'node:fs';
+import { mkdirSync, statSync } from 'node:fs';
 import { connect, createServer, type Socket } from 'node:net';
+import { join } from 'node:path';
 import { nodeId, nodeName } from '@nyx/foundation';
 import { afterEach, describe, expect, it } from 'vitest';
 import { encodePreamble, LENGTH_BYTES, writeLength } from '../src/client/frame-stream.ts';
 import { type GroupEvent, type GroupHandle, ringConnections } from '../src/client/index.ts';
-import type { DatagramInFlight } from '../src/index.ts';
+import { type DatagramInFlight, TIMING_PROFILES } from '../src/index.ts';
 import { ClientFrame } from '../src/protocol/client.ts';
 import { loopbackAddress } from './loopback-address.ts';
-import { membersOf, RingBed, type RingUnderTest, reached, TOLERANT_TIMING } from './real-rings.ts';
+import { membersOf, RingBed, type RingUnderTest, reached } from './real-rings.ts';
 
 const beds: RingBed[] = [];
 
@@ -145,17 +146,31 @@ describe('rings over UDP', () => {
     );
   });
 
-  it('reject a node with different timing and name both values on both sides', async () => {
+  it('reject a node with different quorum settings and name both values on both sides', async () => {
     const bed = newBed(2);
-    const timing = { ...TOLERANT_TIMING, tokenTimeoutMs: 3500 };
-    const rings = [await bed.start(0), await bed.start(1, { timing })];
+    const rings = [await bed.start(0), await bed.start(1, { quorum: { twoNode: true, waitForAll: false } })];
     const reasons = (): readonly (string | undefined)[] =>
       rings.map(({ ring }) => ring.status().refusedPeers[0]?.reason);
     await reached(() => reasons().every((reason) => reason !== undefined), reasons);
     expect(reasons()).toEqual([
-      'timing.tokenTimeoutMs is 3000 ms here and 3500 ms on node-2',
-      'timing.tokenTimeoutMs is 3500 ms here and 3000 ms on node-1',
+      'quorum.wait-for-all is true here and false on node-2',
+      'quorum.wait-for-all is false here and true on node-1',
     ]);
+  });
+
+  it('name the disk as the reason if neither disk nor clock covers a ring with the peer', async () => {
+    const bed = newBed(2);
+    let behindMs = 3_600_000;
+    // A directory in place of the temporary file makes every write fail, even for root.
+    mkdirSync(join(bed.directory, 'state-0', 'ring-sequence.new'), { recursive: true });
+    const one = await bed.start(0, { wallClock: { epochMs: () => Date.now() - behindMs } });
+    const two = await bed.start(1, { timing: TIMING_PROFILES['wide-area'] });
+    const refusals = () => one.ring.status().refusedPeers;
+    await reached(() => refusals().length > 0, refusals);
+    expect(refusals()).toMatchObject([{ peer: 'node-2', cause: 'ring-state-unwritable' }]);
+    behindMs = 0;
+    await formed([one, two]);
+    expect(refusals()).toEqual([]);
   });
 
   it('count invalid datagrams by reason and keep running', async () => {

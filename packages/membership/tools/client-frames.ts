@@ -372,7 +372,11 @@ async function startAlone(directory: string): Promise<Ring> {
     log: silentLog,
     realtime: { active: false, reason: 'a test' },
     manager: () => ({ state: 'down', restarts: 0, reason: 'there is none' }),
-    operator: { 'reload-files': done, 'rotate-key': () => Promise.reject(new Error('not today')) },
+    operator: {
+      'reload-files': done,
+      'check-restart': done,
+      'rotate-key': () => Promise.reject(new Error('not today')),
+    },
   });
   await until('a ring of one', () => ring.status().membership.configuration.members.length === 1);
   return ring;

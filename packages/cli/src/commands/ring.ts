@@ -108,6 +108,9 @@ function ringLines(context: CommandContext, ring: RingStatus): string[] {
       `${timing.profile}: heartbeat every ${timing.heartbeatIntervalMs} ms, suspicion after ${timing.suspicionTimeoutMs} ms, ` +
         `token ${timing.tokenTimeoutMs} ms`,
     ),
+    ...ring.differingTimings.flatMap(({ peer, heartbeatIntervalMs, suspicionTimeoutMs }) =>
+      fact(context, '', `${peer}: heartbeat every ${heartbeatIntervalMs} ms, suspicion after ${suspicionTimeoutMs} ms`),
+    ),
     ...fact(context, 'Stalls', stallsText(ring)),
     ...fact(context, 'Realtime', realtime.active ? 'yes' : `no: ${realtime.reason}`),
     ...fact(context, 'Watchdog', watchdogText(ring)),

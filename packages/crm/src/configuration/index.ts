@@ -72,7 +72,7 @@ export {
   withoutNumber,
 } from './instances.ts';
 export { parseAddress } from './ip-address.ts';
-export { keepsLinks, type LocalPart, localDifferences, mayFollow } from './local-differences.ts';
+export { changedNodeIds, keepsLinks, type LocalPart, localDifferences, mayFollow } from './local-differences.ts';
 export { localPartOf } from './local-part.ts';
 export { type LocalSettings, nodeOfHost, settingsOfHost } from './local-settings.ts';
 export {
@@ -85,6 +85,7 @@ export {
 export { pathAsWritten } from './renamed-keys.ts';
 export { DRBD_HANDLER_REMEDY, PACEMAKER_DRBD_HANDLERS, replicatedDisks } from './replicated-disks.ts';
 export { unsafeRequirements, weakRequirementOf, withHonoredRequirements } from './requirements.ts';
+export { detectionSkewMs, ringFormationExcessMs } from './ring-timing.ts';
 export { stoppingBefore } from './stop-order.ts';
 export { toDocument } from './to-document.ts';
 export type {

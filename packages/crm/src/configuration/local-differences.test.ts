@@ -36,7 +36,7 @@ describe('localDifferences classifies a change of', () => {
     ['the ports', document('ports: { api: 2225 }\n'), false, ['ports']],
     ['the key', document('key: /etc/other.key\n'), false, ['key']],
   ])('%s', (_, text, ring, restart) => {
-    expect(localDifferences(read(document()), read(text))).toEqual({ ring, restart });
+    expect(localDifferences(read(document()), read(text))).toMatchObject({ ring, restart });
   });
 });
 

@@ -17,6 +17,11 @@ export interface LocalDifferences {
   readonly ring: boolean;
   /** The changed keys that need a restart, in schema order. */
   readonly restart: readonly string[];
+  /**
+   * The changed settings that must be equal on all running nodes, so that all nodes must be stopped to change them. The
+   * other keys in `restart` can be changed by restarting one node at a time.
+   */
+  readonly allAtOnce: readonly string[];
 }
 
 export function localDifferences(before: LocalPart, after: LocalPart): LocalDifferences {
@@ -32,8 +37,25 @@ export function localDifferences(before: LocalPart, after: LocalPart): LocalDiff
       ...(differs(timingOf(before), timingOf(after)) ? ['timing'] : []),
       ...(differs(before.watchdog, after.watchdog) ? ['watchdog'] : []),
     ],
+    allAtOnce: [
+      ...(differs(before.cluster, after.cluster) ? ['cluster'] : []),
+      ...(differs(before.ports.ring, after.ports.ring) ? ['ports.ring'] : []),
+      ...(differs(before.watchdog?.selfFencing ?? false, after.watchdog?.selfFencing ?? false)
+        ? ['watchdog.self-fencing']
+        : []),
+    ],
   };
 }
+
+/** Returns the nodes that are in both configurations with different IDs. */
+export const changedNodeIds = (
+  before: Pick<LocalPart, 'nodes'>,
+  after: Pick<LocalPart, 'nodes'>,
+): readonly { readonly name: string; readonly from: number; readonly to: number }[] =>
+  before.nodes.flatMap(({ name, id }) => {
+    const node = after.nodes.find((each) => each.name === name);
+    return node && node.id !== id ? [{ name, from: id, to: node.id }] : [];
+  });
 
 /**
  * True if a node can switch from the configuration `before` to `after` automatically: the change needs no restart, and

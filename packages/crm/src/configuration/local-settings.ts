@@ -50,11 +50,9 @@ export function settingsOfHost(configuration: ClusterConfiguration, hostName: st
 }
 
 function sharedSettings(configuration: ClusterConfiguration): Readonly<Record<string, string>> {
-  const { cluster, timing, watchdog } = configuration;
-  const values = Object.entries(timing.values).sort(([left], [right]) => (left < right ? -1 : 1));
+  const { cluster, watchdog } = configuration;
   return {
     cluster,
-    timing: [timing.profile, ...values.map(([name, value]) => `${name} ${value}`)].join(', '),
     'self-fencing': String(watchdog?.selfFencing ?? false),
   };
 }

@@ -148,7 +148,7 @@ describe('node-local settings', () => {
   test.each([
     ['a node ID, which the ring checks itself', document().replace('id: 2', 'id: 3'), []],
     ['the cluster name', document().replace('cluster: ', 'cluster: other-'), ['cluster']],
-    ['the timing', document('timing: fast\n'), ['timing']],
+    ['the timing, which may differ between nodes', document('timing: fast\n'), []],
     ['a resource', document('resources: { r: { agent: ocf:heartbeat:nginx } }\n'), []],
   ])('shared settings reflect only restart-only changes: %s', (_, text, differing) => {
     const ours = settingsOfHost(configuration, 'two')?.shared ?? {};

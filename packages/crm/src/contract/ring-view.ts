@@ -147,7 +147,23 @@ export const RingView = Type.Object(
     watchdog: Watchdog,
     realtime: Type.Object({ active: Type.Boolean(), reason: Type.String() }, closed),
     drops: Type.Record(Type.String(), Type.Integer(), { description: 'The number of dropped datagrams, by reason.' }),
-    refusedPeers: Type.Array(Type.Object({ peer: Type.String(), reason: Type.String() }, closed)),
+    refusedPeers: Type.Array(
+      Type.Object(
+        {
+          peer: Type.String(),
+          reason: Type.String(),
+          cause: Type.Optional(OneOf('duplicate-node', 'ring-state-unwritable')),
+        },
+        closed,
+      ),
+    ),
+    differingTimings: Type.Array(
+      Type.Object(
+        { peer: Type.String(), heartbeatIntervalMs: Type.Number(), suspicionTimeoutMs: Type.Number() },
+        closed,
+      ),
+      { description: "Peers whose failure detection settings differ from this node's." },
+    ),
     conflictingPeers: Type.Array(
       Type.Object({ node: Type.Integer(), address: Type.String(), isListed: Type.Boolean() }, closed),
       {

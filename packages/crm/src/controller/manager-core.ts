@@ -269,7 +269,7 @@ export class ManagerCore {
     this.#disk.noteChange(this.#replica.state, this.#effects);
     if (this.#replica.inStep) this.#life.follow(this.#replica.state, this.#options.self.name, this.#effects);
     this.#duties.tend(this.#replica, this.#effects);
-    this.#controller.noteState(this.#replica.state, this.#nowMs, this.#effects);
+    this.#controller.noteState(this.#replica.state, this.#replica.configuration, this.#nowMs, this.#effects);
     if (!this.#isInCharge()) return;
     this.#reports.reportAbsent(this.#effects);
     this.#found();

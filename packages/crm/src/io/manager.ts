@@ -38,6 +38,7 @@ import { AgentPrograms } from './agent-programs.ts';
 import { AgentRunner, type AgentRunnerPorts } from './agent-work.ts';
 import { Alerts } from './alerts.ts';
 import { ClusterUsers } from './cluster-users.ts';
+import { basisOf, revisionAt } from './configuration-history.ts';
 import { DiskWriter } from './disk-writer.ts';
 import { cachingEnvironment } from './environment.ts';
 import { keepWarm } from './keep-warm.ts';
@@ -357,25 +358,12 @@ class Manager implements RunningManager {
     return [...editions(this.#core.state)];
   }
 
-  /** Returns a submitted document's basis: itself if it is in the history, else the current configuration. */
-  #basisOf(document: string): string {
-    const stored = this.#editions().map((edition) => edition.document);
-    return stored.includes(document) ? document : (stored[0] ?? '');
-  }
-
   configurationHistory(): readonly ConfigurationRevision[] {
     return this.#editions().map(({ edition }) => edition);
   }
 
   configurationAt(version: number): RevisionWithDocument {
-    const known = this.#editions();
-    const found = known.find(({ edition }) => edition.version <= version);
-    if (found && version <= this.configurationDocument().version) return { ...found.edition, document: found.document };
-    const versions = known.map(({ edition }) => edition.version).toReversed();
-    throw new NyxError(
-      'NYX_CLUSTER_UNKNOWN_VERSION',
-      `version ${version} is not in the configuration history; available versions: ${versions.join(', ')}`,
-    );
+    return revisionAt(this.#editions(), version, this.configurationDocument().version);
   }
 
   async checkConfiguration(
@@ -385,11 +373,20 @@ class Manager implements RunningManager {
     sight?: FileAccess,
   ): Promise<ConfigurationCheck> {
     const agents = await this.#agentsNamed(document, caller);
-    return this.#queryWorker.ask(caller, 'check', () => [document, origin, agents, sight, this.#basisOf(document)]);
+    return this.#queryWorker.ask(caller, 'check', () => [
+      document,
+      origin,
+      agents,
+      sight,
+      basisOf(this.#editions(), document),
+    ]);
   }
 
   async planConfiguration(change: ConfigurationChange, caller: string, sight?: FileAccess): Promise<ConfigurationPlan> {
-    const [agents, stored] = [await this.#agentsNamed(change.document, caller), this.#basisOf(change.document)];
+    const [agents, stored] = [
+      await this.#agentsNamed(change.document, caller),
+      basisOf(this.#editions(), change.document),
+    ];
     return this.#queryWorker.ask(caller, 'plan', () => [this.#core.rehearsalBasis(), change, agents, sight, stored]);
   }
 
@@ -439,11 +436,18 @@ class Manager implements RunningManager {
   async submit(command: ClusterCommand, requester: Requester = this.#self): Promise<CommandAcceptance> {
     if (command.type === 'configure') {
       const check = () => this.checkConfiguration(command.document, command.origin, requester.by);
-      await rejectIfInvalid(this.#queryWorker, requester.by, command, check, this.#basisOf(command.document));
+      await rejectIfInvalid(
+        this.#queryWorker,
+        requester.by,
+        command,
+        check,
+        basisOf(this.#editions(), command.document),
+      );
     }
     if (command.type === 'recover') {
       refuseUnlessSilent(await withAnswers(this.#core.recovery(), this.#options.network), command.confirm);
     }
+    if (command.type === 'announce-restart') await this.#options.ring.checkRestart();
     if (this.#over) throw new NyxError('NYX_CLUSTER_NOT_READY', 'the cluster manager has stopped');
     return this.#send(command, requester);
   }

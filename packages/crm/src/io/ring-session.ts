@@ -7,6 +7,7 @@
 import type { Log, NyxErrorCode } from '@nyx/foundation';
 import { within } from '@nyx/foundation';
 import type { GroupConfiguration, GroupHandle, GroupMember, RingClient, RingStatus } from '@nyx/membership/client';
+import { detectionSkewMs } from '../configuration/index.ts';
 import type { InputBody } from '../controller/effects.ts';
 import type { MessageBody } from '../controller/messages.ts';
 import { decodeMessage, encodeManagerMessage } from './codec.ts';
@@ -24,8 +25,6 @@ const LINK_POLL_MS = 400;
 const SILENCE_QUERY_MS = 100;
 /** How long the report of a lost node may wait for the `beforeLoss` callback. */
 const BEFORE_LOSS_MS = 300;
-/** Extra margin for failure detection on a busy host, which may read replies or set timers late. */
-const SKEW_MARGIN_MS = 100;
 /**
  * The timeout for asking the ring when it last heard from a node. Without that information, a fence device's report
  * that the node is off cannot be trusted.
@@ -173,12 +172,10 @@ export class RingSession {
   async #pollLinks(): Promise<void> {
     const status = await within(this.#ring.status(), LINK_POLL_MS);
     if (status) {
-      // The two sides of a partition may detect it up to one heartbeat interval apart, because each side's timeout
-      // starts at the last heartbeat that it received.
-      const detectionSkewMs = status.timing.heartbeatIntervalMs + SKEW_MARGIN_MS;
+      const skewMs = detectionSkewMs([status.timing, ...status.differingTimings]);
       // A ring from an earlier release, which keeps running after an upgrade, does not report conflicting peers.
       const { links, refusedPeers, conflictingPeers } = status;
-      this.#feed({ type: 'links', links, refusedPeers, conflictingPeers, detectionSkewMs });
+      this.#feed({ type: 'links', links, refusedPeers, conflictingPeers, detectionSkewMs: skewMs });
     }
     this.#poll = setTimeout(() => void this.#pollLinks(), LINK_POLL_MS);
   }

@@ -92,7 +92,7 @@ async function startMember(index: number): Promise<Member> {
 async function startAll(): Promise<void> {
   bed += 1;
   const first = join(directory, `${bed}-0.key`);
-  replaceKeyFile(first, [generateKey()]);
+  await replaceKeyFile(first, [generateKey()]);
   for (let index = 1; index < COUNT; index += 1) {
     copyFileSync(first, join(directory, `${bed}-${index}.key`));
   }
@@ -195,7 +195,7 @@ test('adds and removes links node by node without losing a message', async () =>
   expect(await members[0]?.client.reloadFiles()).toEqual([]);
 });
 
-test('names settings that need a restart, and rejects key rotation while a node is offline', async () => {
+test('refuses restarts and reloads that would separate the node, and key rotation while a node is offline', async () => {
   await startAll();
   const [one, , three] = members;
   if (!one || !three) throw new Error('three were started');
@@ -205,6 +205,23 @@ test('names settings that need a restart, and rejects key rotation while a node 
     code: 'NYX_HOST_RESTART_NEEDED',
     message: expect.stringContaining('timing'),
   });
+  await one.client.checkRestart();
+  const running = { ...one.files, settings };
+  const renumbered = settings.nodes.map((node) => (node.id === 2 ? { ...node, id: nodeId(7) } : node));
+  for (const [files, reason, reload] of [
+    [{ ...running, keys: [generateKey()] }, 'does not contain the cluster key', 'NYX_HOST_RELOAD_UNSAFE'],
+    [{ ...running, settings: { ...settings, nodes: renumbered } }, 'other nodes', 'NYX_HOST_RELOAD_UNSAFE'],
+    [
+      { ...running, settings: { ...settings, ports: { ring: 5600, api: 2224 } } },
+      'ports.ring',
+      'NYX_HOST_RESTART_NEEDED',
+    ],
+  ] as const) {
+    one.files = files;
+    const refused = { code: 'NYX_HOST_RESTART_UNSAFE', message: expect.stringContaining(reason) };
+    await expect(one.client.checkRestart()).rejects.toMatchObject(refused);
+    await expect(one.client.reloadFiles()).rejects.toMatchObject({ code: reload });
+  }
   await three.ring.close();
   await vi.waitUntil(() => one.ring.status().membership.absent.length === 1, { timeout: DEADLINE_MS });
   await vi.waitUntil(() => one.ring.status().groups.every(({ members: joined }) => joined.length === 2), {

@@ -1,8 +1,9 @@
-/** Operator commands that the ring process handles: reloading the local files and rotating the cluster key. */
-import { type Log, NyxError } from '@nyx/foundation';
+/** Operator commands that the ring process handles: reloading the local files, checking a restart and rotating the key. */
+import { isNyxError, type Log, NyxError } from '@nyx/foundation';
 import type { OperatorActions, RunningRing } from '@nyx/membership';
 import { KeyRotation } from './key-rotation.ts';
 import { applyReload, type LocalFiles, ringNodes } from './reload.ts';
+import { checkFilesForRestart, restartRefusal } from './restart-check.ts';
 
 export interface OperatorOptions {
   /** The settings and keys that the ring was started with. */
@@ -15,6 +16,7 @@ export interface OperatorOptions {
 export class Operator {
   readonly actions: OperatorActions = {
     'reload-files': () => this.#reload(),
+    'check-restart': () => this.#checkRestart(),
     'rotate-key': () => this.#rotate(),
   };
   readonly #options: OperatorOptions;
@@ -58,6 +60,26 @@ export class Operator {
     this.#rotation?.onFilesReloaded(ringNodes(files.settings).nodes, files.keys);
     for (const sentence of changes) this.#options.log.log('info', sentence);
     return changes;
+  }
+
+  async #checkRestart(): Promise<readonly string[]> {
+    const ring = this.#ring;
+    if (!ring) throw new NyxError('NYX_RING_REQUEST_INVALID', "This node's ring process is still starting.");
+    const next = this.#readForRestart();
+    // A node that is alone has no peers that could reject it, and may be restarting to correct its files.
+    if (ring.status().membership.configuration.members.length > 1) checkFilesForRestart(this.#files, next);
+    const problem = await ring.restartProblem();
+    if (problem !== null) throw restartRefusal(problem, 'Repair the file system, or free space on it.');
+    return [];
+  }
+
+  #readForRestart(): LocalFiles {
+    try {
+      return this.#options.read();
+    } catch (error) {
+      if (!isNyxError(error)) throw error;
+      throw restartRefusal(`nyxd would not start (${error.message})`, error.remedy);
+    }
   }
 
   async #rotate(): Promise<readonly string[]> {

@@ -6,7 +6,7 @@
  * applied.
  */
 import { isDeepStrictEqual } from 'node:util';
-import { type LocalSettings, localDifferences } from '@nyx/crm/configuration';
+import { changedNodeIds, type LocalSettings, localDifferences } from '@nyx/crm/configuration';
 import { NyxError } from '@nyx/foundation';
 import type { LinkedNode, RingQuorumOptions, RunningRing } from '@nyx/membership';
 
@@ -28,12 +28,17 @@ export const ringNodes = ({
   quorum: { ...quorum, votes: Object.fromEntries(nodes.map(({ name, votes }) => [name, votes])) },
 });
 
+/** True if `after` still has the key with which a ring that uses `before` encrypts. */
+export const sharesKey = ({ keys: [inUse] }: LocalFiles, after: LocalFiles): boolean =>
+  inUse !== undefined && after.keys.map(hex).includes(hex(inUse));
+
 /**
  * Applies the changes and returns one sentence per change. Throws `NYX_HOST_RESTART_NEEDED`, without applying anything,
- * if settings other than keys, nodes, links and quorum differ.
+ * if settings other than keys, nodes, links and quorum differ. Throws `NYX_HOST_RELOAD_UNSAFE` if the changes would
+ * separate this node from the other members, which would then fence it.
  */
 export async function applyReload(
-  ring: Pick<RunningRing, 'changeNodes' | 'replaceKeys'>,
+  ring: Pick<RunningRing, 'changeNodes' | 'replaceKeys' | 'status'>,
   before: LocalFiles,
   after: LocalFiles,
 ): Promise<readonly string[]> {
@@ -45,6 +50,11 @@ export async function applyReload(
       { data: { keys: restart } },
     );
   }
+  refuseSeparation(
+    before,
+    after,
+    ring.status().membership.configuration.members.map(({ name }) => name),
+  );
   const changes: string[] = [];
   if (isOtherRing) {
     const { nodes, quorum } = ringNodes(after.settings);
@@ -56,6 +66,24 @@ export async function applyReload(
     changes.push(`Reloaded the key file. Number of keys: ${after.keys.length}.`);
   }
   return changes;
+}
+
+function refuseSeparation(before: LocalFiles, after: LocalFiles, members: readonly string[]): void {
+  // An absent node may have been removed and added again while this node was off.
+  const changed = changedNodeIds(before.settings, after.settings).find(({ name }) => members.includes(name));
+  if (changed) {
+    const message = `The configuration file changes the ID of ${changed.name} from ${changed.from} to ${changed.to}.`;
+    throw new NyxError('NYX_HOST_RELOAD_UNSAFE', message, {
+      remedy: 'Restore the ID. A node keeps its ID until it is removed.',
+    });
+  }
+  // A node that is alone may have the wrong key, and a reload is how the operator corrects that.
+  if (members.length > 1 && !sharesKey(before, after)) {
+    const message = `${after.settings.keyFile} does not contain the cluster key that is in use.`;
+    throw new NyxError('NYX_HOST_RELOAD_UNSAFE', message, {
+      remedy: 'Copy the key file from another node. To replace the key on all nodes, run: nyxctl key rotate',
+    });
+  }
 }
 
 /** Describes the changes to nodes, links or quorum, one sentence each. */

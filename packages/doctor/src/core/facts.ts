@@ -63,7 +63,7 @@ const DeviceAnswer = Type.Object({
 /** Facts reported by this host's ring process. */
 const Ring = Type.Object({
   links: Type.Array(Type.Object({ peer: Type.String(), link: Type.Integer(), isUp: Type.Boolean() })),
-  refused: Type.Array(Type.Object({ peer: Type.String(), reason: Type.String() })),
+  refused: Type.Array(Type.Object({ peer: Type.String(), reason: Type.String(), cause: Type.Optional(Type.String()) })),
   /** Why the watchdog is unusable, or empty if it is usable. */
   watchdogTrouble: Type.String(),
 });

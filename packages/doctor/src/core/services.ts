@@ -134,13 +134,21 @@ const nodeRefused: FindingKind = {
   commands: 'none',
   look: ({ hosts }) =>
     hosts.flatMap(({ node, facts }) =>
-      (facts.ring?.refused ?? []).map(({ peer, reason }) => ({
+      (facts.ring?.refused ?? []).map(({ peer, reason, cause }) => ({
         nodes: [node],
-        message: `${node} rejects its peer ${peer}: ${reason}`,
-        remedy: 'Use the same cluster key and settings on both nodes, then restart Nyx on the node that you changed.',
+        message:
+          cause === 'duplicate-node' ? `${node} reports that ${reason}` : `${node} rejects its peer ${peer}: ${reason}`,
+        remedy:
+          REFUSAL_REMEDIES[cause ?? ''] ??
+          'Use the same cluster key and settings on both nodes, then restart Nyx on the node that you changed.',
         commands: [],
       })),
     ),
+};
+
+const REFUSAL_REMEDIES: Readonly<Record<string, string>> = {
+  'duplicate-node': 'Disconnect or power off the host that is the copy, and disable nyxd on it.',
+  'ring-state-unwritable': 'Repair the file system, or free space on it.',
 };
 
 /** Converts the hosts' configuration problems to findings, merging identical problems from several hosts. */

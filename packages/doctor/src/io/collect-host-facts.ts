@@ -233,7 +233,7 @@ async function askDevice(
 function ringFacts({ links, refusedPeers, watchdog }: RingStatus): NonNullable<HostFacts['ring']> {
   return {
     links: links.map(({ peer, link, state }) => ({ peer, link, isUp: state === 'up' })),
-    refused: refusedPeers.map(({ peer, reason }) => ({ peer, reason })),
+    refused: [...refusedPeers],
     watchdogTrouble: watchdog.state === 'unusable' ? watchdog.reason : '',
   };
 }

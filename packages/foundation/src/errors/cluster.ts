@@ -39,6 +39,15 @@ export const CLUSTER_ERRORS = {
       'A node can be removed from the configuration only if it runs no resources and a majority of the nodes is online.',
     remedy: 'First run this on the node to be removed: nyxctl leave',
   },
+  NYX_CLUSTER_NODE_ID_CHANGED: {
+    meaning: 'The configuration gives an existing node a different ID. The other nodes would no longer recognize it.',
+    remedy: 'Restore the ID. To use another ID, remove the node and add it again.',
+  },
+  NYX_CLUSTER_DUPLICATE_NODE: {
+    meaning: 'Two hosts run as the same node, for example a virtual machine and its clone.',
+    remedy:
+      'Disconnect or power off the host that is the copy. Before it returns, disable nyxd on it and delete /etc/nyx and /var/lib/nyx there.',
+  },
   NYX_CLUSTER_NODE_EXISTS: {
     meaning: 'A node with this name has already joined the cluster.',
     remedy:

@@ -20,6 +20,15 @@ export const HOST_ERRORS = {
     remedy:
       'Undo the changes that require a restart, or restart the daemon on one node at a time: systemctl restart nyxd',
   },
+  NYX_HOST_RESTART_UNSAFE: {
+    meaning:
+      'The restart of nyxd was not announced, because the node could not rejoin the cluster afterward and would be fenced.',
+    remedy: 'Fix the problem that the message names. To take the node out of the cluster instead, run: nyxctl leave',
+  },
+  NYX_HOST_RELOAD_UNSAFE: {
+    meaning: "The node's files were not reloaded, because the change would separate the node from its peers.",
+    remedy: 'Undo the change that the message names.',
+  },
   NYX_HOST_WRONG_OPTION: {
     meaning: 'The daemon was started with an unknown option.',
     remedy: 'List the options with: nyxd --help',

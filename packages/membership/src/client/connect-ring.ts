@@ -222,6 +222,10 @@ class RingConnection implements RingClient {
     return (await this.#ask({ type: 'reload-files' }, 'report')).sentences;
   }
 
+  async checkRestart(): Promise<void> {
+    await this.#ask({ type: 'check-restart' }, 'report');
+  }
+
   async rotateKey(): Promise<readonly string[]> {
     return (await this.#ask({ type: 'rotate-key' }, 'report')).sentences;
   }

@@ -79,6 +79,8 @@ export interface RingClient {
   reloadFiles(): Promise<readonly string[]>;
   /** Rotates the cluster key on all nodes. Resolves once all nodes have deleted the old key. */
   rotateKey(): Promise<readonly string[]>;
+  /** Rejects with `NYX_HOST_RESTART_UNSAFE` and the reason if this node could not rejoin after a restart of `nyxd`. */
+  checkRestart(): Promise<void>;
   /** Asks the ring process to leave the cluster gracefully and exit. Peers see the node as `left`. */
   leaveCluster(): Promise<void>;
   /** Resolves with the reason when the connection closes. */

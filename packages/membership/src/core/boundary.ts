@@ -22,6 +22,17 @@ export interface PeerSuspected {
 }
 
 /**
+ * The longest times that may pass between a peer's ring protocol frames without one of this node's timeouts expiring.
+ * Nodes exchange them, so that nodes with different timing settings can share a ring.
+ */
+export interface RingIntervals {
+  readonly tokenHoldMs: number;
+  readonly tokenRetransmitMs: number;
+  readonly joinTimeoutMs: number;
+  readonly mergeIntervalMs: number;
+}
+
+/**
  * This incarnation of a peer responds on at least one link. Always precedes any {@link PeerFrame} from that
  * incarnation.
  */
@@ -29,6 +40,8 @@ export interface PeerReachable {
   readonly type: 'peer-reachable';
   readonly node: NodeId;
   readonly incarnation: Incarnation;
+  /** The intervals that the peer needs. Absent if the peer has not stated any. */
+  readonly intervals?: RingIntervals;
 }
 
 export type LinkEvent = PeerFrame | PeerSuspected | PeerReachable;

@@ -270,6 +270,7 @@ export class ClientService implements ConnectionOwner {
         break;
       case 'reload-files':
       case 'rotate-key':
+      case 'check-restart':
         void this.#operate(connection, number, request.type);
         break;
       case 'leave-cluster':

@@ -5,7 +5,10 @@
 import type { LinkedNode } from '../core/links/links-io.ts';
 import type { RingOptions } from './ring-options.ts';
 
-/** Returns the settings by name. The cluster name is omitted because it is already part of key derivation. */
+/**
+ * Returns the settings by name. The cluster name is omitted because it is already part of key derivation, and the timing
+ * because it may differ between nodes.
+ */
 export function localSettings(
   options: RingOptions,
   nodes: readonly LinkedNode[],
@@ -13,8 +16,6 @@ export function localSettings(
 ): Readonly<Record<string, string>> {
   const settings: Record<string, string> = { port: String(port) };
   for (const { id, name, addresses } of nodes) settings[`nodes.${name}`] = `id ${id}, links ${addresses.join(' and ')}`;
-  const { profile: _, ...timing } = options.timing;
-  for (const [name, value] of Object.entries(timing)) settings[`timing.${name}`] = `${value} ms`;
   const { twoNode, waitForAll, votes } = options.quorum;
   settings['quorum.two-node'] = String(twoNode);
   settings['quorum.wait-for-all'] = String(waitForAll);

@@ -39,6 +39,7 @@ export type ClientRequest =
   | { readonly type: 'end-wait-for-all'; readonly reason: string }
   | { readonly type: 'reload-files' }
   | { readonly type: 'rotate-key' }
+  | { readonly type: 'check-restart' }
   | { readonly type: 'leave-cluster' }
   | { readonly type: 'disconnect' };
 

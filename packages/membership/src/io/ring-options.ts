@@ -1,5 +1,5 @@
 /** Options for starting a ring, and the interface of a running ring. */
-import type { Log, MonotonicClock, NodeName, Random } from '@nyx/foundation';
+import type { Log, MonotonicClock, NodeName, Random, WallClock } from '@nyx/foundation';
 import type { RingStatus, TimingView } from '../contract.ts';
 import type { LinkedNode, LinkPolicy } from '../core/links/links-io.ts';
 import type { SupervisionReport } from '../core/supervision/terms.ts';
@@ -21,6 +21,8 @@ export interface RingQuorumOptions {
 export interface OperatorActions {
   /** Reloads this node's configuration and key files. */
   readonly 'reload-files': () => Promise<readonly string[]>;
+  /** Rejects with the reason if this node could not rejoin its peers after a restart of the ring process. */
+  readonly 'check-restart': () => Promise<readonly string[]>;
   /** Rotates the cluster key on all nodes. */
   readonly 'rotate-key': () => Promise<readonly string[]>;
 }
@@ -62,8 +64,9 @@ export interface RingOptions {
   readonly operator?: OperatorActions;
   /** Called for every supervision event. It runs inside a step, so it must not throw or block. */
   readonly onSupervision?: (report: SupervisionReport) => void;
-  /** For tests: a replacement clock and random source, and a filter that drops datagrams. */
+  /** For tests: replacement clocks and random source, and a filter that drops datagrams. */
   readonly clock?: MonotonicClock;
+  readonly wallClock?: WallClock;
   readonly random?: Random;
   readonly passesDatagram?: (datagram: DatagramInFlight) => boolean;
 }
@@ -82,6 +85,8 @@ export interface RunningRing {
   readonly socketPath: string;
   /** Returns the current ring status, as shown by `nyxctl`. */
   status(): RingStatus;
+  /** Returns why the state directory would keep a restarted ring process from forming a ring, or `null`. */
+  restartProblem(): Promise<string | null>;
   /** Leaves the cluster gracefully, so that peers see this node as `left`, and then stops like {@link close}. */
   leave(): Promise<void>;
   /** Stops immediately without a leave message. Peers see this node as lost. */

@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { silentLog } from '@nyx/foundation';
@@ -6,15 +6,26 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { reached } from '../../test/real-rings.ts';
 import { RingStore } from './ring-store.ts';
 
+/** The wall clock of all stores. */
+let epochMs = 0;
 const directories: string[] = [];
 afterEach(() => {
+  epochMs = 0;
   for (const directory of directories.splice(0)) rmSync(directory, { recursive: true });
 });
 
 function newStore(base = mkdtempSync(join(tmpdir(), 'nyx-store-'))): { store: RingStore; base: string } {
   if (!directories.includes(base)) directories.push(base);
   const stateDirectory = join(base, 'state');
-  return { store: new RingStore({ stateDirectory, runDirectory: join(base, 'run'), log: silentLog }), base };
+  return {
+    store: new RingStore({
+      stateDirectory,
+      runDirectory: join(base, 'run'),
+      log: silentLog,
+      wallClock: { epochMs: () => epochMs },
+    }),
+    base,
+  };
 }
 
 describe('the ring store', () => {
@@ -57,16 +68,41 @@ describe('the ring store', () => {
     writeFileSync(state, 'in the way');
     const durable: number[] = [];
     store.reserveRingSeq(64, (reserved) => durable.push(reserved));
-    await new Promise((resolve) => setImmediate(resolve));
-    expect(durable).toEqual([]);
+    await reached(
+      () => durable.length > 0,
+      () => durable,
+    );
+    expect(durable).not.toContain(64);
     rmSync(state);
     newStore(base).store.load();
     await reached(
-      () => durable.length === 1,
+      () => durable.includes(64),
       () => durable,
     );
     expect(readFileSync(join(state, 'ring-sequence'), 'utf8')).toBe('nyx-ring-sequence 1\n64\n');
     store.close();
+  });
+
+  it('lets the clock stand in for an unwritable disk, and never hands out those numbers again', async () => {
+    const { store, base } = newStore();
+    epochMs = 5000;
+    store.load();
+    mkdirSync(join(base, 'state', 'ring-sequence.new'));
+    const reserved = await new Promise<number>((resolve) => store.reserveRingSeq(7000, resolve));
+    store.close();
+    expect(reserved).toBe(5000);
+    expect(newStore(base).store.load().reservedRingSeq).toBe(5000);
+  });
+
+  it('reports that a restart would fail only if neither the disk nor the clock covers the reservation', async () => {
+    const { store, base } = newStore();
+    store.load();
+    await new Promise((resolve) => store.reserveRingSeq(100_000, resolve));
+    expect(await store.restartProblem()).toBeNull();
+    mkdirSync(join(base, 'state', 'ring-sequence.test.new'));
+    expect(await store.restartProblem()).toContain('cannot write');
+    epochMs = 100_000;
+    expect(await store.restartProblem()).toBeNull();
   });
 
   it.each(['', 'nyx-ring-sequence 1\n', 'nyx-ring-sequence 2\n64\n', 'nyx-ring-sequence 1\n-4\n', '\0\0\0\0'])(

@@ -3,15 +3,17 @@
  * wait-for-all and was-quorate flags last until the next boot or graceful shutdown.
  *
  * Durable files are replaced atomically (write a temporary file, sync, rename, sync the directory), so a power failure
- * leaves the old or the new version. The ring never blocks on these writes: a hung write only delays the next
- * reservation, and a failed write is retried.
+ * leaves the old or the new version. The ring never blocks on these writes: a failed write is retried, and the
+ * wall clock stands in for a reservation that cannot be written (see `sequence-reservation.ts`).
  */
 import { mkdirSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { type Log, NyxError } from '@nyx/foundation';
+import { formatDuration, type Log, NyxError, type WallClock } from '@nyx/foundation';
 import { replaceFile } from '@nyx/foundation/files';
 import type { SetVotes } from '../core/quorum/expected-votes.ts';
+import { highestAtRequest, reservedByClock, usedBeforeStart } from '../core/ring/sequence-reservation.ts';
 import { BootMark, readIfThere } from './boot-mark.ts';
 
 const SEQUENCE_FORMAT = 'nyx-ring-sequence 1';
@@ -19,6 +21,8 @@ const SEEN_FORMAT = 'nyx-all-nodes-seen 1';
 const VOTES_FORMAT = 'nyx-expected-votes 1';
 const QUORATE_FORMAT = 'nyx-was-quorate 1';
 const RETRY_MS = 1000;
+/** A restart is safe if the clock reaches the reserved numbers within this time, well before the peers stop waiting. */
+const RESTART_DELAY_MAX_MS = 5000;
 
 export interface RingStoreOptions {
   /** Directory for state that survives a reboot. */
@@ -26,6 +30,7 @@ export interface RingStoreOptions {
   /** Directory for state that is cleared at reboot. */
   readonly runDirectory: string;
   readonly log: Log;
+  readonly wallClock?: WallClock;
 }
 
 export interface RememberedState {
@@ -42,6 +47,10 @@ export class RingStore {
   #wantedVotes: SetVotes | null = null;
   #votesWriting: Promise<void> = Promise.resolve();
   #wantedSeq = 0;
+  /** Why the last write of the reservation failed, or `null`. */
+  #writeError: string | null = null;
+  /** Runs while a reservation is not on disk. */
+  #clockTimer: NodeJS.Timeout | undefined;
   #isWriting = false;
   #retry: NodeJS.Timeout | null = null;
   #isClosed = false;
@@ -58,15 +67,53 @@ export class RingStore {
   load(): RememberedState {
     makeDirectory(this.#options.stateDirectory, 0o700);
     makeDirectory(this.#options.runDirectory, 0o755);
-    return { reservedRingSeq: this.#loadSequence(), waitForAllSatisfied: this.#allSeen.isSet };
+    const reservedRingSeq = usedBeforeStart(this.#loadSequence(), this.#epochMs());
+    return { reservedRingSeq, waitForAllSatisfied: this.#allSeen.isSet };
   }
 
   /**
    * Persists that sequence numbers up to `upTo` may have been used, then calls `onDurable` with the persisted number.
+   * While the write fails or hangs, calls `onDurable` once a second with the number that the wall clock covers.
    */
   reserveRingSeq(upTo: number, onDurable: (upTo: number) => void): void {
     this.#wantedSeq = Math.max(this.#wantedSeq, upTo);
+    this.#clockTimer ??= setInterval(() => this.#reserveByClock(onDurable), RETRY_MS);
     if (!this.#isWriting) void this.#writeSequence(onDurable);
+  }
+
+  /** Returns why neither the disk nor the clock covers the next ring sequence number, or `null` if one does. */
+  reservationProblem(): string | null {
+    if (this.#clockTimer === undefined) return null;
+    return this.#clockProblem(highestAtRequest(this.#wantedSeq), RETRY_MS, this.#writeError ?? 'the write hangs');
+  }
+
+  /** Returns why a restarted ring process could not reserve a ring sequence number in time, or `null`. */
+  async restartProblem(): Promise<string | null> {
+    if (this.#clockProblem(this.#wantedSeq, RESTART_DELAY_MAX_MS, '') === null) return null;
+    const path = `${this.#sequencePath}.test`;
+    const written = replaceFile(path, `${SEQUENCE_FORMAT}\n`).then(() => rm(path));
+    const hung = delay(RESTART_DELAY_MAX_MS, 'the write hangs', { ref: false });
+    const error = await Promise.race([written.then(() => null, describeError), hung]);
+    return error === null ? null : this.#clockProblem(this.#wantedSeq, RESTART_DELAY_MAX_MS, error);
+  }
+
+  #clockProblem(seq: number, toleranceMs: number, writeError: string): string | null {
+    const behindMs = seq - this.#epochMs();
+    if (behindMs <= toleranceMs) return null;
+    // Rounded coarsely, so that the status does not change every second.
+    const behind = formatDuration(Math.ceil(behindMs / 60_000) * 60_000);
+    return (
+      `this node cannot write ${this.#sequencePath} (${writeError}), ` +
+      `and its clock is up to ${behind} behind the clock from which the ring's number was taken`
+    );
+  }
+
+  #epochMs(): number {
+    return this.#options.wallClock?.epochMs() ?? Date.now();
+  }
+
+  #reserveByClock(onDurable: (upTo: number) => void): void {
+    if (!this.#isClosed) onDurable(reservedByClock(this.#wantedSeq, this.#epochMs()));
   }
 
   /** Records that wait-for-all is satisfied, until the next boot or `forgetBoot`. */
@@ -120,6 +167,7 @@ export class RingStore {
 
   close(): void {
     this.#isClosed = true;
+    clearInterval(this.#clockTimer);
     if (this.#retry) clearTimeout(this.#retry);
   }
 
@@ -130,14 +178,20 @@ export class RingStore {
       await replaceFile(this.#sequencePath, `${SEQUENCE_FORMAT}\n${upTo}\n`);
     } catch (error) {
       const fields = { path: this.#sequencePath, error, retryMs: RETRY_MS };
-      this.#options.log.log('error', 'cannot write the reserved ring sequence numbers to disk; retrying', fields);
+      if (this.#writeError === null)
+        this.#options.log.log('error', 'cannot write the reserved ring sequence numbers to disk; retrying', fields);
+      this.#writeError = describeError(error);
       if (!this.#isClosed) this.#retry = setTimeout(() => void this.#writeSequence(onDurable), RETRY_MS);
+      this.#reserveByClock(onDurable);
       return;
     }
-    this.#isWriting = false;
+    this.#writeError = null;
     if (this.#isClosed) return;
     onDurable(upTo);
-    if (this.#wantedSeq > upTo) await this.#writeSequence(onDurable);
+    if (this.#wantedSeq > upTo) return this.#writeSequence(onDurable);
+    this.#isWriting = false;
+    clearInterval(this.#clockTimer);
+    this.#clockTimer = undefined;
   }
 
   async #writeVotes(set: SetVotes, onDurable: (set: SetVotes) => void): Promise<void> {
@@ -172,6 +226,8 @@ export class RingStore {
     );
   }
 }
+
+const describeError = (error: unknown): string => (error as NodeJS.ErrnoException).code ?? String(error);
 
 function makeDirectory(path: string, mode: number): void {
   try {

@@ -144,6 +144,7 @@ function buildCore(setup: RingSetup): NodeCore {
       incarnation: setup.incarnation,
       nodes,
       timing: options.timing,
+      ringIntervals: ringTimingOf(options.timing),
       policy: options.linkPolicy ?? 'passive',
       settings: localSettings(options, nodes, setup.port),
     },
@@ -243,10 +244,25 @@ class Ring implements RunningRing {
       watchdog: this.#watchdog.view(),
       realtime: options.realtime,
       drops: { ...drops, ...links.drops },
-      refusedPeers: links.refusedPeers,
+      refusedPeers: [...links.refusedPeers, ...this.#peersKeptOutByDisk(links.links)],
+      differingTimings: links.differingTimings,
       conflictingPeers: links.conflictingPeers,
       manager: options.manager(),
     };
+  }
+
+  /** Returns the reachable peers that cannot join because this node cannot reserve a ring sequence number. */
+  #peersKeptOutByDisk(links: RingStatus['links']): RingStatus['refusedPeers'] {
+    const reason = this.#setup.store.reservationProblem();
+    if (reason === null) return [];
+    return this.#core.ring
+      .view()
+      .absent.filter(({ name }) => links.some(({ peer, state }) => peer === name && state === 'up'))
+      .map(({ name }) => ({ peer: name, reason, cause: 'ring-state-unwritable' }));
+  }
+
+  restartProblem(): Promise<string | null> {
+    return this.#setup.store.restartProblem();
   }
 
   async leave(): Promise<void> {

@@ -25,6 +25,9 @@ export function logTrace(log: Log, trace: LinksTrace | RingTrace): void {
       log.log('warn', `refused ${peer}: ${trace.reason}`, fields);
       return;
     }
+    case 'duplicate-node':
+      log.log('error', trace.reason, { peer: trace.peer });
+      return;
     case 'local-address':
       if (trace.problem === null) log.log('info', 'the local address of a link is usable again', fields);
       else log.log('warn', `a link cannot be used: ${trace.problem}`, fields);

@@ -49,6 +49,7 @@ export const ClientFrame = message({
     'expect-votes': [20, message({ votes: [1, uint32] })],
     'end-wait-for-all': [21, message({ reason: [1, string] })],
     'give-up': [22, message({ node: [1, uint32], incarnation: [2, uint64] })],
+    'check-restart': [23, Nothing],
   }),
 });
 

@@ -1,6 +1,15 @@
 /** Field tables for link-layer messages. `proto/links.proto` documents each message. */
 import { bool, bytes, fixed32, list, message, oneOf, optional, string, uint32, uint64 } from '@nyx/foundation/protobuf';
 
+const Timing = message({
+  heartbeatIntervalMs: [1, uint32],
+  suspicionTimeoutMs: [2, uint32],
+  tokenHoldMs: [3, uint32],
+  tokenRetransmitMs: [4, uint32],
+  joinTimeoutMs: [5, uint32],
+  mergeIntervalMs: [6, uint32],
+});
+
 const Hello = message({
   incarnation: [1, uint64],
   challenge: [2, bytes],
@@ -9,6 +18,7 @@ const Hello = message({
   formats: [5, list(uint32)],
   settingsDigest: [6, bytes],
   keyIds: [7, list(bytes)],
+  timing: [8, Timing],
 });
 
 const Heartbeat = message({

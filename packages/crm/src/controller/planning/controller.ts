@@ -85,8 +85,8 @@ export class Controller {
   }
 
   /** Follows the state, whoever is in charge. */
-  noteState(state: ClusterState, nowMs: number, effects: Effects): void {
-    this.#absences.reconcile(state, nowMs, effects);
+  noteState(state: ClusterState, configuration: ClusterConfiguration | null, nowMs: number, effects: Effects): void {
+    this.#absences.reconcile(state, configuration, nowMs, effects);
   }
 
   /** Notes decisions that were sent outside of a turn to plan: the next plan waits until they are delivered. */

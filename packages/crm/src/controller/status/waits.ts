@@ -8,7 +8,7 @@ import { placedPrimitives } from '../../configuration/index.ts';
 import type { Warning } from '../../contract/status-view.ts';
 import { accessAwaited } from '../fencing/access.ts';
 import { mayRunOn, operationsInFlight, stateOf } from '../instances/queries.ts';
-import { PATIENCE_MS } from '../planning/absence-watch.ts';
+import { absenceTimeoutMs } from '../planning/absence-watch.ts';
 import { awaitedNodes } from '../replica/presence.ts';
 import type { FencingOperation, NodeRecord } from '../state/cluster-state.ts';
 import { mayTakeOver } from '../state/holds.ts';
@@ -49,12 +49,13 @@ export function awaitedOf(input: StatusInput, name: string, record: NodeRecord |
   }
   const then = `after that, ${name} is fenced if it may be running resources`;
   if (record.condition === 'manager-gone') {
-    return `the cluster manager on ${name} has ${formatDuration(PATIENCE_MS['manager-gone'])} to come back; ${then}`;
+    return `the cluster manager on ${name} has ${formatDuration(absenceTimeoutMs('manager-gone', input.configuration))} to come back; ${then}`;
   }
   const left = record.condition === 'left' ? mayRunOn(input.state, name) : [];
   if (left.length > 0)
     return `${name} left the cluster with ${listed(left)} still running, which blocks a start on any other node`;
-  if (record.condition === 'awaited') return `${name} has ${formatDuration(PATIENCE_MS.awaited)} to join; ${then}`;
+  if (record.condition === 'awaited')
+    return `${name} has ${formatDuration(absenceTimeoutMs('awaited', input.configuration))} to join; ${then}`;
   if (record.condition === 'member' && !record.caughtUp) return `${name} is synchronizing the cluster state`;
   if (record.leaving) return `${name} leaves the cluster once its resources have moved away`;
   if (record.condition !== 'member') return null;

@@ -41,10 +41,11 @@ export function warningsOf(input: StatusInput, resources: readonly ResourceStatu
 }
 
 /** A peer that the ring does not let in, as a refusal: the manager never hears of such a one itself. */
-const refusalByRing = ({ peer, reason }: RingStatus['refusedPeers'][number]) => ({
-  code: 'NYX_CLUSTER_SETTINGS_DIFFER' as const,
-  reason: `${peer} is not allowed to join: ${reason}`,
-});
+function refusalByRing({ peer, reason, cause }: RingStatus['refusedPeers'][number]) {
+  if (cause === 'duplicate-node') return { code: 'NYX_CLUSTER_DUPLICATE_NODE', reason } as const;
+  const code = cause === 'ring-state-unwritable' ? 'NYX_CLUSTER_STATE_UNWRITABLE' : 'NYX_CLUSTER_SETTINGS_DIFFER';
+  return { code, reason: `${peer} is not allowed to join: ${reason}` } as const;
+}
 
 /** What only this node knows to be amiss: its disk, another quorum, and members that the others' histories or settings keep out. */
 export function localWarnings(

@@ -39,8 +39,8 @@ export type Admission =
       readonly isProven: boolean;
     }
   /**
-   * The datagram was rejected. If it came from an authenticated peer whose session is not verified yet, `wantsHello` is
-   * that peer, and the caller should send it a hello to start the handshake.
+   * The datagram was rejected. If `wantsHello` is set, the caller should send that peer a hello, to start the handshake
+   * or to tell the peer which keys this node has.
    */
   | { readonly admitted: false; readonly trace: LinksTrace | null; readonly wantsHello: PeerLinks | null };
 
@@ -118,14 +118,7 @@ export class DatagramAdmission {
         nowMs,
       );
     }
-    if (!this.#keyring.keyIds.includes(header.keyId)) {
-      return this.#refuse(
-        'unknown-key',
-        peer.node.name,
-        `the peer uses cluster key ${header.keyId}, but this node has ${this.#keyring.keyIds.join(' and ')}`,
-        nowMs,
-      );
-    }
+    if (!this.#keyring.keyIds.includes(header.keyId)) return this.#refuseUnknownKey(peer, header, nowMs);
     return this.#open(peer, header, datagram);
   }
 
@@ -177,6 +170,18 @@ export class DatagramAdmission {
     return key;
   }
 
+  /**
+   * A peer with an accepted session uses a deleted key if it missed the hello that announced the deletion. It gets
+   * another hello, because it would otherwise stay unreachable and be fenced.
+   */
+  #refuseUnknownKey(peer: PeerLinks, header: DatagramHeader, nowMs: number): Admission {
+    const words = `the peer uses cluster key ${header.keyId}, but this node has ${this.#keyring.keyIds.join(' and ')}`;
+    const trace = this.#options.ledger.refuse('unknown-key', peer.node.name, words, nowMs);
+    const { accepted } = peer.handshake;
+    const isAccepted = accepted !== null && isSameSession(accepted.session, header.session);
+    return { admitted: false, trace, wantsHello: isAccepted ? peer : null };
+  }
+
   #refuseUnreadable(
     peer: PeerLinks,
     sourceAddress: string,
@@ -205,7 +210,7 @@ export class DatagramAdmission {
   }
 }
 
-function isSameSession(a: Uint8Array, b: Uint8Array): boolean {
+export function isSameSession(a: Uint8Array, b: Uint8Array): boolean {
   for (let index = 0; index < a.length; index += 1) if (a[index] !== b[index]) return false;
   return true;
 }

@@ -123,6 +123,6 @@ export class ConflictingPeers {
     // with this node.
     const settingsDigest = new Uint8Array(CHALLENGE_BYTES);
     const options = { random: this.#random, linkCount: 0, ownSession: this.#sender.session, settingsDigest };
-    return new Handshake(options, nowMs);
+    return new Handshake({ ...options, timing: null }, nowMs);
   }
 }

@@ -7,6 +7,7 @@ const bytes = (length: number): fc.Arbitrary<Uint8Array> => fc.uint8Array({ minL
 const count = fc.nat({ max: Number.MAX_SAFE_INTEGER });
 const positive = fc.integer({ min: 1, max: Number.MAX_SAFE_INTEGER });
 const word = fc.nat({ max: 2 ** 32 - 1 });
+const duration = fc.integer({ min: 1, max: 2 ** 32 - 1 });
 
 const encoded = (...sent: LinkMessage[]): Uint8Array => Buffer.concat(sent.flatMap(encodeLinkMessage));
 
@@ -40,6 +41,16 @@ const messages: fc.Arbitrary<LinkMessage> = fc.oneof(
     formats: fc.array(word, { maxLength: 5 }),
     settingsDigest: bytes(16),
     keyIds: fc.array(fc.stringMatching(/^[0-9a-f]{8}$/), { maxLength: 16 }),
+    timing: fc.option(
+      fc.record({
+        heartbeatIntervalMs: duration,
+        suspicionTimeoutMs: duration,
+        tokenHoldMs: duration,
+        tokenRetransmitMs: duration,
+        joinTimeoutMs: duration,
+        mergeIntervalMs: duration,
+      }),
+    ),
   }),
   fc.record({
     type: fc.constant('settings-report' as const),

@@ -7,6 +7,7 @@
 import { type Incarnation, isIncarnation } from '@nyx/foundation';
 import type { ValueOf } from '@nyx/foundation/protobuf';
 import * as protocol from '../../protocol/links.ts';
+import type { RingIntervals } from '../boundary.ts';
 import { PayloadEncoding } from '../payload-encoding.ts';
 import { bytesOfHexadecimal, hexadecimal } from '../protection/datagram-header.ts';
 import { KEY_ID_BYTES, SESSION_BYTES } from '../protection/keyring.ts';
@@ -14,8 +15,15 @@ import { KEY_ID_BYTES, SESSION_BYTES } from '../protection/keyring.ts';
 export const CHALLENGE_BYTES = 16;
 /** Maximum number of fragments per frame, which also limits the frame size. */
 export const FRAGMENTS_MAX = 4096;
-const KEYS_MAX = 16;
+/** Maximum number of key IDs in a hello. */
+export const KEYS_MAX = 16;
 const SETTINGS_MAX = 1024;
+
+/** The timing settings that a node tells its peers, in whole milliseconds. */
+export interface StatedTiming extends RingIntervals {
+  readonly heartbeatIntervalMs: number;
+  readonly suspicionTimeoutMs: number;
+}
 
 export interface Hello {
   readonly type: 'hello';
@@ -31,6 +39,7 @@ export interface Hello {
   readonly formats: readonly number[];
   readonly settingsDigest: Uint8Array;
   readonly keyIds: readonly string[];
+  readonly timing: StatedTiming | null;
 }
 
 export interface Heartbeat {
@@ -159,6 +168,7 @@ function checkedHello(hello: BodyOf<'hello'>): Hello | null {
   if (!isIncarnation(incarnation) || !isDigest(challenge) || !isDigest(settingsDigest)) return null;
   if (!isEmptyOr(CHALLENGE_BYTES, echo) || !isEmptyOr(SESSION_BYTES, acceptedSession)) return null;
   if (keyIds.length > KEYS_MAX || keyIds.some((keyId) => keyId.length !== KEY_ID_BYTES)) return null;
+  if (hello.timing && Object.values(hello.timing).includes(0)) return null;
   return { ...hello, incarnation, keyIds: keyIds.map(hexadecimal) };
 }
 

@@ -7,12 +7,11 @@
  * `docs/internals/membership/protection.md`.
  */
 import { assert, assertNever, type Incarnation, type NodeId, type Random } from '@nyx/foundation';
-import type { FrameToSend } from '../boundary.ts';
-import { Handshake } from '../protection/handshake.ts';
 import type { Keyring } from '../protection/keyring.ts';
 import { type ArrivedDatagram, DatagramAdmission } from './admission.ts';
 import { ConflictingPeers } from './conflicting-peers.ts';
 import { DropLedger } from './drop-ledger.ts';
+import { DuplicateNodes } from './duplicate-nodes.ts';
 import { type Fragment, type Heartbeat, type Hello, type SettingsReport, sessionMark } from './link-codec.ts';
 import { LinkSender } from './link-sender.ts';
 import {
@@ -25,7 +24,8 @@ import {
   nothingGathered,
   selfAmong,
 } from './links-io.ts';
-import { PeerLinks } from './peer-links.ts';
+import type { PeerLinks } from './peer-links.ts';
+import { PeerTable } from './peer-table.ts';
 import { describeDifferences, NOT_LISTED_REASON, settingsText } from './settings-comparison.ts';
 import { StallMeter } from './stall-meter.ts';
 
@@ -46,10 +46,8 @@ export class LinksCore {
   readonly #stallMeter: StallMeter;
   readonly #admission: DatagramAdmission;
   readonly #conflictingPeers: ConflictingPeers;
-  /** The peers, sorted by node ID. */
-  #peers: readonly PeerLinks[] = [];
-  readonly #peerByAddress = new Map<string, PeerLinks>();
-  readonly #random: Random;
+  readonly #duplicates: DuplicateNodes;
+  readonly #table: PeerTable;
   #configuration: LinksConfiguration;
   #heartbeatDueMs: number;
   /** Earliest time for the next extra heartbeat on links that have missed a reply. */
@@ -64,14 +62,15 @@ export class LinksCore {
     this.#sender = new LinkSender(configuration, keyring, random, this.#ledger);
     const { heartbeatIntervalMs, suspicionTimeoutMs } = configuration.timing;
     this.#stallMeter = new StallMeter(suspicionTimeoutMs, heartbeatIntervalMs);
-    this.#random = random;
     this.#conflictingPeers = new ConflictingPeers(this.#sender, random);
-    this.#listPeers(nowMs);
+    this.#duplicates = new DuplicateNodes(this.#sender);
+    this.#table = new PeerTable(random, this.#sender.session);
+    this.#table.list(configuration, this.#digest(configuration.settings), nowMs);
     this.#admission = new DatagramAdmission({
       self: configuration.self,
       keyring,
       ledger: this.#ledger,
-      peerAt: (link, address) => this.#peerByAddress.get(`${link} ${address}`),
+      peerAt: (link, address) => this.#table.at(link, address),
     });
     this.#heartbeatDueMs = nowMs;
     this.#timerAtMs = nowMs;
@@ -93,7 +92,7 @@ export class LinksCore {
         this.#onTimer(input.nowMs);
         break;
       case 'send':
-        for (const frame of input.frames) this.#sender.sendFrame(frame, this.#recipients(frame), input.nowMs);
+        for (const frame of input.frames) this.#sender.sendFrame(frame, this.#table.recipients(frame), input.nowMs);
         this.#sender.flush();
         break;
       case 'local-address':
@@ -134,7 +133,7 @@ export class LinksCore {
       peer.reconfigure(node, (link) => self.addresses[link] === former.addresses[link], nowMs);
       if (peer.isReachable && !peer.hasLinkUp) this.#suspect(peer);
     }
-    this.#listPeers(nowMs);
+    this.#table.list(this.#configuration, settingsDigest, nowMs);
     for (const peer of this.#peers) this.#sender.beat(peer, nowMs);
     return this.#takeEffects();
   }
@@ -164,7 +163,8 @@ export class LinksCore {
     return {
       links: this.#peers.flatMap((peer) => peer.view(self.addresses, nowMs)),
       drops: this.drops(),
-      refusedPeers: this.#ledger.refusedPeers(nowMs),
+      refusedPeers: [...this.#duplicates.view(nowMs), ...this.#ledger.refusedPeers(nowMs)],
+      differingTimings: this.#table.differingTimings(this.#configuration.timing),
       conflictingPeers: this.#conflictingPeers.view(nowMs),
       stalls: this.#stallMeter.view(nowMs),
       suspicionTimeoutMs: this.suspicionTimeoutMs(nowMs),
@@ -196,33 +196,8 @@ export class LinksCore {
     return this.#stallMeter.capMs;
   }
 
-  /** Rebuilds the peer list from the configuration, keeping the state of existing peers. */
-  #listPeers(nowMs: number): void {
-    const { self, nodes, settings } = this.#configuration;
-    const handshakeOptions = {
-      random: this.#random,
-      linkCount: selfAmong(this.#configuration).addresses.length,
-      ownSession: this.#sender.session,
-      settingsDigest: this.#digest(settings),
-    };
-    this.#peers = nodes
-      .filter((node) => node.id !== self)
-      .sort((a, b) => a.id - b.id)
-      .map(
-        (node) =>
-          this.#peers.find((peer) => peer.node === node) ??
-          new PeerLinks(node, new Handshake(handshakeOptions, nowMs), this.#configuration, nowMs),
-      );
-    this.#peerByAddress.clear();
-    for (const peer of this.#peers) {
-      peer.node.addresses.forEach((address, link) => {
-        this.#peerByAddress.set(`${link} ${address}`, peer);
-      });
-    }
-  }
-
-  #recipients({ to }: FrameToSend): readonly PeerLinks[] {
-    return to === 'all' ? this.#peers : this.#peers.filter((peer) => peer.id === to);
+  get #peers(): readonly PeerLinks[] {
+    return this.#table.peers;
   }
 
   #onDatagram(datagram: ArrivedDatagram): void {
@@ -230,11 +205,13 @@ export class LinksCore {
     const admission = this.#admission.admit(datagram);
     if (!admission.admitted) {
       this.#conflictingPeers.onRejected(datagram);
+      this.#traceIfAny(this.#duplicates.onRejected(datagram, this.#peers));
       if (admission.trace) this.#trace(admission.trace);
       if (admission.wantsHello) this.#sender.answerWithHello(admission.wantsHello, link, nowMs);
       return;
     }
-    const { peer, header, message } = admission;
+    const { peer, header, message, isProven } = admission;
+    if (!isProven || message.type === 'heartbeat') this.#traceIfAny(this.#duplicates.note(peer, header, datagram));
     switch (message.type) {
       case 'hello':
         this.#onHello(peer, message, header.session, { link, counter: header.counter }, nowMs);
@@ -312,9 +289,12 @@ export class LinksCore {
     if (finding === 'proof' && gapMs !== null) this.#stallMeter.widen(gapMs, nowMs);
     if (finding !== 'nothing' && peer.isReportedSilent) this.#reportSilence(peer, false);
     if (finding === 'rise') this.#onLinkUp(peer, link);
-    // While a link is down, reply to heartbeats immediately, so that it comes up within a few round trips.
+    // While a link is down, reply to heartbeats immediately, so that it comes up within a few round trips. Always reply
+    // to a peer with a shorter heartbeat interval: this node's own heartbeats are too rare for that peer's timeouts.
     const wantsAnswer =
-      heartbeat.asks || (detector.state === 'down' && (finding === 'proof' || heartbeat.echoSeq === 0));
+      heartbeat.asks ||
+      peer.hasShorterInterval ||
+      (detector.state === 'down' && (finding === 'proof' || heartbeat.echoSeq === 0));
     if (this.#mayFollow(nowMs)) this.#follow(nowMs);
     else {
       if (wantsAnswer || finding === 'rise' || heartbeat.paddingBytes > 0) this.#sender.beatOn(peer, link, nowMs);
@@ -354,7 +334,8 @@ export class LinksCore {
     const session = peer.handshake.accepted;
     if (peer.isReachable || !session) return;
     peer.isReachable = true;
-    this.#effects.events.push({ type: 'peer-reachable', node: peer.id, incarnation: session.incarnation });
+    const { incarnation, timing: intervals } = session;
+    this.#effects.events.push({ type: 'peer-reachable', node: peer.id, incarnation, ...(intervals && { intervals }) });
   }
 
   #onFragment(peer: PeerLinks, fragment: Fragment, link: number): void {

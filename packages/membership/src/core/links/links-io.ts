@@ -5,8 +5,17 @@
  * Addresses have no port: each link uses one port that is the same on all nodes.
  */
 import { assert, type Incarnation, type NodeId, type NodeName } from '@nyx/foundation';
-import type { ConflictingPeer, DropCounters, LinkView, PeerSilence, StallView, TimingView } from '../../contract.ts';
-import type { FrameToSend, LinkEvent } from '../boundary.ts';
+import type {
+  ConflictingPeer,
+  DropCounters,
+  LinkView,
+  PeerSilence,
+  PeerTiming,
+  RefusedPeer,
+  StallView,
+  TimingView,
+} from '../../contract.ts';
+import type { FrameToSend, LinkEvent, RingIntervals } from '../boundary.ts';
 
 /** Maximum number of links between two nodes. */
 export const LINKS_MAX = 8;
@@ -29,6 +38,8 @@ export interface LinksConfiguration {
   readonly incarnation: Incarnation;
   readonly nodes: readonly LinkedNode[];
   readonly timing: Pick<TimingView, 'heartbeatIntervalMs' | 'suspicionTimeoutMs'>;
+  /** The ring's intervals, which this node tells its peers together with `timing`. Without them it states no timing. */
+  readonly ringIntervals?: RingIntervals;
   readonly policy: LinkPolicy;
   /** Maximum bytes of incomplete frames buffered per peer. Defaults to 16 MiB. */
   readonly openBytesMax?: number;
@@ -83,6 +94,7 @@ export type LinksTrace =
   | { readonly type: 'link-down'; readonly peer: NodeName; readonly link: number; readonly silentMs: number }
   | { readonly type: 'session-accepted'; readonly peer: NodeName; readonly incarnation: Incarnation }
   | { readonly type: 'peer-refused'; readonly peer: string; readonly reason: string; readonly count: number }
+  | { readonly type: 'duplicate-node'; readonly peer: NodeName; readonly reason: string }
   | { readonly type: 'stalled'; readonly stallMs: number }
   | { readonly type: 'local-address'; readonly link: number; readonly problem: string | null };
 
@@ -122,7 +134,8 @@ export const nothingGathered = (): GatheredEffects => ({
 export interface LinksView {
   readonly links: readonly LinkView[];
   readonly drops: DropCounters;
-  readonly refusedPeers: readonly { readonly peer: string; readonly reason: string }[];
+  readonly refusedPeers: readonly RefusedPeer[];
+  readonly differingTimings: readonly PeerTiming[];
   readonly conflictingPeers: readonly ConflictingPeer[];
   /** Recent stalls of this node's event loop, newest first. */
   readonly stalls: readonly StallView[];

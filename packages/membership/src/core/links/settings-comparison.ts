@@ -1,7 +1,7 @@
 /**
  * Compares the local settings of two nodes and describes the differences.
  *
- * Nodes with different node lists or timings cannot safely form a ring. They reject each other, and both report which
+ * Nodes with different node lists or quorum settings cannot safely form a ring. They reject each other, and both report which
  * settings differ.
  */
 

@@ -10,7 +10,7 @@
  * differently.
  */
 import type { Incarnation, Random } from '@nyx/foundation';
-import type { Hello } from '../links/link-codec.ts';
+import { type Hello, KEYS_MAX, type StatedTiming } from '../links/link-codec.ts';
 import { DATAGRAM_FORMAT, hexadecimal } from './datagram-header.ts';
 import type { SessionKey } from './keyring.ts';
 import { ReplayWindow } from './replay-window.ts';
@@ -24,6 +24,7 @@ export interface AcceptedSession {
   readonly name: string;
   readonly session: Uint8Array;
   readonly incarnation: Incarnation;
+  readonly timing: StatedTiming | null;
   readonly keys: Map<string, SessionKey>;
   /** Replay windows for datagrams, indexed by link. */
   readonly windows: ReplayWindow[];
@@ -45,6 +46,7 @@ export interface HandshakeOptions {
   /** The session ID of this process. */
   readonly ownSession: Uint8Array;
   readonly settingsDigest: Uint8Array;
+  readonly timing: StatedTiming | null;
 }
 
 const isSame = (a: Uint8Array, b: Uint8Array): boolean =>
@@ -112,7 +114,9 @@ export class Handshake {
       acceptedSession: this.#accepted?.session ?? NOTHING,
       formats: [DATAGRAM_FORMAT],
       settingsDigest: this.#options.settingsDigest,
-      keyIds,
+      // The peer would drop a hello with more key IDs, and this node could not join.
+      keyIds: keyIds.slice(0, KEYS_MAX),
+      timing: this.#options.timing,
     };
   }
 
@@ -152,6 +156,7 @@ export class Handshake {
       name,
       session: Uint8Array.from(session),
       incarnation: hello.incarnation,
+      timing: hello.timing,
       keys: new Map(),
       windows: Array.from({ length: this.#options.linkCount }, () => new ReplayWindow()),
       frames: new ReplayWindow(),

@@ -127,7 +127,7 @@ export class Forming {
     const formation = this.#formation;
     if (formation === null) return;
     this.#context.outbox.send(nextMember(formation.members, this.#context.self), encodeFrame(formation.sent));
-    this.#context.outbox.arm('commit-retransmit', this.#context.options.timing.joinTimeoutMs);
+    this.#context.outbox.arm('commit-retransmit', this.#context.timing.joinTimeoutMs);
   }
 
   /** Abandons the ring that is being formed. */
@@ -212,7 +212,7 @@ export class Forming {
     const tokenRing = new TokenRing({
       self,
       instance: new RingInstance(token.ring, members),
-      timing: options.timing,
+      timing: this.#context.timing,
       limits: options.limits,
       outbox,
       source: () => {

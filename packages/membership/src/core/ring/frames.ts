@@ -129,9 +129,10 @@ export const RING_SEQ_MAX = 2 ** 52;
 
 /**
  * How far a peer's ring sequence number may be ahead of this node's. A larger jump means that the peer is faulty, and
- * following it would irreversibly use up sequence numbers.
+ * following it would irreversibly use up sequence numbers. A node starts at its wall-clock time in milliseconds, so the
+ * limit (139 years) must exceed any plausible difference between two clocks.
  */
-export const RING_SEQ_JUMP_MAX = 2 ** 32;
+export const RING_SEQ_JUMP_MAX = 2 ** 42;
 
 export const sameRing = (left: RingId, right: RingId): boolean =>
   left.seq === right.seq && left.representative === right.representative;

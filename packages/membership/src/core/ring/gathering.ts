@@ -97,7 +97,7 @@ export class Gathering {
   sendJoin(): void {
     const { outbox, options, peers, reservation, committed } = this.#context;
     if (this.#sets === null) return;
-    outbox.arm('join', options.timing.joinTimeoutMs);
+    outbox.arm('join', this.#context.timing.joinTimeoutMs);
     const ringSeq = reservation.highest;
     if (!reservation.covers(ringSeq + 1)) {
       outbox.trace({ type: 'reservation-pending', ringSeq: ringSeq + 1 });

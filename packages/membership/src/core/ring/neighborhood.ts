@@ -26,13 +26,13 @@ export class Neighborhood {
     if (strangers.length === 0) return;
     const bytes = this.#announcement(ring);
     for (const node of strangers) this.#context.outbox.send(node, bytes);
-    this.#context.outbox.arm('merge', this.#context.options.timing.mergeIntervalMs);
+    this.#context.outbox.arm('merge', this.#context.timing.mergeIntervalMs);
   }
 
   announceTo(node: NodeId, ring: RingInstance): void {
     this.#context.outbox.send(node, this.#announcement(ring));
     if (!this.#context.outbox.isArmed('merge')) {
-      this.#context.outbox.arm('merge', this.#context.options.timing.mergeIntervalMs);
+      this.#context.outbox.arm('merge', this.#context.timing.mergeIntervalMs);
     }
   }
 

@@ -3,10 +3,11 @@
  * outbox.
  */
 import type { NodeId } from '@nyx/foundation';
+import type { RingIntervals } from '../boundary.ts';
 import { CommittedRings } from './committed-rings.ts';
 import type { FrameDropReason } from './effects.ts';
 import { type FormatRange, RING_SEQ_JUMP_MAX } from './frames.ts';
-import type { ClusterNode, MembershipOptions } from './options.ts';
+import type { ClusterNode, MembershipOptions, RingTiming } from './options.ts';
 import type { Outbox } from './outbox.ts';
 import { Peers } from './peers.ts';
 import { SequenceReservation } from './sequence-reservation.ts';
@@ -21,6 +22,7 @@ export class RingContext {
   readonly drops = new Map<FrameDropReason, number>();
   #configured: ReadonlySet<NodeId> = new Set();
   readonly #formats = new Map<NodeId, FormatRange>();
+  readonly #intervals = new Map<NodeId, RingIntervals>();
   /** The monotonic time of the input that the state machine is currently processing. */
   nowMs = 0;
 
@@ -30,6 +32,29 @@ export class RingContext {
     this.outbox = outbox;
     this.configure(options.nodes);
     this.reservation = new SequenceReservation(options.reservedRingSeq);
+  }
+
+  /**
+   * The timing in effect: this node's own timeouts, and the shortest intervals that it or any reachable peer needs.
+   * Timeouts are never adopted from a peer, because the watchdog's timeout was validated against the local ones.
+   */
+  get timing(): RingTiming {
+    const own = this.options.timing;
+    const needs = [...this.#intervals].filter(([node]) => this.peers.isReachable(node));
+    const shortest = (name: keyof RingIntervals): number => Math.min(own[name], ...needs.map(([, each]) => each[name]));
+    return {
+      ...own,
+      tokenHoldMs: shortest('tokenHoldMs'),
+      tokenRetransmitMs: shortest('tokenRetransmitMs'),
+      joinTimeoutMs: shortest('joinTimeoutMs'),
+      mergeIntervalMs: shortest('mergeIntervalMs'),
+    };
+  }
+
+  /** Records the intervals that a peer's current incarnation needs. */
+  noteIntervals(node: NodeId, intervals: RingIntervals | undefined): void {
+    if (intervals) this.#intervals.set(node, intervals);
+    else this.#intervals.delete(node);
   }
 
   /** True if a ring sequence number from a peer is not implausibly far ahead. */
@@ -44,6 +69,15 @@ export class RingContext {
    */
   catchUpSequence(): void {
     this.reservation.foresee(this.reservation.reach + RING_SEQ_JUMP_MAX);
+  }
+
+  /** True if the ring sequence number for a non-member's join is reserved on disk. If not, requests that. */
+  coversJoin(ringSeq: number): boolean {
+    const { reservation, outbox } = this;
+    reservation.foresee(ringSeq);
+    if (reservation.covers(Math.max(ringSeq, reservation.highest) + 1)) return true;
+    outbox.trace({ type: 'reservation-pending', ringSeq: ringSeq + 1 });
+    return false;
   }
 
   /** Applies a new node list. */

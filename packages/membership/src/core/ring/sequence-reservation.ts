@@ -4,10 +4,26 @@
  * A number may be used only after it has been reserved on disk. Numbers are reserved in blocks well in advance, and a
  * restarted node treats its whole last reservation as used. So no write is needed between a peer's failure and the new
  * ring, and a hung disk does not affect membership until the block is used up (deviation D3).
+ *
+ * A restarted peer starts above this node's block, so a node that cannot write its disk could never merge with that
+ * peer. The wall clock therefore serves as a second reservation that needs no write: every start skips the numbers up to
+ * the current time in milliseconds, so those numbers can be used without reaching the disk.
  */
+
+/** Returns the highest number that earlier runs may have used, from the reservation on disk and the wall clock. */
+export const usedBeforeStart = (onDisk: number, epochMs: number): number => Math.max(onDisk, Math.floor(epochMs));
+
+/**
+ * Returns how much of a reservation up to `upTo` holds although it is not on disk. The numbers stay unique unless the
+ * clock is set back and the node restarts before any write succeeds.
+ */
+export const reservedByClock = (upTo: number, epochMs: number): number => Math.min(upTo, Math.floor(epochMs));
 
 /** Size of a reservation block. Even at one new ring per second, a block lasts over 15 minutes. */
 export const RESERVATION_BLOCK = 1024;
+
+/** Returns the highest number that the node had used or seen when it requested a reservation up to `upTo`. */
+export const highestAtRequest = (upTo: number): number => upTo - 2 * RESERVATION_BLOCK;
 
 export class SequenceReservation {
   #highest: number;

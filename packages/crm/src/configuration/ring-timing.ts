@@ -1,0 +1,37 @@
+/** Derives the manager's waits from the ring's timing. */
+import type { PeerTiming, TimingProfile } from '@nyx/membership';
+import type { TimingConfiguration } from './cluster-configuration.ts';
+
+type Detection = Omit<PeerTiming, 'peer'>;
+
+/** Extra margin for failure detection on a busy host, which may read replies or set timers late. */
+const SKEW_MARGIN_MS = 100;
+
+/**
+ * Returns by how many milliseconds the two sides of a partition may differ in detecting it. Each side's timeout starts
+ * at the last heartbeat that it received, and the timeouts differ while `timing` is changed one node at a time.
+ */
+export function detectionSkewMs(timings: readonly Detection[]): number {
+  const timeouts = timings.map(({ suspicionTimeoutMs }) => suspicionTimeoutMs);
+  const intervalMs = Math.max(...timings.map(({ heartbeatIntervalMs }) => heartbeatIntervalMs));
+  return intervalMs + Math.max(...timeouts) - Math.min(...timeouts) + SKEW_MARGIN_MS;
+}
+
+/** The ring's timeouts by profile. A test in the daemon package compares them with the ring's own table. */
+const RING_TIMEOUTS: Readonly<Record<TimingProfile, { tokenTimeoutMs: number; consensusTimeoutMs: number }>> = {
+  fast: { tokenTimeoutMs: 400, consensusTimeoutMs: 480 },
+  default: { tokenTimeoutMs: 1000, consensusTimeoutMs: 1200 },
+  'wide-area': { tokenTimeoutMs: 8000, consensusTimeoutMs: 9600 },
+};
+
+function ringFormationMs({ profile, values }: TimingConfiguration): number {
+  const base = RING_TIMEOUTS[profile];
+  return (values.tokenTimeoutMs ?? base.tokenTimeoutMs) + (values.consensusTimeoutMs ?? base.consensusTimeoutMs);
+}
+
+/**
+ * Returns by how many milliseconds a lost token and the formation of a new ring can take longer with `timing` than with
+ * the default profile, or 0. No message is delivered during that time.
+ */
+export const ringFormationExcessMs = (timing: TimingConfiguration): number =>
+  Math.max(0, ringFormationMs(timing) - ringFormationMs({ profile: 'default', values: {} }));

@@ -1,0 +1,21 @@
+/** Looks up documents in the configuration history, which is ordered from newest to oldest. */
+import { NyxError } from '@nyx/foundation';
+import type { RevisionWithDocument } from '../contract/configuration-history.ts';
+import type { KeptDocument } from '../controller/state/editions.ts';
+
+/** Returns a submitted document's basis: itself if it is in the history, else the current configuration. */
+export function basisOf(history: readonly KeptDocument[], document: string): string {
+  const stored = history.map((edition) => edition.document);
+  return stored.includes(document) ? document : (stored[0] ?? '');
+}
+
+/** Returns the configuration that was current at `version`. Throws `NYX_CLUSTER_UNKNOWN_VERSION`. */
+export function revisionAt(history: readonly KeptDocument[], version: number, current: number): RevisionWithDocument {
+  const found = history.find(({ edition }) => edition.version <= version);
+  if (found && version <= current) return { ...found.edition, document: found.document };
+  const versions = history.map(({ edition }) => edition.version).toReversed();
+  throw new NyxError(
+    'NYX_CLUSTER_UNKNOWN_VERSION',
+    `version ${version} is not in the configuration history; available versions: ${versions.join(', ')}`,
+  );
+}

@@ -1,0 +1,17 @@
+import { ringFormationExcessMs } from '@nyx/crm/configuration';
+import { TIMING_PROFILES, type TimingView } from '@nyx/membership';
+import { expect, test } from 'vitest';
+import { effectiveTiming } from './local-configuration.ts';
+
+const formationMs = ({ tokenTimeoutMs, consensusTimeoutMs }: TimingView): number => tokenTimeoutMs + consensusTimeoutMs;
+
+test.each(['fast', 'default', 'wide-area'] as const)(
+  'the manager and the ring agree on the timeouts of %s',
+  (profile) => {
+    for (const values of [{ tokenTimeoutMs: 20_000 }, { consensusTimeoutMs: 20_000 }]) {
+      const excessMs =
+        formationMs(effectiveTiming({ timing: { profile, values } })) - formationMs(TIMING_PROFILES.default);
+      expect(ringFormationExcessMs({ profile, values })).toBe(excessMs);
+    }
+  },
+);
