@@ -17,6 +17,7 @@ import type {
   FencedReported,
   GuardChanged,
   LeaveRequested,
+  NodesChanged,
   RingSeqReserved,
   VotesExpected,
   VotesStored,
@@ -37,6 +38,7 @@ export type LocalEvent =
   | ClientMulticast
   | FencedReported
   | GivenUp
+  | NodesChanged
   | LeaveRequested;
 
 /** A packet that a node sends to another node over one link. */

@@ -2,6 +2,7 @@
  * A simulated ring cluster: nodes, network and clients, their true state, and the checkers that compare each process's
  * output with that state at every step.
  */
+
 import { type Incarnation, type NodeId, nodeId, nodeName } from '@nyx/foundation';
 import type { RingId } from '@nyx/membership';
 import type { LinkedNode } from '@nyx/membership/core/links/links-io';
@@ -12,6 +13,7 @@ import { decodeFrame } from '@nyx/membership/core/ring/frame-codec';
 import type { RingFrame } from '@nyx/membership/core/ring/frames';
 import type { RingInput } from '@nyx/membership/core/ring/inputs';
 import { type MembershipOptions, RING_FORMAT } from '@nyx/membership/core/ring/options';
+import { usedBeforeStart } from '@nyx/membership/core/ring/sequence-reservation';
 import {
   type Checker,
   type GroupsAtAMoment,
@@ -293,14 +295,17 @@ export class ClusterWorld implements WorldTruth {
     const { disk } = this.node(self);
     const { scenario } = this;
     const isNext = this.#random.stream(`version ${started}`).chance(scenario.nextVersionProbability);
+    const { nextTimings, startedTimings } = this.settings;
+    const timing = nextTimings.get(self) ?? { ring: scenario.timing, links: scenario.modeledLinks };
+    startedTimings.set(self, timing);
     const options: MembershipOptions = {
       self,
       incarnation: started,
       nodes: this.nodes.map((id) => ({ id, name: nodeName(`node-${id}`), votes: this.scenario.votes[id - 1] ?? 1 })),
       quorum: this.scenario.quorum,
-      timing: this.scenario.timing,
+      timing: timing.ring,
       limits: this.scenario.limits,
-      reservedRingSeq: disk.reservedRingSeq,
+      reservedRingSeq: disk.host ? usedBeforeStart(disk.reservedRingSeq, disk.host.epochMs()) : disk.reservedRingSeq,
       setVotes: disk.setVotes,
       waitForAllSatisfied: disk.waitForAllSatisfied,
       formats: { min: RING_FORMAT, max: isNext ? RING_FORMAT + 1 : RING_FORMAT },
@@ -308,7 +313,10 @@ export class ClusterWorld implements WorldTruth {
     const process = { node: self, incarnation: started, name: `${self}/${started}` };
     const membership = new SpiedMembership(options, (input, effects) => this.#onCoreStep(process, input, effects));
     if (scenario.linkCount === 0) {
-      return new RingBody(options, membership, scenario.modeledLinks, (peer) => this.#roundTrip(self, peer));
+      return new RingBody(options, membership, timing.links, {
+        roundTrip: (peer) => this.#roundTrip(self, peer),
+        intervalsOf: (peer) => (startedTimings.get(peer) ?? timing).ring,
+      });
     }
     return new NodeBody(
       {

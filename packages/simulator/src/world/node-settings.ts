@@ -1,5 +1,13 @@
-/** The keys and link settings of the simulated nodes. They persist across restarts. */
+/** The keys, link settings and timing of the simulated nodes. They persist across restarts. */
 import type { NodeId } from '@nyx/foundation';
+import type { RingTiming } from '@nyx/membership/core/ring/options';
+import type { ModeledLinks } from './ring-body.ts';
+
+/** The timing of one node that runs over modeled links. */
+export interface NodeTiming {
+  readonly ring: RingTiming;
+  readonly links: ModeledLinks;
+}
 
 /** The initial cluster key of every node. */
 const FIRST_KEY = 'key 1';
@@ -8,6 +16,10 @@ const FIRST_KEY = 'key 1';
 export const addressOf = (node: NodeId, subnet: number): string => `10.${subnet}.0.${node}`;
 
 export class NodeSettings {
+  /** The timing of each node's next start, where it differs from the scenario's. */
+  readonly nextTimings = new Map<NodeId, NodeTiming>();
+  /** The timing with which each node last started. */
+  readonly startedTimings = new Map<NodeId, NodeTiming>();
   readonly #keys = new Map<NodeId, readonly string[]>();
   readonly #subnets = new Map<NodeId, readonly number[]>();
   readonly #staleStarts = new Set<NodeId>();

@@ -3,7 +3,7 @@
  * heartbeat failure detector. Frames are not encrypted.
  */
 import { type Incarnation, type NodeId, nodeId } from '@nyx/foundation';
-import type { LinkEvent } from '@nyx/membership/core/boundary';
+import type { LinkEvent, RingIntervals } from '@nyx/membership/core/boundary';
 import type { GivenUp, SilenceDelivery } from '@nyx/membership/core/node';
 import type { RingEffects } from '@nyx/membership/core/ring/effects';
 import type { RingEvent, RingTimer } from '@nyx/membership/core/ring/inputs';
@@ -11,8 +11,13 @@ import type { MembershipStepper } from '@nyx/membership/core/ring/membership-cor
 import type { MembershipOptions } from '@nyx/membership/core/ring/options';
 import type { Body, BodyEffects, LocalEvent, Packet, TimerRequest } from './body.ts';
 
-/** Returns the peer's current incarnation if a round trip to it would succeed now, and otherwise `null`. */
-export type RoundTrip = (peer: NodeId) => Incarnation | null;
+/** What the link layer would find out about the peers. */
+export interface ModeledPeers {
+  /** Returns the peer's current incarnation if a round trip to it would succeed now, and otherwise `null`. */
+  roundTrip(peer: NodeId): Incarnation | null;
+  /** Returns the intervals that the peer states in its handshake. */
+  intervalsOf(peer: NodeId): RingIntervals;
+}
 
 const HEARTBEAT = 'heartbeat';
 
@@ -38,16 +43,16 @@ export class RingBody implements Body {
   readonly #self: NodeId;
   readonly #incarnation: Incarnation;
   readonly #links: ModeledLinks;
-  readonly #roundTrip: RoundTrip;
+  readonly #truth: ModeledPeers;
   readonly #peers: ReadonlyMap<NodeId, Observed>;
   #startedMs = 0;
 
-  constructor(options: MembershipOptions, membership: MembershipStepper, links: ModeledLinks, roundTrip: RoundTrip) {
+  constructor(options: MembershipOptions, membership: MembershipStepper, links: ModeledLinks, truth: ModeledPeers) {
     this.membership = membership;
     this.#links = links;
     this.#self = options.self;
     this.#incarnation = options.incarnation;
-    this.#roundTrip = roundTrip;
+    this.#truth = truth;
     const others = options.nodes.filter((node) => node.id !== options.self);
     this.#peers = new Map(
       others.map(({ id }) => [
@@ -116,7 +121,7 @@ export class RingBody implements Body {
   /** Reports when a peer misses one heartbeat and when it answers again, as the real link layer does. */
   #listen(node: NodeId, observed: Observed, nowMs: number): readonly SilenceDelivery[] {
     const { incarnation, reachable, lastAnswerMs, isCalledSilent } = observed;
-    const answering = this.#roundTrip(node);
+    const answering = this.#truth.roundTrip(node);
     const isSilent = answering === null;
     if (answering !== null && answering !== incarnation) observed.isCalledSilent = false;
     const isMissed = reachable && nowMs - lastAnswerMs > this.#links.heartbeatIntervalMs / 2;
@@ -127,13 +132,15 @@ export class RingBody implements Body {
   }
 
   #observe(node: NodeId, observed: Observed, nowMs: number): readonly LinkEvent[] {
-    const incarnation = this.#roundTrip(node);
+    const incarnation = this.#truth.roundTrip(node);
     if (incarnation !== null) {
       const hasChanged = !observed.reachable || observed.incarnation !== incarnation;
       observed.incarnation = incarnation;
       observed.lastAnswerMs = nowMs;
       observed.reachable = true;
-      return hasChanged ? [{ type: 'peer-reachable', node, incarnation }] : [];
+      return hasChanged
+        ? [{ type: 'peer-reachable', node, incarnation, intervals: this.#truth.intervalsOf(node) }]
+        : [];
     }
     if (!observed.reachable || nowMs - observed.lastAnswerMs < this.#links.suspicionTimeoutMs) return [];
     observed.reachable = false;

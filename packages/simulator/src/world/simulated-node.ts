@@ -5,6 +5,7 @@
 import { assert, type Incarnation, type NodeId } from '@nyx/foundation';
 import type { SetVotes } from '@nyx/membership/core/quorum/expected-votes';
 import type { PersistRequest } from '@nyx/membership/core/ring/effects';
+import { reservedByClock } from '@nyx/membership/core/ring/sequence-reservation';
 import type { Body, BodyEffects, LocalEvent, OutgoingPacket, Packet } from './body.ts';
 import type { EventQueue } from './event-queue.ts';
 import type { SeededRandom } from './seeded-random.ts';
@@ -14,6 +15,9 @@ const NOTABLE_STALL_MS = 40;
 
 /** How often a hung write checks whether the disk has recovered. */
 const HUNG_DISK_POLL_MS = 20;
+
+/** How often a failed write is retried. */
+const WRITE_RETRY_MS = 1000;
 
 /** The maximum uptime of a host at the start of the simulation. */
 const CLOCK_START_MAX_MS = 1e7;
@@ -31,6 +35,8 @@ export interface Disk {
   waitForAllSatisfied: boolean;
   /** No write completes before this time. */
   hungUntilMs: number;
+  /** If set, reservations can fail to be written, and the host's wall clock stands in for them as in production. */
+  host?: { isWritable(): boolean; epochMs(): number };
 }
 
 export interface NodeObserver {
@@ -289,6 +295,13 @@ export class SimulatedNode {
         return;
       }
       const { upTo } = request;
+      const { host } = this.disk;
+      if (host && !host.isWritable()) {
+        if (process.ended) return;
+        this.local({ type: 'ring-seq-reserved', upTo: reservedByClock(upTo, host.epochMs()) });
+        queue.after(WRITE_RETRY_MS, write);
+        return;
+      }
       this.disk.reservedRingSeq = Math.max(this.disk.reservedRingSeq, upTo);
       if (!process.ended) this.local({ type: 'ring-seq-reserved', upTo });
     };

@@ -24,6 +24,12 @@ describe('the configuration', () => {
     }
   });
 
+  it('is refused if it gives an existing node a new ID', () => {
+    const cluster = Scene.started();
+    const { refusal } = cluster.ask('node-1', { ...configure, document: changed.replace('id: 2', 'id: 7') });
+    expect(refusal).toMatchObject({ code: 'NYX_CLUSTER_NODE_ID_CHANGED', message: expect.stringContaining('node-2') });
+  });
+
   it("is reported as differing from a node's file until that file is updated, even after a manager restart", () => {
     const cluster = Scene.started();
     cluster.ask('node-2', configure);
@@ -54,8 +60,9 @@ describe('the configuration', () => {
     [
       'timing',
       document('timing: fast\n'),
-      'to timing, enable maintenance mode, update the configuration file on every node',
+      'to timing, update the configuration file and restart nyxd on one node at a time',
     ],
+    ['ring port', document('ports: { ring: 5600 }\n'), 'to ports, enable maintenance mode'],
     ['nothing', changed, 'the configuration was changed via new.yaml'],
   ])('reports which changed settings each node reads only from its own file: %s', (_, text, words) => {
     const cluster = Scene.started();

@@ -8,6 +8,7 @@ import { managedCheckers } from '../checkers/all-checkers.ts';
 import { BlockedResourcesAreNotTouched } from '../checkers/blocked.ts';
 import type { ManagedChecker } from '../checkers/checker.ts';
 import { TicketsAreEnforced } from '../checkers/tickets.ts';
+import { drawDifferingSettings } from '../world/differing-settings.ts';
 import { type DocumentTerms, documentOf } from '../world/documents.ts';
 import { ManagedCluster } from '../world/managed-cluster.ts';
 import { fencesOnFailure } from '../world/rare-settings.ts';
@@ -88,6 +89,7 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
     random.stream('world'),
     say,
   );
+  drawDifferingSettings(cluster, random.stream('differing settings'));
   const isWanted = ({ property, needsOneHistory, needsNoFencingOnFailure }: ManagedChecker): boolean =>
     !(needsOneHistory && scenario.hasRecoveries) &&
     !(needsNoFencingOnFailure && mayFenceReachableNodes(scenario.terms)) &&

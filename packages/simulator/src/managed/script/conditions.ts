@@ -30,6 +30,8 @@ export function conditionOf(cluster: ManagedCluster, latest: OperatorRequest | n
         : 'the node has no access to the shared disk';
     case 'one':
       return oneDc(cluster);
+    case 'gathers':
+      return gathersBelow(cluster, Number(others[0]));
     case 'none':
       return findLogEntry(cluster, 'node-lost');
     case 'unlogged':
@@ -85,6 +87,11 @@ function standby({ hosts }: ManagedCluster, expected: readonly string[]): string
       return `${name} sees these nodes in standby: ${inStandby.join(' ') || 'none'}`;
   }
   return null;
+}
+
+function gathersBelow({ hosts }: ManagedCluster, limit: number): string | null {
+  const restless = hosts.find(({ ring }) => (ring.body?.membership.statistics().gathers ?? 0) >= limit);
+  return restless ? `${restless.name} has begun to form a ring ${limit} times or more` : null;
 }
 
 function oneDc({ hosts }: ManagedCluster): string | null {

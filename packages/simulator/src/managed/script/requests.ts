@@ -45,6 +45,8 @@ function changedTerms(terms: DocumentTerms, [key = '', ...values]: readonly stri
   // produced the current one.
   const changed = { ...terms, stickiness: terms.stickiness + 1 };
   if (key === 'nodes') return { ...changed, nodes: values.map(Number) };
+  if (key === 'timing')
+    return { ...changed, settings: [...(terms.settings ?? []), { document: `timing: ${values[0]}` }] };
   if (key === 'resources') return { ...changed, resources: values };
   const [resource = '', variant = ''] = values;
   if (key === 'variant') return { ...changed, variants: { ...terms.variants, [resource]: Number(variant) } };

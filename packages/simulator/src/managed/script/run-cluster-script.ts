@@ -8,10 +8,13 @@
  *     nodes 3 off                     creates the nodes without booting them
  *     nodes 3 promotable              adds the clone `data`; the service runs where it is promoted
  *     nodes 3 sharing                 uses fabric fencing: a fenced node loses the shared disk but keeps running
+ *     nodes 3 one-disk                keeps the ring daemon's files on the state disk too, so that `disk` affects both
  *     boot 1 [10s]                    powers a host on; its ring daemon starts after the delay
  *     power off 1 | dc | all          cuts the power; `dc` means the current DC, also in other commands
  *     crash manager|ring 1 | all      crashes a process; a manager is restarted automatically, a ring daemon is not
  *     start ring 1                    starts a ring daemon that has exited
+ *     timing 1 slow|wide-area         sets the timing of a ring daemon's next start
+ *     reload 1                        makes a ring daemon apply the nodes of the current configuration
  *     managers rest 20s               sets the delay before an exited manager is restarted
  *     stall managers 1s               stalls all managers
  *     cut 1 2 3 | heal                cuts the first node's links to the others | restores all links
@@ -30,7 +33,8 @@
  *     ask 1 standby 2                 sends a command to a manager: standby, unstandby, move RESOURCE, cleanup,
  *                                     fence, leave, announce-restart 60s, recover NODE...
  *     ask 1 configure KEY VALUE ...   submits a configuration: `unmanaged web`, `unmanaged all`, `unmanaged none`,
- *                                     `nodes 1 2`, `failure-timeout 30s`, `resources web backup`, `requires backup quorum`
+ *                                     `nodes 1 2`, `failure-timeout 30s`, `resources web backup`, `requires backup quorum`,
+ *                                     `timing wide-area`
  *     run 5s                          advances virtual time
  *     until CONDITION [30s]           advances time until the condition holds, with a timeout (default: 60s)
  *     expect CONDITION                asserts that the condition holds now
@@ -47,6 +51,7 @@
  *     outcome unknown                 the last request was answered with `NYX_CLUSTER_OUTCOME_UNKNOWN`
  *     standby 2 | no standby          which nodes are in standby
  *     one dc                          exactly one manager is the DC
+ *     gathers below 10                no ring daemon has begun to form a ring that often since its start
  *     access 1                        the host can write to the shared disk
  *     none lost                       no event log reports a lost node
  *     unlogged service-down           no event log has an entry of that kind
@@ -61,6 +66,7 @@ import type { OperatorRequest } from '../checkers/checker.ts';
 import { releaseOf } from '../scenario/mixed-releases.ts';
 import { DETECTION_SKEW_MS, ringScenario } from '../scenario/ring-scenario.ts';
 import { corrupt } from '../world/corruption.ts';
+import { reloadRing, SLOW_TIMINGS, setTiming, shareStateDisks } from '../world/differing-settings.ts';
 import { DATA, type DocumentTerms, documentOf, nameOfNode, SERVICE_MEMBERS } from '../world/documents.ts';
 import { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
@@ -120,6 +126,8 @@ class ClusterScript {
     else if (verb === 'expect') this.#expect(words.join(' '));
     else if (verb === 'always') this.#always = [...this.#always, words.join(' ')];
     else if (command === 'no more always') this.#always = [];
+    else if (verb === 'reload') this.#hosts(words[0]).forEach(reloadRing);
+    else if (verb === 'timing') this.#setTiming(words);
     else this.#act(this.#present, verb, words);
   }
 
@@ -161,6 +169,7 @@ class ClusterScript {
     for (const checker of managedCheckers(cluster)) cluster.addChecker(checker);
     this.#cluster = cluster;
     this.#terms = terms;
+    if (option === 'one-disk') shareStateDisks(cluster);
     if (option === 'off') return;
     for (const host of cluster.hosts) cluster.boot(host);
     this.#until('settled', TIMEOUT_MS);
@@ -234,6 +243,12 @@ class ClusterScript {
     if (verb === 'corrupt') return corrupt(this.#present, host, how);
     assert(verb === 'release', `unknown script command: ${verb}`);
     host.release = releaseOf(how === 'next' ? 'next' : 'current', ({ defaults }) => defaults.stickiness > STICKINESS);
+  }
+
+  #setTiming([nodes, name = '']: readonly string[]): void {
+    assert(name in SLOW_TIMINGS, `unknown timing: ${name}`);
+    for (const host of this.#hosts(nodes))
+      setTiming(this.#present, host, SLOW_TIMINGS[name as keyof typeof SLOW_TIMINGS]);
   }
 
   #teach(nodes: string, word: string): void {

@@ -53,7 +53,7 @@ export interface ClusterTerms {
   readonly document: string;
   readonly noticesDeaths: boolean;
   /** The maximum difference between the times at which two nodes detect that they lost each other. */
-  readonly detectionSkewMs: number;
+  detectionSkewMs: number;
   readonly clockSkewMaxMs: number;
   /** True if the hosts can also reach each other over the service network, even while the cluster links are down. */
   readonly hasOtherNetwork: boolean;
