@@ -37,6 +37,7 @@ import { admitNode } from './admit-node.ts';
 import { AgentPrograms } from './agent-programs.ts';
 import { AgentRunner, type AgentRunnerPorts } from './agent-work.ts';
 import { Alerts } from './alerts.ts';
+import { awaitOutcome } from './await-outcome.ts';
 import { ClusterUsers } from './cluster-users.ts';
 import { basisOf, revisionAt } from './configuration-history.ts';
 import { DiskWriter } from './disk-writer.ts';
@@ -486,19 +487,7 @@ class Manager implements RunningManager {
     else waiting.reject(new NyxError(reply.refusal.code, reply.refusal.message, reply.refusal));
   }
 
-  /** Waits for a command's outcome by watching the event log, which records everything that can complete a command. */
   settle(acceptance: CommandAcceptance, timeoutMs: number): Promise<CommandOutcome> {
-    const waiting = Promise.withResolvers<CommandOutcome>();
-    const now = (): CommandOutcome => this.#core.outcomeOf(acceptance.seq);
-    const stopListening = this.onEvent((entry) => {
-      if (entry.kind === 'settled' && now().settled) waiting.resolve(now());
-    });
-    const timer = setTimeout(() => waiting.resolve(now()), timeoutMs);
-    void this.ended.then(() => waiting.resolve(now()));
-    if (now().settled) waiting.resolve(now());
-    return waiting.promise.finally(() => {
-      clearTimeout(timer);
-      stopListening();
-    });
+    return awaitOutcome(this, () => this.#core.outcomeOf(acceptance.seq), timeoutMs);
   }
 }
