@@ -91,6 +91,10 @@ export interface OperationRequest {
   readonly checkLevel?: number;
   /** The exit codes that mean healthy for a recurring monitor. Defaults to `[0]`; use `[8]` for a promoted instance. */
   readonly expectedExitCodes?: readonly number[];
+  /**
+   * Makes a monitor end as `not-launched` whenever a start would, even if the monitor itself needs no external program.
+   */
+  readonly isLaunchCheck?: boolean;
   /** The local node. */
   readonly node: { readonly name: string; readonly id: number };
   readonly clone?: CloneContext;
@@ -105,9 +109,13 @@ export interface OperationRequest {
  *   `exitCode` is 1.
  * - `cancelled`: the operation was canceled, before or after it started. `exitCode` is 1.
  * - `not-installed`: the agent is missing on this node or is not executable. `exitCode` is 5.
- * - `error`: the agent could not be run, or a signal killed it. `exitCode` is 1 and `exitReason` explains.
+ * - `not-launched`: Nyx could not launch the resource agent, for example because `/run` is full or no process could be
+ *   created. This says nothing about the resource. A start has had no effect; a stop by a built-in agent or by systemd
+ *   may be incomplete, and can be repeated. `exitCode` is 1 and `exitReason` explains.
+ * - `error`: a signal killed the agent, or the operation broke off after it may have taken effect. `exitCode` is 1 and
+ *   `exitReason` explains.
  */
-export type OperationStatus = 'done' | 'timed-out' | 'cancelled' | 'not-installed' | 'error';
+export type OperationStatus = 'done' | 'timed-out' | 'cancelled' | 'not-installed' | 'not-launched' | 'error';
 
 export interface OperationResult {
   readonly operationId: string;
@@ -131,7 +139,7 @@ export interface OperationResult {
   readonly durationMs: number;
   /** How long the request waited behind earlier actions on the same resource. */
   readonly queuedMs: number;
-  /** The error code shown to the operator when `status` is `not-installed` or `error`. */
+  /** The error code shown to the operator when `status` is `not-installed`, `not-launched` or `error`. */
   readonly errorCode?: NyxErrorCode;
   /** Which implementation runs the resource: `built-in` or `script (REASON)`. Set only for agents that have both. */
   readonly implementation?: string;

@@ -1,7 +1,8 @@
 import { spawn } from 'node:child_process';
-import { readdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import type { OperationResult, RecurringReport } from '../src/index.ts';
+import { type HostProcesses, type StartProcess, startByNode } from '../src/io/start-process.ts';
 import { AgentBed, isAlive, until } from './agent-bed.ts';
 
 /** A timeout long enough for a test agent to reach its last line, even on a busy machine. */
@@ -179,7 +180,7 @@ test('returns an error result if the agent lacks its interpreter, is not executa
   const { executor } = bed.agents();
   const run = (agent: string, parameters = {}): Promise<OperationResult> =>
     executor.execute(bed.request(agent, 'start', { parameters }));
-  expect(await run('NoInterpreter')).toMatchObject({ status: 'error', errorCode: 'NYX_AGENT_NOT_RUNNABLE' });
+  expect(await run('NoInterpreter')).toMatchObject({ status: 'not-launched', errorCode: 'NYX_AGENT_NOT_RUNNABLE' });
   const notExecutable = await run('NotExecutable');
   expect(notExecutable).toMatchObject({
     status: 'not-installed',
@@ -189,7 +190,10 @@ test('returns an error result if the agent lacks its interpreter, is not executa
     status: 'error',
     exitReason: 'the agent was killed by SIGSEGV',
   });
-  expect(await run('Fine', { zero: 'a\0b' })).toMatchObject({ status: 'error', errorCode: 'NYX_AGENT_NOT_RUNNABLE' });
+  expect(await run('Fine', { zero: 'a\0b' })).toMatchObject({
+    status: 'not-launched',
+    errorCode: 'NYX_AGENT_NOT_RUNNABLE',
+  });
   expect(readdirSync(bed.path('run/operations'))).toEqual([]);
 });
 
@@ -319,7 +323,7 @@ test('closing cancels running operations and leaves no records or pipes', async 
   await until('it runs', () => bed.read('pid') !== '');
   await agents.close();
   expect(await running).toMatchObject({ status: 'cancelled' });
-  expect(await agents.executor.execute(bed.request('Sleep', 'start'))).toMatchObject({ status: 'error' });
+  expect(await agents.executor.execute(bed.request('Sleep', 'start'))).toMatchObject({ status: 'not-launched' });
   expect(readdirSync(bed.runDirectory)).toEqual(['operations']);
   expect(readdirSync(bed.path('run/operations'))).toEqual([]);
 });
@@ -360,4 +364,30 @@ test('a restarted manager kills a leftover agent that does not finish in time', 
   const leftovers = await executor.sweepLeftovers(50);
   expect(leftovers).toMatchObject([{ pid: Number(bed.read('pid')), outcome: 'killed' }]);
   expect(isAlive(Number(bed.read('pid')))).toBe(false);
+});
+
+test('reports an operation as not launched, and runs nothing, while its record cannot be written', async () => {
+  bed.ocfAgent('Marks', `touch ${bed.path('ran')}`);
+  const { executor } = bed.agents();
+  const chat = { agent: 'ocf:nyx:Mattermost', parameters: { webhook: 'http://127.0.0.1:9/' } };
+  const requests = () => [
+    bed.request('Marks', 'stop'),
+    bed.request('', 'start', chat),
+    bed.request('', 'monitor', { ...chat, isLaunchCheck: true }),
+  ];
+  rmSync(bed.path('run/operations'), { recursive: true });
+  for (const request of requests()) expect(await executor.execute(request)).toMatchObject({ status: 'not-launched' });
+  expect(existsSync(bed.path('ran'))).toBe(false);
+  mkdirSync(bed.path('run/operations'));
+  for (const request of requests()) expect(await executor.execute(request)).toMatchObject({ status: 'done' });
+});
+
+test('does not report an agent as not launched if its record becomes unwritable after the launch', async () => {
+  bed.ocfAgent('Fine', 'exit 0');
+  const start: StartProcess = (command, onEnd) => {
+    rmSync(bed.path('run/operations'), { recursive: true });
+    return startByNode(command, onEnd);
+  };
+  const { executor } = bed.agents({ processes: { start } as HostProcesses });
+  expect(await executor.execute(bed.request('Fine', 'start'))).toMatchObject({ status: 'done', exitCode: 0 });
 });

@@ -5,7 +5,16 @@ export { detectionSkewMs, placedPrimitives, settingsOfHost } from './configurati
 export type { ClusterCommand, TicketState } from './contract/commands.ts';
 export type { JournalEntry } from './contract/journal.ts';
 export type { StatusView } from './contract/status-view.ts';
-export type { AgentWork, AlertEffect, Effects, Ending, InputBody, Reply, Write } from './controller/effects.ts';
+export type {
+  AgentWork,
+  AlertEffect,
+  Effects,
+  Ending,
+  InputBody,
+  Reply,
+  ResourceAgentWork,
+  Write,
+} from './controller/effects.ts';
 export { listFailures } from './controller/instances/failures.ts';
 export { findInstance, type OperationInFlight } from './controller/instances/instance.ts';
 export { historyOf, operationsInFlight } from './controller/instances/queries.ts';

@@ -46,6 +46,10 @@ export function withoutRun(
   return errorCode === undefined ? outcome : { ...outcome, errorCode };
 }
 
+/** Returns the outcome of an operation whose agent Nyx could not launch. */
+export const notLaunched = (reason: string, startedAtMs: number): RunOutcome =>
+  withoutRun('not-launched', reason, startedAtMs, 'NYX_AGENT_NOT_RUNNABLE');
+
 /** Returns the outcome of an action that the agent class does not implement. */
 export const unimplemented = ({ agent, action }: OperationRequest, startedAtMs: number): RunOutcome => ({
   ...withoutRun('done', `${agent} has no action ${action}`, startedAtMs),

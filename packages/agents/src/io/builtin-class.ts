@@ -1,5 +1,11 @@
 /** Runs built-in agents with the same timeouts and result format as external agents. */
-import { BUILTIN_PROVIDER, type BuiltinAgent, UnusualHostState } from '../builtin/builtin-agent.ts';
+import {
+  BUILTIN_PROVIDER,
+  type BuiltinAgent,
+  type BuiltinAnswer,
+  type BuiltinCall,
+  UnusualHostState,
+} from '../builtin/builtin-agent.ts';
 import { BUILTIN_AGENTS, BUILTIN_REPLACEMENTS } from '../builtin/builtin-agents.ts';
 import type { OperationRequest } from '../contract.ts';
 import { ocfInstanceName } from '../core/ocf-environment.ts';
@@ -11,8 +17,8 @@ import { verifyWithCgroup } from './cgroup-verification.ts';
 import { Interrupted } from './host-commands.ts';
 import { Unresponsive } from './host-files.ts';
 import type { MountedDevices } from './mounted-devices.ts';
-import type { OperationRecords } from './operation-records.ts';
-import { type AgentGroups, describeEnd } from './program-class.ts';
+import { type OperationRecords, RecordNotWritten } from './operation-records.ts';
+import { type AgentGroups, afterEarlierSteps, describeEnd } from './program-class.ts';
 import { type BackgroundPrograms, RecordedPrograms } from './recorded-programs.ts';
 
 type Ending = Pick<RunOutcome, 'status' | 'exitCode' | 'exitReason' | 'errorCode' | 'handedOver'>;
@@ -78,7 +84,7 @@ export class BuiltinAgentClass implements ResourceAgentClass {
       stopped === null ? ending : describeEnd({ kind: stopped, stuck }, request);
     // Wait for the agent to return even after a timeout, or the next operation could overlap with this one. Every wait
     // inside a built-in agent is bounded.
-    const ran = agent.run(call).then(
+    const ran = launch(agent, call, request).then(
       (answer) => ended({ status: 'done', ...answer }),
       (error: unknown) => ended(failure(request, error), isStuck(error)),
     );
@@ -97,14 +103,24 @@ export class BuiltinAgentClass implements ResourceAgentClass {
   }
 }
 
+/** Writes the record of a start in advance, so that a full `/run` prevents the start before it has any effect. */
+async function launch(
+  agent: BuiltinAgent,
+  call: BuiltinCall & { readonly programs: RecordedPrograms },
+  request: OperationRequest,
+): Promise<BuiltinAnswer> {
+  if (request.action === 'start' || request.isLaunchCheck) call.programs.begin();
+  return agent.run(call);
+}
+
 const isStuck = (error: unknown): boolean => error instanceof Interrupted && 'stuck' in error.end && error.end.stuck;
 
 function failure(request: OperationRequest, error: unknown): Ending {
-  if (error instanceof Interrupted) return describeEnd(error.end, request);
+  if (error instanceof Interrupted) return afterEarlierSteps(request, describeEnd(error.end, request));
   const exitReason = oneLine(printableOutput(error instanceof Error ? error.message : String(error)));
   const isHandedOver = error instanceof UnusualHostState || error instanceof Unresponsive;
   return {
-    status: 'error',
+    status: error instanceof RecordNotWritten ? 'not-launched' : 'error',
     exitCode: OCF_EXIT.genericError,
     exitReason,
     ...(isHandedOver ? { handedOver: exitReason } : {}),

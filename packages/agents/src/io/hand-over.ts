@@ -8,6 +8,7 @@ import { OCF_EXIT } from '../core/ocf-exit-code.ts';
 import type { ResourceAgentClass } from './agent-class.ts';
 import type { AgentProcessContext } from './agent-process.ts';
 import { inSteps } from './operation-steps.ts';
+import { afterEarlierSteps } from './program-class.ts';
 
 /**
  * Returns an agent class that tries `builtin`, then `script`, within one timeout. After a fallback the result is the
@@ -23,7 +24,10 @@ export const withHandOver = (
       const attempt = await steps.run(builtin);
       const { handedOver } = attempt;
       if (handedOver === undefined) return attempt;
-      const outcome = { ...(await steps.run(script, handOverParameters(request))), handedOver };
+      const outcome = {
+        ...afterEarlierSteps(request, await steps.run(script, handOverParameters(request))),
+        handedOver,
+      };
       if (outcome.exitCode === OCF_EXIT.success || outcome.exitReason === '') return outcome;
       // Put the built-in agent's reason for falling back before the OCF script's exit reason, which is often less
       // precise ("[findif] failed").

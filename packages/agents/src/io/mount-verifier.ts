@@ -148,7 +148,8 @@ export class MountVerifier implements ResourceAgentClass {
       const directory = remains.mountPoints.find((each) => !tried.has(each));
       if (directory !== undefined) {
         tried.add(directory);
-        await steps.run(this.#agent, { ...parameters, directory });
+        const further = await steps.run(this.#agent, { ...parameters, directory });
+        if (further.status === 'not-launched') return further;
       } else if (!(await steps.pause())) return failed(outcome, remains);
     }
     this.#devices.forget(directoryOf(parameters));

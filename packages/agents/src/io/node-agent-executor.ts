@@ -108,7 +108,8 @@ export class NodeAgentExecutor implements AgentExecutor {
         ? `an operation with the ID ${request.operationId} is already in progress`
         : null;
     if (refusal !== null) {
-      const outcome = withoutRun('error', refusal, this.#parts.wallClock.epochMs());
+      // If the ID is in use, that operation may have reached its agent.
+      const outcome = withoutRun(this.#isClosed ? 'not-launched' : 'error', refusal, this.#parts.wallClock.epochMs());
       return Promise.resolve(operationResult(request, outcome, 0));
     }
     if (CHANGING_ACTIONS.has(request.action)) this.#endRecurringOf(request.resource);

@@ -9,7 +9,7 @@
  * The record of an interrupted operation lists the killed processes, and is kept until all of them have exited.
  */
 import { randomUUID } from 'node:crypto';
-import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { LeftoverOperation, OperationRequest } from '../contract.ts';
 import {
@@ -92,6 +92,11 @@ function writeStored(path: string, stored: StoredOperation): void {
   renameSync(`${path}.new`, path);
 }
 
+/** Thrown if an operation's record cannot be written. No process may be started without a record. */
+export class RecordNotWritten extends Error {
+  override readonly name = 'RecordNotWritten';
+}
+
 /** The on-disk record of one operation. */
 export class RunRecord {
   /** The value of {@link OPERATION_MARKER} in the environment of the process. */
@@ -103,7 +108,14 @@ export class RunRecord {
     this.#path = join(directory, this.marker + SUFFIX);
     const { operationId, resource, agent, action, timeoutMs } = request;
     this.#stored = { format: FORMAT, operationId, resource, agent, action, timeoutMs, pid: null, startTicks: null };
-    writeStored(this.#path, this.#stored);
+    try {
+      writeStored(this.#path, this.#stored);
+    } catch (cause) {
+      // A full file system still accepts the empty file, and every retry would leave another one.
+      if (existsSync(`${this.#path}.new`)) rmSync(`${this.#path}.new`);
+      const { code = String(cause) } = cause as NodeJS.ErrnoException;
+      throw new RecordNotWritten(`cannot write to ${directory} (${code})`, { cause });
+    }
   }
 
   get stored(): StoredOperation {
@@ -112,7 +124,11 @@ export class RunRecord {
 
   started(pid: number): void {
     this.#stored = { ...this.#stored, pid, startTicks: processIdentity(pid)?.startTicks ?? null };
-    writeStored(this.#path, this.#stored);
+    try {
+      writeStored(this.#path, this.#stored);
+    } catch {
+      // The process is already running, so the operation must go on. A restarted manager finds it by its marker.
+    }
   }
 }
 
@@ -127,7 +143,7 @@ export class OperationRecords {
     mkdirSync(directory, { recursive: true, mode: 0o700 });
   }
 
-  /** Records that `request` is about to run. */
+  /** Records that `request` is about to run. Throws {@link RecordNotWritten} if that fails. */
   begin(request: RecordedOperation): RunRecord {
     const record = new RunRecord(this.#directory, request);
     this.#own.add(record.marker + SUFFIX);

@@ -7,6 +7,7 @@ import { errorSummaryLine } from '../core/error-summary-line.ts';
 import { describeOcfExit, OCF_EXIT } from '../core/ocf-exit-code.ts';
 import { ocfExitReason, printableTail } from '../core/printable-text.ts';
 import {
+  notLaunched,
   type OperationRun,
   type ResourceAgentClass,
   type RunOutcome,
@@ -66,9 +67,21 @@ export function describeEnd(
       return { status: 'timed-out', exitCode: failed.exitCode, exitReason };
     }
     case 'not-started':
-      return { status: 'error', ...failed, exitReason: `the agent could not be started: ${end.reason}` };
+      return { status: 'not-launched', ...failed, exitReason: `the agent could not be started: ${end.reason}` };
   }
 }
+
+/**
+ * Corrects the ending of an operation that consists of several steps, one of which could not be launched. The earlier
+ * steps of a start may have taken effect, so the start has failed and needs a stop. A stop or monitor can be repeated.
+ */
+export const afterEarlierSteps = <Ending extends Pick<RunOutcome, 'status'>>(
+  { action }: OperationRequest,
+  ending: Ending,
+): Ending =>
+  ending.status === 'not-launched' && action !== 'stop' && action !== 'monitor'
+    ? { ...ending, status: 'error' }
+    : ending;
 
 function runOutcome(request: OperationRequest, outcome: AgentProcessOutcome): RunOutcome {
   const { end, ...rest } = outcome;
@@ -136,7 +149,7 @@ export class ProgramClass implements ResourceAgentClass {
       // Check for a missing interpreter here. The wrapper shell that joins the cgroup would report it with an exit code
       // that agents also use.
       const flaw = await missingInterpreterError(agent.path);
-      if (flaw !== null) return withoutRun('error', flaw, now(), 'NYX_AGENT_NOT_RUNNABLE');
+      if (flaw !== null) return notLaunched(flaw, now());
       const argument = this.#convention.argument(request);
       if (argument === null) return unimplemented(request, now());
       if (isCancelled) return withoutRun('cancelled', 'the operation was canceled', now());
@@ -168,7 +181,14 @@ export class ProgramClass implements ResourceAgentClass {
       }
     };
     const outcome = execute().catch((error: unknown) =>
-      withoutRun('error', `the operation could not be run: ${String(error)}`, now(), 'NYX_AGENT_NOT_RUNNABLE'),
+      running === null
+        ? notLaunched(error instanceof Error ? error.message : String(error), now())
+        : withoutRun(
+            'error',
+            `the operation could not be completed: ${String(error)}`,
+            now(),
+            'NYX_AGENT_NOT_RUNNABLE',
+          ),
     );
     return {
       outcome,

@@ -91,6 +91,12 @@ export class RecordedPrograms implements HostPrograms {
     this.#running?.cancel();
   }
 
+  /** Writes the operation record, unless that has been done. Throws `RecordNotWritten` if it cannot be written. */
+  begin(): RunRecord {
+    this.#record ??= this.#records.begin(this.#request);
+    return this.#record;
+  }
+
   /** Ends the operation record. Call this when the operation has finished. */
   end(): void {
     if (this.#record) this.#records.end(this.#record, this.#running !== null);
@@ -98,8 +104,7 @@ export class RecordedPrograms implements HostPrograms {
 
   async #run(group: string | null, file: string, args: readonly string[]): Promise<ProgramEnd> {
     // Create the record lazily, because most monitors run no external program.
-    this.#record ??= this.#records.begin(this.#request);
-    const record = this.#record;
+    const record = this.begin();
     const commands = new HostCommands(
       {
         timeoutMs: this.#request.timeoutMs - (this.#surroundings.clock.nowMs() - this.#startedMs),

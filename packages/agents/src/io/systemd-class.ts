@@ -19,6 +19,7 @@ import {
   unusable,
 } from '../core/unit-state.ts';
 import {
+  notLaunched,
   type OperationRun,
   type ResourceAgentClass,
   type RunOutcome,
@@ -29,8 +30,8 @@ import type { AgentProcessContext } from './agent-process.ts';
 import { type GroupProcesses, verifyWithCgroup } from './cgroup-verification.ts';
 import { controlGroupHierarchy } from './control-group-root.ts';
 import { HostCommands, Interrupted } from './host-commands.ts';
-import { OPERATION_MARKER, type OperationRecords } from './operation-records.ts';
-import { describeEnd } from './program-class.ts';
+import { OPERATION_MARKER, type OperationRecords, RecordNotWritten } from './operation-records.ts';
+import { afterEarlierSteps, describeEnd } from './program-class.ts';
 import { isSystemdHost, NO_SYSTEMD, SystemdTimeout, SystemdUnits } from './systemd-units.ts';
 
 /** The timeout for removing a unit's drop-in file, which happens in the background. */
@@ -202,7 +203,11 @@ const notInstalled = (missing: string | null): Answer => ({
 /** Returns the outcome of an operation during which `SystemdUnits` threw `error`. */
 export function failedOutcome(request: OperationRequest, error: unknown, startedAtMs: number): RunOutcome {
   const reason = error instanceof Error ? error.message : String(error);
+  if (error instanceof RecordNotWritten) return notLaunched(reason, startedAtMs);
   if (!(error instanceof Interrupted)) return withoutRun('error', reason, startedAtMs, 'NYX_AGENT_NOT_RUNNABLE');
-  const outcome = { ...withoutRun('error', '', startedAtMs), ...describeEnd(error.end, request) };
+  const outcome = {
+    ...withoutRun('error', '', startedAtMs),
+    ...afterEarlierSteps(request, describeEnd(error.end, request)),
+  };
   return error instanceof SystemdTimeout ? { ...outcome, exitReason: reason } : outcome;
 }

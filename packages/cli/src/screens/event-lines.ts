@@ -28,6 +28,7 @@ const STYLES: Partial<Record<JournalKind, 'good' | 'warn' | 'bad' | 'dim'>> = {
   'redundancy-lost': 'warn',
   'redundancy-back': 'good',
   'multiply-active': 'bad',
+  'launch-failed': 'bad',
   divergence: 'bad',
 };
 

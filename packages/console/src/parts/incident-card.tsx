@@ -15,6 +15,7 @@ const TONES: Partial<Record<JournalEntry['kind'], string>> = {
   'fencing-failed': 'bad',
   'service-down': 'bad',
   'multiply-active': 'bad',
+  'launch-failed': 'bad',
   divergence: 'bad',
   'link-down': 'warn',
   'redundancy-lost': 'warn',

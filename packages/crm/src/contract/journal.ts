@@ -32,6 +32,8 @@ export const JournalKind = Type.Union(
     Type.Literal('operation-finished', { description: 'A resource operation completed with the expected result.' }),
     Type.Literal('operation-failed', { description: 'A resource operation completed with an unexpected result.' }),
     Type.Literal('failure', { description: 'A resource failed.' }),
+    Type.Literal('launch-failed', { description: "A node could not launch a resource's agent." }),
+    Type.Literal('launch-recovered', { description: "A node can launch a resource's agent again." }),
     Type.Literal('multiply-active', {
       description: 'A resource that belongs on one node was found running or promoted on several.',
     }),
@@ -85,6 +87,7 @@ export const JournalEntry = Type.Object(
  *   also `durationMs` (including the delay) and `delayMs`.
  * - Operations: `operation`, `intervalMs`, `exitCode`, `expectedExitCode`, `durationMs`; also `alsoOn` for a probe that
  *   finds a resource that is active elsewhere too.
+ * - `launch-failed`: `operation`, `reason`.
  * - `multiply-active`: `nodes`.
  * - `failover`: `from`, `to`.
  * - `settled`: `version`.

@@ -4,7 +4,7 @@
  * Only what members agreed on who may decide for the cluster is written. So a disk never holds what a minority did by itself, and its record
  * of the last primary component is true.
  */
-import type { Effects } from './effects.ts';
+import type { Effects, InputBody } from './effects.ts';
 import type { Snapshot } from './messages.ts';
 import type { Consequence } from './replica/context.ts';
 import type { Replica } from './replica/replica.ts';
@@ -84,6 +84,16 @@ export class DiskDuty {
         return;
       }
     }
+  }
+
+  /** Writes and acknowledges a proposal whose secrets are readable on this node, and refuses any other. */
+  takeSecretCheck(
+    { commandId, unreadable }: Extract<InputBody, { type: 'secrets-checked' }>,
+    replica: Replica,
+    effects: Effects,
+  ): void {
+    if (unreadable === null) this.#write(replica, effects, { type: 'command', commandId });
+    else effects.send.push({ type: 'secret-unreadable', commandId, ...unreadable });
   }
 
   #record(replica: Replica, effects: Effects, isAgain: boolean): void {

@@ -12,6 +12,7 @@ import type {
   RingStatus,
 } from '@nyx/membership/client';
 import type { DeviceUse } from '../configuration/index.ts';
+import type { NeededSecret } from '../configuration/needed-secrets.ts';
 import type { ClusterCommand, Requester } from '../contract/commands.ts';
 import type { DeviceTest } from '../contract/equipment.ts';
 import type { JournalEntry } from '../contract/journal.ts';
@@ -119,6 +120,13 @@ export type InputBody =
   /** This node's own configuration file was written; the digest is empty where it is no configuration. */
   | { readonly type: 'file-written'; readonly digest: string }
   | { readonly type: 'described'; readonly agents: Readonly<Record<string, AgentRecommendations | null>> }
+  | { readonly type: 'launch-checked'; readonly resource: string; readonly canLaunch: boolean }
+  /** The result of `check-secrets`: the first secret that cannot be read, or `null` if all can. */
+  | {
+      readonly type: 'secrets-checked';
+      readonly commandId: string;
+      readonly unreadable: (NeededSecret & { readonly reason: string }) | null;
+    }
   /** What a dead predecessor's agents had left running is over. */
   | { readonly type: 'swept' }
   /** An agent of this node writes attributes. Answered by {@link Effects.attributesWritten}, unless the members come apart meanwhile. */
@@ -144,8 +152,8 @@ export type TimerEffect =
   | { readonly type: 'arm'; readonly id: string; readonly delayMs: number }
   | { readonly type: 'cancel'; readonly id: string };
 
-/** Agents to be run or ended on this node. */
-export type AgentWork =
+/** Work for the resource agents of this node. */
+export type ResourceAgentWork =
   | { readonly type: 'execute'; readonly operation: OperationInFlight }
   | { readonly type: 'schedule'; readonly operation: OperationInFlight }
   /** End this operation before its time. It is answered as any other, with the status `cancelled`. */
@@ -158,6 +166,15 @@ export type AgentWork =
     }
   /** Everything on this node is to be found out anew. */
   | { readonly type: 'cancel-all-recurring' }
+  /** Finds out whether the operation would reach its agent now, without running it. Answered by `launch-checked`. */
+  | { readonly type: 'check-launch'; readonly operation: OperationInFlight }
+  /** Tries to read the secrets that a proposed configuration needs. Answered by `secrets-checked`. */
+  | { readonly type: 'check-secrets'; readonly commandId: string; readonly secrets: readonly NeededSecret[] }
+  | { readonly type: 'describe'; readonly agents: readonly string[] };
+
+/** Agents to be run or ended on this node. */
+export type AgentWork =
+  | ResourceAgentWork
   | {
       readonly type: 'fence';
       /** No two runs of fence agents in a manager's life have the same number. */
@@ -194,8 +211,7 @@ export type AgentWork =
   /** End that question before its time, if it still is out. */
   | { readonly type: 'cancel-power-check' }
   /** Whether the kernel of the target answers. Answered by `kernel-known`. */
-  | { readonly type: 'ask-kernel'; readonly target: string; readonly addresses: readonly string[] }
-  | { readonly type: 'describe'; readonly agents: readonly string[] };
+  | { readonly type: 'ask-kernel'; readonly target: string; readonly addresses: readonly string[] };
 
 export type Reply =
   | { readonly commandId: string; readonly acceptance: Acceptance }

@@ -11,6 +11,7 @@ import type { Effects, InputBody } from './effects.ts';
 import { hasAccess } from './fencing/access.ts';
 import { PowerCheckDuty } from './fencing/power-check-duty.ts';
 import { historyOf, makesRun, operationsInFlight } from './instances/queries.ts';
+import { LaunchRetries } from './launch-retries.ts';
 import type { Observed, Result, Unfencing } from './messages.ts';
 import type { Controller } from './planning/controller.ts';
 import { changedMetadata } from './replica/agent-metadata.ts';
@@ -30,6 +31,7 @@ type LocalReport = Extract<
       | 'device-tested'
       | 'power-checked'
       | 'described'
+      | 'launch-checked'
       | 'write-attributes';
   }
 >;
@@ -75,10 +77,12 @@ export class LocalDuties {
 
   readonly #attributes: AttributeDuty;
   readonly #powerChecks: PowerCheckDuty;
+  readonly #launchRetries: LaunchRetries;
 
   constructor(self: string) {
     this.#self = self;
     this.#attributes = new AttributeDuty(self);
+    this.#launchRetries = new LaunchRetries(self);
     this.#powerChecks = new PowerCheckDuty(self);
   }
 
@@ -93,6 +97,7 @@ export class LocalDuties {
             resource: operation.resource,
             target: operation.migration.target,
           });
+        this.#launchRetries.noteOperation(operation);
         const recurring = operation.kind === 'monitor' && operation.intervalMs > 0;
         effects.agents.push({ type: recurring ? 'schedule' : 'execute', operation });
         return;
@@ -224,6 +229,8 @@ export class LocalDuties {
       }
       case 'power-checked':
         return this.#powerChecks.take(input, replica, effects);
+      case 'launch-checked':
+        return this.#launchRetries.takeCheck(input, replica, effects);
       case 'described': {
         const agents = changedMetadata(replica.state, input.agents);
         if (Object.keys(agents).length > 0) effects.send.push({ type: 'described', agents });
@@ -297,6 +304,7 @@ export class LocalDuties {
     const { configuration, state } = replica;
     this.#attributes.tend(replica, effects);
     if (!configuration || !replica.inStep) return;
+    this.#launchRetries.follow(replica, effects);
     this.#endNeedless(state, effects);
     this.#endHopeless(state, effects);
     this.#powerChecks.tend(replica, effects);
@@ -347,6 +355,7 @@ export class LocalDuties {
       this.#endStarts(replica, effects);
       return true;
     }
+    if (this.#launchRetries.takeTimer(id, replica, effects)) return true;
     if (this.#powerChecks.takeTimer(id, replica, effects)) return true;
     if (id !== CHECK_TIMER) return this.#attributes.takeTimer(id, replica, effects);
     if (replica.configuration && replica.inStep) this.#checkDevices(replica.configuration, effects);

@@ -31,6 +31,7 @@ import type { Consequence, Environment } from './replica/context.ts';
 import { type Membership, Replica } from './replica/replica.ts';
 import { recoveryRefusal } from './replica/requests.ts';
 import { RingWatch } from './ring-watch.ts';
+import { requestSecretCheck } from './secret-check.ts';
 import { type ClusterState, findNode, plannedRevision } from './state/cluster-state.ts';
 import { recoveryView } from './status/recovery-view.ts';
 import { statusView } from './status/status-view.ts';
@@ -112,6 +113,8 @@ export class ManagerCore {
         return this.#reports.takeWritten(input.token, null, this.#effects);
       case 'persist-failed':
         return this.#reports.takeWritten(input.token, input.reason, this.#effects);
+      case 'secrets-checked':
+        return this.#disk.takeSecretCheck(input, this.#replica, this.#effects);
       case 'timer':
         return this.#takeTimer(input.id);
       case 'plan':
@@ -235,6 +238,8 @@ export class ManagerCore {
         this.#submissions.take(consequence, view, this.#effects);
         return this.#disk.take(consequence, this.#replica, this.#effects);
       case 'write':
+        if (requestSecretCheck(this.#replica, this.#options, consequence.commandId, this.#effects)) return;
+        return this.#disk.take(consequence, this.#replica, this.#effects);
       case 'snapshot':
       case 'diverged':
       case 'configuration-changed':

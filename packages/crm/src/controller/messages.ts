@@ -7,6 +7,7 @@
  */
 import { type Static, Type } from 'typebox';
 import { ClusterCommand, Requester } from '../contract/commands.ts';
+import { Described, Launchable, SecretUnreadable } from './agent-messages.ts';
 import { DeviceChecked, DeviceTested, PowerChecked } from './fencing/device-messages.ts';
 import { Count, Epoch, Name, Nullable, OneOf, Texts } from './message-parts.ts';
 import { AlertsDelivered, News } from './news/news-messages.ts';
@@ -269,7 +270,7 @@ export const Dispatch = Type.Object({
 export type Dispatch = Static<typeof Dispatch>;
 export type DispatchedOperation = Dispatch['operations'][number];
 
-const ExecutionStatus = OneOf('done', 'timed-out', 'cancelled', 'not-installed', 'error');
+const ExecutionStatus = OneOf('done', 'timed-out', 'cancelled', 'not-installed', 'not-launched', 'error');
 
 /** How an operation ended. Sent by the node that ran it, or by the DC for one that never answered. */
 export const Result = Type.Object({
@@ -384,28 +385,6 @@ export const Observed = Type.Object({
 });
 export type Observed = Static<typeof Observed>;
 
-/** What agents advertise on the sender's node; null of an agent that is not there or cannot be read. */
-export const Described = Type.Object({
-  type: Type.Literal('described'),
-  agents: Type.Record(
-    Type.String(),
-    Nullable(
-      Type.Object({
-        agent: Name,
-        operations: Type.Array(
-          Type.Object({
-            name: Name,
-            timeoutMs: Nullable(Count),
-            intervalMs: Nullable(Count),
-            depth: Count,
-            role: Nullable(Type.String()),
-          }),
-        ),
-      }),
-    ),
-  ),
-});
-
 /** The DC has nothing left to do, except what is blocked. */
 const Settled = Type.Object({
   type: Type.Literal('settled'),
@@ -453,9 +432,11 @@ export const MESSAGE_SCHEMAS = {
   found: Found,
   durable: Durable,
   'not-durable': NotDurable,
+  'secret-unreadable': SecretUnreadable,
   dispatch: Dispatch,
   result: Result,
   report: Report,
+  launchable: Launchable,
   fencing: Fencing,
   unfencing: Unfencing,
   'device-checked': DeviceChecked,

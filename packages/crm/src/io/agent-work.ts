@@ -2,25 +2,22 @@
  * Runs the resource and fence agent actions that the manager core requests on this node, and reports the results back.
  * Secrets are resolved just before use. The core gets a result for each request, even if an executor throws.
  */
-import type { FenceRequest, OperationRequest, OperationResult, RecurringReport } from '@nyx/agents/contract';
+import type { FenceRequest } from '@nyx/agents/contract';
 import type { Log } from '@nyx/foundation';
 import type { DeviceUse } from '../configuration/index.ts';
-import type { AgentWork, Ending, InputBody } from '../controller/effects.ts';
-import type { OperationInFlight } from '../controller/instances/instance.ts';
-import type {
-  AgentRecommendations,
-  DescribeAgent,
-  FenceExecutorPort,
-  NetworkEvidencePort,
-  OperationExecutorPort,
-  ResolveSecret,
-} from '../ports.ts';
+import type { AgentWork, InputBody } from '../controller/effects.ts';
+import type { FenceExecutorPort, NetworkEvidencePort } from '../ports.ts';
+import {
+  clip,
+  messageOf,
+  type ResourceAgentPorts,
+  ResourceAgentRunner,
+  resolveSecrets,
+  validDurationMs,
+} from './resource-agent-work.ts';
 
-export interface AgentRunnerPorts {
-  readonly executor: OperationExecutorPort;
+export interface AgentRunnerPorts extends ResourceAgentPorts {
   readonly fencing: FenceExecutorPort;
-  readonly describeAgent: DescribeAgent;
-  readonly resolveSecret: ResolveSecret;
   readonly network: Pick<NetworkEvidencePort, 'kernelAnswer'>;
 }
 
@@ -30,34 +27,17 @@ export interface RingLiveness {
   readonly heardMsAgo: (name: string) => Promise<number | null>;
 }
 
-const STATUSES: readonly string[] = ['done', 'timed-out', 'cancelled', 'not-installed', 'error'];
-const REASON_LENGTH_MAX = 500;
-/** How long a probe's result waits for the agent's metadata. An agent that hangs there must not delay a failover. */
-const METADATA_WAIT_MS = 2000;
-
-const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
-
-const migrationMeta = ({ migration }: OperationInFlight): Readonly<Record<string, string>> =>
-  migration === null ? {} : { migrate_source: migration.source, migrate_target: migration.target };
-
-/** Returns the clone notification data to pass to the agent. */
-function notifyOf({ notify }: OperationInFlight): Pick<OperationRequest, 'notify'> {
-  if (notify === null) return {};
-  return { notify: { ...notify.lists, ...(notify.event === null ? {} : { event: notify.event }) } };
-}
-
 export class AgentRunner {
   readonly #ports: AgentRunnerPorts & RingLiveness;
   readonly #node: { readonly name: string; readonly id: number };
   readonly #feed: (input: InputBody) => void;
   readonly #log: Log;
+  readonly #resources: ResourceAgentRunner;
   /** The ID of the fence agent operation in progress, by fencing run. */
   readonly #fencing = new Map<number, string>();
   /** The health check in progress for each device, as the JSON of its request. */
   readonly #checks = new Map<string, string>();
   #checkCount = 0;
-  /** The metadata reads in progress for probes, by agent. */
-  readonly #metadataReads = new Map<string, Promise<void>>();
   /**
    * The operation IDs of the routine power status check in progress. Cleared when fencing or an urgent power query
    * cancels that check.
@@ -76,28 +56,11 @@ export class AgentRunner {
     this.#node = node;
     this.#feed = feed;
     this.#log = log;
-    ports.executor.onRecurringReport((report) => this.#reportRecurring(report));
+    this.#resources = new ResourceAgentRunner(ports, node, feed, log);
   }
 
   carryOut(work: AgentWork): void {
     switch (work.type) {
-      case 'execute':
-        void this.#execute(work.operation);
-        return;
-      case 'schedule':
-        void this.#schedule(work.operation);
-        return;
-      case 'cancel':
-        this.#ports.executor.cancel(work.operationId);
-        return;
-      case 'cancel-recurring':
-        this.#ports.executor.cancelRecurring(work.resource, work.operation, work.intervalMs);
-        return;
-      case 'cancel-all-recurring':
-        for (const request of this.#ports.executor.recurring()) {
-          this.#ports.executor.cancelRecurring(request.resource, request.action, request.intervalMs);
-        }
-        return;
       case 'fence':
         void this.#urgently(() => this.#fence(work));
         return;
@@ -120,94 +83,8 @@ export class AgentRunner {
       case 'ask-kernel':
         void this.#askKernel(work);
         return;
-      case 'describe':
-        void this.#describe(work.agents);
-        return;
-    }
-  }
-
-  async #execute(operation: OperationInFlight): Promise<void> {
-    const metadataRead = operation.kind === 'probe' ? this.#readMetadataAgain(operation.agent) : null;
-    const ending = await this.#run(operation);
-    if (metadataRead) await settledWithin(metadataRead, METADATA_WAIT_MS);
-    const detection = this.#detection(operation.resource);
-    this.#feed({ type: 'operation-ended', operationId: operation.operationId, detection, ...ending });
-  }
-
-  /**
-   * Every probe also reads the agent's metadata, because the agent may have been upgraded. The metadata is reported
-   * before the probe's result, so the start that follows the probe already gets the new timeout.
-   */
-  #readMetadataAgain(agent: string): Promise<void> {
-    const read =
-      this.#metadataReads.get(agent) ?? this.#describe([agent]).finally(() => this.#metadataReads.delete(agent));
-    this.#metadataReads.set(agent, read);
-    return read;
-  }
-
-  async #run(operation: OperationInFlight): Promise<Ending> {
-    try {
-      return endingOf(await this.#ports.executor.execute(await this.#requestOf(operation)));
-    } catch (error) {
-      return { status: 'error', exitCode: 1, exitReason: clip(messageOf(error)), durationMs: 0 };
-    }
-  }
-
-  async #schedule(operation: OperationInFlight): Promise<void> {
-    try {
-      this.#ports.executor.scheduleRecurring(await this.#requestOf(operation));
-    } catch (error) {
-      const ending: Ending = { status: 'error', exitCode: 1, exitReason: clip(messageOf(error)), durationMs: 0 };
-      this.#feed({ type: 'operation-ended', operationId: operation.operationId, detection: null, ...ending });
-    }
-  }
-
-  async #requestOf(operation: OperationInFlight): Promise<OperationRequest> {
-    const secrets = await this.#resolve(operation.secrets);
-    return {
-      operationId: operation.operationId,
-      resource: operation.resource,
-      agent: operation.agent,
-      action: operation.operation,
-      intervalMs: operation.intervalMs,
-      timeoutMs: operation.timeoutMs,
-      parameters: { ...operation.parameters, ...secrets },
-      secretParameters: Object.keys(operation.secrets),
-      meta: { ...operation.meta, ...migrationMeta(operation) },
-      ...(operation.checkLevel === null ? {} : { checkLevel: operation.checkLevel }),
-      expectedExitCodes: [operation.expectedExitCode],
-      node: this.#node,
-      ...(operation.clone === null ? {} : { clone: operation.clone }),
-      ...notifyOf(operation),
-    };
-  }
-
-  async #resolve(secrets: Readonly<Record<string, string>>): Promise<Record<string, string>> {
-    const values: Record<string, string> = {};
-    for (const [parameter, name] of Object.entries(secrets)) values[parameter] = await this.#ports.resolveSecret(name);
-    return values;
-  }
-
-  #reportRecurring(report: RecurringReport): void {
-    const { request } = report;
-    this.#feed({
-      type: 'recurring-report',
-      operationId: request.operationId,
-      resource: request.resource,
-      operation: request.action,
-      intervalMs: request.intervalMs,
-      expectedExitCode: request.expectedExitCodes?.[0] ?? 0,
-      trigger: report.trigger,
-      detection: this.#detection(request.resource),
-      ...endingOf(report.result),
-    });
-  }
-
-  #detection(resource: string): string | null {
-    try {
-      return this.#ports.executor.deathDetection(resource).by === 'kernel event' ? 'kernel event' : null;
-    } catch {
-      return null;
+      default:
+        return this.#resources.carryOut(work);
     }
   }
 
@@ -320,7 +197,7 @@ export class AgentRunner {
       target,
       ...(plug === null ? {} : { plug }),
       ...(targetId === null ? {} : { targetId }),
-      parameters: { ...parameters, ...(await this.#resolve(secrets)) },
+      parameters: { ...parameters, ...(await resolveSecrets(this.#ports, secrets)) },
       secretParameters: Object.keys(secrets),
       timeoutMs,
     };
@@ -339,7 +216,7 @@ export class AgentRunner {
       .then((request) => this.#ports.fencing.execute({ ...request, operationId, action: 'status' }))
       .catch(() => null);
     this.#fencing.delete(run);
-    const durationMs = durationOf(result?.durationMs ?? 0);
+    const durationMs = validDurationMs(result?.durationMs ?? 0);
     if (result?.status === 'cancelled')
       return { reason: this.#withNodeName('the fencing action was canceled'), durationMs };
     const isCutOff = result?.succeeded && /^\s*status:\s*off\s*$/im.test(result.stdoutTail);
@@ -367,7 +244,7 @@ export class AgentRunner {
       });
       const succeeded = result.succeeded === true && result.status === 'done' && result.exitCode === 0;
       const said = result.exitReason || `${agent} failed with status ${result.status} and exit code ${result.exitCode}`;
-      return { reason: succeeded ? '' : this.#withNodeName(said), durationMs: durationOf(result.durationMs) };
+      return { reason: succeeded ? '' : this.#withNodeName(said), durationMs: validDurationMs(result.durationMs) };
     } catch (error) {
       return { reason: this.#withNodeName(messageOf(error)), durationMs: 0 };
     } finally {
@@ -398,7 +275,7 @@ export class AgentRunner {
     const operationId = `check-${device}-${this.#checkCount}`;
     try {
       await this.#ports.fencing.prepare(agent);
-      const secrets = await this.#resolve(work.secrets);
+      const secrets = await resolveSecrets(this.#ports, work.secrets);
       const result = await this.#ports.fencing.execute({
         operationId,
         device,
@@ -409,7 +286,7 @@ export class AgentRunner {
         timeoutMs,
       });
       const reason = result.succeeded ? '' : this.#withNodeName(result.exitReason);
-      return { working: result.succeeded, reason, durationMs: durationOf(result.durationMs) };
+      return { working: result.succeeded, reason, durationMs: validDurationMs(result.durationMs) };
     } catch (error) {
       return { working: false, reason: this.#withNodeName(messageOf(error)), durationMs: 0 };
     }
@@ -419,49 +296,4 @@ export class AgentRunner {
   #withNodeName(reason: string): string {
     return `${clip(reason)} (on ${this.#node.name})`;
   }
-
-  async #describe(agents: readonly string[]): Promise<void> {
-    const described = await Promise.all(
-      agents.map(async (agent): Promise<[string, AgentRecommendations | null]> => {
-        try {
-          return [agent, await this.#ports.describeAgent(agent)];
-        } catch (error) {
-          this.#log.log('warn', `could not read the metadata of ${agent}`, { reason: messageOf(error) });
-          return [agent, null];
-        }
-      }),
-    );
-    this.#feed({ type: 'described', agents: Object.fromEntries(described) });
-  }
-}
-
-function settledWithin(work: Promise<void>, limitMs: number): Promise<void> {
-  return new Promise((resolve) => {
-    const timer = setTimeout(resolve, limitMs);
-    void work.finally(() => {
-      clearTimeout(timer);
-      resolve();
-    });
-  });
-}
-
-const clip = (text: string): string =>
-  text.length > REASON_LENGTH_MAX ? `${text.slice(0, REASON_LENGTH_MAX)}...` : text;
-
-const durationOf = (durationMs: unknown): number =>
-  typeof durationMs === 'number' && Number.isFinite(durationMs) && durationMs >= 0 ? durationMs : 0;
-
-/** Converts an executor result for the core. A malformed result becomes a failed operation. */
-function endingOf(result: OperationResult): Ending {
-  const { status, exitCode, exitReason, durationMs, implementation } = result;
-  if (!STATUSES.includes(status) || !Number.isInteger(exitCode) || exitCode < 0 || typeof exitReason !== 'string') {
-    return {
-      status: 'error',
-      exitCode: 1,
-      exitReason: 'the executor returned a malformed result',
-      durationMs: 0,
-    };
-  }
-  const ending = { status, exitCode, exitReason: clip(exitReason), durationMs: durationOf(durationMs) };
-  return typeof implementation === 'string' ? { ...ending, implementation: clip(implementation) } : ending;
 }

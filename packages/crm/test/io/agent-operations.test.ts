@@ -2,7 +2,7 @@
 import type { OperationRequest, OperationResult } from '@nyx/agents/contract';
 import { silentLog } from '@nyx/foundation';
 import { expect, test } from 'vitest';
-import type { InputBody } from '../../src/controller/effects.ts';
+import type { AgentWork, InputBody } from '../../src/controller/effects.ts';
 import type { OperationInFlight } from '../../src/controller/instances/instance.ts';
 import { AgentRunner, type AgentRunnerPorts } from '../../src/io/agent-work.ts';
 import type { AgentRecommendations } from '../../src/ports.ts';
@@ -15,13 +15,13 @@ const PROBE: OperationInFlight = {
   ...{ digest: null, asStarted: false, migration: null, clone: null, notify: null, startedSeq: 1 },
 };
 
-/** Creates an agent runner whose agents all report "not running". */
-function runnerWith(ports: Partial<AgentRunnerPorts>) {
+/** Creates an agent runner whose operations all end with `status` and the exit code for "not running". */
+function runnerWith(ports: Partial<AgentRunnerPorts>, status: OperationResult['status'] = 'done') {
   const fed: InputBody[] = [];
   const requests: OperationRequest[] = [];
   const execute = async (request: OperationRequest): Promise<Partial<OperationResult>> => {
     requests.push(request);
-    return { status: 'done', exitCode: 7, exitReason: '', durationMs: 1 };
+    return { status, exitCode: 7, exitReason: '', durationMs: 1 };
   };
   const executor = { onRecurringReport: () => () => {}, execute };
   const all = { executor, describeAgent: async () => null, ...ports } as unknown as ConstructorParameters<
@@ -41,4 +41,45 @@ test('reads the metadata with every probe, and reports it before the result', as
     await expect.poll(() => fed).toHaveLength(2);
     expect(fed.splice(0).map(({ type }) => type)).toEqual(['described', 'operation-ended']);
   }
+});
+
+const STOP: OperationInFlight = { ...PROBE, kind: 'stop', operation: 'stop', secrets: { token: 'team' } };
+
+test('launches nothing while a secret is unreadable, and checks with a probe whether that has ended', async () => {
+  let isReadable = false;
+  const { runner, fed, requests } = runnerWith({
+    resolveSecret: () => (isReadable ? 'value' : Promise.reject(new Error('mode 0644'))),
+  });
+  const answerTo = async (work: AgentWork): Promise<InputBody | undefined> => {
+    runner.carryOut(work);
+    await expect.poll(() => fed).toHaveLength(1);
+    return fed.pop();
+  };
+  const checkSecrets: AgentWork = {
+    type: 'check-secrets',
+    commandId: 'c',
+    secrets: [{ resource: 'web', secret: 'team' }],
+  };
+  for (const type of ['execute', 'schedule'] as const) {
+    expect(await answerTo({ type, operation: STOP })).toMatchObject({
+      status: 'not-launched',
+      exitReason: 'mode 0644',
+    });
+  }
+  expect(await answerTo({ type: 'check-launch', operation: STOP })).toMatchObject({ canLaunch: false });
+  expect(await answerTo(checkSecrets)).toMatchObject({ unreadable: { secret: 'team', reason: 'mode 0644' } });
+  expect(requests).toEqual([]);
+  isReadable = true;
+  expect(await answerTo({ type: 'check-launch', operation: STOP })).toMatchObject({ canLaunch: true });
+  expect(await answerTo(checkSecrets)).toMatchObject({ unreadable: null });
+  expect(requests).toMatchObject([{ action: 'monitor', isLaunchCheck: true }]);
+});
+
+test.each([
+  [PROBE, 'not-installed'],
+  [STOP, 'not-launched'],
+])('reports a missing agent as a finding only for a probe: %#', async (operation, status) => {
+  const { runner, fed } = runnerWith({ resolveSecret: () => '' }, 'not-installed');
+  runner.carryOut({ type: 'execute', operation });
+  await expect.poll(() => fed.at(-1)).toMatchObject({ status });
 });

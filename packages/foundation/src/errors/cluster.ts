@@ -267,6 +267,11 @@ export const CLUSTER_ERRORS = {
     meaning: 'The backing disk of a replicated disk has failed or was detached. Data is read from the peer.',
     remedy: 'Replace the failed disk, then run on its node: drbdadm create-md NAME; drbdadm attach NAME',
   },
+  NYX_CLUSTER_LAUNCH_FAILED: {
+    meaning:
+      "A node cannot launch a resource's agent, for example because a secret is missing or /run is full. Nyx never fences a node for this.",
+    remedy: 'Fix the cause on that node. Nyx checks every few seconds, and then continues automatically.',
+  },
   NYX_CLUSTER_RESOURCE_BANNED: {
     meaning:
       'The resource was banned from a node with crm_resource --ban, either by an operator or by its agent (for example, because the data on that node differs from the others).',

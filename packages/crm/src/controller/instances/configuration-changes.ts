@@ -61,7 +61,11 @@ function retryCorrected(state: ClusterState, before: ClusterConfiguration, after
     const { agent, parameters, parametersOn, operations } = placed.primitive;
     return JSON.stringify([agent, parameters, parametersOn, operations]);
   };
-  const failed = new Set(state.instances.filter(({ failures }) => failures.length > 0).map(({ resource }) => resource));
+  const failed = new Set(
+    state.instances
+      .filter(({ failures, launchFailure }) => failures.length > 0 || launchFailure !== null)
+      .map(({ resource }) => resource),
+  );
   for (const resource of failed) {
     if (definitionOf(before, resource) === definitionOf(after, resource)) continue;
     for (const { name } of state.nodes) cleanUpInstance(state, resource, name);

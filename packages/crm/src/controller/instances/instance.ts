@@ -43,6 +43,13 @@ export interface Failure {
 /** Whether the node may restart (or promote) the instance while a peer is unreachable. See `ownership.ts`. */
 export type Ownership = 'none' | 'active' | 'released';
 
+/** Why the node could not launch the instance's agent. See `launch-failures.ts`. */
+export interface LaunchFailure {
+  readonly reason: string;
+  /** The operation, if it was a probe. */
+  readonly probe: OperationInFlight | null;
+}
+
 export interface Instance extends InstanceKey {
   state: InstanceState;
   /** Set from `started` or `stopped` on, until anything happens that could promote the instance. */
@@ -54,6 +61,9 @@ export interface Instance extends InstanceKey {
   /** The latest result of each operation since the state was last `unknown`. This is the scheduler's input. */
   history: readonly OperationRecord[];
   failures: readonly Failure[];
+  launchFailure: LaunchFailure | null;
+  /** While the instance is busy: what to restore if the operation never reaches its agent. */
+  beforeOperation: Pick<Instance, 'state' | 'isConfirmedUnpromoted' | 'startedWith'> | null;
   ownership: { start: Ownership; promote: Ownership };
   /** The instance ended when its node was fenced, and the other instances of its clone have not been notified yet. */
   needsStopNotification: boolean;
@@ -81,6 +91,8 @@ export function instanceRecord(state: ClusterState, { resource, node }: Instance
     pending: [],
     history: [],
     failures: [],
+    launchFailure: null,
+    beforeOperation: null,
     ownership: { start: 'none', promote: 'none' },
     needsStopNotification: false,
     detection: null,
@@ -93,9 +105,10 @@ export function instanceRecord(state: ClusterState, { resource, node }: Instance
 /** Removes the blank records, such as those of resources that were removed from the configuration and have stopped. */
 export function removeBlankInstances(state: ClusterState): void {
   state.instances = state.instances.filter(
-    ({ state: current, startedWith, pending, failures, ownership, needsStopNotification }) =>
+    ({ state: current, startedWith, pending, failures, launchFailure, ownership, needsStopNotification }) =>
       current !== 'unknown' ||
       startedWith !== null ||
+      launchFailure !== null ||
       pending.length + failures.length > 0 ||
       ownership.start !== 'none' ||
       ownership.promote !== 'none' ||
@@ -109,6 +122,12 @@ const ENDS_PENDING: readonly InstanceEvent[] = ['RESULTS_MISSED', 'NODE_JOINED',
 /** Applies an event to the instance: changes its state, and drops what no longer holds in the new state. */
 export function sendEvent(instance: Instance, event: InstanceEvent): void {
   const state = nextState(instance.state, event);
+  const { isConfirmedUnpromoted, startedWith } = instance;
+  instance.beforeOperation = isBusy(state)
+    ? (instance.beforeOperation ?? { state: instance.state, isConfirmedUnpromoted, startedWith })
+    : null;
+  // The next probe shows whether the agent can be launched.
+  if (event === 'REPROBE' || ENDS_PENDING.includes(event)) instance.launchFailure = null;
   instance.state = state;
   // A start or a stop cannot promote the instance.
   if (state !== 'starting' && state !== 'stopping') {
@@ -119,6 +138,19 @@ export function sendEvent(instance: Instance, event: InstanceEvent): void {
   // A busy instance gets its next state from the result, but a cleanup still has to discard the failures before it.
   if (state === 'unknown' || state === 'fabricFenced' || (event === 'REPROBE' && isBusy(state))) resetHistory(instance);
   if (event === 'NODE_FENCED' || event === 'NODE_FABRIC_FENCED') endOnFailPolicies(instance);
+}
+
+/** Returns the instance to its state before `operation`, which never reached its agent. */
+export function revertOperation(instance: Instance, { kind }: OperationInFlight): void {
+  const before = instance.beforeOperation;
+  if (before === null || kind === 'monitor' || kind === 'probe') return;
+  instance.beforeOperation = null;
+  instance.state = before.state;
+  instance.isConfirmedUnpromoted = before.isConfirmedUnpromoted;
+  if (kind === 'start') instance.startedWith = before.startedWith;
+  // Meanwhile a cleanup may have discarded the evidence for that state, or a live migration may have arrived.
+  const isDoubtful = instance.history.length === 0 || (instance.state === 'stopped' && instance.startedWith !== null);
+  if (isDoubtful || instance.state === 'unknown') sendEvent(instance, 'REPROBE');
 }
 
 function resetHistory(instance: Instance): void {

@@ -124,3 +124,10 @@ export function knownNodes(state: ClusterState, configuration: ClusterConfigurat
     ...others.map(({ name, id }) => ({ name, id, isConfigured: false })),
   ];
 }
+
+/** Returns the instances whose agent cannot be launched. They get no operations. */
+export const launchFailures = ({ instances }: ClusterState): readonly Instance[] =>
+  instances.filter(({ launchFailure }) => launchFailure !== null);
+
+export const hasLaunchFailure = (state: ClusterState, resource: string, node: string): boolean =>
+  (findInstance(state, resource, node)?.launchFailure ?? null) !== null;

@@ -18,6 +18,7 @@ import {
   sendEvent,
   setStartParameters,
 } from './instance.ts';
+import { recordLaunchFailure } from './launch-failures.ts';
 import { receptionOf } from './migrations.ts';
 import { findMultipleActive, type MultipleActive, reportMultipleActive } from './multiple-active.ts';
 import { type Blame, beginOperation, describeOperation, type Ended, endedOperation, recordEnd } from './operations.ts';
@@ -30,7 +31,11 @@ export function applyResult(context: ApplyContext, result: Result): void {
   if (!operation) return;
   const instance = instanceRecord(state, operation);
   instance.pending = instance.pending.filter((other) => other !== operation);
-  const ended = endedOperation(context, operation, result);
+  const { status } = result;
+  if (status === 'not-launched' && operation.kind !== 'notify')
+    return recordLaunchFailure(context, instance, operation, result.exitReason);
+  // The result of a notification is only logged.
+  const ended = endedOperation(context, operation, { ...result, status: status === 'not-launched' ? 'error' : status });
   if (operation.kind === 'notify') {
     writeEnd(context, operation, ended, result, null);
     return;
@@ -66,7 +71,19 @@ export function applyReport(context: ApplyContext, report: Report): void {
   // The monitor has been canceled since, so its result is out of date.
   if (!instance || (!inFlight && !before)) return;
   instance.pending = instance.pending.filter((other) => other !== inFlight);
-  const ended = endedOperation(context, { ...report, node }, report);
+  const { status } = report;
+  if (status === 'not-launched') {
+    if (inFlight)
+      context.consequences.push({
+        type: 'cancel-recurring',
+        resource,
+        node,
+        operation: report.operation,
+        intervalMs: report.intervalMs,
+      });
+    return recordLaunchFailure(context, instance, inFlight ?? null, report.exitReason);
+  }
+  const ended = endedOperation(context, { ...report, node }, { ...report, status });
   noteSupervision(instance, report);
   if (isRepeated({ history: [{ resource, node, operations: instance.history }], failCounts: [] }, ended)) return;
   // A resource that dies in stages reports several different errors, but has failed only once.

@@ -59,6 +59,8 @@ function eventOf(entry: JournalEntry): AlertEvent | null {
     case 'service-down':
     case 'service-back':
     case 'multiply-active':
+    case 'launch-failed':
+    case 'launch-recovered':
       return 'service';
     case 'redundancy-lost':
     case 'redundancy-back':

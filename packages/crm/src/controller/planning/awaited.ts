@@ -4,9 +4,11 @@
  * It knows what the replicated state knows: probes, members that catch up, nodes that are to be isolated. Why a plan has a
  * resource where it has it, the scheduler says (`placementWords`).
  */
+
 import { type ClusterModel, placementWords, type Schedule } from '@nyx/scheduler';
 import {
   type ClusterConfiguration,
+  nameInState,
   namesInState,
   placedPrimitives,
   placesOf,
@@ -15,10 +17,11 @@ import {
 } from '../../configuration/index.ts';
 import { isMembershipDurableFor } from '../authority/durability.ts';
 import type { OperationInFlight } from '../instances/instance.ts';
-import { isConfirmedUnpromoted, operationsInFlight, stateOf } from '../instances/queries.ts';
+import { hasLaunchFailure, isConfirmedUnpromoted, operationsInFlight, stateOf } from '../instances/queries.ts';
 import { type ClusterState, counts, type NodeCondition } from '../state/cluster-state.ts';
 import { isKeptStopped } from '../state/holds.ts';
 import { denialReason } from '../status/denials.ts';
+import { describeLaunchFailure, reportedLaunchFailures } from '../status/launch-failures.ts';
 import { awaitsProbe, isUnsought } from './discovery.ts';
 import { isCatchingUpUncertain } from './safety.ts';
 
@@ -47,6 +50,10 @@ export function awaited(state: ClusterState, configuration: ClusterConfiguration
   }
   if (!state.nodes.some((node) => counts(node) && isMembershipDurableFor(state, configuration, node.name)))
     return denialReason({ state }, 'membership-not-durable');
+  const unlaunchable = reportedLaunchFailures(state, configuration).find(
+    (instance) => names.includes(instance.resource) && instance.state !== 'stopped',
+  );
+  if (unlaunchable) return describeLaunchFailure(unlaunchable);
   const unprobed = state.nodes.filter(
     (node) => counts(node) && names.some((name) => awaitsProbe(state, configuration, name, node.name)),
   );
@@ -102,7 +109,11 @@ export function blockedResources(
     const { id } = primitive;
     const instances = plan.assignment.resources.filter((entry) => withoutNumber(entry.resource) === id);
     const running = instances.filter(
-      ({ blocked, currentNodes }) => !blocked && currentNodes.some((node) => present.has(node)),
+      ({ resource, blocked, currentNodes }) =>
+        !blocked &&
+        currentNodes.some(
+          (node) => present.has(node) && !hasLaunchFailure(state, nameInState(configuration, resource), node),
+        ),
     );
     const isWell =
       clone?.promotion && meta.targetRole === 'Started'

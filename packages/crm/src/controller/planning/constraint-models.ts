@@ -1,4 +1,5 @@
 /** Translates constraints into the scheduler's model: those of the configuration, the moves that people asked for, the bans of agents. */
+
 import {
   type ClusterModel,
   type ColocationConstraint,
@@ -16,7 +17,9 @@ import {
   isPromotable,
   type OrderedStage,
   placedPrimitives,
+  primitiveOf,
 } from '../../configuration/index.ts';
+import { launchFailures, mayRun } from '../instances/queries.ts';
 import { bansIn, isHidden } from '../state/agent-attributes.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import { unfitCopies } from './unfit-copies.ts';
@@ -60,8 +63,33 @@ function locations(state: ClusterState, configuration: ClusterConfiguration): re
     node,
     score: -INFINITY,
   }));
-  return [...written, ...moves, ...bans, ...unfit, ...claims(state), ...reachable(state, configuration)];
+  return [
+    ...written,
+    ...moves,
+    ...bans,
+    ...unfit,
+    ...launchBans(state, configuration),
+    ...claims(state),
+    ...reachable(state, configuration),
+  ];
 }
+
+/**
+ * Keeps a resource from starting, or from being promoted, on a node that cannot launch its agent. An instance that runs
+ * there is not banned: its stop would be withheld, after its dependents had been stopped for nothing.
+ *
+ * A probe that cannot be launched is left out of the plan, so that unrelated actions do not wait for it. The final
+ * safety check still keeps the resource from starting elsewhere.
+ */
+const launchBans = (state: ClusterState, configuration: ClusterConfiguration): readonly LocationConstraint[] =>
+  launchFailures(state).flatMap((instance): readonly LocationConstraint[] => {
+    const placed = primitiveOf(configuration, instance.resource);
+    if (!placed) return [];
+    const resource = placed.clone?.id ?? placed.primitive.id;
+    const ban = { id: `launch failure of ${resource}`, resource, node: instance.node, score: -INFINITY };
+    if (!mayRun(instance)) return [{ ...ban, ...(instance.state === 'unknown' && { discovery: 'never' }) }];
+    return instance.state === 'started' && placed.clone?.promotion ? [{ ...ban, role: 'Promoted' }] : [];
+  });
 
 /** Holds for one node. */
 export const isNode = (name: string): Condition => ({

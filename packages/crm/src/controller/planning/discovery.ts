@@ -2,8 +2,11 @@
  * Where nobody looks whether a resource runs, because a location says so (`discovery`): there nothing is ever on record of it, and nothing may
  * wait for a probe. Which probes are made is the scheduler's to decide.
  */
+
 import { type Condition, holds } from '@nyx/scheduler';
 import { type ClusterConfiguration, primitiveOf } from '../../configuration/index.ts';
+import { isExcludedFrom } from '../../configuration/needed-secrets.ts';
+import { findInstance } from '../instances/instance.ts';
 import { mayRunAt, stateOf } from '../instances/queries.ts';
 import { plannedValues } from '../state/agent-attributes.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
@@ -16,6 +19,15 @@ export function isUnsought(
   node: string,
 ): boolean {
   const placed = primitiveOf(configuration, resource);
+  // A node that can never run the resource does not need its secrets, just as it does not need its agent.
+  const instance = findInstance(state, resource, node);
+  if (
+    placed &&
+    instance?.launchFailure?.probe &&
+    instance.startedWith === null &&
+    isExcludedFrom(configuration, placed, node)
+  )
+    return true;
   const ids = [placed?.primitive.id, placed?.group, placed?.clone?.id];
   const locations = configuration.constraints
     .filter((constraint) => constraint.kind === 'location')

@@ -12,7 +12,15 @@ import { clearingNodes } from './clearing.ts';
 import { sourcesFirst } from './migration-stops.ts';
 import { readyActions } from './next-steps.ts';
 import { inOrderOfRemoval } from './removal-order.ts';
-import { awaitsFirstProbes, isExclusive, isProbed, restartsInPlace, startDenialOf, unsurePlaces } from './safety.ts';
+import {
+  awaitsFirstProbes,
+  hasNoProbeToRun,
+  isExclusive,
+  isWithheld,
+  restartsInPlace,
+  startDenialOf,
+  unsurePlaces,
+} from './safety.ts';
 import { awaitsSecondLook } from './second-look.ts';
 
 export interface GateInput extends Partition {
@@ -33,6 +41,7 @@ type Gate = (
 /** Each gate returns the actions that may pass. They run in this order. */
 const GATES = {
   authority: (actions, input) => actions.filter((action) => startDenialOf(input, action) === null),
+  launch: (actions, { state }) => actions.filter((action) => !isWithheld(state, action)),
   'first-probes': (actions, { state, plan }) =>
     awaitsFirstProbes(state, plan) ? actions.filter(({ kind }) => !makesRun(kind) && kind !== 'migrateTo') : actions,
   exclusivity: (actions, input) => actions.filter((action) => isExclusive(input, action)),
@@ -60,7 +69,7 @@ export function hasStoppedAll(
 ): boolean {
   // The plan does not contain the resources that a fabric-fenced node still runs.
   if (clearingNodes(state).includes(node) && mayRunOn(state, node).length > 0) return false;
-  return isProbed(state, configuration, node) && unconfirmed.every((instance) => instance.node !== node);
+  return hasNoProbeToRun(state, configuration, node) && unconfirmed.every((instance) => instance.node !== node);
 }
 
 export interface GateResult {

@@ -53,6 +53,8 @@ const RULES: { readonly [Type in Exclude<MessageType, SyncType>]: Rule<MessageOf
   found: always,
   durable: always,
   'not-durable': always,
+  'secret-unreadable': always,
+  launchable: always,
   'device-checked': always,
   'device-tested': always,
   observed: always,

@@ -5,6 +5,7 @@
  * equal consequences, on every member.
  */
 import { assertNever } from '@nyx/foundation';
+import { applyLaunchable } from '../instances/launch-failures.ts';
 import { noteSent } from '../instances/migrations.ts';
 import { applyReport, applyResult } from '../instances/results.ts';
 import type { MessageBody } from '../messages.ts';
@@ -18,6 +19,7 @@ import {
   applyDurable,
   applyFound,
   applyNotDurable,
+  applySecretUnreadable,
   decideProposals,
   noteStateWritten,
 } from './changes.ts';
@@ -56,6 +58,15 @@ function apply(context: ApplyContext, body: MessageBody): void {
   if (body.type === 'settled') applySettled(context, body);
   if (body.type === 'attributes') return applyAttributes(context, body);
   context.state.revision += 1;
+  applyByType(context, body);
+}
+
+type Applied = Exclude<
+  MessageBody,
+  { readonly type: 'summary' | 'snapshot' | 'go-on' | 'digest' | 'resync' | 'attributes' }
+>;
+
+function applyByType(context: ApplyContext, body: Applied): void {
   switch (body.type) {
     case 'settled':
       return;
@@ -78,6 +89,8 @@ function apply(context: ApplyContext, body: MessageBody): void {
       return applyDurable(context, body);
     case 'not-durable':
       return applyNotDurable(context, body);
+    case 'secret-unreadable':
+      return applySecretUnreadable(context, body);
     case 'dispatch':
       return applyDispatch(context, body);
     case 'result':
@@ -85,6 +98,8 @@ function apply(context: ApplyContext, body: MessageBody): void {
       return applyResult(context, body);
     case 'report':
       return applyReport(context, body);
+    case 'launchable':
+      return applyLaunchable(context, body.resource);
     case 'fencing':
       return applyFencing(context, body);
     case 'unfencing':

@@ -1,6 +1,7 @@
 /** Applies the DC's decisions about a transition: the operations that it dispatches, and its end. */
 
 import { clearFailures, instanceRecord, removeBlankInstances, sendEvent } from '../instances/instance.ts';
+import { suspectUnprobed } from '../instances/launch-failures.ts';
 import { beginOperation, cancelMonitor } from '../instances/operations.ts';
 import { operationsInFlight } from '../instances/queries.ts';
 import type { Dispatch, MessageOf } from '../messages.ts';
@@ -25,7 +26,10 @@ export function applyDispatch(context: ApplyContext, dispatch: Dispatch): void {
   }
   for (const operation of dispatch.operations) beginOperation(context, operation, cause);
   if (followUps !== null && isCurrent) replaceFollowUps(state, followUps);
-  for (const node of dispatch.shutdowns) context.consequences.push({ type: 'take-leave', node });
+  for (const node of dispatch.shutdowns) {
+    suspectUnprobed(context, node);
+    context.consequences.push({ type: 'take-leave', node });
+  }
 }
 
 /** Writes the `transition-started` event, if there is a new one. Returns the event that causes the operations. */

@@ -8,9 +8,10 @@ import { JournalKind } from '../../contract/journal.ts';
 import { Override } from '../../contract/overrides.ts';
 import { TakeoverGap } from '../../contract/status-view.ts';
 import { UserCredentials } from '../../contract/users.ts';
+import { Described } from '../agent-messages.ts';
 import { INSTANCE_STATES } from '../instances/instance-machine.ts';
 import { Nullable, OneOf } from '../message-parts.ts';
-import { Described, Dispatch, MESSAGE_SCHEMAS, Observed, Summary } from '../messages.ts';
+import { Dispatch, MESSAGE_SCHEMAS, Observed, Summary } from '../messages.ts';
 import type { ClusterState } from './cluster-state.ts';
 
 const { Array: List, Object: Fields, Optional } = Type;
@@ -106,25 +107,33 @@ const OperationRecord = Fields({
 
 const Ownership = OneOf('none', 'active', 'released');
 
+const StartedWith = Nullable(
+  Fields({
+    agent: Text,
+    parameters: Table(Text),
+    secrets: Table(Text),
+    meta: Table(Text),
+    digest: TextOrNull,
+    clone: OPERATION.clone,
+    removal: Nullable(Fields({ stopTimeoutMs: NumOrNull, stopsAfter: TextList })),
+  }),
+);
+
+const OperationInFlight = Fields({ ...OPERATION, startedSeq: Num });
+
 const Instance = Fields({
   resource: Text,
   node: Text,
   state: OneOf(...INSTANCE_STATES),
   isConfirmedUnpromoted: Flag,
-  startedWith: Nullable(
-    Fields({
-      agent: Text,
-      parameters: Table(Text),
-      secrets: Table(Text),
-      meta: Table(Text),
-      digest: TextOrNull,
-      clone: OPERATION.clone,
-      removal: Nullable(Fields({ stopTimeoutMs: NumOrNull, stopsAfter: TextList })),
-    }),
-  ),
-  pending: List(Fields({ ...OPERATION, startedSeq: Num })),
+  startedWith: StartedWith,
+  pending: List(OperationInFlight),
   history: List(OperationRecord),
   failures: List(Fields({ latest: OperationRecord, count: Num, predatesProbe: Flag })),
+  launchFailure: Nullable(Fields({ reason: Text, probe: Nullable(OperationInFlight) })),
+  beforeOperation: Nullable(
+    Fields({ state: OneOf(...INSTANCE_STATES), isConfirmedUnpromoted: Flag, startedWith: StartedWith }),
+  ),
   ownership: Fields({ start: Ownership, promote: Ownership }),
   needsStopNotification: Flag,
   detection: TextOrNull,

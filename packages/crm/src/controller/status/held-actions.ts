@@ -5,6 +5,7 @@ import { startDenialOf } from '../planning/safety.ts';
 import { denialReason } from './denials.ts';
 
 const REASONS: Readonly<Record<Exclude<GateName, 'authority'>, string>> = {
+  launch: 'the node cannot launch the agent',
   'first-probes': 'the first probes of all resources have not finished',
   exclusivity: 'the resource may still be running or promoted on another node',
   unfencing: 'the node has not been unfenced',

@@ -19,7 +19,7 @@ import {
 import type { Override } from '../../contract/overrides.ts';
 import type { InstanceStatus, ResourceState, ResourceStatus } from '../../contract/status-view.ts';
 import type { Instance, OperationInFlight } from '../instances/instance.ts';
-import { historyOf, operationsInFlight } from '../instances/queries.ts';
+import { hasLaunchFailure, historyOf, operationsInFlight } from '../instances/queries.ts';
 import { activityIn, type PrimitiveActivity } from '../planning/activity.ts';
 import { awaited } from '../planning/awaited.ts';
 import { clusterModel } from '../planning/cluster-model.ts';
@@ -228,6 +228,8 @@ function resourceState(input: StatusInput, configuration: ClusterConfiguration, 
   if (unheardOf(input, subject).length > 0) return 'unknown';
   if (subject.maintenance) return 'maintenance';
   if (failureOf(activity)) return 'failed';
+  const isUnlaunchable = (name: string): boolean => subject.names.some((each) => hasLaunchFailure(state, each, name));
+  if (activity && activity.activeOn.length > 0 && activity.activeOn.every(isUnlaunchable)) return 'blocked';
   const isStuck = state.blocked.some((entry) => entry.resource === id);
   if (activity && activity.activeOn.length > 0) return subject.isClone && isStuck ? 'blocked' : 'started';
   if (awaits !== null) return 'unknown';

@@ -12,6 +12,7 @@ import { counts, type DeviceRecord } from '../state/cluster-state.ts';
 import type { Agreement } from '../sync/primary-component.ts';
 import { copyWarnings } from './copies.ts';
 import { isChecked } from './fencing-status.ts';
+import { describeLaunchFailure, reportedLaunchFailures } from './launch-failures.ts';
 import { linkWarnings } from './link-warnings.ts';
 import { standbyWarnings } from './standby-on-fail.ts';
 import type { StatusInput } from './view-input.ts';
@@ -34,6 +35,7 @@ export function warningsOf(input: StatusInput, resources: readonly ResourceStatu
     ...linkWarnings(input, (message) => warning('NYX_CLUSTER_LINKS_DIFFER', message)),
     ...copyWarnings(input),
     ...activityWarnings(resources),
+    ...launchWarnings(input),
     ...banWarnings(input),
     ...standbyWarnings(input),
     ...removalWarnings(input),
@@ -228,6 +230,11 @@ const requirementWarnings = ({ configuration }: StatusInput): Warning[] =>
       problem,
       'Nyx ignores the value and waits for fencing. To remove it, run: nyxctl edit',
     ),
+  );
+
+const launchWarnings = ({ state, configuration }: StatusInput): Warning[] =>
+  (configuration ? reportedLaunchFailures(state, configuration) : []).map((instance) =>
+    warning('NYX_CLUSTER_LAUNCH_FAILED', describeLaunchFailure(instance)),
   );
 
 const banWarnings = ({ state }: StatusInput): Warning[] =>

@@ -76,6 +76,7 @@ function endOfBan(condition: Condition, node: string): number | null {
 function banCause({ id, resource, role }: LocationConstraint, node: string, until: string): Cause {
   // These constraints come from a move or ban command, not from the configuration, so describe the command.
   if (id === `move of ${resource}`) return plainCause(`a move of ${resource} away from ${node} was requested`);
+  if (id === `launch failure of ${resource}`) return plainCause(`${node} cannot launch the agent of ${resource}`);
   if (id === `ban of ${resource}`) {
     return plainCause(`${resource} was banned from ${node} with crm_resource --ban, by an operator or by its agent`, {
       remedy: remedy({

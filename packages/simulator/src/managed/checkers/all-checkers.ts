@@ -4,6 +4,7 @@ import { AcknowledgedChangesStay } from './acknowledged.ts';
 import type { ManagedChecker } from './checker.ts';
 import { NoNodeFencesItself } from './fenced-by-others.ts';
 import { LostNodesAreFencedFirst } from './fenced-first.ts';
+import { LaunchFailuresNeverFence } from './launch-failures.ts';
 import { MembersStartInOrder } from './members-in-order.ts';
 import { NoNeedlessFencing } from './needless-fencing.ts';
 import { OperationsDoNotLoop } from './no-loops.ts';
@@ -19,6 +20,7 @@ export const managedCheckers = (cluster: ManagedCluster): readonly ManagedChecke
   new AcknowledgedChangesStay(cluster),
   new ARingHasOneState(cluster),
   new ExclusiveResourcesRunOnce(cluster),
+  new LaunchFailuresNeverFence(),
   new LostNodesAreFencedFirst(cluster),
   new MembersStartInOrder(cluster),
   new NoNodeFencesItself(),

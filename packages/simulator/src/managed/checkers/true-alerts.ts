@@ -77,7 +77,7 @@ export class AlertsAreTrue implements ManagedChecker {
     const isOfCopies = news.event === 'multiply-active';
     if (isOfCopies && !this.#twice.has(news.resource ?? ''))
       throw new Violation(this.property, `${host.name} sent a false alert: ${news.text}`);
-    if (before || isOfCopies) return;
+    if (before || isOfCopies || news.event.startsWith('launch-')) return;
     const services = typeof news.data.services === 'string' ? news.data.services.split(', ') : ['redundancy'];
     for (const service of services) this.#last.set(service, { event: news.event, from: host });
   }

@@ -73,6 +73,8 @@ export interface ManagedScenario {
    * disconnected from the network.
    */
   readonly hasRecoveries: boolean;
+  /** True if operations sometimes end before their agent runs. */
+  readonly hasLaunchFaults?: boolean;
 }
 
 export const MANAGED_FAULTS = [
@@ -276,6 +278,7 @@ const NAMED: Readonly<Record<string, Narrowed>> = {
     },
     faults: { ...drawn.faults, crashResource: 6, configure: 10, standby: 0 },
   }),
+  'launch-failures': (drawn) => ({ ...drawn, hasLaunchFaults: true }),
   tickets: withTickets,
   operators: withFaults(
     'standby',
@@ -300,5 +303,6 @@ export const MANAGED_SCENARIO_NAMES: readonly string[] = Object.keys(NAMED);
 /** Generates a random scenario, restricted to the named scenario unless `name` is `null`. */
 export function makeManagedScenario(random: SeededRandom, name: string | null): ManagedScenario {
   const drawn = drawManagedScenario(random);
-  return name === null ? drawn : (NAMED[name]?.(drawn, random.stream('named')) ?? drawn);
+  if (name !== null) return NAMED[name]?.(drawn, random.stream('named')) ?? drawn;
+  return random.stream('launch').chance(0.15) ? { ...drawn, hasLaunchFaults: true } : drawn;
 }

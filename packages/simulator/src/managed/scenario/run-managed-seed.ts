@@ -13,6 +13,7 @@ import { type DocumentTerms, documentOf } from '../world/documents.ts';
 import { ManagedCluster } from '../world/managed-cluster.ts';
 import { fencesOnFailure } from '../world/rare-settings.ts';
 import { describeIncompleteRecovery } from './full-recovery.ts';
+import { injectLaunchFaults } from './launch-faults.ts';
 import { ManagedCoverage } from './managed-coverage.ts';
 import { type ManagedFault, ManagedNemesis } from './managed-nemesis.ts';
 import { type ManagedScenario, makeManagedScenario } from './managed-scenario.ts';
@@ -145,6 +146,8 @@ function runPhases(
   for (const host of cluster.hosts) cluster.boot(host, random.unit() * scenario.firstBootsMs);
   runUntil(scenario.firstBootsMs);
   nemesis.begin();
+  if (scenario.hasLaunchFaults)
+    injectLaunchFaults(cluster, random.stream('launch faults'), scenario.firstBootsMs + scenario.faultPhaseMs);
   const { tickets } = scenario.terms;
   const keepers = tickets && new TicketOperators(cluster, tickets, random.stream('tickets'));
   if (keepers) cluster.addChecker(keepers);

@@ -19,6 +19,8 @@ export interface AgentPorts {
   readonly queue: EventQueue;
   /** Decides the timing and outcome of an agent run. */
   readonly draw: (operation: OperationInFlight) => AgentRun;
+  /** Returns why an operation would not reach its agent now, or `null` if it would. */
+  readonly launchError: (operation: OperationInFlight) => string | null;
   /** Called when a resource starts or stops running on this host. */
   readonly onActive: (resource: string, isActive: boolean) => void;
   /** Called when an instance on this host becomes promoted or stops being promoted. */
@@ -51,6 +53,8 @@ const CANCELLED: Pick<Ending, 'status' | 'exitCode' | 'exitReason'> = {
   exitCode: 1,
   exitReason: '',
 };
+
+const notLaunched = (exitReason: string): typeof CANCELLED => ({ status: 'not-launched', exitCode: 1, exitReason });
 
 type Report = Extract<InputBody, { type: 'recurring-report' }>;
 
@@ -250,9 +254,10 @@ export class HostAgents {
     const { exitCode, durationMs } = this.#ports.draw(operation);
     const isHanging = durationMs > operation.timeoutMs;
     const found = exitCode ?? this.#exitCodeOf(operation);
+    const launchError = this.#ports.launchError(operation);
     const hasChanged = recurring.lastExitCode !== found || found !== operation.expectedExitCode;
-    recurring.lastExitCode = found;
-    if (!hasChanged && !isHanging) return;
+    recurring.lastExitCode = launchError === null ? found : null;
+    if (!hasChanged && !isHanging && launchError === null) return;
     const { resource, operationId, intervalMs, expectedExitCode } = operation;
     this.#report({
       type: 'recurring-report',
@@ -267,6 +272,7 @@ export class HostAgents {
       exitCode: isHanging ? 1 : found,
       exitReason: '',
       durationMs: Math.min(durationMs, operation.timeoutMs),
+      ...(launchError === null ? {} : notLaunched(launchError)),
     });
   }
 
@@ -283,10 +289,15 @@ export class HostAgents {
     if (run === undefined) return;
     const { queue, draw } = this.#ports;
     const { operation } = run;
+    const isRunning = (): boolean => this.#isPowered && run.state !== 'ended';
+    const launchError = this.#ports.launchError(operation);
+    if (launchError !== null) {
+      queue.after(1, () => isRunning() && this.#end(runs, run, notLaunched(launchError)));
+      return;
+    }
     const { durationMs, effectAt, takesEffect, exitCode } = draw(operation);
     run.startedMs = queue.nowMs;
     const target = operation.migration && this.#ports.agentsOf(operation.migration.target);
-    const isRunning = (): boolean => this.#isPowered && run.state !== 'ended';
     if (takesEffect && durationMs * effectAt < operation.timeoutMs) {
       queue.after(durationMs * effectAt, () => {
         if (isRunning()) this.#change(operation, target);
@@ -308,7 +319,7 @@ export class HostAgents {
     const wasFirst = runs[0] === run;
     run.state = 'ended';
     runs.splice(runs.indexOf(run), 1);
-    if (run.operation.operation === 'stop') {
+    if (run.operation.operation === 'stop' && ending.status !== 'not-launched') {
       if (ending.exitCode === 0) this.stopFailed.delete(run.operation.resource);
       else this.stopFailed.add(run.operation.resource);
     }

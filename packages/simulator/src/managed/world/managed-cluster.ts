@@ -27,6 +27,7 @@ import { type AgentRun, HostAgents } from './host-agents.ts';
 import { ManagedHost } from './managed-host.ts';
 import { ManagerProcess } from './manager-process.ts';
 import { buildManager } from './production-manager.ts';
+import { runResourceAgent } from './resource-agent-work.ts';
 import { RingConnection } from './ring-connection.ts';
 import { SignsOfLife } from './signs-of-life.ts';
 import { StateDisk } from './state-disk.ts';
@@ -371,6 +372,7 @@ export class ManagedCluster implements Checker {
     return new HostAgents({
       queue: this.queue,
       draw: (operation) => this.behavior.agent(host, operation),
+      launchError: (operation) => host.launchError(operation),
       onActive: (resource, isActive) => {
         this.#say(`${resource} ${isActive ? 'runs' : 'has stopped'} on ${host.name}`);
         for (const checker of this.#checkers) checker.onActive?.(host, resource, isActive);
@@ -388,23 +390,6 @@ export class ManagedCluster implements Checker {
     const { agents } = host;
     if (!agents) return;
     switch (work.type) {
-      case 'execute': {
-        const { operation } = work;
-        for (const checker of this.#checkers) checker.onOperation?.(host, operation);
-        const { operationId } = operation;
-        agents.execute(operation, (ending) =>
-          manager.take({ type: 'operation-ended', operationId, detection: agents.detection, ...ending }),
-        );
-        return;
-      }
-      case 'schedule':
-        return agents.schedule(work.operation);
-      case 'cancel':
-        return agents.cancel(work.operationId);
-      case 'cancel-recurring':
-        return agents.cancelRecurring(work.resource, work.operation, work.intervalMs);
-      case 'cancel-all-recurring':
-        return agents.cancelAllRecurring();
       case 'fence':
         return this.#fence(host, manager, work);
       case 'cancel-fence':
@@ -418,8 +403,9 @@ export class ManagedCluster implements Checker {
         return this.#signs.askPower(host, manager, work);
       case 'ask-kernel':
         return this.#signs.askKernel(host, manager, this.host(work.target));
-      case 'describe':
-        return this.#describe(manager, work.agents);
+      default:
+        if (work.type === 'execute') for (const checker of this.#checkers) checker.onOperation?.(host, work.operation);
+        return runResourceAgent(work, { host, agents, manager, queue: this.queue });
     }
   }
 
@@ -478,11 +464,6 @@ export class ManagedCluster implements Checker {
       const reason = succeeded ? '' : 'reservation conflict';
       manager.take({ type: 'fence-ended', run, target, succeeded, reason, durationMs });
     });
-  }
-
-  #describe(manager: ManagerProcess, agents: readonly string[]): void {
-    const described = Object.fromEntries(agents.map((agent) => [agent, { agent, operations: [] }]));
-    this.queue.after(5, () => manager.take({ type: 'described', agents: described }));
   }
 
   #lookLater(): void {

@@ -1,5 +1,5 @@
 /** One host of a simulated cluster: its power state, ring daemon, manager, disk and resources. */
-import type { Environment } from '@nyx/crm/core';
+import type { Environment, OperationInFlight } from '@nyx/crm/core';
 import type { NodeId } from '@nyx/foundation';
 import type { SimulatedNode } from '../../world/simulated-node.ts';
 import { nameOfNode } from './documents.ts';
@@ -32,6 +32,10 @@ export class ManagedHost {
   hasStartedRing = false;
   /** True if the current manager has been a cluster member, and so may have started resources. */
   hasTakenPart = false;
+  /** The secrets that the host cannot read. */
+  readonly missingSecrets = new Set<string>();
+  /** The resources whose agents cannot be launched on this host. `all` stands for every resource, as with a full `/run`. */
+  readonly unlaunchable = new Set<string>();
   /** How far the host's wall clock is ahead of the simulated time. */
   readonly clockSkewMs: number;
 
@@ -45,6 +49,13 @@ export class ManagedHost {
 
   get id(): NodeId {
     return this.ring.id;
+  }
+
+  /** Returns why the operation would not reach its agent now, or `null` if it would. */
+  launchError({ resource, secrets }: OperationInFlight): string | null {
+    const secret = Object.values(secrets).find((name) => this.missingSecrets.has(name));
+    if (secret !== undefined) return `the secret ${secret} does not exist`;
+    return this.unlaunchable.has('all') || this.unlaunchable.has(resource) ? 'no space is left in /run' : null;
   }
 
   get isPowered(): boolean {

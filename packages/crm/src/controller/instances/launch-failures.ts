@@ -1,0 +1,89 @@
+/**
+ * Applies launch failures: operations that never reached their agent, for example because a secret is missing or `/run`
+ * is full.
+ *
+ * Such a result says nothing about the resource. It does not enter the history, is not counted, and triggers no
+ * `on-fail` policy. The instance keeps its previous state, so a probe leaves it `unknown` and a stop leaves it running.
+ * It gets no further operations until its node reports that the agent can be launched (`launch-retries.ts`).
+ */
+import { judgeResult } from '@nyx/scheduler';
+import { isUnsought } from '../planning/discovery.ts';
+import type { ApplyContext } from '../replica/context.ts';
+import { turn } from '../state/follow-ups.ts';
+import { trigger, writeEntry } from '../state/journal.ts';
+import { describeLaunchFailure } from '../status/launch-failures.ts';
+import {
+  findInstance,
+  type Instance,
+  instanceRecord,
+  instancesOn,
+  type OperationInFlight,
+  revertOperation,
+  sendEvent,
+  setStartParameters,
+} from './instance.ts';
+import { cancelMonitor } from './operations.ts';
+
+/** Applies a launch failure. `operation` is `null` for a recurring monitor that has reported before. */
+export function recordLaunchFailure(
+  context: ApplyContext,
+  instance: Instance,
+  operation: OperationInFlight | null,
+  reason: string,
+): void {
+  const { state, configuration, writer } = context;
+  const { resource, node } = instance;
+  const isNew = instance.launchFailure === null;
+  const kind = operation?.kind ?? 'monitor';
+  if (operation) revertOperation(instance, operation);
+  if (kind === 'migrateTo' && operation?.migration)
+    sendEvent(instanceRecord(state, { resource, node: operation.migration.target }), 'REPROBE');
+  // The node may already have ended the monitors for the sake of the operation. Without their records, a later plan
+  // schedules them again. The record of a failed monitor stays, because it is the reason for a recovery.
+  for (const record of instance.history.filter((each) => each.intervalMs > 0 && judgeResult(each) !== 'failed')) {
+    cancelMonitor(context, { resource, node, operation: record.operation, intervalMs: record.intervalMs });
+  }
+  instance.launchFailure = { reason, probe: kind === 'probe' ? operation : null };
+  turn(state);
+  if (!isNew || (configuration && isUnsought(state, configuration, resource, node) && kind === 'probe')) return;
+  state.settled = false;
+  const message = describeLaunchFailure(instance);
+  const cause = operation?.startedSeq ?? null;
+  trigger(
+    state,
+    writeEntry(state, writer, {
+      kind: 'launch-failed',
+      message,
+      node,
+      resource,
+      cause,
+      data: { operation: kind, reason },
+    }),
+  );
+}
+
+/** The sender can launch the resource's agent again, so the next plan can include the operations that were withheld. */
+export function applyLaunchable({ state, writer, sender: node }: ApplyContext, resource: string): void {
+  const instance = findInstance(state, resource, node);
+  if (!instance?.launchFailure) return;
+  instance.launchFailure = null;
+  const message = `${node} can launch the agent of ${resource} again`;
+  trigger(state, writeEntry(state, writer, { kind: 'launch-recovered', message, node, resource }));
+}
+
+/**
+ * A node shuts down although it could not probe some resources. Waiting for those probes would end in fencing, once the
+ * shutdown times out. The resources count as left running instead, until the node returns or is confirmed to be off.
+ */
+export function suspectUnprobed({ state, configuration }: ApplyContext, node: string): void {
+  for (const instance of instancesOn(state, node)) {
+    const probe = instance.launchFailure?.probe;
+    if (
+      !probe ||
+      instance.startedWith !== null ||
+      (configuration && isUnsought(state, configuration, instance.resource, node))
+    )
+      continue;
+    setStartParameters(instance, probe);
+  }
+}

@@ -1,0 +1,60 @@
+/**
+ * Checks periodically whether this node can launch an agent again after a launch failure, and then tells the cluster.
+ *
+ * The DC cannot simply retry the operation: to retry a start, it would have to stop the resource on the node that has
+ * taken over.
+ */
+import type { Effects, InputBody } from './effects.ts';
+import type { OperationInFlight } from './instances/instance.ts';
+import { launchFailures } from './instances/queries.ts';
+import type { Replica } from './replica/replica.ts';
+
+const TIMER = 'duties/check-launch';
+const CHECK_EVERY_MS = 3000;
+
+export class LaunchRetries {
+  readonly #self: string;
+  /** The latest operation of each resource on this node. No other is dispatched while a launch failure lasts. */
+  readonly #latest = new Map<string, OperationInFlight>();
+  /** The resources whose check is in progress. */
+  readonly #checking = new Set<string>();
+  #isArmed = false;
+
+  constructor(self: string) {
+    this.#self = self;
+  }
+
+  noteOperation(operation: OperationInFlight): void {
+    if (operation.kind !== 'notify') this.#latest.set(operation.resource, operation);
+  }
+
+  /** Call this after each change of the replicated state. */
+  follow({ state }: Replica, effects: Effects): void {
+    if (this.#isArmed || !launchFailures(state).some(({ node }) => node === this.#self)) return;
+    this.#isArmed = true;
+    effects.timers.push({ type: 'arm', id: TIMER, delayMs: CHECK_EVERY_MS });
+  }
+
+  /** Returns false if the timer belongs to another component. */
+  takeTimer(id: string, replica: Replica, effects: Effects): boolean {
+    if (id !== TIMER) return false;
+    for (const { resource, node } of launchFailures(replica.state)) {
+      const operation = this.#latest.get(resource);
+      if (node !== this.#self || operation === undefined || this.#checking.has(resource)) continue;
+      this.#checking.add(resource);
+      effects.agents.push({ type: 'check-launch', operation });
+    }
+    this.#isArmed = false;
+    this.follow(replica, effects);
+    return true;
+  }
+
+  takeCheck(
+    { resource, canLaunch }: Extract<InputBody, { type: 'launch-checked' }>,
+    replica: Replica,
+    effects: Effects,
+  ): void {
+    this.#checking.delete(resource);
+    if (canLaunch && replica.inStep) effects.send.push({ type: 'launchable', resource });
+  }
+}

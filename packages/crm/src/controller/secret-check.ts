@@ -1,0 +1,33 @@
+/**
+ * Checks a proposed configuration on this node before the node acknowledges it. A change is committed only after every
+ * member has acknowledged it, so one member that cannot read a new secret refuses the change for the whole cluster.
+ */
+import { neededSecrets } from '../configuration/needed-secrets.ts';
+import type { Effects } from './effects.ts';
+import type { Environment } from './replica/context.ts';
+import type { Replica } from './replica/replica.ts';
+
+/**
+ * Requests the check if the proposal of `commandId` makes `node` need a secret that it did not need before, and returns
+ * whether it did. Other secrets are not checked: a secret that is already missing must not block an unrelated change.
+ */
+export function requestSecretCheck(
+  { state, configuration }: Replica,
+  {
+    self: { name: node },
+    environment,
+  }: { readonly self: { readonly name: string }; readonly environment: Environment },
+  commandId: string,
+  effects: Effects,
+): boolean {
+  const proposal = state.proposals.find((each) => each.commandId === commandId);
+  if (proposal?.kind !== 'configuration' || configuration === null) return false;
+  const reading = environment.readDocument(proposal.document, 'the proposed configuration');
+  if (!reading.ok) return false;
+  const before = neededSecrets(configuration, node);
+  const secrets = neededSecrets(reading.configuration, node).filter(
+    ({ resource, secret }) => !before.some((each) => each.resource === resource && each.secret === secret),
+  );
+  if (secrets.length > 0) effects.agents.push({ type: 'check-secrets', commandId, secrets });
+  return secrets.length > 0;
+}

@@ -1,0 +1,23 @@
+/** Describes launch failures to the operator: in events, in warnings and as the reason for a resource's state. */
+import type { ClusterConfiguration } from '../../configuration/index.ts';
+import type { Instance } from '../instances/instance.ts';
+import { launchFailures, mayRun } from '../instances/queries.ts';
+import { isUnsought } from '../planning/discovery.ts';
+import type { ClusterState } from '../state/cluster-state.ts';
+
+/** Returns the cause of an instance's launch failure and its consequence, as one message. */
+export function describeLaunchFailure(instance: Instance): string {
+  const { resource, node, state, launchFailure } = instance;
+  const reason = launchFailure?.reason;
+  if (state === 'unknown')
+    return `${node} cannot launch the agent to probe ${resource} (${reason}); ${resource} may be running there, so it cannot start on another node`;
+  return mayRun(instance)
+    ? `${node} cannot launch the agent of ${resource} (${reason}); ${resource} is left running there, and cannot be monitored, stopped or moved`
+    : `${node} cannot launch the agent of ${resource} (${reason}); ${resource} cannot start there`;
+}
+
+/** Returns the instances with a launch failure, except those on nodes where the resource is not meant to run. */
+export const reportedLaunchFailures = (state: ClusterState, configuration: ClusterConfiguration): readonly Instance[] =>
+  launchFailures(state).filter(
+    ({ resource, node, launchFailure }) => !launchFailure?.probe || !isUnsought(state, configuration, resource, node),
+  );

@@ -1,0 +1,244 @@
+/**
+ * Runs the resource agent operations that the manager core requests on this node, and reports the results back. Secrets
+ * are resolved just before use. An operation that does not reach its agent ends as `not-launched`, never as a failure.
+ */
+import type { OperationRequest, OperationResult, RecurringReport } from '@nyx/agents/contract';
+import type { Log } from '@nyx/foundation';
+import type { AgentWork, Ending, InputBody, ResourceAgentWork } from '../controller/effects.ts';
+import type { OperationInFlight } from '../controller/instances/instance.ts';
+import type { AgentRecommendations, DescribeAgent, OperationExecutorPort, ResolveSecret } from '../ports.ts';
+
+export interface ResourceAgentPorts {
+  readonly executor: OperationExecutorPort;
+  readonly describeAgent: DescribeAgent;
+  readonly resolveSecret: ResolveSecret;
+}
+
+const STATUSES: readonly string[] = ['done', 'timed-out', 'cancelled', 'not-installed', 'not-launched', 'error'];
+const REASON_LENGTH_MAX = 500;
+/** How long a probe's result waits for the agent's metadata. An agent that hangs there must not delay a failover. */
+const METADATA_WAIT_MS = 2000;
+
+export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+
+const migrationMeta = ({ migration }: OperationInFlight): Readonly<Record<string, string>> =>
+  migration === null ? {} : { migrate_source: migration.source, migrate_target: migration.target };
+
+/** Returns the clone notification data to pass to the agent. */
+function notifyOf({ notify }: OperationInFlight): Pick<OperationRequest, 'notify'> {
+  if (notify === null) return {};
+  return { notify: { ...notify.lists, ...(notify.event === null ? {} : { event: notify.event }) } };
+}
+
+export class ResourceAgentRunner {
+  readonly #ports: ResourceAgentPorts;
+  readonly #node: OperationRequest['node'];
+  readonly #feed: (input: InputBody) => void;
+  readonly #log: Log;
+  /** The metadata reads in progress for probes, by agent. */
+  readonly #metadataReads = new Map<string, Promise<void>>();
+
+  constructor(ports: ResourceAgentPorts, node: OperationRequest['node'], feed: (input: InputBody) => void, log: Log) {
+    this.#ports = ports;
+    this.#node = node;
+    this.#feed = feed;
+    this.#log = log;
+    ports.executor.onRecurringReport((report) => this.#reportRecurring(report));
+  }
+
+  carryOut(work: ResourceAgentWork): void {
+    const { executor } = this.#ports;
+    switch (work.type) {
+      case 'execute':
+        return void this.#execute(work.operation);
+      case 'schedule':
+        return void this.#schedule(work.operation);
+      case 'cancel':
+        return void executor.cancel(work.operationId);
+      case 'cancel-recurring':
+        return void executor.cancelRecurring(work.resource, work.operation, work.intervalMs);
+      case 'cancel-all-recurring':
+        for (const { resource, action, intervalMs } of executor.recurring())
+          executor.cancelRecurring(resource, action, intervalMs);
+        return;
+      case 'check-launch':
+        return void this.#checkLaunch(work.operation);
+      case 'check-secrets':
+        return void this.#checkSecrets(work);
+      case 'describe':
+        return void this.#describe(work.agents);
+    }
+  }
+
+  async #execute(operation: OperationInFlight): Promise<void> {
+    const metadataRead = operation.kind === 'probe' ? this.#readMetadataAgain(operation.agent) : null;
+    const ending = await this.#run(operation);
+    if (metadataRead) await settledWithin(metadataRead, METADATA_WAIT_MS);
+    const detection = this.#detection(operation.resource);
+    this.#feed({ type: 'operation-ended', operationId: operation.operationId, detection, ...ending });
+  }
+
+  /**
+   * Every probe also reads the agent's metadata, because the agent may have been upgraded. The metadata is reported
+   * before the probe's result, so the start that follows the probe already gets the new timeout.
+   */
+  #readMetadataAgain(agent: string): Promise<void> {
+    const read =
+      this.#metadataReads.get(agent) ?? this.#describe([agent]).finally(() => this.#metadataReads.delete(agent));
+    this.#metadataReads.set(agent, read);
+    return read;
+  }
+
+  async #run(operation: OperationInFlight, more: Partial<OperationRequest> = {}): Promise<Ending> {
+    let request: OperationRequest;
+    try {
+      request = { ...(await this.#requestOf(operation)), ...more };
+    } catch (error) {
+      return endingOfError('not-launched', error);
+    }
+    try {
+      return endingOf(await this.#ports.executor.execute(request), operation.kind === 'probe');
+    } catch (error) {
+      // An executor that throws may have launched the agent first.
+      return endingOfError('error', error);
+    }
+  }
+
+  /** Runs a probe in place of the operation, only to see whether it reaches the agent. Its exit code is discarded. */
+  async #checkLaunch(operation: OperationInFlight): Promise<void> {
+    const { status } = await this.#run(
+      { ...operation, operation: 'monitor', intervalMs: 0, checkLevel: null, migration: null, notify: null },
+      { operationId: `${operation.operationId}-launch-check`, isLaunchCheck: true },
+    );
+    this.#feed({ type: 'launch-checked', resource: operation.resource, canLaunch: status !== 'not-launched' });
+  }
+
+  async #schedule(operation: OperationInFlight): Promise<void> {
+    try {
+      this.#ports.executor.scheduleRecurring(await this.#requestOf(operation));
+    } catch (error) {
+      const ending = endingOfError('not-launched', error);
+      this.#feed({ type: 'operation-ended', operationId: operation.operationId, detection: null, ...ending });
+    }
+  }
+
+  async #requestOf(operation: OperationInFlight): Promise<OperationRequest> {
+    const secrets = await resolveSecrets(this.#ports, operation.secrets);
+    return {
+      operationId: operation.operationId,
+      resource: operation.resource,
+      agent: operation.agent,
+      action: operation.operation,
+      intervalMs: operation.intervalMs,
+      timeoutMs: operation.timeoutMs,
+      parameters: { ...operation.parameters, ...secrets },
+      secretParameters: Object.keys(operation.secrets),
+      meta: { ...operation.meta, ...migrationMeta(operation) },
+      ...(operation.checkLevel === null ? {} : { checkLevel: operation.checkLevel }),
+      expectedExitCodes: [operation.expectedExitCode],
+      node: this.#node,
+      ...(operation.clone === null ? {} : { clone: operation.clone }),
+      ...notifyOf(operation),
+    };
+  }
+
+  async #checkSecrets({ commandId, secrets }: Extract<AgentWork, { type: 'check-secrets' }>): Promise<void> {
+    for (const needed of secrets) {
+      try {
+        await this.#ports.resolveSecret(needed.secret);
+      } catch (error) {
+        const unreadable = { ...needed, reason: clip(messageOf(error)) };
+        return this.#feed({ type: 'secrets-checked', commandId, unreadable });
+      }
+    }
+    this.#feed({ type: 'secrets-checked', commandId, unreadable: null });
+  }
+
+  #reportRecurring(report: RecurringReport): void {
+    const { request } = report;
+    this.#feed({
+      type: 'recurring-report',
+      operationId: request.operationId,
+      resource: request.resource,
+      operation: request.action,
+      intervalMs: request.intervalMs,
+      expectedExitCode: request.expectedExitCodes?.[0] ?? 0,
+      trigger: report.trigger,
+      detection: this.#detection(request.resource),
+      ...endingOf(report.result, false),
+    });
+  }
+
+  #detection(resource: string): string | null {
+    try {
+      return this.#ports.executor.deathDetection(resource).by === 'kernel event' ? 'kernel event' : null;
+    } catch {
+      return null;
+    }
+  }
+
+  async #describe(agents: readonly string[]): Promise<void> {
+    const described = await Promise.all(
+      agents.map(async (agent): Promise<[string, AgentRecommendations | null]> => {
+        try {
+          return [agent, await this.#ports.describeAgent(agent)];
+        } catch (error) {
+          this.#log.log('warn', `could not read the metadata of ${agent}`, { reason: messageOf(error) });
+          return [agent, null];
+        }
+      }),
+    );
+    this.#feed({ type: 'described', agents: Object.fromEntries(described) });
+  }
+}
+
+function settledWithin(work: Promise<void>, limitMs: number): Promise<void> {
+  return new Promise((resolve) => {
+    const timer = setTimeout(resolve, limitMs);
+    void work.finally(() => {
+      clearTimeout(timer);
+      resolve();
+    });
+  });
+}
+
+/** Returns the values of the secrets, by parameter. Rejects if a secret cannot be read. */
+export async function resolveSecrets(
+  ports: Pick<ResourceAgentPorts, 'resolveSecret'>,
+  secrets: Readonly<Record<string, string>>,
+): Promise<Record<string, string>> {
+  const values: Record<string, string> = {};
+  for (const [parameter, name] of Object.entries(secrets)) values[parameter] = await ports.resolveSecret(name);
+  return values;
+}
+
+const endingOfError = (status: Ending['status'], error: unknown): Ending => ({
+  status,
+  exitCode: 1,
+  exitReason: clip(messageOf(error)),
+  durationMs: 0,
+});
+
+export const clip = (text: string): string =>
+  text.length > REASON_LENGTH_MAX ? `${text.slice(0, REASON_LENGTH_MAX)}...` : text;
+
+export const validDurationMs = (durationMs: unknown): number =>
+  typeof durationMs === 'number' && Number.isFinite(durationMs) && durationMs >= 0 ? durationMs : 0;
+
+/** Converts an executor result for the core. A malformed result becomes a failed operation. */
+function endingOf(result: OperationResult, isProbe: boolean): Ending {
+  const { status, exitCode, exitReason, durationMs, implementation } = result;
+  if (!STATUSES.includes(status) || !Number.isInteger(exitCode) || exitCode < 0 || typeof exitReason !== 'string') {
+    return {
+      status: 'error',
+      exitCode: 1,
+      exitReason: 'the executor returned a malformed result',
+      durationMs: 0,
+    };
+  }
+  // A probe that finds no agent shows that the node cannot run the resource. Any other operation has lost its agent since
+  // the probe, for example during a package upgrade, and that says nothing about the resource.
+  if (status === 'not-installed' && !isProbe) return endingOfError('not-launched', exitReason);
+  const ending = { status, exitCode, exitReason: clip(exitReason), durationMs: validDurationMs(durationMs) };
+  return typeof implementation === 'string' ? { ...ending, implementation: clip(implementation) } : ending;
+}

@@ -1,0 +1,8 @@
+description: A stop that did not reach its agent counts as a failed stop.
+caught-by: --script packages/simulator/test/clusters/stop-not-launched.txt
+edits:
+  - file: packages/crm/src/controller/instances/results.ts
+    find: |
+      if (status === 'not-launched' && operation.kind !== 'notify')
+    replace: |
+      if (false)

@@ -1,0 +1,48 @@
+/**
+ * Checks that an operation that never reached its agent is not a reason to fence. Unlike the general check for needless
+ * fencing, this one also applies to configurations with `on-fail: fence`.
+ */
+import type { Effects, InputBody } from '@nyx/crm/core';
+import { Violation } from '../../checkers/checker.ts';
+import type { ManagedHost } from '../world/managed-host.ts';
+import type { ManagedChecker } from './checker.ts';
+
+export class LaunchFailuresNeverFence implements ManagedChecker {
+  readonly property = 'no node is fenced for an operation that never reached its agent';
+  evaluations = 0;
+  /** The nodes on which an operation has not reached its agent. */
+  readonly #notLaunched = new Set<string>();
+  /** The nodes on which an agent has really failed. A cluster may fence those, even much later. */
+  readonly #failed = new Set<string>();
+
+  onStep({ name, manager }: ManagedHost, input: InputBody, { send }: Effects): void {
+    if (input.type === 'operation-ended' || input.type === 'recurring-report') {
+      const isWell =
+        input.type === 'recurring-report'
+          ? input.exitCode === input.expectedExitCode
+          : [0, 7, 8].includes(input.exitCode);
+      if (input.status === 'not-launched') this.#notLaunched.add(name);
+      else if (!isWell) this.#failed.add(name);
+    }
+    if (this.#notLaunched.size === 0) return;
+    this.evaluations++;
+    for (const body of send) {
+      if (body.type !== 'fencing' || body.isLost || (body.step !== 'wanted' && body.step !== 'started')) continue;
+      const { target, reason } = body;
+      const core = manager?.core;
+      const isOnline = core?.state.nodes.some((node) => node.name === target && node.caughtUp);
+      const isRequested = core?.state.fenceRequests.some((request) => request.target === target);
+      const hasTickets = core?.configuration?.constraints.some(({ kind }) => kind === 'ticket');
+      const isNew = !core?.state.fencing.some((operation) => operation.target === target);
+      if (
+        isNew &&
+        isOnline &&
+        !isRequested &&
+        !hasTickets &&
+        this.#notLaunched.has(target) &&
+        !this.#failed.has(target)
+      )
+        throw new Violation(this.property, `${name} wants to fence ${target}, where no agent has failed: ${reason}`);
+    }
+  }
+}

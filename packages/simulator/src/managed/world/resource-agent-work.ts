@@ -1,0 +1,55 @@
+/** Performs a simulated manager's requests to the resource agents of its host. */
+import type { ResourceAgentWork } from '@nyx/crm/core';
+import type { EventQueue } from '../../world/event-queue.ts';
+import type { HostAgents } from './host-agents.ts';
+import type { ManagedHost } from './managed-host.ts';
+import type { ManagerProcess } from './manager-process.ts';
+
+/** How long it takes to read metadata or a secret. */
+const READ_MS = 5;
+
+interface Surroundings {
+  readonly host: ManagedHost;
+  readonly agents: HostAgents;
+  readonly manager: ManagerProcess;
+  readonly queue: EventQueue;
+}
+
+export function runResourceAgent(work: ResourceAgentWork, { host, agents, manager, queue }: Surroundings): void {
+  const answer = (input: Parameters<ManagerProcess['take']>[0]): void =>
+    queue.after(READ_MS, () => manager.take(input));
+  switch (work.type) {
+    case 'execute': {
+      const { operationId } = work.operation;
+      return agents.execute(work.operation, (ending) =>
+        manager.take({ type: 'operation-ended', operationId, detection: agents.detection, ...ending }),
+      );
+    }
+    case 'schedule':
+      return agents.schedule(work.operation);
+    case 'cancel':
+      return agents.cancel(work.operationId);
+    case 'cancel-recurring':
+      return agents.cancelRecurring(work.resource, work.operation, work.intervalMs);
+    case 'cancel-all-recurring':
+      return agents.cancelAllRecurring();
+    case 'check-launch': {
+      const { operation } = work;
+      return answer({
+        type: 'launch-checked',
+        resource: operation.resource,
+        canLaunch: host.launchError(operation) === null,
+      });
+    }
+    case 'check-secrets': {
+      const missing = work.secrets.find(({ secret }) => host.missingSecrets.has(secret));
+      const unreadable = missing ? { ...missing, reason: 'the file does not exist' } : null;
+      return answer({ type: 'secrets-checked', commandId: work.commandId, unreadable });
+    }
+    case 'describe':
+      return answer({
+        type: 'described',
+        agents: Object.fromEntries(work.agents.map((agent) => [agent, { agent, operations: [] }])),
+      });
+  }
+}

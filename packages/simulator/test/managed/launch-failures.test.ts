@@ -1,0 +1,95 @@
+/** Tests operations that never reach their agent, and the check of secrets before a configuration is committed. */
+import type { ClusterCommand } from '@nyx/crm/core';
+import { describe, expect, it } from 'vitest';
+import { document } from './documents.ts';
+import { Scene } from './scene.ts';
+
+const CHAT = '  chat: { agent: "ocf:heartbeat:Dummy", parameters: { token: { secret: team } } }\n';
+const ONLY_ON_1 = 'constraints:\n  - { locate: chat, avoid: node-2, score: must }\n';
+const WARNING = 'NYX_CLUSTER_LAUNCH_FAILED';
+
+const configure = (extra: string): ClusterCommand => ({ type: 'configure', document: document(extra), origin: 'test' });
+const statusOf = (cluster: Scene, resource: string) =>
+  cluster
+    .core('node-1')
+    .status()
+    .resources.find(({ id }) => id === resource);
+
+describe('a configuration change that adds a secret', () => {
+  it('is refused until every node that could run the resource has the secret', () => {
+    const cluster = Scene.started();
+    cluster.host('node-2').missingSecrets.add('team');
+    expect(cluster.ask('node-1', configure(CHAT)).refusal).toMatchObject({
+      code: 'NYX_HOST_SECRET_MISSING',
+      message: expect.stringContaining('node-2 cannot read the secret team of chat'),
+    });
+    expect(cluster.core('node-1').state.document).not.toContain('secret');
+    cluster.host('node-2').missingSecrets.clear();
+    expect(cluster.ask('node-1', configure(CHAT)).refusal).toBeUndefined();
+    cluster.host('node-2').missingSecrets.add('team');
+    expect(cluster.ask('node-1', configure(`${CHAT}defaults: { stickiness: 5 }\n`)).refusal).toBeUndefined();
+  });
+
+  it('does not need the secret on a node from which the resource is banned', () => {
+    const cluster = Scene.started();
+    cluster.host('node-2').missingSecrets.add('team');
+    expect(cluster.ask('node-1', configure(CHAT + ONLY_ON_1)).refusal).toBeUndefined();
+    cluster.settle();
+    expect(cluster.placeOf('chat')).toBe('node-1');
+    expect(cluster.warnings('node-1')).not.toContain(WARNING);
+    expect(cluster.ask('node-1', configure(CHAT)).refusal?.code).toBe('NYX_HOST_SECRET_MISSING');
+  });
+
+  it('is checked on an absent node when that node joins, and is undone by removing the resource', () => {
+    const cluster = Scene.started();
+    cluster.lose('node-2');
+    cluster.host('node-2').missingSecrets.add('team');
+    cluster.ask('node-1', configure(CHAT));
+    cluster.settle();
+    cluster.boot('node-2');
+    cluster.runUntil(() => cluster.warnings('node-1').includes(WARNING));
+    cluster.settle();
+    expect(statusOf(cluster, 'chat')).toMatchObject({ state: 'started', node: 'node-1' });
+    cluster.ask('node-1', configure(''));
+    cluster.settle();
+    expect(cluster.warnings('node-1')).toEqual([]);
+    expect(cluster.fenced).toHaveLength(1);
+  });
+});
+
+describe('a stop that does not reach its agent', () => {
+  it('leaves the resource running and blocked, sends one alert, and is retried when the cause is gone', () => {
+    const cluster = Scene.started();
+    cluster.host('node-1').unlaunchable.add('web');
+    cluster.ask('node-2', { type: 'standby', nodes: ['node-1'], stopServices: false });
+    cluster.runFor(30_000);
+    cluster.expectService('node-1');
+    expect(statusOf(cluster, 'web')).toMatchObject({
+      state: 'blocked',
+      activeOn: ['node-1'],
+      why: expect.stringContaining('no space is left in /run'),
+    });
+    expect(cluster.alerts.filter((text) => text.includes('web is left running'))).toHaveLength(1);
+    cluster.host('node-1').unlaunchable.clear();
+    cluster.runUntil(() => cluster.placeOf('web') === 'node-2');
+    expect(cluster.fenced).toEqual([]);
+    expect(cluster.warnings('node-1')).not.toContain(WARNING);
+  });
+});
+
+describe('a probe that does not reach its agent', () => {
+  it('lets the node shut down, and the resource then counts as left running there', () => {
+    const cluster = new Scene({ document: document(CHAT) });
+    cluster.host('node-2').missingSecrets.add('team');
+    cluster.boot();
+    cluster.settle();
+    cluster.expectService('node-1');
+    cluster.ask('node-2', { type: 'leave', stopServices: true });
+    cluster.runUntil(() => cluster.host('node-2').hasLeft);
+    cluster.runFor(5000);
+    expect(cluster.placeOf('chat')).toBeNull();
+    cluster.kill('node-2');
+    expect(cluster.ask('node-1', { type: 'recover', confirm: ['node-2'] }).refusal).toBeUndefined();
+    cluster.runUntil(() => cluster.placeOf('chat') === 'node-1');
+  });
+});
