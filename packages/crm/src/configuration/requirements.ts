@@ -85,7 +85,8 @@ const honored = new WeakMap<ClusterConfiguration, ClusterConfiguration>();
 /**
  * Returns the configuration with each `requires` replaced by the value that the cluster honors. If fencing is enabled,
  * an unsafe resource gets the default value, and with `two-node`, `quorum` becomes `fencing`, because both sides of a
- * partition have quorum.
+ * partition have quorum. Without a device that unfences, `unfencing` also becomes `fencing`: the scheduler would make
+ * every resource wait for an unfencing that never happens.
  */
 export function withHonoredRequirements(configuration: ClusterConfiguration): ClusterConfiguration {
   const known = honored.get(configuration) ?? honor(configuration);
@@ -95,27 +96,29 @@ export function withHonoredRequirements(configuration: ClusterConfiguration): Cl
 
 function honor(configuration: ClusterConfiguration): ClusterConfiguration {
   const { fencing, quorum, defaults, resources } = configuration;
-  const isWritten = placedPrimitives(configuration).some((placed) => writtenRequirement(configuration, placed));
-  if (!fencing.enabled || !isWritten) return configuration;
+  if (!fencing.enabled) return configuration;
   const unsafe = new Set(unsafeRequirements(configuration).map(({ placed }) => placed.primitive));
   const byDefault = fencing.devices.some(({ unfence }) => unfence) ? 'unfencing' : 'fencing';
-  const forQuorum = <Meta extends WrittenMeta>(meta: Meta): Meta =>
-    quorum.twoNode ? replaced(meta, (requires) => (requires === 'quorum' ? 'fencing' : requires)) : meta;
+  const ofMeta = <Meta extends WrittenMeta>(meta: Meta): Meta =>
+    replaced(meta, (requires) => {
+      if (requires === 'unfencing') return byDefault;
+      return quorum.twoNode && requires === 'quorum' ? 'fencing' : requires;
+    });
   const ofPrimitive = (primitive: PrimitiveConfiguration): PrimitiveConfiguration => ({
     ...primitive,
     meta: unsafe.has(primitive)
       ? replaced({ ...primitive.meta, requires: byDefault }, () => byDefault)
-      : forQuorum(primitive.meta),
+      : ofMeta(primitive.meta),
   });
   const ofSingle = (single: CloneConfiguration['copied']): CloneConfiguration['copied'] =>
     single.kind === 'primitive'
       ? ofPrimitive(single)
-      : { ...single, meta: forQuorum(single.meta), members: single.members.map(ofPrimitive) };
+      : { ...single, meta: ofMeta(single.meta), members: single.members.map(ofPrimitive) };
   return {
     ...configuration,
-    defaults: forQuorum(defaults),
+    defaults: ofMeta(defaults),
     resources: resources.map((each) =>
-      each.kind === 'clone' ? { ...each, meta: forQuorum(each.meta), copied: ofSingle(each.copied) } : ofSingle(each),
+      each.kind === 'clone' ? { ...each, meta: ofMeta(each.meta), copied: ofSingle(each.copied) } : ofSingle(each),
     ),
   };
 }
