@@ -140,7 +140,8 @@ async function run(options: CommandOptions): Promise<number> {
 
 const args = process.argv.slice(2);
 const options = await readSimulationOptions(args);
-if (typeof options === 'string') {
+if (args.includes('--help') || args.includes('-h')) console.log(await usage());
+else if (typeof options === 'string') {
   console.error(`${options}\n${await usage()}`);
   process.exitCode = 2;
 } else if (options.mutant !== null) {

@@ -55,3 +55,11 @@ test('exits with status 2 on invalid arguments or an unknown mutant', () => {
     expect(simulate(...args).status, args.join(' ')).toBe(2);
   }
 });
+
+test('prints the usage with --help', () => {
+  expect(simulate('--help')).toMatchObject({
+    status: 0,
+    stdout: expect.stringMatching(/^Usage: pnpm sim/),
+    stderr: '',
+  });
+});

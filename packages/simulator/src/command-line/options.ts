@@ -41,6 +41,7 @@ export async function usage(): Promise<string> {
   --scenario NAME  ${RINGS.scenarioNames.join(', ')};
                    with --cluster: ${CLUSTERS.scenarioNames.join(', ')};
                    with --systematic: ${SYSTEMATIC.scenarioNames.join(', ')}
+  --help           Print this text
   --json           Print only the JSON summary
   --jobs N         Use N processes (default: 1)
   --until-violation  Stop at the first violation, without minimizing or tracing it
