@@ -38,7 +38,7 @@ export type {
 export { SCORE_INFINITY } from './cluster-configuration.ts';
 export type { ConfigurationError, ConfigurationErrorCode } from './configuration-error.ts';
 export { FENCING_GRACE_PERIOD_MS } from './defaults.ts';
-export { SETTINGS } from './document-schema.ts';
+export { DocumentSchema, SETTINGS } from './document-schema.ts';
 export { type DocumentEdit, type DocumentPath, editDocument, readValue } from './edit-document.ts';
 export { editorSchema } from './editor-schema.ts';
 export {
@@ -86,6 +86,7 @@ export { pathAsWritten } from './renamed-keys.ts';
 export { DRBD_HANDLER_REMEDY, PACEMAKER_DRBD_HANDLERS, replicatedDisks } from './replicated-disks.ts';
 export { unsafeRequirements, weakRequirementOf, withHonoredRequirements } from './requirements.ts';
 export { detectionSkewMs, ringFormationExcessMs } from './ring-timing.ts';
+export { type SchemaNode, schemaNode } from './schema-vocabulary.ts';
 export { stoppingBefore } from './stop-order.ts';
 export { toDocument } from './to-document.ts';
 export type {

@@ -4,7 +4,7 @@
  */
 import type { OperationInFlight } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
-import { nodesAllowedFor } from '../world/documents.ts';
+import { nodesAllowedFor, promotionsAllowedFor } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import type { ManagedChecker } from './checker.ts';
@@ -34,6 +34,8 @@ export class LostNodesAreFencedFirst implements ManagedChecker {
     // ran here.
     if (operation !== (nodesAllowedFor(resource) > 1 ? 'promote' : 'start') || this.#lastHost.get(resource) === host)
       return;
+    // Like a start of a clone, a promotion that is not exclusive is judged by the number of instances alone.
+    if (promotionsAllowedFor(resource) > 1) return;
     const disregarded = disregardedHosts(this.#cluster, host, resource);
     for (const other of this.#cluster.hosts) {
       if (other === host || host.manager?.sees(other.id) || disregarded.includes(other)) continue;

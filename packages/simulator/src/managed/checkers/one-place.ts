@@ -1,7 +1,7 @@
 /** Checks that an exclusive resource runs on at most one host, and a clone on no more hosts than it has instances. */
 import type { OperationInFlight } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
-import { nodesAllowedFor } from '../world/documents.ts';
+import { nodesAllowedFor, promotionsAllowedFor } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import type { ManagedChecker } from './checker.ts';
@@ -65,10 +65,11 @@ export class ResourcesArePromotedOnce implements ManagedChecker {
 
   #refuseTwo(host: ManagedHost, resource: string): void {
     this.evaluations++;
-    const other = this.#cluster.hosts.find(
+    const others = this.#cluster.hosts.filter(
       (each) => each !== host && each.agents?.promoted.has(resource) && this.#cluster.canWrite(each),
     );
-    if (other && this.#cluster.canWrite(host))
-      throw new Violation(this.property, `${resource} is promoted on ${other.name} and on ${host.name}`);
+    if (others.length < promotionsAllowedFor(resource) || !this.#cluster.canWrite(host)) return;
+    const names = others.map(({ name }) => name);
+    throw new Violation(this.property, `${resource} is promoted on ${names.join(', on ')} and on ${host.name}`);
   }
 }

@@ -4,9 +4,9 @@ import {
   addedResources,
   agentOf,
   DATA,
+  expectedParameters,
   nameOfNode,
   nodesAllowedFor,
-  parametersOf,
   SERVICE,
   SERVICE_MEMBERS,
 } from '../world/documents.ts';
@@ -24,8 +24,8 @@ const untouchable = ({ unmanaged }: DocumentTerms): readonly string[] =>
       ? [...unmanaged, ...SERVICE_MEMBERS]
       : unmanaged;
 
-const wayIn = (terms: DocumentTerms, resource: string): string =>
-  wayOf({ agent: agentOf(resource), parameters: parametersOf(terms, resource) });
+const wayIn = (terms: DocumentTerms, resource: string, node: string): string =>
+  wayOf({ agent: agentOf(resource), parameters: expectedParameters(terms, resource, node) });
 
 /**
  * Describes a resource that is running but is not configured, or is configured differently. Returns `null` if there is
@@ -37,7 +37,7 @@ function findUnexpectedResource(cluster: ManagedCluster, terms: DocumentTerms): 
       if (![...terms.resources, ...addedResources(terms)].includes(resource))
         return `${resource} runs on ${name} but is not configured`;
       if (untouchable(terms).includes(resource)) continue;
-      const wanted = wayIn(terms, resource);
+      const wanted = wayIn(terms, resource, name);
       const other = agents?.waysOf(resource).find((way) => way !== wanted);
       if (other !== undefined) return `${resource} runs on ${name} as ${other} but is configured as ${wanted}`;
     }
@@ -47,7 +47,9 @@ function findUnexpectedResource(cluster: ManagedCluster, terms: DocumentTerms): 
 
 /** Finds a clone that runs fewer instances than it could. Scenarios with such clones never put a node in standby. */
 function findIncompleteClone({ hosts }: ManagedCluster, terms: DocumentTerms): { id: string; words: string } | null {
-  for (const resource of addedResources(terms)) {
+  const isServiceBlocked = SERVICE_MEMBERS.some((member) => untouchable(terms).includes(member));
+  const settings = (terms.settings ?? []).filter(({ dependsOnService }) => !(dependsOnService && isServiceBlocked));
+  for (const resource of addedResources({ ...terms, settings })) {
     const count = hosts.filter(({ agents }) => agents?.active.has(resource)).length;
     if (count < Math.min(nodesAllowedFor(resource), terms.nodes.length))
       return { id: resource.replace(/:\d+$/, ''), words: `${resource} runs on only ${count} nodes` };
@@ -84,6 +86,7 @@ export function describeIncompleteRecovery(
   const [hold] = state?.holds ?? [];
   if (hold) return `${hold.node ?? hold.resource ?? 'the cluster'} still has an override`;
   if (!state || !terms) return 'the current configuration was never submitted by an operator';
+  if (terms.settings?.some(({ isTemporary }) => isTemporary)) return 'the configuration still has a temporary setting';
   const foreign = terms.unmanaged === 'all' ? null : findUnexpectedResource(cluster, terms);
   if (foreign !== null) return foreign;
   const standby = (id: number): boolean => state.attributes[nameOfNode(id)]?.standby === true;
@@ -98,9 +101,9 @@ export function describeIncompleteRecovery(
   // An unmanaged resource may still be running with outdated parameters. Its monitor uses the current parameters and
   // does not find it.
   const isFound = (resource: string): boolean =>
-    cluster.hosts.some(({ agents }) => {
+    cluster.hosts.some(({ name, agents }) => {
       const ways = agents?.waysOf(resource) ?? [];
-      return agents?.active.has(resource) && (ways.length === 0 || ways.includes(wayIn(terms, resource)));
+      return agents?.active.has(resource) && (ways.length === 0 || ways.includes(wayIn(terms, resource, name)));
     });
   const isThere = (subject: string): boolean =>
     subject === DATA

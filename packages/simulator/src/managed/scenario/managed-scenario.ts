@@ -1,7 +1,7 @@
 /** Generates the cluster scenario for a seed: size, configuration, behavior of agents and fence devices, and faults. */
 import type { SeededRandom } from '../../world/seeded-random.ts';
 import { DATA, type DocumentTerms, MIGRATING, SERVICE, SERVICE_MEMBERS, SINGLE_RESOURCES } from '../world/documents.ts';
-import { RARE_SETTINGS } from '../world/rare-settings.ts';
+import { drawSetting, RARE_SETTINGS } from '../world/rare-settings.ts';
 import type { TicketTerms } from '../world/tickets.ts';
 
 /** The relative frequency of each fault. */
@@ -274,7 +274,7 @@ const NAMED: Readonly<Record<string, Narrowed>> = {
     ...drawn,
     terms: {
       ...drawn.terms,
-      settings: RARE_SETTINGS.flatMap((choices) => (random.chance(0.3) ? [random.pick(choices)] : [])),
+      settings: RARE_SETTINGS.flatMap((choices) => drawSetting(choices, random)),
     },
     faults: { ...drawn.faults, crashResource: 6, configure: 10, standby: 0 },
   }),

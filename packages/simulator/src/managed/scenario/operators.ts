@@ -3,7 +3,7 @@ import type { ClusterCommand } from '@nyx/crm/core';
 import type { SeededRandom } from '../../world/seeded-random.ts';
 import { type DocumentTerms, documentOf, SERVICE } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
-import { fencesOnFailure, RARE_SETTINGS, type RareSetting } from '../world/rare-settings.ts';
+import { drawSetting, fencesOnFailure, RARE_SETTINGS, type RareSetting } from '../world/rare-settings.ts';
 
 export type OperatorAct =
   | 'standby'
@@ -112,13 +112,20 @@ export class Operators {
     }
   }
 
-  /** Ends all maintenance modes and starts the resources that operators have stopped. */
+  /** Ends all maintenance modes, starts the resources that operators have stopped, and removes temporary settings. */
   release(): void {
     const { hosts, queue } = this.#cluster;
     const host = hosts.find(({ answers }) => answers);
-    const { holds = [] } = host?.manager?.core.state ?? {};
-    if (!host || holds.length === 0 || queue.nowMs < this.#releasedMs + RELEASE_INTERVAL_MS) return;
+    const { holds = [], document = '' } = host?.manager?.core.state ?? {};
+    const terms = this.termsOf(document);
+    const hasTemporary = terms?.settings?.some(({ isTemporary }) => isTemporary) ?? false;
+    if (!host || (holds.length === 0 && !hasTemporary) || queue.nowMs < this.#releasedMs + RELEASE_INTERVAL_MS) return;
     this.#releasedMs = queue.nowMs;
+    if (terms?.settings && hasTemporary) {
+      const settings = terms.settings.filter(({ isTemporary }) => !isTemporary);
+      this.#cluster.ask(host, this.#configure({ ...terms, settings, stickiness: this.#latest.stickiness + 1 }));
+    }
+    if (holds.length === 0) return;
     this.#cluster.ask(host, { type: 'maintenance', begins: false, nodes: [], resources: [] });
     for (const { kind, resource } of holds) {
       if (kind === 'stop' && resource !== null) this.#cluster.ask(host, { type: 'start', resource });
@@ -154,7 +161,9 @@ export class Operators {
   #otherResources(random: SeededRandom): readonly string[] {
     const { resources } = this.#latest;
     if (resources.length < this.#first.resources.length) return this.#first.resources;
-    return resources.length > 3 ? resources.filter((each) => each !== random.pick(resources.slice(3))) : resources;
+    if (resources.length <= 3) return resources;
+    const removed = random.pick(resources.slice(3));
+    return resources.filter((each) => each !== removed);
   }
 
   /**
@@ -178,13 +187,13 @@ export class Operators {
 
 /**
  * Randomly adds, removes or swaps some rarely used configuration settings. Settings that can fence a node for a
- * resource failure stay unchanged.
+ * resource failure, and those that the ring reads, stay unchanged.
  */
 function otherSettings(settings: readonly RareSetting[], random: SeededRandom): readonly RareSetting[] {
   return RARE_SETTINGS.flatMap((choices) => {
     const kept = choices.filter((choice) => settings.includes(choice));
-    if (fencesOnFailure(choices) || random.chance(0.7)) return kept;
-    return random.chance(0.5) ? [random.pick(choices)] : [];
+    const isFixed = fencesOnFailure(choices) || choices.some(({ quorum }) => quorum);
+    return isFixed || random.chance(0.7) ? kept : drawSetting(choices, random);
   });
 }
 

@@ -69,6 +69,11 @@ const checkersOf = (cluster: ManagedCluster, { tickets, onFail }: DocumentTerms)
   ...(onFail ? [new BlockedResourcesAreNotTouched(cluster, (operation) => onFail[operation] === 'block')] : []),
 ];
 
+function ringOf({ nodeCount, terms }: ManagedScenario): ReturnType<typeof ringScenario> {
+  const ring = ringScenario(nodeCount);
+  return { ...ring, quorum: { ...ring.quorum, ...terms.settings?.find(({ quorum }) => quorum)?.quorum } };
+}
+
 export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
   const { seed, skippedFaults, onTrace, except = [] } = options;
   const random = new SeededRandom(`managed seed ${seed}`);
@@ -79,7 +84,7 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
   const say = (words: string): void => onTrace?.(`${(cluster.queue.nowMs / 1000).toFixed(3).padStart(9)} ${words}`);
   const cluster: ManagedCluster = new ManagedCluster(
     {
-      ring: ringScenario(scenario.nodeCount),
+      ring: ringOf(scenario),
       document: documentOf(scenario.terms),
       noticesDeaths: scenario.noticesDeaths,
       clockSkewMaxMs: scenario.clockSkewMaxMs,

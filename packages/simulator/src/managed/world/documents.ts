@@ -46,13 +46,17 @@ const CLONE_PLACES: Readonly<Record<string, number>> = {
   cache: Infinity,
   store: Infinity,
   front: Infinity,
+  dual: Infinity,
   pair: 2,
+  beacon: 2,
 };
 /**
  * Returns on how many nodes the resource may run at once. Each instance of a unique clone counts as a separate
  * resource.
  */
 export const nodesAllowedFor = (resource: string): number => CLONE_PLACES[resource] ?? 1;
+/** Returns on how many nodes the resource may be promoted at once. */
+export const promotionsAllowedFor = (resource: string): number => (resource === 'dual' ? 2 : 1);
 /** The resource that uses live migration. */
 export const MIGRATING = 'mail';
 /** The standalone resources, which are not in the service group. */
@@ -73,8 +77,25 @@ export const agentOf = (resource: string): string => AGENTS[resource] ?? 'ocf:he
 const isUnmanaged = ({ unmanaged }: DocumentTerms, resource: string): boolean =>
   unmanaged !== 'all' && unmanaged.includes(resource);
 
-export const parametersOf = ({ variants }: DocumentTerms, resource: string): Readonly<Record<string, string>> =>
+const parametersOf = ({ variants }: DocumentTerms, resource: string): Readonly<Record<string, string>> =>
   variants[resource] === undefined ? {} : { variant: String(variants[resource]) };
+
+const LOCAL_PARAMETERS = { where: 'here' };
+
+const nodeWithOwnParameters = ({ settings = [], resources }: DocumentTerms, resource: string): string | undefined =>
+  resources.includes(resource) && resource !== DATA
+    ? settings.find((each) => each.parametersOn)?.parametersOn
+    : undefined;
+
+/** Returns the parameters that a resource must have on a node. */
+export const expectedParameters = (
+  terms: DocumentTerms,
+  resource: string,
+  node: string,
+): Readonly<Record<string, string>> => ({
+  ...parametersOf(terms, resource),
+  ...(nodeWithOwnParameters(terms, resource) === node ? LOCAL_PARAMETERS : {}),
+});
 
 const settingsAt = ({ settings = [] }: DocumentTerms, place: SettingPlace): readonly string[] =>
   settings.flatMap((setting) => setting[place] ?? []);
@@ -102,10 +123,10 @@ function operationsOf(terms: DocumentTerms, resource: string): string {
     .filter(([operation]) => resource === DATA || operation !== 'promote')
     .map(([operation, policy]) => `, ${operation}: { on-fail: ${policy} }`)
     .join('');
-  if (resource === DATA) return `monitor: { ${every}${more(terms, 'its monitor')} }${oneOff}`;
-  const monitor = `{ ${every}${more(terms, 'their monitor')} }`;
-  const others = more(terms, 'their other monitors');
-  return `monitor: ${others === '' ? monitor : `[${monitor}${others}]`}${more(terms, 'their operations')}${oneOff}`;
+  const whose = resource === DATA ? 'its' : 'their';
+  const monitor = `{ ${every}${more(terms, `${whose} monitor`)} }`;
+  const others = more(terms, `${whose} other monitors`);
+  return `monitor: ${others === '' ? monitor : `[${monitor}${others}]`}${more(terms, `${whose} operations`)}${oneOff}`;
 }
 
 function resourceLine(terms: DocumentTerms, resource: string): string {
@@ -115,7 +136,11 @@ function resourceLine(terms: DocumentTerms, resource: string): string {
   const written = parametersOf(terms, resource);
   const parameters = Object.keys(written).length > 0 ? `, parameters: ${JSON.stringify(written)}` : '';
   const primitive = `agent: "${agentOf(resource)}"${parameters}, operations: { ${operationsOf(terms, resource)} }`;
-  if (resource !== DATA) return `${resource}: { ${primitive}${meta}${live}${more(terms, 'primitives')} }`;
+  const node = nodeWithOwnParameters(terms, resource);
+  const local = node ? `, parameters-on: { ${node}: ${JSON.stringify(LOCAL_PARAMETERS)} }` : '';
+  const single = SERVICE_MEMBERS.includes(resource) ? '' : more(terms, 'singles');
+  if (resource !== DATA)
+    return `${resource}: { ${primitive}${local}${meta}${live}${more(terms, 'primitives')}${single} }`;
   return `${resource}: { promotable: { notify: true${more(terms, 'promotable')} }, primitive: { ${primitive} }${meta} }`;
 }
 
@@ -127,6 +152,21 @@ const dataConstraints = (nodes: readonly number[], hasService: boolean): readonl
     : []),
 ];
 
+const forNode = (id: number, text: string): string => text.replaceAll('$ID', String(id));
+
+function nodeLine(terms: DocumentTerms, id: number): string {
+  const attributes = [
+    ...settingsAt(terms, 'attributes'),
+    ...(id === 1 ? settingsAt(terms, 'attributes of the first node') : []),
+  ];
+  const settings = [
+    more(terms, 'nodes'),
+    id === 1 ? more(terms, 'first node') : '',
+    attributes.length > 0 ? `, attributes: { ${attributes.join(', ')} }` : '',
+  ];
+  return forNode(id, `  ${nameOfNode(id)}: { id: ${id}, links: [10.1.0.${id}]${settings.join('')} }`);
+}
+
 /** Returns the YAML configuration for the given settings. */
 export function documentOf(terms: DocumentTerms): string {
   const { nodes, resources, fencing, fenceAction } = terms;
@@ -134,10 +174,13 @@ export function documentOf(terms: DocumentTerms): string {
   const singles = resources.filter((resource) => !SERVICE_MEMBERS.includes(resource));
   const switches = nodes.map(
     (id) =>
-      `  ${deviceOf(id)}: { agent: fence_lab, targets: [${nameOfNode(id)}], action: ${fenceAction}${more(terms, 'devices')} }`,
+      `  ${deviceOf(id)}: { agent: fence_lab, targets: [${nameOfNode(id)}], action: ${fenceAction}${forNode(id, more(terms, 'devices'))} }`,
   );
   const reservation = `  reservation: { agent: ${SHARED_DISK}, targets: [${nodes.map(nameOfNode).join(', ')}], unfence: true }`;
-  const devices = fencing === 'disk' ? [reservation] : switches;
+  const devices = [
+    ...(fencing === 'disk' ? [reservation] : switches),
+    ...nodes.flatMap((id) => settingsAt(terms, 'more devices').map((device) => `  ${forNode(id, device)}`)),
+  ];
   const constraints = [
     ...(resources.includes(DATA) ? dataConstraints(nodes, members.length > 0) : []),
     ...settingsAt(terms, 'constraints').map((constraint) => `  - ${constraint}`),
@@ -146,7 +189,7 @@ export function documentOf(terms: DocumentTerms): string {
   return [
     'cluster: simulated',
     'nodes:',
-    ...nodes.map((id) => `  ${nameOfNode(id)}: { id: ${id}, links: [10.1.0.${id}]${more(terms, 'nodes')} }`),
+    ...nodes.map((id) => nodeLine(terms, id)),
     'key: /etc/nyx/cluster.key',
     ...(fencing === 'unfenced' ? ['fencing: unfenced'] : ['fencing:', ...devices]),
     'alerts: { chat: { to: webhook, webhook: "http://10.1.0.100/chat" } }',

@@ -63,7 +63,7 @@ type Report = Extract<InputBody, { type: 'recurring-report' }>;
  * with the same string.
  */
 export const wayOf = ({ agent, parameters }: Pick<OperationInFlight, 'agent' | 'parameters'>): string =>
-  `${agent} ${JSON.stringify(parameters)}`;
+  `${agent} ${JSON.stringify(parameters, Object.keys(parameters).toSorted())}`;
 
 /** Operations that fail if the resource is not running. */
 const NEEDS_RUNNING: readonly string[] = ['promote', 'migrate_from'];
