@@ -22,7 +22,9 @@ export class AlertsAreTrue implements ManagedChecker {
   readonly #cluster: ManagedCluster;
   readonly #read = new Map<string, Reading>();
   /** The last alert about each service, and about redundancy. */
-  readonly #last = new Map<string, { readonly event: string; readonly from: ManagedHost }>();
+  readonly #last = new Map<string, { readonly event: string; readonly seq: number; readonly from: ManagedHost }>();
+  /** The committed configurations, by the sequence number of their event. */
+  readonly #documents = new Map<number, string>();
   /**
    * When any manager last saw the set of managers change. Only such a change can lose the record that an alert was
    * delivered, and so justify a duplicate alert.
@@ -38,7 +40,9 @@ export class AlertsAreTrue implements ManagedChecker {
     this.#cluster = cluster;
   }
 
-  onStep(host: ManagedHost, input: InputBody, _effects: Effects): void {
+  onStep(host: ManagedHost, input: InputBody, effects: Effects): void {
+    const committed = effects.journal.findLast(({ kind }) => kind === 'configuration');
+    if (committed && host.manager) this.#documents.set(committed.seq, host.manager.core.state.document);
     if (input.type === 'group') this.#changedMs = this.#cluster.queue.nowMs;
     if (input.type !== 'operation-ended' && input.type !== 'recurring-report') return;
     for (const resource of host.agents?.active ?? []) {
@@ -79,14 +83,16 @@ export class AlertsAreTrue implements ManagedChecker {
       throw new Violation(this.property, `${host.name} sent a false alert: ${news.text}`);
     if (before || isOfCopies || news.event.startsWith('launch-')) return;
     const services = typeof news.data.services === 'string' ? news.data.services.split(', ') : ['redundancy'];
-    for (const service of services) this.#last.set(service, { event: news.event, from: host });
+    for (const service of services) this.#last.set(service, { event: news.event, seq: news.seq, from: host });
   }
 
   atRest(): void {
     const state = this.#cluster.hosts.find(({ manager }) => manager !== null)?.manager?.core.state;
-    for (const [subject, { event }] of this.#last) {
-      // A resource that was removed from the configuration needs no recovery alert.
-      if (subject !== 'redundancy' && !state?.document.includes(`${subject}:`)) continue;
+    for (const [subject, { event, seq }] of this.#last) {
+      // A resource that was removed from the configuration needs no recovery alert, even if it was added again later.
+      const since = [...this.#documents].filter(([committed]) => committed > seq).map(([, document]) => document);
+      const wasRemoved = [...since, state?.document ?? ''].some((document) => !document.includes(`${subject}:`));
+      if (subject !== 'redundancy' && wasRemoved) continue;
       const hasOpenIncident =
         state?.troubles.some((incident) => (incident.subject ?? 'redundancy') === subject) ?? false;
       this.evaluations++;
