@@ -75,6 +75,14 @@ describe('a stop that does not reach its agent', () => {
     expect(cluster.fenced).toEqual([]);
     expect(cluster.warnings('node-1')).not.toContain(WARNING);
   });
+
+  it('is given as the reason for a later group member that has already stopped', () => {
+    const cluster = Scene.started();
+    cluster.host('node-1').unlaunchable.add('address');
+    cluster.ask('node-2', { type: 'standby', nodes: ['node-1'], stopServices: false });
+    cluster.settle();
+    expect(statusOf(cluster, 'web')?.why).toBe('it waits for address, whose agent node-1 cannot launch');
+  });
 });
 
 describe('a probe that does not reach its agent', () => {

@@ -21,7 +21,7 @@ import { hasLaunchFailure, isConfirmedUnpromoted, operationsInFlight, stateOf } 
 import { type ClusterState, counts, type NodeCondition } from '../state/cluster-state.ts';
 import { isKeptStopped } from '../state/holds.ts';
 import { denialReason } from '../status/denials.ts';
-import { describeLaunchFailure, reportedLaunchFailures } from '../status/launch-failures.ts';
+import { describeLaunchFailure, describeWaitForMember, reportedLaunchFailures } from '../status/launch-failures.ts';
 import { awaitsProbe, isUnsought } from './discovery.ts';
 import { isCatchingUpUncertain } from './safety.ts';
 
@@ -120,6 +120,14 @@ export function blockedResources(
         ? running.some(({ currentRole }) => currentRole === 'Promoted')
         : running.length > 0;
     if (isWell || isKeptStopped(state, placed)) return [];
-    return [{ resource: id, why: awaited(state, configuration, id) ?? placementWords(model, plan, id) }];
+    return [
+      {
+        resource: id,
+        why:
+          awaited(state, configuration, id) ??
+          describeWaitForMember(state, configuration, id) ??
+          placementWords(model, plan, id),
+      },
+    ];
   });
 }

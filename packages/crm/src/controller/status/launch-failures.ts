@@ -1,5 +1,5 @@
 /** Describes launch failures to the operator: in events, in warnings and as the reason for a resource's state. */
-import type { ClusterConfiguration } from '../../configuration/index.ts';
+import { type ClusterConfiguration, primitiveOf } from '../../configuration/index.ts';
 import type { Instance } from '../instances/instance.ts';
 import { launchFailures, mayRun } from '../instances/queries.ts';
 import { isUnsought } from '../planning/discovery.ts';
@@ -21,3 +21,17 @@ export const reportedLaunchFailures = (state: ClusterState, configuration: Clust
   launchFailures(state).filter(
     ({ resource, node, launchFailure }) => !launchFailure?.probe || !isUnsought(state, configuration, resource, node),
   );
+
+/** Explains why a stopped group member does not start, if a launch failure keeps another member from moving. Else `null`. */
+export function describeWaitForMember(
+  state: ClusterState,
+  configuration: ClusterConfiguration,
+  resource: string,
+): string | null {
+  const group = primitiveOf(configuration, resource)?.group ?? null;
+  if (group === null || state.instances.some((each) => each.resource === resource && mayRun(each))) return null;
+  const member = launchFailures(state).find(
+    (each) => mayRun(each) && primitiveOf(configuration, each.resource)?.group === group,
+  );
+  return member ? `it waits for ${member.resource}, whose agent ${member.node} cannot launch` : null;
+}

@@ -26,6 +26,7 @@ import { clusterModel } from '../planning/cluster-model.ts';
 import { counts, findNode } from '../state/cluster-state.ts';
 import { effectiveHolds, maintenanceOf, stopOf } from '../state/holds.ts';
 import { askerWords, isoTime } from '../state/journal.ts';
+import { describeWaitForMember } from './launch-failures.ts';
 import type { StatusInput } from './view-input.ts';
 
 interface Subject {
@@ -199,7 +200,8 @@ function reasonOf(input: StatusInput, model: ClusterModel, subject: Subject): st
   if (subject.stop && awaits === null && activity?.activeOn.length === 0) {
     return `stopped by ${askerWords(subject.stop)}. To start it, run: nyxctl start ${subject.stop.resource}`;
   }
-  const placement = awaits ?? (plan ? placementWords(model, plan, id) : 'it has not been scheduled yet');
+  const forMember = input.configuration && describeWaitForMember(input.state, input.configuration, id);
+  const placement = awaits ?? forMember ?? (plan ? placementWords(model, plan, id) : 'it has not been scheduled yet');
   const failure = failureOf(activity);
   return failure ? `${failureWords(failure)}; ${placement}` : placement;
 }
