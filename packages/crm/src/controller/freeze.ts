@@ -24,8 +24,9 @@ const RESTART_TIMER = 'freeze/restart';
 /** Gives the reply to the operator time to leave the process. */
 const RESTART_DELAY_MS = 500;
 
-/** An operator must still be able to shut down, restart or fence a node. */
-const ALLOWED_COMMANDS: readonly ClusterCommand['type'][] = ['leave', 'announce-restart', 'fence', 'recover'];
+/** An operator must still be able to restart, fence or shut down a node. No other node would take over its services. */
+const isAllowed = (command: ClusterCommand): boolean =>
+  command.type === 'leave' ? command.stopServices : ['announce-restart', 'fence', 'recover'].includes(command.type);
 
 interface FrozenView {
   readonly state: ClusterState;
@@ -86,9 +87,9 @@ export class Freeze {
   }
 
   /** Answers a command that a frozen cluster does not handle in the usual way. Returns false for any other command. */
-  takeCommand(commandId: string, { type }: ClusterCommand, effects: Effects): boolean {
-    if (!this.isFrozen || ALLOWED_COMMANDS.includes(type)) return false;
-    if (type !== 'cleanup') {
+  takeCommand(commandId: string, command: ClusterCommand, effects: Effects): boolean {
+    if (!this.isFrozen || isAllowed(command)) return false;
+    if (command.type !== 'cleanup') {
       const message = this.warnings()
         .map((each) => each.message)
         .join('; ');

@@ -76,6 +76,7 @@ describe('a node whose replica breaks an invariant', () => {
 
   it('stops its resources when it shuts down', () => {
     const cluster = withFaultOn('node-1');
+    expect(cluster.ask('node-1', { type: 'leave', stopServices: false }).refusal?.code).toBe(CODE);
     cluster.submit('node-1', { type: 'leave', stopServices: true });
     cluster.runUntil(() => cluster.placeOf('web') === 'node-2');
     expect(cluster.fenced).toEqual([]);

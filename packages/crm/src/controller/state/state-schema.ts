@@ -267,4 +267,4 @@ type Differing = DifferingKeys<Accepted, Plain<ClusterState>> | DifferingKeys<Pl
 /** Accepts exactly the values of the type `ClusterState`. Does not compile if the two differ. */
 export const ClusterStateSchema: [Differing] extends [never]
   ? TSchema
-  : { schemaDiffersFromClusterStateIn: Differing } = Schema;
+  : { [Field in Differing as `${Field} differs from ClusterState`]: never } = Schema;

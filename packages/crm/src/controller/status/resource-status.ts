@@ -187,6 +187,8 @@ function reasonOf(input: StatusInput, model: ClusterModel, subject: Subject): st
   const { id, activity, awaited: awaits } = subject;
   const unheard = unheardOf(input, subject);
   if (!isCurrent) {
+    // A converted state has no resource records.
+    if (input.state.instances.length === 0) return 'its current state is unknown';
     const seen =
       unheard.length === 0
         ? 'its current state is unknown; when this node was last a cluster member, it was stopped'

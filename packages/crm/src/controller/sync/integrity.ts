@@ -12,7 +12,7 @@ import type { ClusterState } from '../state/cluster-state.ts';
 import type { Digest } from '../state/lineage.ts';
 import { stateDigest } from './state-digest.ts';
 
-export interface Fault {
+export interface ReplicaFault {
   readonly reason: string;
   /** The stack trace for a bug report, or an empty string. */
   readonly stack: string;
@@ -23,7 +23,7 @@ export const faultMessage = (node: string, reason: string): string =>
 
 export class Integrity {
   /** The first fault of the current replica. Later ones are probably its consequences. */
-  fault: Fault | null = null;
+  fault: ReplicaFault | null = null;
   /** The number of messages applied since the sync point. Unlike the revision, it is the same on replicas that differ. */
   #position = 0;
   #comparedPosition: number | null = null;
