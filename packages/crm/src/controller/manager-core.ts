@@ -381,7 +381,9 @@ export class ManagerCore {
   /** The status as this node sees it, at the time of the last input. */
   status(): StatusView {
     try {
-      return statusView(this.statusInput());
+      const view = statusView(this.statusInput());
+      // A frozen cluster must not claim that failover is ready.
+      return this.#freeze.isFrozen ? { ...view, takeoverGaps: null } : view;
     } catch (error) {
       if (!this.#freeze.isFrozen) throw error;
       // The status must report the fault even if the scheduler fails on this state.

@@ -57,6 +57,7 @@ describe('a node whose replica breaks an invariant', () => {
     cluster.runFor(20_000);
     expect(cluster.log).toEqual(before);
     expect(cluster.alerts.join()).toContain('on node-1 is inconsistent');
+    expect(cluster.core('node-2').status().takeoverGaps).toBeNull();
     expect(cluster.onDisk('node-1')?.lineage).toHaveLength(1);
     expect(withFaultOn('node-2').core('node-2').mayRunSomething()).toBe(true);
   });
