@@ -2,7 +2,14 @@
  * Translates command arguments into edits of the configuration file. For example, `port=80` for resource `web` sets
  * `resources.web.parameters.port`, or the equivalent path if `web` is in a group or clone.
  */
-import { type DocumentEdit, type DocumentPath, pathAsWritten, readValue, SETTINGS } from '@nyx/crm/configuration';
+import {
+  type DocumentEdit,
+  type DocumentPath,
+  isFabricAgent,
+  pathAsWritten,
+  readValue,
+  SETTINGS,
+} from '@nyx/crm/configuration';
 import { NyxError, nearestWord } from '@nyx/foundation';
 import { UsageError } from './usage-error.ts';
 
@@ -208,6 +215,23 @@ export function removal(document: string, noun: Noun, id: string): readonly Docu
 export function roomForDevices(document: string): readonly DocumentEdit[] {
   const root = readValue(document);
   return isTree(root) && root.fencing === 'unfenced' ? [{ type: 'set', path: ['fencing'], text: '' }] : [];
+}
+
+/**
+ * Returns the edit that gives the new fence device `id` the action `reboot`, so that a fenced host is powered on again.
+ * There is none for fabric fencing, or if the cluster already has a device that keeps its hosts off.
+ */
+export function defaultFenceAction(document: string, id: string): readonly DocumentEdit[] {
+  const devices = below(readValue(document), 'fencing');
+  const switchesPower = (name: string): boolean => {
+    const { agent, unfence } = below(devices, name);
+    return unfence !== true && !isFabricAgent(String(agent));
+  };
+  const keepsHostsOff = Object.keys(devices).some(
+    (name) => name !== id && switchesPower(name) && below(devices, name).action !== 'reboot',
+  );
+  if (keepsHostsOff || !switchesPower(id) || below(devices, id).action !== undefined) return [];
+  return [{ type: 'set', path: ['fencing', id, 'action'], text: 'reboot' }];
 }
 
 /**

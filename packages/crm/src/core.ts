@@ -26,6 +26,7 @@ export type { Environment } from './controller/replica/context.ts';
 export { findAttribute } from './controller/state/agent-attributes.ts';
 export type { ClusterState } from './controller/state/cluster-state.ts';
 export { editions } from './controller/state/editions.ts';
+export { pendingFencing } from './controller/state/fencing-operation.ts';
 export { unmanagedBy } from './controller/state/holds.ts';
 export { ticketChanges } from './controller/state/tickets.ts';
 export { decodeMessage, encodeManagerMessage } from './io/codec.ts';

@@ -1,10 +1,8 @@
 description: When two nodes are partitioned, neither delays its fencing.
 caught-by: --script packages/simulator/test/clusters/device-slower-than-another.txt
 edits:
-  - file: packages/crm/src/controller/fencing/fencing-duty.ts
+  - file: packages/crm/src/controller/fencing/delay.ts
     find: |
-      causeSeq: node.conditionSeq,
-        contested: true,
+      !node || node.isGivenUp || !isFencedForSilence(state, target)
     replace: |
-      causeSeq: node.conditionSeq,
-        contested: false,
+      !node || node.isGivenUp || isFencedForSilence(state, target)

@@ -1,8 +1,8 @@
 description: Fencing counts as successful although the fence device failed.
 caught-by: --script packages/simulator/test/clusters/device-broken-for-minutes.txt
 edits:
-  - file: packages/crm/src/controller/local-duties.ts
+  - file: packages/crm/src/controller/fencing/agent-runs.ts
     find: |
-      input.succeeded ? 'succeeded' : 'failed'
+      succeeded ? 'succeeded' : failure
     replace: |
       'succeeded'

@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/node-lost-again-before-fenc
 edits:
   - file: packages/crm/src/controller/fencing/fencing-duty.ts
     find: |
-      known?.isOnRecord === true && !operation
+      (operation && isPending(operation))) return
     replace: |
-      false
+      (operation && isPending(operation)) || findNode(view.state, target)?.fencedIncarnation) return

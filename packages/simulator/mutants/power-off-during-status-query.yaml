@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/no-power-off-during-status-
 edits:
   - file: packages/crm/src/controller/fencing/fencing-duty.ts
     find: |
-      askedMs + ANSWER_AWAITED_MS - view.nowMs
+      askedMs + ANSWER_AWAITED_MS
     replace: |
-      0 * ANSWER_AWAITED_MS
+      askedMs

@@ -1,8 +1,8 @@
 description: In a two-node fence race, a node bases its delay on the device that fences its peer instead of its own.
 caught-by: --script packages/simulator/test/clusters/device-slower-than-another.txt
 edits:
-  - file: packages/crm/src/controller/fencing/fencing-duty.ts
+  - file: packages/crm/src/controller/fencing/delay.ts
     find: |
-      { self: view.self.name, peer: want.target }
+      { self: self.name, peer: target }
     replace: |
-      { self: want.target, peer: view.self.name }
+      { self: target, peer: self.name }

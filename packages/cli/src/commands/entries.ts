@@ -11,6 +11,7 @@ import {
   assignments,
   constraintText,
   constraintWords,
+  defaultFenceAction,
   documentEntry,
   type Noun,
   plainEntry,
@@ -234,14 +235,17 @@ export const fenceAdd: Command = {
   examples: ['nyxctl fence add power-third fence_ipmilan targets=[nyx-third] ip=10.0.9.3'],
   async run(context, [id = '', agent = '', ...words], options) {
     const entry = plainEntry('fence', ['fencing', id]);
-    return changeDocument(context, options, (document) => ({
-      edits: [
+    return changeDocument(context, options, (document) => {
+      const edits: readonly DocumentEdit[] = [
         ...roomForDevices(document),
         { type: 'set', path: entry.own, text: `{ agent: ${valueText(agent)} }` },
         ...assignments(entry, words),
-      ],
-      words: ['fence', 'add', id, agent, ...redactedSettings(entry, words)],
-    }));
+      ];
+      return {
+        edits: [...edits, ...defaultFenceAction(editDocument(document, edits), id)],
+        words: ['fence', 'add', id, agent, ...redactedSettings(entry, words)],
+      };
+    });
   },
 };
 export const fenceRemove = removing(DEVICE, [

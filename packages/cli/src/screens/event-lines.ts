@@ -15,6 +15,8 @@ const STYLES: Partial<Record<JournalKind, 'good' | 'warn' | 'bad' | 'dim'>> = {
   'fencing-started': 'warn',
   'fencing-succeeded': 'good',
   'fencing-failed': 'bad',
+  'powered-on': 'good',
+  'power-on-failed': 'bad',
   'unfencing-succeeded': 'good',
   'unfencing-failed': 'bad',
   'operation-started': 'dim',

@@ -49,7 +49,7 @@ export {
   placedPrimitives,
   restartsIfTwice,
 } from './effective-meta.ts';
-export { deviceDefects } from './fence-agents.ts';
+export { deviceDefects, isFabricAgent } from './fence-agents.ts';
 export {
   type DeviceUse,
   devicesFor,

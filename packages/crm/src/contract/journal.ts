@@ -21,6 +21,8 @@ export const JournalKind = Type.Union(
     Type.Literal('fencing-started', { description: 'A fence agent was started.' }),
     Type.Literal('fencing-succeeded', { description: 'The target node was verified as fenced.' }),
     Type.Literal('fencing-failed', { description: 'A fence agent failed; fencing is retried.' }),
+    Type.Literal('powered-on', { description: 'A node that Nyx had powered off was powered on again.' }),
+    Type.Literal('power-on-failed', { description: 'A fenced node stays powered off and needs an operator.' }),
     Type.Literal('unfencing-succeeded', {
       description: 'A node was unfenced and has access to shared devices again.',
     }),

@@ -73,6 +73,8 @@ export type InputBody =
       readonly succeeded: boolean;
       readonly reason: string;
       readonly durationMs: number;
+      /** The result of the status query before the order, if notable. After `late` and `failed`, no order was sent. */
+      readonly query?: 'off' | 'late' | 'failed';
     }
   /** A member has missed a heartbeat, or answers again. */
   | ({ readonly type: 'silence' } & PeerSilence)
@@ -180,8 +182,10 @@ export type AgentWork =
       /** No two runs of fence agents in a manager's life have the same number. */
       readonly run: number;
       readonly target: string;
-      /** `on` is the unfencing of this node. */
-      readonly action: 'off' | 'reboot' | 'on';
+      /** `on` unfences this node, or powers another node on. */
+      readonly action: 'off' | 'on';
+      /** Query the target's power status first. If that takes longer than `respondWithinMs`, send no order. */
+      readonly query?: { readonly respondWithinMs: number | null };
       /** All must do it. None, of an unfencing, where the devices are gone from the configuration meanwhile. */
       readonly devices: readonly DeviceUse[];
       /** Asked first about this node: where one says that it is cut off, nothing is done and the run has failed. */

@@ -2,13 +2,15 @@
  * What this member does because the agreed order says so, whoever is in charge: it runs agents, tells how they ended, describes
  * agents, passes on what they write, and takes leave.
  */
+
 import { assertNever } from '@nyx/foundation';
 import type { LinkView } from '@nyx/membership/client';
-import type { ClusterConfiguration, DeviceUse, FenceDevice } from '../configuration/index.ts';
-import { fencingLevelOf, placedPrimitives, splitSecrets, unfencingDevices, useOf } from '../configuration/index.ts';
+import type { ClusterConfiguration, FenceDevice } from '../configuration/index.ts';
+import { placedPrimitives, splitSecrets, unfencingDevices, useOf } from '../configuration/index.ts';
 import { AttributeDuty } from './attribute-duty.ts';
 import type { Effects, InputBody } from './effects.ts';
-import { hasAccess } from './fencing/access.ts';
+import { FenceAgentRuns } from './fencing/agent-runs.ts';
+import { HolderWatch } from './fencing/holder-watch.ts';
 import { PowerCheckDuty } from './fencing/power-check-duty.ts';
 import { historyOf, makesRun, operationsInFlight } from './instances/queries.ts';
 import { LaunchRetries } from './launch-retries.ts';
@@ -17,7 +19,6 @@ import type { Controller } from './planning/controller.ts';
 import { changedMetadata } from './replica/agent-metadata.ts';
 import type { Consequence } from './replica/context.ts';
 import type { Replica } from './replica/replica.ts';
-import { canBeCutOff } from './replica/unfencing.ts';
 import { type ClusterState, findNode } from './state/cluster-state.ts';
 
 type LocalReport = Extract<
@@ -44,16 +45,6 @@ const LEAVE_TIMER = 'duties/leave';
 /** How long a node that takes leave lets a start go on that is under way: what it starts would be stopped again at once. */
 const LEAVE_GRACE_MS = 10_000;
 
-interface BegunFencing {
-  readonly target: string;
-  readonly attempt: number;
-  readonly device: string;
-  readonly agent: string;
-  readonly action: string;
-  readonly incarnation: number | null;
-  readonly delayMs: number;
-}
-
 type UnfencingOrder = Extract<Consequence, { type: 'unfence' }>;
 
 interface BegunUnfencing extends Pick<Unfencing, 'incarnation' | 'attempt' | 'definition'> {
@@ -61,11 +52,11 @@ interface BegunUnfencing extends Pick<Unfencing, 'incarnation' | 'attempt' | 'de
 }
 
 export class LocalDuties {
+  readonly holder = new HolderWatch();
   readonly #self: string;
   readonly #described = new Set<string>();
   #checkedDevices = '';
-  /** Fence agents that this node is running. Several may be at work on one target, each on the start of it that it was begun for. */
-  readonly #fencing = new Map<number, BegunFencing>();
+  readonly #fenceAgents: FenceAgentRuns;
   #fencingCount = 0;
   /** The live migrations that this node is carrying out, by the ids of their operations. */
   readonly #sending = new Map<string, NonNullable<Result['sent']>>();
@@ -83,11 +74,12 @@ export class LocalDuties {
     this.#self = self;
     this.#attributes = new AttributeDuty(self);
     this.#launchRetries = new LaunchRetries(self);
+    this.#fenceAgents = new FenceAgentRuns(self);
     this.#powerChecks = new PowerCheckDuty(self);
   }
 
   /** Carries out this node's part of what a message leads to. */
-  take(consequence: Consequence, replica: Replica, effects: Effects): void {
+  take(consequence: Consequence, replica: Replica, nowMs: number, effects: Effects): void {
     switch (consequence.type) {
       case 'execute': {
         if (consequence.node !== this.#self) return;
@@ -109,7 +101,8 @@ export class LocalDuties {
         return;
       }
       case 'fence':
-        if (consequence.node === this.#self) this.#fence(consequence, replica, effects);
+        if (consequence.node === this.#self)
+          this.#fenceAgents.start(++this.#fencingCount, consequence.order, replica, nowMs, effects);
         return;
       case 'unfence':
         if (consequence.node === this.#self) this.#unfence(consequence, replica, effects);
@@ -138,42 +131,9 @@ export class LocalDuties {
     }
   }
 
-  #fence(order: Extract<Consequence, { type: 'fence' }>, replica: Replica, effects: Effects): void {
-    const { configuration } = replica;
-    const device = configuration?.fencing.devices.find((candidate) => candidate.id === order.device);
-    if (!configuration || !device) return;
-    const operation = replica.state.fencing.find((candidate) => candidate.target === order.target);
-    this.#fencingCount += 1;
-    const run = this.#fencingCount;
-    const action = order.action === 'reboot' ? 'reboot' : 'off';
-    this.#fencing.set(run, {
-      target: order.target,
-      attempt: order.attempt,
-      device: device.id,
-      agent: device.agent,
-      action,
-      incarnation: operation?.incarnation ?? null,
-      delayMs: operation?.delayMs ?? 0,
-    });
-    effects.agents.push({
-      type: 'fence',
-      run,
-      target: order.target,
-      action,
-      devices: fencingLevelOf(configuration, device).map((each) => useOf(configuration, each, order.target)),
-      ownAccess: this.#accessInDoubt(replica),
-    });
-  }
-
-  /**
-   * One of two nodes that lost each other runs on when the other has cut it off, and must not strike back. The devices do not see to that: a
-   * switch obeys both, and newer versions of `fence_scsi` register whoever calls them.
-   */
-  #accessInDoubt({ configuration, state, standing }: Replica): readonly DeviceUse[] {
-    const self = this.#self;
-    if (!configuration || standing !== 'contender') return [];
-    if (!canBeCutOff(configuration, self) || !hasAccess(state, self)) return [];
-    return unfencingDevices(configuration, self).map((each) => useOf(configuration, each, self));
+  /** A peer responds to heartbeats again. */
+  noteHeard(peer: string, effects: Effects): void {
+    this.#fenceAgents.noteHeard(peer, effects);
   }
 
   /**
@@ -257,29 +217,8 @@ export class LocalDuties {
     effects: Effects,
   ): void {
     if (input.run === this.#unfencing?.run) return this.#reportUnfencing(input, this.#unfencing, replica, effects);
-    // The state may have been replaced since the agent began, so what it was started with is kept here.
-    const begun = this.#fencing.get(input.run);
-    if (!begun) return;
-    this.#fencing.delete(input.run);
     const sinceMs = controller.fencingSinceMs(input.target);
-    effects.send.push({
-      type: 'fencing',
-      epoch: replica.epoch,
-      step: input.succeeded ? 'succeeded' : 'failed',
-      isLost: false,
-      target: input.target,
-      incarnation: begun.incarnation,
-      attempt: begun.attempt,
-      device: begun.device,
-      agent: begun.agent,
-      action: begun.action,
-      by: this.#self,
-      reason: input.reason,
-      delayMs: begun.delayMs,
-      durationMs: sinceMs === null ? input.durationMs + begun.delayMs : nowMs - sinceMs,
-      agentMs: input.durationMs,
-      causeSeq: null,
-    });
+    this.#fenceAgents.report(input, replica, sinceMs === null ? null : nowMs - sinceMs, effects);
   }
 
   #reportUnfencing(
@@ -305,7 +244,8 @@ export class LocalDuties {
     this.#attributes.tend(replica, effects);
     if (!configuration || !replica.inStep) return;
     this.#launchRetries.follow(replica, effects);
-    this.#endNeedless(state, effects);
+    this.#fenceAgents.follow(replica, effects);
+    this.holder.follow(replica, effects);
     this.#endHopeless(state, effects);
     this.#powerChecks.tend(replica, effects);
     const agents = new Set(placedPrimitives(configuration).map(({ primitive }) => primitive.agent));
@@ -317,20 +257,6 @@ export class LocalDuties {
     this.#checkedDevices = devices;
     this.#checkDevices(configuration, effects);
     effects.timers.push({ type: 'arm', id: CHECK_TIMER, delayMs: SECOND_CHECK_MS });
-  }
-
-  /**
-   * Ends fence agents whose target counts as isolated by other means, as a person's word. One that still tries a dead device would switch the host off once
-   * that answers again, and the host may be back by then. One that is to switch it on again goes on.
-   */
-  #endNeedless({ fencing, nodes }: ClusterState, effects: Effects): void {
-    for (const [run, { target, incarnation, action }] of this.#fencing) {
-      const isIsolated = nodes.some(
-        (node) => node.name === target && node.condition === 'fenced' && node.incarnation === incarnation,
-      );
-      if (isIsolated && action !== 'reboot' && !fencing.some((operation) => operation.target === target))
-        effects.agents.push({ type: 'cancel-fence', run });
-    }
   }
 
   /** Ends live migrations to nodes that are isolated. A host without power refuses nothing, so the agent would wait for all of its timeout, with nobody watching the resource. */
@@ -356,7 +282,7 @@ export class LocalDuties {
       return true;
     }
     if (this.#launchRetries.takeTimer(id, replica, effects)) return true;
-    if (this.#powerChecks.takeTimer(id, replica, effects)) return true;
+    if (this.#fenceAgents.takeTimer(id) || this.#powerChecks.takeTimer(id, replica, effects)) return true;
     if (id !== CHECK_TIMER) return this.#attributes.takeTimer(id, replica, effects);
     if (replica.configuration && replica.inStep) this.#checkDevices(replica.configuration, effects);
     effects.timers.push({ type: 'arm', id: CHECK_TIMER, delayMs: CHECK_EVERY_MS });

@@ -161,6 +161,7 @@ export class ManagerCore {
   #takeSilence(silence: Extract<InputBody, { type: 'silence' }>): void {
     const name = this.#replica.nameOf(silence.node);
     if (!silence.isSilent) this.#ring.noteHeard(name, this.#nowMs);
+    if (!silence.isSilent) this.#duties.noteHeard(name, this.#effects);
     this.#controller.noteSilence(this.#silenceView(), this.#controllerView(), name, silence, this.#effects);
   }
 
@@ -193,6 +194,7 @@ export class ManagerCore {
 
   #takeMessage(envelope: Envelope): void {
     this.#freeze.takeMessage(envelope, this.#effects);
+    if (this.#duties.holder.take(envelope, this.#options.self.id)) return;
     this.#replica.takeMessage(envelope);
     // Whether another node could take over is shown, and no reason to plan.
     this.#effects.statusChanged ||= envelope.body.type === 'news';
@@ -245,7 +247,7 @@ export class ManagerCore {
       case 'configuration-changed':
         return this.#disk.take(consequence, this.#replica, this.#effects);
       default:
-        return this.#duties.take(consequence, this.#replica, this.#effects);
+        return this.#duties.take(consequence, this.#replica, this.#nowMs, this.#effects);
     }
   }
 
@@ -315,6 +317,7 @@ export class ManagerCore {
       epochMs: this.#epochMs,
       quorate: this.#quorate,
       detectionSkewMs: this.#ring.detectionSkewMs,
+      agreedHolder: this.#duties.holder.agreed,
       silentMs: (name) => this.#ring.silentForMs(name, this.#nowMs),
       selfImpaired: this.#reports.troubles.impairment,
       isFrozen: this.#freeze.isFrozen,

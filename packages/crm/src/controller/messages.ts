@@ -5,10 +5,12 @@
  * Decides nothing. The schemas are the validation at the edge (`io/codec.ts`): a message that does not match is dropped
  * and reported, and a core never sees it.
  */
+
 import { type Static, Type } from 'typebox';
 import { ClusterCommand, Requester } from '../contract/commands.ts';
 import { Described, Launchable, SecretUnreadable } from './agent-messages.ts';
 import { DeviceChecked, DeviceTested, PowerChecked } from './fencing/device-messages.ts';
+import { Fencing } from './fencing/fencing-messages.ts';
 import { Count, Epoch, Name, Nullable, OneOf, Texts } from './message-parts.ts';
 import { AlertsDelivered, News } from './news/news-messages.ts';
 import { DigestMessage, FaultMessage, ResyncMessage } from './sync/integrity-messages.ts';
@@ -305,30 +307,6 @@ export const Report = Type.Object({
   digest: Nullable(Type.String()),
 });
 export type Report = Static<typeof Report>;
-
-/** A step of a fencing operation. `started` comes before the agent; `succeeded` and `failed` from the node that ran it. */
-export const Fencing = Type.Object({
-  type: Type.Literal('fencing'),
-  epoch: Epoch,
-  step: OneOf('wanted', 'started', 'succeeded', 'failed', 'no-device', 'cancelled'),
-  target: Name,
-  /** The target was lost to the sender: then what is decided holds only as long as it is. */
-  isLost: Type.Boolean(),
-  incarnation: Nullable(Count),
-  attempt: Count,
-  device: Nullable(Type.String()),
-  agent: Nullable(Type.String()),
-  action: Type.String(),
-  by: Nullable(Type.String()),
-  reason: Type.String(),
-  delayMs: Type.Number({ minimum: 0 }),
-  /** Since the fencing was first wanted, delay and earlier attempts included. */
-  durationMs: Type.Number({ minimum: 0 }),
-  /** Of the agent alone. */
-  agentMs: Type.Number({ minimum: 0 }),
-  causeSeq: Nullable(Count),
-});
-export type Fencing = Static<typeof Fencing>;
 
 /** A step of a node's unfencing: `started` by the DC, the end of it by the node itself, which runs the agents. */
 export const Unfencing = Type.Object({

@@ -1,4 +1,5 @@
 /** Connects the Pacemaker-compatible commands in `agent-programs/` to this manager. */
+
 import { isNyxError, NyxError, type NyxErrorCode } from '@nyx/foundation';
 import { withPresentSettings } from '@nyx/scheduler';
 import { answerProgram } from '../agent-programs/answer-program.ts';
@@ -15,6 +16,7 @@ import type { JournalEntry } from '../contract/journal.ts';
 import type { Effects, InputBody } from '../controller/effects.ts';
 import type { ManagerCore } from '../controller/manager-core.ts';
 import type { AttributeChange } from '../controller/messages.ts';
+import { pendingFencing } from '../controller/state/fencing-operation.ts';
 import type { PromotionClaims } from './promotion-claims.ts';
 
 type Written = Effects['attributesWritten'][number];
@@ -139,7 +141,7 @@ export class AgentPrograms {
 
   #fencingRecords(): readonly FencingRecord[] {
     const { core, service } = this.#parts;
-    const pending = core.state.fencing.map(({ target, action, by, sinceMs }) => ({
+    const pending = pendingFencing(core.state).map(({ target, action, by, sinceMs }) => ({
       ...{ target, action, by, state: 'pending' as const },
       at: new Date(sinceMs).toISOString(),
     }));

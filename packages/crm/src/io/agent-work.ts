@@ -7,6 +7,7 @@ import type { Log } from '@nyx/foundation';
 import type { DeviceUse } from '../configuration/index.ts';
 import type { AgentWork, InputBody } from '../controller/effects.ts';
 import type { FenceExecutorPort, NetworkEvidencePort } from '../ports.ts';
+import { FenceRuns } from './fence-runs.ts';
 import {
   clip,
   messageOf,
@@ -33,8 +34,7 @@ export class AgentRunner {
   readonly #feed: (input: InputBody) => void;
   readonly #log: Log;
   readonly #resources: ResourceAgentRunner;
-  /** The ID of the fence agent operation in progress, by fencing run. */
-  readonly #fencing = new Map<number, string>();
+  readonly #fenceRuns: FenceRuns;
   /** The health check in progress for each device, as the JSON of its request. */
   readonly #checks = new Map<string, string>();
   #checkCount = 0;
@@ -57,6 +57,12 @@ export class AgentRunner {
     this.#feed = feed;
     this.#log = log;
     this.#resources = new ResourceAgentRunner(ports, node, feed, log);
+    this.#fenceRuns = new FenceRuns({
+      node: node.name,
+      fencing: ports.fencing,
+      requestTo: (use, target) => this.#requestTo(use, target),
+      explain: (reason) => this.#withNodeName(reason),
+    });
   }
 
   carryOut(work: AgentWork): void {
@@ -64,11 +70,8 @@ export class AgentRunner {
       case 'fence':
         void this.#urgently(() => this.#fence(work));
         return;
-      case 'cancel-fence': {
-        const operationId = this.#fencing.get(work.run);
-        if (operationId !== undefined) this.#ports.fencing.cancel(operationId);
-        return;
-      }
+      case 'cancel-fence':
+        return this.#fenceRuns.cancel(work.run);
       case 'check-device':
         void this.#checkDevice(work);
         return;
@@ -88,27 +91,8 @@ export class AgentRunner {
     }
   }
 
-  /**
-   * Fences or unfences the target. This succeeds once every device has succeeded. For a reboot, the result is reported
-   * after power-off, without waiting for power-on.
-   */
-  async #fence({ run, target, action, devices, ownAccess = [] }: Extract<AgentWork, { type: 'fence' }>): Promise<void> {
-    let durationMs = 0;
-    let reason = '';
-    const steps = [
-      ...ownAccess.map((use) => () => this.#askOwnAccess(use, run)),
-      ...devices.map((use) => () => this.#useDevice(use, target, action === 'on' ? 'on' : 'off', run)),
-    ];
-    for (const step of steps) {
-      const answer = await step();
-      durationMs += answer.durationMs;
-      reason = answer.reason;
-      if (reason !== '') break;
-    }
-    this.#feed({ type: 'fence-ended', run, target, succeeded: reason === '', reason, durationMs });
-    // The target is safely off, so a failure to power it on again is not a fencing failure.
-    if (reason !== '' || action !== 'reboot') return;
-    for (const use of devices) if (!use.unfence) await this.#useDevice(use, target, 'on', run);
+  async #fence(work: Extract<AgentWork, { type: 'fence' }>): Promise<void> {
+    this.#feed({ type: 'fence-ended', run: work.run, target: work.target, ...(await this.#fenceRuns.run(work)) });
   }
 
   /**
@@ -201,55 +185,6 @@ export class AgentRunner {
       secretParameters: Object.keys(secrets),
       timeoutMs,
     };
-  }
-
-  /**
-   * Asks a fabric fence device whether this node has itself been fenced, in which case it must not fence others.
-   * Returns an empty `reason` if this node may proceed. It may also proceed if the device does not answer, because the
-   * next device may be the fallback for exactly that failure.
-   */
-  async #askOwnAccess(use: DeviceUse, run: number): Promise<{ readonly reason: string; readonly durationMs: number }> {
-    const { name } = this.#node;
-    const operationId = `access-${run}-${use.device}`;
-    this.#fencing.set(run, operationId);
-    const result = await this.#requestTo(use, name)
-      .then((request) => this.#ports.fencing.execute({ ...request, operationId, action: 'status' }))
-      .catch(() => null);
-    this.#fencing.delete(run);
-    const durationMs = validDurationMs(result?.durationMs ?? 0);
-    if (result?.status === 'cancelled')
-      return { reason: this.#withNodeName('the fencing action was canceled'), durationMs };
-    const isCutOff = result?.succeeded && /^\s*status:\s*off\s*$/im.test(result.stdoutTail);
-    return {
-      reason: isCutOff ? `${name} cannot fence other nodes because ${use.device} reports that it is fenced itself` : '',
-      durationMs,
-    };
-  }
-
-  /** Runs one fence agent action. Returns the duration and the failure reason (empty on success). Never rejects. */
-  async #useDevice(
-    use: DeviceUse,
-    target: string,
-    action: 'off' | 'on',
-    run: number,
-  ): Promise<{ readonly reason: string; readonly durationMs: number }> {
-    const { device, agent } = use;
-    try {
-      const operationId = `fence-${target}-${run}-${device}-${action}`;
-      this.#fencing.set(run, operationId);
-      const result = await this.#ports.fencing.execute({
-        ...(await this.#requestTo(use, target)),
-        operationId,
-        action,
-      });
-      const succeeded = result.succeeded === true && result.status === 'done' && result.exitCode === 0;
-      const said = result.exitReason || `${agent} failed with status ${result.status} and exit code ${result.exitCode}`;
-      return { reason: succeeded ? '' : this.#withNodeName(said), durationMs: validDurationMs(result.durationMs) };
-    } catch (error) {
-      return { reason: this.#withNodeName(messageOf(error)), durationMs: 0 };
-    } finally {
-      this.#fencing.delete(run);
-    }
   }
 
   /**

@@ -2,11 +2,13 @@
 import { assert } from '@nyx/foundation';
 import { expect, it } from 'vitest';
 import { noEffects } from '../../src/controller/effects.ts';
+import { fencingStep } from '../../src/controller/fencing/fencing-messages.ts';
 import { LocalDuties } from '../../src/controller/local-duties.ts';
 import { Controller } from '../../src/controller/planning/controller.ts';
 import { applyFencing } from '../../src/controller/replica/fencing.ts';
 import { Replica } from '../../src/controller/replica/replica.ts';
-import { type FencingOperation, findNode } from '../../src/controller/state/cluster-state.ts';
+import { findNode } from '../../src/controller/state/cluster-state.ts';
+import type { FencingOperation } from '../../src/controller/state/fencing-operation.ts';
 import { cachingEnvironment } from '../../src/io/environment.ts';
 import { document, settledState, TWO_NODES } from './two-nodes.ts';
 
@@ -14,6 +16,11 @@ const FIRST_START = 11;
 const SECOND_START = 12;
 
 const operationOn = (incarnation: number): FencingOperation => ({
+  id: 1,
+  steps: 0,
+  switchesPower: true,
+  lateResponseMs: 0,
+  unsettled: null,
   target: 'beta',
   incarnation,
   phase: 'running',
@@ -49,8 +56,9 @@ function dutiesOfAlpha(): { readonly duties: LocalDuties; readonly replica: Repl
 function begin({ duties, replica }: ReturnType<typeof dutiesOfAlpha>, incarnation: number, action: string): number {
   replica.state.fencing = [operationOn(incarnation)];
   const effects = noEffects();
-  const order = { node: 'alpha', target: 'beta', device: 'power-beta', attempt: 1, action };
-  duties.take({ type: 'fence', ...order }, replica, effects);
+  const step = { epoch: '', target: 'beta', device: 'power-beta', by: 'alpha', attempt: 1, isLost: true };
+  const order = fencingStep({ ...step, step: 'started', incarnation, action });
+  duties.take({ type: 'fence', node: 'alpha', order }, replica, 0, effects);
   const [work] = effects.agents;
   assert(work?.type === 'fence', 'the agent is run');
   return work.run;
@@ -69,18 +77,17 @@ it('reports a fencing result for the incarnation that the agent was run against'
 });
 
 it.each([
-  ['is canceled once the target has been fenced by other means', 'off', FIRST_START, [], ['cancel-fence']],
-  ['keeps running if it must power the target on again', 'reboot', FIRST_START, [], []],
-  ['keeps running if a different incarnation of the target was fenced', 'off', SECOND_START, [], []],
-  ['keeps running while fencing is still required', 'off', FIRST_START, [operationOn(FIRST_START)], []],
-] as const)('a fence agent %s', (_, action, isolated, fencing, ended) => {
+  ['is canceled once the target has been fenced by other means', 'fenced', FIRST_START, ['cancel-fence']],
+  ['is canceled once the target has rejoined', 'member', FIRST_START, ['cancel-fence']],
+  ['keeps running if a different incarnation of the target was fenced', 'fenced', SECOND_START, []],
+  ['keeps running while the target is lost', 'lost', FIRST_START, []],
+] as const)('a fence agent %s', (_, condition, incarnation, ended) => {
   const { duties, replica } = dutiesOfAlpha();
   Object.defineProperty(replica, 'inStep', { value: true });
-  begin({ duties, replica }, FIRST_START, action);
+  begin({ duties, replica }, FIRST_START, 'off');
   const beta = findNode(replica.state, 'beta');
   assert(beta, 'beta has a node record');
-  Object.assign(beta, { condition: 'fenced', incarnation: isolated });
-  replica.state.fencing = [...fencing];
+  Object.assign(beta, { condition, incarnation });
   const effects = noEffects();
   duties.tend(replica, effects);
   expect(effects.agents.map(({ type }) => type).filter((type) => type === 'cancel-fence')).toEqual(ended);

@@ -1,6 +1,6 @@
 /** Tests the status text of a node that is waiting to be fenced. */
 import { expect, it } from 'vitest';
-import type { FencingOperation } from '../../src/controller/state/cluster-state.ts';
+import type { FencingOperation } from '../../src/controller/state/fencing-operation.ts';
 import type { StatusInput } from '../../src/controller/status/view-input.ts';
 import { awaitedOf } from '../../src/controller/status/waits.ts';
 import { settledState } from './two-nodes.ts';

@@ -23,6 +23,7 @@ test('a member that is not the DC warms up by planning for the loss of all other
     detectionSkewMs: 100,
     silentMs: () => 0,
     selfImpaired: null,
+    agreedHolder: null,
     isFrozen: false,
     idPrefix: 'beta',
     schedule(model) {

@@ -143,16 +143,40 @@ test('treats a node whose kernel answers as alive, whatever its fence device rep
   await expect.poll(() => fed).toEqual([{ ...known, offBy: 'bmc', aliveMsAgo: 0 }]);
 });
 
-test('fences a node with two power supplies once both are off, and only then powers it on again', async () => {
+test('fences a node with two power supplies once both are off', async () => {
   const { runner, asked, fed } = slowDevices();
-  runner.carryOut({ type: 'fence', run: 1, target: 'beta', action: 'reboot', devices: [use('left'), use('right')] });
+  runner.carryOut({ type: 'fence', run: 1, target: 'beta', action: 'off', devices: [use('left'), use('right')] });
   const reached = (): readonly string[] => asked.map(({ request }) => `${request.device} ${request.action}`);
-  for (const step of ['left off', 'right off', 'left on', 'right on']) {
+  for (const step of ['left off', 'right off']) {
     await expect.poll(() => reached().at(-1)).toBe(step);
-    expect(fed.some(({ type }) => type === 'fence-ended')).toBe(step.endsWith('on'));
+    expect(fed.some(({ type }) => type === 'fence-ended')).toBe(false);
     asked.at(-1)?.end('');
   }
-  expect(fed[0]).toMatchObject({ succeeded: true, durationMs: 14_000 });
+  await expect.poll(() => fed[0]).toMatchObject({ succeeded: true, durationMs: 14_000 });
+});
+
+test.each([
+  ['sends no order if the device responds too late', 6000, '', 'unknown', { succeeded: false, query: 'late' }],
+  ['sends no order if the device fails too late', 6000, 'no route', 'unknown', { succeeded: false, query: 'failed' }],
+  ['sends the order if the status query fails promptly', 8000, 'no such action', 'unknown', { succeeded: true }],
+  ['reports that the host was already off', null, '', 'off', { succeeded: true, query: 'off' }],
+] as const)('a fencing run %s', async (_, respondWithinMs, failure, power, ending) => {
+  const { runner, asked, fed } = slowDevices();
+  const devices = [use('left')];
+  runner.carryOut({ type: 'fence', run: 1, target: 'beta', action: 'off', devices, query: { respondWithinMs } });
+  await expect.poll(() => asked).toMatchObject([{ request: { action: 'status', target: 'beta' } }]);
+  asked[0]?.end(failure, power);
+  await expect.poll(() => asked.length + fed.length).toBe(2);
+  asked[1]?.end('');
+  await expect.poll(() => fed).toMatchObject([ending]);
+});
+
+test('starts no agent for a fencing run that is canceled while its secrets are being read', async () => {
+  const { runner, asked, fed } = slowDevices();
+  runner.carryOut({ type: 'fence', run: 7, target: 'beta', action: 'off', devices: [use('left')] });
+  runner.carryOut({ type: 'cancel-fence', run: 7 });
+  await expect.poll(() => fed).toMatchObject([{ type: 'fence-ended', succeeded: false }]);
+  expect(asked).toEqual([]);
 });
 
 test('does not treat a node as fenced if only one of two power supplies is off', async () => {

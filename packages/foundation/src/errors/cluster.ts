@@ -182,6 +182,11 @@ export const CLUSTER_ERRORS = {
     remedy:
       'Repair the fence device; fencing is retried automatically. If you have verified that the node is powered off, confirm it with: nyxctl recover',
   },
+  NYX_CLUSTER_STOP_BLOCKED: {
+    meaning:
+      'A resource could not be stopped. Its node is not fenced, because no other node could take over, so the resource is blocked.',
+    remedy: 'Fix the error that the resource agent reports, or stop the resource manually. Then run: nyxctl cleanup',
+  },
   NYX_CLUSTER_UNFENCING_FAILS: {
     meaning:
       'A node could not be unfenced (given access to a shared disk, for example), so resources that require unfencing run on other nodes.',

@@ -59,6 +59,8 @@ export interface NodeModel {
    * stop).
    */
   readonly fenceRequested?: string;
+  /** If true, a failed stop on this node blocks the resource instead of causing fencing. Pacemaker has no equivalent. */
+  readonly blocksOnFailedStop?: boolean;
   /** When the node requested its shutdown, in milliseconds since the Unix epoch. Used by `shutdownLock`. */
   readonly shutdownSinceMs?: number;
   /**

@@ -15,5 +15,8 @@ export const document = (extra = '', nodeCount = 2): string => {
     fencing: 'devices',
     fenceAction: 'off',
   });
-  return whole.replace(/defaults:.*\n$/, extra);
+  // The devices in these tests cut the power within 3 s. Declaring that shortens the turns in a fence race.
+  return whole
+    .replaceAll('action: off', 'parameters: { power_timeout: 3 }, action: off')
+    .replace(/defaults:.*\n$/, extra);
 };

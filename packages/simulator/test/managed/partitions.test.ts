@@ -68,7 +68,7 @@ describe('a partition between two nodes', () => {
     cluster.expectService('node-2');
     const { delay } = cluster.core('node-1').status().fencing;
     expect(delay.ms - cluster.core('node-2').status().fencing.delay.ms).toBeGreaterThanOrEqual(2000);
-    expect(delay.origin).toContain('estimated for power-1');
+    expect(delay.origin).toContain('not yet measured for power-1');
     cluster.cut('node-1');
     cluster.runUntil(() => !cluster.host('node-1').isPowered, 20_000, 'node-1 fenced');
     cluster.runFor(5000);

@@ -5,12 +5,14 @@
  * the target fell silent, one question at a time, and never while somebody is to be isolated. What follows from the answers is decided in
  * `replica/device-checks.ts`.
  */
+
 import { type ClusterConfiguration, type DeviceUse, powerLevels, useOf } from '../../configuration/index.ts';
 import type { Effects, InputBody } from '../effects.ts';
 import { isInDoubt } from '../replica/device-checks.ts';
 import { membersByRank } from '../replica/presence.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
+import { pendingFencing } from '../state/fencing-operation.ts';
 
 const TIMER = 'duties/check-power';
 /**
@@ -32,7 +34,7 @@ const keyOf = (device: string, target: string): string => `${device} ${target}`;
 const groundOf = (epoch: string, { uses }: Question): string => JSON.stringify([epoch, uses]);
 
 /** An isolation that no device is believed for does not count: it waits for just such an answer. */
-const isIsolating = ({ fencing }: ClusterState): boolean => fencing.some(({ phase }) => phase !== 'no-device');
+const isIsolating = (state: ClusterState): boolean => pendingFencing(state).some(({ phase }) => phase !== 'no-device');
 
 export class PowerCheckDuty {
   readonly #self: string;

@@ -78,6 +78,8 @@ function eventOf(entry: JournalEntry): AlertEvent | null {
     case 'operation-failed':
       return 'operation';
     case 'unfencing-failed':
+    case 'powered-on':
+    case 'power-on-failed':
       return 'fencing';
     default:
       return kind.startsWith('fencing-') ? 'fencing' : null;

@@ -19,6 +19,7 @@ import { isMembershipDurableFor } from '../authority/durability.ts';
 import type { OperationInFlight } from '../instances/instance.ts';
 import { hasLaunchFailure, isConfirmedUnpromoted, operationsInFlight, stateOf } from '../instances/queries.ts';
 import { type ClusterState, counts, type NodeCondition } from '../state/cluster-state.ts';
+import { pendingFencing } from '../state/fencing-operation.ts';
 import { isKeptStopped } from '../state/holds.ts';
 import { denialReason } from '../status/denials.ts';
 import { describeLaunchFailure, describeWaitForMember, reportedLaunchFailures } from '../status/launch-failures.ts';
@@ -35,7 +36,7 @@ export function awaited(state: ClusterState, configuration: ClusterConfiguration
     if (node.condition !== 'lost' || !configuration.fencing.enabled) continue;
     const claim = claimOn(state, configuration, names, node.name);
     if (claim === null) continue;
-    const fencing = state.fencing.find((operation) => operation.target === node.name);
+    const fencing = pendingFencing(state).find((operation) => operation.target === node.name);
     const step = fencing ? FENCING_WORDS[fencing.phase] : 'must be fenced';
     const trouble = fencing?.lastError
       ? ` (${fencing.lastError}). If ${node.name} is powered off, run: nyxctl recover`

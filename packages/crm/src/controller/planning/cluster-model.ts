@@ -13,7 +13,6 @@ import {
   type PrimitiveModel,
   type ResourceModel,
 } from '@nyx/scheduler';
-
 import {
   type CloneConfiguration,
   type ClusterConfiguration,
@@ -25,7 +24,6 @@ import {
   type WrittenMeta,
   withHonoredRequirements,
 } from '../../configuration/index.ts';
-
 import { nodesNamed } from '../../configuration/text-forms.ts';
 import { accessRecord, definitionOf, unfencingTrouble } from '../fencing/access.ts';
 import type { OperationInFlight } from '../instances/instance.ts';
@@ -40,6 +38,7 @@ import { constraintModels, isNode } from './constraint-models.ts';
 import { heldResource } from './held-model.ts';
 import { instanceModels, resourceAgent } from './instance-model.ts';
 import { operationModels } from './operation-settings.ts';
+import { withSparedNodes } from './spared-nodes.ts';
 
 export interface ModelInput {
   readonly state: ClusterState;
@@ -52,7 +51,8 @@ export interface ModelInput {
 /** Stands in a parameter's text for the value of a secret, which no plan and no message contains. */
 export const SECRET_PREFIX = 'secret:';
 
-export const clusterModel = (input: ModelInput): ClusterModel => withoutClearing(input.state, wholeModel(input));
+export const clusterModel = (input: ModelInput): ClusterModel =>
+  withSparedNodes(input.state, input.configuration, withoutClearing(input.state, wholeModel(input)));
 
 /** The same with what nodes still run that were cut off. */
 export function wholeModel(input: ModelInput): ClusterModel {

@@ -14,6 +14,7 @@ import { isMembershipDurableFor } from '../authority/durability.ts';
 import type { Effects, InputBody } from '../effects.ts';
 import { accessRecord, awaitsAccess } from '../fencing/access.ts';
 import { FencingDuty, type FencingView, type RestartPromise } from '../fencing/fencing-duty.ts';
+import { isFencingDecision } from '../fencing/fencing-messages.ts';
 import { type PowerAnswer, PowerDuty } from '../fencing/power-duty.ts';
 import { SilenceDuty, type SilenceView } from '../fencing/silence-duty.ts';
 import { UnfencingDuty } from '../fencing/unfencing-duty.ts';
@@ -26,6 +27,7 @@ import { NewsDuty } from '../news/news-duty.ts';
 import type { Environment } from '../replica/context.ts';
 import type { AttributeTable } from '../state/agent-attributes.ts';
 import { type ClusterState, counts, findNode, plannedRevision } from '../state/cluster-state.ts';
+import { pendingFencing } from '../state/fencing-operation.ts';
 import type { Standing } from '../sync/primary-component.ts';
 import { AbsenceWatch } from './absence-watch.ts';
 import { attributeNews } from './attribute-news.ts';
@@ -80,7 +82,7 @@ export class Controller {
   noteChange(view: ControllerView | null, effects: Effects): void {
     this.#take({ type: 'CHANGED' }, effects);
     const before = effects.send.length;
-    if (view && may(view, 'fence')) this.#fencing.beginForLost(view, effects);
+    if (view && may(view, 'fence')) this.#fencing.follow(view, effects);
     this.#noteSent(before, effects);
   }
 
@@ -267,7 +269,7 @@ export class Controller {
     }
     const before = effects.send.length;
     const taken =
-      this.#fencing.takeTimer(view, id, effects) ||
+      this.#fencing.takeTimer(view && may(view, 'fence') ? view : null, id, effects) ||
       this.#watch.takeTimer(view?.isFrozen === false, id, effects) ||
       this.#absences.takeTimer(id, view && may(view, 'fence') ? view : null, effects);
     if (!taken) return false;
@@ -284,7 +286,9 @@ export class Controller {
     effects: Effects,
   ): void {
     this.#silence.take(member, name, silence, effects);
+    const before = effects.send.length;
     if (!silence.isSilent && view && may(view, 'fence')) this.#fencing.noteHeard(view, name, effects);
+    this.#noteSent(before, effects);
   }
 
   noteKernel(member: SilenceView | null, answer: Extract<InputBody, { type: 'kernel-known' }>, effects: Effects): void {
@@ -293,10 +297,14 @@ export class Controller {
 
   /** The fence devices of a silent node have told whether it has power. */
   notePower(member: SilenceView | null, view: ControllerView | null, answer: PowerAnswer, effects: Effects): void {
-    if (!member || !this.power.take(answer, member.nowMs)) return;
+    // The query has ended even if its answer cannot be used. Otherwise the target would never be queried again.
+    if (!member) return this.power.forget(answer.target);
+    if (!this.power.take(answer, member.nowMs)) return;
     this.#silence.notePower(member, answer.target, effects);
     if (!view || !may(view, 'fence')) return;
+    const before = effects.send.length;
     this.#fencing.notePower(view, answer.target, effects);
+    this.#noteSent(before, effects);
   }
 
   /** When this DC first wanted the target isolated, on its monotonic clock. */
@@ -316,7 +324,7 @@ const isDecision = (body: MessageBody): boolean =>
   body.type === 'dispatch' ||
   body.type === 'settled' ||
   (body.type === 'unfencing' && body.step === 'started') ||
-  (body.type === 'fencing' && body.step !== 'succeeded' && body.step !== 'failed');
+  (body.type === 'fencing' && isFencingDecision(body));
 
 /** What agents advertise gives timeouts and monitors: no plan is made without it, or it would change at once. */
 const agentsAreDescribed = (state: ClusterState, configuration: ClusterConfiguration): boolean =>
@@ -338,7 +346,7 @@ function isQuiet(state: ClusterState): boolean {
     state.notices.every(({ round }) => round === null) &&
     !state.unfencing.some(({ phase, node }) => phase === 'running' && accessRecord(state, node)) &&
     !state.nodes.some(isCatchingUpUncertain) &&
-    state.fencing.every((operation) => operation.phase === 'no-device')
+    pendingFencing(state).every((operation) => operation.phase === 'no-device')
   );
 }
 

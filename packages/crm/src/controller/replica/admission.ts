@@ -6,6 +6,7 @@
  * result of an agent, is valid whenever it arrives.
  */
 
+import { isFencingDecision } from '../fencing/fencing-messages.ts';
 import { operationsInFlight } from '../instances/queries.ts';
 import type { MessageBody, MessageOf, MessageType } from '../messages.ts';
 import type { ApplyContext } from './context.ts';
@@ -39,9 +40,7 @@ const RULES: { readonly [Type in Exclude<MessageType, SyncType>]: Rule<MessageOf
     inThisEpoch(context, check) && (check.word !== 'runs' || context.sender === check.target),
   // A status reply of "off" is not a fact like the outcome of a fence agent: the host may have been powered on since.
   fencing: (context, step) =>
-    step.step === 'failed' ||
-    (step.step === 'succeeded' && step.action !== 'status') ||
-    fromDcInThisEpoch(context, step),
+    (!isFencingDecision(step) && step.action !== 'status') || fromDcInThisEpoch(context, step),
   unfencing: (context, step) =>
     step.step === 'started' ? fromDcInThisEpoch(context, step) : context.sender === step.node,
   // The DC reports a timeout for an operation that its node never answered.

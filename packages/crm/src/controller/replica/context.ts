@@ -1,9 +1,11 @@
 /**
  * What the functions that apply a message are given, and what they may ask of the member that applies it.
  */
+
 import type { NyxErrorCode } from '@nyx/foundation';
 import type { ClusterModel, Schedule } from '@nyx/scheduler';
 import type { ClusterConfiguration } from '../../configuration/index.ts';
+import type { Fencing } from '../fencing/fencing-messages.ts';
 import type { OperationInFlight } from '../instances/instance.ts';
 import type { AttributeChange, MessageBody, Snapshot } from '../messages.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
@@ -168,14 +170,8 @@ export type Consequence =
       readonly refusal: Refusal;
       readonly answer: AnswerTime;
     }
-  | {
-      readonly type: 'fence';
-      readonly node: string;
-      readonly target: string;
-      readonly device: string;
-      readonly attempt: number;
-      readonly action: string;
-    }
+  /** `node` is to run the fence agent as the `started` step says. */
+  | { readonly type: 'fence'; readonly node: string; readonly order: Fencing }
   /** `node` is to run the agents that let it in again. */
   | { readonly type: 'unfence'; readonly node: string; readonly attempt: number; readonly definition: string }
   | {

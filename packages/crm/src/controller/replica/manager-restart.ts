@@ -11,8 +11,10 @@ import { mayRun } from '../instances/queries.ts';
 import { withoutTransientOf } from '../state/agent-attributes.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import { findNode } from '../state/cluster-state.ts';
+import { endFencing, endFencingOfMember } from '../state/fencing-operation.ts';
 import { trigger, type Writer, writeEntry } from '../state/journal.ts';
 import { disproveFencing } from './fencing.ts';
+import { beginProbation } from './power-on.ts';
 import { abandonFencingBy, determineDc, nodeRecord, noteFenced, type Presence } from './presence.ts';
 import { abandonUnfencing, doubtAccess, FORGOTTEN, isCutOff } from './unfencing.ts';
 
@@ -41,13 +43,7 @@ export function applyArrival(state: ClusterState, arrival: Presence): void {
   node.alertTrouble = null;
   abandonFencingBy(state, node.name);
   abandonUnfencing(state, node.name);
-  // A peer that is back need not be isolated for having been silent. An agent that is under way cannot be called back.
-  state.fencing = state.fencing.filter(
-    (operation) =>
-      operation.target !== node.name ||
-      operation.phase === 'running' ||
-      state.fenceRequests.some((request) => request.target === operation.target),
-  );
+  endFencingOfMember(state, node.name);
 }
 
 /** A node has the state: it counts from now on, and what it runs is found out by probes. */
@@ -66,7 +62,8 @@ export function applyCaughtUp(state: ClusterState, name: string, writer: Writer)
   state.lastRank += 1;
   node.memberSince = state.lastRank;
   reprobeNode(state, name);
-  state.fencing = state.fencing.filter((operation) => operation.target !== name || operation.phase === 'running');
+  endFencingOfMember(state, name);
+  beginProbation(node, writer.epochMs);
   const cause = node.conditionSeq || null;
   node.conditionSeq = writeEntry(state, writer, {
     kind: 'node-joined',
@@ -83,7 +80,8 @@ export function applyCaughtUp(state: ClusterState, name: string, writer: Writer)
  * may have been started since, because disks are written a moment later than things are done.
  */
 export function beginFromDisk(state: ClusterState): void {
-  state.fencing = [];
+  // A host that is waiting to be powered on again keeps waiting.
+  for (const { target, phase } of state.fencing) if (phase !== 'powered-off') endFencing(state, target);
   state.fenceRequests = [];
   state.moves = [];
   state.restarts = [];

@@ -9,6 +9,7 @@ import { holdings, mayRunOn } from '../instances/queries.ts';
 import type { AbsentNode, MessageOf, Summary } from '../messages.ts';
 import { withoutTransientOf } from '../state/agent-attributes.ts';
 import { type ClusterState, counts, findNode, type NodeCondition, type NodeRecord } from '../state/cluster-state.ts';
+import { endFencing, markUnsettled } from '../state/fencing-operation.ts';
 import { trigger, type Writer, writeEntry } from '../state/journal.ts';
 import type { ApplyContext } from './context.ts';
 import { abandonUnfencing, doubtAccess, isCutOff } from './unfencing.ts';
@@ -57,7 +58,13 @@ export function nodeRecord(state: ClusterState, name: string, id: number): NodeR
 export function abandonFencingBy(state: ClusterState, node: string): void {
   for (const operation of state.fencing) {
     if (operation.by !== node) continue;
+    if (operation.phase === 'powering-on') {
+      endFencing(state, operation.target);
+      continue;
+    }
+    markUnsettled(state, operation, false);
     operation.phase = 'retrying';
+    operation.steps += 1;
     operation.by = null;
     operation.lastError = `${node} left the cluster while it was running the fence agent`;
     doubtAccess(state, operation.target);
@@ -138,7 +145,7 @@ function forgetAll(state: ClusterState, node: NodeRecord): void {
   node.isOnRecord = false;
   node.isGivenUp = false;
   node.uncertain = false;
-  state.fencing = state.fencing.filter((operation) => operation.target !== node.name);
+  endFencing(state, node.name);
   state.fenceRequests = state.fenceRequests.filter((request) => request.target !== node.name);
 }
 
@@ -150,7 +157,7 @@ function forgetStopped(state: ClusterState, node: NodeRecord): void {
   node.isGivenUp = false;
   node.uncertain = false;
   noteNodeLeft(state, node.name);
-  state.fencing = state.fencing.filter((operation) => operation.target !== node.name);
+  endFencing(state, node.name);
 }
 
 /** Nodes that were gone may run anything by now: they are waited for, and isolated anew if they do not come. */

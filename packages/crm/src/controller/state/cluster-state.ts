@@ -15,6 +15,7 @@ import type { Instance } from '../instances/instance.ts';
 import type { FollowUp, Notice } from '../messages.ts';
 import type { AttributeTable } from './agent-attributes.ts';
 import type { EarlierEdition, Edition } from './editions.ts';
+import type { FencingOperation } from './fencing-operation.ts';
 import type { OwedAlert, Trouble } from './troubles.ts';
 
 /** One version of the configuration as the lineage remembers it. */
@@ -142,6 +143,8 @@ export interface NodeRecord {
    * else each would strike the next start, for ever. 0 where it did not.
    */
   struckLateMs: number;
+  /** Present once Nyx has powered the host on. `joinedMs`: when it joined after that. See `replica/power-on.ts`. */
+  probation?: { readonly joinedMs: number | null };
   /** Until when it promised to be back from the restart that it announced, by the agreed clock; 0 where it is not being restarted. */
   backByMs: number;
   /** It was out of reach and may run what nobody here knows of, until its resources have been probed or it was isolated. */
@@ -149,28 +152,6 @@ export interface NodeRecord {
   /** What each side held when it was lost, for the tie-break: see `holdings` and `fencing/delay.ts`. */
   heldAtLoss: number;
   othersHeldAtLoss: number;
-}
-
-export type FencingPhase = 'delayed' | 'running' | 'retrying' | 'no-device';
-
-/** A node that is to be isolated, as far as it has come. */
-export interface FencingOperation {
-  readonly target: string;
-  incarnation: number | null;
-  phase: FencingPhase;
-  attempt: number;
-  device: string | null;
-  agent: string | null;
-  action: string;
-  /** The node that runs the agent. */
-  by: string | null;
-  reason: string;
-  readonly causeSeq: number | null;
-  /** By the clock of the node that decided, when the fencing was first wanted. */
-  readonly sinceMs: number;
-  delayMs: number;
-  lastError: string | null;
-  startedSeq: number | null;
 }
 
 /**

@@ -1,9 +1,11 @@
 /** The status of fencing: devices, the delay that would hold now, and what is being isolated. */
+
 import { deviceDefects, type FenceDevice } from '../../configuration/index.ts';
 import type { FencingStatus } from '../../contract/status-view.ts';
 import { afterPatience, fencingDelay, isolationTimes, withDelayOfDevice } from '../fencing/delay.ts';
 import { holdings } from '../instances/queries.ts';
 import { type ClusterState, counts } from '../state/cluster-state.ts';
+import { pendingFencing } from '../state/fencing-operation.ts';
 import type { StatusInput } from './view-input.ts';
 
 /** Whether a node is there that may have to use the device, and so checks it: where none is, the latest check says nothing of now. */
@@ -32,7 +34,7 @@ export function fencingStatus(input: StatusInput): FencingStatus {
       };
     }),
     delay: presentDelay(input),
-    pending: state.fencing.map((operation) => ({
+    pending: pendingFencing(state).map((operation) => ({
       target: operation.target,
       attempt: operation.attempt,
       state: operation.phase,

@@ -5,6 +5,7 @@
  * Only what a member tells that can be asked now is shown as so. What a disk says, and what was last heard of a node whose manager is away, is
  * `unknown`, with where it was last seen.
  */
+
 import { listed } from '@nyx/foundation';
 import { type ClusterModel, failureWords, intervalWords, placementWords, type ResourceActivity } from '@nyx/scheduler';
 import {
@@ -24,6 +25,7 @@ import { activityIn, type PrimitiveActivity } from '../planning/activity.ts';
 import { awaited } from '../planning/awaited.ts';
 import { clusterModel } from '../planning/cluster-model.ts';
 import { counts, findNode } from '../state/cluster-state.ts';
+import { pendingFencing } from '../state/fencing-operation.ts';
 import { effectiveHolds, maintenanceOf, stopOf } from '../state/holds.ts';
 import { askerWords, isoTime } from '../state/journal.ts';
 import { describeWaitForMember } from './launch-failures.ts';
@@ -168,7 +170,7 @@ function isHeard({ isCurrent, state }: StatusInput, { names }: Subject, name: st
   if (!isCurrent || node === undefined || !counts(node)) return false;
   const isWatched = (resource: string): boolean =>
     historyOf(state, resource, name).some(({ intervalMs }) => intervalMs > 0);
-  return state.fencing.every(({ target }) => target !== name) || names.some(isWatched);
+  return pendingFencing(state).every(({ target }) => target !== name) || names.some(isWatched);
 }
 
 const failureOf = (activity: PrimitiveActivity | undefined): ResourceActivity['failure'] =>

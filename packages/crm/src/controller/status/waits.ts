@@ -3,6 +3,7 @@
  *
  * Every wait has a bound, or a command that is named beside it with what it risks: docs/internals/crm/control.md lists them all.
  */
+
 import { formatDuration } from '@nyx/foundation';
 import { placedPrimitives } from '../../configuration/index.ts';
 import type { Warning } from '../../contract/status-view.ts';
@@ -10,7 +11,8 @@ import { accessAwaited } from '../fencing/access.ts';
 import { mayRunOn, operationsInFlight, stateOf } from '../instances/queries.ts';
 import { absenceTimeoutMs } from '../planning/absence-watch.ts';
 import { awaitedNodes } from '../replica/presence.ts';
-import type { FencingOperation, NodeRecord } from '../state/cluster-state.ts';
+import type { NodeRecord } from '../state/cluster-state.ts';
+import { type FencingOperation, fencingOf, pendingFencing } from '../state/fencing-operation.ts';
 import { mayTakeOver } from '../state/holds.ts';
 import type { StatusInput } from './view-input.ts';
 import { warning } from './warning.ts';
@@ -20,7 +22,7 @@ const listed = (names: readonly string[]): string =>
 
 /** How far an isolation has come that nothing has gone wrong with. Why it is delayed stands with the fencing: here it would hide what happens. */
 function isolationWords({ target, phase, delayMs, device }: FencingOperation): string {
-  if (phase === 'delayed') {
+  if (phase === 'delayed' && delayMs > 0) {
     const wholeSecondsMs = Math.ceil(delayMs / 1000) * 1000;
     return `${target} will be fenced after a delay of at most ${formatDuration(wholeSecondsMs)}`;
   }
@@ -29,7 +31,7 @@ function isolationWords({ target, phase, delayMs, device }: FencingOperation): s
 
 /** What is awaited from or for a node, or `null`. */
 export function awaitedOf(input: StatusInput, name: string, record: NodeRecord | undefined): string | null {
-  const fencing = input.state.fencing.find((operation) => operation.target === name);
+  const fencing = pendingFencing(input.state).find((operation) => operation.target === name);
   if (fencing?.phase === 'no-device')
     return `failover is blocked: ${name} must be fenced, but ${fencing.lastError ?? 'no device can fence it'}`;
   if (fencing) {
@@ -40,6 +42,11 @@ export function awaitedOf(input: StatusInput, name: string, record: NodeRecord |
   if (name === input.self.name && (input.life === 'joining' || input.life === 'soleLast' || input.life === 'refused'))
     return input.lifeReason;
   if (!record) return null;
+  const ended = fencingOf(input.state, name);
+  if (ended?.phase === 'powered-off') return `${name} will be powered on again after the takeover`;
+  if (ended?.phase === 'powering-on') return `${name} is being powered on again`;
+  if (ended?.unsettled?.action === 'off' && record.condition === 'member')
+    return `the outcome of a canceled order to power off ${name} is unknown, so ${name} may still lose power`;
   if (record.condition === 'lost') {
     const { configuration, state } = input;
     if (configuration?.fencing.enabled === false) return null;
@@ -67,7 +74,9 @@ export function awaitedWithEnd(input: StatusInput, name: string, record: NodeRec
   const awaited = awaitedOf(input, name, record);
   const isStuck =
     record?.condition === 'left' ||
-    input.state.fencing.some(({ target, phase, lastError }) => target === name && (phase === 'no-device' || lastError));
+    pendingFencing(input.state).some(
+      ({ target, phase, lastError }) => target === name && (phase === 'no-device' || lastError),
+    );
   const isAbsent = awaitedNodes(input).some((node) => node.name === name);
   return awaited !== null && isStuck && isAbsent
     ? `${awaited}. If ${name} is powered off, run: nyxctl recover`

@@ -1,14 +1,17 @@
 /** What people should settle, each with the command that settles it. */
+
 import { listed } from '@nyx/foundation';
 import type { RingStatus } from '@nyx/membership/client';
 import { deviceDefects, devicesFor, unfencingDevices, unsafeRequirements } from '../../configuration/index.ts';
 import type { ResourceStatus, Warning } from '../../contract/status-view.ts';
 import { stuckOn, unfencingTrouble } from '../fencing/access.ts';
 import { removedInstances } from '../instances/queries.ts';
+import { sparedNodes } from '../planning/spared-nodes.ts';
 import { awaitedNodes } from '../replica/presence.ts';
 import type { RingWatch } from '../ring-watch.ts';
 import { bansIn } from '../state/agent-attributes.ts';
 import { counts, type DeviceRecord } from '../state/cluster-state.ts';
+import { pendingFencing } from '../state/fencing-operation.ts';
 import type { Agreement } from '../sync/primary-component.ts';
 import { copyWarnings } from './copies.ts';
 import { isChecked } from './fencing-status.ts';
@@ -29,6 +32,7 @@ export function warningsOf(input: StatusInput, resources: readonly ResourceStatu
     ...alertWarnings(input),
     ...fencingWarnings(input),
     ...missingDeviceWarnings(input),
+    ...sparedNodeWarnings(input),
     ...unfencingWarnings(input),
     ...configurationWarnings(input),
     ...requirementWarnings(input),
@@ -155,7 +159,7 @@ function fencingWarnings(input: StatusInput): Warning[] {
     if (!record || !amiss) continue;
     warnings.push(warning('NYX_CLUSTER_FENCING_FAILS', amiss, deviceRemedy(device.id, record)));
   }
-  for (const operation of state.fencing) {
+  for (const operation of pendingFencing(state)) {
     if (operation.phase === 'no-device') {
       warnings.push(
         warning(
@@ -182,13 +186,25 @@ function missingDeviceWarnings({ state, configuration }: StatusInput): Warning[]
   if (!configuration?.fencing.enabled || configuration.watchdog?.selfFencing || configuration.nodes.length < 2)
     return [];
   return state.nodes
-    .filter(({ name }) => !state.fencing.some(({ target }) => target === name))
+    .filter(({ name }) => !pendingFencing(state).some(({ target }) => target === name))
     .filter((node) => counts(node) && devicesFor(configuration, node.name).length === 0)
     .map(({ name }) =>
       warning(
         'NYX_CLUSTER_NO_FENCE_DEVICE',
         `${name} has no fence device: if it fails, failover is blocked until an operator confirms that it is powered off`,
         `Add a fence device, for example: nyxctl fence add power-${name} fence_ipmilan targets=[${name}] ip=ADDRESS`,
+      ),
+    );
+}
+
+function sparedNodeWarnings({ state, configuration, plan }: StatusInput): Warning[] {
+  if (!configuration || !plan) return [];
+  return sparedNodes(state, configuration)
+    .filter(({ node }) => plan.assignment.resources.some((each) => each.blocked && each.currentNodes.includes(node)))
+    .map(({ node, resources }) =>
+      warning(
+        'NYX_CLUSTER_STOP_BLOCKED',
+        `${node} could not stop ${listed(resources)}, and is not fenced because no other node could take over`,
       ),
     );
 }

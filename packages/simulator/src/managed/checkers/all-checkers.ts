@@ -1,4 +1,5 @@
 /** Returns a new instance of every cluster checker, for one simulation run. */
+
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import { AcknowledgedChangesStay } from './acknowledged.ts';
 import type { ManagedChecker } from './checker.ts';
@@ -10,8 +11,10 @@ import { NoNeedlessFencing } from './needless-fencing.ts';
 import { OperationsDoNotLoop } from './no-loops.ts';
 import { AcknowledgedChangesAreOnDisk } from './on-disk.ts';
 import { TheJournalOnlyGrows } from './one-journal.ts';
+import { OneNodeSurvives } from './one-node-survives.ts';
 import { ExclusiveResourcesRunOnce, ResourcesArePromotedOnce } from './one-place.ts';
 import { ARingHasOneState } from './one-state.ts';
+import { RedundancyComesBack } from './redundancy.ts';
 import { ResourcesStopBeforeShutdown } from './stopped-before-shutdown.ts';
 import { AlertsAreTrue } from './true-alerts.ts';
 import { ReportedStatusIsTrue } from './true-status.ts';
@@ -24,6 +27,8 @@ export const managedCheckers = (cluster: ManagedCluster): readonly ManagedChecke
   new LostNodesAreFencedFirst(cluster),
   new MembersStartInOrder(cluster),
   new NoNodeFencesItself(),
+  new OneNodeSurvives(cluster),
+  new RedundancyComesBack(cluster),
   new OperationsDoNotLoop(cluster),
   new ResourcesStopBeforeShutdown(),
   new NoNeedlessFencing(cluster),

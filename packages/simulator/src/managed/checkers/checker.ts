@@ -61,6 +61,10 @@ export interface ManagedChecker {
   onOperation?(host: ManagedHost, operation: OperationInFlight): void;
   /** Called when a fence agent is started on `host`. */
   onFencing?(host: ManagedHost, order: FenceOrder): void;
+  /** Called when a fence agent is started on `host` to power another host on. */
+  onPowerOn?(host: ManagedHost, order: FenceOrder): void;
+  /** Called just before a device cuts the power. `order` is the object that `onFencing` got. */
+  onPowerCut?(order: FenceOrder): void;
   /** Called when the host regains write access to the shared disk. */
   onRegistered?(host: ManagedHost): void;
   onBoot?(host: ManagedHost): void;

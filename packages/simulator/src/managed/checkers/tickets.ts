@@ -12,6 +12,7 @@ import {
   type InputBody,
   listFailures,
   type OperationInFlight,
+  pendingFencing,
   ticketChanges,
 } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
@@ -144,7 +145,8 @@ export class TicketsAreEnforced implements ManagedChecker {
     const { hosts } = this.#cluster;
     const isFree = ({ manager, answers }: ManagedHost): boolean => {
       if (manager === null || !answers || !manager.core.mayStartAnew) return false;
-      const { settled, holds, fencing } = manager.core.state;
+      const { settled, holds } = manager.core.state;
+      const fencing = pendingFencing(manager.core.state);
       // Also require that no fencing is pending. The cluster appears settled while it waits to retry failed fencing.
       return settled && holds.length + listFailures(manager.core.state).length + fencing.length === 0;
     };

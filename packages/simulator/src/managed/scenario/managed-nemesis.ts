@@ -58,6 +58,7 @@ export class ManagedNemesis {
     this.#isOver = true;
     this.#behavior.isCalm = true;
     this.#cluster.ring.network.healAll();
+    this.#cluster.devices.reconnectAll();
     for (const { disk } of this.#cluster.hosts) {
       disk.condition = 'well';
       disk.hungUntilMs = 0;
@@ -210,7 +211,8 @@ export class ManagedNemesis {
     const cut = name === 'cutPair' ? [random.pick(others)] : name === 'blackout' ? this.#cluster.hosts : others;
     const isBrief = name === 'blackout' || name === 'cutBriefly';
     const usualMs = isBrief ? random.pick([300, 450, 800]) : random.pick([500, 3000, 15_000]);
-    const durationMs = usualMs * (0.7 + 0.6 * random.unit());
+    const { switchOutageMs = usualMs } = name === 'blackout' ? this.#scenario : {};
+    const durationMs = switchOutageMs * (0.7 + 0.6 * random.unit());
     const pairs = cut.flatMap((left) =>
       (name === 'blackout' ? this.#cluster.hosts : [host]).map((right) => [left, right]),
     );
@@ -227,7 +229,16 @@ export class ManagedNemesis {
       name === 'blackout'
         ? 'all links are down'
         : `${host.name} cannot reach ${cut.map((each) => each.name).join(' ')}`;
-    return `${words} for ${durationMs.toFixed(0)} ms`;
+    const more = this.#cutDevices(name === 'blackout' ? null : host.name, durationMs, random.stream('device network'));
+    return `${words} for ${durationMs.toFixed(0)} ms${more}`;
+  }
+
+  /** Sometimes the failed switch also carries the fence devices' traffic. They can come back later than the links. */
+  #cutDevices(requester: string | null, linksDownMs: number, random: SeededRandom): string {
+    if (!random.chance(this.#scenario.switchOutageMs === undefined ? 0.3 : 0.9)) return '';
+    const durationMs = linksDownMs + random.pick([0, 0, -200, 3000]);
+    this.#cluster.queue.after(Math.max(0, durationMs), this.#cluster.devices.disconnect(requester, null));
+    return `, and the fence devices are unreachable for ${durationMs.toFixed(0)} ms`;
   }
 
   #crashResource(host: ManagedHost, random: SeededRandom): string {
@@ -239,6 +250,10 @@ export class ManagedNemesis {
 
   #breakDevice(host: ManagedHost, random: SeededRandom): string {
     const durationMs = random.pick([2000, 20_000]) * (0.5 + random.unit());
+    if (random.stream('device network').chance(0.3)) {
+      this.#cluster.queue.after(durationMs, this.#cluster.devices.disconnect(null, host.name));
+      return `the fence device of ${host.name} is unreachable for ${durationMs.toFixed(0)} ms`;
+    }
     this.#behavior.brokenDevices.add(host.name);
     this.#cluster.queue.after(durationMs, () => this.#behavior.brokenDevices.delete(host.name));
     return `the fence device of ${host.name} is broken for ${durationMs.toFixed(0)} ms`;

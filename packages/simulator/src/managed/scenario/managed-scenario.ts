@@ -61,6 +61,8 @@ export interface ManagedScenario {
   readonly deviceMs: readonly number[];
   /** When a simulated fence device cuts the power, as a fraction of its total response time. */
   readonly cutShare: number;
+  /** The typical duration of a `blackout`, if it is a switch that reboots and not a brief disturbance. */
+  readonly switchOutageMs?: number;
   /** Every host boots for the first time within this period after the simulation starts. */
   readonly firstBootsMs: number;
   readonly faults: ManagedFaultWeights;
@@ -280,6 +282,16 @@ const NAMED: Readonly<Record<string, Narrowed>> = {
   }),
   'launch-failures': (drawn) => ({ ...drawn, hasLaunchFaults: true }),
   tickets: withTickets,
+  // A scenario in which two nodes and their slow fence devices share one switch.
+  switch: (drawn, random) => ({
+    ...withFaults('blackout', 'cutOff', 'breakDevice', 'move')(drawn),
+    nodeCount: 2,
+    terms: { ...drawn.terms, nodes: [1, 2], fencing: 'devices' },
+    deviceMs: [1, 2].map(() => random.pick([300, 1000, 4000, 8000])),
+    switchOutageMs: random.pick([3000, 10_000, 30_000]),
+    faultIntervalMs: [3000, 20_000],
+    faultPhaseMs: 60_000,
+  }),
   operators: withFaults(
     'standby',
     'unstandby',

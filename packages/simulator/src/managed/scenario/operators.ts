@@ -1,8 +1,10 @@
 /** Simulated operators, who send commands to the cluster at random moments. */
+
 import type { ClusterCommand } from '@nyx/crm/core';
 import type { SeededRandom } from '../../world/seeded-random.ts';
 import { type DocumentTerms, documentOf, SERVICE } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
+import type { ManagedHost } from '../world/managed-host.ts';
 import { drawSetting, fencesOnFailure, RARE_SETTINGS, type RareSetting } from '../world/rare-settings.ts';
 
 export type OperatorAct =
@@ -119,7 +121,13 @@ export class Operators {
     const { holds = [], document = '' } = host?.manager?.core.state ?? {};
     const terms = this.termsOf(document);
     const hasTemporary = terms?.settings?.some(({ isTemporary }) => isTemporary) ?? false;
-    if (!host || (holds.length === 0 && !hasTemporary) || queue.nowMs < this.#releasedMs + RELEASE_INTERVAL_MS) return;
+    if (!host || queue.nowMs < this.#releasedMs + RELEASE_INTERVAL_MS) return;
+    // A stop that has failed on every node blocks its resource until an operator cleans it up.
+    if (this.#isStopBlocked(host)) {
+      this.#releasedMs = queue.nowMs;
+      this.#cluster.ask(host, { type: 'cleanup', resource: null, node: null });
+    }
+    if (holds.length === 0 && !hasTemporary) return;
     this.#releasedMs = queue.nowMs;
     if (terms?.settings && hasTemporary) {
       const settings = terms.settings.filter(({ isTemporary }) => !isTemporary);
@@ -130,6 +138,11 @@ export class Operators {
     for (const { kind, resource } of holds) {
       if (kind === 'stop' && resource !== null) this.#cluster.ask(host, { type: 'start', resource });
     }
+  }
+
+  #isStopBlocked({ manager }: ManagedHost): boolean {
+    if (!manager?.core.state.settled || this.#cluster.hosts.some(({ answers }) => !answers)) return false;
+    return manager.core.status().warnings.some(({ code }) => code === 'NYX_CLUSTER_STOP_BLOCKED');
   }
 
   #changed(random: SeededRandom): DocumentTerms {

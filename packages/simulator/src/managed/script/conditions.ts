@@ -36,6 +36,8 @@ export function conditionOf(cluster: ManagedCluster, latest: OperatorRequest | n
       return findLogEntry(cluster, 'node-lost');
     case 'unlogged':
       return findLogEntry(cluster, second);
+    case 'logged':
+      return findLogEntry(cluster, second) === null ? 'no event log has such an entry' : null;
     case 'warning':
       return warning(cluster, Number(second), others[0]);
     case 'status':

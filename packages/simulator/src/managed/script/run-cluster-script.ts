@@ -9,6 +9,7 @@
  *     nodes 3 promotable              adds the clone `data`; the service runs where it is promoted
  *     nodes 3 sharing                 uses fabric fencing: a fenced node loses the shared disk but keeps running
  *     nodes 3 one-disk                keeps the ring daemon's files on the state disk too, so that `disk` affects both
+ *     nodes 2 rebooting               gives the fence devices `action: reboot`
  *     boot 1 [10s]                    powers a host on; its ring daemon starts after the delay
  *     power off 1 | dc | all          cuts the power; `dc` means the current DC, also in other commands
  *     crash manager|ring 1 | all      crashes a process; a manager is restarted automatically, a ring daemon is not
@@ -26,6 +27,8 @@
  *     device 1 fails|works|4s         sets the result or duration of fencing a host; the power is cut halfway through
  *     device 1 answers 8s             makes the fence device cut the power promptly but reply after the delay
  *     device 1 says on|off|nothing    forces the reply to power status queries; `says so` restores true replies
+ *     device 1|all unreachable        makes agents retry for 20 s; `device all reachable` ends all such outages
+ *     device 1 cuts 8s                makes the fence device answer queries promptly but cut the power after the delay
  *     freeze 1 5s | hang 1 5s         stalls the whole host | stalls its processes while its kernel still answers
  *     scheduler hurries starts        removes the ordering dependencies of starts (or `promotions`) from all plans
  *     release 1 current|next          sets the release of later managers; only `next` can read a changed configuration
@@ -57,6 +60,7 @@
  *     none lost                       no event log reports a lost node
  *     unlogged service-down           no event log has an entry of that kind
  *     warning 1 CODE                  a manager's status has a warning with that code
+ *     logged service-down             an event log has an entry of that kind
  *     status 1 web stopped            the state of a resource as reported by a manager
  */
 import { assert } from '@nyx/foundation';
@@ -152,7 +156,7 @@ class ClusterScript {
       unmanaged: [],
       failureTimeout: '1h',
       fencing: option === 'sharing' ? 'disk' : 'devices',
-      fenceAction: 'off',
+      fenceAction: option === 'rebooting' ? 'reboot' : 'off',
     };
     const cluster: ManagedCluster = new ManagedCluster(
       {
@@ -225,10 +229,7 @@ class ClusterScript {
         cluster.host(node).unlaunchable[second === 'fails' ? 'add' : 'delete'](first);
         return;
       case 'device':
-        if (second === 'says') return this.#teach(first, third);
-        if (second === 'works') this.#behavior.devices.delete(nameOfNode(Number(first)));
-        else this.#behavior.devices.set(nameOfNode(Number(first)), parseFenceRun(words.slice(1)));
-        return;
+        return this.#setDevice(cluster, words);
       case 'freeze':
       case 'hang':
         for (const host of this.#hosts(first)) cluster.stall(host, durationOf(second) ?? 0, verb === 'hang');
@@ -253,6 +254,16 @@ class ClusterScript {
     assert(name in SLOW_TIMINGS, `unknown timing: ${name}`);
     for (const host of this.#hosts(nodes))
       setTiming(this.#present, host, SLOW_TIMINGS[name as keyof typeof SLOW_TIMINGS]);
+  }
+
+  #setDevice({ devices }: ManagedCluster, [node = '', ...words]: readonly string[]): void {
+    const [first, second = ''] = words;
+    const name = nameOfNode(Number(node));
+    if (first === 'says') this.#teach(node, second);
+    else if (first === 'unreachable') devices.disconnect(null, node === 'all' ? null : name);
+    else if (first === 'reachable') devices.reconnectAll();
+    else if (first === 'works') this.#behavior.devices.delete(name);
+    else this.#behavior.devices.set(name, parseFenceRun(words));
   }
 
   #teach(nodes: string, word: string): void {

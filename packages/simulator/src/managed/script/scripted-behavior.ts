@@ -14,10 +14,12 @@ const LONG_AFTER_MS = 3_600_000;
 /** A successful fencing run that cuts the power halfway through its duration. */
 const fenceRunWithin = (answerMs: number): FenceRun => ({ cutMs: answerMs / 2, answerMs, succeeds: true });
 
-/** Parses a fence device's behavior from a script: `fails`, `hangs`, `4s` or `answers 8s`. */
+/** Parses a fence device's behavior from a script: `fails`, `hangs`, `4s`, `answers 8s` or `cuts 8s`. */
 export function parseFenceRun([first = '', second]: readonly string[]): FenceRun {
   if (first === 'fails') return { cutMs: null, answerMs: DEVICE_MS, succeeds: false };
   if (first === 'hangs') return { cutMs: null, answerMs: LONG_AFTER_MS, succeeds: false };
+  const cutMs = first === 'cuts' ? durationOf(second) : null;
+  if (cutMs !== null) return { cutMs, answerMs: cutMs + DEVICE_MS, statusMs: DEVICE_MS, succeeds: true };
   if (first !== 'answers') return fenceRunWithin(durationOf(first) ?? DEVICE_MS);
   return { ...fenceRunWithin(DEVICE_MS), answerMs: durationOf(second) ?? DEVICE_MS };
 }
@@ -50,7 +52,7 @@ export class ScriptedBehavior implements ClusterBehavior {
   }
 
   power(target: string): PowerQueryRun {
-    const { answerMs, succeeds } = this.device(target);
+    const { answerMs: offMs, statusMs: answerMs = offMs, succeeds } = this.device(target);
     const says = this.words.get(target) ?? null;
     if (says === 'nothing') return { answerMs: REFUSAL_MS, looksAt: 0.5, says: null, succeeds: false };
     return { answerMs, looksAt: 0.5, says, succeeds };

@@ -1,14 +1,19 @@
 /**
- * Simulated power fence devices. Each has its own speed, cuts the power and replies at different moments, and can be
- * temporarily broken.
+ * Simulated power fence devices and their agents. Each device has its own speed, cuts the power and replies at different
+ * moments, can be temporarily broken, and is reached over a network that can fail.
  */
+import type { AgentWork, InputBody } from '@nyx/crm/core';
 import type { EventQueue } from '../../world/event-queue.ts';
+import type { ManagedHost } from './managed-host.ts';
+import type { ManagerProcess } from './manager-process.ts';
 
 /** The timing and outcome of one fence agent run. */
 export interface FenceRun {
   /** The delay until the power is off, or `null` if the device does not cut it. */
   readonly cutMs: number | null;
   readonly answerMs: number;
+  /** The duration of a status query or a check, if it differs from `answerMs`. */
+  readonly statusMs?: number;
   readonly succeeds: boolean;
 }
 
@@ -22,40 +27,156 @@ export interface PowerQueryRun {
   readonly succeeds: boolean;
 }
 
+/** An order that a fence agent is asked to carry out. */
 export interface FenceOrder {
   readonly target: string;
-  readonly action: 'off' | 'reboot';
-  readonly timeoutMs: number;
-  /**
-   * True while the requesting host still has power. A request that has already reached the device is executed
-   * regardless.
-   */
-  readonly isRequesterPowered: () => boolean;
-  readonly answer: (answer: {
-    readonly succeeded: boolean;
-    readonly reason: string;
-    readonly durationMs: number;
-  }) => void;
+  readonly action: 'off' | 'on';
 }
 
-export interface DevicePorts {
+type Work = Extract<AgentWork, { type: 'fence' }>;
+type Ending = Pick<Extract<InputBody, { type: 'fence-ended' }>, 'succeeded' | 'query'>;
+
+/** The parts of the simulated cluster that the devices use. */
+interface Surroundings {
   readonly queue: EventQueue;
-  readonly draw: (target: string) => FenceRun;
-  readonly cut: (order: FenceOrder) => void;
+  readonly behavior: {
+    device(target: string): FenceRun;
+    power(target: string, isCheck: boolean): PowerQueryRun;
+    bootMs(): number;
+  };
+  host(name: string): ManagedHost;
+  boot(host: ManagedHost): void;
+}
+
+/** One run of a fence agent. It outlives the manager that started it, but not its host. */
+interface Agent {
+  readonly host: ManagedHost;
+  readonly manager: ManagerProcess;
+  readonly work: Work;
+  readonly timeoutMs: number;
+  /** After `switched`, the agent has seen the result and only its exit is outstanding, so it cannot be canceled. */
+  stage: 'querying' | 'ordering' | 'switched' | 'ended';
+  isAlive(): boolean;
+  end(ending: Ending): void;
+  cut(): void;
 }
 
 /** The time that a request takes to reach the device. */
 const HEARD_MS = 20;
+/** An agent repeats its request to an unreachable device this often, for this long, as `ipmitool` does. */
+const RETRY_PAUSE_MS = 1000;
+const RETRIES = 20;
+/** The time that an `on` action takes. */
+const POWER_ON_MS = 300;
 
-/** Executes a fencing request. The requesting host may already be dead when the target loses power. */
-export function runFenceDevice(order: FenceOrder, { queue, draw, cut }: DevicePorts): void {
-  const { cutMs, answerMs, succeeds } = draw(order.target);
-  queue.after(Math.min(HEARD_MS, cutMs ?? HEARD_MS), () => {
-    if (!order.isRequesterPowered()) return;
-    if (cutMs !== null) queue.after(cutMs - HEARD_MS, () => cut(order));
-    const durationMs = Math.min(answerMs, order.timeoutMs);
-    const succeeded = succeeds && answerMs <= order.timeoutMs;
-    const reason = succeeded ? '' : 'the device does not answer';
-    queue.after(durationMs - HEARD_MS, () => order.answer({ succeeded, reason, durationMs }));
-  });
+export class FenceDevices {
+  readonly #cluster: Surroundings;
+  readonly #agents = new Set<Agent>();
+  /** The current outages of the network between hosts and devices. `null` stands for every host or every device. */
+  readonly #outages = new Set<{ readonly requester: string | null; readonly target: string | null }>();
+
+  constructor(cluster: Surroundings) {
+    this.#cluster = cluster;
+  }
+
+  /** Makes the device of `target` unreachable from `requester`. Returns the function that ends the outage. */
+  disconnect(requester: string | null, target: string | null): () => void {
+    const outage = { requester, target };
+    this.#outages.add(outage);
+    return () => this.#outages.delete(outage);
+  }
+
+  reconnectAll(): void {
+    this.#outages.clear();
+  }
+
+  /** Calls `then` once the device of `target` is reachable, which may be at once, or when the agent gives up. */
+  reach(from: ManagedHost, target: string, limitMs: number, then: (isReached: boolean) => void): void {
+    const isCut = [...this.#outages].some(
+      (outage) => (outage.requester ?? from.name) === from.name && (outage.target ?? target) === target,
+    );
+    const leftMs = Math.min(limitMs, RETRIES * RETRY_PAUSE_MS) - RETRY_PAUSE_MS;
+    if (!isCut || leftMs < 0) then(!isCut);
+    else this.#cluster.queue.after(RETRY_PAUSE_MS, () => this.reach(from, target, leftMs, then));
+  }
+
+  /** Runs the agent on `host`. `cut` is called when the device cuts the power, even if `host` is dead by then. */
+  run(host: ManagedHost, manager: ManagerProcess, work: Work, cut: () => void): void {
+    const { queue } = this.#cluster;
+    const { agents } = host;
+    const startedMs = queue.nowMs;
+    const agent: Agent = {
+      ...{ host, manager, work, cut },
+      timeoutMs: Math.max(...work.devices.map((device) => device.timeoutMs)),
+      stage: 'querying',
+      isAlive: () => host.agents === agents && agent.stage !== 'ended',
+      end: (ending) => {
+        if (!agent.isAlive()) return;
+        agent.stage = 'ended';
+        this.#agents.delete(agent);
+        const reason = ending.succeeded ? '' : 'the device does not answer';
+        const durationMs = queue.nowMs - startedMs;
+        manager.take({ type: 'fence-ended', run: work.run, target: work.target, reason, durationMs, ...ending });
+      },
+    };
+    this.#agents.add(agent);
+    if (work.query) this.#query(agent, startedMs + (work.query.respondWithinMs ?? Number.POSITIVE_INFINITY));
+    else this.#order(agent, false);
+  }
+
+  /** Kills an agent. An order that has reached the device is executed regardless. */
+  cancel(manager: ManagerProcess, run: number): void {
+    const agent = [...this.#agents].find((each) => each.manager === manager && each.work.run === run);
+    if (!agent) return;
+    this.#cluster.queue.after(1, () => {
+      if (agent.stage === 'querying') agent.end({ succeeded: false, query: 'failed' });
+      else if (agent.stage === 'ordering') agent.end({ succeeded: false });
+    });
+  }
+
+  #query(agent: Agent, deadlineMs: number): void {
+    const { queue, behavior } = this.#cluster;
+    const { target } = agent.work;
+    const answer = (hasAnswered: boolean, isOff: boolean): void => {
+      if (queue.nowMs > deadlineMs) agent.end({ succeeded: false, query: hasAnswered ? 'late' : 'failed' });
+      else if (agent.isAlive()) this.#order(agent, hasAnswered && isOff);
+    };
+    this.reach(agent.host, target, agent.timeoutMs, (isReached) => {
+      if (!isReached) return answer(false, false);
+      const { answerMs, succeeds, says } = behavior.power(target, true);
+      const isOff = says === null ? !this.#cluster.host(target).isPowered : says === 'off';
+      queue.after(Math.min(answerMs, agent.timeoutMs), () => answer(succeeds && answerMs <= agent.timeoutMs, isOff));
+    });
+  }
+
+  #order(agent: Agent, wasOff: boolean): void {
+    const { queue, behavior } = this.#cluster;
+    const { work, timeoutMs } = agent;
+    agent.stage = 'ordering';
+    this.reach(agent.host, work.target, timeoutMs, (isReached) => {
+      if (!agent.isAlive()) return;
+      if (!isReached) return agent.end({ succeeded: false });
+      const { cutMs, answerMs, succeeds } = behavior.device(work.target);
+      queue.after(Math.min(HEARD_MS, cutMs ?? HEARD_MS), () => {
+        if (!agent.isAlive()) return;
+        if (work.action === 'on') return this.#powerOn(agent, succeeds);
+        if (cutMs !== null) queue.after(cutMs - HEARD_MS, () => this.#switchOff(agent, succeeds));
+        const succeeded = succeeds && answerMs <= timeoutMs;
+        queue.after(Math.min(answerMs, timeoutMs) - HEARD_MS, () =>
+          agent.end({ succeeded, ...(succeeded && wasOff ? { query: 'off' } : {}) }),
+        );
+      });
+    });
+  }
+
+  #switchOff(agent: Agent, succeeds: boolean): void {
+    if (succeeds && agent.stage === 'ordering') agent.stage = 'switched';
+    agent.cut();
+  }
+
+  #powerOn(agent: Agent, succeeds: boolean): void {
+    const cluster = this.#cluster;
+    cluster.queue.after(POWER_ON_MS, () => agent.end({ succeeded: succeeds }));
+    if (succeeds) cluster.queue.after(cluster.behavior.bootMs(), () => cluster.boot(cluster.host(agent.work.target)));
+  }
 }

@@ -22,7 +22,7 @@ import type { EventQueue } from '../../world/event-queue.ts';
 import type { SeededRandom } from '../../world/seeded-random.ts';
 import type { ManagedChecker, OperatorRequest } from '../checkers/checker.ts';
 import { nameOfNode, SHARED_DISK } from './documents.ts';
-import { type FenceOrder, type FenceRun, type PowerQueryRun, runFenceDevice } from './fence-devices.ts';
+import { FenceDevices, type FenceOrder, type FenceRun, type PowerQueryRun } from './fence-devices.ts';
 import { type AgentRun, HostAgents } from './host-agents.ts';
 import { ManagedHost } from './managed-host.ts';
 import { ManagerProcess } from './manager-process.ts';
@@ -43,7 +43,7 @@ export interface ClusterBehavior {
   readonly calledOff?: ReadonlySet<string>;
   /** Returns the delay before an exited manager is restarted. */
   managerRestMs(): number;
-  /** Returns the delay before a host boots after being fenced with `reboot`. */
+  /** Returns the delay before a host boots after its fence device has powered it on. */
   bootMs(): number;
 }
 
@@ -75,6 +75,7 @@ export class ManagedCluster implements Checker {
   readonly hosts: readonly ManagedHost[];
   readonly requests: OperatorRequest[] = [];
   readonly environment: Environment;
+  readonly devices = new FenceDevices(this);
   /** The hosts that may write to the shared disk. Relevant only with fabric fencing. */
   readonly registered = new Set<string>();
   /** The fence agents currently operating on the shared disk, each with the manager that started it. */
@@ -393,12 +394,13 @@ export class ManagedCluster implements Checker {
       case 'fence':
         return this.#fence(host, manager, work);
       case 'cancel-fence':
+        return this.devices.cancel(manager, work.run);
       case 'cancel-power-check':
         return;
       case 'check-device':
-        return this.#signs.checkDevice(manager, work);
+        return this.#signs.checkDevice(host, manager, work);
       case 'check-power':
-        return this.#signs.checkPower(manager, work);
+        return this.#signs.checkPower(host, manager, work);
       case 'ask-power':
         return this.#signs.askPower(host, manager, work);
       case 'ask-kernel':
@@ -414,28 +416,16 @@ export class ManagedCluster implements Checker {
     manager: ManagerProcess,
     work: Extract<Effects['agents'][number], { type: 'fence' }>,
   ): void {
-    const { run, target, action, devices } = work;
+    const { target, action, devices } = work;
     if (work.ownAccess?.length && !this.canWrite(host)) return this.#register(host, manager, work);
-    if (action === 'on' || devices.every(({ unfence }) => unfence)) return this.#register(host, manager, work);
-    const timeoutMs = Math.max(...devices.map((device) => device.timeoutMs));
-    const { agents } = host;
-    const order: FenceOrder = {
-      target,
-      action,
-      timeoutMs,
-      isRequesterPowered: () => host.agents === agents,
-      answer: (answer) => manager.take({ type: 'fence-ended', run, target, ...answer }),
-    };
-    this.#say(`${host.name} runs the fence agent against ${target}`);
-    for (const checker of this.#checkers) checker.onFencing?.(host, order);
-    runFenceDevice(order, {
-      queue: this.queue,
-      draw: (name) => this.behavior.device(name),
-      cut: () => {
-        const victim = this.host(target);
-        this.cutPower(victim, `fenced by ${host.name}`);
-        if (action === 'reboot') this.queue.after(this.behavior.bootMs(), () => this.boot(victim));
-      },
+    if (devices.every(({ unfence }) => unfence)) return this.#register(host, manager, work);
+    const order: FenceOrder = { target, action };
+    this.#say(`${host.name} runs the fence agent to power ${action} ${target}`);
+    for (const checker of this.#checkers)
+      (action === 'on' ? checker.onPowerOn : checker.onFencing)?.call(checker, host, order);
+    this.devices.run(host, manager, work, () => {
+      for (const checker of this.#checkers) checker.onPowerCut?.(order);
+      this.cutPower(this.host(target), `fenced by ${host.name}`);
     });
   }
 

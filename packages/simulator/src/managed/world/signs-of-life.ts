@@ -6,7 +6,7 @@ import type { Effects } from '@nyx/crm/core';
 import type { ClusterWorld } from '../../world/cluster-world.ts';
 import type { EventQueue } from '../../world/event-queue.ts';
 import { RingBody } from '../../world/ring-body.ts';
-import type { FenceRun, PowerQueryRun } from './fence-devices.ts';
+import type { FenceDevices, FenceRun, PowerQueryRun } from './fence-devices.ts';
 import type { ManagedHost } from './managed-host.ts';
 import type { ManagerProcess } from './manager-process.ts';
 
@@ -20,6 +20,7 @@ interface Surroundings {
   readonly terms: { readonly hasOtherNetwork: boolean };
   readonly behavior: { device(target: string): FenceRun; power(target: string, isCheck: boolean): PowerQueryRun };
   readonly hosts: readonly ManagedHost[];
+  readonly devices: FenceDevices;
   host(name: string): ManagedHost;
 }
 
@@ -43,7 +44,7 @@ export class SignsOfLife {
   ): void {
     const host = this.#cluster.host(target);
     const timeoutMs = Math.min(...levels.flatMap(({ uses }) => uses.map((use) => use.timeoutMs)));
-    this.#look(host, this.#cluster.behavior.power(target, false), timeoutMs, (word) => {
+    this.#look(requester, host, false, timeoutMs, (word) => {
       const offBy = word === 'off' ? (levels[0]?.device ?? null) : null;
       const aliveMsAgo = offBy !== null && this.#kernelAnswers(requester, host) ? 0 : this.silentMs(requester, host);
       manager.take({ type: 'power-known', question, target, offBy, aliveMsAgo });
@@ -54,11 +55,12 @@ export class SignsOfLife {
    * Runs a routine power check. The simulator never cancels one, so the manager must tolerate its reply at any time.
    */
   checkPower(
+    requester: ManagedHost,
     manager: ManagerProcess,
     { target, uses }: Extract<Effects['agents'][number], { type: 'check-power' }>,
   ): void {
     const timeoutMs = Math.min(...uses.map((use) => use.timeoutMs));
-    this.#look(this.#cluster.host(target), this.#cluster.behavior.power(target, true), timeoutMs, (word) =>
+    this.#look(requester, this.#cluster.host(target), true, timeoutMs, (word) =>
       manager.take({ type: 'power-checked', word }),
     );
   }
@@ -68,30 +70,41 @@ export class SignsOfLife {
    * stale.
    */
   #look(
+    requester: ManagedHost,
     host: ManagedHost,
-    look: PowerQueryRun,
+    isCheck: boolean,
     timeoutMs: number,
     answer: (word: PowerQueryRun['says']) => void,
   ): void {
-    const { queue } = this.#cluster;
-    const { answerMs, succeeds, looksAt, says } = look;
-    let word = says;
-    queue.after(answerMs * looksAt, () => {
-      word ??= host.isPowered ? 'on' : 'off';
+    const { queue, devices, behavior } = this.#cluster;
+    const { answerMs, succeeds, looksAt, says } = behavior.power(host.name, isCheck);
+    devices.reach(requester, host.name, timeoutMs, (isReached) => {
+      if (!isReached) return answer(null);
+      let word = says;
+      queue.after(answerMs * looksAt, () => {
+        word ??= host.isPowered ? 'on' : 'off';
+      });
+      queue.after(Math.min(answerMs, timeoutMs), () => answer(succeeds && answerMs <= timeoutMs ? word : null));
     });
-    queue.after(Math.min(answerMs, timeoutMs), () => answer(succeeds && answerMs <= timeoutMs ? word : null));
   }
 
-  checkDevice(manager: ManagerProcess, work: Extract<Effects['agents'][number], { type: 'check-device' }>): void {
-    const { hosts, behavior, queue } = this.#cluster;
+  checkDevice(
+    requester: ManagedHost,
+    manager: ManagerProcess,
+    work: Extract<Effects['agents'][number], { type: 'check-device' }>,
+  ): void {
+    const { hosts, behavior, queue, devices } = this.#cluster;
     const target = hosts.find((host) => work.device.endsWith(`-${host.id}`))?.name ?? '';
-    const { answerMs, succeeds } = behavior.device(target);
-    const durationMs = Math.min(answerMs, work.timeoutMs);
-    const working = succeeds && answerMs <= work.timeoutMs;
-    const reason = working ? '' : 'the device does not answer';
-    queue.after(durationMs, () =>
-      manager.take({ type: 'device-checked', device: work.device, working, reason, durationMs }),
-    );
+    const { answerMs: offMs, statusMs: answerMs = offMs, succeeds } = behavior.device(target);
+    const startedMs = queue.nowMs;
+    devices.reach(requester, target, work.timeoutMs, (isReached) => {
+      const working = isReached && succeeds && answerMs <= work.timeoutMs;
+      const reason = working ? '' : 'the device does not answer';
+      const durationMs = queue.nowMs - startedMs + Math.min(answerMs, work.timeoutMs);
+      queue.after(Math.min(answerMs, work.timeoutMs), () =>
+        manager.take({ type: 'device-checked', device: work.device, working, reason, durationMs }),
+      );
+    });
   }
 
   askKernel(requester: ManagedHost, manager: ManagerProcess, target: ManagedHost): void {

@@ -1,0 +1,153 @@
+/**
+ * Runs the fence agent on this node when the replicated state says so, cancels it when its order is no longer wanted,
+ * and reports the result.
+ */
+import { type DeviceUse, fencingLevelOf, unfencingDevices, useOf } from '../../configuration/index.ts';
+import type { Effects, InputBody } from '../effects.ts';
+import type { Replica } from '../replica/replica.ts';
+import { canBeCutOff } from '../replica/unfencing.ts';
+import { type ClusterState, findNode } from '../state/cluster-state.ts';
+import { fencingOf } from '../state/fencing-operation.ts';
+import { hasAccess } from './access.ts';
+import { settlingMs } from './delay.ts';
+import { type Fencing, fencingStep } from './fencing-messages.ts';
+
+type Ending = Extract<InputBody, { type: 'fence-ended' }>;
+
+/** One run of the agent. It keeps its own copy of the order, because a merge can replace the replicated state. */
+interface AgentRun {
+  /** The `started` step, with the incarnation that the agent acts on. */
+  readonly order: Fencing;
+  readonly switchesPower: boolean;
+  /** The last epoch whose members know of the run. */
+  knownIn: string;
+  isCanceled: boolean;
+  hasEnded: boolean;
+}
+
+const TIMER_PREFIX = 'duties/order/';
+
+export class FenceAgentRuns {
+  readonly #self: string;
+  /** The running agents, and the ended ones whose orders may still take effect. */
+  readonly #runs = new Map<number, AgentRun>();
+
+  constructor(self: string) {
+    this.#self = self;
+  }
+
+  start(run: number, order: Fencing, replica: Replica, nowMs: number, effects: Effects): void {
+    const { configuration, state, epoch } = replica;
+    const { target } = order;
+    const respondWithinMs = order.orderByMs === null ? null : order.orderByMs - nowMs;
+    const device = configuration?.fencing.devices.find(({ id }) => id === order.device);
+    if (!configuration || !device) return;
+    const level = fencingLevelOf(configuration, device).map((each) => useOf(configuration, each, target));
+    const switchesPower = level.some(({ unfence }) => !unfence);
+    this.#runs.set(run, { order, switchesPower, knownIn: epoch, isCanceled: false, hasEnded: false });
+    if (order.action === 'on') {
+      effects.agents.push({ type: 'fence', run, target, action: 'on', devices: level.filter((use) => !use.unfence) });
+      return;
+    }
+    // A host that was already off is not powered on again, so its power status is needed even without a fence race.
+    const needsStatus = order.action === 'reboot' && findNode(state, target)?.condition !== 'member';
+    effects.agents.push({
+      ...{ type: 'fence', run, target, action: 'off', devices: level },
+      ownAccess: this.#accessInDoubt(replica),
+      ...(respondWithinMs !== null || needsStatus ? { query: { respondWithinMs } } : {}),
+    });
+  }
+
+  /**
+   * In a two-node partition, a node keeps running after its peer has fabric-fenced it, and must not fence the peer in
+   * return. The devices do not prevent that: a switch obeys both nodes, and newer versions of `fence_scsi` register any
+   * node that calls them.
+   */
+  #accessInDoubt({ configuration, state, standing }: Replica): readonly DeviceUse[] {
+    const self = this.#self;
+    if (!configuration || standing !== 'contender') return [];
+    if (!canBeCutOff(configuration, self) || !hasAccess(state, self)) return [];
+    return unfencingDevices(configuration, self).map((each) => useOf(configuration, each, self));
+  }
+
+  /** The target responds to heartbeats again. An agent that is still retrying could reach its device at any moment now. */
+  noteHeard(target: string, effects: Effects): void {
+    for (const [run, { order, switchesPower }] of this.#runs) {
+      if (order.target === target && order.isRevocable && switchesPower) this.#cancel(run, effects);
+    }
+  }
+
+  /** Follows the replicated state. Call this only while the state is current. */
+  follow({ state, epoch }: Replica, effects: Effects): void {
+    for (const [run, agent] of this.#runs) {
+      if (!agent.hasEnded && isObsolete(state, agent)) this.#cancel(run, effects);
+      if (agent.knownIn === epoch) continue;
+      agent.knownIn = epoch;
+      if (agent.switchesPower && !isOnRecord(state, agent))
+        effects.send.push({ ...agent.order, epoch, step: 'unsettled', mayTakeEffect: true });
+    }
+  }
+
+  #cancel(run: number, effects: Effects): void {
+    const agent = this.#runs.get(run);
+    if (!agent || agent.isCanceled || agent.hasEnded) return;
+    agent.isCanceled = true;
+    effects.agents.push({ type: 'cancel-fence', run });
+  }
+
+  /** Reports the end of a run. `elapsedMs` is the age of the operation, if this node knows it. */
+  report(ending: Ending, { epoch, configuration }: Replica, elapsedMs: number | null, effects: Effects): void {
+    const agent = this.#runs.get(ending.run);
+    if (!agent || agent.hasEnded) return;
+    const { order } = agent;
+    const { succeeded, query, durationMs } = ending;
+    const failure = agent.isCanceled ? 'aborted' : query === 'late' ? 'late' : 'failed';
+    const mayTakeEffect = !succeeded && agent.switchesPower && query !== 'late' && query !== 'failed';
+    effects.send.push(
+      fencingStep({
+        ...order,
+        epoch,
+        step: succeeded ? 'succeeded' : failure,
+        action: query === 'off' ? 'off' : order.action,
+        reason: ending.reason,
+        durationMs: elapsedMs ?? durationMs + order.delayMs,
+        agentMs: durationMs,
+        mayTakeEffect,
+      }),
+    );
+    agent.hasEnded = true;
+    if (mayTakeEffect && configuration) {
+      const delayMs = settlingMs(configuration, { device: order.device, hasAgentEnded: true });
+      effects.timers.push({ type: 'arm', id: `${TIMER_PREFIX}${ending.run}`, delayMs });
+    } else this.#runs.delete(ending.run);
+  }
+
+  /** Handles a timer. Returns false if it belongs to something else. */
+  takeTimer(id: string): boolean {
+    if (!id.startsWith(TIMER_PREFIX)) return false;
+    this.#runs.delete(Number(id.slice(TIMER_PREFIX.length)));
+    return true;
+  }
+}
+
+/** Whether the replicated state knows that the run's order may take effect. */
+function isOnRecord(state: ClusterState, { order, hasEnded }: AgentRun): boolean {
+  const operation = fencingOf(state, order.target);
+  return operation !== undefined && (operation.unsettled !== null || (!hasEnded && operation.by === order.by));
+}
+
+/**
+ * Whether the agent must be canceled. An agent that keeps retrying an unreachable device would switch the power
+ * whenever that device responds again.
+ */
+function isObsolete(state: ClusterState, { order, switchesPower }: AgentRun): boolean {
+  const node = findNode(state, order.target);
+  if (order.action === 'on') return node?.condition !== 'fenced';
+  const isSame = node?.incarnation === order.incarnation;
+  // The target was fenced by other means, such as an operator's confirmation.
+  if (node?.condition === 'fenced' && isSame) return true;
+  // A fabric agent is left to finish, because the target's unfencing is ordered after it.
+  if (!switchesPower || node?.condition !== 'member') return false;
+  const isRequested = state.fenceRequests.some(({ target }) => target === order.target);
+  return !isSame || (order.isLost && !isRequested);
+}

@@ -1,0 +1,121 @@
+/** Decides which nodes must be fenced, with which device, and which node runs the agent. */
+import type { Schedule } from '@nyx/scheduler';
+import { devicesFor, fencingLevelOf, isFabricLevel, levelDefect } from '../../configuration/fence-devices.ts';
+import type { ClusterConfiguration, FenceDevice } from '../../configuration/index.ts';
+import { holdings, knownNodes } from '../instances/queries.ts';
+import { leavesRunning } from '../replica/unfencing.ts';
+import { type ClusterState, counts, findNode } from '../state/cluster-state.ts';
+import { mayFenceNow } from '../state/fencing-operation.ts';
+import { mayTakeOver } from '../state/holds.ts';
+import { hasAccess, mayLetItselfIn } from './access.ts';
+
+/** A node that must be fenced, with the reason and the event that caused it. */
+export interface FencingNeed {
+  readonly target: string;
+  readonly reason: string;
+  readonly causeSeq: number | null;
+}
+
+interface TargetView {
+  readonly self: { readonly name: string };
+  readonly state: ClusterState;
+  readonly configuration: ClusterConfiguration;
+}
+
+const requestedTargets = ({ fenceRequests }: ClusterState): readonly FencingNeed[] =>
+  fenceRequests.map(({ target, reason, seq }) => ({ target, reason, causeSeq: seq }));
+
+/** The lost nodes. They are fenced without waiting for a plan. */
+export function lostTargets({ state, configuration }: TargetView): readonly FencingNeed[] {
+  // No resource would be taken over, so fencing would gain nothing.
+  if (!configuration.fencing.enabled || !mayTakeOver(state, configuration)) return [];
+  const known = knownNodes(state, configuration).map(({ name }) => name);
+  return state.nodes
+    .filter((node) => node.condition === 'lost' && known.includes(node.name))
+    .map((node) => ({
+      target: node.name,
+      reason: `${node.name} stopped responding and may still be running resources`,
+      causeSeq: node.conditionSeq,
+    }));
+}
+
+function plannedTargets({ state, configuration }: TargetView, plan: Schedule): readonly FencingNeed[] {
+  if (!configuration.fencing.enabled || !mayTakeOver(state, configuration)) return [];
+  // The records of a node that is expected or still synchronizing may be from an earlier incarnation. It is probed first.
+  const isOnItsWay = (name: string): boolean => {
+    const node = findNode(state, name);
+    return node !== undefined && ['awaited', 'manager-gone', 'member'].includes(node.condition) && !node.caughtUp;
+  };
+  return plan.graph.actions.flatMap(({ kind, operation, node, reason }) =>
+    kind !== 'fence' || operation === 'on' || node === null || isOnItsWay(node)
+      ? []
+      : [{ target: node, reason: reason ?? 'the scheduler requires fencing', causeSeq: state.triggerSeq }],
+  );
+}
+
+/** All nodes that must be fenced. The node with the most services comes last, because the last node is spared. */
+export function neededTargets(view: TargetView, plan: Schedule): readonly FencingNeed[] {
+  const needs = new Map<string, FencingNeed>();
+  for (const need of [...requestedTargets(view.state), ...lostTargets(view), ...plannedTargets(view, plan)]) {
+    if (!needs.has(need.target)) needs.set(need.target, need);
+  }
+  if (needs.size < 2) return [...needs.values()];
+  const held = holdings(view.state);
+  const heldBy = ({ target }: FencingNeed): number => held.get(target) ?? 0;
+  return [...needs.values()].sort(
+    (left, right) => heldBy(left) - heldBy(right) || (left.target < right.target ? -1 : 1),
+  );
+}
+
+/** Whether the target is fenced only because it is lost. It may then be alive, and it may come back. */
+export const isFencedForSilence = (state: ClusterState, target: string): boolean =>
+  findNode(state, target)?.condition === 'lost' && !state.fenceRequests.some((request) => request.target === target);
+
+/** The device for an attempt, each in turn, or the reason why there is none. */
+export function chooseDevice(view: TargetView, target: string, attempt: number): FenceDevice | string {
+  const able = devicesFor(view.configuration, target);
+  const doubtOf = (device: FenceDevice): string | null => {
+    const defect = levelDefect(view.configuration, device);
+    if (defect) return defect.problem;
+    const { disproof = null, callsOff = [] } = view.state.devices[device.id] ?? {};
+    if (disproof !== null)
+      return `${disproof}, so the device is not trusted${callsOff.length > 0 ? '' : ' until you run nyxctl cleanup'}`;
+    return leavesRunning(view.configuration, device.id) && mayLetItselfIn(view.state, target)
+      ? `${device.id} cannot be used: ${target} was lost while being unfenced, and that unfencing could still restore its access`
+      : null;
+  };
+  const devices = able.filter((device) => doubtOf(device) === null);
+  const device = devices[(attempt - 1) % Math.max(1, devices.length)];
+  if (!device && able[0]) return doubtOf(able[0]) ?? '';
+  if (!device) {
+    // A node that never joined was not seen to stop responding, so the time of its watchdog reset is unknown.
+    const waits =
+      view.configuration.watchdog?.selfFencing && !findNode(view.state, target)?.isGivenUp
+        ? `; ${target} counts as fenced once its watchdog has reset it`
+        : '';
+    return `no fence device is configured for ${target}${waits}`;
+  }
+  return otherMembers(view, target).length === 0 ? `no other node is online to fence ${target}` : device;
+}
+
+const otherMembers = ({ self, state }: TargetView, target: string): readonly string[] =>
+  [self, ...state.nodes.filter(counts)].map(({ name }) => name).filter((name) => name !== target);
+
+/**
+ * The node that runs the agent, or `null` if the attempt must wait for another operation. This node is preferred. A
+ * shared disk accepts the order only from a node that has access to it.
+ */
+export function chooseRunner(view: TargetView, device: FenceDevice, target: string): string | null {
+  const { state, configuration } = view;
+  const runners = otherMembers(view, target).filter((name) => mayFenceNow(state, name, target));
+  const needsAccess = fencingLevelOf(configuration, device).some(({ unfence }) => unfence);
+  return runners.find((name) => !needsAccess || hasAccess(state, name)) ?? runners[0] ?? null;
+}
+
+/** Returns `reboot` if the target is to be powered on again afterward. A fabric-fenced node never is. */
+export function actionFor({ state, configuration }: TargetView, device: FenceDevice, target: string): 'off' | 'reboot' {
+  if (isFabricLevel(configuration, device)) return 'off';
+  return state.fenceRequests.some((request) => request.target === target && request.isRehearsal)
+    ? 'reboot'
+    : device.action;
+}

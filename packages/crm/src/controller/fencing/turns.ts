@@ -1,0 +1,35 @@
+/**
+ * The turns of one node in a two-node fence race.
+ *
+ * The two nodes take turns for as long as the partition lasts. Both count from the last heartbeat that they exchanged.
+ * A node sends an order only in the window at the beginning of its own turn, and the rest of the turn lets that order
+ * take effect. So a node that is still running at the beginning of its turn knows that no order against it is under way.
+ * `delay.ts` computes the order and the lengths of the turns.
+ */
+
+/** All values are in milliseconds. `firstMs` is on this node's monotonic clock. */
+export interface Turns {
+  /** When this node's first turn begins. */
+  readonly firstMs: number;
+  /** The length of both nodes' turns together. */
+  readonly roundMs: number;
+  /** For how long after the beginning of a turn an order may be sent. */
+  readonly windowMs: number;
+  /** The last part of the window, which is left for the device to respond. No attempt begins in it. */
+  readonly responseMs: number;
+}
+
+/** The beginning of the latest turn at `atMs`, or of the first turn if that is still ahead. */
+const turnAt = ({ firstMs, roundMs }: Turns, atMs: number): number =>
+  firstMs + Math.max(0, Math.floor((atMs - firstMs) / roundMs)) * roundMs;
+
+/** The end of the window of the turn at `atMs`. */
+export const windowEndMs = (turns: Turns, atMs: number): number => turnAt(turns, atMs) + turns.windowMs;
+
+/** The earliest time at or after `atMs` at which an attempt may begin. Without a race, that is `atMs`. */
+export function nextAttemptMs(turns: Turns | null, atMs: number): number {
+  if (turns === null) return atMs;
+  const beginMs = turnAt(turns, atMs);
+  if (atMs <= beginMs) return beginMs;
+  return atMs <= beginMs + turns.windowMs - turns.responseMs ? atMs : beginMs + turns.roundMs;
+}

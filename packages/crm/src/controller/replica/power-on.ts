@@ -1,0 +1,90 @@
+/**
+ * Decides whether a host that Nyx has powered off is powered on again, and applies the steps of that.
+ *
+ * A host is powered on at most once until it has rejoined and stayed in the cluster. Otherwise a host that fails after
+ * every boot would be power-cycled forever.
+ */
+import { formatDuration } from '@nyx/foundation';
+import type { Fencing } from '../fencing/fencing-messages.ts';
+import type { NodeRecord } from '../state/cluster-state.ts';
+import { findNode } from '../state/cluster-state.ts';
+import { endFencing, type FencingOperation, markUnsettled } from '../state/fencing-operation.ts';
+import { writeEntry } from '../state/journal.ts';
+import type { ApplyContext } from './context.ts';
+
+/** How long a host that Nyx powered on must stay in the cluster before Nyx would power it on again. */
+const PROBATION_MS = 600_000;
+
+const isOnProbation = ({ probation }: NodeRecord, nowMs: number): boolean =>
+  probation !== undefined && (probation.joinedMs === null || nowMs - probation.joinedMs < PROBATION_MS);
+
+/** The node has joined. If Nyx powered it on, its probation begins. Fencing the node restarts the probation. */
+export function beginProbation(node: NodeRecord, nowMs: number): void {
+  if (node.probation?.joinedMs === null) node.probation = { joinedMs: nowMs };
+}
+
+/** The node was fenced, by any means. A probation that it had completed is over; any other begins again when it joins. */
+export function interruptProbation(node: NodeRecord, nowMs: number): void {
+  if (isOnProbation(node, nowMs)) node.probation = { joinedMs: null };
+  else delete node.probation;
+}
+
+/**
+ * Keeps the operation of a node that was just fenced with `reboot`, so that the DC powers it on after the takeover.
+ * `isTest`: a failover test always restores the power.
+ */
+export function schedulePowerOn(
+  { state, writer }: ApplyContext,
+  node: NodeRecord,
+  operation: FencingOperation,
+  isTest: boolean,
+): void {
+  if (node.probation !== undefined && !isTest) {
+    const message = `${node.name} stays powered off: Nyx has already powered it on once, and it did not stay in the cluster for ${formatDuration(PROBATION_MS)}. Repair ${node.name}, then power it on`;
+    writeEntry(state, writer, { kind: 'power-on-failed', message, node: node.name, cause: node.conditionSeq });
+    return;
+  }
+  const reason = isTest ? FAILOVER_TEST : operation.reason;
+  const others = state.fencing.filter(({ target }) => target !== node.name);
+  state.fencing = [...others, { ...operation, phase: 'powered-off', by: null, reason, steps: operation.steps + 1 }];
+}
+
+const FAILOVER_TEST = 'failover test';
+
+export function applyPowerOnStarted(context: ApplyContext, step: Fencing, operation: FencingOperation): void {
+  const { state, configuration } = context;
+  const node = findNode(state, step.target);
+  if (operation.phase !== 'powered-off') return;
+  const isConfigured = configuration?.fencing.devices.some(
+    ({ id, targets }) => id === step.device && (targets as readonly string[]).includes(step.target),
+  );
+  if (node?.condition !== 'fenced' || !isConfigured || step.by === null) return endFencing(state, step.target);
+  operation.phase = 'powering-on';
+  operation.action = 'on';
+  operation.by = step.by;
+  // A failover test is no sign of a faulty host, so it does not use up the host's one automatic power-on.
+  if (operation.reason !== FAILOVER_TEST) node.probation = { joinedMs: null };
+  context.consequences.push({ type: 'fence', node: step.by, order: step });
+}
+
+/** Applies the result of an `on` action. A failed one is not repeated, because it may have taken effect. */
+export function applyPowerOnEnded(context: ApplyContext, step: Fencing, operation: FencingOperation | undefined): void {
+  const { state, writer } = context;
+  const { target, device } = step;
+  if (step.step !== 'aborted') {
+    const hasSucceeded = step.step === 'succeeded';
+    writeEntry(state, writer, {
+      kind: hasSucceeded ? 'powered-on' : 'power-on-failed',
+      message: hasSucceeded
+        ? `${target} was powered on again using ${device}`
+        : `${target} could not be powered on again using ${device}: ${step.reason}. Power it on manually`,
+      node: target,
+      cause: operation?.startedSeq ?? null,
+      data: { device, agentMs: step.agentMs },
+    });
+  }
+  if (operation?.phase !== 'powering-on') return;
+  operation.phase = 'ended';
+  if (step.mayTakeEffect) markUnsettled(state, operation, true);
+  endFencing(state, target);
+}

@@ -1,0 +1,118 @@
+/** The replicated record of a fencing operation. A node is the target of at most one. `replica/fencing.ts` changes it. */
+import type { ClusterState } from './cluster-state.ts';
+
+/** The phases in which the target still has to be fenced. */
+export type PendingPhase = 'delayed' | 'running' | 'retrying' | 'no-device';
+
+/**
+ * - `powered-off`: Nyx has powered the target off, and powers it on again after the takeover.
+ * - `powering-on`: the fence agent is powering it on.
+ * - `ended`: the operation has nothing more to do. The record is kept until its last order is settled.
+ */
+export type FencingPhase = PendingPhase | 'powered-off' | 'powering-on' | 'ended';
+
+/** An order that may have reached the fence device, whose outcome is unknown. It can still switch the target's power. */
+export interface UnsettledOrder {
+  readonly action: 'off' | 'on';
+  readonly device: string | null;
+  /** False if the agent may still be running, and so may not even have sent the order yet. */
+  readonly hasAgentEnded: boolean;
+  /** The state's revision at which the order became unsettled. It identifies the order. */
+  readonly revision: number;
+}
+
+export interface FencingOperation {
+  /** The state's revision at which the operation began. It tells successive operations on one target apart. */
+  readonly id: number;
+  /** Rises with each step, including a step that was refused. The DC's state machine follows it. */
+  steps: number;
+  readonly target: string;
+  incarnation: number | null;
+  phase: FencingPhase;
+  attempt: number;
+  device: string | null;
+  agent: string | null;
+  action: string;
+  /** False if the current attempt uses fabric fencing, which leaves the target running. */
+  switchesPower: boolean;
+  /** The node that runs the agent. */
+  by: string | null;
+  reason: string;
+  readonly causeSeq: number | null;
+  /** When the operation began, by the DC's wall clock. */
+  readonly sinceMs: number;
+  delayMs: number;
+  lastError: string | null;
+  startedSeq: number | null;
+  /** How long the device took to respond when it last responded too late for this node's turn. Otherwise 0. */
+  lateResponseMs: number;
+  unsettled: UnsettledOrder | null;
+}
+
+export type PendingFencing = FencingOperation & { readonly phase: PendingPhase };
+
+const PENDING: readonly FencingPhase[] = ['delayed', 'running', 'retrying', 'no-device'] satisfies PendingPhase[];
+
+export const isPending = (operation: FencingOperation): operation is PendingFencing =>
+  PENDING.includes(operation.phase);
+
+/** The operations whose targets still have to be fenced. */
+export const pendingFencing = (state: Pick<ClusterState, 'fencing'>): readonly PendingFencing[] =>
+  state.fencing.filter(isPending);
+
+export const fencingOf = (state: ClusterState, target: string): FencingOperation | undefined =>
+  state.fencing.find((operation) => operation.target === target);
+
+/** Whether an order to fence the node is under way or unsettled, so that the node can be gone at any moment. */
+export function isUnderFencingOrder(state: ClusterState, node: string): boolean {
+  const operation = fencingOf(state, node);
+  return operation?.phase === 'running' || operation?.unsettled?.action === 'off';
+}
+
+/** Whether an order to power the node on is under way or unsettled. An "off" status then proves nothing. */
+export function mayBePoweringOn(state: ClusterState, node: string): boolean {
+  const operation = fencingOf(state, node);
+  return operation?.phase === 'powering-on' || operation?.unsettled?.action === 'on';
+}
+
+/**
+ * Whether `runner` may begin to fence `target` now. The DC asks this first, and every replica asks it again in the
+ * agreed order.
+ *
+ * A node under a fencing order fences no other node, because both orders could take effect. Members are fenced one at
+ * a time, so that each decision sees the result of the previous one. Lost nodes do not wait for each other: one dead
+ * device would block all failovers, and the partition that fences them survives in any case.
+ */
+export function mayFenceNow(state: ClusterState, runner: string, target: string): boolean {
+  if (isUnderFencingOrder(state, runner)) return false;
+  const members = state.nodes.filter(({ condition }) => condition === 'member').map(({ name }) => name);
+  return !members.includes(target) || members.every((name) => name === target || !isUnderFencingOrder(state, name));
+}
+
+/** Records that the operation's latest order may still take effect. */
+export function markUnsettled(state: ClusterState, operation: FencingOperation, hasAgentEnded: boolean): void {
+  if (!operation.switchesPower) return;
+  const action = operation.action === 'on' ? 'on' : 'off';
+  operation.unsettled = { action, device: operation.device, hasAgentEnded, revision: state.revision };
+}
+
+/** Ends the operation on `target`, if there is one. Its record stays for as long as an order is unsettled. */
+export function endFencing(state: ClusterState, target: string): void {
+  const operation = fencingOf(state, target);
+  if (!operation) return;
+  if (operation.phase === 'running' || operation.phase === 'powering-on') markUnsettled(state, operation, false);
+  operation.phase = 'ended';
+  operation.by = null;
+  operation.steps += 1;
+  if (!operation.unsettled) state.fencing = state.fencing.filter((each) => each !== operation);
+}
+
+/**
+ * Ends the operation on a node that has rejoined, unless an operator requested it. If an agent is running, the node
+ * that runs it cancels it (`fencing/agent-runs.ts`), and the operation ends with its result.
+ */
+export function endFencingOfMember(state: ClusterState, name: string): void {
+  const isRequested = state.fenceRequests.some(({ target }) => target === name);
+  const phase = fencingOf(state, name)?.phase;
+  if (!isRequested && phase !== 'running' && phase !== 'powering-on') endFencing(state, name);
+}

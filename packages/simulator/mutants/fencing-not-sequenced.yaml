@@ -1,0 +1,8 @@
+description: Two members fence each other at the same time.
+caught-by: --script packages/simulator/test/clusters/two-fence-commands-at-once.txt
+edits:
+  - file: packages/crm/src/controller/state/fencing-operation.ts
+    find: |
+      if (isUnderFencingOrder(state, runner)) return false;
+    replace: |
+      if (runner !== target) return true;

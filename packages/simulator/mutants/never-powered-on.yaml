@@ -1,0 +1,8 @@
+description: A host that was fenced with the action reboot stays off.
+caught-by: --script packages/simulator/test/clusters/powered-on-into-partition.txt
+edits:
+  - file: packages/crm/src/controller/fencing/fencing-duty.ts
+    find: |
+      isSettled: view.state.settled
+    replace: |
+      isSettled: false

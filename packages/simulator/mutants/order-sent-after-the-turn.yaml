@@ -1,0 +1,8 @@
+description: An order is sent whenever the device responds, even during the peer's turn.
+caught-by: --script packages/simulator/test/clusters/devices-return-before-links.txt
+edits:
+  - file: packages/crm/src/controller/fencing/fencing-duty.ts
+    find: |
+      switchesPower ? orderDeadlineMs(view, timing, operation) : null
+    replace: |
+      null
