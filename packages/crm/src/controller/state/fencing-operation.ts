@@ -1,5 +1,4 @@
 /** The replicated record of a fencing operation. A node is the target of at most one. `replica/fencing.ts` changes it. */
-import type { ClusterState } from './cluster-state.ts';
 
 /** The phases in which the target still has to be fenced. */
 export type PendingPhase = 'delayed' | 'running' | 'retrying' | 'no-device';
@@ -49,6 +48,14 @@ export interface FencingOperation {
   unsettled: UnsettledOrder | null;
 }
 
+/** The part of the replicated state that these functions use. */
+interface FencingState {
+  readonly revision: number;
+  readonly nodes: readonly { readonly name: string; readonly condition: string }[];
+  readonly fenceRequests: readonly { readonly target: string }[];
+  fencing: FencingOperation[];
+}
+
 export type PendingFencing = FencingOperation & { readonly phase: PendingPhase };
 
 const PENDING: readonly FencingPhase[] = ['delayed', 'running', 'retrying', 'no-device'] satisfies PendingPhase[];
@@ -57,20 +64,19 @@ export const isPending = (operation: FencingOperation): operation is PendingFenc
   PENDING.includes(operation.phase);
 
 /** The operations whose targets still have to be fenced. */
-export const pendingFencing = (state: Pick<ClusterState, 'fencing'>): readonly PendingFencing[] =>
-  state.fencing.filter(isPending);
+export const pendingFencing = (state: FencingState): readonly PendingFencing[] => state.fencing.filter(isPending);
 
-export const fencingOf = (state: ClusterState, target: string): FencingOperation | undefined =>
+export const fencingOf = (state: FencingState, target: string): FencingOperation | undefined =>
   state.fencing.find((operation) => operation.target === target);
 
 /** Whether an order to fence the node is under way or unsettled, so that the node can be gone at any moment. */
-export function isUnderFencingOrder(state: ClusterState, node: string): boolean {
+export function isUnderFencingOrder(state: FencingState, node: string): boolean {
   const operation = fencingOf(state, node);
   return operation?.phase === 'running' || operation?.unsettled?.action === 'off';
 }
 
 /** Whether an order to power the node on is under way or unsettled. An "off" status then proves nothing. */
-export function mayBePoweringOn(state: ClusterState, node: string): boolean {
+export function mayBePoweringOn(state: FencingState, node: string): boolean {
   const operation = fencingOf(state, node);
   return operation?.phase === 'powering-on' || operation?.unsettled?.action === 'on';
 }
@@ -83,21 +89,21 @@ export function mayBePoweringOn(state: ClusterState, node: string): boolean {
  * a time, so that each decision sees the result of the previous one. Lost nodes do not wait for each other: one dead
  * device would block all failovers, and the partition that fences them survives in any case.
  */
-export function mayFenceNow(state: ClusterState, runner: string, target: string): boolean {
+export function mayFenceNow(state: FencingState, runner: string, target: string): boolean {
   if (isUnderFencingOrder(state, runner)) return false;
   const members = state.nodes.filter(({ condition }) => condition === 'member').map(({ name }) => name);
   return !members.includes(target) || members.every((name) => name === target || !isUnderFencingOrder(state, name));
 }
 
 /** Records that the operation's latest order may still take effect. */
-export function markUnsettled(state: ClusterState, operation: FencingOperation, hasAgentEnded: boolean): void {
+export function markUnsettled(state: FencingState, operation: FencingOperation, hasAgentEnded: boolean): void {
   if (!operation.switchesPower) return;
   const action = operation.action === 'on' ? 'on' : 'off';
   operation.unsettled = { action, device: operation.device, hasAgentEnded, revision: state.revision };
 }
 
 /** Ends the operation on `target`, if there is one. Its record stays for as long as an order is unsettled. */
-export function endFencing(state: ClusterState, target: string): void {
+export function endFencing(state: FencingState, target: string): void {
   const operation = fencingOf(state, target);
   if (!operation) return;
   if (operation.phase === 'running' || operation.phase === 'powering-on') markUnsettled(state, operation, false);
@@ -111,7 +117,7 @@ export function endFencing(state: ClusterState, target: string): void {
  * Ends the operation on a node that has rejoined, unless an operator requested it. If an agent is running, the node
  * that runs it cancels it (`fencing/agent-runs.ts`), and the operation ends with its result.
  */
-export function endFencingOfMember(state: ClusterState, name: string): void {
+export function endFencingOfMember(state: FencingState, name: string): void {
   const isRequested = state.fenceRequests.some(({ target }) => target === name);
   const phase = fencingOf(state, name)?.phase;
   if (!isRequested && phase !== 'running' && phase !== 'powering-on') endFencing(state, name);
