@@ -4,15 +4,22 @@
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { fencingMachine } from '../../packages/crm/src/controller/fencing/fencing-machine.ts';
 import { instanceMachine } from '../../packages/crm/src/controller/instances/instance-machine.ts';
+import { nodeMachine } from '../../packages/crm/src/controller/nodes/node-machine.ts';
 
 /** The parts of an xstate state node that a diagram needs. */
 interface StateNode {
   readonly key: string;
   readonly description?: string | undefined;
   readonly config: { readonly initial?: unknown };
+  readonly always?: readonly Transition[] | undefined;
   readonly states: Readonly<Record<string, StateNode>>;
-  readonly transitions: ReadonlyMap<string, readonly { readonly target: readonly StateNode[] | undefined }[]>;
+  readonly transitions: ReadonlyMap<string, readonly Transition[]>;
+}
+
+interface Transition {
+  readonly target: readonly StateNode[] | undefined;
 }
 
 interface Section {
@@ -31,7 +38,24 @@ const SECTIONS: readonly Section[] = [
     introduction: `There is one machine for each resource on each node. When a node's manager restarts, its resources keep running. Once
 the new manager has caught up, \`NODE_JOINED\` makes every instance on that node \`unknown\`, and the DC probes it. An
 instance that was running blocks a start on other nodes meanwhile. It keeps its start parameters, and any failure whose
-\`on-fail\` is \`block\`, \`stop\` or \`standby\`.`,
+\`on-fail\` is \`block\`, \`stop\` or \`standby\`. An operation that never reaches its agent returns the instance to its
+previous state.`,
+  },
+  {
+    title: 'Node',
+    source: 'nodes/node-machine.ts',
+    root: nodeMachine.root,
+    introduction: `Every member keeps this machine for each node. Only a \`lost\` node is fenced for being unreachable, and only by a
+partition that has the [authority](control.md#authority) to fence. A member is fenced only on an operator's request, or
+because a stop or an operation with \`on-fail: fence\` has failed there.`,
+  },
+  {
+    title: 'Fencing',
+    source: 'fencing/fencing-machine.ts',
+    root: fencingMachine.root,
+    introduction: `The DC keeps this machine for each target. Its two parts run in parallel: \`operation\` times the attempts, and \`order\`
+times an order whose outcome is unknown. \`OBSERVED\` is a change of the operation's replicated record, so a new DC resumes
+where the previous one stopped. See [Fencing](fencing.md).`,
   },
 ];
 
@@ -40,27 +64,36 @@ const descendantsOf = (node: StateNode): readonly StateNode[] =>
   childrenOf(node).flatMap((child) => [child, ...descendantsOf(child)]);
 
 /** Returns the node's transitions, one for each target, with all events that lead there. */
-function arrowsOf({ transitions }: StateNode): readonly { readonly target: string; readonly events: string }[] {
-  const arrows = [...transitions].flatMap(([event, candidates]) =>
-    candidates.flatMap(({ target = [] }) => target.map(({ key }) => ({ event, key }))),
+function arrowsOf({
+  transitions,
+  always = [],
+}: StateNode): readonly { readonly target: string; readonly events: string }[] {
+  const arrows = [...transitions, ['at once', always] as const].flatMap(([event, candidates]) =>
+    candidates.flatMap(({ target = [] }) => target.map((node) => ({ event: labelOf(event), target: idOf(node) }))),
   );
-  return [...Map.groupBy(arrows, ({ key }) => key)].map(([target, same]) => ({
+  return [...Map.groupBy(arrows, ({ target }) => target)].map(([target, same]) => ({
     target,
     events: [...new Set(same.map(({ event }) => event))].join(', '),
   }));
 }
 
+const labelOf = (event: string): string => event.replace(/^xstate\.after\.(\w+).*/, 'timer $1');
+
+/** Mermaid does not allow a hyphen in the ID of a state. */
+const idOf = ({ key }: StateNode): string => key.replaceAll('-', '_');
+
 function declarations(node: StateNode, indent: string): readonly string[] {
   return childrenOf(node).flatMap((child) =>
     childrenOf(child).length === 0
-      ? [`${indent}${child.key}`]
+      ? [idOf(child) === child.key ? `${indent}${child.key}` : `${indent}state "${child.key}" as ${idOf(child)}`]
       : [`${indent}state ${child.key} {`, ...declarations(child, `${indent}  `), `${indent}}`],
   );
 }
 
-function initialOf(node: StateNode): string {
+function initialsOf(node: StateNode): readonly StateNode[] {
+  if (childrenOf(node).length === 0) return [node];
   const initial = node.states[String(node.config.initial)];
-  return initial ? initialOf(initial) : node.key;
+  return (initial ? [initial] : childrenOf(node)).flatMap(initialsOf);
 }
 
 function diagram(root: StateNode): readonly string[] {
@@ -70,9 +103,9 @@ function diagram(root: StateNode): readonly string[] {
     '```mermaid',
     'stateDiagram-v2',
     ...declarations(root, '  '),
-    `  [*] --> ${initialOf(root)}`,
-    ...descendantsOf(root).flatMap((node) => arrows(node, node.key)),
-    ...(root.transitions.size === 0 ? [] : ['  state "any state" as any', ...arrows(root, 'any')]),
+    ...initialsOf(root).map((node) => `  [*] --> ${idOf(node)}`),
+    ...descendantsOf(root).flatMap((node) => arrows(node, idOf(node))),
+    ...(arrowsOf(root).length === 0 ? [] : ['  state "any state" as any', ...arrows(root, 'any')]),
     '```',
   ];
 }

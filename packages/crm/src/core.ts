@@ -24,7 +24,7 @@ export { AlertQueue } from './controller/news/alert-queue.ts';
 export { rehearse } from './controller/rehearsal.ts';
 export type { Environment } from './controller/replica/context.ts';
 export { findAttribute } from './controller/state/agent-attributes.ts';
-export type { ClusterState } from './controller/state/cluster-state.ts';
+export { type ClusterState, counts, isMember } from './controller/state/cluster-state.ts';
 export { editions } from './controller/state/editions.ts';
 export { pendingFencing } from './controller/state/fencing-operation.ts';
 export { unmanagedBy } from './controller/state/holds.ts';

@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/joins-while-its-disk-hangs.
 edits:
   - file: packages/crm/src/controller/replica/changes.ts
     find: |
-      node.condition === 'member'
+      state.nodes.filter(isMember)
     replace: |
-      node.condition === 'member' && node.caughtUp
+      state.nodes.filter(({ condition }) => condition === 'online' || condition === 'leaving')

@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/stop-failed-and-all-lose-po
 edits:
   - file: packages/crm/src/controller/fencing/targets.ts
     find: |
-      node !== undefined && ['awaited', 'manager-gone', 'member'].includes(node.condition)
+      node !== undefined && hasDeadline(node)
     replace: |
-      node?.condition === 'member'
+      node?.condition === 'joining'

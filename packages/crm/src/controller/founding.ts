@@ -16,7 +16,7 @@ export class Founding {
 
   /** Proposes it where there is neither a configuration nor a proposal in the present epoch. */
   propose({ state, epoch }: Replica, { document, digest }: Membership['file'], effects: Effects): void {
-    const allReady = state.nodes.every((node) => node.condition !== 'member' || node.caughtUp);
+    const allReady = state.nodes.every((node) => node.condition !== 'joining');
     const isUnderWay = this.#commandId.startsWith(`bootstrap ${epoch} `);
     if (state.version || state.proposals.length > 0 || !allReady || isUnderWay) return;
     if (document === null || digest === null) return;

@@ -11,7 +11,7 @@ import type { Warning } from '../contract/status-view.ts';
 import type { AgentWork, Effects } from './effects.ts';
 import type { Envelope } from './messages.ts';
 import type { Replica } from './replica/replica.ts';
-import { type ClusterState, findNode } from './state/cluster-state.ts';
+import { type ClusterState, findNode, isLeaving } from './state/cluster-state.ts';
 import { ticketModels } from './state/tickets.ts';
 import { warning } from './status/warning.ts';
 import { faultMessage } from './sync/integrity.ts';
@@ -43,7 +43,7 @@ export function mayRunWhileFrozen(view: FrozenView, kind: string, node: string |
   if (kind === 'probe' || kind === 'monitor') return true;
   if (kind !== 'stop' && kind !== 'demote' && kind !== 'shutdown') return false;
   const { state, configuration, standing, quorate } = view;
-  if (!quorate || standing === 'apart' || (node !== null && findNode(state, node)?.leaving)) return true;
+  if (!quorate || standing === 'apart' || (node !== null && isLeaving(findNode(state, node)))) return true;
   const held = ticketModels(state.agentAttributes).filter(({ granted, standby }) => granted && !standby);
   return (configuration?.constraints ?? []).some(
     (each) => each.kind === 'ticket' && !held.some(({ id }) => id === each.ticket),

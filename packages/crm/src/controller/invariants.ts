@@ -13,10 +13,9 @@ const areUnique = (values: readonly unknown[]): boolean => new Set(values).size 
 /** Each key states a property. Its function tells whether a state has that property. */
 const INVARIANTS: Readonly<Record<string, (state: ClusterState) => boolean>> = {
   'each node has one record': ({ nodes }) => areUnique(nodes.map(({ name }) => name)),
-  'only a member is caught up': ({ nodes }) => nodes.every((node) => !node.caughtUp || node.condition === 'member'),
   'exactly the online nodes have a rank': ({ nodes, lastRank }) =>
     nodes.every((node) => counts(node) === node.memberSince > 0 && node.memberSince <= lastRank),
-  'the DC is online': (state) => state.dc === null || findNode(state, state.dc)?.caughtUp === true,
+  'the DC is online': (state) => state.dc === null || counts(findNode(state, state.dc)),
   'an instance is busy exactly while an operation that changes it is in flight': ({ instances }) =>
     instances.every(
       ({ state, pending }) => isBusy(state) === pending.some(({ operation }) => changesResource(operation)),

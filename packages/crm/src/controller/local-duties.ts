@@ -19,7 +19,7 @@ import type { Controller } from './planning/controller.ts';
 import { changedMetadata } from './replica/agent-metadata.ts';
 import type { Consequence } from './replica/context.ts';
 import type { Replica } from './replica/replica.ts';
-import { type ClusterState, findNode } from './state/cluster-state.ts';
+import { type ClusterState, counts, findNode, isLeaving } from './state/cluster-state.ts';
 
 type LocalReport = Extract<
   InputBody,
@@ -291,7 +291,7 @@ export class LocalDuties {
 
   /** Ends what still makes something run on this node, so that its leave waits for stops alone. */
   #endStarts({ state }: Replica, effects: Effects): void {
-    if (findNode(state, this.#self)?.leaving !== true) return;
+    if (!isLeaving(findNode(state, this.#self))) return;
     for (const { node, kind, operationId } of operationsInFlight(state)) {
       if (node === this.#self && makesRun(kind)) effects.agents.push({ type: 'cancel', operationId });
     }
@@ -302,7 +302,7 @@ export class LocalDuties {
     return now.flatMap((link) => {
       const known = before.find((other) => other.peer === link.peer && other.link === link.link);
       const peerTells =
-        link.peer < this.#self && replica.state.nodes.some((node) => node.name === link.peer && node.caughtUp);
+        link.peer < this.#self && replica.state.nodes.some((node) => node.name === link.peer && counts(node));
       if (!known || known.state === link.state || peerTells) return [];
       const { peer, localAddress, peerAddress } = link;
       return [{ peer, link: link.link, up: link.state === 'up', localAddress, peerAddress }];

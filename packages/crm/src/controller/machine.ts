@@ -8,6 +8,7 @@ import {
   type InputFrom,
   initialTransition,
   type SnapshotFrom,
+  type StateValue,
   transition,
 } from 'xstate';
 
@@ -64,4 +65,28 @@ export function advance<Machine extends AnyStateMachine>(
 ): MachineStep<Machine> {
   const [next, actions] = transition(machine, snapshot, event);
   return read<Machine>(next, actions);
+}
+
+/**
+ * Returns the transition function of a machine without context, guards or actions, whose innermost states have their
+ * names as IDs. The replicated state stores only that name. Each transition is computed once, because a takeover applies
+ * thousands of them.
+ */
+export function transitionTable<State extends string, Event extends string>(
+  machine: AnyStateMachine,
+): (state: State, event: Event) => State {
+  const table = new Map<string, State>();
+  const innermost = (value: StateValue | undefined): string =>
+    typeof value === 'object' ? innermost(Object.values(value)[0]) : String(value);
+  return (state, event) => {
+    const key = `${state} ${event}`;
+    const known = table.get(key);
+    if (known !== undefined) return known;
+    const parents = machine.getStateNodeById(state).path.slice(0, -1);
+    const value = parents.reduceRight<StateValue>((inner, parent) => ({ [parent]: inner }), state);
+    const [snapshot] = transition(machine, machine.resolveState({ value, context: {} }), { type: event });
+    const next = innermost(snapshot.value) as State;
+    table.set(key, next);
+    return next;
+  };
 }

@@ -32,7 +32,7 @@ import { type Membership, Replica } from './replica/replica.ts';
 import { recoveryRefusal } from './replica/requests.ts';
 import { RingWatch } from './ring-watch.ts';
 import { requestSecretCheck } from './secret-check.ts';
-import { type ClusterState, findNode, plannedRevision } from './state/cluster-state.ts';
+import { type ClusterState, counts, findNode, plannedRevision } from './state/cluster-state.ts';
 import { recoveryView } from './status/recovery-view.ts';
 import { statusView } from './status/status-view.ts';
 import type { StatusInput } from './status/view-input.ts';
@@ -341,7 +341,7 @@ export class ManagerCore {
       epochMs: this.#epochMs,
       quorate: this.#quorate,
       isRecovered: this.#isRecovered,
-      ready: inStep && findNode(state, this.#options.self.name)?.caughtUp === true,
+      ready: inStep && counts(findNode(state, this.#options.self.name)),
       reason: this.#life.reason,
       schedule: this.#options.environment.schedule,
     };
@@ -451,7 +451,7 @@ export class ManagerCore {
     const { state, configuration, inStep } = this.#replica;
     const { name } = this.#options.self;
     if (this.fault !== null) return true;
-    return !inStep || !findNode(state, name)?.caughtUp || mayRunSomething(state, configuration, name);
+    return !inStep || !counts(findNode(state, name)) || mayRunSomething(state, configuration, name);
   }
 
   configurationDocument(): { readonly version: number; readonly digest: string; readonly document: string } {
@@ -473,7 +473,7 @@ export class ManagerCore {
   get mayStartAnew(): boolean {
     const { isPrimary, state, configuration } = this.#replica;
     const { name } = this.#options.self;
-    const isCaughtUp = findNode(state, name)?.caughtUp ?? false;
+    const isCaughtUp = counts(findNode(state, name));
     return isPrimary && isCaughtUp && configuration !== null && isMembershipDurableFor(state, configuration, name);
   }
 

@@ -18,7 +18,7 @@ import type { Acceptance, Consequence, Environment, Refusal, Whereabouts } from 
 import { primitivesNamed } from './replica/names.ts';
 import { decideMove, othersRestart } from './replica/requests.ts';
 import { whereaboutsIn, withoutRetried } from './replica/whereabouts.ts';
-import { type ClusterState, counts, type NodeRecord } from './state/cluster-state.ts';
+import { type ClusterState, counts, isMember, type NodeRecord } from './state/cluster-state.ts';
 import { commitRefusal } from './status/denials.ts';
 import { COMMAND_LEVELS, featureLevelRefusal } from './sync/feature-level.ts';
 import type { Standing } from './sync/primary-component.ts';
@@ -130,7 +130,7 @@ function planAfterMove(
 function leaveRefusal(view: SubmissionView, configuration: ClusterConfiguration, self: string): Refusal | null {
   const refusal = serviceStop(view, configuration, [self], `without ${self}`);
   const staying = view.state.nodes
-    .filter((node) => counts(node) && !node.leaving && node.name !== self)
+    .filter((node) => node.condition === 'online' && node.name !== self)
     .map(({ name }) => name);
   if (refusal || wouldHaveQuorum(configuration, { voters: staying })) return refusal;
   return serviceStop({ ...view, quorate: false }, configuration, [self], `without the vote of ${self}`);
@@ -191,7 +191,7 @@ const countedNodes = (state: ClusterState): ReadonlySet<string> =>
   new Set(state.nodes.filter(counts).map(({ name }) => name));
 
 /** Also a member that is catching up is waited for: it has the effect on its disk before it counts. */
-const isPresent = (node: NodeRecord): boolean => node.condition === 'member';
+const isPresent = (node: NodeRecord): boolean => isMember(node);
 
 /** A request whose effect, or whose end, is not on every disk yet. */
 interface Unwritten {

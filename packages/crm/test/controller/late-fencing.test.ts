@@ -78,7 +78,7 @@ it('reports a fencing result for the incarnation that the agent was run against'
 
 it.each([
   ['is canceled once the target has been fenced by other means', 'fenced', FIRST_START, ['cancel-fence']],
-  ['is canceled once the target has rejoined', 'member', FIRST_START, ['cancel-fence']],
+  ['is canceled once the target has rejoined', 'online', FIRST_START, ['cancel-fence']],
   ['keeps running if a different incarnation of the target was fenced', 'fenced', SECOND_START, []],
   ['keeps running while the target is lost', 'lost', FIRST_START, []],
 ] as const)('a fence agent %s', (_, condition, incarnation, ended) => {

@@ -34,8 +34,7 @@ export function settledState(): ClusterState {
   const state = emptyState();
   for (const { name, id } of TWO_NODES) {
     Object.assign(nodeRecord(state, name, id), {
-      condition: 'member',
-      caughtUp: true,
+      condition: 'online',
       incarnation: 1,
       memberSince: id,
     });

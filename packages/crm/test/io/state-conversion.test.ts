@@ -46,7 +46,7 @@ it('keeps the configuration, its history, users, overrides, attributes and event
 it('assumes that every node may run resources until it is probed, even a node that leaves gracefully', () => {
   const reading = readDocument(converted.document, '');
   assert(reading.ok, 'the configuration is valid');
-  expect(converted.nodes.map(({ condition }) => condition)).toEqual(['member', 'member', 'awaited']);
+  expect(converted.nodes.map(({ condition }) => condition)).toEqual(['joining', 'joining', 'awaited']);
   for (const node of converted.nodes) {
     expect(mayRunSomething(converted, reading.configuration, node.name)).toBe(true);
     expect(conditionAfter(node, { name: node.name, state: 'left', incarnation: node.incarnation })).toBe('awaited');

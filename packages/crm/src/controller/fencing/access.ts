@@ -54,7 +54,7 @@ function stillToStop(state: ClusterState, configuration: ClusterConfiguration, n
 /** Whether the node is to be unfenced now. After a failure that is tried again, when is not decided here. */
 export function mustBeUnfenced(state: ClusterState, configuration: ClusterConfiguration, node: NodeRecord): boolean {
   const definition = definitionOf(configuration, node.name);
-  if (!counts(node) || node.leaving || isBeingIsolated(state, node.name)) return false;
+  if (node.condition !== 'online' || isBeingIsolated(state, node.name)) return false;
   const record = accessRecord(state, node.name);
   // Also where its device is gone from the configuration since: then nothing but the stops was missing.
   if (record?.phase === 'cut-off') return stillToStop(state, configuration, node.name)?.length === 0;

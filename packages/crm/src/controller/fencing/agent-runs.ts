@@ -6,7 +6,7 @@ import { type DeviceUse, fencingLevelOf, unfencingDevices, useOf } from '../../c
 import type { Effects, InputBody } from '../effects.ts';
 import type { Replica } from '../replica/replica.ts';
 import { canBeCutOff } from '../replica/unfencing.ts';
-import { type ClusterState, findNode } from '../state/cluster-state.ts';
+import { type ClusterState, findNode, isMember } from '../state/cluster-state.ts';
 import { fencingOf } from '../state/fencing-operation.ts';
 import { hasAccess } from './access.ts';
 import { settlingMs } from './delay.ts';
@@ -50,7 +50,7 @@ export class FenceAgentRuns {
       return;
     }
     // A host that was already off is not powered on again, so its power status is needed even without a fence race.
-    const needsStatus = order.action === 'reboot' && findNode(state, target)?.condition !== 'member';
+    const needsStatus = order.action === 'reboot' && !isMember(findNode(state, target));
     effects.agents.push({
       ...{ type: 'fence', run, target, action: 'off', devices: level },
       ownAccess: this.#accessInDoubt(replica),
@@ -147,7 +147,7 @@ function isObsolete(state: ClusterState, { order, switchesPower }: AgentRun): bo
   // The target was fenced by other means, such as an operator's confirmation.
   if (node?.condition === 'fenced' && isSame) return true;
   // A fabric agent is left to finish, because the target's unfencing is ordered after it.
-  if (!switchesPower || node?.condition !== 'member') return false;
+  if (!switchesPower || !node || !isMember(node)) return false;
   const isRequested = state.fenceRequests.some(({ target }) => target === order.target);
   return !isSame || (order.isLost && !isRequested);
 }

@@ -145,10 +145,10 @@ export const fencingMachine = machineSetup.createMachine({
         PLANNED: { actions: 'notePlan' },
       },
       states: {
-        idle: {},
-        awaitingDelivery: {},
-        /** Waits for the grace period, this node's turn or the backoff. A host that is found off needs no attempt. */
+        idle: { description: 'The target has no fencing operation.' },
+        awaitingDelivery: { description: 'The DC has sent a step and waits for its delivery.' },
         delayed: {
+          description: "Waits for the grace period, this node's turn or the backoff, and queries the power status.",
           always: { guard: 'isDue', target: 'due' },
           after: { wait: 'due' },
           on: { HEARD: { target: 'delayed', reenter: true, actions: 'remember' } },
@@ -159,6 +159,7 @@ export const fencingMachine = machineSetup.createMachine({
           },
         },
         due: {
+          description: 'The DC checks whether an attempt can begin now.',
           entry: 'attempt',
           on: {
             QUERY_PENDING: { target: 'awaitingQuery', actions: 'remember' },
@@ -167,21 +168,25 @@ export const fencingMachine = machineSetup.createMachine({
           },
         },
         awaitingQuery: {
+          description: 'An attempt is due, but a power status query has not finished.',
           after: { wait: 'due' },
           on: { POWER_KNOWN: 'due', HEARD: { target: 'delayed', actions: 'remember' } },
         },
-        /** Waits for a plan, or until another operation has ended and its order is settled. */
         queued: {
+          description: 'Waits for a plan, or until another operation has ended and its order is settled.',
           on: { PLANNED: { target: 'due', actions: 'notePlan' }, HEARD: { target: 'delayed', actions: 'remember' } },
         },
-        /** The result arrives as a change of the record. */
-        agentRunning: { on: { HEARD: { actions: 'remember' } } },
-        withoutDevice: { after: { noDevice: 'due' } },
+        agentRunning: {
+          description: 'A fence agent is running. Its result changes the record.',
+          on: { HEARD: { actions: 'remember' } },
+        },
+        withoutDevice: { description: 'No usable device can fence the target.', after: { noDevice: 'due' } },
         awaitingTakeover: {
+          description: 'Nyx has powered the target off, and powers it on after the takeover.',
           after: { takeover: 'powerOnDue' },
           on: { PLANNED: { guard: 'isSettled', target: 'powerOnDue' } },
         },
-        powerOnDue: { entry: 'powerOn' },
+        powerOnDue: { description: 'The DC orders the target to be powered on.', entry: 'powerOn' },
       },
     },
     order: {
@@ -195,7 +200,10 @@ export const fencingMachine = machineSetup.createMachine({
       },
       states: {
         settled: {},
-        outcomeUnknown: { after: { settling: { target: 'settled', actions: 'settle' } } },
+        outcomeUnknown: {
+          description: 'An order may have reached the device and can still switch the power.',
+          after: { settling: { target: 'settled', actions: 'settle' } },
+        },
       },
     },
   },

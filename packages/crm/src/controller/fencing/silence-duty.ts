@@ -4,9 +4,11 @@
  * Its processes may merely be slow, so its kernel is asked, which answers whatever the load is. If that is silent too, its fence devices are asked whether it has power.
  * Where it has none, the ring goes on without it at once. Nothing else follows from silence so short: the membership stays as it is, and nobody is switched off.
  */
+
 import type { PeerSilence } from '@nyx/membership/client';
 import type { Effects, InputBody } from '../effects.ts';
 import { membersByRank } from '../replica/presence.ts';
+import { isMember } from '../state/cluster-state.ts';
 import { mayTakeOver } from '../state/holds.ts';
 import type { PowerDuty, PowerView } from './power-duty.ts';
 
@@ -51,7 +53,7 @@ export class SilenceDuty {
   notePower({ state }: SilenceView, target: string, effects: Effects): void {
     const proof = this.#power.proofOf(state, target);
     const node = state.nodes.find(({ name }) => name === target);
-    if (proof === null || node?.condition !== 'member' || this.#silent.get(target) !== proof.incarnation) return;
+    if (proof === null || !node || !isMember(node) || this.#silent.get(target) !== proof.incarnation) return;
     effects.givenUp.push({ id: node.id, incarnation: proof.incarnation });
   }
 
@@ -59,7 +61,9 @@ export class SilenceDuty {
   #looksAfter({ self, state, configuration }: SilenceView, target: string, incarnation: number): boolean {
     const node = state.nodes.find(({ name }) => name === target);
     const [first] = membersByRank(state).filter(({ name }) => !this.#silent.has(name));
-    const isMember = node?.condition === 'member' && node.incarnation === incarnation;
-    return isMember && first?.name === self.name && configuration.fencing.enabled && mayTakeOver(state, configuration);
+    const isSameMember = isMember(node) && node?.incarnation === incarnation;
+    return (
+      isSameMember && first?.name === self.name && configuration.fencing.enabled && mayTakeOver(state, configuration)
+    );
   }
 }

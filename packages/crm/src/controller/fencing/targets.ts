@@ -4,7 +4,7 @@ import { devicesFor, fencingLevelOf, isFabricLevel, levelDefect } from '../../co
 import type { ClusterConfiguration, FenceDevice } from '../../configuration/index.ts';
 import { holdings, knownNodes } from '../instances/queries.ts';
 import { leavesRunning } from '../replica/unfencing.ts';
-import { type ClusterState, counts, findNode } from '../state/cluster-state.ts';
+import { type ClusterState, counts, findNode, hasDeadline } from '../state/cluster-state.ts';
 import { mayFenceNow } from '../state/fencing-operation.ts';
 import { mayTakeOver } from '../state/holds.ts';
 import { hasAccess, mayLetItselfIn } from './access.ts';
@@ -44,7 +44,7 @@ function plannedTargets({ state, configuration }: TargetView, plan: Schedule): r
   // The records of a node that is expected or still synchronizing may be from an earlier incarnation. It is probed first.
   const isOnItsWay = (name: string): boolean => {
     const node = findNode(state, name);
-    return node !== undefined && ['awaited', 'manager-gone', 'member'].includes(node.condition) && !node.caughtUp;
+    return node !== undefined && hasDeadline(node);
   };
   return plan.graph.actions.flatMap(({ kind, operation, node, reason }) =>
     kind !== 'fence' || operation === 'on' || node === null || isOnItsWay(node)

@@ -3,7 +3,8 @@
  * and is the basis of every safety check. The scheduler derives a more lenient view from the operation history, in
  * which failures can be ignored or expire.
  */
-import { createMachine, transition } from 'xstate';
+import { createMachine } from 'xstate';
+import { transitionTable } from '../machine.ts';
 
 export const INSTANCE_STATES = [
   'unknown',
@@ -107,27 +108,10 @@ export const instanceMachine = createMachine({
   },
 });
 
-const snapshotOf = (state: InstanceState) => {
-  const [group, ...rest] = instanceMachine.getStateNodeById(state).path;
-  return instanceMachine.resolveState({ value: rest.length === 0 ? state : { [group ?? '']: state }, context: {} });
-};
-
 const BUSY_STATES: ReadonlySet<string> = new Set(Object.keys(instanceMachine.states.busy?.states ?? {}));
 
 /** Whether an operation that changes the instance is in flight in this state. */
 export const isBusy = (state: InstanceState): boolean => BUSY_STATES.has(state);
 
-/** The machine has no context, so each transition is computed once. A takeover applies thousands of them. */
-const transitions = new Map<string, InstanceState>();
-
-/** Returns the state after `event`. An event that has no meaning in `state` leaves it unchanged. */
-export function nextState(state: InstanceState, event: InstanceEvent): InstanceState {
-  const key = `${state} ${event}`;
-  let next = transitions.get(key);
-  if (next === undefined) {
-    const [{ value }] = transition(instanceMachine, snapshotOf(state), { type: event });
-    next = (typeof value === 'string' ? value : Object.values(value)[0]) as InstanceState;
-    transitions.set(key, next);
-  }
-  return next;
-}
+/** Returns the state after an event. An event that has no meaning in the state leaves it unchanged. */
+export const nextState = transitionTable<InstanceState, InstanceEvent>(instanceMachine);

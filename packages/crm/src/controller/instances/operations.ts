@@ -12,7 +12,7 @@ import { primitiveOf } from '../../configuration/index.ts';
 import type { Dispatch, DispatchedOperation, Result } from '../messages.ts';
 import { operationModels } from '../planning/operation-settings.ts';
 import type { ApplyContext } from '../replica/context.ts';
-import { type ClusterState, counts, findNode } from '../state/cluster-state.ts';
+import { type ClusterState, counts, findNode, isLeaving } from '../state/cluster-state.ts';
 import { writeEntry } from '../state/journal.ts';
 import {
   endOnFailPolicies,
@@ -52,7 +52,7 @@ export function beginOperation(context: ApplyContext, dispatched: DispatchedOper
   const { state, writer } = context;
   const { kind, operation, resource, intervalMs } = dispatched;
   const node = findNode(state, dispatched.node);
-  if (!node || !counts(node) || (node.leaving && makesRun(kind))) return;
+  if (!node || !counts(node) || (isLeaving(node) && makesRun(kind))) return;
   if (kind === 'migrateTo' && !canReceive(state, dispatched)) return;
   const instance = instanceRecord(state, dispatched);
   if (instance.pending.some((other) => other.kind !== 'monitor')) return;
@@ -77,8 +77,7 @@ export function beginOperation(context: ApplyContext, dispatched: DispatchedOper
 }
 
 function canReceive(state: ClusterState, { migration }: DispatchedOperation): boolean {
-  const target = findNode(state, migration?.target ?? '');
-  return target !== undefined && counts(target) && !target.leaving;
+  return findNode(state, migration?.target ?? '')?.condition === 'online';
 }
 
 /** From now on the resource may also run on the migration target, where its `migrate_from` is pending. */

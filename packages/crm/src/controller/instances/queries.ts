@@ -4,7 +4,7 @@
  */
 import { type GraphAction, OCF, type OperationRecord } from '@nyx/scheduler';
 import { type ClusterConfiguration, namesInState, placedPrimitives, primitiveOf } from '../../configuration/index.ts';
-import type { ClusterState } from '../state/cluster-state.ts';
+import { type ClusterState, isMember } from '../state/cluster-state.ts';
 import { findInstance, type Instance, instancesOn, type OperationInFlight, type StartParameters } from './instance.ts';
 import type { InstanceState } from './instance-machine.ts';
 
@@ -116,8 +116,7 @@ export function knownNodes(state: ClusterState, configuration: ClusterConfigurat
   const configured = configuration.nodes.map(({ name, id }) => ({ name: name as string, id: id as number }));
   const others = state.nodes.filter(
     (node) =>
-      !configured.some(({ name }) => name === node.name) &&
-      (node.condition === 'member' || mayRunOn(state, node.name).length > 0),
+      !configured.some(({ name }) => name === node.name) && (isMember(node) || mayRunOn(state, node.name).length > 0),
   );
   return [
     ...configured.map((node) => ({ ...node, isConfigured: true })),

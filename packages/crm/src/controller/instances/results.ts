@@ -5,7 +5,7 @@ import { placesOf, primitiveOf } from '../../configuration/index.ts';
 import type { Report, Result } from '../messages.ts';
 import { maySafelyBegin } from '../planning/safety.ts';
 import type { ApplyContext } from '../replica/context.ts';
-import { findNode } from '../state/cluster-state.ts';
+import { findNode, isLeaving } from '../state/cluster-state.ts';
 import { takeFollowing, turn } from '../state/follow-ups.ts';
 import { unmanagedBy } from '../state/holds.ts';
 import { trigger, writeEntry } from '../state/journal.ts';
@@ -41,7 +41,7 @@ export function applyResult(context: ApplyContext, result: Result): void {
     return;
   }
   // A start that is canceled for a shutdown must not keep the resource off the node later.
-  const isCanceled = result.status === 'cancelled' && findNode(state, operation.node)?.leaving === true;
+  const isCanceled = result.status === 'cancelled' && isLeaving(findNode(state, operation.node));
   const meaning = judgeResult(ended);
   recordEnd(context, instance, ended, isCanceled ? 'none' : blameFor(context, instance));
   updateStartParameters(context, instance, operation, meaning !== 'failed');

@@ -4,7 +4,7 @@ import type { Effects } from '../effects.ts';
 import type { PowerAnswer, PowerDuty } from '../fencing/power-duty.ts';
 import { advance, begin } from '../machine.ts';
 import type { Replica } from '../replica/replica.ts';
-import { type ClusterState, findNode } from '../state/cluster-state.ts';
+import { type ClusterState, counts, findNode, isMember } from '../state/cluster-state.ts';
 import type { Agreement } from '../sync/primary-component.ts';
 import { type LifeEvent, type LifeState, lifeMachine } from './life-machine.ts';
 
@@ -51,7 +51,7 @@ export class Life {
     } else if (!agreement.inStep.includes(name)) {
       const reason = 'this node has a newer cluster state than the other members and needs a majority to continue';
       this.take({ type: 'WAITING' }, reason, effects);
-    } else if (findNode(state, name)?.caughtUp !== true) {
+    } else if (!counts(findNode(state, name))) {
       this.take({ type: 'BEHIND' }, 'this node is starting from the cluster state on its disk', effects);
     }
   }
@@ -60,11 +60,11 @@ export class Life {
   follow(state: ClusterState, name: string, effects: Effects): void {
     const self = findNode(state, name);
     if (!self) return;
-    if (self.condition !== 'member') {
+    if (!isMember(self)) {
       effects.restart = 'the other nodes consider this node offline although it is running';
       return;
     }
-    if (!self.caughtUp) return;
+    if (!counts(self)) return;
     if (this.state === 'catchingUp')
       this.take({ type: 'CAUGHT_UP' }, 'this node has the current cluster state', effects);
     const isDc = state.dc === name;

@@ -4,7 +4,7 @@
  */
 import type { ClusterModel } from '@nyx/scheduler';
 import type { Effects } from '../effects.ts';
-import { type ClusterState, counts } from '../state/cluster-state.ts';
+import { type ClusterState, counts, isLeaving } from '../state/cluster-state.ts';
 import { type ServiceView, seeServices } from './services.ts';
 
 export const LAST_WORD_TIMER = 'news/last-word';
@@ -13,8 +13,7 @@ const HELD_MAX_MS = 10_000;
 const WRITTEN_MS = 1000;
 const LOOK_EVERY_MS = 200;
 
-export const isEverybodyLeaving = ({ nodes }: ClusterState): boolean =>
-  nodes.filter(counts).every(({ leaving }) => leaving);
+export const isEverybodyLeaving = ({ nodes }: ClusterState): boolean => nodes.filter(counts).every(isLeaving);
 
 export class LastWord {
   /** Since when the leave is held, and when something was last seen to be owed. */

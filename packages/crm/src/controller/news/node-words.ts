@@ -4,14 +4,14 @@ import { type ClusterState, counts, type NodeRecord } from '../state/cluster-sta
 
 /** `beta does not answer`; `null` of a node that may run services. */
 export function nodeWords(state: ClusterState, node: NodeRecord): string | null {
-  const { name, condition, leaving } = node;
-  if (counts(node)) {
-    if (isCutOff(state, name)) return `${name} is fabric-fenced`;
-    if (leaving) return `${name} is leaving the cluster`;
-    return state.attributes[name]?.standby === true ? `${name} is in standby` : null;
-  }
+  const { name, condition } = node;
+  if (counts(node) && isCutOff(state, name)) return `${name} is fabric-fenced`;
   switch (condition) {
-    case 'member':
+    case 'online':
+      return state.attributes[name]?.standby === true ? `${name} is in standby` : null;
+    case 'leaving':
+      return `${name} is leaving the cluster`;
+    case 'joining':
     case 'manager-gone':
       return `${name} is starting`;
     case 'lost':

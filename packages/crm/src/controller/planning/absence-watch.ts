@@ -5,7 +5,7 @@
 import { type ClusterConfiguration, ringFormationExcessMs } from '../../configuration/index.ts';
 import type { Effects } from '../effects.ts';
 import { mayRunSomething } from '../instances/queries.ts';
-import { type ClusterState, counts, type NodeRecord } from '../state/cluster-state.ts';
+import { type ClusterState, hasDeadline, type NodeRecord } from '../state/cluster-state.ts';
 
 const TIMER_PREFIX = 'absence/';
 
@@ -13,7 +13,7 @@ const TIMER_PREFIX = 'absence/';
  * The ring starts a manager again within seconds. Hosts that get their power back together differ by half a minute and more. Whoever
  * catches up waits for agents of a predecessor and for its disk.
  */
-const PATIENCE_MS = { 'manager-gone': 45_000, awaited: 60_000, member: 120_000 } as const;
+const PATIENCE_MS = { 'manager-gone': 45_000, awaited: 60_000, joining: 120_000 } as const;
 
 type Absence = keyof typeof PATIENCE_MS;
 
@@ -25,10 +25,10 @@ export const absenceTimeoutMs = (condition: Absence, configuration: ClusterConfi
   PATIENCE_MS[condition] + (configuration ? RING_FORMATIONS * ringFormationExcessMs(configuration.timing) : 0);
 
 const patienceWith = (node: NodeRecord, configuration: ClusterConfiguration | null): number | null =>
-  counts(node) || !(node.condition in PATIENCE_MS) ? null : absenceTimeoutMs(node.condition as Absence, configuration);
+  hasDeadline(node) ? absenceTimeoutMs(node.condition as Absence, configuration) : null;
 
 export class AbsenceWatch {
-  /** Since when each node is awaited, on this node's clock. Every member counts, because any may be in charge by then. */
+  /** Since when each node is awaited, on this node's clock. Every member because any may be in charge by then. */
   readonly #since = new Map<string, { readonly condition: string; readonly sinceMs: number }>();
 
   /** Follows the state. A node that comes and goes without ever counting is not waited for anew each time. */

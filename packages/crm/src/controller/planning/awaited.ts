@@ -18,7 +18,8 @@ import {
 import { isMembershipDurableFor } from '../authority/durability.ts';
 import type { OperationInFlight } from '../instances/instance.ts';
 import { hasLaunchFailure, isConfirmedUnpromoted, operationsInFlight, stateOf } from '../instances/queries.ts';
-import { type ClusterState, counts, type NodeCondition } from '../state/cluster-state.ts';
+import type { NodeCondition } from '../nodes/node-machine.ts';
+import { type ClusterState, counts } from '../state/cluster-state.ts';
 import { pendingFencing } from '../state/fencing-operation.ts';
 import { isKeptStopped } from '../state/holds.ts';
 import { denialReason } from '../status/denials.ts';

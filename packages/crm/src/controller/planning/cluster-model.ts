@@ -29,7 +29,7 @@ import { accessRecord, definitionOf, unfencingTrouble } from '../fencing/access.
 import type { OperationInFlight } from '../instances/instance.ts';
 import { type KnownNode, knownNodes, mayRunOn, operationsInFlight } from '../instances/queries.ts';
 import { plannedNumbers, plannedValues } from '../state/agent-attributes.ts';
-import { type ClusterState, counts, findNode, type NodeRecord } from '../state/cluster-state.ts';
+import { type ClusterState, counts, findNode, isLeaving, type NodeRecord } from '../state/cluster-state.ts';
 import { effectiveHolds, isOfCluster } from '../state/holds.ts';
 import { ticketModels } from '../state/tickets.ts';
 import { withoutClearing } from './clearing.ts';
@@ -114,8 +114,10 @@ const selfFencing = ({ watchdog, nodes }: ClusterConfiguration): ClusterModel['f
 
 function presenceOf(state: ClusterState, node: NodeRecord): NodeModel['presence'] {
   switch (node.condition) {
-    case 'member':
-      return node.caughtUp ? 'member' : 'joining';
+    case 'online':
+    case 'leaving':
+      return 'member';
+    case 'joining':
     case 'manager-gone':
     case 'awaited':
       return 'joining';
@@ -145,7 +147,7 @@ function nodeModel(
     presence: node ? presenceOf(state, node) : 'left',
     standby: !isConfigured || (state.attributes[name]?.standby ?? false),
     ...(node?.condition === 'left' && { runsNothingElse: true }),
-    shutdownRequested: node?.leaving ?? false,
+    shutdownRequested: isLeaving(node),
     ...(request ? { fenceRequested: request.reason } : {}),
     maintenance: effectiveHolds(state, configuration).some((hold) => hold.kind === 'maintenance' && hold.node === name),
     // What agents have written since is newer than what the document says.

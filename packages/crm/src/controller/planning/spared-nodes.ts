@@ -42,7 +42,7 @@ export function sparedNodes(state: ClusterState, configuration: ClusterConfigura
     const resources = failedStops.filter((entry) => entry.node === node).map(({ resource }) => resource);
     if (resources.length === 0 || fencingOf(state, node)?.phase === 'running') return [];
     const others = members
-      .filter(({ name, leaving }) => name !== node && !leaving && !isUnderFencingOrder(state, name))
+      .filter(({ name, condition }) => name !== node && condition !== 'leaving' && !isUnderFencingOrder(state, name))
       .map(({ name }) => name);
     const keepsQuorum = configuration.quorum.twoNode || isMajority(votersOf(configuration), others);
     const hasSuccessor = resources.some((resource) => others.some((other) => canManage(other, resource)));

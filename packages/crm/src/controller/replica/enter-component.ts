@@ -7,7 +7,7 @@ import { isMembershipDurable } from '../authority/durability.ts';
 import { endInstancesOn } from '../instances/node-events.ts';
 import { expireOwnership } from '../instances/ownership.ts';
 import type { Summary } from '../messages.ts';
-import { type ClusterState, counts } from '../state/cluster-state.ts';
+import { type ClusterState, counts, isMember } from '../state/cluster-state.ts';
 import { turn } from '../state/follow-ups.ts';
 import { trigger, writeEntry } from '../state/journal.ts';
 import { type Agreed, isMajority, nextComponent, votersOf } from '../sync/primary-component.ts';
@@ -191,7 +191,7 @@ export function noteRecorded({ state, sender, configuration }: ApplyContext): vo
   if (state.component.members.length === 1) state.soleOnDisk = sender;
   else if (state.soleOnDisk === sender) state.soleOnDisk = null;
   if (configuration === null || !isMembershipDurable(state, configuration)) return;
-  for (const node of state.nodes) if (node.condition === 'member') node.isOnRecord = true;
+  for (const node of state.nodes) if (isMember(node)) node.isOnRecord = true;
 }
 
 /** Which file each node has. Whether it differs is asked when somebody looks: the configuration in force may change meanwhile. */

@@ -5,7 +5,7 @@
 import type { ClusterConfiguration } from '../../configuration/index.ts';
 import { wouldHaveQuorum } from '../authority/authority.ts';
 import { activityOf } from '../planning/activity.ts';
-import { counts } from '../state/cluster-state.ts';
+import { counts, isLeaving } from '../state/cluster-state.ts';
 import type { ApplyContext, Refusal } from './context.ts';
 
 /** Why the nodes `names` may not be emptied unasked, or `null`; `how` says by what. A standby that is not in force yet counts. */
@@ -18,8 +18,8 @@ export function lastNodeRefusal(
   const { state } = context;
   const { attributes } = state.proposals.at(-1) ?? state;
   const isAnyLeft = state.nodes.some(
-    ({ name, condition, leaving }) =>
-      condition === 'member' && !leaving && !attributes[name]?.standby && !names.includes(name),
+    ({ name, condition }) =>
+      (condition === 'online' || condition === 'joining') && !attributes[name]?.standby && !names.includes(name),
   );
   return isAnyLeft ? null : endOfServices(context, configuration, how);
 }
@@ -29,7 +29,7 @@ export function lastVoteRefusal(context: ApplyContext, configuration: ClusterCon
   const { state, sender } = context;
   if (configuration.defaults.withoutQuorum !== 'stop') return null;
   const others = state.nodes.filter((node) => counts(node) && node.name !== sender);
-  const staying = others.filter(({ leaving }) => !leaving).map(({ name }) => name);
+  const staying = others.filter((node) => !isLeaving(node)).map(({ name }) => name);
   if (staying.length === others.length || wouldHaveQuorum(configuration, { voters: staying })) return null;
   return endOfServices(context, configuration, `without the vote of ${sender}`);
 }

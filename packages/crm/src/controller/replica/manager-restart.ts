@@ -6,17 +6,18 @@
  */
 
 import { clearFailures, instancesOn } from '../instances/instance.ts';
-import { noteStateFromDisk, reprobeNode } from '../instances/node-events.ts';
+import { noteStateFromDisk } from '../instances/node-events.ts';
 import { mayRun } from '../instances/queries.ts';
+import { sendNodeEvent } from '../nodes/transitions.ts';
 import { withoutTransientOf } from '../state/agent-attributes.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import { findNode } from '../state/cluster-state.ts';
-import { endFencing, endFencingOfMember } from '../state/fencing-operation.ts';
+import { endFencing } from '../state/fencing-operation.ts';
 import { trigger, type Writer, writeEntry } from '../state/journal.ts';
 import { disproveFencing } from './fencing.ts';
 import { beginProbation } from './power-on.ts';
-import { abandonFencingBy, determineDc, nodeRecord, noteFenced, type Presence } from './presence.ts';
-import { abandonUnfencing, doubtAccess, FORGOTTEN, isCutOff } from './unfencing.ts';
+import { determineDc, nodeRecord, noteFenced, type Presence } from './presence.ts';
+import { doubtAccess, FORGOTTEN, isCutOff } from './unfencing.ts';
 
 /** Marks a node as present and not caught up. What it may run stays on record until it is probed. */
 export function applyArrival(state: ClusterState, arrival: Presence): void {
@@ -31,38 +32,21 @@ export function applyArrival(state: ClusterState, arrival: Presence): void {
     // Its disks come up again: what they are then is no change.
     state.copies = { ...state.copies, [node.name]: [] };
   }
-  node.condition = 'member';
-  node.caughtUp = false;
-  node.memberSince = 0;
   node.incarnation = arrival.incarnation;
   node.conditionSeq = 0;
-  node.leaving = false;
-  node.diskTrouble = null;
-  node.impairment = null;
-  node.impairedSinceMs = null;
-  node.alertTrouble = null;
-  abandonFencingBy(state, node.name);
-  abandonUnfencing(state, node.name);
-  endFencingOfMember(state, node.name);
+  sendNodeEvent(state, node, 'ARRIVED');
 }
 
 /** A node has the state: it counts from now on, and what it runs is found out by probes. */
 export function applyCaughtUp(state: ClusterState, name: string, writer: Writer): void {
   const node = findNode(state, name);
-  if (node?.condition !== 'member' || node.caughtUp) return;
+  if (node?.condition !== 'joining') return;
   // What it said before its power went may arrive after that; this it can only have said since.
   if (node.incarnation !== null && node.fencedIncarnation === node.incarnation) {
     if (isCutOff(state, name)) noteFenced(node, null, null);
     else disproveFencing(state, node, writer);
   }
-  node.caughtUp = true;
-  node.uncertain = false;
-  node.struckLateMs = 0;
-  node.isGivenUp = false;
-  state.lastRank += 1;
-  node.memberSince = state.lastRank;
-  reprobeNode(state, name);
-  endFencingOfMember(state, name);
+  sendNodeEvent(state, node, 'CAUGHT_UP');
   beginProbation(node, writer.epochMs);
   const cause = node.conditionSeq || null;
   node.conditionSeq = writeEntry(state, writer, {

@@ -4,15 +4,13 @@
  * Decides what becomes of what ran on an absent node: nothing, until its fate is known.
  */
 
-import { endInstancesOn, noteNodeLeft } from '../instances/node-events.ts';
-import { holdings, mayRunOn } from '../instances/queries.ts';
+import { mayRunOn } from '../instances/queries.ts';
 import type { AbsentNode, MessageOf, Summary } from '../messages.ts';
-import { withoutTransientOf } from '../state/agent-attributes.ts';
-import { type ClusterState, counts, findNode, type NodeCondition, type NodeRecord } from '../state/cluster-state.ts';
-import { endFencing, markUnsettled } from '../state/fencing-operation.ts';
+import { type NodeCondition, type NodeEvent, nextCondition } from '../nodes/node-machine.ts';
+import { sendNodeEvent } from '../nodes/transitions.ts';
+import { type ClusterState, counts, findNode, hasDeadline, type NodeRecord } from '../state/cluster-state.ts';
 import { trigger, type Writer, writeEntry } from '../state/journal.ts';
 import type { ApplyContext } from './context.ts';
-import { abandonUnfencing, doubtAccess, isCutOff } from './unfencing.ts';
 
 export interface Presence {
   readonly name: string;
@@ -28,11 +26,9 @@ export function nodeRecord(state: ClusterState, name: string, id: number): NodeR
     name,
     id,
     condition: 'never-seen',
-    caughtUp: false,
     incarnation: null,
     memberSince: 0,
     conditionSeq: null,
-    leaving: false,
     diskTrouble: null,
     impairment: null,
     impairedSinceMs: null,
@@ -54,45 +50,28 @@ export function nodeRecord(state: ClusterState, name: string, id: number): NodeR
   return record;
 }
 
-/** A fence agent that a node was running has no one any more to tell how it ended: that attempt counts as failed. */
-export function abandonFencingBy(state: ClusterState, node: string): void {
-  for (const operation of state.fencing) {
-    if (operation.by !== node) continue;
-    if (operation.phase === 'powering-on') {
-      endFencing(state, operation.target);
-      continue;
-    }
-    markUnsettled(state, operation, false);
-    operation.phase = 'retrying';
-    operation.steps += 1;
-    operation.by = null;
-    operation.lastError = `${node} left the cluster while it was running the fence agent`;
-    doubtAccess(state, operation.target);
+/** Returns the event that the ring's report about an absent node means. */
+function eventOf(node: NodeRecord, report: AbsentNode): NodeEvent {
+  switch (report.state) {
+    // A node that has missed its deadline stays lost until it has caught up, or a crashing manager would reset the wait.
+    case 'without-manager':
+      return node.isGivenUp ? 'UNREACHABLE' : 'MANAGER_EXITED';
+    case 'left':
+      if (node.featureLevel !== null) return 'SHUT_DOWN';
+      // The node has not joined since the stored state was converted, so no record says what it left running.
+      return node.isGivenUp ? 'UNREACHABLE' : 'NOT_SEEN_YET';
+    case 'fenced':
+      return report.incarnation !== null && report.incarnation === node.incarnation ? 'REPORTED_FENCED' : 'UNREACHABLE';
+    case 'lost':
+      return 'UNREACHABLE';
+    case 'never-seen':
+      return 'NOT_SEEN_YET';
   }
 }
 
-/** What the ring's word on an absent node makes of what was known of it. */
-export function conditionAfter(node: NodeRecord, word: AbsentNode): NodeCondition {
-  const { condition } = node;
-  const sameStart = word.incarnation !== null && word.incarnation === node.incarnation;
-  // It has told or suffered its end; a later start of it is met as a member before it is given anything to run.
-  if (condition === 'never-seen' || condition === 'fenced' || condition === 'left') return condition;
-  switch (word.state) {
-    case 'without-manager':
-      return node.isGivenUp ? 'lost' : 'manager-gone';
-    case 'left':
-      // It has not taken part since the stored state was converted, so nothing records which resources it left running.
-      if (node.featureLevel === null) return node.isGivenUp ? 'lost' : 'awaited';
-      return 'left';
-    case 'fenced':
-      return sameStart ? 'fenced' : 'lost';
-    case 'lost':
-      return 'lost';
-    // The ring has begun anew too, so it may just not be here yet.
-    case 'never-seen':
-      return 'awaited';
-  }
-}
+/** Returns the condition that a node would have after the ring's report. */
+export const conditionAfter = (node: NodeRecord, report: AbsentNode): NodeCondition =>
+  nextCondition(node.condition, eventOf(node, report));
 
 /** Takes the ring's word on nodes that are not in the group. Returns whether anything changed. */
 export function applyAbsence(state: ClusterState, absent: Summary['absent'], present: readonly string[]): boolean {
@@ -100,11 +79,10 @@ export function applyAbsence(state: ClusterState, absent: Summary['absent'], pre
   for (const word of absent) {
     const node = findNode(state, word.name);
     if (!node || present.includes(word.name)) continue;
-    const condition = conditionAfter(node, word);
-    if (condition === node.condition) continue;
+    const event = eventOf(node, word);
+    if (!sendNodeEvent(state, node, event)) continue;
     changed = true;
-    if (condition === 'fenced') noteFenced(node, node.incarnation, null);
-    setAbsent(state, node, condition);
+    if (event === 'REPORTED_FENCED') noteFenced(node, node.incarnation, null);
   }
   return changed;
 }
@@ -115,57 +93,10 @@ export function noteFenced(node: NodeRecord, incarnation: number | null, device:
   node.fencedBy = device;
 }
 
-/** Gives an absent node its condition; {@link announceConditions} tells of it. */
-export function setAbsent(state: ClusterState, node: NodeRecord, condition: NodeCondition): void {
-  if (node.condition === condition) return;
-  abandonFencingBy(state, node.name);
-  node.caughtUp = false;
-  node.memberSince = 0;
-  node.conditionSeq = null;
-  node.condition = condition;
-  if (condition === 'lost') {
-    const held = holdings(state);
-    node.heldAtLoss = held.get(node.name) ?? 0;
-    node.othersHeldAtLoss = state.nodes
-      .filter((other) => other.name !== node.name && counts(other))
-      .reduce((sum, other) => sum + (held.get(other.name) ?? 0), 0);
-    if (node.incarnation !== null && node.fencedIncarnation === node.incarnation) node.condition = 'fenced';
-  }
-  node.uncertain ||= node.condition === 'lost' || node.condition === 'awaited';
-  if (node.condition === 'fenced') forgetAll(state, node);
-  if (node.condition === 'left') forgetStopped(state, node);
-}
-
-/** Nothing runs there any more. */
-function forgetAll(state: ClusterState, node: NodeRecord): void {
-  state.agentAttributes = withoutTransientOf(state.agentAttributes, node.name);
-  abandonUnfencing(state, node.name);
-  endInstancesOn(state, node.name, isCutOff(state, node.name));
-  node.leaving = false;
-  node.isOnRecord = false;
-  node.isGivenUp = false;
-  node.uncertain = false;
-  endFencing(state, node.name);
-  state.fenceRequests = state.fenceRequests.filter((request) => request.target !== node.name);
-}
-
-/** A node takes leave with what it was not allowed to stop still running: that stays on record. */
-function forgetStopped(state: ClusterState, node: NodeRecord): void {
-  state.agentAttributes = withoutTransientOf(state.agentAttributes, node.name);
-  node.leaving = false;
-  node.isOnRecord = false;
-  node.isGivenUp = false;
-  node.uncertain = false;
-  noteNodeLeft(state, node.name);
-  endFencing(state, node.name);
-}
-
 /** Nodes that were gone may run anything by now: they are waited for, and isolated anew if they do not come. */
 export function doubtDepartures(state: ClusterState, names: readonly string[]): void {
   for (const node of state.nodes) {
-    if (!names.includes(node.name) || (node.condition !== 'fenced' && node.condition !== 'left')) continue;
-    noteFenced(node, null, null);
-    setAbsent(state, node, 'awaited');
+    if (names.includes(node.name) && sendNodeEvent(state, node, 'RECORD_OUTDATED')) noteFenced(node, null, null);
   }
 }
 
@@ -175,8 +106,7 @@ export function isolatedByWord(state: ClusterState, off: readonly string[]): voi
     if (!off.includes(node.name) || node.condition === 'never-seen') continue;
     if (node.condition === 'left' && mayRunOn(state, node.name).length === 0) continue;
     noteFenced(node, node.incarnation, null);
-    setAbsent(state, node, 'fenced');
-    forgetAll(state, node);
+    sendNodeEvent(state, node, 'FENCED');
   }
 }
 
@@ -208,11 +138,10 @@ export const isAlone = (state: ClusterState, present: readonly string[]): boolea
 export function applyOverdue(context: ApplyContext, overdue: MessageOf<'overdue'>): void {
   const { state, writer } = context;
   const node = findNode(state, overdue.node);
-  if (!node || counts(node) || node.incarnation !== overdue.incarnation) return;
-  if (!['awaited', 'manager-gone', 'member'].includes(node.condition)) return;
+  if (!node || node.incarnation !== overdue.incarnation || !hasDeadline(node)) return;
   const what = node.condition === 'awaited' ? node.name : `the cluster manager on ${node.name}`;
   node.isGivenUp = true;
-  setAbsent(state, node, 'lost');
+  sendNodeEvent(state, node, 'DEADLINE_MISSED');
   node.conditionSeq = writeEntry(state, writer, {
     kind: 'node-lost',
     message: `${what} did not come back within ${Math.round(overdue.waitedMs / 1000)} s; resources may still be running there`,

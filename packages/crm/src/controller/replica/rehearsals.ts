@@ -1,9 +1,11 @@
 /**
  * Rehearsals: a node is switched off and on again on request, to see that the others take over, and what came of it is remembered.
  */
+
 import { formatDuration } from '@nyx/foundation';
 import type { ClusterConfiguration } from '../../configuration/index.ts';
 import type { ClusterCommand } from '../../contract/commands.ts';
+import { isMember } from '../state/cluster-state.ts';
 import { isoTime } from '../state/journal.ts';
 import type { ApplyContext, Refusal, RequestOutcome } from './context.ts';
 import { decideFence } from './fence-requests.ts';
@@ -26,7 +28,7 @@ export function decideRehearsal(
   const fencing = decideFence(state, configuration, name, name);
   if ('code' in fencing) return fencing;
   if (sender === name) {
-    const other = state.nodes.find((node) => node.name !== name && node.condition === 'member');
+    const other = state.nodes.find((node) => node.name !== name && isMember(node));
     return refused(
       `cannot run this test from ${name}: it would power off the node that runs the command`,
       `On ${other?.name ?? 'another node'}, run: nyxctl failover test ${name}`,

@@ -10,7 +10,7 @@ import type { ClusterConfiguration } from '../../configuration/index.ts';
 import { isMembershipDurable } from '../authority/durability.ts';
 import { probeAfterSenders, sendersIn } from '../instances/migrations.ts';
 import type { Envelope, MessageOf, Snapshot, Summary } from '../messages.ts';
-import { type ClusterState, emptyState, findNode } from '../state/cluster-state.ts';
+import { type ClusterState, counts, emptyState, findNode } from '../state/cluster-state.ts';
 import { type Writer, writeEntry } from '../state/journal.ts';
 import { epochOf, ringText } from '../sync/epoch.ts';
 import { requiredFeatureLevel } from '../sync/feature-level.ts';
@@ -460,6 +460,6 @@ export class Replica {
 
   /** Whether this member still has to tell that it is caught up. */
   get mustCatchUp(): boolean {
-    return this.inStep && findNode(this.state, this.#self.name)?.caughtUp !== true;
+    return this.inStep && !counts(findNode(this.state, this.#self.name));
   }
 }

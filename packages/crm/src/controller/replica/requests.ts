@@ -9,9 +9,10 @@ import type { Requester, TicketState } from '../../contract/commands.ts';
 import { may, wouldHaveQuorum } from '../authority/authority.ts';
 import { cleanUpInstance } from '../instances/failures.ts';
 import type { MessageOf } from '../messages.ts';
+import { sendNodeEvent } from '../nodes/transitions.ts';
 import { activityOf } from '../planning/activity.ts';
 import { withChange, withoutBan } from '../state/agent-attributes.ts';
-import { type ClusterState, counts, findNode, type NodeRecord } from '../state/cluster-state.ts';
+import { type ClusterState, counts, findNode, isLeaving, type NodeRecord } from '../state/cluster-state.ts';
 import { askerWords, trigger, writeEntry } from '../state/journal.ts';
 import { ticketChanges } from '../state/tickets.ts';
 import { commitRefusal } from '../status/denials.ts';
@@ -286,14 +287,14 @@ function decideLeave({ state, sender, consequences }: ApplyContext): RequestOutc
     node: sender,
     durable: false,
     then() {
-      node.leaving = true;
+      sendNodeEvent(state, node, 'LEAVE_REQUESTED');
       consequences.push({ type: 'leave-begun', node: sender });
     },
   };
 }
 
 const isBeingRestarted = (node: NodeRecord, nowMs: number): boolean =>
-  node.backByMs > nowMs || (node.condition === 'member' && !node.caughtUp);
+  node.backByMs > nowMs || node.condition === 'joining';
 
 /** Why `self` must stay for now, or `null`: a node that comes back from a restart and finds its peer gone waits for a person. */
 export function othersRestart({ nodes }: ClusterState, self: string, epochMs: number): Refusal | null {
@@ -333,7 +334,7 @@ function decideAnnouncement(
   if (!node || !counts(node)) return NOT_FOUNDED;
   const refusal = othersRestart(state, sender, writer.epochMs);
   if (refusal) return refusal;
-  const leaving = state.nodes.find((each) => each !== node && counts(each) && each.leaving);
+  const leaving = state.nodes.find((each) => each !== node && isLeaving(each));
   if (leaving) {
     return {
       code: 'NYX_CLUSTER_OTHER_RESTARTS',

@@ -13,6 +13,7 @@ import type { UserCredentials } from '../../contract/users.ts';
 import type { AgentRecommendations, ReplicatedCopy } from '../../ports.ts';
 import type { Instance } from '../instances/instance.ts';
 import type { FollowUp, Notice } from '../messages.ts';
+import type { NodeCondition } from '../nodes/node-machine.ts';
 import type { AttributeTable } from './agent-attributes.ts';
 import type { EarlierEdition, Edition } from './editions.ts';
 import type { FencingOperation } from './fencing-operation.ts';
@@ -94,30 +95,16 @@ export interface Proposal {
   durableOn: string[];
 }
 
-/**
- * What is known of a node's presence.
- *
- * - `manager-gone`: the ring still has it, but its manager is away for the moment: nothing of it is taken over, nothing is asked of it.
- * - `awaited`: the cluster has begun anew and has not met it yet. It may be on its way, so it is given time to come.
- * - `lost`: it stopped answering, or its time to come is over: it must be isolated before anything of it is taken over.
- * - `left`: it took leave in order. What it said to leave running stays on record.
- * - `never-seen`: it was never a member, so the cluster has given it nothing to run.
- */
-export type NodeCondition = 'member' | 'manager-gone' | 'awaited' | 'lost' | 'fenced' | 'left' | 'never-seen';
-
 export interface NodeRecord {
   readonly name: string;
   readonly id: number;
+  /** The state of its machine in `nodes/node-machine.ts`. */
   condition: NodeCondition;
-  /** A member that has the state; only such a node counts. */
-  caughtUp: boolean;
   incarnation: number | null;
   /** Rises with each node that catches up; the lowest is the DC. 0 while it is not caught up. */
   memberSince: number;
   /** The journal entry that tells how it came to its condition. */
   conditionSeq: number | null;
-  /** It asked for leave: everything moves away first. */
-  leaving: boolean;
   /** Why it cannot write its state, by its own word. */
   diskTrouble: string | null;
   /** Why its own networks are broken, by its own word. */
@@ -403,8 +390,7 @@ export const plannedRevision = ({ revision, lightRevisions, newsRevisions }: Clu
 export const findNode = (state: ClusterState, name: string): NodeRecord | undefined =>
   state.nodes.find((node) => node.name === name);
 
-/** A present member that has the state. */
-export const counts = (node: NodeRecord): boolean => node.condition === 'member' && node.caughtUp;
+export { counts, hasDeadline, isLeaving, isMember } from '../nodes/node-machine.ts';
 
 /** Whether no agent of the node can be at work: it was isolated, has taken leave, or was never a member. */
 export const isGone = ({ condition }: NodeRecord): boolean => ['fenced', 'left', 'never-seen'].includes(condition);

@@ -1,4 +1,5 @@
 /** The replicated record of a fencing operation. A node is the target of at most one. `replica/fencing.ts` changes it. */
+import { isMember, type NodeCondition } from '../nodes/node-machine.ts';
 
 /** The phases in which the target still has to be fenced. */
 export type PendingPhase = 'delayed' | 'running' | 'retrying' | 'no-device';
@@ -51,7 +52,7 @@ export interface FencingOperation {
 /** The part of the replicated state that these functions use. */
 interface FencingState {
   readonly revision: number;
-  readonly nodes: readonly { readonly name: string; readonly condition: string }[];
+  readonly nodes: readonly { readonly name: string; readonly condition: NodeCondition }[];
   readonly fenceRequests: readonly { readonly target: string }[];
   fencing: FencingOperation[];
 }
@@ -91,7 +92,7 @@ export function mayBePoweringOn(state: FencingState, node: string): boolean {
  */
 export function mayFenceNow(state: FencingState, runner: string, target: string): boolean {
   if (isUnderFencingOrder(state, runner)) return false;
-  const members = state.nodes.filter(({ condition }) => condition === 'member').map(({ name }) => name);
+  const members = state.nodes.filter(isMember).map(({ name }) => name);
   return !members.includes(target) || members.every((name) => name === target || !isUnderFencingOrder(state, name));
 }
 

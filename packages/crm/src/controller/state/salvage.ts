@@ -6,7 +6,7 @@
  */
 import type { Environment } from '../replica/context.ts';
 import { nodeRecord } from '../replica/presence.ts';
-import { type ClusterState, emptyState, type NodeRecord } from './cluster-state.ts';
+import { type ClusterState, emptyState, isMember, type NodeRecord } from './cluster-state.ts';
 
 const KEPT_FIELDS: readonly (keyof ClusterState)[] = [
   // The configuration, its history, and the changes that may have been acknowledged.
@@ -33,6 +33,8 @@ export function salvageState(stored: Partial<ClusterState>, readDocument: Enviro
   const state = { ...emptyState(), ...pick(stored, KEPT_FIELDS) };
   for (const old of stored.nodes ?? []) {
     const node = Object.assign(nodeRecord(state, old.name, old.id), pick(old, KEPT_NODE_FIELDS));
+    // Older builds call every member `member`. No member has caught up with this state yet.
+    if (isMember(node) || String(node.condition) === 'member') node.condition = 'joining';
     // A node leaves its unmanaged resources running, and the records of those are gone now.
     if (node.condition === 'left') node.condition = 'awaited';
   }

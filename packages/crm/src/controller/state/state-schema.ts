@@ -12,6 +12,7 @@ import { Described } from '../agent-messages.ts';
 import { INSTANCE_STATES } from '../instances/instance-machine.ts';
 import { Nullable, OneOf } from '../message-parts.ts';
 import { Dispatch, MESSAGE_SCHEMAS, Observed, Summary } from '../messages.ts';
+import { NODE_CONDITIONS } from '../nodes/node-machine.ts';
 import type { ClusterState } from './cluster-state.ts';
 
 const { Array: List, Object: Fields, Optional } = Type;
@@ -45,12 +46,10 @@ const Proposal = Fields({
 const NodeRecord = Fields({
   name: Text,
   id: Num,
-  condition: OneOf('member', 'manager-gone', 'awaited', 'lost', 'fenced', 'left', 'never-seen'),
-  caughtUp: Flag,
+  condition: OneOf(...NODE_CONDITIONS),
   incarnation: NumOrNull,
   memberSince: Num,
   conditionSeq: NumOrNull,
-  leaving: Flag,
   diskTrouble: TextOrNull,
   impairment: TextOrNull,
   impairedSinceMs: NumOrNull,

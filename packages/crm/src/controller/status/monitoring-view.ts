@@ -3,7 +3,7 @@ import { type ClusterConfiguration, placedPrimitives } from '../../configuration
 import type { MonitoredLocation, MonitoredNode, MonitoringView } from '../../contract/monitoring-view.ts';
 import { seeServices } from '../news/services.ts';
 import { clusterModel } from '../planning/cluster-model.ts';
-import { findNode } from '../state/cluster-state.ts';
+import { findNode, isLeaving } from '../state/cluster-state.ts';
 import type { StatusInput } from './view-input.ts';
 
 export function monitoringView(input: StatusInput): MonitoringView {
@@ -36,7 +36,7 @@ function monitoredNode(
     id,
     votes,
     isMember: membership?.configuration.members.some((member) => member.name === name) ?? false,
-    isLeaving: findNode(state, name)?.leaving ?? false,
+    isLeaving: isLeaving(findNode(state, name)),
     attributes: { ...attributes, ...Object.fromEntries(written) },
   };
 }

@@ -5,7 +5,7 @@
 import type { NodeState, NodeStatus, StatusView } from '../../contract/status-view.ts';
 import { listFailures } from '../instances/failures.ts';
 import { knownNodes } from '../instances/queries.ts';
-import { counts, findNode, type NodeRecord } from '../state/cluster-state.ts';
+import { findNode, type NodeRecord } from '../state/cluster-state.ts';
 import { effectiveHolds } from '../state/holds.ts';
 import { isoTime } from '../state/journal.ts';
 import { ticketModels } from '../state/tickets.ts';
@@ -122,11 +122,12 @@ function nodeState(input: StatusInput, name: string, record: NodeRecord | undefi
   if (input.state.fencing.some((operation) => operation.target === name && operation.phase === 'running'))
     return 'fencing';
   switch (record.condition) {
-    case 'member':
-      if (!counts(record)) return 'joining';
+    case 'online':
+    case 'leaving':
       return input.state.attributes[name]?.standby === true || standingByOnFail(input).includes(name)
         ? 'standby'
         : 'online';
+    case 'joining':
     case 'manager-gone':
       return 'joining';
     case 'awaited':

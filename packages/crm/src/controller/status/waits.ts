@@ -11,7 +11,7 @@ import { accessAwaited } from '../fencing/access.ts';
 import { mayRunOn, operationsInFlight, stateOf } from '../instances/queries.ts';
 import { absenceTimeoutMs } from '../planning/absence-watch.ts';
 import { awaitedNodes } from '../replica/presence.ts';
-import type { NodeRecord } from '../state/cluster-state.ts';
+import { isLeaving, isMember, type NodeRecord } from '../state/cluster-state.ts';
 import { type FencingOperation, fencingOf, pendingFencing } from '../state/fencing-operation.ts';
 import { mayTakeOver } from '../state/holds.ts';
 import type { StatusInput } from './view-input.ts';
@@ -45,7 +45,7 @@ export function awaitedOf(input: StatusInput, name: string, record: NodeRecord |
   const ended = fencingOf(input.state, name);
   if (ended?.phase === 'powered-off') return `${name} will be powered on again after the takeover`;
   if (ended?.phase === 'powering-on') return `${name} is being powered on again`;
-  if (ended?.unsettled?.action === 'off' && record.condition === 'member')
+  if (ended?.unsettled?.action === 'off' && isMember(record))
     return `the outcome of a canceled order to power off ${name} is unknown, so ${name} may still lose power`;
   if (record.condition === 'lost') {
     const { configuration, state } = input;
@@ -63,9 +63,9 @@ export function awaitedOf(input: StatusInput, name: string, record: NodeRecord |
     return `${name} left the cluster with ${listed(left)} still running, which blocks a start on any other node`;
   if (record.condition === 'awaited')
     return `${name} has ${formatDuration(absenceTimeoutMs('awaited', input.configuration))} to join; ${then}`;
-  if (record.condition === 'member' && !record.caughtUp) return `${name} is synchronizing the cluster state`;
-  if (record.leaving) return `${name} leaves the cluster once its resources have moved away`;
-  if (record.condition !== 'member') return null;
+  if (record.condition === 'joining') return `${name} is synchronizing the cluster state`;
+  if (isLeaving(record)) return `${name} leaves the cluster once its resources have moved away`;
+  if (record.condition !== 'online') return null;
   return input.configuration && accessAwaited(input.state, input.configuration, name);
 }
 

@@ -2,6 +2,7 @@
  * Checks that an acknowledged change is durable: on the disks of all current members or on a majority, depending on the
  * command.
  */
+import { isMember } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
@@ -46,7 +47,7 @@ export class AcknowledgedChangesAreOnDisk implements ManagedChecker {
     if (NEEDS_ALL_DISKS.includes(command.type)) {
       this.evaluations++;
       const { nodes = [] } = this.#cluster.host(name).manager?.core.state ?? {};
-      const members = nodes.filter(({ condition }) => condition === 'member').map((node) => node.name);
+      const members = nodes.filter(isMember).map((node) => node.name);
       const without = hosts.filter((host) => members.includes(host.name) && lacking(host));
       if (without.length > 0)
         this.#fail(name, id, `it is not on the disk of ${without.map((host) => host.name).join(' and ')}`);

@@ -106,7 +106,7 @@ function differingPart(one: Readonly<ClusterState>, other: Readonly<ClusterState
 function markOf({ manager }: ManagedHost): string {
   const state = manager?.core.state;
   if (!state) return 'nothing';
-  const nodes = state.nodes.map(({ name, condition, caughtUp }) => `${name} ${condition}${caughtUp ? '' : ', behind'}`);
+  const nodes = state.nodes.map(({ name, condition }) => `${name} ${condition}`);
   const attributes = JSON.stringify(state.agentAttributes);
   return (
     `revision ${state.revision}, entry ${state.lastSeq}, DC ${state.dc ?? 'none'}, ${nodes.join(', ')}, ` +

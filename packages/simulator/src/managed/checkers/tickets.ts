@@ -10,6 +10,7 @@ import {
   type Effects,
   findAttribute,
   type InputBody,
+  isMember,
   listFailures,
   type OperationInFlight,
   pendingFencing,
@@ -96,7 +97,7 @@ export class TicketsAreEnforced implements ManagedChecker {
     if (!word) return;
     word.endedMs = this.#cluster.queue.nowMs;
     word.isAcknowledged = isAcknowledged;
-    const members = word.manager.core.state.nodes.filter(({ condition }) => condition === 'member');
+    const members = word.manager.core.state.nodes.filter(isMember);
     word.unaware = this.#cluster.hosts.flatMap(({ name, manager }) =>
       manager === null || members.some((member) => member.name === name) ? [] : [manager],
     );

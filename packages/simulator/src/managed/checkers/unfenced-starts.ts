@@ -2,7 +2,7 @@
  * The only exception to "a resource never runs twice": `requires: quorum` or `nothing`, with the two copies on different
  * sides of a partition. The rule is stated here independently of the manager's code, so that a mistake there is caught.
  */
-import { type ManagerCore, type OperationInFlight, placedPrimitives } from '@nyx/crm/core';
+import { isMember, type ManagerCore, type OperationInFlight, placedPrimitives } from '@nyx/crm/core';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 
@@ -15,19 +15,19 @@ function skipsFencing({ manager }: ManagedHost, resource: string): boolean {
   // Every simulated file system is local and writable.
   if (placed.clone?.promotion || placed.primitive.agent.endsWith(':Filesystem')) return false;
   if (placed.meta.requires !== 'quorum') return placed.meta.requires === 'nothing';
-  const present = configuration.nodes.filter(({ id, name }) => manager.sees(id) || isMember(manager.core, name));
+  const present = configuration.nodes.filter(({ id, name }) => manager.sees(id) || isInRing(manager.core, name));
   return !configuration.quorum.twoNode && 2 * present.length > configuration.nodes.length;
 }
 
 /** Goes by the manager's state, which follows the ring's membership with a delay. */
-const isMember = ({ state }: ManagerCore, node: string): boolean =>
-  state.nodes.some(({ name, condition }) => name === node && (condition === 'member' || condition === 'manager-gone'));
+const isInRing = ({ state }: ManagerCore, node: string): boolean =>
+  state.nodes.some((each) => each.name === node && (isMember(each) || each.condition === 'manager-gone'));
 
 /** Returns the hosts that `host` may disregard when it starts the resource now. Empty for most resources. */
 export function disregardedHosts(cluster: ManagedCluster, host: ManagedHost, resource: string): readonly ManagedHost[] {
   const core = host.manager?.core;
   if (!core || !skipsFencing(host, resource)) return [];
-  return cluster.hosts.filter((other) => other !== host && !isMember(core, other.name));
+  return cluster.hosts.filter((other) => other !== host && !isInRing(core, other.name));
 }
 
 /** Remembers, for each copy of a resource, the hosts that were rightly disregarded when it was started. */
@@ -45,7 +45,7 @@ export class UnfencedStarts {
     this.#disregarded.set(`${resource} ${target.name}`, disregardedHosts(this.#cluster, host, resource));
     // After a merge, a copy from the time of the partition excuses no further start.
     for (const other of this.#cluster.hosts) {
-      if (other === target || !host.manager || !isMember(host.manager.core, other.name)) continue;
+      if (other === target || !host.manager || !isInRing(host.manager.core, other.name)) continue;
       const remaining = this.#of(resource, other).filter((each) => each !== target);
       this.#disregarded.set(`${resource} ${other.name}`, remaining);
     }

@@ -1,4 +1,5 @@
 /** Decides whether a simulated cluster has fully recovered after all faults were repaired. */
+import { counts } from '@nyx/crm/core';
 import type { DocumentTerms } from '../world/documents.ts';
 import {
   addedResources,
@@ -64,8 +65,8 @@ export function describeUnsettled(cluster: ManagedCluster): string | null {
   if (silent) return `${silent.host.name} has no responding manager`;
   for (const { host, state } of states) {
     if (state?.dc === null) return `${host.name} has no DC`;
-    const away = state?.nodes.find(({ condition, caughtUp }) => condition !== 'member' || !caughtUp);
-    if (away) return `${host.name} sees ${away.name} as ${away.condition}${away.caughtUp ? '' : ' and not caught up'}`;
+    const away = state?.nodes.find((node) => !counts(node));
+    if (away) return `${host.name} sees ${away.name} as ${away.condition}`;
     if (!state?.settled) return `${host.name} has pending work`;
   }
   return null;

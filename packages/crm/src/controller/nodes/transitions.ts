@@ -1,0 +1,96 @@
+/** Changes the condition of a node, and updates everything that depends on it. No other code sets a condition. */
+import { assertNever } from '@nyx/foundation';
+import { endInstancesOn, noteNodeLeft, reprobeNode } from '../instances/node-events.ts';
+import { holdings } from '../instances/queries.ts';
+import { abandonUnfencing, doubtAccess, isCutOff } from '../replica/unfencing.ts';
+import { withoutTransientOf } from '../state/agent-attributes.ts';
+import { type ClusterState, counts, isMember, type NodeRecord } from '../state/cluster-state.ts';
+import { endFencing, endFencingOfMember, markUnsettled } from '../state/fencing-operation.ts';
+import { type NodeEvent, nextCondition } from './node-machine.ts';
+
+/** These events have an effect even if the node is already in the condition that they lead to. */
+const REENTERING: readonly NodeEvent[] = ['ARRIVED', 'FENCED'];
+
+/** Applies an event to a node. Returns whether its condition has changed. */
+export function sendNodeEvent(state: ClusterState, node: NodeRecord, event: NodeEvent): boolean {
+  const condition = nextCondition(node.condition, event);
+  const hasChanged = condition !== node.condition;
+  if (!hasChanged && !REENTERING.includes(event)) return false;
+  node.condition = condition;
+  if (!counts(node)) {
+    abandonFencingBy(state, node.name);
+    node.memberSince = 0;
+  }
+  // `announceConditions` writes the event that explains an absence.
+  if (hasChanged && !isMember(node)) node.conditionSeq = null;
+  enter(state, node);
+  return hasChanged;
+}
+
+function enter(state: ClusterState, node: NodeRecord): void {
+  const { name, condition } = node;
+  switch (condition) {
+    case 'joining':
+      // The node reports these again once it has caught up.
+      Object.assign(node, { diskTrouble: null, impairment: null, impairedSinceMs: null, alertTrouble: null });
+      abandonUnfencing(state, name);
+      return endFencingOfMember(state, name);
+    case 'online':
+      Object.assign(node, { uncertain: false, isGivenUp: false, struckLateMs: 0 });
+      state.lastRank += 1;
+      node.memberSince = state.lastRank;
+      reprobeNode(state, name);
+      return endFencingOfMember(state, name);
+    case 'awaited':
+      node.uncertain = true;
+      return;
+    case 'lost':
+      return enterLost(state, node);
+    case 'fenced':
+      abandonUnfencing(state, name);
+      endInstancesOn(state, name, isCutOff(state, name));
+      state.fenceRequests = state.fenceRequests.filter(({ target }) => target !== name);
+      return enterGone(state, node);
+    case 'left':
+      noteNodeLeft(state, name);
+      return enterGone(state, node);
+    case 'never-seen':
+    case 'leaving':
+    case 'manager-gone':
+      return;
+    default:
+      assertNever(condition, 'unhandled node condition');
+  }
+}
+
+function enterLost(state: ClusterState, node: NodeRecord): void {
+  const held = holdings(state);
+  node.heldAtLoss = held.get(node.name) ?? 0;
+  node.othersHeldAtLoss = state.nodes.filter(counts).reduce((sum, { name }) => sum + (held.get(name) ?? 0), 0);
+  node.uncertain = true;
+  // The result of fencing can be delivered before the loss of the node.
+  if (node.incarnation !== null && node.fencedIncarnation === node.incarnation) sendNodeEvent(state, node, 'FENCED');
+}
+
+function enterGone(state: ClusterState, node: NodeRecord): void {
+  Object.assign(node, { isOnRecord: false, isGivenUp: false, uncertain: false });
+  state.agentAttributes = withoutTransientOf(state.agentAttributes, node.name);
+  endFencing(state, node.name);
+}
+
+/** The node will never report the results of the fence agents that it was running, so those attempts count as failed. */
+function abandonFencingBy(state: ClusterState, node: string): void {
+  for (const operation of state.fencing) {
+    if (operation.by !== node) continue;
+    if (operation.phase === 'powering-on') {
+      endFencing(state, operation.target);
+      continue;
+    }
+    markUnsettled(state, operation, false);
+    operation.phase = 'retrying';
+    operation.steps += 1;
+    operation.by = null;
+    operation.lastError = `${node} left the cluster while it was running the fence agent`;
+    doubtAccess(state, operation.target);
+  }
+}
