@@ -17,7 +17,7 @@ export type {
 } from './controller/effects.ts';
 export { listFailures } from './controller/instances/failures.ts';
 export { findInstance, type OperationInFlight } from './controller/instances/instance.ts';
-export { historyOf, operationsInFlight } from './controller/instances/queries.ts';
+export { instanceHistory, operationsInFlight } from './controller/instances/queries.ts';
 export { ManagerCore } from './controller/manager-core.ts';
 export type { AttributeChange } from './controller/messages.ts';
 export { AlertQueue } from './controller/news/alert-queue.ts';

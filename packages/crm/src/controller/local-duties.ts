@@ -12,7 +12,7 @@ import type { Effects, InputBody } from './effects.ts';
 import { FenceAgentRuns } from './fencing/agent-runs.ts';
 import { HolderWatch } from './fencing/holder-watch.ts';
 import { PowerCheckDuty } from './fencing/power-check-duty.ts';
-import { historyOf, makesRun, operationsInFlight } from './instances/queries.ts';
+import { instanceHistory, makesRun, operationsInFlight } from './instances/queries.ts';
 import { LaunchRetries } from './launch-retries.ts';
 import type { Observed, Result, Unfencing } from './messages.ts';
 import type { Controller } from './planning/controller.ts';
@@ -205,7 +205,7 @@ export class LocalDuties {
   #digestOf(replica: Replica, operationId: string, resource: string): string | null {
     const inFlight = operationsInFlight(replica.state).find((operation) => operation.operationId === operationId);
     if (inFlight) return inFlight.digest;
-    const record = historyOf(replica.state, resource, this.#self).find((entry) => entry.id === operationId);
+    const record = instanceHistory(replica.state, resource, this.#self).find((entry) => entry.id === operationId);
     return record?.digests ? JSON.stringify(record.digests) : null;
   }
 

@@ -1,6 +1,6 @@
 import { assert } from '@nyx/foundation';
 import { describe, expect, it } from 'vitest';
-import { denialOf, type Intent } from '../../src/controller/authority/authority.ts';
+import { denialOf, type PartitionIntent } from '../../src/controller/authority/authority.ts';
 import { clusterModel } from '../../src/controller/planning/cluster-model.ts';
 import { cachingEnvironment } from '../../src/io/environment.ts';
 import { queryHandlers } from '../../src/query-worker/query-handlers.ts';
@@ -19,7 +19,7 @@ function probedState() {
   return state;
 }
 
-const START: Intent = { kind: 'start', resource: 'web', node: 'alpha' };
+const START: PartitionIntent = { kind: 'start', resource: 'web', node: 'alpha' };
 
 describe('the authority of a partition', () => {
   it.each([
@@ -33,7 +33,7 @@ describe('the authority of a partition', () => {
     ['apart', true, { start: 'no-quorum', fence: 'no-quorum', unfence: 'no-quorum', commit: 'no-quorum' }],
   ] as const)('follows from the standing %s and quorate=%s', (standing, quorate, expected) => {
     const partition = { state: probedState(), configuration, standing, quorate };
-    const intents: readonly Intent[] = [START, { kind: 'fence' }, { kind: 'unfence' }, { kind: 'commit' }];
+    const intents: readonly PartitionIntent[] = [START, { kind: 'fence' }, { kind: 'unfence' }, { kind: 'commit' }];
     expect(Object.fromEntries(intents.map((intent) => [intent.kind, denialOf(partition, intent)]))).toEqual(expected);
   });
 

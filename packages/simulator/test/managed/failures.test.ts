@@ -1,5 +1,5 @@
 /** Tests that each resource failure is counted once, and forgotten when it is no longer relevant. */
-import { historyOf, listFailures } from '@nyx/crm/core';
+import { instanceHistory, listFailures } from '@nyx/crm/core';
 import { assert } from '@nyx/foundation';
 import { describe, expect, it } from 'vitest';
 import { document } from './documents.ts';
@@ -43,7 +43,9 @@ describe('a failure', () => {
 
   it('counts once if the monitor first reports an error and then "not running"', () => {
     const cluster = Scene.started({ document: withWeb('operations: { monitor: { interval: 10s, on-fail: block } }') });
-    const monitor = historyOf(cluster.core('node-1').state, 'web', 'node-1').find(({ intervalMs }) => intervalMs > 0);
+    const monitor = instanceHistory(cluster.core('node-1').state, 'web', 'node-1').find(
+      ({ intervalMs }) => intervalMs > 0,
+    );
     assert(monitor !== undefined, 'the resource is watched');
     for (const exitCode of [1, 7]) {
       cluster.host('node-1').manager?.take({

@@ -1,5 +1,5 @@
 /** Tests resource placement and the order of starts and stops. */
-import { historyOf, type JournalEntry, operationsInFlight } from '@nyx/crm/core';
+import { instanceHistory, type JournalEntry, operationsInFlight } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { document, GROUP } from './documents.ts';
 import { Scene, type SceneOptions } from './scene.ts';
@@ -163,7 +163,8 @@ describe('a slow probe', () => {
     const cluster = Scene.started({ ...slowly('unrelated', 'node-2'), document: withUnrelated });
     cluster.kill('node-2');
     cluster.runUntil(() => cluster.log.includes('fenced node-2 by node-1'), 20_000, 'node-2 fenced');
-    const isProbed = (node: string): boolean => historyOf(cluster.core('node-1').state, 'unrelated', node).length > 0;
+    const isProbed = (node: string): boolean =>
+      instanceHistory(cluster.core('node-1').state, 'unrelated', node).length > 0;
     cluster.boot('node-2');
     cluster.runUntil(
       () =>

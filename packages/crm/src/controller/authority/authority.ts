@@ -23,7 +23,7 @@ export interface Partition {
   readonly isFrozen?: boolean;
 }
 
-export type Intent =
+export type PartitionIntent =
   | { readonly kind: 'start' | 'promote'; readonly resource: string; readonly node: string }
   /** `commit` is any change to the configuration or the overrides. */
   | { readonly kind: 'fence' | 'unfence' | 'commit' };
@@ -38,7 +38,7 @@ export type Denial =
   | 'membership-not-durable';
 
 /** Returns why the partition may not act on the intent now, or `null` if it may. */
-export function denialOf(partition: Partition, intent: Intent): Denial | null {
+export function denialOf(partition: Partition, intent: PartitionIntent): Denial | null {
   const { state, standing, quorate = true, isFrozen = false } = partition;
   // A frozen cluster fences only when an operator asks for it.
   if (isFrozen && (intent.kind !== 'fence' || state.fenceRequests.length === 0)) return 'frozen';
@@ -66,7 +66,7 @@ const STANDING_DENIALS: Readonly<Record<Standing, Denial | null>> = {
   apart: 'no-quorum',
 };
 
-function startDenial(partition: Partition, intent: Extract<Intent, { readonly node: string }>): Denial | null {
+function startDenial(partition: Partition, intent: Extract<PartitionIntent, { readonly node: string }>): Denial | null {
   const { state, configuration, standing } = partition;
   if (configuration === null) return 'membership-not-durable';
   // An inquorate node keeps feeding its watchdog while it runs nothing, yet the majority counts it as fenced once the

@@ -4,7 +4,6 @@
  */
 import { forgetFailures, judgeResult, type OperationRecord } from '@nyx/scheduler';
 import type { DispatchedOperation } from '../messages.ts';
-import type { ClusterState } from '../state/cluster-state.ts';
 import { type InstanceEvent, type InstanceState, isBusy, nextState } from './instance-machine.ts';
 
 /** Identifies an instance. For a globally unique clone, `resource` includes the instance number (`web:1`). */
@@ -29,7 +28,7 @@ export type StartParameters = Pick<
 };
 
 /** The failures of one operation and interval since the last cleanup. */
-export interface Failure {
+export interface InstanceFailure {
   readonly latest: OperationRecord;
   /** The fail count. 0 if the failures did not count, for example because the resource was unmanaged. */
   readonly count: number;
@@ -60,7 +59,7 @@ export interface Instance extends InstanceKey {
   pending: readonly OperationInFlight[];
   /** The latest result of each operation since the state was last `unknown`. This is the scheduler's input. */
   history: readonly OperationRecord[];
-  failures: readonly Failure[];
+  failures: readonly InstanceFailure[];
   launchFailure: LaunchFailure | null;
   /** While the instance is busy: what to restore if the operation never reaches its agent. */
   beforeOperation: Pick<Instance, 'state' | 'isConfirmedUnpromoted' | 'startedWith'> | null;
@@ -72,14 +71,19 @@ export interface Instance extends InstanceKey {
   implementation: string | null;
 }
 
-export const findInstance = (state: ClusterState, resource: string, node: string): Instance | undefined =>
+/** The part of the replicated state that holds the records. */
+interface WithInstances {
+  instances: Instance[];
+}
+
+export const findInstance = (state: WithInstances, resource: string, node: string): Instance | undefined =>
   state.instances.find((instance) => instance.resource === resource && instance.node === node);
 
-export const instancesOn = (state: ClusterState, node: string): readonly Instance[] =>
+export const instancesOn = (state: WithInstances, node: string): readonly Instance[] =>
   state.instances.filter((instance) => instance.node === node);
 
 /** Returns the record of an instance, and creates a blank one if there is none. */
-export function instanceRecord(state: ClusterState, { resource, node }: InstanceKey): Instance {
+export function instanceRecord(state: WithInstances, { resource, node }: InstanceKey): Instance {
   const known = findInstance(state, resource, node);
   if (known) return known;
   const instance: Instance = {
@@ -103,7 +107,7 @@ export function instanceRecord(state: ClusterState, { resource, node }: Instance
 }
 
 /** Removes the blank records, such as those of resources that were removed from the configuration and have stopped. */
-export function removeBlankInstances(state: ClusterState): void {
+export function removeBlankInstances(state: WithInstances): void {
   state.instances = state.instances.filter(
     ({ state: current, startedWith, pending, failures, launchFailure, ownership, needsStopNotification }) =>
       current !== 'unknown' ||

@@ -11,7 +11,7 @@ import type { InstanceState } from './instance-machine.ts';
 export const stateOf = (state: ClusterState, resource: string, node: string): InstanceState =>
   findInstance(state, resource, node)?.state ?? 'unknown';
 
-export const historyOf = (state: ClusterState, resource: string, node: string): readonly OperationRecord[] =>
+export const instanceHistory = (state: ClusterState, resource: string, node: string): readonly OperationRecord[] =>
   findInstance(state, resource, node)?.history ?? [];
 
 export function operationsInFlight({ instances }: ClusterState): readonly OperationInFlight[] {

@@ -1,10 +1,16 @@
 import { expect, it } from 'vitest';
-import { NODE_CONDITIONS, type NodeCondition, type NodeEvent, nextCondition, nodeMachine } from './node-machine.ts';
+import {
+  type ConditionEvent,
+  NODE_CONDITIONS,
+  type NodeCondition,
+  nextCondition,
+  nodeMachine,
+} from './node-machine.ts';
 
-const EVENTS = nodeMachine.events as readonly NodeEvent[];
+const EVENTS = nodeMachine.events as readonly ConditionEvent[];
 
 /** Returns the events that lead from another condition to `target`. */
-const eventsTo = (target: NodeCondition): readonly NodeEvent[] =>
+const eventsTo = (target: NodeCondition): readonly ConditionEvent[] =>
   EVENTS.filter((event) => NODE_CONDITIONS.some((from) => from !== target && nextCondition(from, event) === target));
 
 it('a node counts as gone only after fencing or a graceful shutdown', () => {

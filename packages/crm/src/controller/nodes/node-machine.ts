@@ -18,7 +18,7 @@ export const NODE_CONDITIONS = [
 ] as const;
 export type NodeCondition = (typeof NODE_CONDITIONS)[number];
 
-export type NodeEvent =
+export type ConditionEvent =
   // The node's manager is in the process group and does not have the current state.
   | 'ARRIVED'
   | 'CAUGHT_UP'
@@ -40,7 +40,7 @@ const UNTIL_DEADLINE = { DEADLINE_MISSED: '#lost' } as const;
 
 export const nodeMachine = createMachine({
   id: 'node',
-  types: {} as { events: { type: NodeEvent } },
+  types: {} as { events: { type: ConditionEvent } },
   initial: 'never-seen',
   on: { ARRIVED: '#joining', FENCED: '#fenced' },
   states: {
@@ -90,7 +90,7 @@ export const nodeMachine = createMachine({
 });
 
 /** Returns the condition after an event. An event that has no meaning in the condition leaves it unchanged. */
-export const nextCondition = transitionTable<NodeCondition, NodeEvent>(nodeMachine);
+export const nextCondition = transitionTable<NodeCondition, ConditionEvent>(nodeMachine);
 
 interface WithCondition {
   readonly condition: NodeCondition;

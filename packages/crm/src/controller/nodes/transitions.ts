@@ -6,13 +6,13 @@ import { abandonUnfencing, doubtAccess, isCutOff } from '../replica/unfencing.ts
 import { withoutTransientOf } from '../state/agent-attributes.ts';
 import { type ClusterState, counts, isMember, type NodeRecord } from '../state/cluster-state.ts';
 import { endFencing, endFencingOfMember, markUnsettled } from '../state/fencing-operation.ts';
-import { type NodeEvent, nextCondition } from './node-machine.ts';
+import { type ConditionEvent, nextCondition } from './node-machine.ts';
 
 /** These events have an effect even if the node is already in the condition that they lead to. */
-const REENTERING: readonly NodeEvent[] = ['ARRIVED', 'FENCED'];
+const REENTERING: readonly ConditionEvent[] = ['ARRIVED', 'FENCED'];
 
 /** Applies an event to a node. Returns whether its condition has changed. */
-export function sendNodeEvent(state: ClusterState, node: NodeRecord, event: NodeEvent): boolean {
+export function sendNodeEvent(state: ClusterState, node: NodeRecord, event: ConditionEvent): boolean {
   const condition = nextCondition(node.condition, event);
   const hasChanged = condition !== node.condition;
   if (!hasChanged && !REENTERING.includes(event)) return false;

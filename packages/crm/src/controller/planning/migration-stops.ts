@@ -1,7 +1,7 @@
 /** When the two ends of a live migration are stopped, where a plan has a stop ready that had better wait. */
 import type { GraphAction } from '@nyx/scheduler';
 import type { Effects } from '../effects.ts';
-import { hasMigratedAway, historyOf, operationsInFlight } from '../instances/queries.ts';
+import { hasMigratedAway, instanceHistory, operationsInFlight } from '../instances/queries.ts';
 import { type ClusterState, counts } from '../state/cluster-state.ts';
 
 /**
@@ -17,7 +17,7 @@ export function sourcesFirst(state: ClusterState, ready: readonly GraphAction[])
       resource !== null &&
       node !== null &&
       present.includes(node) &&
-      hasMigratedAway(historyOf(state, resource, node)),
+      hasMigratedAway(instanceHistory(state, resource, node)),
   );
   return ready.filter(({ kind, recordedAs, node }) => {
     const first = atSources.filter(({ resource }) => resource === recordedAs);

@@ -14,7 +14,7 @@ import {
   placedPrimitives,
 } from '../../configuration/index.ts';
 import type { Instance } from '../instances/instance.ts';
-import { historyOf, mayRun, operationsInFlight } from '../instances/queries.ts';
+import { instanceHistory, mayRun, operationsInFlight } from '../instances/queries.ts';
 import type { Notice } from '../messages.ts';
 import { type ClusterState, counts, findNode } from '../state/cluster-state.ts';
 import { isNotified } from './clone-model.ts';
@@ -176,7 +176,7 @@ const placesOfActions = (actions: readonly GraphAction[]): Place[] =>
 
 /** Whether the operation was carried out there, and not in vain. */
 const hasEnded = (state: ClusterState, operation: ToldOperation, { resource, node }: Place): boolean =>
-  historyOf(state, resource, node).some(
+  instanceHistory(state, resource, node).some(
     (record) =>
       record.operation === operation && record.status === 'done' && record.exitCode === record.expectedExitCode,
   );

@@ -6,7 +6,7 @@
 
 import { mayRunOn } from '../instances/queries.ts';
 import type { AbsentNode, MessageOf, Summary } from '../messages.ts';
-import { type NodeCondition, type NodeEvent, nextCondition } from '../nodes/node-machine.ts';
+import { type ConditionEvent, type NodeCondition, nextCondition } from '../nodes/node-machine.ts';
 import { sendNodeEvent } from '../nodes/transitions.ts';
 import { type ClusterState, counts, findNode, hasDeadline, type NodeRecord } from '../state/cluster-state.ts';
 import { trigger, type Writer, writeEntry } from '../state/journal.ts';
@@ -51,7 +51,7 @@ export function nodeRecord(state: ClusterState, name: string, id: number): NodeR
 }
 
 /** Returns the event that the ring's report about an absent node means. */
-function eventOf(node: NodeRecord, report: AbsentNode): NodeEvent {
+function eventOf(node: NodeRecord, report: AbsentNode): ConditionEvent {
   switch (report.state) {
     // A node that has missed its deadline stays lost until it has caught up, or a crashing manager would reset the wait.
     case 'without-manager':

@@ -20,7 +20,7 @@ import {
 import type { Override } from '../../contract/overrides.ts';
 import type { InstanceStatus, ResourceState, ResourceStatus } from '../../contract/status-view.ts';
 import type { Instance, OperationInFlight } from '../instances/instance.ts';
-import { hasLaunchFailure, historyOf, operationsInFlight } from '../instances/queries.ts';
+import { hasLaunchFailure, instanceHistory, operationsInFlight } from '../instances/queries.ts';
 import { activityIn, type PrimitiveActivity } from '../planning/activity.ts';
 import { awaited } from '../planning/awaited.ts';
 import { clusterModel } from '../planning/cluster-model.ts';
@@ -169,7 +169,7 @@ function isHeard({ isCurrent, state }: StatusInput, { names }: Subject, name: st
   const node = findNode(state, name);
   if (!isCurrent || node === undefined || !counts(node)) return false;
   const isWatched = (resource: string): boolean =>
-    historyOf(state, resource, name).some(({ intervalMs }) => intervalMs > 0);
+    instanceHistory(state, resource, name).some(({ intervalMs }) => intervalMs > 0);
   return pendingFencing(state).every(({ target }) => target !== name) || names.some(isWatched);
 }
 
