@@ -108,4 +108,3 @@ export const isMember = (node: MaybeNode): boolean => node?.condition === 'joini
 /** Whether the cluster is waiting for the node to catch up, and declares it lost after a deadline. */
 export const hasDeadline = ({ condition }: WithCondition): boolean =>
   nextCondition(condition, 'DEADLINE_MISSED') !== condition;
-
