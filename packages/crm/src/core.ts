@@ -23,6 +23,7 @@ export type { AttributeChange } from './controller/messages.ts';
 export { AlertQueue } from './controller/news/alert-queue.ts';
 export { rehearse } from './controller/rehearsal.ts';
 export type { Environment } from './controller/replica/context.ts';
+export { messageOf, type StoredEntry } from './controller/reporting/catalog.ts';
 export { findAttribute } from './controller/state/agent-attributes.ts';
 export { type ClusterState, counts, isMember } from './controller/state/cluster-state.ts';
 export { editions } from './controller/state/editions.ts';

@@ -13,13 +13,14 @@ import type {
 } from '@nyx/membership/client';
 import type { DeviceUse } from '../configuration/index.ts';
 import type { NeededSecret } from '../configuration/needed-secrets.ts';
-import type { ClusterCommand, Requester } from '../contract/commands.ts';
+import type { ClusterCommand, CommandAcceptance, Requester } from '../contract/commands.ts';
 import type { DeviceTest } from '../contract/equipment.ts';
 import type { JournalEntry } from '../contract/journal.ts';
 import type { AgentRecommendations, KernelAnswer, LocalNetworkFailure, ReplicatedCopy } from '../ports.ts';
 import type { OperationInFlight } from './instances/instance.ts';
 import type { AttributeChange, MessageBody } from './messages.ts';
-import type { Acceptance, Refusal } from './replica/context.ts';
+import type { Refusal } from './replica/context.ts';
+import type { StoredEntry } from './reporting/catalog.ts';
 
 /** One thing that has happened. `nowMs` is monotonic; `epochMs` is civil time, for what people read. */
 export type Input = { readonly nowMs: number; readonly epochMs: number } & InputBody;
@@ -146,7 +147,7 @@ export interface Ending {
 /** Something to be written, in the order given. A token is answered with `persisted` or `persist-failed`. */
 export type Write =
   | { readonly type: 'state'; readonly text: string; readonly token: string | null }
-  | { readonly type: 'journal'; readonly entries: readonly JournalEntry[] }
+  | { readonly type: 'journal'; readonly entries: readonly StoredEntry[] }
   /** A second history that must not be lost: the state as it was and its document, under the directory of such histories. */
   | { readonly type: 'diverged'; readonly file: string; readonly text: string; readonly document: string };
 
@@ -218,7 +219,7 @@ export type AgentWork =
   | { readonly type: 'ask-kernel'; readonly target: string; readonly addresses: readonly string[] };
 
 export type Reply =
-  | { readonly commandId: string; readonly acceptance: Acceptance }
+  | { readonly commandId: string; readonly acceptance: CommandAcceptance }
   | { readonly commandId: string; readonly refusal: Refusal };
 
 /** An event that someone is to be told of. */

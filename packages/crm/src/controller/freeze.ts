@@ -5,16 +5,17 @@
  * freeze too: with two replicas that differ, Nyx cannot know which one is right. This state is deliberately not
  * replicated, because it must work when replication does not.
  */
+
 import type { ClusterConfiguration } from '../configuration/index.ts';
 import type { ClusterCommand } from '../contract/commands.ts';
 import type { Warning } from '../contract/status-view.ts';
 import type { AgentWork, Effects } from './effects.ts';
 import type { Envelope } from './messages.ts';
 import type { Replica } from './replica/replica.ts';
-import { type ClusterState, findNode, isLeaving } from './state/cluster-state.ts';
+import { renderEvent } from './reporting/catalog.ts';
+import { findNode, isLeaving, type ClusterState } from './state/cluster-state.ts';
 import { ticketModels } from './state/tickets.ts';
 import { warning } from './status/warning.ts';
-import { faultMessage } from './sync/integrity.ts';
 import type { Standing } from './sync/primary-component.ts';
 
 const DIGEST_TIMER = 'freeze/digest';
@@ -97,7 +98,7 @@ export class Freeze {
       return true;
     }
     const { lastSeq: seq, version } = this.#replica.state;
-    const summary = 'the cluster managers with an inconsistent state are restarting; resources keep running';
+    const summary = renderEvent({ code: 'resync-requested', parameters: {} });
     effects.send.push({ type: 'resync' });
     effects.replies.push({ commandId, acceptance: { seq, version: version?.sequence ?? 0, summary } });
     return true;
@@ -141,6 +142,11 @@ export class Freeze {
     const replica = this.#replica;
     const faults = new Map(this.#reported);
     if (replica.integrity.fault) faults.set(replica.nameOf(replica.selfId), replica.integrity.fault.reason);
-    return [...faults].map(([node, reason]) => warning('NYX_CLUSTER_STATE_INCONSISTENT', faultMessage(node, reason)));
+    return [...faults].map(([node, reason]) =>
+      warning(
+        'NYX_CLUSTER_STATE_INCONSISTENT',
+        renderEvent({ code: 'state-inconsistent', parameters: { node, reason } }),
+      ),
+    );
   }
 }

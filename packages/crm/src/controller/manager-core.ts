@@ -5,6 +5,7 @@
  * (what people ask). Synchronous and deterministic: equal inputs give equal effects. What each part decides is said in
  * its own file.
  */
+
 import type { ClusterModel } from '@nyx/scheduler';
 import type { ClusterConfiguration } from '../configuration/index.ts';
 import type { CommandOutcome } from '../contract/commands.ts';
@@ -30,6 +31,7 @@ import { basisOf, type RehearsalBasis } from './rehearsal.ts';
 import type { Consequence, Environment } from './replica/context.ts';
 import { type Membership, Replica } from './replica/replica.ts';
 import { recoveryRefusal } from './replica/requests.ts';
+import { renderEntry } from './reporting/catalog.ts';
 import { RingWatch } from './ring-watch.ts';
 import { requestSecretCheck } from './secret-check.ts';
 import { type ClusterState, counts, findNode, plannedRevision } from './state/cluster-state.ts';
@@ -378,7 +380,7 @@ export class ManagerCore {
     const fresh = this.#replica.state.journal.filter((entry) => entry.seq > this.#reportedSeq);
     if (fresh.length === 0) return;
     this.#reportedSeq = this.#replica.state.lastSeq;
-    this.#effects.journal.push(...fresh);
+    this.#effects.journal.push(...fresh.map(renderEntry));
   }
 
   /** The status as this node sees it, at the time of the last input. */

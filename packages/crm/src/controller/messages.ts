@@ -13,6 +13,7 @@ import { DeviceChecked, DeviceTested, PowerChecked } from './fencing/device-mess
 import { Fencing } from './fencing/fencing-messages.ts';
 import { Count, Epoch, Name, Nullable, OneOf, Texts } from './message-parts.ts';
 import { AlertsDelivered, News } from './news/news-messages.ts';
+import { ChangedAttributes, PlanAnnouncement } from './reporting/plan-events.ts';
 import { DigestMessage, FaultMessage, ResyncMessage } from './sync/integrity-messages.ts';
 
 /**
@@ -251,10 +252,10 @@ const ResourceOnNode = Type.Object({ resource: Name, node: Name });
 export const Dispatch = Type.Object({
   type: Type.Literal('dispatch'),
   epoch: Epoch,
-  /** The plan in words, where it says something new. */
-  announce: Nullable(Type.String()),
+  /** The changes of the plan, if they have not been logged yet. */
+  announce: Nullable(PlanAnnouncement),
   /** The changes of attributes that led to the plan, where they did. */
-  because: Nullable(Type.String()),
+  because: Nullable(ChangedAttributes),
   operations: Type.Array(Operation),
   /** What follows, in an order in which it can be done; null where that is as it was. */
   followUps: Nullable(Type.Array(FollowUp)),

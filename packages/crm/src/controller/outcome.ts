@@ -2,12 +2,14 @@
  * What has come of a command: what runs elsewhere than before it, what was restarted, and what does not run. One answer for all commands,
  * from where things were before anything of the command was carried out.
  */
+
 import { listed } from '@nyx/foundation';
 import { placedPrimitives, primitiveOf, withoutNumber } from '../configuration/index.ts';
 import type { CommandOutcome } from '../contract/commands.ts';
 import { removedFrom } from './instances/configuration-changes.ts';
 import type { Whereabout, Whereabouts } from './replica/context.ts';
 import { remainsOf } from './replica/whereabouts.ts';
+import { messageOf } from './reporting/catalog.ts';
 import type { ClusterState } from './state/cluster-state.ts';
 
 type Move = CommandOutcome['moved'][number];
@@ -50,9 +52,10 @@ export function outcomeSince(
 /** What has failed, or was found twice: the end may look well all the same. Of each resource the latest. */
 function incidentsSince(seq: number, { journal }: ClusterState): NonNullable<CommandOutcome['incidents']> {
   const latest = new Map<string, string>();
-  for (const { seq: own, kind, resource, message, data } of journal) {
+  for (const entry of journal) {
+    const { seq: own, kind, resource, data } = entry;
     if (own > seq && resource !== null && (kind === 'failure' || 'alsoOn' in data))
-      latest.set(withoutNumber(resource), message);
+      latest.set(withoutNumber(resource), messageOf(entry));
   }
   return [...latest].map(([resource, message]) => ({ resource, message }));
 }

@@ -2,10 +2,11 @@
  * Commands given to this member: refused at once where that is certain, else followed until the agreed order has
  * decided.
  */
+
 import { listed } from '@nyx/foundation';
 import { applyPlan, type ClusterModel, type Schedule } from '@nyx/scheduler';
 import { type ClusterConfiguration, primitiveOf } from '../configuration/index.ts';
-import type { ClusterCommand, CommandOutcome } from '../contract/commands.ts';
+import type { ClusterCommand, CommandAcceptance, CommandOutcome } from '../contract/commands.ts';
 import { wouldHaveQuorum } from './authority/authority.ts';
 import { isDurable } from './authority/durability.ts';
 import type { Effects } from './effects.ts';
@@ -14,11 +15,12 @@ import { outcomeSince } from './outcome.ts';
 import { clusterModel } from './planning/cluster-model.ts';
 import { type EndedResources, endedResources } from './planning/ended-resources.ts';
 import { namedNodes } from './replica/changes.ts';
-import type { Acceptance, Consequence, Environment, Refusal, Whereabouts } from './replica/context.ts';
+import type { Consequence, Environment, Refusal, Whereabouts } from './replica/context.ts';
 import { primitivesNamed } from './replica/names.ts';
 import { decideMove, othersRestart } from './replica/requests.ts';
 import { whereaboutsIn, withoutRetried } from './replica/whereabouts.ts';
-import { type ClusterState, counts, isMember, type NodeRecord } from './state/cluster-state.ts';
+import { renderEvent } from './reporting/catalog.ts';
+import { counts, isMember, type ClusterState, type NodeRecord } from './state/cluster-state.ts';
 import { commitRefusal } from './status/denials.ts';
 import { COMMAND_LEVELS, featureLevelRefusal } from './sync/feature-level.ts';
 import type { Standing } from './sync/primary-component.ts';
@@ -37,7 +39,7 @@ export interface SubmissionView {
   readonly schedule: Environment['schedule'];
 }
 
-type Answer = { readonly acceptance: Acceptance } | { readonly refusal: Refusal };
+type Answer = { readonly acceptance: CommandAcceptance } | { readonly refusal: Refusal };
 /** For how many commands it is kept what they found. */
 const FOUND_MAX = 200;
 const DEADLINE_TIMER = 'submissions/deadline/';
@@ -258,12 +260,13 @@ export class Submissions {
   }
 
   #accept(
-    { acceptance, commandId, answer, found }: Extract<Consequence, { type: 'accepted' }>,
+    { acceptance: accepted, commandId, answer, found }: Extract<Consequence, { type: 'accepted' }>,
     view: SubmissionView,
     effects: Effects,
   ): void {
-    if (found) this.#remember(acceptance.seq, withoutRetried(found, view.state));
+    if (found) this.#remember(accepted.seq, withoutRetried(found, view.state));
     if (!this.#open.delete(commandId)) return;
+    const acceptance = { ...accepted, summary: renderEvent(accepted.summary) };
     if (answer === 'now') effects.replies.push({ commandId, acceptance });
     else this.#awaitDisks(commandId, { answer: { acceptance }, answerWithoutDisks: onNoDisk(acceptance) }, view);
   }
@@ -379,7 +382,7 @@ const KNOWN_HERE_ALONE: Refusal = {
     'the ticket was changed only in this partition, which cannot change the cluster; the change is lost if the other nodes continue without this partition',
 };
 
-const onNoDisk = ({ summary }: Pick<Acceptance, 'summary'>): Refusal => ({
+const onNoDisk = ({ summary }: Pick<CommandAcceptance, 'summary'>): Refusal => ({
   code: 'NYX_CLUSTER_NOT_DURABLE',
   message: `the command took effect (${summary}), but too few nodes could write it to disk; it is lost if the nodes lose power now`,
 });

@@ -29,6 +29,7 @@ import type { Simulation, SimulationRequest } from '../contract/simulation.ts';
 import type { Effects, InputBody, Reply } from '../controller/effects.ts';
 import { ManagerCore } from '../controller/manager-core.ts';
 import { nameOfId } from '../controller/replica/names.ts';
+import { renderEntry } from '../controller/reporting/catalog.ts';
 import { editions, type KeptDocument } from '../controller/state/editions.ts';
 import { monitoringView } from '../controller/status/monitoring-view.ts';
 import type { AlertPort, ClientPort, NetworkEvidencePort, ReplicationPort } from '../ports.ts';
@@ -338,7 +339,7 @@ class Manager implements RunningManager {
 
   eventsAfter(seq: number): readonly JournalEntry[] {
     const { journal } = this.#core.state;
-    return journal.slice(journal.findLastIndex((entry) => entry.seq <= seq) + 1);
+    return journal.slice(journal.findLastIndex((entry) => entry.seq <= seq) + 1).map(renderEntry);
   }
 
   oldestEvent(): number {

@@ -5,9 +5,10 @@
  * format version. Each record has a 4-byte length, a 4-byte CRC-32 (both big-endian) and a UTF-8 JSON body:
  * `{"kind":"state"|"journal", ...}`.
  */
+
 import { crc32 } from 'node:zlib';
 import { NyxError } from '@nyx/foundation';
-import type { JournalEntry } from '../contract/journal.ts';
+import type { StoredEntry } from '../controller/reporting/catalog.ts';
 import { type ClusterState, JOURNAL_MAX } from '../controller/state/cluster-state.ts';
 import { readDocument } from './environment.ts';
 import { readStoredState } from './state-reader.ts';
@@ -24,7 +25,7 @@ const RECORD_BYTES_MAX = 64 * 1024 * 1024;
 
 type StoredRecord =
   | { readonly kind: 'state'; readonly state: ClusterState }
-  | { readonly kind: 'journal'; readonly entries: readonly JournalEntry[] };
+  | { readonly kind: 'journal'; readonly entries: readonly StoredEntry[] };
 
 const STATE_START = Buffer.from('{"kind":"state",', 'latin1');
 
@@ -50,12 +51,12 @@ export class StateLog {
   #sizeBytes = HEADER_BYTES;
   #latest: string | null = null;
   #hasPreviousFormat = false;
-  #journal: JournalEntry[] = [];
+  #journal: StoredEntry[] = [];
   /**
    * Event log entries that have not been flushed to disk yet. The next write to the state log includes them, whatever
    * else it writes.
    */
-  #unflushed: JournalEntry[] = [];
+  #unflushed: StoredEntry[] = [];
 
   /** The offset of the next record, which is the end of the last complete one. */
   get sizeBytes(): number {
@@ -105,7 +106,7 @@ export class StateLog {
     }
   }
 
-  #keepEntries(entries: readonly JournalEntry[]): void {
+  #keepEntries(entries: readonly StoredEntry[]): void {
     const first = entries[0]?.seq ?? 0;
     // Entries adopted from another member replace the local entries with the same sequence numbers.
     this.#journal = [...this.#journal.filter((entry) => entry.seq < first), ...entries].slice(-JOURNAL_MAX);
@@ -118,7 +119,7 @@ export class StateLog {
   }
 
   /** Returns the write that appends new journal entries. */
-  journal(entries: readonly JournalEntry[]): LogWrite {
+  journal(entries: readonly StoredEntry[]): LogWrite {
     this.#keepEntries(entries);
     const first = entries[0]?.seq ?? 0;
     this.#unflushed = [...this.#unflushed.filter((entry) => entry.seq < first), ...entries];

@@ -3,9 +3,10 @@
  * acknowledged write is never lost: a record counts only once it is fully flushed, and an incomplete last record is
  * truncated.
  */
+
 import { type FileHandle, mkdir, open, readFile, rename, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import type { JournalEntry } from '../contract/journal.ts';
+import type { StoredEntry } from '../controller/reporting/catalog.ts';
 import { type LogWrite, type Recovered, StateLog, unreadable } from './state-log.ts';
 
 export class StateStore {
@@ -69,7 +70,7 @@ export class StateStore {
     await this.#append(this.#log.state(text));
   }
 
-  async writeJournal(entries: readonly JournalEntry[]): Promise<void> {
+  async writeJournal(entries: readonly StoredEntry[]): Promise<void> {
     await this.#append(this.#log.journal(entries));
   }
 

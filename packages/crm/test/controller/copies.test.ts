@@ -1,8 +1,10 @@
 /** Tests which DRBD state changes that a node reports are written to the event log. */
+
 import { expect, test } from 'vitest';
 import type { ApplyContext } from '../../src/controller/replica/context.ts';
 import { applyArrival } from '../../src/controller/replica/manager-restart.ts';
 import { applyObserved } from '../../src/controller/replica/observations.ts';
+import { messageOf } from '../../src/controller/reporting/catalog.ts';
 import type { ReplicatedCopy } from '../../src/ports.ts';
 import { settledState } from './two-nodes.ts';
 
@@ -26,7 +28,7 @@ function journalOf(copies: readonly (ReplicatedCopy | typeof RESTART)[]): readon
       copies: [each],
     });
   }
-  return state.journal.map(({ message }) => message);
+  return state.journal.map(messageOf);
 }
 
 test('logs that a replica is outdated, synchronizing and up to date, but not its progress', () => {

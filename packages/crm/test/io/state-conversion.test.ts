@@ -1,4 +1,5 @@
 /** A stored state that this release cannot use as it is keeps everything that probes cannot discover again. */
+
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,6 +8,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { mayRunSomething } from '../../src/controller/instances/queries.ts';
 import { invariantViolation } from '../../src/controller/invariants.ts';
 import { conditionAfter } from '../../src/controller/replica/presence.ts';
+import { renderEntry, renderEvent } from '../../src/controller/reporting/catalog.ts';
 import type { ClusterState } from '../../src/controller/state/cluster-state.ts';
 import { stateDigest } from '../../src/controller/sync/state-digest.ts';
 import { readDocument, sha256 } from '../../src/io/environment.ts';
@@ -41,6 +43,18 @@ it('keeps the configuration, its history, users, overrides, attributes and event
   expect(converted).toMatchObject({ agentAttributes, component, journal });
   expect(readDocument(document, '')).toMatchObject({ digest: converted.documentDigest });
   expect(invariantViolation(converted)).toBeNull();
+});
+
+it('shows the text of the events and of a pending change that an older build stored without codes', () => {
+  expect(converted.journal.map(renderEntry)).toEqual(OLD.journal);
+  const { document, documentDigest, attributes, holds } = OLD;
+  const proposal = {
+    ...{ commandId: 'c-1', author: 'node-1', asker: { by: 'alice', reason: '' }, at: '', ring: '', origin: null },
+    ...{ kind: 'attributes', summary: 'node-2 is now in standby', document, documentDigest, attributes, holds },
+    ...{ isolatesFirst: false, revision: 1, durableOn: [] },
+  };
+  const { proposals } = recover(logOf({ ...OLD, proposals: [proposal] }, 1)).state;
+  expect(proposals.map(({ summary }) => renderEvent(summary))).toEqual([proposal.summary]);
 });
 
 it('assumes that every node may run resources until it is probed, even a node that leaves gracefully', () => {

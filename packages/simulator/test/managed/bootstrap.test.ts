@@ -1,4 +1,5 @@
 /** Tests cluster bootstrap and the conditions that prevent it. */
+import { messageOf } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { document, GROUP } from './documents.ts';
 import { Scene } from './scene.ts';
@@ -63,7 +64,9 @@ describe('a newly created two-node cluster', () => {
       const firstStart = mine.findIndex(
         (entry) => entry.kind === 'operation-started' && entry.data.operation === 'start',
       );
-      const probes = mine.filter((entry) => entry.message.startsWith('probe') && entry.kind === 'operation-finished');
+      const probes = mine.filter(
+        (entry) => messageOf(entry).startsWith('probe') && entry.kind === 'operation-finished',
+      );
       expect(probes.map((entry) => entry.node).sort()).toEqual(['node-1', 'node-2']);
       for (const probe of probes) expect(mine.indexOf(probe)).toBeLessThan(firstStart);
     }

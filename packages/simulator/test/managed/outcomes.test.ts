@@ -1,5 +1,7 @@
 /** Tests that the reported outcome of any command matches what happened to the resources. */
+
 import type { ClusterCommand } from '@nyx/crm/core';
+import { messageOf } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { DATA, documentOf, SERVICE_MEMBERS } from '../../src/managed/world/documents.ts';
 import { Scene } from './scene.ts';
@@ -167,7 +169,7 @@ it('the event log describes a pending probe as a probe, not as a start', () => {
   const messages = cluster
     .core('node-1')
     .state.journal.filter(({ seq, kind }) => seq > (first?.acceptance?.seq ?? 0) && kind === 'transition-started')
-    .map(({ message }) => message);
+    .map(messageOf);
   expect(messages).toEqual([expect.stringMatching(/^start single on node-[12], probe cache$/)]);
 });
 

@@ -2,6 +2,7 @@
  * Tests `nyxctl recover`, with which an operator confirms that absent nodes are off: its warnings, its rejections and
  * its effect.
  */
+import { messageOf } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { Scene } from './scene.ts';
 
@@ -205,7 +206,7 @@ describe('the survivor of two nodes, after its reboot', () => {
     cluster.expectService('node-2');
     const { journal } = cluster.core('node-2').state;
     const joined = journal.findLast(({ kind }) => kind === 'node-joined');
-    expect(journal.find(({ seq }) => seq === joined?.cause)?.message).toBe(
+    expect(journal.filter(({ seq }) => seq === joined?.cause).map(messageOf)[0]).toBe(
       'the cluster is starting again after a reboot of node-2; all other nodes are powered off',
     );
   });

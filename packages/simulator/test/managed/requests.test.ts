@@ -1,7 +1,7 @@
 /**
  * Tests operator commands: the durability of acknowledgments, the explanations for rejections, and graceful shutdown.
  */
-import { listFailures, operationsInFlight } from '@nyx/crm/core';
+import { listFailures, messageOf, operationsInFlight } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { document, GROUP } from './documents.ts';
 import { Scene } from './scene.ts';
@@ -259,7 +259,12 @@ describe('a graceful shutdown during a start operation', () => {
     cluster.runUntil(isStarting, 30_000, 'a start on node-2');
     cluster.ask('node-2', { type: 'leave', stopServices: true });
     cluster.runUntil(() => cluster.host('node-2').hasLeft, 30_000, 'node-2 gone');
-    expect(cluster.core('node-1').state.journal.filter(({ message }) => /cancell?ed/.test(message))).toEqual([]);
+    expect(
+      cluster
+        .core('node-1')
+        .state.journal.map(messageOf)
+        .filter((message) => /cancell?ed/.test(message)),
+    ).toEqual([]);
     cluster.settle();
     cluster.expectService('node-1');
   });

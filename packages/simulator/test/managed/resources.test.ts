@@ -1,5 +1,5 @@
 /** Tests resource placement and the order of starts and stops. */
-import { instanceHistory, type JournalEntry, operationsInFlight } from '@nyx/crm/core';
+import { instanceHistory, messageOf, operationsInFlight, type StoredEntry } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { document, GROUP } from './documents.ts';
 import { Scene, type SceneOptions } from './scene.ts';
@@ -80,9 +80,10 @@ describe('resources', () => {
     cluster.expectService('node-1');
     const { journal } = cluster.core('node-1').state;
     expect(journal.filter(({ kind }) => kind === 'failover')).toEqual([]);
-    const causeOf = (entry?: JournalEntry) => journal.find(({ seq }) => seq === entry?.cause);
+    const causeOf = (entry?: StoredEntry) => journal.find(({ seq }) => seq === entry?.cause);
     const [stop, start] = journal.filter(({ kind }) => kind === 'transition-started').slice(-2);
-    expect(causeOf(stop)?.message).toBe('probe of web on node-2 completed; it is active there and also on node-1');
+    const probe = causeOf(stop);
+    expect(probe && messageOf(probe)).toBe('probe of web on node-2 completed; it is active there and also on node-1');
     expect(causeOf(causeOf(start))?.kind).toBe('multiply-active');
   });
 

@@ -11,7 +11,7 @@ import { isUnsought } from '../planning/discovery.ts';
 import type { ApplyContext } from '../replica/context.ts';
 import { turn } from '../state/follow-ups.ts';
 import { trigger, writeEntry } from '../state/journal.ts';
-import { describeLaunchFailure } from '../status/launch-failures.ts';
+import { launchFailureEvent } from '../status/launch-failures.ts';
 import {
   findInstance,
   type Instance,
@@ -47,13 +47,11 @@ export function recordLaunchFailure(
   turn(state);
   if (!isNew || (configuration && isUnsought(state, configuration, resource, node) && kind === 'probe')) return;
   state.settled = false;
-  const message = describeLaunchFailure(instance);
   const cause = operation?.startedSeq ?? null;
   trigger(
     state,
     writeEntry(state, writer, {
-      kind: 'launch-failed',
-      message,
+      ...launchFailureEvent(instance),
       node,
       resource,
       cause,
@@ -67,8 +65,8 @@ export function applyLaunchable({ state, writer, sender: node }: ApplyContext, r
   const instance = findInstance(state, resource, node);
   if (!instance?.launchFailure) return;
   instance.launchFailure = null;
-  const message = `${node} can launch the agent of ${resource} again`;
-  trigger(state, writeEntry(state, writer, { kind: 'launch-recovered', message, node, resource }));
+  const parameters = { resource, node };
+  trigger(state, writeEntry(state, writer, { code: 'launch-recovered', parameters, node, resource }));
 }
 
 /**

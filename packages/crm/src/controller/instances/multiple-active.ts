@@ -2,7 +2,6 @@
  * Detects that an exclusive resource is running, or promoted, on a second node. Operators are alerted even if that ends at
  * once, because the resource's data may be damaged. The scheduler recovers it according to `multiple-active`.
  */
-import { listed } from '@nyx/foundation';
 import { type EndedOperation, hasSurelyStopped, OCF } from '@nyx/scheduler';
 import { placesOf, primitiveOf, restartsIfTwice } from '../../configuration/index.ts';
 import type { ApplyContext } from '../replica/context.ts';
@@ -78,8 +77,8 @@ export function reportMultipleActive(
     .map(({ name }) => name);
   if (nodes.length < 2 || !nodes.includes(node)) return;
   const seq = writeEntry(state, writer, {
-    kind: 'multiply-active',
-    message: `${resource} is ${role} on ${listed(nodes)} at the same time; only one node is allowed. Find out what started it, and check its data.`,
+    code: 'multiple-active',
+    parameters: { resource, role, nodes },
     node,
     resource,
     cause,

@@ -1,4 +1,5 @@
 /** Begins operations on instances, and records their results in the instance's state, history and failures. */
+
 import {
   changesResource,
   type EndedOperation,
@@ -12,7 +13,8 @@ import { primitiveOf } from '../../configuration/index.ts';
 import type { Dispatch, DispatchedOperation, Result } from '../messages.ts';
 import { operationModels } from '../planning/operation-settings.ts';
 import type { ApplyContext } from '../replica/context.ts';
-import { type ClusterState, counts, findNode, isLeaving } from '../state/cluster-state.ts';
+import { type OperationParameters } from '../reporting/resource-events.ts';
+import { counts, findNode, isLeaving, type ClusterState } from '../state/cluster-state.ts';
 import { writeEntry } from '../state/journal.ts';
 import {
   endOnFailPolicies,
@@ -58,8 +60,8 @@ export function beginOperation(context: ApplyContext, dispatched: DispatchedOper
   if (instance.pending.some((other) => other.kind !== 'monitor')) return;
   state.settled = false;
   const startedSeq = writeEntry(state, writer, {
-    kind: 'operation-started',
-    message: `${describeOperation(dispatched)} of ${resource} on ${node.name}`,
+    code: 'operation-started',
+    parameters: operationParameters(dispatched),
     node: node.name,
     resource,
     cause,
@@ -101,10 +103,10 @@ export function cancelMonitor(context: ApplyContext, cancel: Dispatch['cancels']
   context.consequences.push({ type: 'cancel-recurring', ...cancel });
 }
 
-export function describeOperation({ kind, operation, intervalMs, notify }: DispatchedOperation): string {
-  if (kind === 'probe') return 'probe';
-  if (kind !== 'notify' || !notify?.event) return intervalMs > 0 ? `recurring ${operation}` : operation;
-  return `${notify.event.type}-${notify.event.operation} notification`;
+export function operationParameters(dispatched: DispatchedOperation): OperationParameters {
+  const { kind, resource, node, operation, intervalMs, notify } = dispatched;
+  const notification = kind === 'notify' ? (notify?.event ?? null) : null;
+  return { resource, node, operation, intervalMs, isProbe: kind === 'probe', notification };
 }
 
 /** Parses the digests of an operation. They are sent as text, because only the scheduler interprets them. */

@@ -1,10 +1,12 @@
 /** Applies the results that nodes report: updates the instance, writes the events, and begins the follow-ups. */
-import { listed } from '@nyx/foundation';
-import { isRepeated, judgeResult, OCF, resultWords } from '@nyx/scheduler';
+
+import { isRepeated, judgeResult, OCF } from '@nyx/scheduler';
 import { placesOf, primitiveOf } from '../../configuration/index.ts';
 import type { Report, Result } from '../messages.ts';
 import { maySafelyBegin } from '../planning/safety.ts';
 import type { ApplyContext } from '../replica/context.ts';
+import { type ClusterEvent } from '../reporting/catalog.ts';
+import { type ResultParameters } from '../reporting/resource-events.ts';
 import { findNode, isLeaving } from '../state/cluster-state.ts';
 import { takeFollowing, turn } from '../state/follow-ups.ts';
 import { unmanagedBy } from '../state/holds.ts';
@@ -21,7 +23,14 @@ import {
 import { recordLaunchFailure } from './launch-failures.ts';
 import { receptionOf } from './migrations.ts';
 import { findMultipleActive, type MultipleActive, reportMultipleActive } from './multiple-active.ts';
-import { type Blame, beginOperation, describeOperation, type Ended, endedOperation, recordEnd } from './operations.ts';
+import {
+  type Blame,
+  beginOperation,
+  type Ended,
+  endedOperation,
+  operationParameters,
+  recordEnd,
+} from './operations.ts';
 import { mayRun, operationsInFlight } from './queries.ts';
 
 /** Applies the result of an operation. It is ignored if the operation is no longer in flight. */
@@ -50,7 +59,7 @@ export function applyResult(context: ApplyContext, result: Result): void {
   if (multiple !== null) reportMultipleActive(context, multiple, (node) => isManaged(context, { ...ended, node }), seq);
   if (operation.kind !== 'stop') noteSupervision(instance, result);
   if (isCanceled) return;
-  if (meaning === 'failed') writeFailure(context, ended, `: ${ended.operation} ${resultWords(ended)}`, seq, {});
+  if (meaning === 'failed') writeFailure(context, ended, seq, null);
   else if (multiple === null) noteLocation(context, instance, operation, seq);
   else trigger(state, seq);
   if (meaning !== 'expected') return turn(state);
@@ -96,9 +105,7 @@ export function applyReport(context: ApplyContext, report: Report): void {
     if (inFlight && ended.exitCode === OCF.promoted) state.lastPromoted[resource] = node;
     return;
   }
-  const detector = report.trigger === 'kernel event' ? 'a kernel event' : 'its monitor';
-  const detail = ` (detected by ${detector}): ${resultWords(ended)}`;
-  writeFailure(context, ended, detail, inFlight?.startedSeq ?? null, { trigger: report.trigger });
+  writeFailure(context, ended, inFlight?.startedSeq ?? null, report.trigger);
   const multiple = findMultipleActive(context, ended);
   if (multiple !== null) {
     reportMultipleActive(context, multiple, (other) => isManaged(context, { resource, node: other }), state.lastSeq);
@@ -143,6 +150,21 @@ function isManaged({ configuration, state }: ApplyContext, { resource, node }: I
 
 const blameFor = (context: ApplyContext, key: InstanceKey): Blame => (isManaged(context, key) ? 'counted' : 'listed');
 
+const resultParameters = ({ status, exitCode, expectedExitCode, exitReason = '' }: Ended): ResultParameters => ({
+  status,
+  exitCode,
+  expectedExitCode,
+  exitReason,
+});
+
+function endEvent(operation: OperationInFlight, ended: Ended, multiple: MultipleActive | null): ClusterEvent {
+  const parameters = { ...operationParameters(operation), exitReason: ended.exitReason ?? '' };
+  if (judgeResult(ended) === 'failed')
+    return { code: 'operation-failed', parameters: { ...parameters, ...resultParameters(ended) } };
+  if (multiple === null) return { code: 'operation-completed', parameters };
+  return { code: 'probe-found-duplicate', parameters: { ...parameters, role: multiple.role, alsoOn: multiple.alsoOn } };
+}
+
 function writeEnd(
   { state, writer }: ApplyContext,
   operation: OperationInFlight,
@@ -151,12 +173,8 @@ function writeEnd(
   multiple: MultipleActive | null,
 ): number {
   const failed = judgeResult(ended) === 'failed';
-  const remark = result.exitReason ? ` (${result.exitReason})` : '';
-  const also = multiple === null ? '' : `; it is ${multiple.role} there and also on ${listed(multiple.alsoOn)}`;
-  const outcome = failed ? `failed: ${resultWords(ended)}` : `completed${remark}${also}`;
   return writeEntry(state, writer, {
-    kind: failed ? 'operation-failed' : 'operation-finished',
-    message: `${describeOperation(operation)} of ${operation.resource} on ${operation.node} ${outcome}`,
+    ...endEvent(operation, ended, multiple),
     node: operation.node,
     resource: operation.resource,
     cause: operation.startedSeq,
@@ -171,23 +189,36 @@ function writeEnd(
   });
 }
 
-/** Writes the `failure` event, and makes it the cause of the next transition. */
+/**
+ * Writes the `failure` event, and makes it the cause of the next transition. `detectedBy` is `null` unless a recurring
+ * monitor reported the failure.
+ */
 function writeFailure(
   context: ApplyContext,
-  { resource, node, operation, intervalMs, exitCode, expectedExitCode }: Ended,
-  detail: string,
+  ended: Ended,
   cause: number | null,
-  data: Readonly<Record<string, string>>,
+  detectedBy: Report['trigger'] | null,
 ): void {
   const { state, writer } = context;
-  const unmanaged = isManaged(context, { resource, node }) ? '' : '; it is unmanaged, so Nyx does not recover it';
+  const { resource, node, operation, intervalMs, exitCode, expectedExitCode } = ended;
+  const failure = { resource, node, ...resultParameters(ended), isManaged: isManaged(context, ended) };
   const seq = writeEntry(state, writer, {
-    kind: 'failure',
-    message: `${resource} failed on ${node}${detail}${unmanaged}`,
+    ...(detectedBy === null
+      ? { code: 'resource-failed', parameters: { ...failure, operation } }
+      : {
+          code: 'resource-failure-detected',
+          parameters: { ...failure, isKernelEvent: detectedBy === 'kernel event' },
+        }),
     node,
     resource,
     cause,
-    data: { operation, intervalMs, exitCode, expectedExitCode, ...data },
+    data: {
+      operation,
+      intervalMs,
+      exitCode,
+      expectedExitCode,
+      ...(detectedBy === null ? {} : { trigger: detectedBy }),
+    },
   });
   trigger(state, seq);
 }
@@ -203,13 +234,13 @@ function noteLocation(
 ): void {
   const { resource, node } = instance;
   const places = configuration && placesOf(configuration, resource);
-  const note = (last: Record<string, string>, isExclusive: boolean, role: string): void => {
+  const note = (last: Record<string, string>, isExclusive: boolean, role: 'running' | 'promoted'): void => {
     const before = last[resource];
     last[resource] = node;
     if (!isExclusive || before === undefined || before === node) return;
     writeEntry(state, writer, {
-      kind: 'failover',
-      message: `${resource} is now ${role} on ${node} (previously on ${before})`,
+      code: role === 'running' ? 'resource-moved' : 'promotion-moved',
+      parameters: { resource, from: before, to: node },
       node,
       resource,
       cause: seq,

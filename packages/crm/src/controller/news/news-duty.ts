@@ -14,8 +14,8 @@ import type { Environment } from '../replica/context.ts';
 import { plannedRevision } from '../state/cluster-state.ts';
 import type { Subject, Trouble } from '../state/troubles.ts';
 import { isEverybodyLeaving, LAST_WORD_TIMER } from './last-word.ts';
+import { backEntry, downEntry, redundancyBackEntry, redundancyLostEntry } from './news-entries.ts';
 import type { News } from './news-messages.ts';
-import { backEntry, downEntry, redundancyBackEntry, redundancyLostEntry } from './news-words.ts';
 import { type ServiceView, type Sight, seeServices } from './services.ts';
 import { holdersIn, takeoverGap } from './takeover.ts';
 import { PATIENCE_MS, reviewTroubles } from './troubles.ts';
@@ -192,6 +192,6 @@ const redundancyOf = (gaps: readonly TakeoverGap[] | null): Sight => {
     isSudden: true,
     isUncertain: false,
     wellAgoMs: 0,
-    why: first.why,
+    cause: null,
   };
 };

@@ -1,7 +1,9 @@
 /** The messages about what people are told. */
+
 import { type Static, Type } from 'typebox';
 import { TakeoverGap } from '../../contract/status-view.ts';
 import { Count, Epoch, Name, Nullable, OneOf } from '../message-parts.ts';
+import type { ServiceEvent } from '../reporting/service-events.ts';
 
 const Subject = Nullable(Name);
 
@@ -29,8 +31,12 @@ export const News = Type.Object({
   /** What people are told, as entries of the journal. */
   entries: Type.Array(
     Type.Object({
-      kind: OneOf('service-down', 'service-back', 'redundancy-lost', 'redundancy-back'),
-      message: Type.String(),
+      event: Type.Unsafe<ServiceEvent>(
+        Type.Object({
+          code: OneOf('service-down', 'service-back', 'redundancy-lost', 'redundancy-back'),
+          parameters: Type.Record(Type.String(), Type.Unknown()),
+        }),
+      ),
       node: Nullable(Name),
       resource: Nullable(Name),
       cause: Nullable(Count),

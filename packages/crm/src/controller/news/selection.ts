@@ -4,17 +4,18 @@
  * Failovers of single resources are told once all is settled, in one message: whoever asks for them wants to know that the service moved,
  * not each of its parts.
  */
+
 import type { AlertPayload } from '@nyx/agents/contract';
 import type { AlertConfiguration, AlertEvent, ClusterConfiguration } from '../../configuration/index.ts';
-import type { JournalEntry } from '../../contract/journal.ts';
+import { messageOf, type StoredEntry } from '../reporting/catalog.ts';
 import { type ClusterState, findNode } from '../state/cluster-state.ts';
 import type { OwedAlert } from '../state/troubles.ts';
 
 /** What the receiver is owed now that `entry` was written. */
 export function owedAfter(
-  journal: readonly JournalEntry[],
+  journal: readonly StoredEntry[],
   alert: AlertConfiguration,
-  entry: JournalEntry,
+  entry: StoredEntry,
 ): readonly Pick<OwedAlert, 'alert' | 'seq'>[] {
   if (selects(alert, entry)) return [{ alert: alert.id, seq: entry.seq }];
   if (entry.kind !== 'settled' || !alert.events.includes('failover')) return [];
@@ -40,7 +41,7 @@ export function newsOf(
     event: entry.kind,
     seq,
     at: entry.at,
-    text: entry.kind === 'failover' ? failoverText(moved) : entry.message,
+    text: entry.kind === 'failover' ? failoverText(moved) : messageOf(entry),
     node: entry.node,
     nodeId: entry.node === null ? null : (findNode(state, entry.node)?.id ?? null),
     resource: entry.resource,
@@ -49,10 +50,9 @@ export function newsOf(
 }
 
 /** Of a probe only what it finds amiss is news: it looks whether something runs, and changes nothing. */
-const isProbe = ({ kind, data }: JournalEntry): boolean =>
-  kind === 'operation-finished' && data.operation === 'monitor';
+const isProbe = ({ kind, data }: StoredEntry): boolean => kind === 'operation-finished' && data.operation === 'monitor';
 
-function eventOf(entry: JournalEntry): AlertEvent | null {
+function eventOf(entry: StoredEntry): AlertEvent | null {
   const { kind } = entry;
   if (isProbe(entry) && !('alsoOn' in entry.data)) return null;
   switch (kind) {
@@ -87,7 +87,7 @@ function eventOf(entry: JournalEntry): AlertEvent | null {
 }
 
 /** Whether the receiver is told of the entry by itself. */
-function selects({ receiver, events }: AlertConfiguration, entry: JournalEntry): boolean {
+function selects({ receiver, events }: AlertConfiguration, entry: StoredEntry): boolean {
   const event = eventOf(entry);
   if (event === null) return false;
   if (receiver.to !== 'ocf') return events.includes(event);
@@ -99,7 +99,7 @@ function selects({ receiver, events }: AlertConfiguration, entry: JournalEntry):
 
 const OUTCOMES: readonly string[] = ['fencing-succeeded', 'fencing-failed'];
 
-function failoverText(entries: readonly JournalEntry[]): string {
+function failoverText(entries: readonly StoredEntry[]): string {
   const routes = new Map<string, string[]>();
   for (const entry of entries) {
     const route = `from ${entry.data.from} to ${entry.data.to}`;

@@ -4,6 +4,7 @@
  * A service is a top-level resource of the configuration that should run: a primitive, a group, a clone. It is there if all its
  * members run on nodes that can be asked, and none has failed; of a clone one instance is enough, of what is to be promoted a promoted one.
  */
+
 import type { ClusterModel } from '@nyx/scheduler';
 import { floatingAddresses } from '../../configuration/floating-addresses.ts';
 import {
@@ -12,18 +13,19 @@ import {
   type PlacedPrimitive,
   placedPrimitives,
 } from '../../configuration/index.ts';
-import type { JournalEntry } from '../../contract/journal.ts';
 import { listFailures } from '../instances/failures.ts';
 import { makesRun, mayRunAt, operationsInFlight } from '../instances/queries.ts';
 import { activityIn, type PrimitiveActivity } from '../planning/activity.ts';
 import { awaitsProbe } from '../planning/discovery.ts';
 import { isCatchingUpUncertain } from '../planning/safety.ts';
 import { frozenCopy } from '../planning/unfit-copies.ts';
+import type { StoredEntry } from '../reporting/catalog.ts';
+import type { OutageCause } from '../reporting/service-events.ts';
 import { isHidden } from '../state/agent-attributes.ts';
 import { type ClusterState, counts, findNode, type NodeRecord } from '../state/cluster-state.ts';
 import { effectiveHolds, isKeptStopped, maintenanceOf } from '../state/holds.ts';
 import { isoTime } from '../state/journal.ts';
-import { nodeWords } from './node-words.ts';
+import { unavailability, unavailableNodes } from './unavailable-nodes.ts';
 
 /** How a service is seen. */
 export type Sight =
@@ -42,8 +44,8 @@ export type Sight =
       readonly isUncertain: boolean;
       /** How long ago it was last known to be there; `null`: nobody knows. */
       readonly wellAgoMs: number | null;
-      /** Sentences for people. */
-      readonly why: string;
+      /** `null` for lost redundancy, whose event lists the takeover gaps instead. */
+      readonly cause: OutageCause | null;
     };
 
 export interface ServiceView {
@@ -99,7 +101,7 @@ function seeMember(view: ServiceView, placed: PlacedPrimitive, activity: Primiti
       isSudden: false,
       isUncertain: false,
       wellAgoMs: 0,
-      why: `${frozen.why}. ${frozen.remedy}.`,
+      cause: { type: 'replica-frozen', reason: frozen.why, remedy: frozen.remedy },
     };
   if (maintenanceOf(holds, placed, place)) return { is: 'unknown' };
   const node = instance?.activeOn.find(isHeard);
@@ -117,8 +119,16 @@ function seeHidden(
   if (impairedSinceMs === null || !isHidden(state.agentAttributes, node)) return null;
   if (floatingAddresses(configuration, [primitive.id]).length === 0) return null;
   const causeSeq = state.journal.findLast((entry) => entry.kind === 'network' && entry.node === node)?.seq ?? null;
-  const why = `Clients cannot reach ${node}: ${impairment}.`;
-  return { is: 'away', node, causeSeq, isSudden: true, isUncertain: false, wellAgoMs: epochMs - impairedSinceMs, why };
+  const cause: OutageCause = { type: 'unreachable', node, reason: impairment ?? '' };
+  return {
+    is: 'away',
+    node,
+    causeSeq,
+    isSudden: true,
+    isUncertain: false,
+    wellAgoMs: epochMs - impairedSinceMs,
+    cause,
+  };
 }
 
 /** A member that runs on no node which can be asked, or has failed. */
@@ -153,7 +163,7 @@ function seeAbsence(
     isSudden: isFailed || isCut || ranBefore,
     isUncertain: lost !== undefined && configuration.fencing.enabled,
     wellAgoMs: isCut ? silenceOf(state, record) : isFailed ? sinceLastLook(failure) : ranBefore ? null : 0,
-    why: whyAway(view, { placed, names, lost, record }),
+    cause: outageCause(view, { placed, names, lost, record }),
   };
 }
 
@@ -163,11 +173,11 @@ function silenceOf({ journal }: ClusterState, { conditionSeq }: NodeRecord): num
   return typeof silentMs === 'number' ? silentMs : null;
 }
 
-const lastFailure = ({ journal }: ClusterState, names: readonly string[]): JournalEntry | undefined =>
+const lastFailure = ({ journal }: ClusterState, names: readonly string[]): StoredEntry | undefined =>
   journal.findLast(({ kind, resource }) => kind === 'failure' && names.includes(resource ?? ''));
 
 /** The last look at a resource that was well is one interval of its monitor ago, unless the kernel told of its end. */
-function sinceLastLook(failure: JournalEntry | undefined): number {
+function sinceLastLook(failure: StoredEntry | undefined): number {
   const { trigger, intervalMs } = failure?.data ?? {};
   return trigger === 'interval' && typeof intervalMs === 'number' ? intervalMs : 0;
 }
@@ -182,33 +192,26 @@ interface Absence {
 
 const FRESH_MS = 3_600_000;
 
-function whyAway({ state, configuration, epochMs }: ServiceView, { placed, names, lost, record }: Absence): string {
-  if (lost) {
-    const isOpen = configuration.fencing.enabled
-      ? ` and has not been fenced yet. If ${lost.name} is powered off, run: nyxctl recover`
-      : '';
-    return `It was running on ${lost.name}, which is not responding${isOpen}.`;
-  }
+function outageCause(
+  { state, configuration, epochMs }: ServiceView,
+  { placed, names, lost, record }: Absence,
+): OutageCause {
+  if (lost) return { type: 'node-lost', node: lost.name, awaitsFencing: configuration.fencing.enabled };
   const failure = listFailures(state).findLast(
     ({ resource, at }) => names.includes(resource) && at > isoTime(Math.max(0, epochMs - FRESH_MS)),
   );
   if (failure) {
-    const what =
-      failure.operation === 'monitor'
-        ? `${placed.primitive.id} failed on ${failure.node}`
-        : `${placed.primitive.id} failed to ${failure.operation} on ${failure.node}`;
-    return `${what}: ${failure.reason}.`;
+    const { node, operation, reason } = failure;
+    return { type: 'failed', resource: placed.primitive.id, node, operation, reason };
   }
-  const others = state.nodes.flatMap((node) => nodeWords(state, node) ?? []);
-  if (others.length === state.nodes.length) return `No node can run it: ${others.join(', ')}.`;
-  const absence = record && nodeWords(state, record);
-  const last = record
-    ? `It was running on ${record.name}${absence ? `, but ${absence}` : ''}.`
-    : 'It has never been started.';
+  const nodes = unavailableNodes(state, state.nodes);
+  if (nodes.length === state.nodes.length) return { type: 'no-node', nodes };
   const start = operationsInFlight(state).find(({ resource, kind }) => names.includes(resource) && makesRun(kind));
-  if (start) return `${last} It is starting on ${start.node}.`;
-  const blocked = state.blocked.find(({ resource }) => resource === placed.primitive.id);
-  return blocked ? `${last} ${capital(blocked.why)}.` : last;
+  return {
+    type: 'stopped',
+    lastNode: record?.name ?? null,
+    lastNodeState: record ? unavailability(state, record) : null,
+    startingOn: start?.node ?? null,
+    blockedBy: state.blocked.find(({ resource }) => resource === placed.primitive.id)?.why ?? null,
+  };
 }
-
-const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);

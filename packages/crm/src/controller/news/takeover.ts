@@ -19,10 +19,11 @@ import { wouldHaveQuorum } from '../authority/authority.ts';
 import { endedResources } from '../planning/ended-resources.ts';
 import { unfitCopies } from '../planning/unfit-copies.ts';
 import type { Environment } from '../replica/context.ts';
+import { describeUnavailable } from '../reporting/service-events.ts';
 import { isHidden } from '../state/agent-attributes.ts';
 import { type ClusterState, counts } from '../state/cluster-state.ts';
-import { nodeWords } from './node-words.ts';
 import { serviceOf } from './services.ts';
+import { unavailableNodes } from './unavailable-nodes.ts';
 
 export interface TakeoverView {
   readonly state: ClusterState;
@@ -86,7 +87,7 @@ function heldBy(configuration: ClusterConfiguration, { assignment }: Schedule, n
 /** What keeps everybody from taking over anything of the node, whatever it is. */
 function obstacleTo({ state, configuration }: TakeoverView, node: string): string | null {
   const others = state.nodes.filter(({ name }) => name !== node);
-  const words = others.flatMap((other) => nodeWords(state, other) ?? []);
+  const words = unavailableNodes(state, others).map(describeUnavailable);
   if (words.length === others.length) return words.length === 0 ? 'there is no other node' : words.join(', ');
   const present = others.filter(counts).map(({ name }) => name);
   if (!wouldHaveQuorum(configuration, { voters: present }))

@@ -12,7 +12,7 @@ const away = (change: Partial<Extract<Sight, { is: 'away' }>> = {}): Sight => ({
   isSudden: true,
   isUncertain: false,
   wellAgoMs: 0,
-  why: 'It was running on alpha.',
+  cause: { type: 'node-lost', node: 'alpha', awaitsFencing: false },
   ...change,
 });
 

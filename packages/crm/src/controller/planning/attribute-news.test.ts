@@ -1,6 +1,7 @@
 import { DEFAULT_OPTIONS } from '@nyx/scheduler';
 import { expect, it } from 'vitest';
 import type { AttributeChange } from '../messages.ts';
+import { renderEvent } from '../reporting/catalog.ts';
 import { type AttributeTable, withChange } from '../state/agent-attributes.ts';
 import { attributeNews } from './attribute-news.ts';
 
@@ -49,6 +50,11 @@ const write = (
   scope: AttributeChange['scope'] = 'transient',
 ): AttributeTable => withChange(table, { scope, owner: 'alpha', name, value, delayMs: null });
 
+function newsText(...tables: Parameters<typeof attributeNews>): string | null {
+  const parameters = attributeNews(...tables);
+  return parameters && renderEvent({ code: 'attributes-changed', parameters });
+}
+
 const before = write(write(write([], 'master-db', '5'), 'pingd', '100'), 'load', '0.1');
 
 it.each<[string, (table: AttributeTable) => AttributeTable, string | null]>([
@@ -68,13 +74,13 @@ it.each<[string, (table: AttributeTable) => AttributeTable, string | null]>([
   ['a private attribute', (table) => write(table, 'master-db', '10', 'private'), null],
   ['a value that was changed back', (table) => write(write(table, 'pingd', '0'), 'pingd', '100'), null],
 ])('reports only changes that can affect placement: %s', (_, change, words) => {
-  expect(attributeNews(before, change(before), model)).toBe(words);
+  expect(newsText(before, change(before), model)).toBe(words);
 });
 
 it('lists only the last few of many changes', () => {
   const many = Array.from({ length: 9 }, (_, index) => `#health-${index}`);
   const now = many.reduce((table, name) => write(table, name, 'red'), before);
-  expect(attributeNews(before, now, model)).toBe(
+  expect(newsText(before, now, model)).toBe(
     'attribute #health-6 of alpha is now red, attribute #health-7 of alpha is now red, ' +
       'attribute #health-8 of alpha is now red, and 6 more attributes have changed',
   );

@@ -1,8 +1,9 @@
-/** What has changed in attributes since the plan before, in words: the cause of what follows from it. */
+/** What has changed in attributes since the plan before: the cause of what follows from it. */
+
 import type { ClusterModel } from '@nyx/scheduler';
+import type { ChangedAttributes } from '../reporting/plan-events.ts';
 import { type AgentAttribute, type AttributeTable, findAttribute } from '../state/agent-attributes.ts';
 
-const PROMOTION_SCORE = /^master-(.+)$/;
 /** What changed earlier is in the attributes themselves. */
 const NEWS_MAX = 3;
 const VALUE_LENGTH_MAX = 40;
@@ -10,22 +11,21 @@ const VALUE_LENGTH_MAX = 40;
 type PlannedParts = Pick<ClusterModel, 'constraints' | 'options' | 'resources'>;
 
 /** The latest changes that can make a difference to where resources run and in which roles, or null where there are none. */
-export function attributeNews(before: AttributeTable | null, now: AttributeTable, model: PlannedParts): string | null {
+export function attributeNews(
+  before: AttributeTable | null,
+  now: AttributeTable,
+  model: PlannedParts,
+): ChangedAttributes | null {
   if (before === null || before === now) return null;
   const gone = before.filter((entry) => !findAttribute(now, entry)).map((entry) => ({ ...entry, planned: null }));
   const news = [...gone, ...now].filter(
     (entry) => entry.planned !== (findAttribute(before, entry)?.planned ?? null) && makesDifference(entry, model),
   );
   if (news.length === 0) return null;
-  const words = news.slice(-NEWS_MAX).map(({ scope, name, owner, planned }) => {
-    const resource = PROMOTION_SCORE.exec(name)?.[1];
-    const owned = scope === 'ticket' ? `ticket ${owner}` : owner;
-    const subject =
-      resource === undefined ? `attribute ${name} of ${owned}` : `the promotion score of ${resource} on ${owner}`;
-    return `${subject} is now ${planned === null ? 'unset' : clip(planned)}`;
-  });
-  const rest = news.length - words.length;
-  return `${words.join(', ')}${rest > 0 ? `, and ${rest} more attributes have changed` : ''}`;
+  const changes = news
+    .slice(-NEWS_MAX)
+    .map(({ scope, owner, name, planned }) => ({ scope, owner, name, value: planned === null ? null : clip(planned) }));
+  return { changes, omitted: news.length - changes.length };
 }
 
 /** Agents also write down much that nobody places by, such as the load of their node. */
@@ -52,4 +52,4 @@ function makesDifference({ scope, name }: AgentAttribute, { constraints, options
 }
 
 const clip = (value: string): string =>
-  value === '' ? 'empty' : value.length > VALUE_LENGTH_MAX ? `${value.slice(0, VALUE_LENGTH_MAX)}...` : value;
+  value.length > VALUE_LENGTH_MAX ? `${value.slice(0, VALUE_LENGTH_MAX)}...` : value;

@@ -1,6 +1,7 @@
 /**
  * Turns the ready actions of a plan into what the DC tells all members to do.
  */
+
 import type { GraphAction, Schedule } from '@nyx/scheduler';
 import {
   type CloneConfiguration,
@@ -11,11 +12,12 @@ import {
 import { findInstance } from '../instances/instance.ts';
 import { operationsInFlight, startParametersOf } from '../instances/queries.ts';
 import type { Dispatch, DispatchedOperation, FollowUp } from '../messages.ts';
+import type { ChangedAttributes, PlanAnnouncement } from '../reporting/plan-events.ts';
 import { type ClusterState, plannedRevision } from '../state/cluster-state.ts';
 import { isNotified } from './clone-model.ts';
 import { SECRET_PREFIX } from './cluster-model.ts';
 import { cloneFacts } from './instance-lists.ts';
-import { planInWords, waitingSteps } from './next-steps.ts';
+import { announcementOf, waitingSteps } from './next-steps.ts';
 import type { NoticeStep, Telling } from './notices.ts';
 import { operationModels } from './operation-settings.ts';
 
@@ -43,7 +45,7 @@ export interface DispatchInput {
   /** Where a resource must be probed once more: what is known of it there is dropped. */
   readonly unsure: readonly { readonly resource: string; readonly node: string }[];
   /** Changes of attributes since the plan before, in words. */
-  readonly news: string | null;
+  readonly news: ChangedAttributes | null;
   /** Makes the name of an operation, unique in the cluster. */
   readonly nextOperationId: () => string;
 }
@@ -92,15 +94,15 @@ export function dispatchOf(input: DispatchInput): Dispatch | null {
   return { ...dispatch, announce, because: announce === null || isTriggered ? null : input.news };
 }
 
-/** The plan in words, once for each thing that led to a plan with work in it. */
+/** The changes of the plan, once for each thing that led to a plan with work in it. */
 function announcement(
   { state, plan, configuration, news }: DispatchInput,
   operations: readonly DispatchedOperation[],
-): string | null {
+): PlanAnnouncement | null {
   const isNew = news !== null || state.announcedTriggerSeq === null || state.announcedTriggerSeq !== state.triggerSeq;
   const changes = operations.some(({ kind }) => kind !== 'probe' && kind !== 'monitor');
   if (!isNew || !changes) return null;
-  return planInWords(plan, configuration);
+  return announcementOf(plan, configuration);
 }
 
 /** An operation that is under way or begins now, and what it is in the plan. */

@@ -4,8 +4,10 @@
  * A plan is made anew after each change, and what has been done is no longer in it. So an action may begin exactly when
  * nothing but pseudo-actions precedes it. Decides nothing about what should run where.
  */
+
 import type { GraphAction, Schedule, SummaryEntry } from '@nyx/scheduler';
 import { type ClusterConfiguration, nameInState } from '../../configuration/index.ts';
+import type { PlanAnnouncement } from '../reporting/plan-events.ts';
 
 /**
  * The actions of the plan that need work and wait for nothing, in the plan's order. `needsNoFencing`: whether an action may begin although
@@ -84,10 +86,10 @@ export function waitingSteps({ graph: { actions, edges } }: Schedule): readonly 
 }
 
 /**
- * The plan in one sentence, as people know it: what starts, stops and moves. What is being probed and not known to run anywhere may be found
- * running, so it is only looked at.
+ * Returns the changes of a plan for the event log, or `null` if it has none. A resource that is being probed and is not
+ * known to run anywhere may be found running, so only its probe is announced.
  */
-export function planInWords(plan: Schedule, configuration: ClusterConfiguration): string | null {
+export function announcementOf(plan: Schedule, configuration: ClusterConfiguration): PlanAnnouncement | null {
   const probed = new Set(
     plan.graph.actions.flatMap(({ kind, recordedAs }) => (kind === 'probe' && recordedAs !== null ? [recordedAs] : [])),
   );
@@ -97,24 +99,13 @@ export function planInWords(plan: Schedule, configuration: ClusterConfiguration)
   const unknown = changes.flatMap((entry) =>
     entry.resource !== null && isUnknown(entry) ? [nameInState(configuration, entry.resource)] : [],
   );
-  const words = changes
+  const steps = changes
     .filter((entry) => !isUnknown(entry))
-    .map((entry) => {
-      const what = entry.resource === null ? '' : nameInState(configuration, entry.resource);
-      switch (entry.verb) {
-        case 'Start':
-          return `start ${what} on ${entry.toNode}`;
-        case 'Stop':
-          return `stop ${what} on ${entry.fromNode}`;
-        case 'Move':
-        case 'Migrate':
-          return `move ${what} from ${entry.fromNode} to ${entry.toNode}`;
-        case 'Fence':
-          return `${entry.fenceOperation === 'on' ? 'unfence' : 'fence'} ${entry.node}`;
-        default:
-          return `${entry.verb.toLowerCase()} ${what} on ${entry.toNode ?? entry.fromNode}`;
-      }
-    });
-  const looks = unknown.length === 0 ? [] : [`probe ${[...new Set(unknown)].join(' and ')}`];
-  return words.length + looks.length === 0 ? null : [...words, ...looks].join(', ');
+    .map(({ verb, resource, node, fromNode, toNode, fenceOperation }) => ({
+      action: fenceOperation === 'on' ? 'unfence' : verb.toLowerCase(),
+      resource: resource === null ? null : nameInState(configuration, resource),
+      from: fromNode,
+      to: verb === 'Fence' ? node : toNode,
+    }));
+  return steps.length + unknown.length === 0 ? null : { steps, probes: [...new Set(unknown)] };
 }

@@ -8,6 +8,7 @@ import type { ClusterConfiguration } from '../../configuration/index.ts';
 import type { Fencing } from '../fencing/fencing-messages.ts';
 import type { OperationInFlight } from '../instances/instance.ts';
 import type { AttributeChange, MessageBody, Snapshot } from '../messages.ts';
+import type { CommandSummary } from '../reporting/command-events.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import type { Writer } from '../state/journal.ts';
 import type { Digest } from '../state/lineage.ts';
@@ -46,10 +47,10 @@ export interface Refusal {
   readonly remedy?: string;
 }
 
-/** What a request comes to: the sentence for the journal, or why it is refused. */
+/** What a request comes to: the summary for the journal, or why it is refused. */
 export type RequestOutcome =
   | {
-      readonly summary: string;
+      readonly summary: CommandSummary;
       readonly node?: string;
       readonly resource?: string;
       /** Whether it must outlive a crash of all members once it was acknowledged. */
@@ -62,7 +63,7 @@ export type RequestOutcome =
 export interface Acceptance {
   readonly seq: number;
   readonly version: number;
-  readonly summary: string;
+  readonly summary: CommandSummary;
   readonly interruptsServices?: boolean;
 }
 

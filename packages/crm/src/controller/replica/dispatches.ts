@@ -33,16 +33,19 @@ export function applyDispatch(context: ApplyContext, dispatch: Dispatch): void {
 }
 
 /** Writes the `transition-started` event, if there is a new one. Returns the event that causes the operations. */
-function announce(context: ApplyContext, { announce: words, because }: Dispatch): number | null {
+function announce(context: ApplyContext, { announce: plan, because }: Dispatch): number | null {
   const { state, writer } = context;
-  if (words === null) return state.transitionSeq ?? state.triggerSeq;
+  if (plan === null) return state.transitionSeq ?? state.triggerSeq;
   if (because !== null) {
-    trigger(state, writeEntry(state, writer, { kind: 'attribute', message: because, cause: state.triggerSeq }));
+    trigger(
+      state,
+      writeEntry(state, writer, { code: 'attributes-changed', parameters: because, cause: state.triggerSeq }),
+    );
   }
   state.announcedTriggerSeq = state.triggerSeq;
   state.transitionSeq = writeEntry(state, writer, {
-    kind: 'transition-started',
-    message: words,
+    code: 'transition-started',
+    parameters: plan,
     cause: state.triggerSeq,
   });
   return state.transitionSeq;
@@ -67,11 +70,9 @@ export function applySettled(context: ApplyContext, settled: MessageOf<'settled'
   state.announcedTriggerSeq = null;
   state.transitionSeq = null;
   state.ranBefore = [];
-  const blocked =
-    settled.blocked.length === 0 ? '' : `; blocked: ${settled.blocked.map((entry) => entry.resource).join(', ')}`;
   writeEntry(state, context.writer, {
-    kind: 'settled',
-    message: `the cluster has settled${blocked}`,
+    code: 'cluster-settled',
+    parameters: { blocked: settled.blocked.map(({ resource }) => resource) },
     cause,
     data: { version: state.version?.sequence ?? 0, blocked: settled.blocked.length },
   });

@@ -2,7 +2,6 @@
  * What all members in step do to the state when they have agreed to go on together: who is there, who is absent and what became of
  * them, and the record of the new component.
  */
-import { listed } from '@nyx/foundation';
 import { isMembershipDurable } from '../authority/durability.ts';
 import { endInstancesOn } from '../instances/node-events.ts';
 import { expireOwnership } from '../instances/ownership.ts';
@@ -103,12 +102,11 @@ function tellNewBeginning({ state, writer }: ApplyContext, { present, summaries,
       ({ name, boot }) => boot !== null && summaries.some((summary) => summary.name === name && summary.boot !== boot),
     )
     .map(({ name }) => name);
-  const after =
-    booted.length > 0
-      ? `a reboot of ${listed(booted)}`
-      : `a restart of Nyx on ${listed(members.map(({ name }) => name))}`;
-  const message = `the cluster is starting again after ${after}${areOthersOff ? '; all other nodes are powered off' : ''}`;
-  const seq = writeEntry(state, writer, { kind: 'quorum', message, data: { fromDisk: true } });
+  const seq = writeEntry(state, writer, {
+    code: booted.length > 0 ? 'cluster-rebooted' : 'cluster-restarted',
+    parameters: { nodes: booted.length > 0 ? booted : members.map(({ name }) => name), areOthersOff },
+    data: { fromDisk: true },
+  });
   for (const member of members) member.conditionSeq = seq;
 }
 
@@ -179,8 +177,8 @@ export function promote(context: ApplyContext, members: readonly string[], recov
   if (recoveries > 0) {
     // Those who are off now may have cut these members off before, and have written since.
     for (const name of members) if (canBeCutOff(configuration, name)) noteCutOff(state, name);
-    const message = `an operator allowed ${members.join(' and ')} to run the cluster without the other nodes`;
-    trigger(state, writeEntry(state, context.writer, { kind: 'quorum', message, data: { recovered: true } }));
+    const event = { code: 'partition-allowed', parameters: { nodes: [...members] } } as const;
+    trigger(state, writeEntry(state, context.writer, { ...event, data: { recovered: true } }));
   }
   decideProposals(context);
 }

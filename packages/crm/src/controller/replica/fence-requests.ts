@@ -31,7 +31,7 @@ export function decideFence(
     };
   }
   return {
-    summary: `fencing of ${name} was requested`,
+    summary: { code: 'fencing-requested', parameters: { node: name } },
     node: name,
     durable: true,
     then(seq) {

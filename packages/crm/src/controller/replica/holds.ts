@@ -2,6 +2,7 @@
  * `maintenance`, `stop` and `start`: what people want to be left alone or kept stopped, and the end of that. `claim-promotion` and
  * `release-promotion`: what replication wants to be promoted on one node alone.
  */
+
 import {
   type ClusterConfiguration,
   isPromotable,
@@ -11,13 +12,14 @@ import {
 import type { ClusterCommand, Requester } from '../../contract/commands.ts';
 import type { Override } from '../../contract/overrides.ts';
 import { mayRunAt } from '../instances/queries.ts';
+import type { CommandSummary } from '../reporting/command-events.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import { BY_CONFIGURATION, isOfCluster, stopOf, unmanagedBy } from '../state/holds.ts';
 import type { Refusal } from './context.ts';
 import { primitivesNamed, unknownNode, unknownResource } from './names.ts';
 
 type Holds = ClusterState['holds'];
-type Held = { readonly holds: Holds; readonly summary: string } | Refusal;
+type Held = { readonly holds: Holds; readonly summary: CommandSummary } | Refusal;
 const HOLDING = ['maintenance', 'stop', 'start', 'claim-promotion', 'release-promotion'] as const;
 type HoldingCommand = Extract<ClusterCommand, { type: (typeof HOLDING)[number] }>;
 
@@ -37,7 +39,7 @@ export function heldAfter(
   const { resource } = command;
   if (command.type === 'release-promotion') {
     const others = holds.filter((hold) => hold.kind !== 'promotion' || hold.resource !== resource);
-    return { holds: others, summary: `${resource} can be promoted on any node again` };
+    return { holds: others, summary: { code: 'promotion-released', parameters: { resource } } };
   }
   const placed = primitivesNamed(configuration, resource);
   if (placed.length === 0) return unknownResource(configuration, resource);
@@ -47,7 +49,7 @@ export function heldAfter(
   const others = holds.filter((hold) => hold.kind !== 'stop' || hold.resource !== resource);
   return {
     holds: [...others, { kind: 'stop', node: null, resource, ...asked }],
-    summary: `${resource} is set to stop, and stays stopped until you start it`,
+    summary: { code: 'stop-requested', parameters: { resource } },
   };
 }
 
@@ -61,7 +63,7 @@ function claimPromotion(
   if (!isPromotable(configuration, resource)) return unknownResource(configuration, resource);
   const known = configuration.nodes.map(({ name }) => name as string);
   if (!known.includes(node)) return unknownNode(node, known);
-  const summary = `${resource} can be promoted only on ${node}: the data on the other nodes may be outdated`;
+  const summary: CommandSummary = { code: 'promotion-claimed', parameters: { resource, node } };
   const claim = holds.find((hold) => hold.kind === 'promotion' && hold.resource === resource);
   if (claim === undefined) return { holds: [...holds, { kind: 'promotion', node, resource, ...asked }], summary };
   if (claim.node === node) return { holds, summary };
@@ -118,7 +120,7 @@ function start(holds: Holds, resource: string, placed: readonly PlacedPrimitive[
       message: `cannot start ${each.primitive.id}: the configuration sets target-role: Stopped`,
     };
   }
-  return { holds: left, summary: `${resource} is set to start${isManaged ? '' : ' once it is managed again'}` };
+  return { holds: left, summary: { code: 'start-requested', parameters: { resource, isManaged } } };
 }
 
 function maintenance(
@@ -135,7 +137,7 @@ function maintenance(
   const isWhole = nodes.length + resources.length === 0;
   const isNamed = (hold: Override): boolean =>
     (hold.node !== null && nodes.includes(hold.node)) || (hold.resource !== null && resources.includes(hold.resource));
-  const named = [...nodes, ...resources].join(', ');
+  const targets = [...nodes, ...resources];
   if (begins) {
     const scopes = [
       ...(isWhole ? [{ node: null, resource: null }] : []),
@@ -146,18 +148,11 @@ function maintenance(
       (hold) => hold.kind !== 'maintenance' || !(isWhole ? isOfCluster(hold) : isNamed(hold)),
     );
     const begun = scopes.map((scope): Override => ({ kind: 'maintenance', ...scope, ...asked }));
-    const what = isWhole
-      ? 'the cluster is now in maintenance mode'
-      : `${named} ${scopes.length === 1 ? 'is' : 'are'} now in maintenance mode`;
-    return {
-      holds: [...others, ...begun],
-      summary: `${what}: Nyx does not start, stop or monitor the affected resources`,
-    };
+    return { holds: [...others, ...begun], summary: { code: 'maintenance-started', parameters: { targets } } };
   }
   const left = holds.filter((hold) => hold.kind !== 'maintenance' || !(isWhole || isNamed(hold)));
-  const still = left.filter(({ kind }) => kind === 'maintenance').map(nameOf);
-  const others = still.length === 0 ? '' : `; still in maintenance mode: ${still.join(', ')}`;
-  return { holds: left, summary: `maintenance mode has ended for ${isWhole ? 'the whole cluster' : named}${others}` };
+  const remaining = left.filter(({ kind }) => kind === 'maintenance').map(({ node, resource }) => node ?? resource);
+  return { holds: left, summary: { code: 'maintenance-ended', parameters: { targets, remaining } } };
 }
 
 const nameOf = ({ node, resource }: Override): string => node ?? resource ?? 'the cluster';

@@ -50,8 +50,8 @@ export function applyCaughtUp(state: ClusterState, name: string, writer: Writer)
   beginProbation(node, writer.epochMs);
   const cause = node.conditionSeq || null;
   node.conditionSeq = writeEntry(state, writer, {
-    kind: 'node-joined',
-    message: `${name} joined the cluster`,
+    code: 'node-joined',
+    parameters: { node: name },
     node: name,
     cause,
   });

@@ -16,7 +16,7 @@ export function applyNews(context: ApplyContext, news: MessageOf<'news'>): void 
   const gone = new Set<Subject>([...news.ended, ...changed.map(({ subject }) => subject)]);
   state.troubles = [...state.troubles.filter(({ subject }) => !gone.has(subject)), ...changed];
   if (news.takeoverGaps !== undefined) state.takeoverGaps = news.takeoverGaps;
-  for (const entry of news.entries) writeEntry(state, writer, entry);
+  for (const { event, ...about } of news.entries) writeEntry(state, writer, { ...about, ...event });
 }
 
 export function applyAlertsDelivered({ state }: ApplyContext, { deliveries }: MessageOf<'alerts-delivered'>): void {

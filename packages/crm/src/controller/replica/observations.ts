@@ -1,13 +1,14 @@
 /**
  * Applies what nodes see of the ring: links, the vote, and nodes without a manager.
  */
+
 import type { ReplicatedCopy } from '../../ports.ts';
 import { listFailures } from '../instances/failures.ts';
 import { clearFailures, instanceRecord } from '../instances/instance.ts';
 import type { MessageOf, Observed } from '../messages.ts';
+import type { ClusterEvent } from '../reporting/catalog.ts';
 import { findNode, type NodeRecord } from '../state/cluster-state.ts';
 import { isoTime, trigger, writeEntry } from '../state/journal.ts';
-import { faultMessage } from '../sync/integrity.ts';
 import type { ApplyContext } from './context.ts';
 import { announceConditions, applyAbsence } from './presence.ts';
 
@@ -15,16 +16,22 @@ export function applyObserved(context: ApplyContext, observed: Observed): void {
   const { state, writer, sender } = context;
   for (const link of observed.links) {
     writeEntry(state, writer, {
-      kind: link.up ? 'link-up' : 'link-down',
-      message: `link ${link.link} between ${sender} (${link.localAddress}) and ${link.peer} (${link.peerAddress}) ${link.up ? 'is up again' : 'is down'}`,
+      code: link.up ? 'link-up' : 'link-down',
+      parameters: {
+        link: link.link,
+        node: sender,
+        address: link.localAddress,
+        peer: link.peer,
+        peerAddress: link.peerAddress,
+      },
       node: link.peer,
       data: { link: link.link, from: sender },
     });
   }
   if (observed.quorum) {
     const seq = writeEntry(state, writer, {
-      kind: 'quorum',
-      message: observed.quorum.reason,
+      code: 'quorum-changed',
+      parameters: observed.quorum,
       node: sender,
       data: { quorate: observed.quorum.quorate },
     });
@@ -51,15 +58,13 @@ function noteImpairment({ state, writer }: ApplyContext, node: NodeRecord, impai
   node.impairment = impairment;
   node.impairedSinceMs = impairment === null ? null : (sinceMs ?? writer.epochMs);
   if (wasBroken === (impairment !== null)) return;
-  const tell = (message: string): void =>
-    trigger(state, writeEntry(state, writer, { kind: 'network', message, node: node.name }));
-  if (impairment !== null) return tell(`${node.name} has a network failure: ${impairment}`);
+  const log = (event: ClusterEvent): void => trigger(state, writeEntry(state, writer, { ...event, node: node.name }));
+  if (impairment !== null) return log({ code: 'network-failed', parameters: { node: node.name, reason: impairment } });
   const since = isoTime((sinceMs ?? 0) - FAILED_BEFORE_MS);
   const failed = listFailures(state).filter((failure) => failure.node === node.name && failure.at >= since);
   const resources = [...new Set(failed.map(({ resource }) => resource))];
   for (const resource of resources) clearFailures(instanceRecord(state, { resource, node: node.name }));
-  const free = resources.length === 0 ? '' : `, so ${resources.join(', ')} can run there again`;
-  tell(`the network of ${node.name} has recovered${free}`);
+  log({ code: 'network-recovered', parameters: { node: node.name, resources } });
 }
 
 /** How far copies have come is shown; what a person would ask about later is written down. */
@@ -68,8 +73,10 @@ function applyCopies({ state, writer, sender }: ApplyContext, copies: readonly R
   state.copies = { ...state.copies, [sender]: copies };
   for (const copy of copies) {
     const known = before.find(({ name }) => name === copy.name);
-    const message = known === undefined ? null : copyNews(sender, known, copy);
-    if (message !== null) writeEntry(state, writer, { kind: 'data', message, node: sender, data: { disk: copy.disk } });
+    const code = known === undefined ? null : replicaEventCode(known, copy);
+    if (code === null) continue;
+    const parameters = { node: sender, volume: copy.name };
+    writeEntry(state, writer, { code, parameters, node: sender, data: { disk: copy.disk } });
   }
 }
 
@@ -77,24 +84,21 @@ function applyCopies({ state, writer, sender }: ApplyContext, copies: readonly R
 export const hasLostDisk = ({ disk, connection }: Pick<ReplicatedCopy, 'disk' | 'connection'>): boolean =>
   ['Diskless', 'Failed'].includes(disk) && connection === 'Connected';
 
-/** What has become of a copy since it was last told of, or `null` where that is nothing to remember. */
-function copyNews(node: string, before: ReplicatedCopy, copy: ReplicatedCopy): string | null {
-  const { name, disk, connection } = copy;
-  if (connection === 'StandAlone' && before.connection !== connection)
-    return `${node} stopped replicating ${name}: DRBD is disconnected (StandAlone), possibly after a split brain`;
+/** Returns the code of the event for a change of a replica, or `null` if the change is not logged. */
+function replicaEventCode(before: ReplicatedCopy, copy: ReplicatedCopy) {
+  const { disk, connection } = copy;
+  if (connection === 'StandAlone' && before.connection !== connection) return 'replica-disconnected';
   if (disk === before.disk) return null;
   switch (disk) {
     case 'UpToDate':
-      return `the replica of ${name} on ${node} is up to date again`;
+      return 'replica-up-to-date';
     case 'Inconsistent':
-      return `the replica of ${name} on ${node} is synchronizing`;
+      return 'replica-synchronizing';
     case 'Outdated':
-      return `the replica of ${name} on ${node} is outdated`;
+      return 'replica-outdated';
     case 'Diskless':
     case 'Failed':
-      return before.disk === 'UpToDate' && hasLostDisk(copy)
-        ? `the replica of ${name} on ${node} has lost its backing disk`
-        : null;
+      return before.disk === 'UpToDate' && hasLostDisk(copy) ? 'replica-diskless' : null;
     default:
       return null;
   }
@@ -104,8 +108,8 @@ function copyNews(node: string, before: ReplicatedCopy, copy: ReplicatedCopy): s
 export function applyDiverged(context: ApplyContext, diverged: MessageOf<'diverged'>): void {
   const { state, sender } = context;
   const seq = writeEntry(state, context.writer, {
-    kind: 'divergence',
-    message: `${sender} changed the configuration while separated from the other nodes (${diverged.versions}); its configuration is saved in ${diverged.file}`,
+    code: 'configuration-diverged',
+    parameters: { node: sender, versions: diverged.versions, file: diverged.file },
     node: sender,
     data: { file: diverged.file, versions: diverged.versions },
   });
@@ -117,6 +121,6 @@ export function applyFault({ state, sender, writer }: ApplyContext, { reason, st
   const data = { code: 'NYX_CLUSTER_STATE_INCONSISTENT', stack };
   trigger(
     state,
-    writeEntry(state, writer, { kind: 'divergence', message: faultMessage(sender, reason), node: sender, data }),
+    writeEntry(state, writer, { code: 'state-inconsistent', parameters: { node: sender, reason }, node: sender, data }),
   );
 }

@@ -4,7 +4,6 @@
  * A host is powered on at most once until it has rejoined and stayed in the cluster. Otherwise a host that fails after
  * every boot would be power-cycled forever.
  */
-import { formatDuration } from '@nyx/foundation';
 import type { Fencing } from '../fencing/fencing-messages.ts';
 import type { NodeRecord } from '../state/cluster-state.ts';
 import { findNode } from '../state/cluster-state.ts';
@@ -40,8 +39,8 @@ export function schedulePowerOn(
   isTest: boolean,
 ): void {
   if (node.probation !== undefined && !isTest) {
-    const message = `${node.name} stays powered off: Nyx has already powered it on once, and it did not stay in the cluster for ${formatDuration(PROBATION_MS)}. Repair ${node.name}, then power it on`;
-    writeEntry(state, writer, { kind: 'power-on-failed', message, node: node.name, cause: node.conditionSeq });
+    const parameters = { target: node.name, probationMs: PROBATION_MS };
+    writeEntry(state, writer, { code: 'power-on-withheld', parameters, node: node.name, cause: node.conditionSeq });
     return;
   }
   const reason = isTest ? FAILOVER_TEST : operation.reason;
@@ -72,12 +71,10 @@ export function applyPowerOnEnded(context: ApplyContext, step: Fencing, operatio
   const { state, writer } = context;
   const { target, device } = step;
   if (step.step !== 'aborted') {
-    const hasSucceeded = step.step === 'succeeded';
     writeEntry(state, writer, {
-      kind: hasSucceeded ? 'powered-on' : 'power-on-failed',
-      message: hasSucceeded
-        ? `${target} was powered on again using ${device}`
-        : `${target} could not be powered on again using ${device}: ${step.reason}. Power it on manually`,
+      ...(step.step === 'succeeded'
+        ? { code: 'powered-on', parameters: { target, device } }
+        : { code: 'power-on-failed', parameters: { target, device, reason: step.reason } }),
       node: target,
       cause: operation?.startedSeq ?? null,
       data: { device, agentMs: step.agentMs },

@@ -6,10 +6,10 @@
 
 import { mayRunOn } from '../instances/queries.ts';
 import type { AbsentNode, MessageOf, Summary } from '../messages.ts';
-import { type ConditionEvent, type NodeCondition, nextCondition } from '../nodes/node-machine.ts';
+import { nextCondition, type ConditionEvent, type NodeCondition } from '../nodes/node-machine.ts';
 import { sendNodeEvent } from '../nodes/transitions.ts';
-import { type ClusterState, counts, findNode, hasDeadline, type NodeRecord } from '../state/cluster-state.ts';
-import { trigger, type Writer, writeEntry } from '../state/journal.ts';
+import { counts, findNode, hasDeadline, type ClusterState, type NodeRecord } from '../state/cluster-state.ts';
+import { trigger, type EntryDraft, type Writer, writeEntry } from '../state/journal.ts';
 import type { ApplyContext } from './context.ts';
 
 export interface Presence {
@@ -139,12 +139,12 @@ export function applyOverdue(context: ApplyContext, overdue: MessageOf<'overdue'
   const { state, writer } = context;
   const node = findNode(state, overdue.node);
   if (!node || node.incarnation !== overdue.incarnation || !hasDeadline(node)) return;
-  const what = node.condition === 'awaited' ? node.name : `the cluster manager on ${node.name}`;
+  const code = node.condition === 'awaited' ? 'node-overdue' : 'manager-overdue';
   node.isGivenUp = true;
   sendNodeEvent(state, node, 'DEADLINE_MISSED');
   node.conditionSeq = writeEntry(state, writer, {
-    kind: 'node-lost',
-    message: `${what} did not come back within ${Math.round(overdue.waitedMs / 1000)} s; resources may still be running there`,
+    code,
+    parameters: { node: node.name, waitedMs: overdue.waitedMs },
     node: node.name,
     data: { waitedMs: overdue.waitedMs },
   });
@@ -162,47 +162,23 @@ export function announceConditions(state: ClusterState, writer: Writer, silentMs
   }
 }
 
-function conditionEntry(
-  state: ClusterState,
-  node: NodeRecord,
-  silentMs: number | undefined,
-): Parameters<typeof writeEntry>[2] | null {
+function conditionEntry(state: ClusterState, node: NodeRecord, silentMs: number | undefined): EntryDraft | null {
+  const about = { parameters: { node: node.name }, node: node.name };
   switch (node.condition) {
     case 'lost':
       return {
-        kind: 'node-lost',
-        message: node.isGivenUp
-          ? `${node.name} did not rejoin in time and is considered lost`
-          : `${node.name} stopped responding; it may be down, unreachable or hung`,
-        node: node.name,
+        ...about,
+        code: node.isGivenUp ? 'node-not-rejoined' : 'node-unresponsive',
         data: silentMs === undefined ? {} : { silentMs },
       };
     case 'fenced':
-      return {
-        kind: 'node-lost',
-        message: `${node.name} is offline because it was fenced`,
-        node: node.name,
-        data: { fenced: true },
-      };
-    case 'left': {
-      const running = mayRunOn(state, node.name);
-      const rest = running.length === 0 ? '' : `; ${running.join(', ')} may still be running there`;
-      return { kind: 'node-left', message: `${node.name} left the cluster gracefully${rest}`, node: node.name };
-    }
+      return { ...about, code: 'node-offline-fenced', data: { fenced: true } };
+    case 'left':
+      return { ...about, code: 'node-left', parameters: { node: node.name, mayRun: mayRunOn(state, node.name) } };
     case 'awaited':
-      return {
-        kind: 'node-lost',
-        message: `waiting for ${node.name} to join; according to the saved cluster state, it may be running resources`,
-        node: node.name,
-        data: { awaited: true },
-      };
+      return { ...about, code: 'node-pending', data: { awaited: true } };
     case 'manager-gone':
-      return {
-        kind: 'node-lost',
-        message: `the cluster manager on ${node.name} exited; the node still responds and its resources keep running`,
-        node: node.name,
-        data: { managerOnly: true },
-      };
+      return { ...about, code: 'manager-exited', data: { managerOnly: true } };
     default:
       return null;
   }
@@ -219,9 +195,8 @@ export function determineDc(state: ClusterState, writer: Writer): void {
   const previous = state.dc;
   state.dc = dc;
   if (dc === null) return;
-  const message = previous ? `${dc} took over from ${previous} as the DC` : `${dc} is now the DC`;
   const cause = previous ? (findNode(state, previous)?.conditionSeq ?? null) : null;
-  const seq = writeEntry(state, writer, { kind: 'dc', message, node: dc, cause });
+  const seq = writeEntry(state, writer, { code: 'dc-changed', parameters: { node: dc, previous }, node: dc, cause });
   state.settled = false;
   state.triggerSeq ??= seq;
 }

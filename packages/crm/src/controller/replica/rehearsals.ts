@@ -1,8 +1,6 @@
 /**
  * Rehearsals: a node is switched off and on again on request, to see that the others take over, and what came of it is remembered.
  */
-
-import { formatDuration } from '@nyx/foundation';
 import type { ClusterConfiguration } from '../../configuration/index.ts';
 import type { ClusterCommand } from '../../contract/commands.ts';
 import { isMember } from '../state/cluster-state.ts';
@@ -44,7 +42,7 @@ export function decideRehearsal(
   if (state.takeoverGaps === null) return refused('Nyx has not determined yet whether another node could take over');
   return {
     ...fencing,
-    summary: `failover test started: ${name} will be power-cycled`,
+    summary: { code: 'failover-test-started', parameters: { node: name } },
     then(seq) {
       state.fenceRequests.push({ target: name, seq, reason: 'failover test', isRehearsal: true });
     },
@@ -53,11 +51,10 @@ export function decideRehearsal(
 
 export function noteRehearsal({ state, writer }: ApplyContext, report: Report): RequestOutcome {
   const { node, awayMs, slowest, isBack, failure } = report;
-  const away = awayMs === null ? 'the downtime is unknown' : `the downtime was ${formatDuration(awayMs)}`;
   return {
     summary: failure
-      ? `the failover test of ${node} failed: ${failure}`
-      : `the failover test of ${node} finished: ${away}${slowest === '' ? '' : `; the slowest step was ${slowest}`}${isBack ? '' : `; ${node} has not rejoined yet`}`,
+      ? { code: 'failover-test-failed', parameters: { node, reason: failure } }
+      : { code: 'failover-test-finished', parameters: { node, downtimeMs: awayMs, slowest, isBack } },
     node,
     durable: true,
     then() {

@@ -448,8 +448,8 @@ export class Replica {
     if (recovery === null) return;
     this.isRecovered = true;
     const { state } = this;
-    const summary = 'the cluster continues without the missing nodes: an operator confirmed that they are powered off';
-    const seq = writeEntry(state, writer, { kind: 'command', message: summary, data: { command: 'recover' } });
+    const summary = { code: 'recovery-confirmed', parameters: {} } as const;
+    const seq = writeEntry(state, writer, { ...summary, data: { command: 'recover' } });
     const acceptance = { seq, version: state.version?.sequence ?? 0, summary };
     const { commandId } = recovery;
     this.consequences.push(

@@ -3,7 +3,6 @@
  * announce-restart.
  */
 
-import { formatDuration } from '@nyx/foundation';
 import { type ClusterConfiguration, namesInState, placedPrimitives } from '../../configuration/index.ts';
 import type { Requester, TicketState } from '../../contract/commands.ts';
 import { may, wouldHaveQuorum } from '../authority/authority.ts';
@@ -11,9 +10,10 @@ import { cleanUpInstance } from '../instances/failures.ts';
 import type { MessageOf } from '../messages.ts';
 import { sendNodeEvent } from '../nodes/transitions.ts';
 import { activityOf } from '../planning/activity.ts';
+import { attributed } from '../reporting/command-events.ts';
 import { withChange, withoutBan } from '../state/agent-attributes.ts';
-import { type ClusterState, counts, findNode, isLeaving, type NodeRecord } from '../state/cluster-state.ts';
-import { askerWords, trigger, writeEntry } from '../state/journal.ts';
+import { counts, findNode, isLeaving, type ClusterState, type NodeRecord } from '../state/cluster-state.ts';
+import { trigger, writeEntry } from '../state/journal.ts';
 import { ticketChanges } from '../state/tickets.ts';
 import { commitRefusal } from '../status/denials.ts';
 import { NOT_FOUNDED } from './changes.ts';
@@ -47,10 +47,7 @@ export function applyRequest(context: ApplyContext, message: CommandMessage): vo
   }
   const found = foundBy(context);
   const seq = writeEntry(state, writer, {
-    kind: 'command',
-    message: isSelfAsked(message.asker, context.sender)
-      ? outcome.summary
-      : `${outcome.summary} (by ${askerWords(message.asker)})`,
+    ...attributed(outcome.summary, isSelfAsked(message.asker, context.sender) ? {} : { requester: message.asker }),
     node: outcome.node ?? null,
     resource: outcome.resource ?? null,
     data: { command: message.command.type, ...message.asker },
@@ -144,7 +141,7 @@ export function decideMove(
   // A move of one member of a group is a move of the group: they stay together.
   const moved = placed.group ?? first;
   return {
-    summary: to === null ? `${moved} will move away from ${from}` : `${moved} will move from ${from} to ${to}`,
+    summary: { code: 'move-requested', parameters: { resource: moved, from, to } },
     resource: moved,
     durable: true,
     then(seq) {
@@ -171,13 +168,6 @@ function moveRefusal(state: ClusterState, resource: string, places: readonly str
   return { code, message: `cannot move ${resource}: ${where}` };
 }
 
-const TICKET_WORDS: Readonly<Record<TicketState, string>> = {
-  granted: 'granted',
-  revoked: 'revoked',
-  standby: 'in standby',
-  active: 'no longer in standby',
-};
-
 function decideTicket(
   { state, writer }: ApplyContext,
   configuration: ClusterConfiguration,
@@ -187,7 +177,7 @@ function decideTicket(
   if (!configuration.constraints.some((each) => each.kind === 'ticket' && each.ticket === ticket))
     return unknownTicket(configuration, ticket);
   return {
-    summary: `ticket ${ticket} is ${TICKET_WORDS[wanted]}`,
+    summary: { code: 'ticket-changed', parameters: { ticket, state: wanted } },
     durable: true,
     then() {
       for (const change of ticketChanges(ticket, wanted, writer.epochMs))
@@ -206,9 +196,8 @@ function decideCleanup(
   if (resource !== null && primitives.length === 0) return unknownResource(configuration, resource);
   const known = configuration.nodes.map((entry) => entry.name as string);
   if (node !== null && !known.includes(node)) return unknownNode(node, known);
-  const where = node === null ? '' : ` on ${node}`;
   return {
-    summary: `cleared the failures of ${resource ?? 'all resources'}${where}; Nyx probes ${resource === null ? 'them' : 'it'} again`,
+    summary: { code: 'failures-cleared', parameters: { resource, node } },
     ...(resource === null ? {} : { resource }),
     ...(node === null ? {} : { node }),
     durable: true,
@@ -264,7 +253,7 @@ function decideRecover(context: ApplyContext, confirm: readonly string[]): Reque
     .map((node) => node.name)
     .filter((name) => confirm.includes(name));
   return {
-    summary: `an operator confirmed that ${off.join(' and ')} ${off.length === 1 ? 'is' : 'are'} powered off, which counts as fencing`,
+    summary: { code: 'power-off-confirmed', parameters: { nodes: off } },
     ...(off.length === 1 && off[0] ? { node: off[0] } : {}),
     durable: true,
     then() {
@@ -283,7 +272,7 @@ function decideLeave({ state, sender, consequences }: ApplyContext): RequestOutc
   const node = findNode(state, sender);
   if (!node || !counts(node)) return NOT_FOUNDED;
   return {
-    summary: `${sender} is leaving the cluster; its resources move away first`,
+    summary: { code: 'node-leaving', parameters: { node: sender } },
     node: sender,
     durable: false,
     then() {
@@ -307,20 +296,20 @@ export function othersRestart({ nodes }: ClusterState, self: string, epochMs: nu
   };
 }
 
-/** What the others give up while the vote of the sender is missing; empty where that is nothing. */
-function missingVoteWords({ state, sender, writer }: ApplyContext, configuration: ClusterConfiguration): string {
+/** Returns the resources that the other nodes stop while the sender's vote is missing. */
+function interruptedWithoutVote(
+  { state, sender, writer }: ApplyContext,
+  configuration: ClusterConfiguration,
+): readonly string[] {
   const { defaults } = configuration;
   const others = state.nodes.filter((node) => counts(node) && node.name !== sender).map(({ name }) => name);
-  if (wouldHaveQuorum(configuration, { voters: others })) return '';
-  if (defaults.withoutQuorum === 'ignore' || defaults.withoutQuorum === 'freeze') return '';
-  const affected = [...activityOf(state, configuration, writer.epochMs).values()]
+  if (wouldHaveQuorum(configuration, { voters: others })) return [];
+  if (defaults.withoutQuorum === 'ignore' || defaults.withoutQuorum === 'freeze') return [];
+  return [...activityOf(state, configuration, writer.epochMs).values()]
     .filter(({ instances }) =>
       instances.some(({ managed, activeOn }) => managed && activeOn.some((name) => others.includes(name))),
     )
     .map(({ id }) => id);
-  return affected.length === 0
-    ? ''
-    : `; without its vote the cluster loses quorum, which interrupts ${affected.join(', ')} until ${sender} rejoins`;
 }
 
 /** One node at a time: while one is away nobody else could take over. A promise to be back is worth something only where peers isolate before they take over: else they would not wait. */
@@ -349,12 +338,12 @@ function decideAnnouncement(
       remedy: 'Move the resources away instead: nyxctl leave',
     };
   }
-  const interruption = missingVoteWords(context, configuration);
+  const interrupted = interruptedWithoutVote(context, configuration);
   return {
-    summary: `${sender} is restarting and expects to rejoin within ${formatDuration(withinMs)}${missingVoteWords(context, configuration)}`,
+    summary: { code: 'node-restarting', parameters: { node: sender, withinMs, interrupted } },
     node: sender,
     durable: false,
-    details: { interruptsServices: interruption !== '' },
+    details: { interruptsServices: interrupted.length > 0 },
     then() {
       node.backByMs = writer.epochMs + withinMs;
       consequences.push({ type: 'restart-announced', node: sender, incarnation: node.incarnation, withinMs });

@@ -34,7 +34,7 @@ export function decideRestart(
   const top = first.group ?? first.clone?.id ?? first.primitive.id;
   const places = isPromotable(configuration, top) ? running[0]?.promotedOn : first.clone ? [] : running[0]?.activeOn;
   return {
-    summary: `${resource} will be restarted`,
+    summary: { code: 'restart-requested', parameters: { resource } },
     resource,
     durable: true,
     then(seq) {
@@ -67,7 +67,9 @@ export function startAgain({ state, writer }: ApplyContext, restarts: readonly R
     if (from !== null) {
       state.moves = [...state.moves.filter((move) => move.resource !== top), { resource: top, to: from, from, seq }];
     }
-    const message = `starting ${resource} again to complete its restart`;
-    trigger(state, writeEntry(state, writer, { kind: 'command', message, resource, cause: seq }));
+    trigger(
+      state,
+      writeEntry(state, writer, { code: 'restart-continued', parameters: { resource }, resource, cause: seq }),
+    );
   }
 }

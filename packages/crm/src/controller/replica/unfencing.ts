@@ -58,8 +58,9 @@ function applyEnd(
     trouble: succeeded ? null : reason,
   });
   const seq = writeEntry(state, writer, {
-    kind: succeeded ? 'unfencing-succeeded' : 'unfencing-failed',
-    message: succeeded ? `${node} was unfenced` : `unfencing of ${node} failed: ${reason}`,
+    ...(succeeded
+      ? { code: 'unfencing-succeeded', parameters: { node } }
+      : { code: 'unfencing-failed', parameters: { node, reason } }),
     node,
     data: { attempt, durationMs },
   });

@@ -23,12 +23,12 @@ export function usersAfter({ users: inForce, proposals }: ClusterState, command:
   const user = users.find((each) => each.name === name);
   if (!user) return unknownUser(name, users);
   if (command.type === 'remove-user') {
-    return { users: users.filter((each) => each !== user), summary: `user ${name} was deleted` };
+    return { users: users.filter((each) => each !== user), summary: { code: 'user-deleted', parameters: { name } } };
   }
   const { sessionSecret } = command;
   return {
     users: users.map((each) => (each === user ? { ...user, sessionSecret } : each)),
-    summary: `user ${name} was signed out of all sessions`,
+    summary: { code: 'user-signed-out', parameters: { name } },
   };
 }
 
@@ -50,10 +50,9 @@ function put(
       message: `the cluster already has the maximum of ${USERS_MAX} users`,
     };
   }
-  const may = scope === 'admin' ? 'admin access' : 'read-only access';
   return {
     users: known ? users.map((each) => (each === known ? user : each)) : [...users, user],
-    summary: known ? `user ${name} has a new password and ${may}` : `user ${name} was created with ${may}`,
+    summary: { code: known ? 'user-updated' : 'user-created', parameters: { name, scope } },
   };
 }
 

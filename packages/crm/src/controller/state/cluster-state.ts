@@ -5,15 +5,17 @@
  * by the functions under `replica/`. So equal histories give equal states, and any member can
  * take charge at once. It is plain data: it is sent as a snapshot and written to disk as it stands.
  */
+
 import type { Requester } from '../../contract/commands.ts';
-import type { JournalEntry } from '../../contract/journal.ts';
 import type { Override } from '../../contract/overrides.ts';
 import type { TakeoverGap } from '../../contract/status-view.ts';
 import type { UserCredentials } from '../../contract/users.ts';
 import type { AgentRecommendations, ReplicatedCopy } from '../../ports.ts';
 import type { Instance } from '../instances/instance.ts';
 import type { FollowUp, Notice } from '../messages.ts';
-import type { NodeCondition } from '../nodes/node-machine.ts';
+import { type NodeCondition } from '../nodes/node-machine.ts';
+import { type StoredEntry } from '../reporting/catalog.ts';
+import { type CommandSummary } from '../reporting/command-events.ts';
 import type { AttributeTable } from './agent-attributes.ts';
 import type { EarlierEdition, Edition } from './editions.ts';
 import type { FencingOperation } from './fencing-operation.ts';
@@ -78,7 +80,7 @@ export interface Proposal {
   readonly at: string;
   readonly ring: string;
   readonly kind: 'founding' | 'configuration' | 'attributes';
-  readonly summary: string;
+  readonly summary: CommandSummary;
   /** What the document was called. Null: it is the one before. */
   readonly origin: string | null;
   readonly document: string;
@@ -317,7 +319,7 @@ export interface ClusterState {
   /** How many revisions were about what people are told alone, which no plan knows. */
   newsRevisions: number;
   dc: string | null;
-  journal: JournalEntry[];
+  journal: StoredEntry[];
   lastSeq: number;
 }
 

@@ -1,8 +1,9 @@
 /**
  * Writing the journal. Entries are made while a message is applied, so every member gives an entry the same number.
  */
-import type { Requester } from '../../contract/commands.ts';
-import type { JournalEntry, JournalKind } from '../../contract/journal.ts';
+
+import type { JournalEntry } from '../../contract/journal.ts';
+import { type ClusterEvent, kindOf } from '../reporting/catalog.ts';
 import { type ClusterState, JOURNAL_MAX } from './cluster-state.ts';
 import { turn } from './follow-ups.ts';
 
@@ -12,14 +13,13 @@ export interface Writer {
   readonly epochMs: number;
 }
 
-export interface EntryDraft {
-  readonly kind: JournalKind;
-  readonly message: string;
+/** An event with the node and resource that it concerns, and the number of the entry that caused it. */
+export type EntryDraft = ClusterEvent & {
   readonly node?: string | null;
   readonly resource?: string | null;
   readonly cause?: number | null;
   readonly data?: JournalEntry['data'];
-}
+};
 
 export const isoTime = (epochMs: number): string => {
   const days = Math.floor(epochMs / 86_400_000);
@@ -55,8 +55,9 @@ export function writeEntry(state: ClusterState, writer: Writer, draft: EntryDraf
     seq: state.lastSeq,
     at: isoTime(writer.epochMs),
     by: writer.by,
-    kind: draft.kind,
-    message: draft.message,
+    kind: kindOf(draft),
+    code: draft.code,
+    parameters: draft.parameters,
     node: draft.node ?? null,
     resource: draft.resource ?? null,
     cause: draft.cause ?? null,
@@ -65,9 +66,6 @@ export function writeEntry(state: ClusterState, writer: Writer, draft: EntryDraf
   if (state.journal.length > JOURNAL_MAX) state.journal.splice(0, state.journal.length - JOURNAL_MAX);
   return state.lastSeq;
 }
-
-/** Who asked for something, and why: `alice: more memory`. */
-export const askerWords = ({ by, reason }: Requester): string => (reason === '' ? by : `${by}: ${reason}`);
 
 /** Notes that `seq` is why the next plan is made, and that work may follow. */
 export function trigger(state: ClusterState, seq: number): void {

@@ -41,7 +41,7 @@ describe('configuration histories', () => {
       at: '',
       ring: '1.1',
       kind: 'configuration',
-      summary: '',
+      summary: { code: 'configuration-changed', parameters: { origin: 'a test' } },
       origin: 'nyx.yaml',
       document: text,
       documentDigest: '',

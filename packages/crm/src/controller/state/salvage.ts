@@ -6,7 +6,7 @@
  */
 import type { Environment } from '../replica/context.ts';
 import { nodeRecord } from '../replica/presence.ts';
-import { type ClusterState, emptyState, isMember, type NodeRecord } from './cluster-state.ts';
+import { emptyState, isMember, type ClusterState, type NodeRecord, type Proposal } from './cluster-state.ts';
 
 const KEPT_FIELDS: readonly (keyof ClusterState)[] = [
   // The configuration, its history, and the changes that may have been acknowledged.
@@ -44,6 +44,19 @@ export function salvageState(stored: Partial<ClusterState>, readDocument: Enviro
     return reading.ok ? reading.digest : '';
   };
   state.documentDigest = digestOf(state.document);
-  state.proposals = state.proposals.map((proposal) => ({ ...proposal, documentDigest: digestOf(proposal.document) }));
+  state.proposals = state.proposals.map((proposal) => ({
+    ...proposal,
+    summary: summaryOf(proposal),
+    documentDigest: digestOf(proposal.document),
+  }));
   return state;
+}
+
+/** Older builds stored the summary of a proposal as text. */
+function summaryOf({ kind, summary }: Proposal): Proposal['summary'] {
+  if (typeof summary !== 'string') return summary;
+  return {
+    code: kind === 'attributes' ? 'converted-command' : 'converted-configuration-change',
+    parameters: { text: summary },
+  };
 }

@@ -3,6 +3,7 @@
  *
  * To add or change a field of `ClusterState`, change it here too. The compiler names each field that differs.
  */
+
 import { type Static, type TSchema, Type } from 'typebox';
 import { JournalKind } from '../../contract/journal.ts';
 import { Override } from '../../contract/overrides.ts';
@@ -13,6 +14,7 @@ import { INSTANCE_STATES } from '../instances/instance-machine.ts';
 import { Nullable, OneOf } from '../message-parts.ts';
 import { Dispatch, MESSAGE_SCHEMAS, Observed, Summary } from '../messages.ts';
 import { NODE_CONDITIONS } from '../nodes/node-machine.ts';
+import { type CommandSummary } from '../reporting/command-events.ts';
 import type { ClusterState } from './cluster-state.ts';
 
 const { Array: List, Object: Fields, Optional } = Type;
@@ -24,6 +26,9 @@ const EDITION = { version: Num, at: Text, by: Text, reason: Text, origin: Text }
 const OPERATION = Dispatch.properties.operations.items.properties;
 const NodeAttributes = Table(Fields({ standby: Flag }));
 
+/** Codes and parameters are not checked against the catalog, because a newer release may have written them. */
+const EVENT = { code: Text, parameters: Table(Type.Unknown()) };
+
 const Proposal = Fields({
   commandId: Text,
   author: Text,
@@ -31,7 +36,7 @@ const Proposal = Fields({
   at: Text,
   ring: Text,
   kind: OneOf('founding', 'configuration', 'attributes'),
-  summary: Text,
+  summary: Type.Unsafe<CommandSummary>(Fields(EVENT)),
   origin: TextOrNull,
   document: Text,
   documentDigest: Text,
@@ -183,17 +188,17 @@ const DeviceRecord = Fields({
   failsDespiteChecks: Optional(Flag),
 });
 
-const JournalEntry = Fields({
+const ENTRY = {
   seq: Num,
   at: Text,
   by: Text,
   kind: JournalKind,
-  message: Text,
   node: TextOrNull,
   resource: TextOrNull,
   cause: NumOrNull,
   data: Table(Type.Union([Text, Num, Flag, Type.Null()])),
-});
+};
+const JournalEntry = Type.Union([Fields({ ...ENTRY, ...EVENT }), Fields({ ...ENTRY, message: Text })]);
 
 const Schema = Fields({
   revision: Num,

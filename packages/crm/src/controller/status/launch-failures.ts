@@ -3,18 +3,18 @@ import { type ClusterConfiguration, primitiveOf } from '../../configuration/inde
 import type { Instance } from '../instances/instance.ts';
 import { launchFailures, mayRun } from '../instances/queries.ts';
 import { isUnsought } from '../planning/discovery.ts';
+import { type ClusterEvent, renderEvent } from '../reporting/catalog.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 
-/** Returns the cause of an instance's launch failure and its consequence, as one message. */
-export function describeLaunchFailure(instance: Instance): string {
+/** Returns the cause of an instance's launch failure and its consequence, as an event. */
+export function launchFailureEvent(instance: Instance): ClusterEvent {
   const { resource, node, state, launchFailure } = instance;
-  const reason = launchFailure?.reason;
-  if (state === 'unknown')
-    return `${node} cannot launch the agent to probe ${resource} (${reason}); ${resource} may be running there, so it cannot start on another node`;
-  return mayRun(instance)
-    ? `${node} cannot launch the agent of ${resource} (${reason}); ${resource} is left running there, and cannot be monitored, stopped or moved`
-    : `${node} cannot launch the agent of ${resource} (${reason}); ${resource} cannot start there`;
+  const parameters = { resource, node, reason: launchFailure?.reason ?? '' };
+  if (state === 'unknown') return { code: 'launch-failed-unprobed', parameters };
+  return { code: mayRun(instance) ? 'launch-failed-running' : 'launch-failed-stopped', parameters };
 }
+
+export const describeLaunchFailure = (instance: Instance): string => renderEvent(launchFailureEvent(instance));
 
 /** Returns the instances with a launch failure, except those on nodes where the resource is not meant to run. */
 export const reportedLaunchFailures = (state: ClusterState, configuration: ClusterConfiguration): readonly Instance[] =>

@@ -4,12 +4,14 @@
  * Decides nothing: whether the word of a person is taken is decided in the agreed order (`replica/requests.ts`). Whether a node answers
  * on a network is for the shell to find out; here only what the ring hears of it.
  */
+
 import { floatingAddresses } from '../../configuration/floating-addresses.ts';
 import { placedPrimitives } from '../../configuration/index.ts';
 import type { Recovery, UnconfirmedNode } from '../../contract/recovery.ts';
 import { mayRunAt } from '../instances/queries.ts';
 import type { Summary } from '../messages.ts';
 import { awaitedNodes } from '../replica/presence.ts';
+import { messageOf } from '../reporting/catalog.ts';
 import { counts, findNode, type NodeRecord } from '../state/cluster-state.ts';
 import { isoTime } from '../state/journal.ts';
 import type { StatusInput } from './view-input.ts';
@@ -54,7 +56,7 @@ function departureOf(
 ): Pick<UnconfirmedNode, 'how' | 'at'> {
   const last = state.journal.findLast((entry) => entry.node === name && DEPARTURES.includes(entry.kind));
   if (condition === 'never-seen' || !last) return { how: `${self.name} has never seen ${name}`, at: null };
-  if (last.kind !== 'node-joined') return { how: last.message, at: last.at };
+  if (last.kind !== 'node-joined') return { how: messageOf(last), at: last.at };
   return {
     how: `${name} was online when ${self.name} last saved the cluster state`,
     at: state.journal.at(-1)?.at ?? null,

@@ -24,10 +24,11 @@ import { hasLaunchFailure, instanceHistory, operationsInFlight } from '../instan
 import { activityIn, type PrimitiveActivity } from '../planning/activity.ts';
 import { awaited } from '../planning/awaited.ts';
 import { clusterModel } from '../planning/cluster-model.ts';
+import { describeRequester } from '../reporting/template.ts';
 import { counts, findNode } from '../state/cluster-state.ts';
 import { pendingFencing } from '../state/fencing-operation.ts';
 import { effectiveHolds, maintenanceOf, stopOf } from '../state/holds.ts';
-import { askerWords, isoTime } from '../state/journal.ts';
+import { isoTime } from '../state/journal.ts';
 import { describeWaitForMember } from './launch-failures.ts';
 import type { StatusInput } from './view-input.ts';
 
@@ -202,7 +203,7 @@ function reasonOf(input: StatusInput, model: ClusterModel, subject: Subject): st
   }
   if (subject.maintenance) return maintenanceWords(subject.maintenance, activity);
   if (subject.stop && awaits === null && activity?.activeOn.length === 0) {
-    return `stopped by ${askerWords(subject.stop)}. To start it, run: nyxctl start ${subject.stop.resource}`;
+    return `stopped by ${describeRequester(subject.stop)}. To start it, run: nyxctl start ${subject.stop.resource}`;
   }
   const forMember = input.configuration && describeWaitForMember(input.state, input.configuration, id);
   const placement = awaits ?? forMember ?? (plan ? placementWords(model, plan, id) : 'it has not been scheduled yet');
@@ -217,7 +218,7 @@ function maintenanceWords(hold: Readonly<Override>, activity: PrimitiveActivity 
     activeOn.length === 0
       ? 'when maintenance began, it was stopped'
       : `when maintenance began, it was running on ${listed(activeOn)}${promoted}`;
-  return `put in maintenance mode by ${askerWords(hold)}. It is not monitored; ${seen}`;
+  return `put in maintenance mode by ${describeRequester(hold)}. It is not monitored; ${seen}`;
 }
 
 function resourceState(input: StatusInput, configuration: ClusterConfiguration, subject: Subject): ResourceState {

@@ -18,9 +18,6 @@ export interface ReplicaFault {
   readonly stack: string;
 }
 
-export const faultMessage = (node: string, reason: string): string =>
-  `failover and changes are suspended, because the cluster state on ${node} is inconsistent (${reason})`;
-
 export class Integrity {
   /** The first fault of the current replica. Later ones are probably its consequences. */
   fault: ReplicaFault | null = null;

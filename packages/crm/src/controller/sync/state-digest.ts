@@ -4,7 +4,6 @@ import type { Digest } from '../state/lineage.ts';
 
 /** Fields that hold sentences for operators. Two releases with the same feature level may word them differently. */
 const PROSE_FIELDS: ReadonlySet<string> = new Set([
-  'summary',
   'reason',
   'exitReason',
   'lastError',

@@ -2,7 +2,7 @@
  * Checks that an acknowledged change is durable: on the disks of all current members or on a majority, depending on the
  * command.
  */
-import { isMember } from '@nyx/crm/core';
+import { isMember, messageOf } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
@@ -54,7 +54,7 @@ export class AcknowledgedChangesAreOnDisk implements ManagedChecker {
     } else if (NEEDS_MAJORITY_OF_DISKS.includes(command.type)) {
       this.evaluations++;
       const isWritten = ({ disk }: ManagedHost): boolean =>
-        disk.read()?.journal.some(({ seq, message }) => seq === acceptance.seq && message === acceptance.summary) ??
+        disk.read()?.journal.some((entry) => entry.seq === acceptance.seq && messageOf(entry) === acceptance.summary) ??
         false;
       const count = hosts.filter(isWritten).length;
       const isEnough = hosts.length === 2 ? count > 0 : 2 * count > this.#nodeCount(name);

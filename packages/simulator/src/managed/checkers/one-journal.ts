@@ -2,7 +2,7 @@
  * Checks that the event log is append-only: an entry that a majority of nodes has on disk keeps its position and
  * content.
  */
-import type { JournalEntry, Write } from '@nyx/crm/core';
+import { messageOf, type StoredEntry, type Write } from '@nyx/crm/core';
 import { entryOf, Violation } from '../../checkers/checker.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
@@ -16,7 +16,7 @@ export class TheJournalOnlyGrows implements ManagedChecker {
   /** The event log entries on each host's disk, as text, keyed by sequence number. */
   readonly #disks = new Map<ManagedHost, Map<number, string>>();
   /** The event log entries that each host has written since it last wrote its cluster state. */
-  readonly #written = new Map<ManagedHost, readonly JournalEntry[]>();
+  readonly #written = new Map<ManagedHost, readonly StoredEntry[]>();
   readonly #agreed = new Map<number, string>();
 
   constructor(cluster: ManagedCluster) {
@@ -68,4 +68,4 @@ export class TheJournalOnlyGrows implements ManagedChecker {
   }
 }
 
-const textOf = ({ seq, at, by, kind, message }: JournalEntry): string => `${seq} ${at} ${by} ${kind} ${message}`;
+const textOf = (entry: StoredEntry): string => `${entry.seq} ${entry.at} ${entry.by} ${entry.kind} ${messageOf(entry)}`;

@@ -1,4 +1,5 @@
 /** The conditions that a cluster script can test. */
+import { messageOf } from '@nyx/crm/core';
 import { assert } from '@nyx/foundation';
 import { type OperatorRequest, refusalOf } from '../checkers/checker.ts';
 import { nameOfNode } from '../world/documents.ts';
@@ -103,7 +104,8 @@ function oneDc({ hosts }: ManagedCluster): string | null {
 
 function findLogEntry({ hosts }: ManagedCluster, what: string): string | null {
   const entries = hosts.flatMap(({ manager }) => manager?.core.state.journal ?? []);
-  return entries.find(({ kind }) => kind === what)?.message ?? null;
+  const entry = entries.find(({ kind }) => kind === what);
+  return entry ? messageOf(entry) : null;
 }
 
 function status({ hosts }: ManagedCluster, id: number, [resource, ...expected]: readonly string[]): string | null {

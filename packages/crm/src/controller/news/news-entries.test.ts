@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
+import { renderEvent } from '../reporting/catalog.ts';
 import type { Trouble } from '../state/troubles.ts';
-import { backEntry } from './news-words.ts';
+import { backEntry } from './news-entries.ts';
 
 const trouble = (subject: string): Trouble => ({
   ...{ subject, wellMs: 1000, notedMs: 3000, overMs: 8000, node: 'alpha', causeSeq: null },
@@ -11,13 +12,18 @@ const there = new Map([
   ['mail', { is: 'there', node: 'beta' } as const],
 ]);
 
+function back(...input: Parameters<typeof backEntry>) {
+  const { event, data } = backEntry(...input);
+  return { message: renderEvent(event), data };
+}
+
 test('reports measured downtime if available, and otherwise labels it as an estimate', () => {
   const measured = ({ subject }: Trouble): number | null => (subject === 'web' ? 4000 : null);
-  expect(backEntry([trouble('web')], there, measured)).toMatchObject({
+  expect(back([trouble('web')], there, measured)).toMatchObject({
     message: 'web is running again on beta. Clients got no response for 4 seconds.',
     data: { awayMs: 4000, estimated: false },
   });
-  expect(backEntry([trouble('web'), trouble('mail')], there, measured)).toMatchObject({
+  expect(back([trouble('web'), trouble('mail')], there, measured)).toMatchObject({
     message: 'web and mail are running again on beta. Estimated downtime: about 7 seconds.',
     data: { awayMs: 7000, estimated: true },
   });
@@ -25,6 +31,6 @@ test('reports measured downtime if available, and otherwise labels it as an esti
 
 test('does not round a fraction of a second up to a whole second', () => {
   const short = [{ ...trouble('web'), overMs: 1340 }];
-  expect(backEntry(short, there, () => null).message).toContain('Estimated downtime: less than a second.');
-  expect(backEntry(short, there, () => 340).message).toContain('no response for less than a second.');
+  expect(back(short, there, () => null).message).toContain('Estimated downtime: less than a second.');
+  expect(back(short, there, () => 340).message).toContain('no response for less than a second.');
 });

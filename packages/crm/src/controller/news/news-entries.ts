@@ -1,5 +1,4 @@
-/** The four messages, as people read them on a phone in the night: what is so, why, and what to do where only they can do it. */
-import { listed } from '@nyx/foundation';
+/** Builds the events about services and redundancy. Their texts are in `reporting/service-events.ts`. */
 import type { TakeoverGap } from '../../contract/status-view.ts';
 import type { Subject, Trouble } from '../state/troubles.ts';
 import type { News } from './news-messages.ts';
@@ -7,22 +6,8 @@ import type { Sight } from './services.ts';
 
 type Entry = News['entries'][number];
 
-const is = (names: readonly unknown[]): string => (names.length === 1 ? 'is' : 'are');
-
 const subjectsOf = (troubles: readonly Trouble[]): readonly string[] =>
   troubles.flatMap(({ subject }) => subject ?? []);
-
-/** `6 seconds`, `3 minutes`: as exact as anybody needs it. */
-export function timeWords(ms: number): string {
-  const seconds = Math.round(ms / 1000);
-  const [count, unit] =
-    seconds < 120
-      ? [seconds, 'second']
-      : seconds < 7200
-        ? [Math.round(seconds / 60), 'minute']
-        : [Math.round(seconds / 3600), 'hour'];
-  return `${count} ${unit}${count === 1 ? '' : 's'}`;
-}
 
 export function downEntry(troubles: readonly Trouble[], sights: ReadonlyMap<Subject, Sight>): Entry {
   const names = subjectsOf(troubles);
@@ -31,11 +16,11 @@ export function downEntry(troubles: readonly Trouble[], sights: ReadonlyMap<Subj
     return sight?.is === 'away' ? [sight] : [];
   });
   const isSure = absences.some(({ isUncertain }) => !isUncertain);
-  const reasons = [...new Set(absences.map(({ why }) => why))];
+  const all = absences.flatMap(({ cause }) => cause ?? []);
+  const causes = [...new Map(all.map((cause) => [JSON.stringify(cause), cause])).values()];
   const node = troubles[0]?.node ?? null;
   return {
-    kind: 'service-down',
-    message: `${listed(names)} ${isSure ? is(names) : 'may be'} down. ${reasons.slice(0, 2).join(' ')}`,
+    event: { code: 'service-down', parameters: { services: names, isCertain: isSure, causes } },
     node,
     resource: names[0] ?? null,
     cause: troubles[0]?.causeSeq ?? null,
@@ -63,13 +48,11 @@ export function backEntry(
   });
   const awayMs = times.length < troubles.length ? null : Math.max(0, ...times);
   const [to = null] = nodes;
-  const where = to === null ? '' : ` on ${listed([...nodes])}`;
   return {
-    kind: 'service-back',
-    message:
-      awayMs === 0
-        ? `${listed(names)} ${is(names)} running${where}. There was no outage.`
-        : `${listed(names)} ${is(names)} running again${where}. ${awayWords(awayMs, isEstimated)}`,
+    event: {
+      code: 'service-back',
+      parameters: { services: names, nodes: [...nodes], downtimeMs: awayMs, isEstimated },
+    },
     node: to,
     resource: names[0] ?? null,
     cause: troubles[0]?.causeSeq ?? null,
@@ -77,20 +60,10 @@ export function backEntry(
   };
 }
 
-function awayWords(ms: number | null, isEstimated: boolean): string {
-  if (ms === null) return 'The downtime is unknown.';
-  const time = ms < 1000 ? 'less than a second' : `${isEstimated ? 'about ' : ''}${timeWords(ms)}`;
-  return isEstimated ? `Estimated downtime: ${time}.` : `Clients got no response for ${time}.`;
-}
-
 export function redundancyLostEntry(gaps: readonly TakeoverGap[]): Entry {
   const [first] = gaps;
-  const sentences = gaps.map(
-    ({ node, resources, why }) => `No failover is possible for ${listed(resources)} on ${node}: ${why}.`,
-  );
   return {
-    kind: 'redundancy-lost',
-    message: sentences.slice(0, 2).join(' '),
+    event: { code: 'redundancy-lost', parameters: { gaps } },
     node: first?.node ?? null,
     resource: first?.resources[0] ?? null,
     cause: null,
@@ -99,8 +72,7 @@ export function redundancyLostEntry(gaps: readonly TakeoverGap[]): Entry {
 }
 
 export const redundancyBackEntry = (): Entry => ({
-  kind: 'redundancy-back',
-  message: 'Failover is possible again.',
+  event: { code: 'redundancy-back', parameters: {} },
   node: null,
   resource: null,
   cause: null,

@@ -1,0 +1,34 @@
+/** Determines why a node cannot run resources now. */
+
+import { isCutOff } from '../replica/unfencing.ts';
+import type { UnavailableNode } from '../reporting/service-events.ts';
+import { type ClusterState, counts, type NodeRecord } from '../state/cluster-state.ts';
+
+/** Returns the nodes among `nodes` that cannot run resources, each with the reason. */
+export const unavailableNodes = (state: ClusterState, nodes: readonly NodeRecord[]): readonly UnavailableNode[] =>
+  nodes.flatMap((node) => {
+    const reason = unavailability(state, node);
+    return reason === null ? [] : [{ node: node.name, state: reason }];
+  });
+
+/** Returns `null` if the node can run resources. */
+export function unavailability(state: ClusterState, node: NodeRecord): UnavailableNode['state'] | null {
+  const { name, condition } = node;
+  if (counts(node) && isCutOff(state, name)) return 'fabric-fenced';
+  switch (condition) {
+    case 'online':
+      return state.attributes[name]?.standby === true ? 'standby' : null;
+    case 'joining':
+    case 'manager-gone':
+      return 'starting';
+    case 'leaving':
+    case 'lost':
+    case 'left':
+      return condition;
+    case 'fenced':
+      return isCutOff(state, name) ? 'fabric-fenced' : 'fenced';
+    case 'awaited':
+    case 'never-seen':
+      return 'not-joined';
+  }
+}

@@ -1,0 +1,45 @@
+import { expect, it } from 'vitest';
+import { emptyState } from '../state/cluster-state.ts';
+import { writeEntry } from '../state/journal.ts';
+import { CATALOG_PARTS, renderEntry, renderEvent } from './catalog.ts';
+import { attributed } from './command-events.ts';
+
+const writer = { by: 'alpha', epochMs: 0 };
+
+it('defines each code once', () => {
+  const codes = CATALOG_PARTS.flatMap((part) => Object.keys(part));
+  expect(codes).toEqual([...new Set(codes)]);
+});
+
+it('replicates the code and parameters, and adds the text for clients', () => {
+  const state = emptyState();
+  const event = { code: 'resource-moved', parameters: { resource: 'web', from: 'alpha', to: 'beta' } } as const;
+  writeEntry(state, writer, event);
+  expect(state.journal[0]).not.toHaveProperty('message');
+  expect(state.journal.map(renderEntry)).toMatchObject([
+    { ...event, kind: 'failover', message: 'web is now running on beta (previously on alpha)' },
+  ]);
+});
+
+it('rejects an unknown code and wrong parameters at compile time', () => {
+  // @ts-expect-error The code has no template.
+  expect(() => writeEntry(emptyState(), writer, { code: 'node-exploded', parameters: {} })).toThrow('node-exploded');
+  // @ts-expect-error The parameters belong to another code.
+  writeEntry(emptyState(), writer, { code: 'node-joined', parameters: { resource: 'web' } });
+});
+
+it('names the requester and the version in the event of a command, but not in its summary', () => {
+  const summary = { code: 'user-deleted', parameters: { name: 'bob' } } as const;
+  expect(renderEvent(summary)).toBe('user bob was deleted');
+  expect(renderEvent(attributed(summary, { requester: { by: 'alice', reason: 'left' }, version: 7 }))).toBe(
+    'user bob was deleted (version 7, by alice: left)',
+  );
+});
+
+it.each([
+  ['an unknown code', 'node-upgraded'],
+  ['a code that is the name of an object property', 'constructor'],
+  ['parameters that the template cannot use', 'node-left'],
+])('shows the code and parameters of an event with %s', (_, code) => {
+  expect(renderEvent({ code, parameters: { node: 'beta' } })).toBe(`${code} {"node":"beta"}`);
+});

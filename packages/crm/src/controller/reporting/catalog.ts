@@ -1,0 +1,65 @@
+/**
+ * The message catalog: the kind and the English text of every event.
+ *
+ * The state machine records only codes and parameters. They are rendered here when an event leaves the core. Stored
+ * events outlive a release, so a code keeps the meaning of its parameters. To change them, add a new code.
+ */
+import type { JournalEntry, JournalKind } from '../../contract/journal.ts';
+import { COMMAND_EVENTS, PENDING_CHANGE_EVENTS } from './command-events.ts';
+import { FENCING_EVENTS } from './fencing-events.ts';
+import { NODE_EVENTS } from './node-events.ts';
+import { PLAN_EVENTS } from './plan-events.ts';
+import { RESOURCE_EVENTS } from './resource-events.ts';
+import { SERVICE_EVENTS } from './service-events.ts';
+import type { EventOf, Template } from './template.ts';
+
+/** The parts of the catalog. No code may appear in two of them. */
+export const CATALOG_PARTS = [
+  COMMAND_EVENTS,
+  PENDING_CHANGE_EVENTS,
+  FENCING_EVENTS,
+  NODE_EVENTS,
+  PLAN_EVENTS,
+  RESOURCE_EVENTS,
+  SERVICE_EVENTS,
+] as const;
+
+type EventOfEach<Part> = Part extends unknown ? EventOf<Part> : never;
+
+/** A code of this release with the parameters that its template needs. */
+export type ClusterEvent = EventOfEach<(typeof CATALOG_PARTS)[number]>;
+
+/** An event as it was stored or received. Another release may have written it, so its code may be unknown. */
+interface CodedEvent {
+  readonly code: string;
+  readonly parameters: Readonly<Record<string, unknown>>;
+}
+
+/** An entry of the replicated journal. Builds without the catalog stored the text instead of a code. */
+export type StoredEntry = Omit<JournalEntry, 'message' | 'code' | 'parameters'> &
+  (CodedEvent | { readonly message: string });
+
+const TEMPLATES = new Map<string, Template<never>>(CATALOG_PARTS.flatMap((part) => Object.entries(part)));
+
+/** Returns the kind of an event. Throws if the code is unknown. */
+export function kindOf({ code }: ClusterEvent): JournalKind {
+  const template = TEMPLATES.get(code);
+  if (!template) throw new Error(`unknown event code ${code}`);
+  return template.kind;
+}
+
+/** Returns the text of an event. Never throws: an event that this release cannot render is shown as code and JSON. */
+export function renderEvent({ code, parameters }: CodedEvent): string {
+  try {
+    const template = TEMPLATES.get(code);
+    if (template) return template.text(parameters as never);
+  } catch {
+    // The parameters do not have the expected form. One such event must not make the whole event log unreadable.
+  }
+  return `${code} ${JSON.stringify(parameters)}`;
+}
+
+export const messageOf = (entry: StoredEntry): string => ('message' in entry ? entry.message : renderEvent(entry));
+
+/** Returns the entry as clients see it, with its text. */
+export const renderEntry = (entry: StoredEntry): JournalEntry => ({ ...entry, message: messageOf(entry) });

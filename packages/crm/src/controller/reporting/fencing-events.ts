@@ -1,0 +1,71 @@
+/** The events of fencing and unfencing. In a failure, `reason` is the error of the fence agent. */
+import { formatDuration } from '@nyx/foundation';
+import { event } from './template.ts';
+
+type Attempt = { target: string; device: string | null };
+
+export const FENCING_EVENTS = {
+  'fencing-delayed': event<{ target: string; delayMs: number; reason: string }>(
+    'fencing-delayed',
+    ({ target, delayMs, reason }) => `fencing of ${target} is delayed by ${Math.round(delayMs)} ms: ${reason}`,
+  ),
+  'fencing-started': event<Attempt & { by: string; agent: string | null; action: string; attempt: number }>(
+    'fencing-started',
+    ({ by, target, device, agent, action, attempt }) =>
+      `${by} is fencing ${target} using ${device} (${agent}, ${action}, attempt ${attempt})`,
+  ),
+  'fencing-succeeded': event<Attempt>(
+    'fencing-succeeded',
+    ({ target, device }) => `${target} was fenced using ${device} (verified)`,
+  ),
+  'found-powered-off': event<Attempt>(
+    'fencing-succeeded',
+    ({ target, device }) => `${target} counts as fenced: ${device} reports that it is powered off`,
+  ),
+  'fencing-failed': event<Attempt & { reason: string }>(
+    'fencing-failed',
+    ({ target, device, reason }) => `fencing of ${target} using ${device} failed: ${reason}`,
+  ),
+  'fencing-postponed': event<Attempt>(
+    'fencing-failed',
+    ({ target, device }) =>
+      `fencing of ${target} is postponed: ${device} responded after this node's turn in the fence race had ended`,
+  ),
+  'fencing-canceled': event<Attempt & { mayTakeEffect: boolean }>(
+    'fencing-failed',
+    ({ target, device, mayTakeEffect }) =>
+      mayTakeEffect
+        ? `fencing of ${target} was canceled because ${target} responded; the order may have reached ${device}, so its outcome is unknown`
+        : `fencing of ${target} was canceled because ${target} responded; no order was sent to ${device}`,
+  ),
+  'fencing-disproved': event<Attempt>('fencing-failed', ({ target, device }) =>
+    device === null
+      ? `${target} was reported as off, but kept running; its resources may have been active on two nodes at once`
+      : `${device} reported ${target} as off, but ${target} kept running; its resources may have been active on two nodes at once`,
+  ),
+  'fabric-fencing-late': event<Attempt>(
+    'fencing-failed',
+    ({ target, device }) =>
+      `fabric fencing of ${target} using ${device} finished too late to count: ${target} may have been unfenced in the meantime`,
+  ),
+  'powered-on': event<Attempt>('powered-on', ({ target, device }) => `${target} was powered on again using ${device}`),
+  'power-on-failed': event<Attempt & { reason: string }>(
+    'power-on-failed',
+    ({ target, device, reason }) =>
+      `${target} could not be powered on again using ${device}: ${reason}. Power it on manually`,
+  ),
+  'power-on-withheld': event<{ target: string; probationMs: number }>(
+    'power-on-failed',
+    ({ target, probationMs }) =>
+      `${target} stays powered off: Nyx has already powered it on once, and it did not stay in the cluster for ${formatDuration(probationMs)}. Repair ${target}, then power it on`,
+  ),
+  'failover-test-aborted': event<{ target: string; reason: string }>(
+    'command',
+    ({ target, reason }) => `the failover test was aborted because ${target} could not be powered off: ${reason}`,
+  ),
+  'unfencing-succeeded': event<{ node: string }>('unfencing-succeeded', ({ node }) => `${node} was unfenced`),
+  'unfencing-failed': event<{ node: string; reason: string }>(
+    'unfencing-failed',
+    ({ node, reason }) => `unfencing of ${node} failed: ${reason}`,
+  ),
+};

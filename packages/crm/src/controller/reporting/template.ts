@@ -1,0 +1,30 @@
+/** The form of a catalog entry, and the phrases that templates of several subjects share. */
+import type { Requester } from '../../contract/commands.ts';
+import type { JournalKind } from '../../contract/journal.ts';
+
+/** The kind of an event and its text. `Parameters` must survive a JSON round trip, because they are replicated. */
+export interface Template<Parameters> {
+  readonly kind: JournalKind;
+  readonly text: (parameters: Parameters) => string;
+}
+
+/** Defines a catalog entry. The parameter type of `text` is the type of the event's parameters. */
+export const event = <Parameters = Record<string, never>>(
+  kind: JournalKind,
+  text: (parameters: Parameters) => string,
+): Template<Parameters> => ({ kind, text });
+
+/** The events of a catalog: each code together with the parameters of its template. */
+export type EventOf<Catalog> = {
+  [Code in keyof Catalog]: {
+    readonly code: Code;
+    readonly parameters: Catalog[Code] extends Template<infer Parameters> ? Readonly<Parameters> : never;
+  };
+}[keyof Catalog];
+
+export type Names = readonly string[];
+
+export const isOrAre = (subjects: readonly unknown[]): string => (subjects.length === 1 ? 'is' : 'are');
+
+/** The user who gave a command, and the reason if there is one: `alice: more memory`. */
+export const describeRequester = ({ by, reason }: Requester): string => (reason === '' ? by : `${by}: ${reason}`);
