@@ -13,7 +13,7 @@ import type { AgentWork, Effects } from './effects.ts';
 import type { Envelope } from './messages.ts';
 import type { Replica } from './replica/replica.ts';
 import { renderEvent } from './reporting/catalog.ts';
-import { findNode, isLeaving, type ClusterState } from './state/cluster-state.ts';
+import { type ClusterState, findNode, isLeaving } from './state/cluster-state.ts';
 import { ticketModels } from './state/tickets.ts';
 import { warning } from './status/warning.ts';
 import type { Standing } from './sync/primary-component.ts';

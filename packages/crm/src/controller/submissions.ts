@@ -20,7 +20,7 @@ import { primitivesNamed } from './replica/names.ts';
 import { decideMove, othersRestart } from './replica/requests.ts';
 import { whereaboutsIn, withoutRetried } from './replica/whereabouts.ts';
 import { renderEvent } from './reporting/catalog.ts';
-import { counts, isMember, type ClusterState, type NodeRecord } from './state/cluster-state.ts';
+import { type ClusterState, counts, isMember, type NodeRecord } from './state/cluster-state.ts';
 import { commitRefusal } from './status/denials.ts';
 import { COMMAND_LEVELS, featureLevelRefusal } from './sync/feature-level.ts';
 import type { Standing } from './sync/primary-component.ts';

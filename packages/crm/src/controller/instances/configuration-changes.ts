@@ -1,4 +1,5 @@
 /** Applies a committed configuration change to the instance records. */
+
 import {
   type ClusterConfiguration,
   namesInState,
@@ -10,6 +11,7 @@ import {
 } from '../../configuration/index.ts';
 import { operationModels } from '../planning/operation-settings.ts';
 import type { Refusal } from '../replica/context.ts';
+import { refusalFor } from '../reporting/refusals.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import { effectiveHolds, maintenanceOf } from '../state/holds.ts';
 import { cleanUpInstance } from './failures.ts';
@@ -104,9 +106,5 @@ export function numberRefusal(state: ClusterState, after: ClusterConfiguration):
   const running = state.instances.filter(losesNumber(after)).find(mayRun);
   if (!running) return null;
   const id = withoutNumber(running.resource);
-  return {
-    code: 'NYX_CLUSTER_RESOURCE_IN_USE',
-    message: `${id} must remain a unique clone while ${running.resource} may be running on ${running.node}: Nyx could not stop that instance after the change`,
-    remedy: `First run: nyxctl stop ${id}. After the change, run: nyxctl start ${id}`,
-  };
+  return refusalFor('unique-clone-in-use', { id, instance: running.resource, node: running.node });
 }

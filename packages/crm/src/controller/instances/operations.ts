@@ -13,8 +13,8 @@ import { primitiveOf } from '../../configuration/index.ts';
 import type { Dispatch, DispatchedOperation, Result } from '../messages.ts';
 import { operationModels } from '../planning/operation-settings.ts';
 import type { ApplyContext } from '../replica/context.ts';
-import { type OperationParameters } from '../reporting/resource-events.ts';
-import { counts, findNode, isLeaving, type ClusterState } from '../state/cluster-state.ts';
+import type { OperationParameters } from '../reporting/resource-events.ts';
+import { type ClusterState, counts, findNode, isLeaving } from '../state/cluster-state.ts';
 import { writeEntry } from '../state/journal.ts';
 import {
   endOnFailPolicies,

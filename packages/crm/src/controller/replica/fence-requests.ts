@@ -1,5 +1,7 @@
 /** Requests to isolate a node: by themselves, and as the beginning of a rehearsal. */
+
 import type { ClusterConfiguration } from '../../configuration/index.ts';
+import { refusalFor } from '../reporting/refusals.ts';
 import { type ClusterState, counts } from '../state/cluster-state.ts';
 import type { RequestOutcome } from './context.ts';
 import { unknownNode } from './names.ts';
@@ -12,24 +14,11 @@ export function decideFence(
 ): RequestOutcome {
   const known = configuration.nodes.map((node) => node.name as string);
   if (!known.includes(name)) return unknownNode(name, known);
-  if (confirm !== name) {
-    return {
-      code: 'NYX_CLUSTER_CONFIRMATION',
-      message: `fencing powers off ${name} and must be confirmed with that name${confirm ? `, not with ${confirm}` : ''}`,
-      remedy: `Confirm it with: nyxctl fence ${name} --confirm=${name}`,
-    };
-  }
-  if (!configuration.fencing.devices.some((device) => (device.targets as readonly string[]).includes(name))) {
-    return { code: 'NYX_CLUSTER_NO_FENCE_DEVICE', message: `no fence device is configured for ${name}` };
-  }
+  if (confirm !== name) return refusalFor('fencing-unconfirmed', { name, confirm });
+  if (!configuration.fencing.devices.some((device) => (device.targets as readonly string[]).includes(name)))
+    return refusalFor('no-fence-device', { name });
   const others = state.nodes.filter((node) => counts(node) && node.name !== name);
-  if (others.length === 0) {
-    return {
-      code: 'NYX_CLUSTER_NO_FENCE_DEVICE',
-      message: `no other node is online to fence ${name}`,
-      remedy: 'A node cannot fence itself.',
-    };
-  }
+  if (others.length === 0) return refusalFor('no-node-to-fence-from', { name });
   return {
     summary: { code: 'fencing-requested', parameters: { node: name } },
     node: name,

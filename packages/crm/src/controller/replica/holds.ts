@@ -13,6 +13,7 @@ import type { ClusterCommand, Requester } from '../../contract/commands.ts';
 import type { Override } from '../../contract/overrides.ts';
 import { mayRunAt } from '../instances/queries.ts';
 import type { CommandSummary } from '../reporting/command-events.ts';
+import { refusalFor } from '../reporting/refusals.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import { BY_CONFIGURATION, isOfCluster, stopOf, unmanagedBy } from '../state/holds.ts';
 import type { Refusal } from './context.ts';
@@ -67,10 +68,7 @@ function claimPromotion(
   const claim = holds.find((hold) => hold.kind === 'promotion' && hold.resource === resource);
   if (claim === undefined) return { holds: [...holds, { kind: 'promotion', node, resource, ...asked }], summary };
   if (claim.node === node) return { holds, summary };
-  return {
-    code: 'NYX_CLUSTER_PROMOTION_CLAIMED',
-    message: `${resource} can be promoted only on ${claim.node}, which has the up-to-date data`,
-  };
+  return refusalFor('promotion-claimed', { resource, node: claim.node });
 }
 
 /**
@@ -82,7 +80,6 @@ export function unmanagedRefusal(
   configuration: ClusterConfiguration,
   name: string,
 ): Refusal | null {
-  const code = 'NYX_CLUSTER_NOT_MANAGED';
   for (const placed of primitivesNamed(configuration, name)) {
     const instances = namesInState(configuration, placed);
     const nodes = state.nodes
@@ -90,13 +87,9 @@ export function unmanagedRefusal(
       .filter((node) => instances.some((each) => mayRunAt(state, each, node)));
     const [cause] = [null, ...nodes].flatMap((node) => unmanagedBy(state, configuration, placed, node) ?? []);
     if (cause === undefined) continue;
-    if (cause === 'is-managed')
-      return { code, message: `cannot start or stop ${placed.primitive.id}: the configuration sets is-managed: false` };
-    const remedy =
-      cause.by === BY_CONFIGURATION
-        ? 'Remove maintenance: true from the configuration first: nyxctl edit'
-        : `End maintenance mode first: nyxctl maintenance off${isOfCluster(cause) ? '' : ` ${nameOf(cause)}`}`;
-    return { code, message: `cannot start or stop ${name} while ${nameOf(cause)} is in maintenance mode`, remedy };
+    if (cause === 'is-managed') return refusalFor('resource-unmanaged', { resource: placed.primitive.id });
+    const target = cause.node ?? cause.resource;
+    return refusalFor('in-maintenance', { resource: name, target, isConfigured: cause.by === BY_CONFIGURATION });
   }
   return null;
 }
@@ -107,18 +100,11 @@ function start(holds: Holds, resource: string, placed: readonly PlacedPrimitive[
   const left = holds.filter(
     (hold) => hold.kind !== 'stop' || (hold.resource !== resource && !within.includes(hold.resource ?? '')),
   );
-  const code = 'NYX_CLUSTER_START_REFUSED';
   for (const each of placed) {
     const outer = stopOf(left, each);
-    if (outer) {
-      const message = `${resource} is part of ${outer.resource}, which was stopped by ${outer.by}`;
-      return { code, message, remedy: `Start ${outer.resource} instead: nyxctl start ${outer.resource}` };
-    }
+    if (outer) return refusalFor('parent-stopped', { resource, parent: outer.resource, by: outer.by });
     if (each.meta.targetRole !== 'Stopped') continue;
-    return {
-      code,
-      message: `cannot start ${each.primitive.id}: the configuration sets target-role: Stopped`,
-    };
+    return refusalFor('target-role-stopped', { resource: each.primitive.id });
   }
   return { holds: left, summary: { code: 'start-requested', parameters: { resource, isManaged } } };
 }
@@ -155,8 +141,6 @@ function maintenance(
   return { holds: left, summary: { code: 'maintenance-ended', parameters: { targets, remaining } } };
 }
 
-const nameOf = ({ node, resource }: Override): string => node ?? resource ?? 'the cluster';
-
 /** Those whose nodes and resources the configuration still has. */
 export const heldIn = (configuration: ClusterConfiguration, holds: Holds): Holds =>
   holds.filter(
@@ -171,11 +155,7 @@ export function lostClaimRefusal(after: ClusterConfiguration, holds: Holds): Ref
     if (kind !== 'promotion' || resource === null) continue;
     const isKept = isPromotable(after, resource);
     if (isKept && after.nodes.some(({ name }) => name === node)) continue;
-    return {
-      code: 'NYX_CLUSTER_PROMOTION_CLAIMED',
-      message: `cannot remove ${isKept ? node : resource} from the configuration: only ${node} has the up-to-date data of ${resource}`,
-      remedy: `Let the other nodes synchronize with ${node} first. To discard that data instead, run: /run/nyx/programs/drbd-unfence-peer ${resource}`,
-    };
+    return refusalFor('claim-would-be-lost', { removed: isKept ? node : resource, resource, node });
   }
   return null;
 }

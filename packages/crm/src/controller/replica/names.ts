@@ -1,6 +1,8 @@
 /** What the names in a command stand for, and what to say of a name that nobody knows. */
+
 import { nearestWord } from '@nyx/foundation';
 import { type ClusterConfiguration, type PlacedPrimitive, placedPrimitives } from '../../configuration/index.ts';
+import { refusalFor } from '../reporting/refusals.ts';
 import type { Refusal } from './context.ts';
 
 /** The primitives that a name of a primitive, group or clone stands for. */
@@ -9,30 +11,22 @@ export const primitivesNamed = (configuration: ClusterConfiguration, name: strin
     ({ primitive, group, clone }) => primitive.id === name || group === name || clone?.id === name,
   );
 
-export const unknownNode = (name: string, known: readonly string[]): Refusal => ({
-  code: 'NYX_CLUSTER_UNKNOWN_NODE',
-  message: `unknown node "${name}"; the nodes are ${known.join(', ')}`,
-});
+export const unknownNode = (name: string, known: readonly string[]): Refusal =>
+  refusalFor('unknown-node', { name, known });
 
 export function unknownResource(configuration: ClusterConfiguration, name: string): Refusal {
   const known = [
     ...configuration.resources.map((resource) => resource.id as string),
     ...placedPrimitives(configuration).map((placed) => placed.primitive.id as string),
   ];
-  const near = nearestWord(name, known);
-  return {
-    code: 'NYX_CLUSTER_UNKNOWN_RESOURCE',
-    message: `unknown resource "${name}"${near ? `; did you mean ${near}?` : ''}`,
-  };
+  const near = nearestWord(name, known) ?? null;
+  return refusalFor('unknown-resource', { name, near });
 }
 
 export function unknownTicket({ constraints }: ClusterConfiguration, name: string): Refusal {
   const known = [...new Set(constraints.flatMap((each) => (each.kind === 'ticket' ? [each.ticket] : [])))];
-  const near = nearestWord(name, known);
-  return {
-    code: 'NYX_CLUSTER_UNKNOWN_TICKET',
-    message: `no constraint uses the ticket "${name}"${near ? `; did you mean ${near}?` : ''}`,
-  };
+  const near = nearestWord(name, known) ?? null;
+  return refusalFor('unknown-ticket', { name, near });
 }
 
 /**

@@ -6,10 +6,10 @@
 
 import { mayRunOn } from '../instances/queries.ts';
 import type { AbsentNode, MessageOf, Summary } from '../messages.ts';
-import { nextCondition, type ConditionEvent, type NodeCondition } from '../nodes/node-machine.ts';
+import { type ConditionEvent, type NodeCondition, nextCondition } from '../nodes/node-machine.ts';
 import { sendNodeEvent } from '../nodes/transitions.ts';
-import { counts, findNode, hasDeadline, type ClusterState, type NodeRecord } from '../state/cluster-state.ts';
-import { trigger, type EntryDraft, type Writer, writeEntry } from '../state/journal.ts';
+import { type ClusterState, counts, findNode, hasDeadline, type NodeRecord } from '../state/cluster-state.ts';
+import { type EntryDraft, trigger, type Writer, writeEntry } from '../state/journal.ts';
 import type { ApplyContext } from './context.ts';
 
 export interface Presence {

@@ -1,20 +1,16 @@
 /**
  * Rehearsals: a node is switched off and on again on request, to see that the others take over, and what came of it is remembered.
  */
+
 import type { ClusterConfiguration } from '../../configuration/index.ts';
 import type { ClusterCommand } from '../../contract/commands.ts';
+import { refusalFor } from '../reporting/refusals.ts';
 import { isMember } from '../state/cluster-state.ts';
 import { isoTime } from '../state/journal.ts';
-import type { ApplyContext, Refusal, RequestOutcome } from './context.ts';
+import type { ApplyContext, RequestOutcome } from './context.ts';
 import { decideFence } from './fence-requests.ts';
 
 type Report = Extract<ClusterCommand, { type: 'report-rehearsal' }>;
-
-const refused = (message: string, remedy?: string): Refusal => ({
-  code: 'NYX_CLUSTER_FAILOVER_TEST_REFUSED',
-  message,
-  ...(remedy === undefined ? {} : { remedy }),
-});
 
 /** Refused where anything would run nowhere. Whoever is asked must outlive it, to tell what came of it. */
 export function decideRehearsal(
@@ -27,19 +23,12 @@ export function decideRehearsal(
   if ('code' in fencing) return fencing;
   if (sender === name) {
     const other = state.nodes.find((node) => node.name !== name && isMember(node));
-    return refused(
-      `cannot run this test from ${name}: it would power off the node that runs the command`,
-      `On ${other?.name ?? 'another node'}, run: nyxctl failover test ${name}`,
-    );
+    return refusalFor('test-from-target', { name, other: other?.name ?? null });
   }
-  if (!state.settled)
-    return refused(
-      'the cluster still has actions in progress',
-      'Wait until the cluster has settled: nyxctl status --watch',
-    );
+  if (!state.settled) return refusalFor('test-unsettled', {});
   const gap = state.takeoverGaps?.find(({ node }) => node === name);
-  if (gap) return refused(`no other node would be able to take over ${gap.resources.join(' and ')}: ${gap.why}`);
-  if (state.takeoverGaps === null) return refused('Nyx has not determined yet whether another node could take over');
+  if (gap) return refusalFor('test-without-takeover', gap);
+  if (state.takeoverGaps === null) return refusalFor('test-takeover-unknown', {});
   return {
     ...fencing,
     summary: { code: 'failover-test-started', parameters: { node: name } },

@@ -5,11 +5,13 @@
  * knows whether they may decide for the cluster (`sync/primary-component.ts`), and a permission that was asked before the order is known
  * is worth nothing. What a message does to the state is in the other files of this folder.
  */
+
 import type { GroupConfiguration, GroupLeaveReason, GroupMember } from '@nyx/membership/client';
 import type { ClusterConfiguration } from '../../configuration/index.ts';
 import { isMembershipDurable } from '../authority/durability.ts';
 import { probeAfterSenders, sendersIn } from '../instances/migrations.ts';
 import type { Envelope, MessageOf, Snapshot, Summary } from '../messages.ts';
+import { refusalFor } from '../reporting/refusals.ts';
 import { type ClusterState, counts, emptyState, findNode } from '../state/cluster-state.ts';
 import { type Writer, writeEntry } from '../state/journal.ts';
 import { epochOf, ringText } from '../sync/epoch.ts';
@@ -58,12 +60,7 @@ interface GoingOn extends Pick<MessageOf<'go-on'>, 'recovery'> {
   readonly found: Whereabouts | null;
 }
 
-const WORD_OVERTAKEN: Refusal = {
-  code: 'NYX_CLUSTER_NOT_READY',
-  message:
-    'the confirmation that the missing nodes are powered off is out of date: the membership has changed, or the cluster has already resumed',
-  remedy: 'To see which nodes the cluster is waiting for now, run: nyxctl recover',
-};
+const WORD_OVERTAKEN: Refusal = refusalFor('confirmation-outdated', {});
 
 const isWordTaken = (context: ApplyContext, body: Envelope['body']): boolean =>
   body.type === 'command' && body.command.type === 'recover' && recoveryRefusal(context, body.command.confirm) === null;

@@ -11,8 +11,9 @@ import type { MessageOf } from '../messages.ts';
 import { sendNodeEvent } from '../nodes/transitions.ts';
 import { activityOf } from '../planning/activity.ts';
 import { attributed } from '../reporting/command-events.ts';
+import { refusalFor } from '../reporting/refusals.ts';
 import { withChange, withoutBan } from '../state/agent-attributes.ts';
-import { counts, findNode, isLeaving, type ClusterState, type NodeRecord } from '../state/cluster-state.ts';
+import { type ClusterState, counts, findNode, isLeaving, type NodeRecord } from '../state/cluster-state.ts';
 import { trigger, writeEntry } from '../state/journal.ts';
 import { ticketChanges } from '../state/tickets.ts';
 import { commitRefusal } from '../status/denials.ts';
@@ -114,23 +115,10 @@ export function decideMove(
   const places = (isPromotable ? activity?.promotedOn : activity?.activeOn) ?? [];
   const [from] = places;
   const role = isPromotable ? 'promoted' : 'running';
-  if (from === undefined) {
-    return {
-      code: 'NYX_CLUSTER_MOVE_REFUSED',
-      message: `cannot move ${resource}: it is not ${role} on any node`,
-      remedy: 'To see why, run: nyxctl status',
-    };
-  }
-  if (activity?.instances.some(({ managed, activeOn }) => !managed && activeOn.includes(from))) {
-    return {
-      code: 'NYX_CLUSTER_MOVE_REFUSED',
-      message: `cannot move ${resource}: it is unmanaged`,
-      remedy: `To see why it is unmanaged, run: nyxctl why ${resource}`,
-    };
-  }
-  if (to !== null && places.includes(to)) {
-    return { code: 'NYX_CLUSTER_MOVE_REFUSED', message: `${resource} is already ${role} on ${to}` };
-  }
+  if (from === undefined) return refusalFor('move-not-running', { resource, role });
+  if (activity?.instances.some(({ managed, activeOn }) => !managed && activeOn.includes(from)))
+    return refusalFor('move-unmanaged', { resource });
+  if (to !== null && places.includes(to)) return refusalFor('move-already-there', { resource, role, to });
   const isFree = ({ name }: NodeRecord): boolean => !places.includes(name);
   const usable = state.nodes.filter(
     (node) => counts(node) && isFree(node) && state.attributes[node.name]?.standby !== true,
@@ -158,14 +146,9 @@ function moveRefusal(state: ClusterState, resource: string, places: readonly str
       (to === null || node.name === to) &&
       state.attributes[node.name]?.standby,
   );
-  const code = 'NYX_CLUSTER_MOVE_REFUSED';
-  if (resting) {
-    const message = `cannot move ${resource}: ${resting.name} is in standby`;
-    return { code, message, remedy: `To take it out of standby, run: nyxctl unstandby ${resting.name}` };
-  }
-  const others = places.length > 1 ? 'it is already on every online node' : 'no other node is online';
-  const where = to === null ? others : `${to} is not online`;
-  return { code, message: `cannot move ${resource}: ${where}` };
+  if (resting) return refusalFor('move-to-standby', { resource, node: resting.name });
+  if (to !== null) return refusalFor('move-to-offline', { resource, node: to });
+  return refusalFor(places.length > 1 ? 'move-runs-everywhere' : 'move-no-other-node', { resource });
 }
 
 function decideTicket(
@@ -223,26 +206,12 @@ export function recoveryRefusal(context: ApplyContext, confirm: readonly string[
   const unknown = confirm.find((name) => !known.includes(name));
   if (unknown !== undefined) return unknownNode(unknown, known);
   const present = confirm.find((name) => members.includes(name));
-  if (present !== undefined) {
-    return {
-      code: 'NYX_CLUSTER_PEER_ANSWERS',
-      message: `${present} is not powered off: it is a current member of the cluster`,
-    };
-  }
+  if (present !== undefined) return refusalFor('node-is-member', { node: present });
   const awaited = awaitedNodes(context).map((node) => node.name);
-  if (awaited.length === 0) {
-    return {
-      code: 'NYX_CLUSTER_NOTHING_TO_RECOVER',
-      message: 'the cluster is not waiting for any node: every offline node has left gracefully or was fenced',
-    };
-  }
+  if (awaited.length === 0) return refusalFor('nothing-to-recover', {});
   const unconfirmed = awaited.filter((name) => !confirm.includes(name));
   if (unconfirmed.length === 0 || (standing === 'primary' && unconfirmed.length < awaited.length)) return null;
-  return {
-    code: 'NYX_CLUSTER_CONFIRMATION',
-    message: `${unconfirmed.join(' and ')} must also be confirmed as powered off`,
-    remedy: `After you have verified that each node is powered off, run: nyxctl recover --confirm=${awaited.join(',')}`,
-  };
+  return refusalFor('confirmation-incomplete', { unconfirmed, pending: awaited });
 }
 
 /** A person has seen that the absent nodes are off. Whether one of them answers after all was looked at before this was sent. */
@@ -265,7 +234,7 @@ function decideRecover(context: ApplyContext, confirm: readonly string[]): Reque
 /** Why the sender may not leave unless it is told to stop the services, or `null`. */
 const whyStay = (context: ApplyContext, configuration: ClusterConfiguration): Refusal | null =>
   othersRestart(context.state, context.sender, context.writer.epochMs) ??
-  lastNodeRefusal(context, configuration, [context.sender], `without ${context.sender}`) ??
+  lastNodeRefusal(context, configuration, [context.sender], 'leave') ??
   lastVoteRefusal(context, configuration);
 
 function decideLeave({ state, sender, consequences }: ApplyContext): RequestOutcome {
@@ -289,11 +258,7 @@ const isBeingRestarted = (node: NodeRecord, nowMs: number): boolean =>
 export function othersRestart({ nodes }: ClusterState, self: string, epochMs: number): Refusal | null {
   const other = nodes.find((each) => each.name !== self && isBeingRestarted(each, epochMs));
   if (!other) return null;
-  return {
-    code: 'NYX_CLUSTER_OTHER_RESTARTS',
-    message: `${other.name} is restarting and has not rejoined yet`,
-    remedy: `Wait until ${other.name} is online again: nyxctl status --watch`,
-  };
+  return refusalFor('peer-restarting', { node: other.name });
 }
 
 /** Returns the resources that the other nodes stop while the sender's vote is missing. */
@@ -324,20 +289,8 @@ function decideAnnouncement(
   const refusal = othersRestart(state, sender, writer.epochMs);
   if (refusal) return refusal;
   const leaving = state.nodes.find((each) => each !== node && isLeaving(each));
-  if (leaving) {
-    return {
-      code: 'NYX_CLUSTER_OTHER_RESTARTS',
-      message: `${leaving.name} is leaving the cluster and is still handing over its resources`,
-      remedy: `Wait until ${leaving.name} has left: nyxctl status --watch`,
-    };
-  }
-  if (!configuration.fencing.enabled) {
-    return {
-      code: 'NYX_CLUSTER_RESTART_REFUSED',
-      message: `fencing is disabled, so the other nodes would take over the resources of ${sender} as soon as it stops responding`,
-      remedy: 'Move the resources away instead: nyxctl leave',
-    };
-  }
+  if (leaving) return refusalFor('peer-leaving', { node: leaving.name });
+  if (!configuration.fencing.enabled) return refusalFor('restart-without-fencing', { node: sender });
   const interrupted = interruptedWithoutVote(context, configuration);
   return {
     summary: { code: 'node-restarting', parameters: { node: sender, withinMs, interrupted } },

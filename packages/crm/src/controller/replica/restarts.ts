@@ -2,9 +2,11 @@
  * `restart`: a resource stops and is started again, both by one request, so that it is not left stopped where whoever asked has gone
  * meanwhile. It comes back where it was, if that can run it.
  */
+
 import { type ClusterConfiguration, isPromotable, namesInState } from '../../configuration/index.ts';
 import { mayRunAt, operationsInFlight } from '../instances/queries.ts';
 import { activityOf } from '../planning/activity.ts';
+import { refusalFor } from '../reporting/refusals.ts';
 import type { RestartRequest } from '../state/cluster-state.ts';
 import { trigger, writeEntry } from '../state/journal.ts';
 import type { ApplyContext, RequestOutcome } from './context.ts';
@@ -23,13 +25,7 @@ export function decideRestart(
   if (refusal) return refusal;
   const activities = activityOf(state, configuration, writer.epochMs);
   const running = placed.map(({ primitive }) => activities.get(primitive.id)).filter((each) => each?.activeOn.length);
-  if (running.length === 0) {
-    return {
-      code: 'NYX_CLUSTER_START_REFUSED',
-      message: `cannot restart ${resource}: it is not running on any node`,
-      remedy: `To see why, run: nyxctl why ${resource}`,
-    };
-  }
+  if (running.length === 0) return refusalFor('restart-not-running', { resource });
   // What runs on several nodes is wherever it can be; of what can be promoted the promotion comes back.
   const top = first.group ?? first.clone?.id ?? first.primitive.id;
   const places = isPromotable(configuration, top) ? running[0]?.promotedOn : first.clone ? [] : running[0]?.activeOn;

@@ -1,6 +1,8 @@
 /** `put-user`, `remove-user` and `end-sessions`: who may sign in, and which of their sessions are over. */
+
 import type { ClusterCommand } from '../../contract/commands.ts';
 import type { UserCredentials } from '../../contract/users.ts';
+import { refusalFor } from '../reporting/refusals.ts';
 import type { ClusterState, Proposal } from '../state/cluster-state.ts';
 import type { Refusal } from './context.ts';
 
@@ -38,25 +40,13 @@ function put(
 ): Changed {
   const { name, scope } = user;
   const known = users.find((each) => each.name === name);
-  if (replaces !== null && known?.sessionSecret !== replaces) {
-    return {
-      code: 'NYX_CLUSTER_USER_CHANGED',
-      message: `user ${name} was changed by another request at the same time`,
-    };
-  }
-  if (!known && users.length >= USERS_MAX) {
-    return {
-      code: 'NYX_CLUSTER_TOO_MANY_USERS',
-      message: `the cluster already has the maximum of ${USERS_MAX} users`,
-    };
-  }
+  if (replaces !== null && known?.sessionSecret !== replaces) return refusalFor('user-changed', { name });
+  if (!known && users.length >= USERS_MAX) return refusalFor('too-many-users', { max: USERS_MAX });
   return {
     users: known ? users.map((each) => (each === known ? user : each)) : [...users, user],
     summary: { code: known ? 'user-updated' : 'user-created', parameters: { name, scope } },
   };
 }
 
-const unknownUser = (name: string, users: readonly UserCredentials[]): Refusal => ({
-  code: 'NYX_CLUSTER_UNKNOWN_USER',
-  message: `unknown user "${name}"; existing users: ${users.map((user) => user.name).join(', ') || 'none'}`,
-});
+const unknownUser = (name: string, users: readonly UserCredentials[]): Refusal =>
+  refusalFor('unknown-user', { name, known: users.map((user) => user.name) });

@@ -6,7 +6,7 @@
  */
 import type { Environment } from '../replica/context.ts';
 import { nodeRecord } from '../replica/presence.ts';
-import { emptyState, isMember, type ClusterState, type NodeRecord, type Proposal } from './cluster-state.ts';
+import { type ClusterState, emptyState, isMember, type NodeRecord, type Proposal } from './cluster-state.ts';
 
 const KEPT_FIELDS: readonly (keyof ClusterState)[] = [
   // The configuration, its history, and the changes that may have been acknowledged.

@@ -14,7 +14,7 @@ import { INSTANCE_STATES } from '../instances/instance-machine.ts';
 import { Nullable, OneOf } from '../message-parts.ts';
 import { Dispatch, MESSAGE_SCHEMAS, Observed, Summary } from '../messages.ts';
 import { NODE_CONDITIONS } from '../nodes/node-machine.ts';
-import { type CommandSummary } from '../reporting/command-events.ts';
+import type { CommandSummary } from '../reporting/command-events.ts';
 import type { ClusterState } from './cluster-state.ts';
 
 const { Array: List, Object: Fields, Optional } = Type;
