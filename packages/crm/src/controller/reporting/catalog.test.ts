@@ -1,7 +1,7 @@
-import { expect, it } from 'vitest';
+import { expect, expectTypeOf, it } from 'vitest';
 import { emptyState } from '../state/cluster-state.ts';
 import { writeEntry } from '../state/journal.ts';
-import { CATALOG_PARTS, renderEntry, renderEvent } from './catalog.ts';
+import { CATALOG_PARTS, type ClusterEvent, renderEntry, renderEvent } from './catalog.ts';
 import { attributed } from './command-events.ts';
 
 const writer = { by: 'alpha', epochMs: 0 };
@@ -22,10 +22,9 @@ it('replicates the code and parameters, and adds the text for clients', () => {
 });
 
 it('rejects an unknown code and wrong parameters at compile time', () => {
-  // @ts-expect-error The code has no template.
-  expect(() => writeEntry(emptyState(), writer, { code: 'node-exploded', parameters: {} })).toThrow('node-exploded');
-  // @ts-expect-error The parameters belong to another code.
-  writeEntry(emptyState(), writer, { code: 'node-joined', parameters: { resource: 'web' } });
+  expectTypeOf<{ code: 'node-joined'; parameters: { node: string } }>().toExtend<ClusterEvent>();
+  expectTypeOf<{ code: 'node-exploded'; parameters: { node: string } }>().not.toExtend<ClusterEvent>();
+  expectTypeOf<{ code: 'node-joined'; parameters: { resource: string } }>().not.toExtend<ClusterEvent>();
 });
 
 it('names the requester and the version in the event of a command, but not in its summary', () => {
