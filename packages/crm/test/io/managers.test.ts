@@ -1,7 +1,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { afterEach, describe, expect, it } from 'vitest';
-import { document, GROUP } from '../controller/two-nodes.ts';
+import { GROUP, document as twoNodes } from '../controller/two-nodes.ts';
 import { ManagerBed, reached } from './managers-on-rings.ts';
+
+/** The simulated fence devices act at once. Without `power_timeout`, the first failover would wait 20 s for them. */
+const document = (): string => twoNodes().replaceAll('targets:', 'parameters: { power_timeout: 1 }, targets:');
 
 const beds: ManagerBed[] = [];
 

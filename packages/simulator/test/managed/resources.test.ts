@@ -192,6 +192,7 @@ it('a resource that was left running on a node that shut down does not block the
   cluster.ask('node-1', { type: 'leave', stopServices: false });
   cluster.ask('node-2', { type: 'stop', resource: 'service' });
   cluster.runUntil(() => cluster.core('node-2').status().nodes[0]?.state === 'left' && !cluster.placeOf('disk'));
+  cluster.settle();
   cluster.ask('node-2', { type: 'start', resource: 'service' });
   cluster.runUntil(() => cluster.placeOf('web') === 'node-2');
   expect(cluster.placeOf('single')).toBe('node-1');
