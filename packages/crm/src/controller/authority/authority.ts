@@ -1,6 +1,6 @@
 /**
- * Decides whether the members of this partition may start, promote, fence or commit now. No other code derives that from
- * quorum or standing. Whether a change is safely stored is a separate question; see `durability.ts`.
+ * Decides whether the members of this partition may start, promote, fence or commit now. No other code derives that
+ * from quorum or the partition role. Whether a change is safely stored is a separate question; see `durability.ts`.
  */
 import { assertNever } from '@nyx/foundation';
 import { type ClusterConfiguration, weakRequirementOf } from '../../configuration/index.ts';

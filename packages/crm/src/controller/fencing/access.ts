@@ -1,8 +1,9 @@
 /**
- * Who has access to what fence devices can cut nodes off from, who has to be unfenced, and who must stop everything before that.
+ * Decides which nodes have access to shared storage or networks, which must be unfenced, and which must stop their
+ * resources first.
  *
- * A device with `unfence` isolates a node and leaves it running: what the node ran can write nothing any more, and may still run. Were it let
- * in again with that, it would write what it had held back over what others have written since.
+ * A device with `unfence` revokes a node's access but leaves it running. If the node were unfenced with its old
+ * resources still running, it would flush pending writes over data that other nodes have written since.
  */
 import type { GraphAction } from '@nyx/scheduler';
 import {
@@ -18,7 +19,10 @@ import { isProbed } from '../planning/safety.ts';
 import { FORGOTTEN, isBeingIsolated, isCutOff } from '../replica/unfencing.ts';
 import { type ClusterState, counts, findNode, type NodeRecord, type UnfencingRecord } from '../state/cluster-state.ts';
 
-/** What the node's access depends on, as a text: with another one it must be unfenced anew. Empty where nothing can cut it off. */
+/**
+ * Serializes the settings of the node's fabric fence devices. If they change, the node must be unfenced again. Empty if
+ * it has no such device.
+ */
 export function definitionOf(configuration: ClusterConfiguration, node: string): string {
   const devices = unfencingDevices(configuration, node);
   if (devices.length === 0) return '';
@@ -27,7 +31,7 @@ export function definitionOf(configuration: ClusterConfiguration, node: string):
   );
 }
 
-/** What is on record of the node's present start. */
+/** The unfencing record of the node's current incarnation. A record of fabric fencing applies to every incarnation. */
 export function accessRecord(state: ClusterState, node: string): UnfencingRecord | null {
   const record = state.unfencing.find((each) => each.node === node);
   if (!record) return null;
@@ -35,35 +39,40 @@ export function accessRecord(state: ClusterState, node: string): UnfencingRecord
   return isPresent ? record : null;
 }
 
-/** Whether the node was unfenced in its present start, and is not known to be cut off since. */
+/** Whether the node was unfenced in its current incarnation, and is not known to have been fabric-fenced since. */
 export const hasAccess = (state: ClusterState, node: string): boolean =>
   (accessRecord(state, node)?.unfencedMs ?? null) !== null;
 
-/** Whether a resource needs that its node is not cut off. What is gone from the configuration may need it. */
+/**
+ * Whether a resource requires unfencing. A resource that was removed from the configuration is assumed to require it.
+ */
 function needsAccess(configuration: ClusterConfiguration, resource: string): boolean {
   const requires = primitiveOf(withHonoredRequirements(configuration), resource)?.meta.requires ?? null;
   return requires === null || requires === 'unfencing';
 }
 
-/** What a node that was cut off while it ran has yet to stop; `null` while that is not known. */
+/**
+ * The resources that may be running on the node, or `null` until its probes and other operations (except monitors) have
+ * finished.
+ */
 function stillToStop(state: ClusterState, configuration: ClusterConfiguration, node: string): readonly string[] | null {
   const isBusy = operationsInFlight(state).some((operation) => operation.node === node && operation.kind !== 'monitor');
   return isBusy || !isProbed(state, configuration, node) ? null : mayRunOn(state, node);
 }
 
-/** Whether the node is to be unfenced now. After a failure that is tried again, when is not decided here. */
+/** Whether the node needs unfencing now. `unfencing-duty.ts` decides when a failed attempt is retried. */
 export function mustBeUnfenced(state: ClusterState, configuration: ClusterConfiguration, node: NodeRecord): boolean {
   const definition = definitionOf(configuration, node.name);
   if (node.condition !== 'online' || isBeingIsolated(state, node.name)) return false;
   const record = accessRecord(state, node.name);
-  // Also where its device is gone from the configuration since: then nothing but the stops was missing.
+  // This applies even if the device was removed from the configuration since. Only the stops were outstanding then.
   if (record?.phase === 'cut-off') return stillToStop(state, configuration, node.name)?.length === 0;
   if (definition === '' || record?.phase === 'running') return false;
   if (record?.phase === 'done' && record.definition === FORGOTTEN) return runsAlone(state, configuration, node.name);
   return record?.phase !== 'done' || record.definition !== definition;
 }
 
-/** Whether it is known what the node runs, and nothing of it may run elsewhere that runs in one place. */
+/** Whether the node's resources are known, and none of its exclusive resources may also be running on another node. */
 function runsAlone(state: ClusterState, configuration: ClusterConfiguration, node: string): boolean {
   const running = stillToStop(state, configuration, node);
   if (running === null) return false;
@@ -77,7 +86,7 @@ function runsAlone(state: ClusterState, configuration: ClusterConfiguration, nod
   );
 }
 
-/** Why the node could not be unfenced in its present start, in the agent's own words; `null` where it was, or was not tried. */
+/** The fence agent's error if unfencing failed in the node's current incarnation, otherwise `null`. */
 export function unfencingTrouble(
   state: ClusterState,
   configuration: ClusterConfiguration,
@@ -86,7 +95,7 @@ export function unfencingTrouble(
   return definitionOf(configuration, node) === '' ? null : (accessRecord(state, node)?.trouble ?? null);
 }
 
-/** What is awaited of the node's access, in words; `null` where it has it, or needs none. */
+/** Describes why the node is waiting for unfencing. Returns `null` if it is unfenced or needs no unfencing. */
 export function accessAwaited(state: ClusterState, configuration: ClusterConfiguration, node: string): string | null {
   const record = accessRecord(state, node);
   if (record?.phase !== 'cut-off') {
@@ -100,14 +109,17 @@ export function accessAwaited(state: ClusterState, configuration: ClusterConfigu
   return `${node} was fabric-fenced and cannot be unfenced until it has stopped ${stuck}. Reboot ${node}`;
 }
 
-/** What a node that was cut off while it ran could not stop, with the agents' own words; `null` where it did, or has yet to. */
+/** Lists the failed stops on a fabric-fenced node, with their reasons. Returns `null` if there are none. */
 export function stuckOn(state: ClusterState, node: string): string | null {
   if (!isCutOff(state, node)) return null;
   const failed = listFailures(state).filter((failure) => failure.node === node && failure.operation === 'stop');
   return failed.length === 0 ? null : failed.map(({ resource, reason }) => `${resource} (${reason})`).join(', ');
 }
 
-/** Whether the action needs access that its node does not have yet, or that is being renewed because the devices have changed since. */
+/**
+ * Whether the action must wait because its node is not unfenced yet, or is due to be unfenced again with changed
+ * devices.
+ */
 export function awaitsAccess(
   state: ClusterState,
   configuration: ClusterConfiguration,
@@ -125,7 +137,10 @@ export function awaitsAccess(
 
 const RISES: readonly GraphAction['kind'][] = ['start', 'promote', 'migrateTo'];
 
-/** Whether an agent may be about to let the node in, which may run something. Whoever cuts it off now cannot know which comes last. */
+/**
+ * Whether the node is being unfenced while it may be running resources. Fabric fencing is unsafe then, because the
+ * unfencing could take effect after it.
+ */
 export const mayLetItselfIn = (state: ClusterState, node: string): boolean =>
   accessRecord(state, node)?.phase === 'running' &&
   (mayRunOn(state, node).length > 0 ||

@@ -1,20 +1,17 @@
 /**
- * Who of two nodes that lost each other isolates the other at once, and who holds back for how long.
+ * Computes the fencing delay, which decides the fence race when two nodes lose contact.
  *
- * Decides the tie-break of two nodes: the side that held the service goes first, because then the service goes on without
- * an interruption; where nobody held more, the lowest id. A side whose own networks are broken serves nobody, so it goes
- * after a side whose networks are not. That makes four turns, of which the two sides never have the same one:
+ * The holder (the node that runs more services) goes first, so that the services continue without interruption. The
+ * lower ID breaks ties. A node with a network failure cannot serve clients, so it goes after a node without one. That
+ * gives four turns, and the two nodes never have the same turn: 0 for the holder, 1 for the other node, 2 for the
+ * holder with a network failure, and 3 for the other node with a network failure. Each turn begins when the previous
+ * one would have fenced this node. The turns then repeat: see `turns.ts`.
  *
- *     0  the holder            2  the holder, with broken networks
- *     1  the other side        3  the other side, with broken networks
+ * No turn begins before the grace period has passed, so that a brief outage causes no fencing. Both nodes count from
+ * the last response that they received from each other, so the grace period shifts their turns equally.
  *
- * Each turn begins when the previous one would have fenced this node. The turns then repeat: see `turns.ts`.
- *
- * No turn begins before the silence has lasted for a while: a cut that ends by itself is to cost nobody its node. Both sides count from the last
- * answer that they had of each other, so it moves their turns alike.
- *
- * Safety rests on none of this. Nothing is taken over before an isolation was verified, whoever went first and however long anything took: a
- * delay that is too short costs the wrong node its power, or both.
+ * Safety does not depend on these delays, because no resource is taken over until fencing has been verified. A delay
+ * that is too short can power off the wrong node, or both nodes.
  */
 import {
   type ClusterConfiguration,
@@ -30,15 +27,17 @@ import type { UnsettledOrder } from '../state/fencing-operation.ts';
 import { isFencedForSilence } from './targets.ts';
 import { nextAttemptMs, type Turns } from './turns.ts';
 
-/** What the tie-break looks at. */
+/** The inputs of the tie-break. */
 export interface TieBreak {
   readonly twoNode: boolean;
   readonly selfId: number;
   readonly peerId: number;
-  /** How much each side alone ran when they lost each other. */
+  /** How many resources were running or promoted only on each node when they lost contact. */
   readonly selfHeld: number;
   readonly peerHeld: number;
-  /** Why this node takes its own interfaces for the broken ones, or `null`. Then it holds back although it holds the service. */
+  /**
+   * This node's network failure, or `null`. A node with a network failure takes a later turn even if it is the holder.
+   */
   readonly selfImpaired: string | null;
   /** True if the peer may have a different holder: see `holder-watch.ts`. The last two turns then go by node ID. */
   readonly isHolderInDoubt?: boolean;
@@ -49,13 +48,18 @@ export interface FencingDelay {
   readonly origin: string;
 }
 
-/** What a check of a device is taken to need, where none has been measured. */
+/** The assumed duration of a device check if none has been measured. */
 const UNMEASURED_CHECK_MS = 500;
-/** How much longer an isolation may take than a check: it is a check, an order, and a look at what came of it. */
+/**
+ * An `off` is assumed to take as long as this many checks, because the agent also queries the status before and after
+ * it.
+ */
 const OFF_PER_CHECK = 2;
-/** No device is taken to need longer by its checks alone: what an `off` took says more, and the service waits meanwhile. */
+/** Caps the check duration in estimates. A measured `off` is better evidence, and a longer turn delays the failover. */
 const CHECK_MAX_MS = 2500;
-/** How long a power supply or its controller may go on after the order. No check tells, and of a target that was off already no `off` does. */
+/**
+ * The assumed time from an order to the loss of power. Neither a check nor an `off` of a powered-off host measures it.
+ */
 const POWER_GOES_MS = 2000;
 /** The next `off` is assumed to take at most this multiple of the slowest recent one. */
 const OFF_MARGIN = 1.5;
@@ -71,7 +75,7 @@ const seconds = (ms: number): string => `${Number((ms / 1000).toFixed(2))} s`;
 const holdsMore = (tie: TieBreak): boolean =>
   tie.selfHeld === tie.peerHeld ? tie.selfId < tie.peerId : tie.selfHeld > tie.peerHeld;
 
-/** Which turn this side has, by the table above; 0 where more than two nodes vote. */
+/** This node's turn, as numbered at the top of this file. Always 0 without `two-node`. */
 function turnOf(tie: TieBreak): 0 | 1 | 2 | 3 {
   if (!tie.twoNode) return 0;
   if (tie.isHolderInDoubt) return tie.selfId < tie.peerId ? 2 : 3;
@@ -80,7 +84,7 @@ function turnOf(tie: TieBreak): 0 | 1 | 2 | 3 {
   return isHolder ? 2 : 3;
 }
 
-/** How long each of two nodes needs at most to isolate the other. */
+/** The longest time needed to fence this node (`ofSelf`) and to fence its peer (`ofPeer`). */
 export interface IsolationTimes {
   readonly ofSelf: FencingDelay;
   readonly ofPeer: FencingDelay;
@@ -96,7 +100,7 @@ export const isolationTimes = (
   ofPeer: isolationTime(state, configuration, peer, detectionSkewMs),
 });
 
-/** The one in the middle; a check that met a busy host says nothing of the device. */
+/** Estimates use the median, because a check that was slowed by a busy host says nothing about the device. */
 function medianOf(durationsMs: readonly number[]): number | null {
   const sorted = [...durationsMs].sort((left, right) => left - right);
   return sorted[Math.floor((sorted.length - 1) / 2)] ?? null;
@@ -171,7 +175,7 @@ function isolationTime(
   return { ms: windowMs + Math.round(slowest.ms) + detectionSkewMs, origin: slowest.origin };
 }
 
-/** The delay with the time for which the first device for `target` is to wait in any case. */
+/** Adds the configured delay of the first device that can fence `target`. */
 export function withDelayOfDevice(
   { ms, origin }: FencingDelay,
   configuration: ClusterConfiguration,
@@ -185,11 +189,11 @@ export function withDelayOfDevice(
   };
 }
 
-/** For how long a node must have been silent before it is isolated, unless its device says that it has no power. */
+/** How long a node must be unreachable before it is fenced, unless its device reports it as off. */
 export const isolationPatienceMs = ({ defaults, timing }: ClusterConfiguration): number =>
   defaults.fencingGracePeriodMs ?? FENCING_GRACE_PERIOD_MS[timing.profile];
 
-/** The delay of a turn with what is missing of the patience. `silentMs`: for how long the node has been silent. */
+/** Adds the remainder of the grace period to a turn's delay. `silentMs` is the time since the target last responded. */
 export function afterPatience(
   { ms, origin }: FencingDelay,
   configuration: ClusterConfiguration,
@@ -204,7 +208,7 @@ export function afterPatience(
   };
 }
 
-/** The delay before this node isolates its peer, in the words that `status` and journal show. */
+/** The delay before this node fences its peer, with the explanation that the status and the event log show. */
 export function fencingDelay(tie: TieBreak, { ofSelf, ofPeer }: IsolationTimes): FencingDelay {
   if (!tie.twoNode) return { ms: 0, origin: 'only the partition with quorum may fence' };
   const impaired = tie.isHolderInDoubt

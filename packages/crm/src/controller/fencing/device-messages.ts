@@ -1,8 +1,8 @@
-/** What members tell each other of fence devices while nobody is to be isolated. Decides nothing: see `../messages.ts`. */
+/** The messages that report checks and tests of fence devices, outside fencing operations. See `../messages.ts`. */
 import { Type } from 'typebox';
 import { Epoch, Name, OneOf } from '../message-parts.ts';
 
-/** A check of a fence device. */
+/** The result of a fence device check. */
 export const DeviceChecked = Type.Object({
   type: Type.Literal('device-checked'),
   device: Name,
@@ -12,8 +12,8 @@ export const DeviceChecked = Type.Object({
 });
 
 /**
- * What the level of `device` says of the power of a member, asked and answered within `epoch`. `runs` is the target's own answer to `off`, and so
- * shows that it has outlived that word.
+ * The power status that the level of `device` reports for a member, queried and answered within `epoch`. The target
+ * itself replies to `off` with `runs`, which proves that the report was wrong.
  */
 export const PowerChecked = Type.Object({
   type: Type.Literal('power-checked'),
@@ -23,7 +23,7 @@ export const PowerChecked = Type.Object({
   word: OneOf('on', 'off', 'runs'),
 });
 
-/** What came of `nyxctl fence test`: a `DeviceTest` of the contract. */
+/** The result of `nyxctl fence test`. It corresponds to `DeviceTest` in the contract. */
 export const DeviceTested = Type.Object({
   type: Type.Literal('device-tested'),
   device: Name,

@@ -1,9 +1,9 @@
 /**
- * Finds fence devices that call a running node off, before anything is taken over by their word (decision 0052).
+ * Detects fence devices that report a running node as off, before such a report can cause a takeover (decision 0052).
  *
- * After each check that a device has passed, its level is asked for the power of the members that it is for: by the one member that would ask if
- * the target fell silent, one question at a time, and never while somebody is to be isolated. What follows from the answers is decided in
- * `replica/device-checks.ts`.
+ * After a device passes a check, its level is queried for the power status of each target that is a member. The member
+ * that would query if the target became unreachable does this, one query at a time, and never during fencing.
+ * `replica/device-checks.ts` applies the results.
  */
 
 import { type ClusterConfiguration, type DeviceUse, powerLevels, useOf } from '../../configuration/index.ts';
@@ -16,13 +16,14 @@ import { pendingFencing } from '../state/fencing-operation.ts';
 
 const TIMER = 'duties/check-power';
 /**
- * Between a check and the question, so that a device has one request at a time: longer than the pause between its first two checks. Also between an
- * *off* and the question that is to confirm it, in which a device catches up with a host that was just switched on.
+ * The pause between a check and the query. It is longer than the pause between a device's first two checks, so the
+ * device gets one request at a time. It also precedes the query that confirms an `off`, because a device may be slow to
+ * notice that a host was just powered on.
  */
 const PAUSE_MS = 6000;
 
 interface Question {
-  /** The first of its level. */
+  /** The first device of the level. */
   readonly device: string;
   readonly target: string;
   readonly uses: readonly DeviceUse[];
@@ -30,15 +31,15 @@ interface Question {
 
 const keyOf = (device: string, target: string): string => `${device} ${target}`;
 
-/** What an answer holds for: these members, and this address or plug. */
+/** A reply is valid only for the same membership and the same device settings, such as the address or plug. */
 const groundOf = (epoch: string, { uses }: Question): string => JSON.stringify([epoch, uses]);
 
-/** An isolation that no device is believed for does not count: it waits for just such an answer. */
+/** Ignores operations without a usable device: they may be waiting for a power check to restore trust in a device. */
 const isIsolating = (state: ClusterState): boolean => pendingFencing(state).some(({ phase }) => phase !== 'no-device');
 
 export class PowerCheckDuty {
   readonly #self: string;
-  /** By device and target: what is to be asked once it can be, with the ground on which the last answer was *off*. */
+  /** The queries that are due, by device and target. The value is the `groundOf` of an unconfirmed `off`, or `null`. */
   readonly #due = new Map<string, string | null>();
   #out: { readonly key: string; readonly ground: string } | null = null;
   #isPausing = false;
@@ -47,7 +48,7 @@ export class PowerCheckDuty {
     this.#self = self;
   }
 
-  /** A check of the device by this node has ended. One that does not answer is not asked for more. */
+  /** Handles the end of a device check on this node. A device that failed its check is not queried. */
   noteChecked(device: string, working: boolean, replica: Replica, effects: Effects): void {
     const targets = replica.configuration?.fencing.devices.find(({ id }) => id === device)?.targets ?? [];
     for (const key of targets.map((target) => keyOf(device, target))) {
@@ -57,13 +58,13 @@ export class PowerCheckDuty {
     if (this.#next(replica)) this.#pause(effects);
   }
 
-  /** The state has changed: a target may have joined, or have to be isolated. */
+  /** Follows a change of the replicated state: a target may have joined, or fencing may have begun. */
   tend(replica: Replica, effects: Effects): void {
     if (this.#out && isIsolating(replica.state)) effects.agents.push({ type: 'cancel-power-check' });
     if (!this.#out && !this.#isPausing && this.#next(replica)) this.#pause(effects);
   }
 
-  /** Takes a timer; false where it is none of this duty's. */
+  /** Handles a timer. Returns false if it belongs to something else. */
   takeTimer(id: string, replica: Replica, effects: Effects): boolean {
     if (id !== TIMER) return false;
     this.#isPausing = false;
@@ -71,7 +72,7 @@ export class PowerCheckDuty {
     return true;
   }
 
-  /** Takes the answer to the question that is out. The others are told only what changes something. */
+  /** Handles the reply to the pending query. The result is multicast only if it would change the state. */
   take({ word }: Extract<InputBody, { type: 'power-checked' }>, replica: Replica, effects: Effects): void {
     const out = this.#out;
     this.#out = null;
@@ -87,7 +88,7 @@ export class PowerCheckDuty {
     const isDisproved = state.devices[device]?.callsOff?.includes(target) ?? false;
     const isNews = word === 'off' ? !isDisproved : uses.some((use) => isInDoubt(state.devices[use.device], target));
     if (word !== null && isNews) effects.send.push({ type: 'power-checked', epoch, device, target, word });
-    // Without an answer the question may have had to give way to one that matters.
+    // A query without a reply may have been canceled in favor of a more urgent request.
     if (word === null) this.tend(replica, effects);
     else if (!this.#isPausing) this.#ask(replica, effects);
   }
@@ -110,7 +111,7 @@ export class PowerCheckDuty {
     return this.#questions(replica).find(({ device, target }) => this.#due.has(keyOf(device, target)));
   }
 
-  /** All that are this member's to put. */
+  /** All queries that this member is responsible for. */
   #questions({ configuration, state, inStep }: Replica): readonly Question[] {
     if (!configuration || !inStep) return [];
     const members = membersByRank(state).map(({ name }) => name);

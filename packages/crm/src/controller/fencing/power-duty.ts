@@ -1,15 +1,15 @@
 /**
- * Whether nodes that fell silent have power, by the word of their fence devices.
+ * Queries fence devices for the power status of unreachable nodes.
  *
- * A host without power runs nothing, so the word *off* is all that its isolation is to prove, and nobody has to switch it off once more: it may be in the
- * middle of a power cycle, and would stay off. The word counts
+ * A host without power runs nothing, so a status of `off` counts as fencing. The host is not powered off again: it may
+ * be in the middle of a power cycle, and would then stay off. The status counts only if:
  *
- * - of every device of a level, as of an `off`, where all of them tell of the host's power;
- * - where the question was put after the last sign of life: an earlier one may have been answered before the node came back;
- * - for the start of the node that had fallen silent;
- * - unless an order to power the host on may still take effect.
+ * - every device of a level reports it, and all of them report the host's power;
+ * - the query began after the node last responded, because an earlier reply may predate the node's return;
+ * - the node's incarnation is still the one that was queried;
+ * - no order to power the host on can still take effect.
  *
- * *On*, silence and a late answer prove nothing.
+ * A status of `on`, a missing reply and a late reply prove nothing.
  */
 
 import { type ClusterConfiguration, levelDefect, powerLevels, useOf } from '../../configuration/index.ts';
@@ -18,10 +18,10 @@ import { type ClusterState, findNode } from '../state/cluster-state.ts';
 import { fencingOf, mayBePoweringOn } from '../state/fencing-operation.ts';
 import { settlingMs } from './delay.ts';
 
-/** A device that has not answered by then is as good as silent: the question is put anew. */
+/** The longest time that a device gets to reply. After that, the query can be repeated. */
 const ANSWER_MS = 10_000;
 
-/** What a question about a node rests on. */
+/** The inputs of a power status query. */
 export interface PowerView {
   readonly state: ClusterState;
   readonly configuration: ClusterConfiguration;
@@ -30,11 +30,11 @@ export interface PowerView {
 
 export type PowerAnswer = Extract<InputBody, { readonly type: 'power-known' }>;
 
-/** The start of a node that had no power, and the first device of the level that said so. */
+/** The incarnation that was found powered off, and the first device of the level that reported it. */
 export interface PowerProof {
   readonly incarnation: number;
   readonly device: string;
-  /** From the question to the answer. */
+  /** The duration of the query. */
   readonly tookMs: number;
 }
 
@@ -45,14 +45,14 @@ interface Question {
 }
 
 export class PowerDuty {
-  /** By target: the question that is out. Another one is put once it was answered. */
+  /** The pending query for each target. */
   readonly #questions = new Map<string, Question>();
   readonly #proofs = new Map<string, PowerProof>();
   /** When this node first saw the unsettled power-on of each target. */
   readonly #poweringOnSinceMs = new Map<string, number>();
   #count = 0;
 
-  /** Asks whether the target's present start has power, unless that is being asked already. */
+  /** Queries the power status of the target's current incarnation, unless such a query is pending. */
   ask({ state, configuration, nowMs }: PowerView, target: string, effects: Effects): void {
     const incarnation = findNode(state, target)?.incarnation ?? null;
     if (incarnation === null || this.#questions.get(target)?.incarnation === incarnation) return;
@@ -85,7 +85,7 @@ export class PowerDuty {
     return nowMs - sinceMs < settlingMs(configuration, operation.unsettled ?? { ...operation, hasAgentEnded: false });
   }
 
-  /** Takes an answer; false where it is none to the question that is out. */
+  /** Handles a reply. Returns false if it does not belong to the pending query. */
   take({ question, target, offBy, aliveMsAgo }: PowerAnswer, nowMs: number): boolean {
     const asked = this.#questions.get(target);
     if (asked?.number !== question) return false;
@@ -96,18 +96,18 @@ export class PowerDuty {
     return true;
   }
 
-  /** When the question was put that is out, or `null`. */
+  /** When the pending query began, or `null` if there is none. */
   askedMs(target: string): number | null {
     return this.#questions.get(target)?.askedMs ?? null;
   }
 
-  /** What shows that the target's present start is dead, or `null`. */
+  /** The proof that the target's current incarnation is powered off, or `null`. */
   proofOf(state: ClusterState, target: string): PowerProof | null {
     const proof = this.#proofs.get(target);
     return proof && proof.incarnation === findNode(state, target)?.incarnation ? proof : null;
   }
 
-  /** The node shows that it lives: whatever was said before is void. */
+  /** Discards the target's proof and pending query, for example because it has responded again. */
   forget(target: string): void {
     this.#proofs.delete(target);
     this.#questions.delete(target);

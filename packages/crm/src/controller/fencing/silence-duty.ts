@@ -1,8 +1,9 @@
 /**
- * What is done about a member that has missed a heartbeat, long before its ring suspects it.
+ * Checks on a member that has missed a heartbeat, long before the ring suspects it.
  *
- * Its processes may merely be slow, so its kernel is asked, which answers whatever the load is. If that is silent too, its fence devices are asked whether it has power.
- * Where it has none, the ring goes on without it at once. Nothing else follows from silence so short: the membership stays as it is, and nobody is switched off.
+ * Its processes may only be slow, so its kernel is probed first, which replies under any load. If the kernel does not
+ * reply, the member's fence devices are queried. If they report it as off, the ring removes it immediately. Any other
+ * result leaves the membership unchanged, and no node is powered off.
  */
 
 import type { PeerSilence } from '@nyx/membership/client';
@@ -18,14 +19,14 @@ export interface SilenceView extends PowerView {
 
 export class SilenceDuty {
   readonly #power: PowerDuty;
-  /** By name: the starts of nodes that are silent now. */
+  /** The incarnation of each node that is currently missing heartbeats, by name. */
   readonly #silent = new Map<string, number>();
 
   constructor(power: PowerDuty) {
     this.#power = power;
   }
 
-  /** Takes what the ring tells of a peer; `view` is `null` where this member may decide nothing. */
+  /** Handles the ring's report about a peer's heartbeats. `view` is `null` if this member may not make decisions. */
   take(view: SilenceView | null, name: string, { incarnation, isSilent }: PeerSilence, effects: Effects): void {
     if (!isSilent) {
       this.#silent.delete(name);
@@ -38,7 +39,7 @@ export class SilenceDuty {
     effects.agents.push({ type: 'ask-kernel', target: name, addresses });
   }
 
-  /** The kernel of a silent member has answered, or has not. */
+  /** Handles the result of probing the kernel of an unresponsive member. */
   takeKernel(
     view: SilenceView | null,
     { target, kernel }: Extract<InputBody, { type: 'kernel-known' }>,
@@ -49,7 +50,7 @@ export class SilenceDuty {
     if (this.#looksAfter(view, target, incarnation)) this.#power.ask(view, target, effects);
   }
 
-  /** The target's devices have answered: if it is dead, the ring need not wait for it. */
+  /** Handles a power status reply. If the target is off, the ring stops waiting for it. */
   notePower({ state }: SilenceView, target: string, effects: Effects): void {
     const proof = this.#power.proofOf(state, target);
     const node = state.nodes.find(({ name }) => name === target);
@@ -57,7 +58,9 @@ export class SilenceDuty {
     effects.givenUp.push({ id: node.id, incarnation: proof.incarnation });
   }
 
-  /** Whether it is for this member to look: one does, who will be in charge once those that are silent are gone. */
+  /**
+   * Whether this member checks on the target. Only the member that would be the DC without the unresponsive nodes does.
+   */
   #looksAfter({ self, state, configuration }: SilenceView, target: string, incarnation: number): boolean {
     const node = state.nodes.find(({ name }) => name === target);
     const [first] = membersByRank(state).filter(({ name }) => !this.#silent.has(name));

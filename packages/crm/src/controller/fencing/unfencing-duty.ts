@@ -1,5 +1,5 @@
 /**
- * The DC's unfencing: has each node let in again that must be, and tries again what failed, with longer and longer pauses.
+ * Runs on the DC. Starts unfencing for each node that needs it, and retries failed attempts with exponential backoff.
  */
 import type { Effects } from '../effects.ts';
 import { accessRecord, definitionOf, mustBeUnfenced } from './access.ts';
@@ -9,7 +9,7 @@ import { backOffMs } from './fencing-machine.ts';
 const TIMER_PREFIX = 'unfencing/';
 
 export class UnfencingDuty {
-  /** By timer: whether its pause is over. */
+  /** Whether each backoff has ended, by timer ID. */
   readonly #pauses = new Map<string, boolean>();
 
   reconcile(view: Pick<FencingView, 'state' | 'configuration' | 'epoch'>, effects: Effects): void {
@@ -19,7 +19,7 @@ export class UnfencingDuty {
       if (!mustBeUnfenced(state, configuration, node)) continue;
       const record = accessRecord(state, node.name);
       const definition = definitionOf(configuration, node.name);
-      // Other parameters may be the repair, so they are tried at once.
+      // Changed device settings may be the fix, so they are tried without a backoff.
       const failed = record?.phase === 'failed' && record.definition === definition ? record.attempt : 0;
       const pause = `${TIMER_PREFIX}${node.name}/${failed}`;
       if (failed > 0 && this.#pauses.get(pause) !== true) {
@@ -44,14 +44,14 @@ export class UnfencingDuty {
     for (const pause of this.#pauses.keys()) if (!awaited.has(pause)) this.#drop(pause, effects);
   }
 
-  /** Takes a timer: whether it is one of this duty's, after which a plan is due. */
+  /** Handles a timer. Returns true if it is an unfencing timer, in which case a new plan is due. */
   takeTimer(id: string): boolean {
     if (!id.startsWith(TIMER_PREFIX)) return false;
     if (this.#pauses.has(id)) this.#pauses.set(id, true);
     return true;
   }
 
-  /** Ends all pauses: whoever is in charge now begins anew from the state. */
+  /** Cancels all backoffs. The next DC resumes from the replicated state. */
   reset(effects: Effects): void {
     for (const pause of this.#pauses.keys()) this.#drop(pause, effects);
   }

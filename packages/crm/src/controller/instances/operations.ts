@@ -98,7 +98,7 @@ export function cancelMonitor(context: ApplyContext, cancel: Dispatch['cancels']
   instance.history = instance.history.filter(
     ({ operation, intervalMs }) => operation !== cancel.operation || intervalMs !== cancel.intervalMs,
   );
-  // The monitor's result was the only evidence, for example after a cleanup while its first result was awaited.
+  // The monitor's result was the only evidence, for example after a cleanup while its first result was pending.
   if (instance.history.length === 0) sendEvent(instance, 'REPROBE');
   context.consequences.push({ type: 'cancel-recurring', ...cancel });
 }

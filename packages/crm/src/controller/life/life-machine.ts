@@ -1,16 +1,16 @@
 /**
- * What this member may do, from its start on: it joins, waits for others, catches up, counts, and may be in charge.
+ * The state machine for this member's role: it joins, waits for other nodes, catches up, is online, and may be the DC.
  *
- * Only a member that counts is given anything to run, and only the one in charge, the DC, plans.
+ * Only an online member gets operations, and only the DC plans.
  */
 import { setup } from 'xstate';
 
 export type LifeEvent =
-  /** Others must come first. */
+  /** This member must wait for other nodes. */
   | { readonly type: 'WAITING' }
-  /** It was the sole last one: it may go on from its disk unless its peer shows itself. */
+  /** This node is the last survivor. It may continue from its disk unless its peer appears. */
   | { readonly type: 'SOLE_LAST' }
-  /** It has, or takes over, the state of the cluster and does not count yet. */
+  /** This member has the cluster state or is copying it, but is not online yet. */
   | { readonly type: 'BEHIND' }
   | { readonly type: 'REFUSED' }
   | { readonly type: 'CAUGHT_UP' }
@@ -19,13 +19,13 @@ export type LifeEvent =
 
 export type LifeState = 'joining' | 'soleLast' | 'catchingUp' | 'member' | 'inCharge' | 'refused';
 
-/** How long the sole last of two nodes gives its peer to show itself: several times what a ring needs to form. */
+/** How long the last survivor of two nodes waits for its peer: several times as long as a ring needs to form. */
 const PEER_SHOWS_ITSELF_MS = 10_000;
 
 export const lifeMachine = setup({
   types: { events: {} as LifeEvent },
   actions: {
-    /** The peer has had its time: go on from the disk, if nothing else speaks against that. */
+    /** The wait for the peer is over. Requests that this node continues from its disk, if that is safe. */
     tryAlone: () => {},
   },
   delays: { peerShowsItself: PEER_SHOWS_ITSELF_MS },

@@ -1,4 +1,4 @@
-/** This member's life with its reasons and its timer: see `life-machine.ts` for what it decides. */
+/** Runs the state machine in `life-machine.ts` and its timer, and keeps the reason for the current state. */
 import type { SnapshotFrom } from 'xstate';
 import type { Effects } from '../effects.ts';
 import type { PowerAnswer, PowerDuty } from '../fencing/power-duty.ts';
@@ -10,16 +10,16 @@ import { type LifeEvent, type LifeState, lifeMachine } from './life-machine.ts';
 
 const TIMER_PREFIX = 'life/';
 
-/** Only while the members have agreed to wait: in a round that has just begun, the peer may be among them. */
+/** Sends `go-on` only if the members have agreed to wait. A round without an agreement yet may include the peer. */
 function goOn({ epoch, round }: Replica, effects: Effects): void {
   if (round?.agreement?.kind === 'waiting') effects.send.push({ type: 'go-on', epoch, recovery: null });
 }
 
 export class Life {
-  /** Why it is in its state, in words. */
+  /** The reason for the current state, as text for operators. */
   reason = 'this node has not contacted the other nodes yet';
   #snapshot: SnapshotFrom<typeof lifeMachine> = begin(lifeMachine, undefined).snapshot;
-  /** The node that must be without power before this one goes on alone. */
+  /** The peer that must be reported as powered off before this node may become the primary partition. */
   #rival: string | null = null;
   readonly #power: PowerDuty;
 
@@ -36,7 +36,7 @@ export class Life {
     this.reason = reason;
   }
 
-  /** Goes by what the members have agreed on as they met, for the member `name`. */
+  /** Applies the agreement that began the epoch. `name` is this node. */
   takeAgreement(agreement: Agreement, state: ClusterState, name: string, effects: Effects): void {
     if (this.#rival !== null) this.#power.forget(this.#rival);
     this.#rival = agreement.kind === 'waiting' ? (agreement.rival ?? null) : null;
@@ -56,7 +56,7 @@ export class Life {
     }
   }
 
-  /** Goes by what the cluster has agreed on about this node. */
+  /** Follows this node's condition and the DC in the replicated state. */
   follow(state: ClusterState, name: string, effects: Effects): void {
     const self = findNode(state, name);
     if (!self) return;
@@ -75,10 +75,10 @@ export class Life {
     }
   }
 
-  /** Takes a timer; false where it is none of this life's. */
+  /** Handles a timer. Returns false if it belongs to something else. */
   takeTimer(id: string, replica: Replica, nowMs: number, effects: Effects): boolean {
     if (!id.startsWith(TIMER_PREFIX)) return false;
-    // The machine knows its own delayed events by the name of their timer.
+    // xstate names a delayed event after its timer.
     const requests = this.#advance({ type: id.slice(TIMER_PREFIX.length) } as unknown as LifeEvent, effects);
     if (!requests.includes('tryAlone')) return true;
     const { state, configuration } = replica;
@@ -87,7 +87,7 @@ export class Life {
     return true;
   }
 
-  /** Takes the word of fence devices; false where this life has not asked for it. */
+  /** Handles a power status reply. Returns false if it is not about the peer that this node is waiting for. */
   takePower(answer: PowerAnswer, replica: Replica, nowMs: number, effects: Effects): boolean {
     if (answer.target !== this.#rival) return false;
     if (this.#power.take(answer, nowMs) && this.#power.proofOf(replica.state, answer.target)) goOn(replica, effects);
