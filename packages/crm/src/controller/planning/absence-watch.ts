@@ -1,6 +1,7 @@
 /**
- * How long a node is waited for whose manager is away, which has not come yet, or which does not catch up. Afterwards it counts as lost if
- * something may run there: a wait without an end would pin the service to a node that nobody can ask.
+ * Limits the wait for a node whose manager is down, that has not joined yet, or that does not catch up. After the
+ * timeout, the node counts as lost if it may be running a resource. Otherwise an unresponsive node could block a
+ * service forever.
  */
 import { type ClusterConfiguration, ringFormationExcessMs } from '../../configuration/index.ts';
 import type { Effects } from '../effects.ts';
@@ -10,8 +11,8 @@ import { type ClusterState, hasDeadline, type NodeRecord } from '../state/cluste
 const TIMER_PREFIX = 'absence/';
 
 /**
- * The ring starts a manager again within seconds. Hosts that get their power back together differ by half a minute and more. Whoever
- * catches up waits for agents of a predecessor and for its disk.
+ * The ring restarts a manager within seconds. Hosts that are powered on together can finish booting more than 30 s
+ * apart. A member that is catching up waits for its disk and for agents that its previous manager started.
  */
 const PATIENCE_MS = { 'manager-gone': 45_000, awaited: 60_000, joining: 120_000 } as const;
 
@@ -28,10 +29,12 @@ const patienceWith = (node: NodeRecord, configuration: ClusterConfiguration | nu
   hasDeadline(node) ? absenceTimeoutMs(node.condition as Absence, configuration) : null;
 
 export class AbsenceWatch {
-  /** Since when each node is awaited, on this node's clock. Every member because any may be in charge by then. */
+  /** When the wait for each node began, on the local clock. Every member tracks this because any may become the DC. */
   readonly #since = new Map<string, { readonly condition: string; readonly sinceMs: number }>();
 
-  /** Follows the state. A node that comes and goes without ever counting is not waited for anew each time. */
+  /**
+   * Updates the timers from the state. A node that keeps restarting without coming online does not restart its wait.
+   */
   reconcile(state: ClusterState, configuration: ClusterConfiguration | null, nowMs: number, effects: Effects): void {
     for (const node of state.nodes) {
       const id = `${TIMER_PREFIX}${node.name}`;
@@ -49,7 +52,8 @@ export class AbsenceWatch {
   }
 
   /**
-   * Takes a timer; false where it is none of this watch's. `view`: null where this member is not in charge, or may not decide.
+   * Handles a timer, or returns false if it is not an absence timer. `view` is `null` unless this member is the DC and
+   * may fence.
    */
   takeTimer(
     id: string,
@@ -66,7 +70,7 @@ export class AbsenceWatch {
     const since = this.#since.get(name);
     const node = view?.state.nodes.find((candidate) => candidate.name === name);
     if (!since) return true;
-    // Whoever is in charge later looks again.
+    // Check again later, because this member may be the DC by then.
     effects.timers.push({ type: 'arm', id, delayMs: LOOK_AGAIN_MS });
     if (!view || !node || patienceWith(node, view.configuration) === null) return true;
     if (!mayRunSomething(view.state, view.configuration, name)) return true;

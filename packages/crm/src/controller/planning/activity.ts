@@ -1,23 +1,23 @@
 /**
- * Where resources are active in the replicated state, by the scheduler's reading of it: what `status`, moves and commands go by is
- * what plans go by.
+ * Determines where resources are active. It uses the scheduler's interpretation of the replicated state, so that
+ * `status`, moves and commands agree with plans.
  */
 import { type ClusterModel, type ResourceActivity, resourceActivity } from '@nyx/scheduler';
 import { type ClusterConfiguration, primitiveOf } from '../../configuration/index.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import { clusterModel } from './cluster-model.ts';
 
-/** A configured primitive at present, with all its instances. */
+/** The current activity of a configured primitive and all its instances. */
 export interface PrimitiveActivity {
   readonly id: string;
-  /** One where it is no clone. Never empty. */
+  /** Never empty. A primitive outside a clone has one instance. */
   readonly instances: readonly ResourceActivity[];
-  /** Where any instance is active, failed or not. */
+  /** The nodes where an instance is active, even if it has failed. */
   readonly activeOn: readonly string[];
   readonly promotedOn: readonly string[];
 }
 
-/** The activity of every configured primitive, by its id. `epochMs` is civil time: failures expire. */
+/** Returns the activity of every configured primitive, by id. `epochMs` is wall-clock time, for failure expiry. */
 export const activityOf = (
   state: ClusterState,
   configuration: ClusterConfiguration,
@@ -25,7 +25,7 @@ export const activityOf = (
 ): ReadonlyMap<string, PrimitiveActivity> =>
   activityIn(clusterModel({ state, configuration, epochMs, quorate: true }), configuration);
 
-/** The same, read from a model of that configuration. */
+/** Like `activityOf`, but reads an existing model of the configuration. */
 export function activityIn(
   model: ClusterModel,
   configuration: ClusterConfiguration,

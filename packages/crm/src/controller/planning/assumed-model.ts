@@ -1,6 +1,4 @@
-/**
- * The scheduler's model of a configuration alone: every node is there, and nothing is known to run anywhere.
- */
+/** Builds the scheduler's model from a configuration alone: all nodes are online and no resource is known to run. */
 import type { ClusterModel } from '@nyx/scheduler';
 import type { ClusterConfiguration } from '../../configuration/index.ts';
 import { sendNodeEvent } from '../nodes/transitions.ts';
@@ -8,7 +6,7 @@ import { nodeRecord } from '../replica/presence.ts';
 import { emptyState } from '../state/cluster-state.ts';
 import { clusterModel } from './cluster-model.ts';
 
-/** What a new cluster with this configuration would plan from, at the given civil time. */
+/** Returns the model of a new cluster with this configuration, at the given wall-clock time. */
 export function assumedModel(configuration: ClusterConfiguration, epochMs: number): ClusterModel {
   const state = emptyState();
   for (const { name, id } of configuration.nodes) {

@@ -1,16 +1,16 @@
-/** What has changed in attributes since the plan before: the cause of what follows from it. */
+/** Finds the attribute changes since the previous plan, which the event log shows as the cause of the next one. */
 
 import type { ClusterModel } from '@nyx/scheduler';
 import type { ChangedAttributes } from '../reporting/plan-events.ts';
 import { type AgentAttribute, type AttributeTable, findAttribute } from '../state/agent-attributes.ts';
 
-/** What changed earlier is in the attributes themselves. */
+/** The most changes that one event lists. The others are only counted. */
 const NEWS_MAX = 3;
 const VALUE_LENGTH_MAX = 40;
 
 type PlannedParts = Pick<ClusterModel, 'constraints' | 'options' | 'resources'>;
 
-/** The latest changes that can make a difference to where resources run and in which roles, or null where there are none. */
+/** Returns the latest changes that can affect the placement or roles of resources, or `null` if there are none. */
 export function attributeNews(
   before: AttributeTable | null,
   now: AttributeTable,
@@ -28,7 +28,7 @@ export function attributeNews(
   return { changes, omitted: news.length - changes.length };
 }
 
-/** Agents also write down much that nobody places by, such as the load of their node. */
+/** Agents also write many attributes that placement does not use, such as the load of their node. */
 function makesDifference({ scope, name }: AgentAttribute, { constraints, options, resources }: PlannedParts): boolean {
   switch (scope) {
     case 'permanent':

@@ -1,8 +1,8 @@
 /**
- * What is awaited before anything may be done with a resource, and which resources cannot be brought to where they belong.
+ * Explains what a resource is waiting for, and lists the resources that are blocked.
  *
- * It knows what the replicated state knows: probes, members that catch up, nodes that are to be isolated. Why a plan has a
- * resource where it has it, the scheduler says (`placementWords`).
+ * This file covers the reasons in the replicated state: pending probes, members that are catching up, and pending
+ * fencing. The scheduler explains placement (`placementWords`).
  */
 
 import { type ClusterModel, placementWords, type Schedule } from '@nyx/scheduler';
@@ -27,7 +27,7 @@ import { describeLaunchFailure, describeWaitForMember, reportedLaunchFailures } 
 import { awaitsProbe, isUnsought } from './discovery.ts';
 import { isCatchingUpUncertain } from './safety.ts';
 
-/** What one must wait for before anything of a resource may be done, or `null`. */
+/** Describes what must happen before the cluster can act on a resource, or returns `null` if nothing is pending. */
 export function awaited(state: ClusterState, configuration: ClusterConfiguration, resource: string): string | null {
   const back = state.nodes.find(isCatchingUpUncertain);
   if (back) return `it may be running on ${back.name}, which was unreachable and is still synchronizing`;
@@ -68,7 +68,10 @@ export function awaited(state: ClusterState, configuration: ClusterConfiguration
     : `it is being probed on ${where}`;
 }
 
-/** What the resource may do on an absent node that it can do on few nodes at once, so that others wait for the end of it; or `null`. */
+/**
+ * Returns the role that the resource may still have on an absent node, if only a limited number of nodes may have that
+ * role at once. Other nodes then have to wait. Otherwise returns `null`.
+ */
 function claimOn(
   state: ClusterState,
   configuration: ClusterConfiguration,
@@ -98,7 +101,7 @@ const FENCING_WORDS = {
   'no-device': 'has no usable fence device',
 } as const;
 
-/** The resources that should run and do not, with why. */
+/** Returns the resources that should be running but are not, each with the reason. */
 export function blockedResources(
   state: ClusterState,
   configuration: ClusterConfiguration,

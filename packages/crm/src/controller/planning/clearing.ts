@@ -1,12 +1,12 @@
 /**
- * A node that was cut off while it ran and is there again: what it runs was taken over, so the cluster plans as if it were still away, and it
- * stops everything by a plan of its own. After that it is let in, and takes part.
+ * Drains a node that was fabric-fenced while running and has rejoined. Other nodes have taken over its resources, so
+ * the cluster plans as if it were still absent, and a separate plan stops all resources on it. Then it is unfenced.
  */
 import type { ClusterModel, MetaAttributes, ResourceModel } from '@nyx/scheduler';
 import { isCutOff } from '../replica/unfencing.ts';
 import { type ClusterState, counts } from '../state/cluster-state.ts';
 
-/** The nodes that are there and have to stop everything. */
+/** Returns the online, fabric-fenced nodes, which must stop all their resources. */
 export const clearingNodes = (state: ClusterState): readonly string[] =>
   state.nodes.filter((node) => counts(node) && isCutOff(state, node.name)).map(({ name }) => name);
 
@@ -19,7 +19,7 @@ const knownOf = (
   inFlight: inFlight.filter(({ node }) => isMeant(node)),
 });
 
-/** The cluster without what these nodes still run. */
+/** Returns the model without the resources that fabric-fenced nodes still run. */
 export function withoutClearing(state: ClusterState, model: ClusterModel): ClusterModel {
   const clearing = clearingNodes(state);
   if (clearing.length === 0) return model;
@@ -29,7 +29,7 @@ export function withoutClearing(state: ClusterState, model: ClusterModel): Clust
   return { ...model, nodes, ...knownOf(model, (node) => !clearing.includes(node)) };
 }
 
-/** Also what is not managed: it can write nothing, and keeps the node out. */
+/** Stops unmanaged resources too: they cannot write anyway, and they would keep the node from being unfenced. */
 const stopped = (meta: MetaAttributes): MetaAttributes => ({ ...meta, 'target-role': 'Stopped', 'is-managed': 'true' });
 
 function stoppedResource<Model extends ResourceModel>(resource: Model): Model {
@@ -40,7 +40,10 @@ function stoppedResource<Model extends ResourceModel>(resource: Model): Model {
     : { ...resource, meta };
 }
 
-/** The node alone, where everything is to be found out and stopped. What does not stop is left: the node is isolated already. */
+/**
+ * Returns a model in which the node is alone and all its resources are probed and stopped. A failed stop does not cause
+ * fencing, because the node is already fenced.
+ */
 export const clearingModel = (model: ClusterModel, name: string): ClusterModel => ({
   ...model,
   quorate: true,

@@ -1,16 +1,16 @@
-/** Translates what the configuration says of a clone into the scheduler's meta attributes. */
+/** Translates the settings of a clone into the scheduler's meta attributes. */
 import type { MetaAttributes } from '@nyx/scheduler';
 import { type CloneConfiguration, type ClusterConfiguration, instanceCount } from '../../configuration/index.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 
-/** Whether instances are told of what the others do: as the configuration says, else where an agent of theirs can be told. */
+/** Whether the clone gets notifications. Unless `notify` is set, it does if one of its agents advertises `notify`. */
 export function isNotified({ agents }: ClusterState, { notify, copied }: CloneConfiguration): boolean {
   if (notify !== null) return notify;
   const primitives = copied.kind === 'group' ? copied.members : [copied];
   return primitives.some(({ agent }) => agents[agent]?.operations.some(({ name }) => name === 'notify'));
 }
 
-/** The attributes that make a clone what it is. */
+/** Returns the clone-specific meta attributes, such as `clone-max`. */
 export const cloneAttributes = (
   state: ClusterState,
   configuration: ClusterConfiguration,

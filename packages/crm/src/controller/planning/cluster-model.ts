@@ -1,6 +1,6 @@
 /**
- * Translates configuration and replicated state into the scheduler's model, by the rules of
- * `docs/internals/scheduler/model.md`. The one place where the two vocabularies meet. Decides nothing about placement.
+ * Translates the configuration and the replicated state into the scheduler's model, as specified in
+ * `docs/internals/scheduler/model.md`. All translation between the two goes through here. It does not decide placement.
  */
 import { assert } from '@nyx/foundation';
 import {
@@ -48,13 +48,13 @@ export interface ModelInput {
   readonly quorate: boolean;
 }
 
-/** Stands in a parameter's text for the value of a secret, which no plan and no message contains. */
+/** Marks a parameter value as the name of a secret. Plans and messages never contain the secret's value. */
 export const SECRET_PREFIX = 'secret:';
 
 export const clusterModel = (input: ModelInput): ClusterModel =>
   withSparedNodes(input.state, input.configuration, withoutClearing(input.state, wholeModel(input)));
 
-/** The same with what nodes still run that were cut off. */
+/** Returns the full model, including the resources that fabric-fenced nodes still run. */
 export function wholeModel(input: ModelInput): ClusterModel {
   const { state, epochMs, quorate } = input;
   const configuration = withHonoredRequirements(input.configuration);
@@ -108,7 +108,7 @@ export function wholeModel(input: ModelInput): ClusterModel {
   };
 }
 
-/** Every node's own watchdog, where it counts: to the scheduler a device that isolates all of them. */
+/** With self-fencing, the scheduler sees the nodes' watchdogs as one device that can fence every node. */
 const selfFencing = ({ watchdog, nodes }: ClusterConfiguration): ClusterModel['fenceDevices'] =>
   watchdog?.selfFencing ? [{ id: 'watchdog', agent: 'watchdog', targets: nodes.map(({ name }) => name) }] : [];
 
@@ -124,10 +124,10 @@ function presenceOf(state: ClusterState, node: NodeRecord): NodeModel['presence'
     case 'lost':
       return 'lost';
     case 'left':
-      // What it was not allowed to stop runs on there, and nobody can ask it for anything.
+      // Resources that the node was not allowed to stop keep running there, and the node accepts no operations.
       return mayRunOn(state, node.name).length > 0 ? 'joining' : 'left';
     case 'fenced':
-    // A node that was never a member cannot have been given anything by this cluster.
+    // This cluster cannot have started a resource on a node that was never a member.
     case 'never-seen':
       return 'left';
   }
@@ -150,7 +150,7 @@ function nodeModel(
     shutdownRequested: isLeaving(node),
     ...(request ? { fenceRequested: request.reason } : {}),
     maintenance: effectiveHolds(state, configuration).some((hold) => hold.kind === 'maintenance' && hold.node === name),
-    // What agents have written since is newer than what the document says.
+    // Values written by agents override the configuration, because they are newer.
     attributes: { ...configured?.attributes, ...plannedValues(state.agentAttributes, 'permanent', name) },
     transientAttributes: plannedValues(state.agentAttributes, 'transient', name),
     ...accessModel(state, configuration, name),
@@ -158,7 +158,7 @@ function nodeModel(
   };
 }
 
-/** Whether the node has yet to be unfenced, was, or cannot be. One that nothing can cut off counts as unfenced. */
+/** Whether unfencing of the node is pending, done or failing. A node with no fabric fence device counts as unfenced. */
 function accessModel(
   state: ClusterState,
   configuration: ClusterConfiguration,
@@ -168,7 +168,7 @@ function accessModel(
   if (definitionOf(configuration, name) === '') return { unfencedAt: 1 };
   const { phase, unfencedMs = null } = accessRecord(state, name) ?? {};
   if (unfencedMs !== null) return { unfencedAt: Math.floor(unfencedMs / 1000) };
-  // What runs there is found out all the same, or nothing of it could be started elsewhere.
+  // A fabric-fenced node must still be probed, or its resources could not be started elsewhere.
   if (phase === 'cut-off') return { unfencedAt: 1 };
   const fabricFencedReason = unfencingTrouble(state, configuration, name);
   return fabricFencedReason === null ? {} : { unfencedAt: 1, fabricFencedReason };
@@ -207,7 +207,7 @@ function metaAttributes(meta: ResourceMeta | WrittenMeta): Readonly<Record<strin
   return Object.fromEntries(entries);
 }
 
-/** In a model the first that holds has the say. */
+/** The order is reversed because the scheduler uses the first entry whose condition is true. */
 const conditionalMeta = (when: readonly SettingsWhile[]): NonNullable<PrimitiveModel['conditionalMeta']> =>
   when.toReversed().map(({ condition, settings }) => ({ condition, meta: metaAttributes(settings) }));
 
@@ -229,7 +229,7 @@ function resourceModel(
   };
 }
 
-/** What runs as one, by itself or as each instance of a clone. */
+/** Translates a primitive or a group, either at the top level or inside a clone. */
 function singleModel(
   state: ClusterState,
   configuration: ClusterConfiguration,
@@ -239,7 +239,7 @@ function singleModel(
   return {
     kind: 'group',
     id: resource.id,
-    // Said here, because a clone's own `ordered`, which is about its instances, would hold for the members too.
+    // Set explicitly. Otherwise the members would inherit a clone's `ordered`, which is meant for its instances.
     meta: { ...metaAttributes(resource.meta), ordered: 'true', collocated: 'true' },
     ...conditionalPart(resource.meta),
     members: resource.members.map((member) => primitiveModel(state, configuration, member)),
@@ -268,7 +268,7 @@ function primitiveModel(
   };
 }
 
-/** What is written in place of a node: its name, or a condition, which was checked. */
+/** Converts a `parameters-on` key, which is a node name or a validated condition. */
 function conditionFor(written: string): Condition {
   const nodes = nodesNamed(written);
   assert(nodes !== null, 'a `parameters-on` key that passed validation must be a node name or a condition');
@@ -305,7 +305,7 @@ function inFlight(state: ClusterState): readonly InFlightAction[] {
   return [...operations, ...beingTold(state), ...fencing, ...unfencing];
 }
 
-/** What was carried out and others have yet to be told of: whatever comes after it waits for that too. */
+/** Reports finished operations as in flight until their post-notifications end, so that later actions wait too. */
 const beingTold = (state: ClusterState): readonly InFlightAction[] =>
   state.notices.flatMap(({ round }) =>
     round === null || round.phase === 'before'

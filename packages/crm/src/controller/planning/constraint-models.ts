@@ -1,4 +1,4 @@
-/** Translates constraints into the scheduler's model: those of the configuration, the moves that people asked for, the bans of agents. */
+/** Translates configured constraints, operators' moves and agents' bans into the scheduler's constraints. */
 
 import {
   type ClusterModel,
@@ -45,7 +45,7 @@ function locations(state: ClusterState, configuration: ClusterConfiguration): re
   const moves = state.moves.map((move) => ({
     id: `move of ${move.resource}`,
     resource: move.resource,
-    // Of what can be promoted it is the promotion that moves.
+    // For a promotable resource, a move applies to the promoted role.
     ...(isPromotable(configuration, move.resource) ? { role: 'Promoted' as const } : {}),
     node: move.to ?? move.from,
     score: move.to === null ? -INFINITY : INFINITY,
@@ -91,7 +91,7 @@ const launchBans = (state: ClusterState, configuration: ClusterConfiguration): r
     return instance.state === 'started' && placed.clone?.promotion ? [{ ...ban, role: 'Promoted' }] : [];
   });
 
-/** Holds for one node. */
+/** Returns a condition that matches only the named node. */
 export const isNode = (name: string): Condition => ({
   kind: 'attribute',
   attribute: '#uname',
@@ -99,7 +99,7 @@ export const isNode = (name: string): Condition => ({
   value: name,
 });
 
-/** What is promoted on one node alone, because the data of the others may be older. */
+/** Restricts promotion to one node when the data on the other nodes may be outdated. */
 const claims = ({ holds }: ClusterState): readonly LocationConstraint[] =>
   holds.flatMap(({ kind, node, resource }) => {
     if (kind !== 'promotion' || node === null || resource === null) return [];
@@ -108,13 +108,13 @@ const claims = ({ holds }: ClusterState): readonly LocationConstraint[] =>
     return [{ id, resource, role: 'Promoted', rules: [{ id, score: -INFINITY, condition }] }];
   });
 
-/** The id of the constraint by which a resource is promoted on one node alone. */
+/** Returns the id of the constraint that restricts a resource's promotion to one node. */
 export const claimOf = (resource: string): string => `latest-data-of-${resource}`;
 
-/** Outweighs any stickiness but `must`. */
+/** Outweighs any stickiness except `must`. */
 const REACH_SCORE = 100_000;
 
-/** What clients talk to rather runs where they reach it, where that is not so of every node. */
+/** If clients cannot reach some nodes, services with a floating address prefer the other nodes. */
 function reachable(state: ClusterState, configuration: ClusterConfiguration): readonly LocationConstraint[] {
   const names = configuration.nodes.map(({ name }) => name as string);
   const reached = names.filter((name) => !isHidden(state.agentAttributes, name));
@@ -147,7 +147,7 @@ function colocation(constraint: ConstraintConfiguration): readonly ColocationCon
   ];
 }
 
-/** One order for each step and each of the stage before it. */
+/** Orders each step after each step of the previous stage. */
 function orders(constraint: ConstraintConfiguration): Constraints['orders'] {
   if (constraint.kind !== 'order') return [];
   const { id, stages, strictness: kind, symmetrical } = constraint;
@@ -174,7 +174,7 @@ function orders(constraint: ConstraintConfiguration): Constraints['orders'] {
   });
 }
 
-/** Of stages of which one step is enough all have one action: that was checked. */
+/** Validation ensures that all steps have the same action in a stage where one step is enough. */
 const setOf = (id: string, { steps, isOneEnough }: OrderedStage): ResourceSet => ({
   id,
   resources: steps.map(({ resource }) => resource),

@@ -1,8 +1,8 @@
 /**
- * What this member does while it is the DC: plans, dispatches, fences, watches operations, says when all is settled.
+ * The work of the DC: it plans, dispatches, fences, times out operations, and reports when the cluster has settled.
  *
- * It changes nothing by itself: each decision is a message, and takes effect when it is delivered in the agreed order, at this
- * member as at any other. So a DC that dies leaves nothing half-done but what is in the state for the next one to see.
+ * The controller never changes the state directly. Each decision is a message, which takes effect on every member,
+ * including this one, when it is delivered. So if the DC fails, the next DC finds all unfinished work in the state.
  */
 
 import type { PeerSilence } from '@nyx/membership/client';
@@ -46,13 +46,13 @@ import { isCatchingUpUncertain, isProbed, maySafelyBegin } from './safety.ts';
 import { type TransitionEvent, transitionMachine } from './transition-machine.ts';
 
 export interface ControllerView extends FencingView {
-  /** What the present members may do. */
+  /** The role of this partition, which determines what it may do. */
   readonly standing: Standing;
   readonly epochMs: number;
   readonly quorate: boolean;
-  /** The replica of a member has a fault: see `../freeze.ts`. */
+  /** Whether a member's state is inconsistent. See `../freeze.ts`. */
   readonly isFrozen: boolean;
-  /** Unique in the cluster and for this manager's life: what operation ids begin with. */
+  /** The prefix of operation ids. Unique in the cluster, and different for each run of the manager. */
   readonly idPrefix: string;
   readonly schedule: Environment['schedule'];
 }
@@ -61,7 +61,7 @@ const RECHECK_TIMER = 'controller/recheck';
 
 export class Controller {
   #transition: SnapshotFrom<typeof transitionMachine> = begin(transitionMachine, undefined).snapshot;
-  /** One for a manager, so that no two of its questions have the same number. */
+  /** One per manager, so that the numbers of its power status queries are unique. */
   readonly power = new PowerDuty();
   readonly #fencing = new FencingDuty(this.power);
   readonly #silence = new SilenceDuty(this.power);
@@ -75,10 +75,10 @@ export class Controller {
   #inTransit = 0;
   #operationCount = 0;
   #shutdownsSent: readonly string[] = [];
-  /** The attributes as they were when there was nothing to do, or when a plan was last told. */
+  /** The attributes when the cluster was last idle, or when a plan was last announced. */
   #knownAttributes: AttributeTable | null = null;
 
-  /** Something was applied that a plan depends on. */
+  /** Requests a new plan after a change to its input. */
   noteChange(view: ControllerView | null, effects: Effects): void {
     this.#take({ type: 'CHANGED' }, effects);
     const before = effects.send.length;
@@ -86,12 +86,12 @@ export class Controller {
     this.#noteSent(before, effects);
   }
 
-  /** Follows the state, whoever is in charge. */
+  /** Tracks absent nodes. Called on every member, not only on the DC. */
   noteState(state: ClusterState, configuration: ClusterConfiguration | null, nowMs: number, effects: Effects): void {
     this.#absences.reconcile(state, configuration, nowMs, effects);
   }
 
-  /** Notes decisions that were sent outside of a turn to plan: the next plan waits until they are delivered. */
+  /** Counts decisions that were sent outside `plan`. The next plan waits until they are delivered. */
   #noteSent(before: number, effects: Effects): void {
     const sent = effects.send.slice(before).filter(isDecision).length;
     if (sent === 0) return;
@@ -100,16 +100,16 @@ export class Controller {
     this.#take({ type: 'DISPATCHED' }, effects);
   }
 
-  /** A message of this DC's own has been delivered. */
+  /** Handles the delivery of a message that this DC sent. */
   noteDelivery(body: MessageBody, effects: Effects): void {
-    // No plan waits for what people are told. What has changed meanwhile is looked at with the next one.
+    // Plans do not wait for alert messages. The next plan picks up the changes since this one was sent.
     if (body.type === 'news' && this.#news.noteDelivery()) this.#take({ type: 'CHANGED' }, effects);
     if (!isDecision(body) || this.#inTransit === 0) return;
     this.#inTransit -= 1;
     if (this.#inTransit === 0) this.#take({ type: 'DELIVERED' }, effects);
   }
 
-  /** The group has changed: what was in transit may be void, and another may be in charge. */
+  /** Handles a group change, which invalidates undelivered decisions and may change the DC. */
   noteEpoch(effects: Effects): void {
     this.#inTransit = 0;
     this.#shutdownsSent = [];
@@ -121,12 +121,12 @@ export class Controller {
     this.#take({ type: 'EPOCH' }, effects);
   }
 
-  /** Clients of a service get answers again. Noted by every member, for the same reason. */
+  /** Records that a service answers its clients again. Every member does this because any may become the DC. */
   noteClients(silence: { readonly service: string; readonly silentMs: number }, epochMs: number): void {
     this.#news.noteClients(silence, epochMs);
   }
 
-  /** A node promises to be back soon after it falls silent. Noted by every member: any may be in charge by then. */
+  /** Records that a node has announced a restart. Every member does this because any may become the DC. */
   noteRestart(promise: RestartPromise, nowMs: number): void {
     this.#fencing.noteRestart(promise, nowMs);
   }
@@ -137,7 +137,7 @@ export class Controller {
     if (step.requests.includes('plan')) effects.planWanted = true;
   }
 
-  /** Takes the turn to plan. Without a view this member is not in charge, or there is nothing yet to plan from. */
+  /** Plans if a plan is due. `view` is `null` if this member is not the DC or has no state to plan from yet. */
   plan(view: ControllerView | null, effects: Effects): void {
     if (this.#transition.value !== 'due') return;
     if (!view) return this.#take({ type: 'NOTHING_READY' }, effects);
@@ -166,7 +166,7 @@ export class Controller {
       ({ kind, node }) => kind !== 'shutdown' || this.#isShutdownDue(view, model, node, effects),
     );
     const ready = this.#targetStops.paced(state, due, effects);
-    // What is found may lead to another plan.
+    // A probe's result may change the plan, so there are no follow-ups while the plan has probes.
     const isLooking = plan.graph.actions.some(({ kind }) => kind === 'probe');
     const told = new Set([...toldInstances(state, configuration).values()].flatMap((names) => [...names]));
     const dispatch = dispatchOf({
@@ -180,7 +180,7 @@ export class Controller {
         unsure.length === 0 &&
         !awaitsAccess(state, configuration, action) &&
         !(action.recordedAs !== null && told.has(action.recordedAs)),
-      // An operation under way may tell.
+      // An operation in flight may make another probe unnecessary.
       unsure: unsure.filter(
         ({ resource, node }) =>
           !operationsInFlight(state).some(
@@ -236,7 +236,7 @@ export class Controller {
     return `${idPrefix}-${this.#operationCount}`;
   }
 
-  /** Has a node that was cut off while it ran stop everything. */
+  /** Dispatches the probes and stops that drain a fabric-fenced node. */
   #clear(view: ControllerView, node: string, effects: Effects): void {
     const { state, configuration, epochMs, quorate } = view;
     const plan = view.schedule(clearingModel(wholeModel({ state, configuration, epochMs, quorate }), node));
@@ -260,7 +260,7 @@ export class Controller {
     effects.send.push(dispatch);
   }
 
-  /** Takes a timer that fired; false where it is none of the controller's. */
+  /** Handles a timer, or returns false if it does not belong to the controller. */
   takeTimer(view: ControllerView | null, id: string, effects: Effects): boolean {
     const waiting = [this.#unfencing, this.#news, this.#headStart, this.#targetStops];
     if (id === RECHECK_TIMER || waiting.some((each) => each.takeTimer(id))) {
@@ -277,7 +277,10 @@ export class Controller {
     return true;
   }
 
-  /** A member has missed a heartbeat, or answers again. `member` is `null` where this one may decide nothing, `view` where it is not in charge. */
+  /**
+   * Handles a member that has missed a heartbeat or responds again. `member` is `null` if this member may not make
+   * decisions, and `view` is `null` if it is not the DC.
+   */
   noteSilence(
     member: SilenceView | null,
     view: ControllerView | null,
@@ -295,7 +298,7 @@ export class Controller {
     this.#silence.takeKernel(member, answer, effects);
   }
 
-  /** The fence devices of a silent node have told whether it has power. */
+  /** Handles the power status that the fence devices report for an unreachable node. */
   notePower(member: SilenceView | null, view: ControllerView | null, answer: PowerAnswer, effects: Effects): void {
     // The query has ended even if its answer cannot be used. Otherwise the target would never be queried again.
     if (!member) return this.power.forget(answer.target);
@@ -307,7 +310,7 @@ export class Controller {
     this.#noteSent(before, effects);
   }
 
-  /** When this DC first wanted the target isolated, on its monotonic clock. */
+  /** When this DC first decided to fence the target, on its monotonic clock. */
   fencingSinceMs(target: string): number | null {
     return this.#fencing.sinceMs(target);
   }
@@ -319,23 +322,23 @@ const mayBeginWhileFenced = ({ state, configuration }: ControllerView, node: str
     ? isProbed(state, configuration, node)
     : maySafelyBegin({ state, configuration, standing: 'apart' }, action);
 
-/** Whether a message changes what the next plan starts from, and is sent by the DC alone. */
+/** Whether the message is sent only by the DC and changes the input of the next plan. */
 const isDecision = (body: MessageBody): boolean =>
   body.type === 'dispatch' ||
   body.type === 'settled' ||
   (body.type === 'unfencing' && body.step === 'started') ||
   (body.type === 'fencing' && isFencingDecision(body));
 
-/** What agents advertise gives timeouts and monitors: no plan is made without it, or it would change at once. */
+/** Agent metadata provides timeouts and monitors. A plan made without it would be outdated immediately. */
 const agentsAreDescribed = (state: ClusterState, configuration: ClusterConfiguration): boolean =>
   placedPrimitives(configuration).every(({ primitive }) => state.agents[primitive.agent] !== undefined);
 
-/** Whether disks that work have yet to say who takes part: starts wait for that. */
+/** Whether starts are waiting for writable disks to record the current membership. */
 const isBeingRecorded = (state: ClusterState, configuration: ClusterConfiguration): boolean =>
   state.nodes.some((node) => counts(node) && !isMembershipDurableFor(state, configuration, node.name)) &&
   state.nodes.some((node) => counts(node) && node.diskTrouble === null && !state.recordedOn.includes(node.name));
 
-/** Nothing is under way, and no fencing will lead to more by itself soon. */
+/** Whether no work is in flight, and no pending fencing can proceed automatically. */
 function isQuiet(state: ClusterState): boolean {
   const busy = operationsInFlight(state).some((operation) => {
     const node = findNode(state, operation.node);

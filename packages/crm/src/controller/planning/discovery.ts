@@ -1,6 +1,6 @@
 /**
- * Where nobody looks whether a resource runs, because a location says so (`discovery`): there nothing is ever on record of it, and nothing may
- * wait for a probe. Which probes are made is the scheduler's to decide.
+ * Finds the nodes where a location's `discovery` setting disables the probes of a resource. No result is recorded
+ * there, so no action may wait for one. The scheduler decides which probes run.
  */
 
 import { type Condition, holds } from '@nyx/scheduler';
@@ -11,7 +11,9 @@ import { mayRunAt, stateOf } from '../instances/queries.ts';
 import { plannedValues } from '../state/agent-attributes.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 
-/** Whether a resource counts as stopped on a node without the word of its agent: nobody looks for it there, and nobody has started it there. */
+/**
+ * Whether a resource counts as stopped on a node without a probe: it is not probed there, and was not started there.
+ */
 export function isUnsought(
   state: ClusterState,
   configuration: ClusterConfiguration,
@@ -35,7 +37,7 @@ export function isUnsought(
   if (locations.length === 0) return false;
   if (stateOf(state, resource, node) !== 'unknown' || mayRunAt(state, resource, node)) return false;
   const attributes = attributesOf(state, configuration, node);
-  // What cannot be told here is left to the plan, which has starts wait for the probes that it makes.
+  // A condition that cannot be evaluated here is left to the scheduler, which orders starts after its probes.
   const isMeant = (nodes: string | Condition): boolean | null => {
     if (typeof nodes === 'string') return nodes === node;
     if (!isOfAttributesAlone(nodes)) return null;
@@ -46,7 +48,7 @@ export function isUnsought(
   return locations.some(({ nodes }) => isMeant(nodes) !== false);
 }
 
-/** Whether a probe has yet to tell what a resource does on a node. */
+/** Whether the resource still needs a probe on the node. */
 export const awaitsProbe = (
   state: ClusterState,
   configuration: ClusterConfiguration,
@@ -70,7 +72,7 @@ const attributesOf = (
     }),
   );
 
-/** Whether a condition asks for nothing but a node's name and what is noted about it: not for the time, a parameter, or who is the DC. */
+/** Whether a condition uses only the node's name and attributes, and not the time, a parameter or the DC. */
 function isOfAttributesAlone(condition: Condition): boolean {
   if (condition.kind === 'and' || condition.kind === 'or') return condition.parts.every(isOfAttributesAlone);
   if (condition.kind !== 'attribute' || (condition.valueSource ?? 'literal') !== 'literal') return false;

@@ -1,6 +1,4 @@
-/**
- * Turns the ready actions of a plan into what the DC tells all members to do.
- */
+/** Builds the `dispatch` message that the DC multicasts for the ready actions of a plan. */
 
 import type { GraphAction, Schedule } from '@nyx/scheduler';
 import {
@@ -38,19 +36,19 @@ export interface DispatchInput {
   readonly state: ClusterState;
   readonly configuration: ClusterConfiguration;
   readonly plan: Schedule;
-  /** What may begin, and what instances of clones are to be told of it. */
+  /** The actions that may begin, and the clone notifications to send. */
   readonly step: NoticeStep;
-  /** Whether what comes after an action may begin without another plan; `null`: what follows stays as it is. */
+  /** Whether an action may be or have a follow-up. If `null`, the existing follow-ups are kept. */
   readonly isFollowed: ((action: GraphAction) => boolean) | null;
-  /** Where a resource must be probed once more: what is known of it there is dropped. */
+  /** The instances to probe again. Their recorded results are discarded. */
   readonly unsure: readonly { readonly resource: string; readonly node: string }[];
-  /** Changes of attributes since the plan before, in words. */
+  /** The attribute changes since the previous plan, for the event log. */
   readonly news: ChangedAttributes | null;
-  /** Makes the name of an operation, unique in the cluster. */
+  /** Returns a new operation id that is unique in the cluster. */
   readonly nextOperationId: () => string;
 }
 
-/** The dispatch of `ready`, or `null` where nothing of it is to be sent. Fencing is not dispatched: see `fencing/`. */
+/** Returns the dispatch for `step`, or `null` if there is nothing to send. `fencing/` handles fencing separately. */
 export function dispatchOf(input: DispatchInput): Dispatch | null {
   const { state, step } = input;
   const { ready, notices, tellings } = step;
@@ -89,12 +87,12 @@ export function dispatchOf(input: DispatchInput): Dispatch | null {
   const isNews = JSON.stringify(notices) !== JSON.stringify(state.notices);
   if (parts.every((part) => part.length === 0) && !isNews && followUps === null) return null;
   const announce = announcement(input, operations);
-  // What else has happened meanwhile is the better reason.
+  // If another event triggered this plan, that event is a better cause to show than the attribute changes.
   const isTriggered = state.triggerSeq !== null && state.triggerSeq !== state.announcedTriggerSeq;
   return { ...dispatch, announce, because: announce === null || isTriggered ? null : input.news };
 }
 
-/** The changes of the plan, once for each thing that led to a plan with work in it. */
+/** Announces the plan's changes once per trigger, when work other than probes and monitors begins. */
 function announcement(
   { state, plan, configuration, news }: DispatchInput,
   operations: readonly DispatchedOperation[],
@@ -105,16 +103,16 @@ function announcement(
   return announcementOf(plan, configuration);
 }
 
-/** An operation that is under way or begins now, and what it is in the plan. */
+/** An operation that is in flight or begins now, with its action in the plan. */
 interface Begun {
   readonly action: GraphAction;
   readonly operation: Pick<DispatchedOperation, 'operationId'>;
 }
 
-/** What else has to end as planned before something follows it, and can follow itself. */
+/** The kinds of action that can be follow-ups, and that follow-ups can wait for. */
 const FOLLOWING_KINDS: ReadonlySet<GraphAction['kind']> = new Set(['start', 'stop', 'promote', 'demote']);
 
-/** All that follows what is under way or begins now, as far as that needs no other plan; `null` where that is known. */
+/** Returns the follow-ups of the operations that are in flight or begin now, or `null` if they are unchanged. */
 function followUpsOf(input: DispatchInput, begun: readonly Begun[]): FollowUp[] | null {
   const { state, plan, isFollowed } = input;
   if (isFollowed === null) return null;
@@ -129,7 +127,7 @@ function followUpsOf(input: DispatchInput, begun: readonly Begun[]): FollowUp[] 
   for (const { action, after } of waitingSteps(plan)) {
     const awaited = after.flatMap((id) => ids.get(id) ?? []);
     const isBegun = action.inFlight || action.inFlightOnly || ids.has(action.id);
-    // What is done to a resource is done with what it was started with, which is on record once it has begun to start.
+    // Later operations on an instance need its start parameters, which are recorded only once the start begins.
     if (isBegun || awaited.length < after.length || !isStep(action) || starts.has(placeOf(action))) continue;
     const known = state.followUps.find(({ operation }) => isOf(operation, action))?.operation.operationId;
     const operation = operationOf(input, action, known ?? input.nextOperationId());
@@ -142,8 +140,8 @@ function followUpsOf(input: DispatchInput, begun: readonly Begun[]): FollowUp[] 
 }
 
 /**
- * A plan takes a start or promotion in flight for done. A stop or demotion that it has not asked for is none of its steps: the plan has the resource stay as it
- * was, and does not know yet what comes of it.
+ * A plan assumes that a start or promotion in flight succeeds. A stop or demotion that the plan did not request cannot
+ * have follow-ups: the plan keeps the resource as it was, and does not know the outcome yet.
  */
 const underWay = (operations: readonly DispatchedOperation[], { graph }: Schedule): readonly Begun[] =>
   graph.actions
@@ -185,7 +183,8 @@ function operationOf(input: DispatchInput, action: GraphAction, operationId: str
     secrets: { ...what.secrets },
     meta: { ...what.meta, ...action.meta },
     checkLevel: placed ? checkLevelOf(placed.primitive, action) : null,
-    // What arrives runs as it was sent: by this digest it is restarted when its parameters change, on the way or later.
+    // A migrated resource keeps its start digest, so it restarts if its parameters change during or after the
+    // migration.
     digest: (asStarted || action.migrateTarget !== null ? what : configured)?.digest ?? null,
     asStarted,
     migration:
@@ -198,7 +197,7 @@ function operationOf(input: DispatchInput, action: GraphAction, operationId: str
   };
 }
 
-/** What an agent is told of its clone, if it is of one. `event`: what a notification is about. */
+/** Returns the clone details that are passed to the agent, if any. `event` is the subject of a notification. */
 function cloneContext(
   { state, configuration, plan, step }: DispatchInput,
   clone: CloneConfiguration | null,
@@ -213,7 +212,7 @@ function cloneContext(
   };
 }
 
-/** An instance is told with what it was started with. */
+/** A notification uses the agent and parameters that the instance was started with. */
 function notificationOf(input: DispatchInput, telling: Telling): DispatchedOperation | null {
   const { clone, resource, node, type, operation } = telling;
   const { state, configuration } = input;
@@ -242,7 +241,7 @@ function notificationOf(input: DispatchInput, telling: Telling): DispatchedOpera
   };
 }
 
-/** What is done to something that runs is done with what that was started with. */
+/** These operations use the agent and parameters that the instance was started with. */
 const KINDS_AS_STARTED: ReadonlySet<GraphAction['kind']> = new Set([
   'stop',
   'promote',
@@ -268,7 +267,7 @@ function asConfigured(
   return { agent: primitive.agent, parameters, secrets, meta: { ...action.meta }, digest };
 }
 
-/** The secret whose place a value of the plan keeps, or `null` for one that is written in the document. */
+/** Returns the name of the secret that a planned value refers to, or `null` for a literal value. */
 function secretIn({ parameters, parametersOn }: PrimitiveConfiguration, name: string, value: string): string | null {
   const written = [parameters, ...Object.values(parametersOn)].map((each) => each[name]);
   const secret = written.find((each) => typeof each === 'object' && SECRET_PREFIX + each.secret === value);

@@ -1,17 +1,17 @@
-/** What ends and is begun nowhere else: what `standby` warns of, and what no other node could take over. */
+/** Finds the resources that would stop without starting elsewhere, for the warnings about `standby` and failover. */
 import type { Schedule } from '@nyx/scheduler';
 import { type ClusterConfiguration, primitiveOf } from '../../configuration/index.ts';
 
-/** Ids of primitives. */
+/** The ids of the affected primitives. */
 export interface EndedResources {
   readonly stopped: readonly string[];
-  /** They run on, and are promoted nowhere. */
+  /** Primitives that keep running but are no longer promoted on any node. */
   readonly demoted: readonly string[];
 }
 
 /**
- * What runs on one of `nodes` by the plan `now`, and nowhere by the plan `then`; both may be the same. An instance of a clone ends with its
- * node, and others go on.
+ * Returns the primitives that run or are promoted on one of `nodes` in the plan `now`, but on no node after the plan
+ * `then`. The two may be the same plan. A clone counts as stopped only if none of its instances remains.
  */
 export function endedResources(
   now: Schedule,

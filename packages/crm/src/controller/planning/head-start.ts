@@ -1,9 +1,10 @@
 /**
- * When the next plan is put off, so that it does not hold up the steps of the last one.
+ * Postpones the next plan, so that planning does not delay the starts and stops of the previous one.
  *
- * Plans are made in the thread that also starts agents and takes their results. Where one dispatch holds all the work of a plan, the plans between its steps
- * would add nothing but monitors, and take as long as built-in agents do. So these steps get a head start. It ends with the last of them, with any turn
- * (`state/follow-ups.ts`), and after a short time, so that a slow agent leaves the other resources without monitors no longer than that.
+ * Plans are computed on the thread that also launches agents and handles their results. If one dispatch contains all
+ * the work of a plan, further plans between its steps would add only monitors, and would take as long as built-in
+ * agents do. The delay ends with the last step, with an abort (`state/follow-ups.ts`), or after a short timeout, which
+ * limits how long a slow agent leaves other resources unmonitored.
  */
 import type { Schedule } from '@nyx/scheduler';
 import type { Effects } from '../effects.ts';
@@ -21,7 +22,7 @@ const isStartOrStop = ({ kind }: { readonly kind: string }): boolean => kind ===
 export class HeadStart {
   #dispatch: Dispatch | null = null;
 
-  /** Gives the steps of `dispatch` a head start, if the plan has no other work. */
+  /** Begins the delay if the starts and stops of `dispatch` are all the work of the plan. */
   consider(plan: Schedule, dispatch: Dispatch, effects: Effects): void {
     const work = plan.graph.actions.filter(({ kind }) => kind !== 'pseudo' && kind !== 'monitor');
     const following = (dispatch.followUps ?? []).map(({ operation }) => operation);
@@ -31,7 +32,7 @@ export class HeadStart {
     effects.timers.push({ type: 'arm', id: TIMER, delayMs: HEAD_START_MS + steps.length * MORE_PER_STEP_MS });
   }
 
-  /** Whether a plan that is due has to wait. The result of a step, a turn or the timer makes it due again. */
+  /** Whether a due plan has to wait. The result of a step, an abort or the timer makes it due again. */
   putsOffPlan(state: ClusterState, effects: Effects): boolean {
     if (this.#dispatch === null) return false;
     if (!isOvertaken(state, this.#dispatch) && operationsInFlight(state).some(isStartOrStop)) return true;
@@ -39,7 +40,7 @@ export class HeadStart {
     return false;
   }
 
-  /** Takes a timer; true where it ends the head start. */
+  /** Handles a timer, and returns true if it ends the delay. */
   takeTimer(id: string): boolean {
     if (id === TIMER) this.#dispatch = null;
     return id === TIMER;

@@ -1,8 +1,11 @@
-/** Tells the scheduler what people have said beside the configuration: what is left alone, and what is stopped. */
+/** Applies operators' overrides to the scheduler's model: maintenance mode, stops and restarts. */
 import type { MetaAttributes, ResourceModel } from '@nyx/scheduler';
 import type { ClusterState } from '../state/cluster-state.ts';
 
-/** The resource as it is held. What is said of a group or clone holds for everything in it, whatever the configuration says there. */
+/**
+ * Returns the resource with its overrides. An override on a group or clone applies to all resources in it, whatever
+ * their configuration says.
+ */
 export function heldResource<Model extends ResourceModel>(
   state: Pick<ClusterState, 'holds' | 'restarts'>,
   resource: Model,

@@ -1,21 +1,21 @@
 /**
- * What an agent is told of its clone: which instance it is, and in lists what the others are and will be doing.
+ * Computes the clone details for an agent: its instance number, and lists of all instances' roles and planned actions.
  *
- * Agents read the lists in notifications and in the actions themselves. They describe the cluster as the work on the clone began, because
- * agents find out from them what changes: who is promoted in place of whom.
+ * Agents read the lists in notifications and in the operations themselves. The lists describe the cluster as it was
+ * when the work on the clone began, so that an agent can see, for example, which instance a promotion replaces.
  */
 import type { GraphAction, ResourceAssignment, Schedule } from '@nyx/scheduler';
 import { type CloneConfiguration, type ClusterConfiguration, instanceCount } from '../../configuration/index.ts';
 import type { CloneFacts, InstanceLists } from '../messages.ts';
 
-/** The operations of clones that instances are told of, in the order in which they come. */
+/** The operations that cause clone notifications, in the order in which they run. */
 export const TOLD_OPERATIONS = ['demote', 'stop', 'start', 'promote'] as const;
 export type ToldOperation = (typeof TOLD_OPERATIONS)[number];
 
 export const isTold = (kind: GraphAction['kind']): kind is ToldOperation =>
   (TOLD_OPERATIONS as readonly string[]).includes(kind);
 
-/** What the instance on the node knows of its clone. `resource` is its name in the plan, or on record. */
+/** Returns the clone details for the instance on the node. `resource` is its name in the plan or in the state. */
 export function cloneFacts(
   configuration: ClusterConfiguration,
   clone: CloneConfiguration,
@@ -40,7 +40,7 @@ export function cloneFacts(
   };
 }
 
-/** The lists that follow from a plan. */
+/** Computes the notification lists from a plan. */
 export function listsOf(configuration: ClusterConfiguration, clone: CloneConfiguration, plan: Schedule): InstanceLists {
   const instances = plan.assignment.resources.filter(({ top }) => top === clone.id);
   const names = new Set(instances.map(({ resource }) => resource));
@@ -70,15 +70,15 @@ export function listsOf(configuration: ClusterConfiguration, clone: CloneConfigu
 }
 
 /**
- * The lists of work that goes on: the present as it was when that began, and all that was done and is still to be done. What was planned and
- * given up is not in them: agents take the first of those to be promoted for the new one.
+ * Updates the lists for work in progress. They keep the initial roles, and contain all finished and remaining actions.
+ * Abandoned actions are removed, because agents take the first entry of `promote` as the new promoted instance.
  */
 export function continued(before: InstanceLists, now: InstanceLists): InstanceLists {
   const isIn = (list: InstanceLists['start'], { node }: { readonly node: string }): boolean =>
     list.some((other) => other.node === node);
   const wasDone: Readonly<Record<ToldOperation, (place: InstanceLists['start'][number]) => boolean>> = {
     start: (place) => isIn(now.active, place),
-    // What was stopped or demoted may have been started or promoted again since.
+    // A stopped or demoted instance may have been started or promoted again since.
     stop: (place) => !isIn(now.active, place) || isIn(before.start, place),
     promote: (place) => isIn(now.promoted, place),
     demote: (place) => !isIn(now.promoted, place) || isIn(before.promote, place),
@@ -93,7 +93,7 @@ export function continued(before: InstanceLists, now: InstanceLists): InstanceLi
   return { ...before, start, stop: asBefore('stop'), promote: asBefore('promote'), demote: asBefore('demote') };
 }
 
-/** Each plan numbers the instances of an anonymous clone anew, and one set of lists must have one number for each. */
+/** Each plan renumbers the instances of an anonymous clone, but an instance needs the same number in all lists. */
 function numberedAsIn(known: InstanceLists['start'], place: InstanceLists['start'][number]) {
   const [primitive] = place.resource.split(':');
   const there = known.filter(({ resource, node }) => node === place.node && resource.startsWith(`${primitive}:`));

@@ -1,12 +1,13 @@
-/** When the two ends of a live migration are stopped, where a plan has a stop ready that had better wait. */
+/** Delays stops on the source and target of a live migration, although the plan has them ready. */
 import type { GraphAction } from '@nyx/scheduler';
 import type { Effects } from '../effects.ts';
 import { hasMigratedAway, instanceHistory, operationsInFlight } from '../instances/queries.ts';
 import { type ClusterState, counts } from '../state/cluster-state.ts';
 
 /**
- * `ready` without the stops that wait for one at the source of a migration. That one is among them or under way, on a node that will say how it ends, so nothing waits for ever.
- * Until what has just migrated is stopped at its source, a plan moves it on by a stop and a start; the plan after that stop has it migrate again.
+ * Returns `ready` without the stops that must wait for the stop on a migration's source. That stop is ready or in
+ * flight on an online node, so the wait ends. Until the source has stopped, a plan would move the resource again by a
+ * stop and a start. Afterward, the plan uses another live migration.
  */
 export function sourcesFirst(state: ClusterState, ready: readonly GraphAction[]): readonly GraphAction[] {
   const stops = [...operationsInFlight(state), ...ready.map((action) => ({ ...action, resource: action.recordedAs }))];
@@ -29,13 +30,13 @@ const TIMER_PREFIX = 'controller/stop-at-target/';
 const PAUSE_MS = 5000;
 
 /**
- * While a source that is out of sight may still be sending, no stop at the target is the last, and each plan has another one. They are made, because what has
- * arrived must not run on; with pauses, because that lasts until the source is isolated.
+ * Spaces out the stops on a migration's target while the source is unreachable and may still be sending. Every plan
+ * then has another stop, because a resource that arrives must not keep running. This lasts until the source is fenced.
  */
 export class TargetStops {
   readonly #pausing = new Set<string>();
 
-  /** `ready` without the stops whose pause is not over. For those that stay in it a pause begins. */
+  /** Returns `ready` without the stops that are still paused, and begins a pause for each target stop that passes. */
   paced(state: ClusterState, ready: readonly GraphAction[], effects: Effects): readonly GraphAction[] {
     const sent = operationsInFlight(state).filter(({ kind }) => kind === 'migrateTo');
     return ready.filter(({ kind, recordedAs, node }) => {
@@ -50,7 +51,7 @@ export class TargetStops {
     });
   }
 
-  /** Takes a timer; true where it ends a pause. */
+  /** Handles a timer, and returns true if it ends a pause. */
   takeTimer(id: string): boolean {
     return this.#pausing.delete(id);
   }

@@ -1,8 +1,8 @@
 /**
- * What of a plan can be begun now, and what follows it.
+ * Determines which actions of a plan can begin now, and which actions follow them.
  *
- * A plan is made anew after each change, and what has been done is no longer in it. So an action may begin exactly when
- * nothing but pseudo-actions precedes it. Decides nothing about what should run where.
+ * The plan is recomputed after each change and omits completed actions. So an action may begin exactly when only
+ * pseudo-actions precede it. This file does not decide placement.
  */
 
 import type { GraphAction, Schedule, SummaryEntry } from '@nyx/scheduler';
@@ -10,8 +10,8 @@ import { type ClusterConfiguration, nameInState } from '../../configuration/inde
 import type { PlanAnnouncement } from '../reporting/plan-events.ts';
 
 /**
- * The actions of the plan that need work and wait for nothing, in the plan's order. `needsNoFencing`: whether an action may begin although
- * the plan has it wait until a node is isolated.
+ * Returns the real actions that can begin now, in the plan's order. `needsNoFencing` selects the actions that may begin
+ * even though the plan orders them after fencing.
  */
 export function readyActions(
   plan: Schedule,
@@ -29,10 +29,10 @@ export function readyActions(
   );
 }
 
-/** What is no work by itself. Notifications have their own rounds, because no plan knows what was told already: see `notices.ts`. */
+/** Notifications count as pseudo-actions here. A plan does not know which were sent, so `notices.ts` tracks them. */
 const isMarker = ({ kind }: GraphAction): boolean => kind === 'pseudo' || kind === 'notify';
 
-/** The ids of actions that some work, not yet done, comes before. */
+/** Returns the ids of the actions that are ordered after unfinished work. */
 function waitingActions(plan: Schedule, isWork: (action: GraphAction) => boolean): ReadonlySet<string> {
   const actions = new Map(plan.graph.actions.map((action) => [action.id, action]));
   const successors = new Map<string, string[]>();
@@ -48,7 +48,7 @@ function waitingActions(plan: Schedule, isWork: (action: GraphAction) => boolean
     for (const next of (id === undefined ? undefined : successors.get(id)) ?? []) {
       if (waits.has(next)) continue;
       waits.add(next);
-      // What follows a marker that waits, waits too. What follows other work is reached from that work itself.
+      // Propagate only through pseudo-actions. Real actions were in `open` from the beginning.
       const marker = actions.get(next);
       if (marker && isMarker(marker)) open.push(next);
     }
@@ -56,13 +56,13 @@ function waitingActions(plan: Schedule, isWork: (action: GraphAction) => boolean
   return waits;
 }
 
-/** An action that waits for work, with the ids of the last work before it. */
+/** An action that has to wait, with the ids of the nearest real actions before it. */
 export interface WaitingStep {
   readonly action: GraphAction;
   readonly after: readonly string[];
 }
 
-/** The work of the plan that waits for other work, in an order in which it can be done. */
+/** Returns the real actions that wait for other real actions, in topological order. */
 export function waitingSteps({ graph: { actions, edges } }: Schedule): readonly WaitingStep[] {
   const successors = Map.groupBy(edges, ({ first }) => first);
   const open = new Map(actions.map(({ id }) => [id, 0]));

@@ -1,10 +1,12 @@
 /**
- * When instances of a clone are told of what is done with others.
+ * Schedules clone notifications.
  *
- * A round is about one kind of operation: every active instance hears that it is to come, then it is carried out, then every
- * active instance hears that it is over. The isolation of a node is a stop of what ran there, of which the others hear afterwards. Plans are made anew after each step and know nothing of what was told, so the rounds are part of the
- * replicated state. A clone has one round at a time; other work on it waits. What follows in the plan waits for the end of the round,
- * because until then its operations count as in flight (`cluster-model.ts`).
+ * A round covers one kind of operation: all active instances get a pre-notification, the operations run, and all active
+ * instances get a post-notification. Fencing a node counts as a stop of its instances, with only a post-notification.
+ *
+ * Plans are recomputed after each step and do not know which notifications were sent, so rounds are part of the
+ * replicated state. A clone has one round at a time, and its other work waits. Later actions in the plan wait too,
+ * because the round's operations count as in flight until it ends (`cluster-model.ts`).
  */
 import type { GraphAction, Schedule } from '@nyx/scheduler';
 import {
@@ -20,7 +22,7 @@ import { type ClusterState, counts, findNode } from '../state/cluster-state.ts';
 import { isNotified } from './clone-model.ts';
 import { continued, isTold, listsOf, TOLD_OPERATIONS, type ToldOperation } from './instance-lists.ts';
 
-/** An instance that is to be told something. */
+/** A notification to send to one instance. */
 export interface Telling {
   readonly clone: CloneConfiguration;
   readonly resource: string;
@@ -32,7 +34,7 @@ export interface Telling {
 export interface NoticeStep {
   readonly notices: readonly Notice[];
   readonly tellings: readonly Telling[];
-  /** What may begin now: without what waits until instances have been told of it. */
+  /** The actions that may begin now. Excludes those that wait for notifications. */
   readonly ready: readonly GraphAction[];
 }
 
@@ -43,7 +45,7 @@ interface Work {
   readonly ready: readonly GraphAction[];
 }
 
-/** The names on record of all instances that are told of each other, by their clones. */
+/** Returns the recorded names of the instances of each clone that gets notifications. */
 export const toldInstances = (
   state: ClusterState,
   configuration: ClusterConfiguration,
@@ -62,7 +64,7 @@ export const toldInstances = (
       ]),
   );
 
-/** Takes each clone's round as far as it can go now. */
+/** Advances each clone's round as far as possible. */
 export function stepNotices({ state, configuration, plan, ready }: Work): NoticeStep {
   const steps = [...toldInstances(state, configuration)].map(([clone, names]) => ({
     names,
@@ -86,12 +88,12 @@ interface CloneStep {
   readonly begun: readonly GraphAction[];
 }
 
-/** What concerns one clone. */
+/** The input for one clone's round. */
 interface Part extends Work {
   readonly clone: CloneConfiguration;
-  /** The names of its instances on record. */
+  /** The names of its instances in the replicated state. */
   readonly names: ReadonlySet<string>;
-  /** Work on it that may begin as far as the plan goes. */
+  /** Its actions that are ready in the plan. */
   readonly wanted: readonly GraphAction[];
   readonly audience: readonly Place[];
 }
@@ -120,7 +122,7 @@ const carryOut = (
   begun,
 });
 
-/** Takes a round further; `null` where nobody wants any more what instances were told of. */
+/** Advances a round. Returns `null` if the plan no longer contains the announced operations. */
 function goOn(part: Part, known: Notice, round: Round): CloneStep | null {
   const { state, names, wanted, audience } = part;
   const { operation, phase, instances } = round;
@@ -138,7 +140,7 @@ function goOn(part: Part, known: Notice, round: Round): CloneStep | null {
     const after: Notice = { ...known, round: { ...round, phase: 'after' } };
     return { notice: after, tellings: tell(part, 'post', operation), begun: [] };
   }
-  // To this plan what the round was about is in flight: what may follow tells the next one.
+  // This plan still treats the round's operations as in flight, so the next plan decides what follows.
   return { notice: { ...known, round: null }, tellings: [], begun: [] };
 }
 
@@ -174,14 +176,14 @@ const placesOfActions = (actions: readonly GraphAction[]): Place[] =>
     recordedAs === null || node === null ? [] : [{ resource: recordedAs, node }],
   );
 
-/** Whether the operation was carried out there, and not in vain. */
+/** Whether the operation has succeeded on the instance. */
 const hasEnded = (state: ClusterState, operation: ToldOperation, { resource, node }: Place): boolean =>
   instanceHistory(state, resource, node).some(
     (record) =>
       record.operation === operation && record.status === 'done' && record.exitCode === record.expectedExitCode,
   );
 
-/** The instances that can be told something. */
+/** The instances that can receive notifications. */
 const activeInstances = (state: ClusterState, names: ReadonlySet<string>): readonly Place[] =>
   instancesWhere(
     state,

@@ -1,6 +1,4 @@
-/**
- * How each operation of a primitive is run: as configured, else as its agent advertises, else as the cluster's defaults say.
- */
+/** Resolves the settings of a primitive's operations, such as timeouts and monitor intervals. */
 import type { OperationModel } from '@nyx/scheduler';
 import {
   type ClusterConfiguration,
@@ -11,12 +9,10 @@ import {
 } from '../../configuration/index.ts';
 import type { AgentRecommendations } from '../../ports.ts';
 
-/** The monitor that is run where neither configuration nor agent names one. */
+/** The monitor interval if neither the configuration nor the agent's metadata gives one. */
 const MONITOR_INTERVAL_MS = 10_000;
 
-/**
- * The operations of a primitive: as configured, else as its agent advertises, else the cluster's default.
- */
+/** Returns a primitive's operations. Settings come from the configuration, then agent metadata, then the defaults. */
 export function operationModels(
   configuration: ClusterConfiguration,
   placed: PlacedPrimitive,
@@ -34,7 +30,7 @@ export function operationModels(
     ...(settings.onFail === null ? {} : { onFail: settings.onFail }),
   });
   const monitorTimeoutMs = advertisedTimeout('monitor') ?? fallback;
-  // A probe is the same run of the agent as a monitor: who gives that more time means the probe too.
+  // A probe runs the same agent action as a monitor, so it gets the longest configured monitor timeout.
   const written = (configured ?? []).flatMap(({ timeoutMs }) => timeoutMs ?? []);
   const probeTimeoutMs = written.length > 0 ? Math.max(...written) : monitorTimeoutMs;
   const probe: OperationModel = { name: 'monitor', intervalMs: 0, timeoutMs: probeTimeoutMs };
@@ -62,7 +58,7 @@ export function operationModels(
   return [...names.map((name) => single([name, singles[name]])), ...migration, probe, ...monitors];
 }
 
-/** The agent's plain monitors; deeper checks cost more and are run where they are asked for. */
+/** Returns the agent's recommended monitors of depth 0. Deeper checks cost more, and run only if configured. */
 function advisedMonitors(advertised: AgentRecommendations | null, hasRoles: boolean): readonly MonitorSettings[] {
   const plain = (advertised?.operations ?? []).filter(({ name, depth }) => name === 'monitor' && depth === 0);
   const advice = (role: MonitorSettings['role']): MonitorSettings | null => {
@@ -89,8 +85,8 @@ function advisedMonitors(advertised: AgentRecommendations | null, hasRoles: bool
 }
 
 /**
- * One monitor for each role. Monitors are told apart by their intervals alone, so that where two have the same, one runs a
- * millisecond later.
+ * Returns one monitor for each role. Monitors are identified by their intervals, so a duplicate interval is increased
+ * by 1 ms.
  */
 function withRoles(monitors: readonly MonitorSettings[]): readonly MonitorSettings[] {
   const taken = new Set<number>();

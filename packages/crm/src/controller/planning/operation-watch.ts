@@ -1,24 +1,24 @@
 /**
- * The DC's watch over operations in flight: gives up those that a present node never answers.
+ * Lets the DC time out operations for which a member never reports a result.
  *
- * The executor enforces the operation's own timeout. This watch is for one that answers nothing at all, and leaves it time to end what it was
- * doing before.
+ * The executor enforces the operation's own timeout. This timer covers an executor that does not respond at all, and
+ * adds a grace period in which the executor can finish its earlier work.
  */
 import type { Effects } from '../effects.ts';
 import { operationsInFlight } from '../instances/queries.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 
 const TIMER_PREFIX = 'operation/';
-/** How much longer than its timeout an operation may take: for waiting its turn, and for being ended. */
+/** Added to the operation's timeout, to allow for time in the executor's queue and for killing the agent. */
 const GRACE_MS = 60_000;
 
 const timerId = (operationId: string): string => `${TIMER_PREFIX}${operationId}`;
 
 export class OperationWatch {
-  /** Operations in flight, with their timeouts. */
+  /** The timeout of each operation in flight, by operation id. */
   readonly #watched = new Map<string, number>();
 
-  /** Watches exactly what is in flight. */
+  /** Arms a timer for each new operation in flight, and cancels the timers of operations that have ended. */
   reconcile(state: ClusterState, effects: Effects): void {
     const inFlight = new Map(operationsInFlight(state).map(({ operationId, timeoutMs }) => [operationId, timeoutMs]));
     for (const id of this.#watched.keys()) if (!inFlight.has(id)) this.#drop(id, effects);
@@ -29,7 +29,7 @@ export class OperationWatch {
     }
   }
 
-  /** Takes a timer; false where it is none of this watch's. */
+  /** Handles a timer, or returns false if it is not an operation timer. */
   takeTimer(inCharge: boolean, id: string, effects: Effects): boolean {
     if (!id.startsWith(TIMER_PREFIX)) return false;
     const operationId = id.slice(TIMER_PREFIX.length);

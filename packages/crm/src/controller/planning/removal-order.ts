@@ -1,8 +1,9 @@
 /**
- * What waits while resources are stopped that the configuration has no more. Their groups and constraints are gone with them, so a plan has them all stop at
- * once: a disk below a file system that is in use would fail to, and its node be isolated for that.
+ * Orders the stops of resources that were removed from the configuration. Their groups and constraints are gone, so a
+ * plan stops them all at once. A disk under a mounted file system would then fail to stop, and its node would be
+ * fenced.
  *
- * Only what is under way or can begin is waited for, so each wait ends with an operation.
+ * An action waits only for operations that are ready or in flight, so every wait ends.
  */
 import type { GraphAction } from '@nyx/scheduler';
 import { type ClusterConfiguration, primitiveOf, withoutNumber } from '../../configuration/index.ts';
@@ -13,8 +14,9 @@ import { type ClusterState, counts, findNode } from '../state/cluster-state.ts';
 const isEnding = ({ kind }: Pick<GraphAction, 'kind'>): boolean => kind === 'stop' || kind === 'demote';
 
 /**
- * Those of `ready` that need not wait. What is gone stops after what stopped before it by its last configuration. What is new is looked for once all
- * that is gone and has its agent has stopped on that node: it may be the same under another name, and would be found running just before its end.
+ * Returns the actions of `ready` that need not wait. Removed resources stop in the order of their last configuration. A
+ * new resource is probed after the removed resources with the same agent have stopped on that node: it may be one of
+ * them under a new name, and would be found running just before it is stopped.
  */
 export function inOrderOfRemoval(
   state: ClusterState,
@@ -37,7 +39,7 @@ export function inOrderOfRemoval(
   const going = removed.filter((start) =>
     ending.some(({ resource, node }) => resource === start.resource && node === start.node),
   );
-  // To a plan all instances of what is gone are one resource: it has them all demoted for as long as one is promoted.
+  // The plan treats all instances of a removed clone as one resource, and demotes them all while one is promoted.
   const demotions = ending.filter(
     ({ kind, resource, node }) => kind === 'demote' && mayBePromotedAt(state, resource, node),
   );

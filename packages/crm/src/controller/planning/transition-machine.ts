@@ -1,8 +1,8 @@
 /**
- * How the DC carries its plans out: idle, due for a plan, waiting for its own dispatch to be delivered, watching operations.
+ * The DC's planning state machine: idle, due for a plan, or waiting for its own dispatch to be delivered.
  *
- * A plan is made only when everything that was decided before has been applied, so no plan rests on a state that a decision in
- * transit is about to change. Operations in flight are no reason to wait.
+ * The DC plans only after all its earlier decisions have been applied, so no plan uses a state that is about to change.
+ * It does not wait for operations in flight.
  */
 import { setup } from 'xstate';
 
@@ -16,7 +16,7 @@ export type TransitionEvent =
 export const transitionMachine = setup({
   types: { events: {} as TransitionEvent },
   actions: {
-    /** Ask for a turn to plan in. */
+    /** Requests a call of `Controller.plan`. */
     plan: () => {},
   },
 }).createMachine({
@@ -28,7 +28,7 @@ export const transitionMachine = setup({
       entry: 'plan',
       on: { DISPATCHED: 'inTransit', NOTHING_READY: 'idle', EPOCH: 'idle' },
     },
-    // What changes meanwhile is seen when the dispatch arrives.
+    // Changes in the meantime are covered by the plan that follows the delivery.
     inTransit: { on: { DELIVERED: 'due', EPOCH: 'idle' } },
   },
 });

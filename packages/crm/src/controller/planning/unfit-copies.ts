@@ -1,14 +1,15 @@
 /**
- * Which copies of replicated disks must not be promoted, because they lack data, and which are frozen.
+ * Finds the DRBD volumes that must not be promoted because they lack data, and those whose I/O is suspended.
  *
- * The agent's score does not say so: it gives such a copy a low one, since DRBD could read from the peer. That ends with the peer, so just when the
- * copy is needed. A copy that is promoted already is left to the agent's score: its service works, and may have no other place.
+ * The agent gives such a volume a low promotion score instead of none, since DRBD could read from the peer. But that
+ * fails once the peer is lost, which is exactly when the volume is needed. A volume that is already promoted is left to
+ * the agent's score: its service works, and may have no other node.
  */
 import { type ClusterConfiguration, replicatedDisks } from '../../configuration/index.ts';
 import { isPromoted, stateOf } from '../instances/queries.ts';
 import { type ClusterState, counts } from '../state/cluster-state.ts';
 
-/** By DRBD's states of a disk. */
+/** Descriptions by DRBD disk state. */
 const FLAWS: ReadonlyMap<string, string> = new Map([
   ['Inconsistent', 'is not fully synchronized'],
   ['Outdated', 'is outdated'],
@@ -39,7 +40,7 @@ export const unfitCopies = (state: ClusterState, configuration: ClusterConfigura
     }),
   );
 
-/** Why programs wait for the replicated disk `resource`, and on which node; `null` where they do not. */
+/** Returns where and why I/O on the replicated disk `resource` is suspended, or `null` if it is not. */
 export function frozenCopy(
   state: ClusterState,
   configuration: ClusterConfiguration,

@@ -1,7 +1,7 @@
 /**
- * The first plan of a process takes more than ten times as long as those after it, because its code has yet to be compiled. A member that is not
- * in charge has made none when it has to take over from the one that was. So each plans from time to time as if all others had just been isolated, and
- * throws that away. From time to time, because compiled code is thrown away too where nobody has used it for long.
+ * Computes and discards a plan, as if all other nodes had just been fenced, to keep the planning code compiled. The
+ * first plan of a process takes more than ten times as long as later ones, and a new DC would otherwise make it during
+ * a failover. Each member repeats this periodically, because the runtime discards compiled code that stays unused.
  */
 import { noEffects } from '../effects.ts';
 import { isolatedByWord } from '../replica/presence.ts';
