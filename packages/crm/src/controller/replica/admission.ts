@@ -38,7 +38,7 @@ const RULES: { readonly [Type in Exclude<MessageType, SyncType>]: Rule<MessageOf
   // Only the target itself can prove that it is running.
   'power-checked': (context, check) =>
     inThisEpoch(context, check) && (check.word !== 'runs' || context.sender === check.target),
-  // A status reply of "off" is not a fact like the outcome of a fence agent: the host may have been powered on since.
+  // Unlike the outcome of a fencing attempt, a status reply of "off" expires: the host may have been powered on since.
   fencing: (context, step) =>
     (!isFencingDecision(step) && step.action !== 'status') || fromDcInThisEpoch(context, step),
   unfencing: (context, step) =>

@@ -1,8 +1,8 @@
 /**
- * Applies one message of the agreed order to the state.
+ * Applies one message, in agreed order, to the replicated state.
  *
- * Decides nothing beyond who applies what. Deterministic: equal states and equal messages give equal states and
- * equal consequences, on every member.
+ * This file only routes each message to its handler. Applying is deterministic: the same state and the same message
+ * produce the same new state and the same consequences on every member.
  */
 import { assertNever } from '@nyx/foundation';
 import { applyLaunchable } from '../instances/launch-failures.ts';
@@ -37,7 +37,7 @@ import { applyRequest } from './requests.ts';
 import { applyUnfencing } from './unfencing.ts';
 import { isAboutUsers } from './users.ts';
 
-/** Applies `body`. What members exchange to come into step belongs to `sync/` and changes nothing here. */
+/** Applies `body`. The messages that synchronize the members are handled in `sync/` and change nothing here. */
 export function applyMessage(context: ApplyContext, body: MessageBody): void {
   const { state } = context;
   const planned = plannedRevision(state);
@@ -54,7 +54,7 @@ function apply(context: ApplyContext, body: MessageBody): void {
     context.state.revision += 1;
     return;
   }
-  // A settling names the revision that it was decided on, before itself.
+  // A `settled` message names the revision on which the DC decided it, so apply it before the revision increases.
   if (body.type === 'settled') applySettled(context, body);
   if (body.type === 'attributes') return applyAttributes(context, body);
   context.state.revision += 1;

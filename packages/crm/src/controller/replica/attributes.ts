@@ -1,6 +1,6 @@
 /**
- * Applies what agents write into attributes. A change that changes nothing leaves the state as it is, revision and all: most agents write the
- * same at each monitor.
+ * Applies attribute writes from agents. A write of an unchanged value changes neither the state nor its revision,
+ * because most agents write the same value on every monitor. Ticket writes are the exception.
  */
 import type { MessageOf } from '../messages.ts';
 import { type AgentAttribute, withChange, withoutDelay } from '../state/agent-attributes.ts';
@@ -21,18 +21,19 @@ export function applyAttributes(context: ApplyContext, { writeId, changes }: Mes
     else if (all.every((scope) => scope === 'private' || scope === 'transient')) state.lightRevisions.transient += 1;
   }
   const { sender: node, consequences } = context;
-  // Another site may be given a ticket as soon as booth has its answer: that must be worth as much as the answer to a person.
+  // Booth may grant a ticket to another site as soon as it gets the reply, so the write must be as durable as an
+  // operator's command.
   const isOfTicket = writeId !== null && changes.some(({ scope }) => scope === 'ticket');
   consequences.push({ type: 'attributes-written', writeId: isOfTicket ? null : writeId, node, changes });
   if (!isOfTicket) return;
-  // Also what was so already may be on no disk yet.
+  // Write even an unchanged ticket: its current value may not be on any disk yet.
   state.revision += 1;
   const commandId = context.standing === 'primary' ? `${node} ${state.revision} ${writeId}` : null;
   consequences.push({ type: 'ticket-written', writeId, node, commandId });
   if (commandId !== null) consequences.push({ type: 'write', commandId });
 }
 
-/** The DC's word that the delay of an attribute is over. */
+/** Applies the DC's report that the dampening delay of an attribute has elapsed. */
 export function applyDampened(context: ApplyContext, { name }: MessageOf<'dampened'>): void {
   const { state } = context;
   state.agentAttributes = withoutDelay(state.agentAttributes, name);

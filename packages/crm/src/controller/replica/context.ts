@@ -1,5 +1,6 @@
 /**
- * What the functions that apply a message are given, and what they may ask of the member that applies it.
+ * The context that message handlers receive, and the work that they can request from the member that applies the
+ * message.
  */
 
 import type { NyxErrorCode } from '@nyx/foundation';
@@ -14,13 +15,13 @@ import type { Writer } from '../state/journal.ts';
 import type { Digest } from '../state/lineage.ts';
 import type { Agreement, Standing } from '../sync/primary-component.ts';
 
-/** Pure functions that the core is built with. */
+/** Pure functions that are injected into the core. */
 export interface Environment {
   /** The highest feature level that `readDocument` and the rest of this release support. */
   readonly featureLevel: number;
   /** A collision-resistant digest; SHA-256 in hexadecimal. */
   readonly digest: Digest;
-  /** The configuration that a document writes, or the first mistake in it. */
+  /** Parses a document. Returns its configuration, or its first validation error. */
   readonly readDocument: (document: string, origin: string) => DocumentReading;
   /** Parses and validates a snapshot. Throws if the text is not a state. */
   readonly readSnapshot: (text: string) => ClusterState;
@@ -28,7 +29,7 @@ export interface Environment {
   readonly schedule: (model: ClusterModel) => Schedule;
 }
 
-/** `digest` is of what the document says, so comments and layout make no difference. */
+/** A parsed document. `digest` covers only the content, so comments and layout do not affect it. */
 export type DocumentReading =
   | {
       readonly ok: true;
@@ -40,20 +41,20 @@ export type DocumentReading =
     }
   | { readonly ok: false; readonly refusal: Refusal };
 
-/** Why a command is not carried out: the parts of a `NyxError`. */
+/** The reason why a command is rejected, as the fields of a `NyxError`. */
 export interface Refusal {
   readonly code: NyxErrorCode;
   readonly message: string;
   readonly remedy?: string;
 }
 
-/** What a request comes to: the summary for the journal, or why it is refused. */
+/** The result of validating a request: its summary for the event log and its effect (`then`), or a refusal. */
 export type RequestOutcome =
   | {
       readonly summary: CommandSummary;
       readonly node?: string;
       readonly resource?: string;
-      /** Whether it must outlive a crash of all members once it was acknowledged. */
+      /** Whether the request, once acknowledged, must survive a crash of all members. */
       readonly durable: boolean;
       readonly details?: Pick<Acceptance, 'interruptsServices'>;
       then(seq: number): void;
@@ -68,65 +69,65 @@ export interface Acceptance {
 }
 
 /**
- * Why the cluster does not have a resource run: people want it so, nobody may touch it, it may run on a node that is not there, or it
- * cannot.
+ * Why a resource is not running or not promoted: an operator stopped it, it is unmanaged or in maintenance mode, it may
+ * be running on an unreachable node, or it cannot run.
  */
 export type Idleness = 'stopped' | 'left-alone' | 'out-of-reach' | 'blocked';
 
 export interface Whereabout {
-  /** The present nodes where it runs. */
+  /** The online nodes on which the resource is running. */
   readonly running: readonly string[];
-  /** Those of them where it is promoted. */
+  /** The online nodes on which the resource is promoted. */
   readonly promoted: readonly string[];
-  /** Absent nodes where it may run, or be promoted if it can be. */
+  /** The absent nodes on which the resource may be running or, if it is promotable, may be promoted. */
   readonly outOfReach: readonly string[];
-  /** Null where it runs, and is promoted if it can be. */
+  /** `null` if the resource is running or, if it is promotable, is promoted. */
   readonly idle: Idleness | null;
-  /** The cluster can do nothing for it, which may be so also while it runs. */
+  /** Whether the resource is blocked. A running resource can be blocked too. */
   readonly isBlocked: boolean;
-  /** It has failed somewhere, and that is remembered. */
+  /** Whether the resource has a recorded failure on any node. */
   readonly hasFailed: boolean;
 }
 
 export interface Whereabouts {
   readonly configuration: ClusterConfiguration;
-  /** Of every configured primitive, by its id, in the order of the configuration. */
+  /** The location of every configured primitive, by id, in configuration order. */
   readonly of: ReadonlyMap<string, Whereabout>;
 }
 
 /**
- * When whoever gave a command is answered.
+ * When the requester of a command gets the reply.
  *
- * - `now`
- * - `written`: once every present member has the effect on its disk, or has said that it cannot write.
+ * - `now`: immediately.
+ * - `written`: once every present member has written the effect to disk, or has reported that it cannot.
  */
 export type AnswerTime = 'now' | 'written';
 
 /**
- * What one member has to do because of the agreed order. From a message every member derives the same list; `node` says whose business an
- * item is.
+ * Work that results from applying a message. Every member derives the same list from a message. If an item is meant for
+ * one member, `node` names that member.
  */
 export type Consequence =
   | { readonly type: 'send'; readonly body: MessageBody }
-  /** The members of the present epoch have come to an agreement, or wait for others. */
-  /** `commandId`: the word of a person that it rests on. */
+  /** The members of the current epoch have reached an agreement, or are waiting for other nodes. */
+  /** `commandId` identifies the operator's confirmation on which the agreement is based, if any. */
   | { readonly type: 'agreement'; readonly agreement: Agreement; readonly commandId: string | null }
-  /** This member is the source of a state for others; `afterWrite`: once its own disk has what it says. */
+  /** This member must send its state to other members. With `afterWrite`, it must first write that state to disk. */
   | {
       readonly type: 'snapshot';
       readonly epoch: string;
       readonly parts: readonly Snapshot[];
       readonly afterWrite: boolean;
     }
-  /** The state was taken over from another member, or from the disk: nothing is known of this node's resources. */
+  /** The state came from another member or from disk, so the state of this node's resources is unknown. */
   | { readonly type: 'adopted' }
-  /** This member's own versions are not in what it took over. */
+  /** This member has configuration versions that are missing from the state that it is about to adopt. */
   | { readonly type: 'diverged'; readonly versions: string; readonly state: ClusterState }
-  /** This member has the state in the present epoch, and must tell so once it is on disk. */
+  /** This member is in sync in the current epoch, and must report that once the state is on disk. */
   | { readonly type: 'in-step' }
-  /** The record of who may decide has changed and should be on disk soon. */
+  /** The primary partition record has changed and should be written to disk soon. */
   | { readonly type: 'component-changed' }
-  /** This member waits for its peers no more: its ring need not either. */
+  /** This member no longer waits for its peers, so its ring can stop waiting too. */
   | { readonly type: 'wait-ended' }
   | { readonly type: 'execute'; readonly node: string; readonly operation: OperationInFlight }
   | {
@@ -136,21 +137,24 @@ export type Consequence =
       readonly operation: string;
       readonly intervalMs: number;
     }
-  /** The state as it is now must get to this member's disk, and everybody must hear of it. */
+  /** This member must write the current state to disk and report the result to all members. */
   | { readonly type: 'write'; readonly commandId: string }
-  /** A member has a request's effect on its disk, or cannot write: it waits for no more. */
+  /** A member has written a request's effect to disk, or has failed to. The reply no longer waits for that member. */
   | { readonly type: 'written'; readonly commandId: string; readonly node: string; readonly isDurable: boolean }
-  /** A member has the whole state of a revision on its disk, or cannot write it. */
+  /** A member has written the complete state at `revision` to disk, or has failed to. */
   | { readonly type: 'state-written'; readonly node: string; readonly revision: number; readonly isDurable: boolean }
   | { readonly type: 'configuration-changed' }
-  /** What an agent on `node` wrote can be read here from now on. */
+  /** The attributes that an agent on `node` wrote are now readable on this member. */
   | {
       readonly type: 'attributes-written';
       readonly writeId: string | null;
       readonly node: string;
       readonly changes: readonly AttributeChange[];
     }
-  /** The same of a ticket, which is answered once disks have it by the name `commandId`; `null` where the members write nothing. */
+  /**
+   * A ticket was written. The reply waits for the disk write `commandId`, which is `null` outside the primary
+   * partition, where members do not write.
+   */
   | {
       readonly type: 'ticket-written';
       readonly writeId: string;
@@ -161,7 +165,7 @@ export type Consequence =
       readonly type: 'accepted';
       readonly commandId: string;
       readonly acceptance: Acceptance;
-      /** Where everything was before anything of it was carried out; null where no configuration was in force. */
+      /** The resource locations before the command took effect, or `null` if there was no configuration. */
       readonly found: Whereabouts | null;
       readonly answer: AnswerTime;
     }
@@ -171,9 +175,9 @@ export type Consequence =
       readonly refusal: Refusal;
       readonly answer: AnswerTime;
     }
-  /** `node` is to run the fence agent as the `started` step says. */
+  /** `node` must run the fence agent as the `started` step specifies. */
   | { readonly type: 'fence'; readonly node: string; readonly order: Fencing }
-  /** `node` is to run the agents that let it in again. */
+  /** `node` must run the agents that unfence it. */
   | { readonly type: 'unfence'; readonly node: string; readonly attempt: number; readonly definition: string }
   | {
       readonly type: 'fenced';
@@ -182,15 +186,15 @@ export type Consequence =
       readonly id: number;
       readonly incarnation: number | null;
     }
-  /** The level of `device` says that `node` has no power. If it reads this, it says so. */
+  /** The fencing level of `device` reports `node` as off. If `node` receives this, it replies that it is running. */
   | { readonly type: 'called-off'; readonly node: string; readonly device: string }
-  /** A node has asked for leave. */
+  /** A node has requested a graceful shutdown. */
   | { readonly type: 'leave-begun'; readonly node: string }
   | { readonly type: 'take-leave'; readonly node: string }
   | {
       readonly type: 'restart-announced';
       readonly node: string;
-      /** The start that is about to end: a promise of another one holds no longer. */
+      /** The incarnation that is about to end. The announcement does not apply to any other incarnation. */
       readonly incarnation: number | null;
       readonly withinMs: number;
     };
@@ -198,17 +202,17 @@ export type Consequence =
 export interface ApplyContext {
   readonly state: ClusterState;
   readonly environment: Environment;
-  /** The configuration in force; replaced by a change. */
+  /** The current configuration. Committing a change replaces it. */
   configuration: ClusterConfiguration | null;
-  /** What the present members may do. */
+  /** The role of this partition, which determines what its members may do. */
   readonly standing: Standing;
-  /** The present epoch, empty while its members have not agreed, and the ring that it belongs to. */
+  /** The current epoch, or an empty string until its members have agreed. `ring` and `ringSeq` identify its ring. */
   readonly epoch: string;
   readonly ring: string;
   readonly ringSeq: number;
-  /** The change of groups in the ring by which the members came together. */
+  /** The number of the group change, within the ring, that formed this membership. */
   readonly groupChange: number;
-  /** Names of the group's present members. */
+  /** The names of the group's current members. */
   readonly members: readonly string[];
   readonly sender: string;
   readonly writer: Writer;

@@ -1,10 +1,13 @@
-/** Applies what checks and tests show of fence devices: whether they work, and whether they are believed (decision 0052). */
+/**
+ * Applies the results of fence device checks and tests: whether a device works, and whether it is trusted (decision
+ * 0052).
+ */
 import { type ClusterConfiguration, powerLevels } from '../../configuration/index.ts';
 import type { MessageOf } from '../messages.ts';
 import { CHECK_DURATIONS_MAX, type ClusterState, counts, type DeviceRecord } from '../state/cluster-state.ts';
 import type { ApplyContext } from './context.ts';
 
-/** The record of the device, which is made where there is none. */
+/** Returns the record of the device, and creates it if necessary. */
 export function deviceRecord(state: ClusterState, device: string): DeviceRecord {
   const known = state.devices[device];
   if (known) return known;
@@ -19,11 +22,11 @@ export function deviceRecord(state: ClusterState, device: string): DeviceRecord 
   return made;
 }
 
-/** Whether something stands against the device that a true answer about `target` would end. */
+/** Whether the device is distrusted, or has failed a test, in a way that a correct status for `target` would clear. */
 export const isInDoubt = (device: DeviceRecord | undefined, target: string): boolean =>
   [...(device?.callsOff ?? []), ...(device?.failedTestFor ?? [])].includes(target);
 
-/** Whether the device is asked for the target's power after its checks. */
+/** Whether the device is queried for the target's power status after each check. */
 const isAskedAbout = (configuration: ClusterConfiguration | null, device: string, target: string): boolean =>
   configuration !== null &&
   powerLevels(configuration, target).some(({ level }) => level.some(({ id }) => id === device));
@@ -40,7 +43,7 @@ function noteCallsOff(device: DeviceRecord, id: string, targets: readonly string
   device.disproof = said.length === 0 ? null : `${id} reports ${said.join(', and ')}`;
 }
 
-/** Notes how a check of a fence device went. One that it passes does not undo a failed test, which has asked for more. */
+/** Records the result of a device check. A successful check does not clear a failed test, which covers more. */
 export function applyDeviceChecked({ state, configuration }: ApplyContext, check: MessageOf<'device-checked'>): void {
   const device = deviceRecord(state, check.device);
   if (device.failsDespiteChecks) return;
@@ -53,7 +56,10 @@ export function applyDeviceChecked({ state, configuration }: ApplyContext, check
   device.checkDurationsMs = [...(device.checkDurationsMs ?? []), check.durationMs].slice(-CHECK_DURATIONS_MAX);
 }
 
-/** A test is a check. It disproves nothing: the host that answered may have been switched off since. */
+/**
+ * Records a test, which also counts as a check. A test never makes a device distrusted, because the host may really
+ * have been powered off since it last responded.
+ */
 export function applyDeviceTested(context: ApplyContext, test: MessageOf<'device-tested'>): void {
   const device = deviceRecord(context.state, test.device);
   for (const target of test.onFor) noteOn(context, test.device, target);
@@ -62,8 +68,9 @@ export function applyDeviceTested(context: ApplyContext, test: MessageOf<'device
 }
 
 /**
- * A level is disproved once the target itself has answered its *off* among the same members as when it was asked: then that start of it ran before
- * the question and after the answer. A host that was losing its power does not answer, however late the others notice that.
+ * Applies a step of a power status check. A fencing level becomes distrusted when it reports the target as off and the
+ * target replies in the same epoch. That incarnation then ran both before the query and after the report. A host that
+ * was losing power cannot reply, however late the other nodes notice its failure.
  */
 export function applyPowerChecked(context: ApplyContext, check: MessageOf<'power-checked'>): void {
   const { state, configuration } = context;
@@ -75,7 +82,8 @@ export function applyPowerChecked(context: ApplyContext, check: MessageOf<'power
   if (check.word !== 'runs') return;
   const device = deviceRecord(state, check.device);
   const callsOff = device.callsOff ?? [];
-  // What an isolation has disproved, no answer makes good.
+  // This device once reported a successful fencing of a node that kept running. A status reply must not clear that;
+  // only `nyxctl cleanup` does.
   if (device.disproof !== null && callsOff.length === 0) return;
   if (!callsOff.includes(target)) noteCallsOff(device, check.device, [...callsOff, target]);
 }
@@ -90,8 +98,9 @@ function noteOn({ state, configuration }: ApplyContext, id: string, target: stri
 }
 
 /**
- * A person has seen to the devices. One that calls a member off is not believed for that: cleanups are typed for many reasons, and its next answer
- * tells. Of a node that is away no answer can.
+ * Clears the errors of fence devices after `nyxctl cleanup`. A device that reports an online node as off stays
+ * distrusted: operators run a cleanup for many reasons, and the next status reply will show whether it was fixed. For
+ * an offline node no reply can show that, so trust is restored.
  */
 export function trustDevicesAgain(state: ClusterState, configuration: ClusterConfiguration): void {
   const members = state.nodes.filter(counts).map(({ name }) => name);

@@ -1,6 +1,6 @@
 /**
- * What all members in step do to the state when they have agreed to go on together: who is there, who is absent and what became of
- * them, and the record of the new component.
+ * Updates the state when the members of a new epoch have agreed. Every member that is in sync records the same facts:
+ * which nodes are present, the condition of the absent nodes, and the new primary partition, if there is one.
  */
 import { isMembershipDurable } from '../authority/durability.ts';
 import { endInstancesOn } from '../instances/node-events.ts';
@@ -30,9 +30,9 @@ export interface ComponentEntry {
   readonly source: Summary;
   readonly summaries: readonly Summary[];
   readonly present: readonly Presence[];
-  /** 1 where a person has said that the absent nodes are off. */
+  /** 1 if an operator has confirmed that the absent nodes are off, otherwise 0. */
   readonly recoveries: number;
-  /** A person or their fence devices have said so. */
+  /** Whether an operator or the fence devices have confirmed that the absent nodes are off. */
   readonly areOthersOff: boolean;
 }
 
@@ -48,7 +48,7 @@ export function enterComponent(context: ApplyContext, entry: ComponentEntry): vo
     ({ cameFrom, name, component: { members } }) => cameFrom === null && members.length === 1 && members[0] === name,
   );
   if (sole) state.soleOnDisk = sole.name;
-  // No number that anybody has seen, on whichever side of a cut, is given to another entry.
+  // Never reuse an event number that a member has seen, on either side of a partition.
   state.lastSeq = Math.max(...summaries.map((summary) => summary.lastSeq));
   doubtDivergedMembers(context, agreement);
   for (const member of present) {
@@ -58,10 +58,11 @@ export function enterComponent(context: ApplyContext, entry: ComponentEntry): vo
   const names = present.map((member) => member.name);
   if (!agreement.live) tellNewBeginning(context, entry);
   noteBoots(state, entry);
-  // A rival that is here may run anything too, until it has told.
+  // This peer may have run the cluster while the source's host was down. Although it is a member now, treat its
+  // resources as unknown until it has caught up and been probed.
   for (const node of state.nodes)
     if (names.includes(node.name) && source.rivals.includes(node.name)) node.uncertain = true;
-  // One of two nodes does not get here before its rival was seen to be off.
+  // In a two-node cluster, a node gets here only after its unobserved peer was confirmed to be off.
   if (!source.twoNode && recoveries === 0) doubtDepartures(state, source.rivals);
   applyAbsence(state, absentNodes(source, summaries, names), names);
   if (entry.areOthersOff)
@@ -74,7 +75,8 @@ export function enterComponent(context: ApplyContext, entry: ComponentEntry): vo
   announceConditions(state, writer, source.silentMs);
   recallTold(context, summaries, agreement.live);
   if (agreement.standing === 'primary') promote(context, names, recoveries);
-  // A member that cannot write has no say in what was agreed before it was there. Who may decide was asked of the nodes before that.
+  // Commit the stored proposals without waiting for disks. They may have been acknowledged, so a member that cannot
+  // write must not reject them now. The partition's role was determined above, from the node list before them.
   if (!agreement.live) commitProposals(context);
   state.revision += 1;
   turn(state);
@@ -93,7 +95,10 @@ function doubtDivergedMembers({ state, ringSeq }: ApplyContext, { inStep }: Agre
   for (const node of state.nodes) if (counts(node) && !inStep.includes(node.name)) node.uncertain = true;
 }
 
-/** Nobody was there to write down that the last member went. This entry stands for the gap, and is the cause of what the members do first. */
+/**
+ * Logs that the cluster has restarted. No member was left to log the loss of the last member, so this event represents
+ * the gap and is the cause of the first actions.
+ */
 function tellNewBeginning({ state, writer }: ApplyContext, { present, summaries, areOthersOff }: ComponentEntry): void {
   if (state.founding === null) return;
   const members = present.map(({ name, id }) => nodeRecord(state, name, id));
@@ -121,8 +126,9 @@ function noteBoots(state: ClusterState, { present, summaries }: ComponentEntry):
 }
 
 /**
- * A member has gone on by a word that the source does not know of, so all others have been off since: what they ran has ended. Left on
- * record it would have the copy stopped that serves clients now. They stay uncertain, so nothing is started before they have told or are isolated.
+ * Handles a member that was forced to continue by a recovery that the source does not know of. All other nodes were
+ * confirmed off then, so their instance records are stale. Keeping the records would make the scheduler stop the
+ * instance that now serves clients. Those nodes stay uncertain, so nothing starts until they are probed or fenced.
  */
 function dropOvertakenRecords(state: ClusterState, { agreement, source, summaries }: ComponentEntry): void {
   if (agreement.live) return;
@@ -138,8 +144,8 @@ function dropOvertakenRecords(state: ClusterState, { agreement, source, summarie
 const namesOf = ({ nodes }: ClusterState): readonly string[] => nodes.map((node) => node.name);
 
 /**
- * A change that was not in force yet may have been acknowledged if every member of that time wrote it to its disk. One that a disk lacks was
- * not, and whoever asked for it may have been told that it was refused.
+ * Drops the stored proposals that cannot have been acknowledged. An acknowledgment requires that every member of that
+ * time wrote the proposal to disk. If one disk lacks it, the requester may even have received a refusal.
  */
 function dropUnacknowledged(state: ClusterState, source: Summary, summaries: readonly Summary[]): void {
   const disks = summaries.filter((summary) => source.component.members.includes(summary.name));
@@ -148,11 +154,13 @@ function dropUnacknowledged(state: ClusterState, source: Summary, summaries: rea
   );
 }
 
-/** Whether the member saw more come into force than the source. */
+/** Whether the member has committed a later version than the source. */
 const isInForce = (summary: Summary, source: Summary): boolean =>
   (summary.lineage.at(-1)?.sequence ?? 0) > (source.lineage.at(-1)?.sequence ?? 0);
 
-/** Members that may not take part are there, but decide nothing. */
+/**
+ * Returns the absent nodes. A rejected member is reachable but makes no decisions, so it counts as having no manager.
+ */
 function absentNodes(source: Summary, summaries: readonly Summary[], present: readonly string[]): Summary['absent'] {
   const leftOut = summaries.filter((summary) => !present.includes(summary.name));
   return [
@@ -161,21 +169,23 @@ function absentNodes(source: Summary, summaries: readonly Summary[], present: re
   ];
 }
 
-/** The members may decide for the cluster from here on: their record is later than any that was before. */
+/** Makes `members` the primary partition, with a record that is later than all previous records. */
 export function promote(context: ApplyContext, members: readonly string[], recoveries: number): void {
   const { state, ringSeq, groupChange: change } = context;
   const { configuration } = context;
-  // Two nodes have no majority of their own: there the latest record wins, and before it the word of a person.
+  // A two-node cluster has no real majority. There, operator recoveries are compared first, and then the latest record
+  // wins.
   const isOfMajority =
     configuration !== null && !configuration.quorum.twoNode && isMajority(votersOf(configuration), members);
   state.component = nextComponent(state.component, { recoveries, ringSeq, change, members }, isOfMajority);
   state.recordedOn = [];
   noteToldByAll(state);
-  // A disk on which the record is missing counts for those who were there before: what is proposed must be written together with it.
+  // Pending proposals must be written again, together with the new record. After a crash, a disk without that record
+  // would still count toward the previous primary partition.
   for (const proposal of state.proposals) proposal.durableOn = [];
   context.consequences.push({ type: 'component-changed' });
   if (recoveries > 0) {
-    // Those who are off now may have cut these members off before, and have written since.
+    // The nodes that are off now may have fabric-fenced these members earlier, and written to the shared disks since.
     for (const name of members) if (canBeCutOff(configuration, name)) noteCutOff(state, name);
     const event = { code: 'partition-allowed', parameters: { nodes: [...members] } } as const;
     trigger(state, writeEntry(state, context.writer, { ...event, data: { recovered: true } }));
@@ -183,7 +193,7 @@ export function promote(context: ApplyContext, members: readonly string[], recov
   decideProposals(context);
 }
 
-/** The sender has the record of the component on its disk. */
+/** Notes that the sender has written the primary partition record to disk. */
 export function noteRecorded({ state, sender, configuration }: ApplyContext): void {
   if (!state.recordedOn.includes(sender)) state.recordedOn.push(sender);
   if (state.component.members.length === 1) state.soleOnDisk = sender;
@@ -192,7 +202,7 @@ export function noteRecorded({ state, sender, configuration }: ApplyContext): vo
   for (const node of state.nodes) if (isMember(node)) node.isOnRecord = true;
 }
 
-/** Which file each node has. Whether it differs is asked when somebody looks: the configuration in force may change meanwhile. */
+/** Records each node's configuration file. The status compares it on demand, because the configuration may change. */
 function noteFiles(state: ClusterState, summaries: readonly Summary[]): void {
   state.files = [
     ...state.files.filter((file) => !summaries.some((summary) => summary.name === file.node)),

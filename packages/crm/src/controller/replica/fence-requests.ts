@@ -1,4 +1,4 @@
-/** Requests to isolate a node: by themselves, and as the beginning of a rehearsal. */
+/** Validates requests to fence a node, both from `nyxctl fence` and as the first step of a failover test. */
 
 import type { ClusterConfiguration } from '../../configuration/index.ts';
 import { refusalFor } from '../reporting/refusals.ts';

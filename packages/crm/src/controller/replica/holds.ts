@@ -1,6 +1,6 @@
 /**
- * `maintenance`, `stop` and `start`: what people want to be left alone or kept stopped, and the end of that. `claim-promotion` and
- * `release-promotion`: what replication wants to be promoted on one node alone.
+ * Applies the commands that set and clear overrides. Operators use `maintenance`, `stop` and `start`. Data replication
+ * uses `claim-promotion` and `release-promotion` to restrict the promotion of a resource to one node.
  */
 
 import {
@@ -27,7 +27,7 @@ type HoldingCommand = Extract<ClusterCommand, { type: (typeof HOLDING)[number] }
 export const isHolding = (type: string): boolean => (HOLDING as readonly string[]).includes(type);
 export const isHoldingCommand = (command: ClusterCommand): command is HoldingCommand => isHolding(command.type);
 
-/** What is held once the command is in force; `at` is now. */
+/** Returns the overrides after the command is committed, or a refusal. `at` is the current time. */
 export function heldAfter(
   configuration: ClusterConfiguration,
   state: ClusterState,
@@ -54,7 +54,7 @@ export function heldAfter(
   };
 }
 
-/** Who claims first has it: two that were apart may each take their data for the latest. */
+/** The first claim wins, because after a partition both nodes may consider their own data the latest. */
 function claimPromotion(
   configuration: ClusterConfiguration,
   holds: Holds,
@@ -94,7 +94,7 @@ export function unmanagedRefusal(
   return null;
 }
 
-/** A start of a group means everything in it, and ends what was said of single members. */
+/** Starting a group starts all of its members, so it also clears the stop overrides of individual members. */
 function start(holds: Holds, resource: string, placed: readonly PlacedPrimitive[], isManaged: boolean): Held {
   const within = placed.map(({ primitive }) => primitive.id as string);
   const left = holds.filter(
@@ -141,7 +141,7 @@ function maintenance(
   return { holds: left, summary: { code: 'maintenance-ended', parameters: { targets, remaining } } };
 }
 
-/** Those whose nodes and resources the configuration still has. */
+/** Returns the overrides whose nodes and resources are still configured. */
 export const heldIn = (configuration: ClusterConfiguration, holds: Holds): Holds =>
   holds.filter(
     ({ node, resource }) =>
@@ -149,7 +149,10 @@ export const heldIn = (configuration: ClusterConfiguration, holds: Holds): Holds
       (resource === null || primitivesNamed(configuration, resource).length > 0),
   );
 
-/** Why a node or a resource may not be taken out or renamed, or `null`: a claim would go with it, and older data would be promoted though nobody has said so. */
+/**
+ * Refuses to remove or rename a node or resource that has a promotion claim, or returns `null`. The claim would be
+ * lost, and a node with stale data could be promoted without an operator's consent.
+ */
 export function lostClaimRefusal(after: ClusterConfiguration, holds: Holds): Refusal | null {
   for (const { kind, node, resource } of holds) {
     if (kind !== 'promotion' || resource === null) continue;

@@ -1,6 +1,7 @@
 /**
- * Keeps two commands that were given at the same moment, on two nodes, from emptying the cluster: each was weighed before it was sent
- * (`submissions.ts`), and knew nothing of the other. No plan is made here, so it only sees that no node at all would be left, or too few votes.
+ * Prevents two concurrent commands on different nodes from together stopping all services. Each command was checked
+ * before it was sent (`submissions.ts`), but without knowledge of the other. This check computes no plan, so it detects
+ * only that no node, or too few votes, would remain.
  */
 
 import type { ClusterConfiguration } from '../../configuration/index.ts';
@@ -10,7 +11,10 @@ import { refusalFor } from '../reporting/refusals.ts';
 import { counts, isLeaving } from '../state/cluster-state.ts';
 import type { ApplyContext, Refusal } from './context.ts';
 
-/** Why the nodes `names` may not be emptied unasked, or `null`; `command` says by what. A standby that is not in force yet counts. */
+/**
+ * Refuses a `standby` or `leave` of the nodes `names` if no node would remain to run the services, or returns `null`. A
+ * standby that is proposed but not yet committed counts too.
+ */
 export function lastNodeRefusal(
   context: ApplyContext,
   configuration: ClusterConfiguration,
@@ -26,7 +30,7 @@ export function lastNodeRefusal(
   return isAnyLeft ? null : endOfServices(context, configuration, `last-node-${command}`, names);
 }
 
-/** Why the sender may not take its vote away unasked while others are leaving, or `null`. */
+/** Refuses the sender's shutdown if it would cost the quorum while other nodes are leaving, or returns `null`. */
 export function lastVoteRefusal(context: ApplyContext, configuration: ClusterConfiguration): Refusal | null {
   const { state, sender } = context;
   if (configuration.defaults.withoutQuorum !== 'stop') return null;
@@ -36,7 +40,7 @@ export function lastVoteRefusal(context: ApplyContext, configuration: ClusterCon
   return endOfServices(context, configuration, 'last-vote', [sender]);
 }
 
-/** The refusal that names everything that is managed and runs, or `null` where there is no such thing. */
+/** Returns a refusal that lists all running managed resources, or `null` if there are none. */
 function endOfServices(
   { state, writer, standing }: ApplyContext,
   configuration: ClusterConfiguration,

@@ -1,8 +1,8 @@
 /**
- * What is still believed of a node's resources when its manager begins anew, or all managers do.
+ * Determines which records stay valid when one node's manager restarts, or when all managers do.
  *
- * What a node runs goes on without its manager. So a record that it may run something goes only once its resources were
- * probed there, the node was isolated, or it has stopped them; being away is no reason.
+ * Resources keep running without their manager. So a record that a resource may be running on a node is deleted only
+ * after a probe or a stop on that node, or after the node is fenced. The node's absence is not enough.
  */
 
 import { clearFailures, instancesOn } from '../instances/instance.ts';
@@ -19,17 +19,17 @@ import { beginProbation } from './power-on.ts';
 import { determineDc, nodeRecord, noteFenced, type Presence } from './presence.ts';
 import { doubtAccess, FORGOTTEN, isCutOff } from './unfencing.ts';
 
-/** Marks a node as present and not caught up. What it may run stays on record until it is probed. */
+/** Marks a node as present but not caught up. Its resources count as possibly running until they are probed. */
 export function applyArrival(state: ClusterState, arrival: Presence): void {
   const node = nodeRecord(state, arrival.name, arrival.id);
-  // Its failures belong to the start in which they happened: a restart or a reboot is what cures them.
+  // Failures belong to the incarnation in which they occurred, so a restart or reboot clears them.
   if (node.incarnation !== arrival.incarnation) {
     for (const instance of instancesOn(state, node.name)) clearFailures(instance);
     node.backByMs = 0;
     state.agentAttributes = withoutTransientOf(state.agentAttributes, node.name);
-    // Whoever wanted it isolated meant the start that is over.
+    // Fencing requests were aimed at the previous incarnation.
     state.fenceRequests = state.fenceRequests.filter((request) => request.target !== node.name);
-    // Its disks come up again: what they are then is no change.
+    // The node's replicated volumes are starting again, so their first reported state must not be logged as a change.
     state.copies = { ...state.copies, [node.name]: [] };
   }
   node.incarnation = arrival.incarnation;
@@ -37,11 +37,12 @@ export function applyArrival(state: ClusterState, arrival: Presence): void {
   sendNodeEvent(state, node, 'ARRIVED');
 }
 
-/** A node has the state: it counts from now on, and what it runs is found out by probes. */
+/** Marks a node that has the current state as online. Probes then find out which resources it runs. */
 export function applyCaughtUp(state: ClusterState, name: string, writer: Writer): void {
   const node = findNode(state, name);
   if (node?.condition !== 'joining') return;
-  // What it said before its power went may arrive after that; this it can only have said since.
+  // Other messages of a fenced node can be delivered after the fencing result. A `caught-up` message for this epoch
+  // cannot, so it proves that the fenced incarnation is still running.
   if (node.incarnation !== null && node.fencedIncarnation === node.incarnation) {
     if (isCutOff(state, name)) noteFenced(node, null, null);
     else disproveFencing(state, node, writer);
@@ -60,8 +61,9 @@ export function applyCaughtUp(state: ClusterState, name: string, writer: Writer)
 }
 
 /**
- * Nobody has live state: what was under way is over, and every node may run what it ran when the state was written. What did not run
- * may have been started since, because disks are written a moment later than things are done.
+ * Prepares a state that was loaded from disk because no member has live state. All work in progress has ended. A
+ * resource that was recorded as running may still be running. A resource that was recorded as stopped may have been
+ * started since, because the disk is written shortly after the action.
  */
 export function beginFromDisk(state: ClusterState): void {
   // A host that is waiting to be powered on again keeps waiting.

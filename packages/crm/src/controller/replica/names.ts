@@ -1,11 +1,11 @@
-/** What the names in a command stand for, and what to say of a name that nobody knows. */
+/** Resolves the names in a command, and builds the refusals for unknown names. */
 
 import { nearestWord } from '@nyx/foundation';
 import { type ClusterConfiguration, type PlacedPrimitive, placedPrimitives } from '../../configuration/index.ts';
 import { refusalFor } from '../reporting/refusals.ts';
 import type { Refusal } from './context.ts';
 
-/** The primitives that a name of a primitive, group or clone stands for. */
+/** Returns the primitives that the name of a primitive, group or clone refers to. */
 export const primitivesNamed = (configuration: ClusterConfiguration, name: string): readonly PlacedPrimitive[] =>
   placedPrimitives(configuration).filter(
     ({ primitive, group, clone }) => primitive.id === name || group === name || clone?.id === name,
@@ -30,8 +30,8 @@ export function unknownTicket({ constraints }: ClusterConfiguration, name: strin
 }
 
 /**
- * The name of a node by its id: by the configuration in force, which also has nodes that the cluster has taken in since this manager
- * started, and else by what this node began with.
+ * Returns the name of the node with this id. The current configuration takes precedence, because it includes nodes that
+ * were added after this manager started. `roster`, from the local file, is the fallback.
  */
 export function nameOfId(
   id: number,

@@ -1,4 +1,4 @@
-/** Applies what the DC has noted of the services and says of them, and remembers who is still to be told of what. */
+/** Applies the DC's updates to service incidents, and tracks the alerts that have not been delivered yet. */
 import type { MessageOf, Summary } from '../messages.ts';
 import { owedAfter } from '../news/selection.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
@@ -27,8 +27,9 @@ export function applyAlertsDelivered({ state }: ApplyContext, { deliveries }: Me
 }
 
 /**
- * Members come together: what some have said while they could not decide, and the others do not know, has yet to be followed by its end. Where
- * the others know of no trouble there was none, unless they only have what was on their disks (`isLive`: false).
+ * Merges the incidents for which members sent alerts while they were partitioned, so that each alert is followed by a
+ * recovery alert. If the winning state has no such incident, the service is considered healthy, unless that state was
+ * loaded from disk (`isLive` is false).
  */
 export function recallTold(context: ApplyContext, summaries: readonly Summary[], isLive: boolean): void {
   const { state, writer } = context;
@@ -53,13 +54,15 @@ export function recallTold(context: ApplyContext, summaries: readonly Summary[],
   }
 }
 
-/** From now on everybody who joins is told of it. */
+/**
+ * Marks all alerted incidents as known to the primary partition. Members that join later receive them with the state.
+ */
 export function noteToldByAll(state: ClusterState): void {
   if (!state.troubles.some(({ isToldApart }) => isToldApart)) return;
   state.troubles = state.troubles.map((trouble) => ({ ...trouble, isToldApart: false }));
 }
 
-/** Notes who is to be told of the entries that were written since the last time. */
+/** Queues the alerts for the events that were logged since the last call, and drops expired and excess alerts. */
 export function oweAlerts({ state, configuration, writer }: ApplyContext): void {
   if (state.lastSeq === state.alertedSeq) return;
   const since = state.alertedSeq;

@@ -1,6 +1,4 @@
-/**
- * Applies what nodes see of the ring: links, the vote, and nodes without a manager.
- */
+/** Applies what nodes report about themselves and their ring, such as links, quorum, absent nodes and local errors. */
 
 import type { ReplicatedCopy } from '../../ports.ts';
 import { listFailures } from '../instances/failures.ts';
@@ -48,10 +46,10 @@ export function applyObserved(context: ApplyContext, observed: Observed): void {
   if (applyAbsence(state, observed.absent, context.members)) announceConditions(state, writer, observed.silentMs);
 }
 
-/** The kernel tells of an address that is gone with its interface before anybody has looked at the networks. */
+/** A resource can fail this long before its network failure is detected: the kernel reports a lost address at once. */
 const FAILED_BEFORE_MS = 5000;
 
-/** What failed while the networks of the node were broken may be tried there again once they are in order. */
+/** Records a network failure or recovery. A recovery clears the node's resource failures from during the outage. */
 function noteImpairment({ state, writer }: ApplyContext, node: NodeRecord, impairment: string | null): void {
   const sinceMs = node.impairedSinceMs;
   const wasBroken = node.impairment !== null;
@@ -67,7 +65,7 @@ function noteImpairment({ state, writer }: ApplyContext, node: NodeRecord, impai
   log({ code: 'network-recovered', parameters: { node: node.name, resources } });
 }
 
-/** How far copies have come is shown; what a person would ask about later is written down. */
+/** Stores the state of the sender's replicated volumes for the status, and logs the significant changes. */
 function applyCopies({ state, writer, sender }: ApplyContext, copies: readonly ReplicatedCopy[]): void {
   const before = state.copies[sender] ?? [];
   state.copies = { ...state.copies, [sender]: copies };
@@ -80,7 +78,9 @@ function applyCopies({ state, writer, sender }: ApplyContext, copies: readonly R
   }
 }
 
-/** Whether a copy is without its disk. While DRBD is started or stopped it has none, and no connection either. */
+/**
+ * Whether a DRBD volume has lost its disk. It is also diskless while DRBD starts or stops, but is then not connected.
+ */
 export const hasLostDisk = ({ disk, connection }: Pick<ReplicatedCopy, 'disk' | 'connection'>): boolean =>
   ['Diskless', 'Failed'].includes(disk) && connection === 'Connected';
 
@@ -104,7 +104,7 @@ function replicaEventCode(before: ReplicatedCopy, copy: ReplicatedCopy) {
   }
 }
 
-/** A member kept a second history: everyone shows it until the configuration is settled by hand. */
+/** Records that a member has saved a diverged history. All members warn about it until a configuration is applied. */
 export function applyDiverged(context: ApplyContext, diverged: MessageOf<'diverged'>): void {
   const { state, sender } = context;
   const seq = writeEntry(state, context.writer, {

@@ -1,7 +1,7 @@
 /**
- * Who is present, who is absent and what became of them, who is in charge.
+ * Tracks which nodes are present, the condition of the absent nodes, and which node is the DC.
  *
- * Decides what becomes of what ran on an absent node: nothing, until its fate is known.
+ * The resource records of an absent node stay unchanged until the node's state is known.
  */
 
 import { mayRunOn } from '../instances/queries.ts';
@@ -18,7 +18,7 @@ export interface Presence {
   readonly incarnation: number;
 }
 
-/** The record of a node, made where it is missing. */
+/** Returns the record of a node, and creates it if necessary. */
 export function nodeRecord(state: ClusterState, name: string, id: number): NodeRecord {
   const known = findNode(state, name);
   if (known) return known;
@@ -73,7 +73,7 @@ function eventOf(node: NodeRecord, report: AbsentNode): ConditionEvent {
 export const conditionAfter = (node: NodeRecord, report: AbsentNode): NodeCondition =>
   nextCondition(node.condition, eventOf(node, report));
 
-/** Takes the ring's word on nodes that are not in the group. Returns whether anything changed. */
+/** Applies the ring's reports about nodes that are not in the group. Returns whether anything changed. */
 export function applyAbsence(state: ClusterState, absent: Summary['absent'], present: readonly string[]): boolean {
   let changed = false;
   for (const word of absent) {
@@ -87,20 +87,23 @@ export function applyAbsence(state: ClusterState, absent: Summary['absent'], pre
   return changed;
 }
 
-/** A start of a node has been isolated, by the word of a device or otherwise. */
+/** Records which incarnation of the node was fenced, and by which device, if any. Two `null`s clear the record. */
 export function noteFenced(node: NodeRecord, incarnation: number | null, device: string | null): void {
   node.fencedIncarnation = incarnation;
   node.fencedBy = device;
 }
 
-/** Nodes that were gone may run anything by now: they are waited for, and isolated anew if they do not come. */
+/**
+ * Marks nodes that had left or were fenced as possibly running resources again. The cluster waits for them, and fences
+ * them if they do not join.
+ */
 export function doubtDepartures(state: ClusterState, names: readonly string[]): void {
   for (const node of state.nodes) {
     if (names.includes(node.name) && sendNodeEvent(state, node, 'RECORD_OUTDATED')) noteFenced(node, null, null);
   }
 }
 
-/** These absent nodes count as isolated, by the word of a person or a device that they are off. */
+/** Marks absent nodes as fenced because an operator or a fence device has confirmed that they are off. */
 export function isolatedByWord(state: ClusterState, off: readonly string[]): void {
   for (const node of state.nodes) {
     if (!off.includes(node.name) || node.condition === 'never-seen') continue;
@@ -111,8 +114,9 @@ export function isolatedByWord(state: ClusterState, off: readonly string[]): voi
 }
 
 /**
- * The absent nodes that something waits for until they are back, isolated, or seen to be off by a person. Members that may not decide wait
- * for all others, whatever became of them: those may have met since, and gone on.
+ * Returns the absent nodes that the cluster waits for until they return, are fenced, or are confirmed off by an
+ * operator. Members whose partition role is `apart` wait for all absent nodes, whatever their recorded condition,
+ * because those nodes may have formed a primary partition since.
  */
 export const awaitedNodes = ({
   state,
@@ -127,14 +131,14 @@ export const awaitedNodes = ({
         (condition === 'left' && mayRunOn(state, name).length > 0)),
   );
 
-/** Whether every absent node is known to decide nothing by itself. */
+/** Whether every absent node is known to be unable to make decisions. */
 export const isAlone = (state: ClusterState, present: readonly string[]): boolean =>
   state.nodes.every(
     ({ name, condition }) =>
       present.includes(name) || ['fenced', 'left', 'manager-gone', 'never-seen'].includes(condition),
   );
 
-/** A node has had its time to come back: it must be isolated before anything of it goes on elsewhere. */
+/** Marks a node that missed its deadline to return as lost. It must be fenced before its resources are taken over. */
 export function applyOverdue(context: ApplyContext, overdue: MessageOf<'overdue'>): void {
   const { state, writer } = context;
   const node = findNode(state, overdue.node);
@@ -151,7 +155,7 @@ export function applyOverdue(context: ApplyContext, overdue: MessageOf<'overdue'
   trigger(state, node.conditionSeq);
 }
 
-/** Writes down what has happened to nodes since the last time that members agreed. */
+/** Logs the changes of node conditions that have not been logged yet. */
 export function announceConditions(state: ClusterState, writer: Writer, silentMs: Summary['silentMs']): void {
   for (const node of state.nodes) {
     if (node.conditionSeq !== null) continue;
@@ -184,7 +188,7 @@ function conditionEntry(state: ClusterState, node: NodeRecord, silentMs: number 
   }
 }
 
-/** The caught-up members; who has been in the group longest comes first, and of those the one with the lowest id. */
+/** Returns the online nodes, longest-standing member first. The lowest id breaks ties. */
 export const membersByRank = (state: ClusterState): readonly NodeRecord[] =>
   state.nodes.filter(counts).sort((left, right) => left.memberSince - right.memberSince || left.id - right.id);
 

@@ -1,5 +1,6 @@
 /**
- * Rehearsals: a node is switched off and on again on request, to see that the others take over, and what came of it is remembered.
+ * Failover tests: on request, a node is powered off and on again to verify that the other nodes take over. The result
+ * is recorded in the replicated state.
  */
 
 import type { ClusterConfiguration } from '../../configuration/index.ts';
@@ -12,7 +13,10 @@ import { decideFence } from './fence-requests.ts';
 
 type Report = Extract<ClusterCommand, { type: 'report-rehearsal' }>;
 
-/** Refused where anything would run nowhere. Whoever is asked must outlive it, to tell what came of it. */
+/**
+ * Validates a failover test. It is refused if a resource could not fail over, or if it was submitted on the target,
+ * because the submitting node must survive to report the result.
+ */
 export function decideRehearsal(
   context: ApplyContext,
   configuration: ClusterConfiguration,

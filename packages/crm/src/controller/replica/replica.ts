@@ -1,9 +1,10 @@
 /**
- * This member's copy of the replicated state, and its way into step with the others.
+ * This member's replica of the cluster state, and its synchronization with the other members.
  *
- * Takes the group's events in the agreed order. Between a change of the members and their agreement nothing is applied: until then nobody
- * knows whether they may decide for the cluster (`sync/primary-component.ts`), and a permission that was asked before the order is known
- * is worth nothing. What a message does to the state is in the other files of this folder.
+ * The replica takes the group's events in agreed order. After a membership change it applies no message until the
+ * members have agreed. Until then it is unknown whether they are the primary partition (`sync/primary-component.ts`),
+ * and a permission check from before the message was ordered may be outdated. The other files in this directory apply
+ * the messages.
  */
 
 import type { GroupConfiguration, GroupLeaveReason, GroupMember } from '@nyx/membership/client';
@@ -33,13 +34,13 @@ import { followRestarts } from './restarts.ts';
 import { canBeCutOff } from './unfencing.ts';
 import { foundBy } from './whereabouts.ts';
 
-/** What a member knows of itself, from its own file. */
+/** A member's identity and local settings, mostly from its own configuration file. */
 export interface Membership {
   readonly name: string;
   readonly id: number;
-  /** Names the present boot of its host. */
+  /** Identifies the current boot of the host. */
   readonly boot: string;
-  /** Every node of the local file. */
+  /** All nodes in the local file. */
   readonly roster: readonly { readonly name: string; readonly id: number; readonly votes: number }[];
   readonly file: { readonly path: string; readonly digest: string | null; readonly document: string | null };
   readonly shared: Readonly<Record<string, string>>;
@@ -47,13 +48,13 @@ export interface Membership {
   readonly waitForAll: boolean;
 }
 
-/** What this member sees when the group's members change. */
+/** This member's view of the ring at the time of a membership change. */
 export type Sight = Pick<Summary, 'incarnation' | 'absent' | 'silentMs'>;
 
-/** What keeps this member from beginning with its disk: see `sync/former-nodes.ts`. */
+/** The conditions that prevent this member from starting with its stored state. See `sync/former-nodes.ts`. */
 type Restraint = Pick<Summary, 'isListening' | 'estrangement'>;
 
-/** The word by which the members of an epoch ceased to wait for others. */
+/** The decision by which the members of an epoch stopped waiting for the absent nodes. */
 interface GoingOn extends Pick<MessageOf<'go-on'>, 'recovery'> {
   readonly areOthersOff: boolean;
   readonly writer: Writer;
@@ -70,28 +71,28 @@ export class Replica {
   configuration: ClusterConfiguration | null = null;
   epoch = '';
   members: readonly GroupMember[] = [];
-  /** What the members in step may do; `apart` while they have not agreed. */
+  /** The role of this partition. Valid only while this member is in sync; until then it acts as `apart`. */
   standing: Standing = 'apart';
-  /** In the present epoch the members decide by the word of a person, whatever their votes. */
+  /** Whether an operator's confirmation made this partition primary in the current epoch, regardless of its votes. */
   isRecovered = false;
   round: SyncRound | null = null;
-  /** What this node's file says, where it was written since the start. The founding goes by what the manager started with. */
+  /** The digest of this node's file, if it was written after startup. Bootstrap uses the file as it was at startup. */
   fileDigest: string | null = null;
-  /** What follows for this member, in the order in which it was decided. */
+  /** The pending work for this member, in the order in which it was decided. */
   readonly consequences: Consequence[] = [];
   readonly integrity: Integrity;
-  /** The epoch whose agreement this copy is part of. */
+  /** The last epoch in which this replica was in sync. */
   #agreedIn: string | null = null;
   /**
-   * Names everything that this live copy was given: two copies with the same text are equal. Null where the copy is as it was read
-   * from the disk.
+   * Identifies the history of this live replica: replicas with the same value are equal. `null` if the replica is not
+   * live, for example because it was just loaded from disk.
    */
   #past: string | null = null;
   /** A transitional configuration was delivered. Until the next regular one, the order may have gaps: messages of departed members. */
   #isTransitional = false;
   #goingOn: GoingOn | null = null;
   #restraint: Restraint = { isListening: false, estrangement: null };
-  /** What this member has told in the present epoch. */
+  /** The summary that this member sent in the current epoch. */
   #summary: Summary | null = null;
   #ring = '';
   #ringSeq = 0;
@@ -130,18 +131,18 @@ export class Replica {
     return this.#agreedIn !== null && this.#agreedIn === this.epoch;
   }
 
-  /** Whether the members in step may decide for the cluster. */
+  /** Whether this member is in sync and belongs to the primary partition. */
   get isPrimary(): boolean {
     return this.inStep && this.standing === 'primary';
   }
 
-  /** The nodes of the configuration in force, or of this node's own file where there is none yet. */
+  /** The nodes of the current configuration, or of the local file if there is no configuration yet. */
   get roster(): Summary['nodes'] {
     const nodes = this.configuration?.nodes ?? this.#self.roster;
     return nodes.map((node) => ({ name: node.name, id: node.id, votes: node.votes }));
   }
 
-  /** Of members that know the same, one speaks for all: the first of them. */
+  /** Whether this member has the lowest id. That member sends the reports that would be the same from all members. */
   get speaksFirst(): boolean {
     return Math.min(...this.members.map(({ node }) => node)) === this.#self.id;
   }
@@ -178,7 +179,7 @@ export class Replica {
     };
   }
 
-  /** The reasons for which members have left the group since the last agreement, by the names of their nodes. */
+  /** The reason why each member has left the group since the last agreement, by node name. */
   get departures(): ReadonlyMap<string, GroupLeaveReason> {
     return this.#departures;
   }
@@ -190,7 +191,7 @@ export class Replica {
     for (const member of configuration.members) this.#departures.delete(this.nameOf(member.node));
   }
 
-  /** Takes a change of the group's members. Every member then tells what it has. */
+  /** Begins a new epoch after a membership change, and sends this member's summary. */
   takeMembers(configuration: GroupConfiguration, sight: Sight): void {
     this.#leaveEpoch();
     this.isRecovered = false;
@@ -209,14 +210,20 @@ export class Replica {
     this.consequences.push({ type: 'send', body: this.#summary });
   }
 
-  /** Takes what holds this member back now. Members that have not begun hear of it, and agree anew. */
+  /**
+   * Updates the conditions that prevent a start from disk. If the members have not started yet, this member sends its
+   * summary again, and they repeat the agreement.
+   */
   holdBack(restraint: Restraint): void {
     this.#restraint = restraint;
     if (this.#summary?.cameFrom !== null || this.round?.agreement?.kind === 'agreed') return;
     this.consequences.push({ type: 'send', body: { ...this.#summary, ...restraint } });
   }
 
-  /** What came in an epoch that ended without an agreement is applied now: it is part of this copy's past. */
+  /**
+   * Applies the messages that were queued in an epoch that ended without an agreement. They are part of this replica's
+   * history.
+   */
   #leaveEpoch(): void {
     const { round } = this;
     if (this.#past === null || !round || this.inStep) return;
@@ -269,7 +276,7 @@ export class Replica {
     };
   }
 
-  /** Whether a node that this one had lost may have isolated it, although it lives. */
+  /** Whether a node that this member lost contact with may have fabric-fenced this member. */
   get #mayBeCutOff(): boolean {
     const { name } = this.#self;
     return (
@@ -306,7 +313,7 @@ export class Replica {
     oweAlerts(context);
     if (this.inStep && this.standing === 'primary') this.state.heard = this.state.revision;
     if (!this.inStep || this.standing === 'primary') return;
-    // Its peer was isolated, or a person has said that everybody else is off.
+    // Become primary if the peer can no longer act, or if an operator has confirmed that all other nodes are off.
     if ((this.standing === 'apart' && recoveries === 0) || !isAlone(this.state, context.members)) return;
     if (recoveries === 0 && this.#mayBeCutOff) return;
     this.standing = 'primary';
@@ -322,7 +329,7 @@ export class Replica {
     this.#follow(round);
   }
 
-  /** Does this member's part of an agreement. */
+  /** Acts on an agreement, depending on whether this member is in sync, is behind, or cannot take part yet. */
   #follow(round: SyncRound): void {
     const { agreement } = round;
     if (!agreement) return;
@@ -339,7 +346,7 @@ export class Replica {
     }
   }
 
-  /** Every member in step does the same at the sync point, so their copies stay equal. */
+  /** Applies the membership change. All members in sync do this at the sync point, so their replicas stay equal. */
   #enter(round: SyncRound, agreement: Agreed, recoveries: number): void {
     const entry = [...round.summaries.entries()].find(([, summary]) => summary.name === agreement.source);
     if (!entry) return;
@@ -365,7 +372,7 @@ export class Replica {
     if (!agreement.live || source.hasFault) this.consequences.push({ type: 'adopted' });
     if (agreement.source === this.#self.name && agreement.behind.length > 0) {
       const parts = splitSnapshot(this.epoch, JSON.stringify(this.state));
-      // Its own disk must not call it the sole last one any more when another member begins to count.
+      // The source's disk must no longer record it as the last survivor by the time another member comes online.
       this.consequences.push({ type: 'snapshot', epoch: this.epoch, parts, afterWrite: wasSoleLast });
     }
     this.#comeInStep(round);
@@ -381,7 +388,7 @@ export class Replica {
   #fallBehind(round: SyncRound, agreement: Agreed): void {
     const source = [...round.summaries.values()].find((summary) => summary.name === agreement.source);
     const own = this.state.component;
-    // Its copy stays good, should the source be gone before it has sent its own, as long as that one has no later record.
+    // Unless the source has a later record, keep this replica live in case the source fails before sending its state.
     const isOutdated =
       source?.component.ringSeq !== own.ringSeq ||
       source.component.change !== own.change ||
@@ -413,7 +420,7 @@ export class Replica {
     this.#comeInStep(round);
   }
 
-  /** Members that waited for others go on without them. */
+  /** Applies a `go-on` message: the members stop waiting for the absent nodes. */
   #goOn(message: MessageOf<'go-on'>, { sender, epochMs }: Envelope): void {
     const { round } = this;
     if (!round || message.epoch !== this.epoch || round.agreement?.kind !== 'waiting') {
@@ -431,7 +438,10 @@ export class Replica {
     this.#follow(round);
   }
 
-  /** This copy is the group's as of the sync point. From here on every member does the same, whether it had the state or took it over. */
+  /**
+   * Finishes the synchronization: this replica now equals the group's state at the sync point. From here on, all
+   * members apply the same messages, whether they had the state or copied it.
+   */
   #comeInStep(round: SyncRound): void {
     this.#departures.clear();
     this.integrity.noteSyncPoint();
@@ -455,7 +465,7 @@ export class Replica {
     );
   }
 
-  /** Whether this member still has to tell that it is caught up. */
+  /** Whether this member still has to send `caught-up`. */
   get mustCatchUp(): boolean {
     return this.inStep && !counts(findNode(this.state, this.#self.name));
   }

@@ -1,6 +1,6 @@
 /**
- * Commands that ask for something once and change nothing that is versioned: move, ticket, cleanup, fence, rehearse, leave, restart,
- * announce-restart.
+ * Applies requests: one-time commands that do not change the versioned state, such as move, restart, ticket, cleanup,
+ * fence, recover, leave and failover tests.
  */
 
 import { type ClusterConfiguration, namesInState, placedPrimitives } from '../../configuration/index.ts';
@@ -30,7 +30,7 @@ import { foundBy } from './whereabouts.ts';
 
 type CommandMessage = MessageOf<'command'>;
 
-/** What a member may ask for wherever it is: its own departure, and the end of what keeps others from deciding. */
+/** The commands that are allowed in any partition: a member's own shutdown or restart, and an operator's recovery. */
 const ALWAYS_ALLOWED: ReadonlySet<string> = new Set(['leave', 'announce-restart', 'recover']);
 
 function permission(context: ApplyContext, type: CommandMessage['command']['type']): Refusal | null {
@@ -38,7 +38,7 @@ function permission(context: ApplyContext, type: CommandMessage['command']['type
   return commitRefusal(context);
 }
 
-/** Applies a request; its answer is a consequence for whoever was asked. */
+/** Applies a request. The reply is a consequence, which the node that submitted the request acts on. */
 export function applyRequest(context: ApplyContext, message: CommandMessage): void {
   const { state, writer, consequences } = context;
   const outcome = permission(context, message.command.type) ?? decide(context, message);
@@ -55,7 +55,7 @@ export function applyRequest(context: ApplyContext, message: CommandMessage): vo
   });
   trigger(state, seq);
   outcome.then(seq);
-  // Until the members may decide nothing of theirs goes to the disk.
+  // Members write nothing to disk until they may commit.
   const durable = outcome.durable && may(context, 'commit');
   const acceptance = { seq, version: state.version?.sequence ?? 0, summary: outcome.summary, ...outcome.details };
   const { commandId } = message;
@@ -63,7 +63,7 @@ export function applyRequest(context: ApplyContext, message: CommandMessage): vo
   if (durable) consequences.push({ type: 'write', commandId });
 }
 
-/** Nodes ask for much by themselves, and nobody need be told that it was they. */
+/** Whether the node made the request by itself. The event then does not name a requester. */
 const isSelfAsked = ({ by, reason }: Requester, sender: string): boolean => by === sender && reason === '';
 
 function decide(context: ApplyContext, { command }: CommandMessage): RequestOutcome {
@@ -95,7 +95,7 @@ function decide(context: ApplyContext, { command }: CommandMessage): RequestOutc
   }
 }
 
-/** What a move comes to as far as the state alone tells. Its effect is on `state.moves`, which it replaces. */
+/** Validates a move against the state alone, without a plan. The move's only effect is to replace `state.moves`. */
 export function decideMove(
   state: ClusterState,
   epochMs: number,
@@ -110,7 +110,7 @@ export function decideMove(
   const known = configuration.nodes.map((node) => node.name as string);
   if (to !== null && !known.includes(to)) return unknownNode(to, known);
   const activity = activityOf(state, configuration, epochMs).get(first);
-  // Of what can be promoted the promotion moves: instances are wherever they can be.
+  // For a promotable resource, move the promoted role. Its instances already run wherever they can.
   const isPromotable = placed.clone?.promotion != null;
   const places = (isPromotable ? activity?.promotedOn : activity?.activeOn) ?? [];
   const [from] = places;
@@ -126,7 +126,7 @@ export function decideMove(
   if (!usable.some((node) => to === null || node.name === to)) {
     return moveRefusal(state, resource, places, to);
   }
-  // A move of one member of a group is a move of the group: they stay together.
+  // Moving one member of a group moves the whole group.
   const moved = placed.group ?? first;
   return {
     summary: { code: 'move-requested', parameters: { resource: moved, from, to } },
@@ -197,8 +197,8 @@ function decideCleanup(
 }
 
 /**
- * Why the members do not go on without the nodes that a person calls off, or `null`. Members that may not decide need the word on every
- * node that is awaited, because any of them may have gone on without these.
+ * Refuses an operator's confirmation that the nodes `confirm` are off, or returns `null`. Outside the primary partition
+ * the operator must confirm every pending node, because any of them may have continued without these members.
  */
 export function recoveryRefusal(context: ApplyContext, confirm: readonly string[]): Refusal | null {
   const { state, members, standing } = context;
@@ -214,7 +214,7 @@ export function recoveryRefusal(context: ApplyContext, confirm: readonly string[
   return refusalFor('confirmation-incomplete', { unconfirmed, pending: awaited });
 }
 
-/** A person has seen that the absent nodes are off. Whether one of them answers after all was looked at before this was sent. */
+/** Applies an operator's confirmation that absent nodes are off. The sender has checked that none of them responds. */
 function decideRecover(context: ApplyContext, confirm: readonly string[]): RequestOutcome {
   const refusal = recoveryRefusal(context, confirm);
   if (refusal) return refusal;
@@ -231,7 +231,7 @@ function decideRecover(context: ApplyContext, confirm: readonly string[]): Reque
   };
 }
 
-/** Why the sender may not leave unless it is told to stop the services, or `null`. */
+/** Refuses the sender's shutdown, or returns `null`. Not called if the command allows services to stop. */
 const whyStay = (context: ApplyContext, configuration: ClusterConfiguration): Refusal | null =>
   othersRestart(context.state, context.sender, context.writer.epochMs) ??
   lastNodeRefusal(context, configuration, [context.sender], 'leave') ??
@@ -254,7 +254,10 @@ function decideLeave({ state, sender, consequences }: ApplyContext): RequestOutc
 const isBeingRestarted = (node: NodeRecord, nowMs: number): boolean =>
   node.backByMs > nowMs || node.condition === 'joining';
 
-/** Why `self` must stay for now, or `null`: a node that comes back from a restart and finds its peer gone waits for a person. */
+/**
+ * Refuses to let `self` leave while another node is restarting, or returns `null`. A node that returns from a restart
+ * and finds its peer gone would wait for an operator.
+ */
 export function othersRestart({ nodes }: ClusterState, self: string, epochMs: number): Refusal | null {
   const other = nodes.find((each) => each.name !== self && isBeingRestarted(each, epochMs));
   if (!other) return null;
@@ -277,7 +280,10 @@ function interruptedWithoutVote(
     .map(({ id }) => id);
 }
 
-/** One node at a time: while one is away nobody else could take over. A promise to be back is worth something only where peers isolate before they take over: else they would not wait. */
+/**
+ * Validates a restart announcement. Only one node may restart at a time, so that another node can still take over.
+ * Fencing must be enabled, because without it the peers would take over instead of waiting for the node.
+ */
 function decideAnnouncement(
   context: ApplyContext,
   configuration: ClusterConfiguration,

@@ -1,6 +1,6 @@
 /**
- * `restart`: a resource stops and is started again, both by one request, so that it is not left stopped where whoever asked has gone
- * meanwhile. It comes back where it was, if that can run it.
+ * Applies `restart`. One request both stops and starts the resource, so the resource does not stay stopped if the
+ * requester disconnects in between. It starts on the same node again, if that node can run it.
  */
 
 import { type ClusterConfiguration, isPromotable, namesInState } from '../../configuration/index.ts';
@@ -26,7 +26,7 @@ export function decideRestart(
   const activities = activityOf(state, configuration, writer.epochMs);
   const running = placed.map(({ primitive }) => activities.get(primitive.id)).filter((each) => each?.activeOn.length);
   if (running.length === 0) return refusalFor('restart-not-running', { resource });
-  // What runs on several nodes is wherever it can be; of what can be promoted the promotion comes back.
+  // A clone runs wherever it can, so it has no node to return to. For a promotable clone, the promoted role returns.
   const top = first.group ?? first.clone?.id ?? first.primitive.id;
   const places = isPromotable(configuration, top) ? running[0]?.promotedOn : first.clone ? [] : running[0]?.activeOn;
   return {
@@ -40,7 +40,7 @@ export function decideRestart(
   };
 }
 
-/** Has everything started again that has stopped by now. */
+/** Continues the restarts whose resources have stopped. */
 export function followRestarts(context: ApplyContext): void {
   const { state, configuration } = context;
   if (state.restarts.length === 0 || !configuration) return;
@@ -55,7 +55,7 @@ export function followRestarts(context: ApplyContext): void {
   startAgain(context, state.restarts.filter(hasStopped));
 }
 
-/** Ends the first half of restarts. */
+/** Ends the stop phase of `restarts`, so that the next plan starts their resources. */
 export function startAgain({ state, writer }: ApplyContext, restarts: readonly RestartRequest[]): void {
   for (const restart of restarts) {
     const { resource, top, from, seq } = restart;

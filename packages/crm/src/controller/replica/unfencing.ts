@@ -1,5 +1,6 @@
 /**
- * Applies what becomes of a node's access to what fence devices can cut it off from.
+ * Tracks fabric fencing and unfencing: whether each node has access to the disks and networks that fence devices
+ * control.
  */
 import { type ClusterConfiguration, devicesFor, fencingLevelOf } from '../../configuration/index.ts';
 import { endFabricFencedInstancesOn } from '../instances/node-events.ts';
@@ -16,7 +17,7 @@ function put(state: ClusterState, node: string, record: Omit<UnfencingRecord, 'n
   state.unfencing = record === null ? others : [...others, { node, ...record }];
 }
 
-/** Whoever is let in while an agent is about to cut it off would count as cut off, and could write. */
+/** Whether a fence agent is running against the node. If unfenced now, it could count as fenced and still write. */
 export const isBeingIsolated = (state: ClusterState, node: string): boolean =>
   state.fencing.some(({ target, phase }) => target === node && phase === 'running');
 
@@ -27,7 +28,7 @@ export function applyUnfencing(context: ApplyContext, step: Unfencing): void {
   const known = recordOf(state, node.name);
   if (step.step !== 'started') return applyEnd(context, step, known);
   if (known?.phase === 'running') return;
-  // Both may have been decided in one step.
+  // The DC may have decided to fence and to unfence the node in the same step.
   if (isBeingIsolated(state, node.name)) return;
   const { incarnation, attempt, definition } = step;
   const isOfThisStart = known?.incarnation === incarnation;
@@ -43,7 +44,7 @@ export function applyUnfencing(context: ApplyContext, step: Unfencing): void {
   context.consequences.push({ type: 'unfence', node: node.name, attempt, definition });
 }
 
-/** An outcome counts only for what is awaited: the node may have been cut off since the agents began. */
+/** Applies the outcome of the current attempt only. The node may have been fabric-fenced since the agents started. */
 function applyEnd(
   { state, writer }: ApplyContext,
   { step, node, attempt, reason, durationMs }: Unfencing,
@@ -67,7 +68,7 @@ function applyEnd(
   trigger(state, seq);
 }
 
-/** Whether the device, with those that it is used with, isolates its targets and leaves them running. */
+/** Whether the device's fencing level only revokes access, so that its targets keep running. */
 export const leavesRunning = (configuration: ClusterConfiguration | null, device: string | null): boolean => {
   const known = configuration?.fencing.devices.find(({ id }) => id === device);
   return (
@@ -75,18 +76,20 @@ export const leavesRunning = (configuration: ClusterConfiguration | null, device
   );
 };
 
-/** Whether others can isolate the node and leave it running: then that it lives does not prove that nobody has. */
+/**
+ * Whether other nodes can fabric-fence the node. If so, the fact that it runs does not prove that it was not fenced.
+ */
 export const canBeCutOff = (configuration: ClusterConfiguration | null, node: string): boolean =>
   configuration !== null && devicesFor(configuration, node).some(({ id }) => leavesRunning(configuration, id));
 
-/** A device has isolated the node. One that was left running must stop what it ran before it is let in again. */
+/** Records that a device has fenced the node. A fabric-fenced node must stop its resources before it is unfenced. */
 export function noteIsolated({ state, configuration }: ApplyContext, node: string, device: string | null): void {
   if (leavesRunning(configuration, device)) return noteCutOff(state, node);
   endFabricFencedInstancesOn(state, node);
   put(state, node, null);
 }
 
-/** The node stops everything before it is unfenced. */
+/** Marks the node as fabric-fenced. It must stop all resources before it is unfenced. */
 export function noteCutOff(state: ClusterState, node: string): void {
   put(state, node, {
     incarnation: null,
@@ -101,8 +104,8 @@ export function noteCutOff(state: ClusterState, node: string): void {
 export const isCutOff = (state: ClusterState, node: string): boolean => recordOf(state, node)?.phase === 'cut-off';
 
 /**
- * Nobody can tell whether the node has the access that it had: an agent that should have cut it off has failed, or one that should have let it
- * in was left alone. Being unfenced once more does no harm to a node of which nothing was taken over.
+ * Marks the node's access as unknown, because a fencing attempt failed or the outcome of an unfencing was lost. The
+ * node is then unfenced again, which is harmless if none of its resources were taken over.
  */
 export function doubtAccess(state: ClusterState, node: string, definition = ''): void {
   const known = recordOf(state, node);
@@ -111,24 +114,33 @@ export function doubtAccess(state: ClusterState, node: string, definition = ''):
   put(state, node, known.unfencedMs === null ? null : { ...known, phase: 'done', definition });
 }
 
-/** An agent may have cut the node off. An unfencing that is under way stays on record, because it may still let the node in, and is followed by another. */
+/**
+ * Records that an agent may have fabric-fenced the node. A running unfencing stays recorded, because it may still
+ * restore the access, and another unfencing follows it.
+ */
 export function doubtAfterAgent(state: ClusterState, node: string): void {
   const known = recordOf(state, node);
   if (known?.phase === 'running') put(state, node, { ...known, definition: '' });
   else doubtAccess(state, node);
 }
 
-/** Nobody is left to tell how an unfencing has ended that was under way. */
+/** Ends a running unfencing whose outcome can no longer be reported. */
 export function abandonUnfencing(state: ClusterState, node: string): void {
   if (recordOf(state, node)?.phase === 'running') doubtAccess(state, node);
 }
 
-/** A new start of nyxd ends nothing that runs on its host: that nobody remembers whether the node was cut off holds for that start too, until a boot. */
+/**
+ * Carries `FORGOTTEN` over to the node's next incarnation. Resources survive a restart of nyxd, so only a boot removes
+ * the uncertainty about whether the node was fabric-fenced.
+ */
 export function carryDoubtOver(state: ClusterState, node: string, incarnation: number, hasBooted: boolean): void {
   const known = recordOf(state, node);
   if (known?.definition !== FORGOTTEN || known.incarnation === incarnation) return;
   put(state, node, hasBooted ? null : { ...known, incarnation });
 }
 
-/** In place of what the devices were: nobody remembers whether the node was cut off since, and what it ran taken over. */
+/**
+ * A placeholder for the device definition. It means that the cluster no longer knows whether the node was fabric-fenced
+ * and its resources were taken over.
+ */
 export const FORGOTTEN = 'forgotten';

@@ -1,4 +1,4 @@
-/** `put-user`, `remove-user` and `end-sessions`: who may sign in, and which of their sessions are over. */
+/** Applies `put-user`, `remove-user` and `end-sessions`, which manage the users and their sessions. */
 
 import type { ClusterCommand } from '../../contract/commands.ts';
 import type { UserCredentials } from '../../contract/users.ts';
@@ -9,7 +9,7 @@ import type { Refusal } from './context.ts';
 const ABOUT_USERS = ['put-user', 'remove-user', 'end-sessions'] as const;
 type UserCommand = Extract<ClusterCommand, { type: (typeof ABOUT_USERS)[number] }>;
 
-/** They are in each snapshot of the state, and in the memory of each proxy. */
+/** The number is limited because all users are in every state snapshot and in the memory of every proxy. */
 const USERS_MAX = 256;
 
 export const isAboutUsers = (type: string): boolean => (ABOUT_USERS as readonly string[]).includes(type);
@@ -17,7 +17,7 @@ export const isUserCommand = (command: ClusterCommand): command is UserCommand =
 
 type Changed = Required<Pick<Proposal, 'users' | 'summary'>> | Refusal;
 
-/** The users once the command is in force, and everything that was proposed before it. */
+/** Returns the users after the command and all earlier proposals are committed, or a refusal. */
 export function usersAfter({ users: inForce, proposals }: ClusterState, command: UserCommand): Changed {
   const users = proposals.findLast((proposal) => proposal.users !== undefined)?.users ?? inForce;
   if (command.type === 'put-user') return put(users, command);

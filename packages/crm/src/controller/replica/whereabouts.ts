@@ -1,9 +1,9 @@
 /**
- * Where resources are, as whoever gives a command is told: looked at before anything of the command is carried out, and again once what
- * follows from it is done.
+ * Computes the resource locations that are reported to the requester of a command. They are computed before the command
+ * takes effect, and again after the resulting actions have finished.
  *
- * What is known of a resource may be forgotten, so that it is probed again. Until the probe has said otherwise it counts as where it was
- * started: nobody has stopped it.
+ * A resource's state may be reset to unknown so that it is probed again. Until the probe finishes, the resource counts
+ * as running where it was started, because it has not been stopped.
  */
 import {
   type ClusterConfiguration,
@@ -17,11 +17,11 @@ import { type ClusterState, counts } from '../state/cluster-state.ts';
 import { isKeptStopped, unmanagedBy } from '../state/holds.ts';
 import type { ApplyContext, Idleness, Whereabout, Whereabouts } from './context.ts';
 
-/** What a command finds that is about to be carried out; null where no configuration is in force. */
+/** Returns the resource locations before a command takes effect, or `null` if there is no configuration. */
 export const foundBy = ({ state, configuration, writer }: ApplyContext): Whereabouts | null =>
   configuration && whereaboutsIn(state, configuration, writer.epochMs);
 
-/** Where everything is that is configured. `epochMs` is civil time: failures expire. */
+/** Returns the location of every configured primitive. `epochMs` is the wall-clock time, used to expire failures. */
 export function whereaboutsIn(state: ClusterState, configuration: ClusterConfiguration, epochMs: number): Whereabouts {
   const activities = activityOf(state, configuration, epochMs);
   const of = new Map(
@@ -71,7 +71,7 @@ const hasFailed = ({ instances }: ClusterState, names: readonly string[]): boole
 
 const presentNodes = (state: ClusterState): readonly string[] => state.nodes.filter(counts).map(({ name }) => name);
 
-/** The present nodes where a resource may still run that the configuration has no more. */
+/** Returns the online nodes on which a resource that was removed from the configuration may still be running. */
 export const remainsOf = (
   state: ClusterState,
   before: ClusterConfiguration,
@@ -80,8 +80,8 @@ export const remainsOf = (
   presentNodes(state).filter((node) => namesInState(before, placed).some((name) => mayRunAt(state, name, node)));
 
 /**
- * What a command found, less what it tries again: whoever has failures forgotten, or corrects what has failed, is told where that did not
- * help. `state`: with the effect of the command.
+ * Adjusts the locations from before a command: resources whose failures the command cleared no longer count as idle or
+ * blocked. If they still cannot run, the requester then sees that as a result. `state` includes the command's effect.
  */
 export function withoutRetried(before: Whereabouts, state: ClusterState): Whereabouts {
   const { configuration } = before;
