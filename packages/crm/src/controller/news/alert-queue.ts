@@ -1,9 +1,10 @@
 /**
- * Alerts that are still to be delivered: what is tried next, and when, and how long each is kept.
+ * The queue of undelivered alerts: which alert is sent next, when, and how long it is kept.
  *
- * One message at a time goes to each receiver. After a failure there is a pause, longer with each in a row; then the message that
- * was tried least is next, so that one which is refused holds up no other. Only news of services, and of redundancy, keep their order:
- * people take the last one for what is so. What is older than a day is no news any more.
+ * Each recipient gets one alert at a time. The pause after a failure doubles with each consecutive failure. Then the
+ * alert with the fewest attempts goes next, so a rejected alert does not block the others. Only `service` and
+ * `redundancy` alerts keep their order, because operators take the latest one as the current state. Alerts older than a
+ * day are dropped.
  */
 import type { AlertEffect } from '../effects.ts';
 import { NEWS_MS } from '../state/troubles.ts';
@@ -18,7 +19,7 @@ export interface KeptAlert extends AlertEffect {
 interface Lane {
   kept: readonly KeptAlert[];
   underWay: KeptAlert | null;
-  /** How often in a row the receiver could not be told. */
+  /** The number of consecutive failed deliveries to this recipient. */
   failures: number;
   notBeforeMs: number;
   reason: string;
@@ -37,7 +38,7 @@ const mayBeNext = ({ news: { kind } }: KeptAlert, index: number, kept: readonly 
 export class AlertQueue {
   readonly #lanes = new Map<string, Lane>();
 
-  /** Everything that is to be delivered from now on. What is not among it any more is forgotten, also while it is under way. */
+  /** Replaces the pending alerts. An alert that is not in the list is dropped, even if it is being sent. */
   owe(alerts: readonly AlertEffect[]): void {
     for (const id of new Set([...this.#lanes.keys(), ...alerts.map(({ alert }) => alert)])) {
       const lane = this.#lanes.get(id) ?? { kept: [], underWay: null, failures: 0, notBeforeMs: 0, reason: '' };
@@ -49,7 +50,7 @@ export class AlertQueue {
     }
   }
 
-  /** What is to be sent now, one to each receiver. Each is answered by {@link delivered} or {@link failed}. */
+  /** Returns the alerts to send now, at most one per recipient. Call {@link delivered} or {@link failed} for each. */
   due(nowMs: number): readonly KeptAlert[] {
     const due: KeptAlert[] = [];
     for (const lane of this.#lanes.values()) {
@@ -71,7 +72,7 @@ export class AlertQueue {
     lane.failures = 0;
   }
 
-  /** `reason` is a sentence without its full stop. */
+  /** `reason` is a sentence without a final period. */
   failed({ alert: id }: AlertEffect, reason: string, nowMs: number): void {
     const lane = this.#lanes.get(id);
     if (!lane) return;
@@ -84,13 +85,13 @@ export class AlertQueue {
     lane.reason = reason;
   }
 
-  /** When something is due next that is not under way, `null` where nothing waits. */
+  /** Returns the time at which the next alert is due for an idle recipient, or `null` if there is none. */
   nextAtMs(): number | null {
     const waiting = [...this.#lanes.values()].filter(({ kept, underWay }) => underWay === null && kept.length > 0);
     return waiting.length === 0 ? null : Math.min(...waiting.map(({ notBeforeMs }) => notBeforeMs));
   }
 
-  /** What could not be delivered, in words that follow "cannot deliver"; `null` where nothing is amiss. */
+  /** Describes the failed deliveries in a phrase that follows "cannot deliver". Returns `null` if there are none. */
   trouble(): string | null {
     const troubled = [...this.#lanes].filter(([, { kept }]) => kept.some(({ attempts }) => attempts > 0));
     const parts = troubled.map(([id, { kept, reason }]) =>

@@ -1,8 +1,8 @@
 /**
- * Hands what is owed to receivers to the shell while this member is the DC, and tells the others what was delivered.
+ * Passes pending alerts to the shell while this member is the DC, and reports deliveries to the other members.
  *
- * What is owed is replicated (`replica/news.ts`), so each message goes out once, whoever is in charge. Twice only if the DC ends between a
- * delivery and its word on it.
+ * Pending alerts are replicated (`replica/news.ts`), so each is sent once even if the DC changes. An alert is sent
+ * twice only if the DC fails between delivering it and reporting the delivery.
  */
 import type { Effects } from '../effects.ts';
 import type { Replica } from '../replica/replica.ts';
@@ -16,9 +16,9 @@ type Delivery = Pick<OwedAlert, 'alert' | 'seq'>;
 const NOTHING: readonly OwedAlert[] = [];
 
 export class Alerting {
-  /** What was delivered from here and is still owed by the replicated state. */
+  /** The alerts that this node has delivered, but that the replicated state still lists as pending. */
   #delivered: readonly Delivery[] = [];
-  /** The epoch in which the others were told of all of it. */
+  /** The epoch in which all of `#delivered` was reported to the other members. */
   #toldIn: string | null = null;
   readonly #waiting = new WaitingNews();
   #handedOver: readonly OwedAlert[] | null = NOTHING;
@@ -28,11 +28,12 @@ export class Alerting {
     this.#toldIn = null;
   }
 
-  /** Follows the replicated state after each step; `epochMs` is civil time. */
+  /** Follows the replicated state after each step. `epochMs` is wall-clock time. */
   follow(replica: Replica, isInCharge: boolean, epochMs: number, effects: Effects): void {
     const { state, configuration, inStep, epoch } = replica;
     this.#waiting.follow(replica, epochMs, effects);
-    // What a waiting member could not deliver is withdrawn when the wait ends, or it would arrive after the news that all is well.
+    // If a waiting member could not deliver its alert, withdraw the alert when the wait ends. Otherwise it could arrive
+    // after the recovery alert.
     if (effects.alerts !== null) this.#handedOver = null;
     if (!inStep) return;
     if (this.#toldIn !== epoch) this.#tell(state, epoch, effects);
@@ -47,7 +48,9 @@ export class Alerting {
       });
   }
 
-  /** An epoch may have ended before the word was delivered. */
+  /**
+   * Reports the deliveries again in each epoch, because the previous epoch may have ended before the report arrived.
+   */
   #tell({ owedAlerts }: ClusterState, epoch: string, effects: Effects): void {
     this.#delivered = this.#delivered.filter((each) => owedAlerts.some(isSame(each)));
     this.#toldIn = epoch;

@@ -1,6 +1,6 @@
 /**
- * When the last member may leave: once people have been told that the services are down, because nobody can tell them afterwards. A receiver
- * that does not answer holds a shutdown up for seconds only.
+ * Delays the shutdown of the last member until the alert that the services are down has been delivered, because no node
+ * can send it afterward. An unresponsive recipient delays the shutdown by at most ten seconds.
  */
 import type { ClusterModel } from '@nyx/scheduler';
 import type { Effects } from '../effects.ts';
@@ -9,17 +9,20 @@ import { type ServiceView, seeServices } from './services.ts';
 
 export const LAST_WORD_TIMER = 'news/last-word';
 const HELD_MAX_MS = 10_000;
-/** By then the disk knows what was delivered, so the next start does not say it again. */
+/** The time for a delivery to be recorded on disk, so that the alert is not repeated after a restart. */
 const WRITTEN_MS = 1000;
 const LOOK_EVERY_MS = 200;
 
 export const isEverybodyLeaving = ({ nodes }: ClusterState): boolean => nodes.filter(counts).every(isLeaving);
 
 export class LastWord {
-  /** Since when the leave is held, and when something was last seen to be owed. */
+  /** When the delay began, and when an alert was last seen pending. */
   #held: { readonly sinceMs: number; owedMs: number } | null = null;
 
-  /** Whether the DC, which has stopped everything, stays for now. A timer then brings the next look. */
+  /**
+   * Returns whether the DC, which has stopped all resources, must delay its shutdown. If so, arms a timer for the next
+   * check.
+   */
   holdsLeave(view: ServiceView & { readonly nowMs: number }, model: ClusterModel, effects: Effects): boolean {
     const { state, configuration, nowMs } = view;
     if (configuration.alerts.length === 0 || !isEverybodyLeaving(state)) return false;

@@ -1,8 +1,8 @@
 /**
- * What the DC owes to people: it looks at the services with each plan, and decides with `troubles.ts` what they are told.
+ * On the DC, checks the services with each plan and decides, using `troubles.ts`, which alerts to raise.
  *
- * What it notes and says is a message in the agreed order, so the next DC knows it. Ages are counted on this node's own clock from when
- * it first saw something: the civil times of two nodes may differ.
+ * Incidents and alerts are multicast in the agreed order, so the next DC knows them. Ages are tracked on this node's
+ * own clock once it has seen a timestamp, because the wall clocks of two nodes may differ.
  */
 
 import type { ClusterModel, Schedule } from '@nyx/scheduler';
@@ -22,7 +22,10 @@ import { PATIENCE_MS, reviewTroubles } from './troubles.ts';
 
 const REVIEW_TIMER = 'news/review';
 const TAKEOVER_TIMER = 'news/takeover';
-/** A plan for the time after a death is made this long after a change, one node at a time; for many resources less often, by so much for each. */
+/**
+ * The pause before each simulation of a node failure, one node at a time. With many resources, it is
+ * `PAUSE_PER_RESOURCE_MS` per resource.
+ */
 const TAKEOVER_PAUSE_MS = 1000;
 const PAUSE_PER_RESOURCE_MS = 10;
 const PATIENCE_MAX_MS = Math.max(...Object.values(PATIENCE_MS));
@@ -33,29 +36,32 @@ export interface NewsView extends ServiceView {
   readonly schedule: Environment['schedule'];
 }
 
-/** The nodes that were looked at since the state last changed, and those that are left. */
+/** One pass over the nodes for a state revision: the gaps found so far, and the nodes still to be checked. */
 interface Round {
   readonly revision: number;
   readonly gaps: readonly TakeoverGap[];
   readonly left: readonly string[];
 }
 
-/** How many are remembered: more than a trouble has that comes and goes. */
+/** The number of downtime measurements to keep. It is more than one incident of a flapping service produces. */
 const SILENCES_MAX = 100;
 
 export class NewsDuty {
-  /** When clients got no answer, as this node has measured it, whoever was in charge. By civil time. */
+  /**
+   * The periods in which clients got no response, as measured by this node whether or not it was the DC. `untilMs` is
+   * wall-clock time.
+   */
   #silences: readonly { readonly service: string; readonly untilMs: number; readonly silentMs: number }[] = [];
-  /** When this node first saw something that carries this civil time, on its own clock. */
+  /** Maps the wall-clock timestamps of incidents to this node's own clock. */
   #seen = new Map<number, number>();
   #round: Round | null = null;
   #isTakeoverDue = false;
   #isArmed = false;
-  /** The first look since the members last changed. */
+  /** The time of the first review since the last membership change. */
   #firstLookMs: number | null = null;
-  /** What was noted last has not been delivered yet: until then the state says what was so before. */
+  /** The last update has not been delivered yet, so the replicated incidents are out of date. */
   #isInTransit = false;
-  /** There was no look for that reason. */
+  /** A review was skipped because an update was in transit. */
   #isLookOwed = false;
 
   reset(effects: Effects): void {
@@ -73,13 +79,13 @@ export class NewsDuty {
     this.#silences = [...this.#silences, { service, silentMs, untilMs: epochMs }].slice(-SILENCES_MAX);
   }
 
-  /** For how long clients got no answer in the course of a trouble; `null` where this node has not measured it. */
+  /** Returns how long clients got no response during an incident, or `null` if this node has not measured it. */
   #silenceIn({ subject, notedMs }: Trouble): number | null {
     const found = this.#silences.filter(({ service, untilMs }) => service === subject && untilMs >= notedMs);
     return found.length === 0 ? null : found.reduce((sum, { silentMs }) => sum + silentMs, 0);
   }
 
-  /** Takes a timer; true where the next plan is to bring the next look. */
+  /** Handles a timer. Returns true if the DC should plan again, which causes the next review. */
   takeTimer(id: string): boolean {
     if (id === TAKEOVER_TIMER) {
       this.#isTakeoverDue = true;
@@ -88,7 +94,7 @@ export class NewsDuty {
     return id === TAKEOVER_TIMER || id === REVIEW_TIMER || id === LAST_WORD_TIMER;
   }
 
-  /** A message of this duty has been delivered. True where another look is owed. */
+  /** Records that this class's update was delivered. Returns true if a review was skipped in the meantime. */
   noteDelivery(): boolean {
     const isLookOwed = this.#isLookOwed;
     this.#isInTransit = false;
@@ -96,7 +102,7 @@ export class NewsDuty {
     return isLookOwed;
   }
 
-  /** Looks at everything as it is now. `model` and `plan` are those of the state as it stands. */
+  /** Reviews all services and the redundancy. `model` and `plan` must belong to the current state. */
   look(view: NewsView, model: ClusterModel, plan: Schedule, effects: Effects): void {
     const { state, epochMs, epoch } = view;
     this.#firstLookMs ??= view.nowMs;
@@ -145,7 +151,9 @@ export class NewsDuty {
     return nowMs - seenMs;
   }
 
-  /** `undefined` where nothing new is known; `null` where nothing runs that could be taken over. */
+  /**
+   * Returns the takeover gaps, `undefined` if there is no new result, or `null` if no resource would need a takeover.
+   */
   #lookForTakeover(
     view: NewsView,
     model: ClusterModel,
@@ -174,7 +182,7 @@ export class NewsDuty {
   }
 }
 
-/** One message tells of all services, once they have stopped. */
+/** A cluster shutdown is reported in one alert for all services, after the last stop. */
 const hasStopsLeft = (state: NewsView['state'], { graph }: Schedule): boolean =>
   [...operationsInFlight(state), ...graph.actions].some(({ kind }) => kind === 'stop');
 

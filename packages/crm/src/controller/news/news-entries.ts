@@ -28,7 +28,10 @@ export function downEntry(troubles: readonly Trouble[], sights: ReadonlyMap<Subj
   };
 }
 
-/** `measured`: for how long clients got no answer. Where that is not known the time is an estimate, from the last proof that all was well to the next. */
+/**
+ * `measured` returns how long clients got no response. Without a measurement, the downtime is estimated as the time
+ * from when the service was last known to be up until it was seen up again.
+ */
 export function backEntry(
   troubles: readonly Trouble[],
   sights: ReadonlyMap<Subject, Sight>,

@@ -1,4 +1,4 @@
-/** The messages about what people are told. */
+/** The group messages about incidents and alerts. */
 
 import { type Static, Type } from 'typebox';
 import { TakeoverGap } from '../../contract/status-view.ts';
@@ -7,11 +7,11 @@ import type { ServiceEvent } from '../reporting/service-events.ts';
 
 const Subject = Nullable(Name);
 
-/** What is amiss with the services has changed, or people are told of it. Void unless `epoch` is the present one and the sender is the DC. */
+/** Updates the incidents and logs their events. Ignored unless `epoch` is current and the sender is the DC. */
 export const News = Type.Object({
   type: Type.Literal('news'),
   epoch: Epoch,
-  /** New, or as they are now. */
+  /** New and changed incidents. */
   troubles: Type.Array(
     Type.Object({
       subject: Subject,
@@ -26,9 +26,9 @@ export const News = Type.Object({
     }),
   ),
   ended: Type.Array(Subject),
-  /** The nodes without which something would run nowhere; null where nobody knows; not there where nothing has changed. */
+  /** The nodes whose failure would leave a resource with no node to run on. `null` if unknown, absent if unchanged. */
   takeoverGaps: Type.Optional(Nullable(Type.Array(TakeoverGap))),
-  /** What people are told, as entries of the journal. */
+  /** The events to log, which cause the alerts. */
   entries: Type.Array(
     Type.Object({
       event: Type.Unsafe<ServiceEvent>(

@@ -1,8 +1,8 @@
 /**
- * Which entries of the journal each receiver is told of, and in which words.
+ * Selects the events that each recipient is alerted to, and builds the alerts.
  *
- * Failovers of single resources are told once all is settled, in one message: whoever asks for them wants to know that the service moved,
- * not each of its parts.
+ * Failovers of individual resources are combined into one alert after the cluster has settled. The recipient wants to
+ * know that the service moved, and does not need an alert for each of its resources.
  */
 
 import type { AlertPayload } from '@nyx/agents/contract';
@@ -11,7 +11,7 @@ import { messageOf, type StoredEntry } from '../reporting/catalog.ts';
 import { type ClusterState, findNode } from '../state/cluster-state.ts';
 import type { OwedAlert } from '../state/troubles.ts';
 
-/** What the receiver is owed now that `entry` was written. */
+/** Returns the alerts that the new event `entry` causes for one recipient. */
 export function owedAfter(
   journal: readonly StoredEntry[],
   alert: AlertConfiguration,
@@ -23,7 +23,7 @@ export function owedAfter(
   return last?.kind === 'failover' ? [{ alert: alert.id, seq: last.seq }] : [];
 }
 
-/** What the receiver is told; `null` where the journal does not go back that far any more. */
+/** Returns the content of an alert, or `null` if its event is no longer in the event log. */
 export function newsOf(
   state: ClusterState,
   { cluster }: ClusterConfiguration,
@@ -49,7 +49,9 @@ export function newsOf(
   };
 }
 
-/** Of a probe only what it finds amiss is news: it looks whether something runs, and changes nothing. */
+/**
+ * A successful probe changes nothing, so it causes an alert only if it found the resource active on another node too.
+ */
 const isProbe = ({ kind, data }: StoredEntry): boolean => kind === 'operation-finished' && data.operation === 'monitor';
 
 function eventOf(entry: StoredEntry): AlertEvent | null {
@@ -86,12 +88,13 @@ function eventOf(entry: StoredEntry): AlertEvent | null {
   }
 }
 
-/** Whether the receiver is told of the entry by itself. */
+/** Returns whether the recipient gets a separate alert for this event. */
 function selects({ receiver, events }: AlertConfiguration, entry: StoredEntry): boolean {
   const event = eventOf(entry);
   if (event === null) return false;
   if (receiver.to !== 'ocf') return events.includes(event);
-  // Alert agents know how an isolation ended, and failures as the operations that failed: of a recurring one there is no other entry.
+  // Alert agents get only the outcome of fencing, and get failures as failed operations. A failed recurring monitor is
+  // the exception, because `failure` is its only event.
   if (event === 'fencing' && !OUTCOMES.includes(entry.kind)) return false;
   if (event !== 'failure' || !events.includes('operation')) return events.includes(event);
   return 'trigger' in entry.data;

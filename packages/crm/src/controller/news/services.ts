@@ -1,8 +1,8 @@
 /**
- * Which services there are, and whether each is there for its users now.
+ * Lists the services and determines whether each is available to its clients.
  *
- * A service is a top-level resource of the configuration that should run: a primitive, a group, a clone. It is there if all its
- * members run on nodes that can be asked, and none has failed; of a clone one instance is enough, of what is to be promoted a promoted one.
+ * A service is a top-level primitive, group or clone that should be running. It is up if all its members run on online
+ * nodes and none has failed. One instance of a clone is enough; for a promotable clone, that instance must be promoted.
  */
 
 import type { ClusterModel } from '@nyx/scheduler';
@@ -27,22 +27,22 @@ import { effectiveHolds, isKeptStopped, maintenanceOf } from '../state/holds.ts'
 import { isoTime } from '../state/journal.ts';
 import { unavailability, unavailableNodes } from './unavailable-nodes.ts';
 
-/** How a service is seen. */
+/** The health of a service: `there` means up, and `away` means down. */
 export type Sight =
   | { readonly is: 'there'; readonly node: string | null }
-  /** It should not run, or somebody else looks after it, or it may well run and nobody can be asked at the moment. */
+  /** `resting`: the service need not run. `unknown`: it is in maintenance mode, or its state cannot be checked now. */
   | { readonly is: 'resting' | 'unknown' }
   | {
       readonly is: 'away';
-      /** Where it ran. */
+      /** The node on which the service last ran. */
       readonly node: string | null;
-      /** The journal entry that tells of the cause. */
+      /** The sequence number of the event that caused the outage. */
       readonly causeSeq: number | null;
-      /** Nobody asked for it. */
+      /** The outage was not planned. */
       readonly isSudden: boolean;
-      /** It may run on a node that does not answer and was not isolated. */
+      /** The service may still be running on a lost node that has not been fenced. */
       readonly isUncertain: boolean;
-      /** How long ago it was last known to be there; `null`: nobody knows. */
+      /** How long ago the service was last known to be up, or `null` if that is unknown. */
       readonly wellAgoMs: number | null;
       /** `null` for lost redundancy, whose event lists the takeover gaps instead. */
       readonly cause: OutageCause | null;
@@ -57,7 +57,7 @@ export interface ServiceView {
 /** The id of the top-level resource that a primitive belongs to. */
 export const serviceOf = ({ primitive, group, clone }: PlacedPrimitive): string => clone?.id ?? group ?? primitive.id;
 
-/** Every service by its id, in the order of the configuration. `model`: what the scheduler is told now. */
+/** Returns the health of each service by id, in configuration order. `model` is the scheduler's current input. */
 export function seeServices(view: ServiceView, model: ClusterModel): ReadonlyMap<string, Sight> {
   const activities = activityIn(model, view.configuration);
   const services = Map.groupBy(placedPrimitives(view.configuration), serviceOf);
@@ -70,7 +70,8 @@ function seeService(
   activities: ReadonlyMap<string, PrimitiveActivity>,
 ): Sight {
   if (members.some((member) => isKeptStopped(view.state, member))) return { is: 'resting' };
-  // What may stop for the sake of others is no part of what people rely on. Who was told that it is down, while it was critical, still hears that it is back.
+  // Non-critical members may be stopped in favor of other resources, so they cause no outage. A service that was
+  // reported down while it was critical still gets its recovery alert.
   const critical = members.filter(({ meta }) => meta.critical);
   const sights = (critical.length > 0 ? critical : members).map((member) =>
     seeMember(view, member, activities.get(member.primitive.id)),
@@ -92,7 +93,8 @@ function seeMember(view: ServiceView, placed: PlacedPrimitive, activity: Primiti
   const holds = effectiveHolds(state, configuration);
   const [place = null] = activity?.activeOn ?? [];
   const frozen = frozenCopy(state, configuration, serviceOf(placed));
-  // Each loss of a peer freezes for a moment, on purpose: only one that lasts is news.
+  // Every loss of a peer briefly freezes the disk by design, so the outage gets the longer grace period of a planned
+  // one.
   if (frozen)
     return {
       is: 'away',
@@ -109,7 +111,7 @@ function seeMember(view: ServiceView, placed: PlacedPrimitive, activity: Primiti
   return seeAbsence(view, placed, activity, mustBePromoted);
 }
 
-/** A floating address serves nobody on a node that clients do not reach. `null` where that is not so. */
+/** Returns an outage if the primitive is a floating address on a node that clients cannot reach, or else `null`. */
 function seeHidden(
   { state, configuration, epochMs }: ServiceView,
   { primitive }: PlacedPrimitive,
@@ -131,7 +133,7 @@ function seeHidden(
   };
 }
 
-/** A member that runs on no node which can be asked, or has failed. */
+/** Returns the health of a member that has failed or is not running on any online node. */
 function seeAbsence(
   view: ServiceView,
   placed: PlacedPrimitive,
@@ -143,7 +145,7 @@ function seeAbsence(
   const mayRunThere = ({ name }: NodeRecord): boolean => names.some((each) => mayRunAt(state, each, name));
   const silent = state.nodes.filter((node) => !counts(node) && mayRunThere(node));
   const lost = silent.find(({ condition }) => condition === 'lost');
-  // Whoever has announced a restart runs on undisturbed, and so does what a manager leaves behind for a moment.
+  // Resources keep running during an announced restart, and while a node's manager is briefly down.
   if (silent.some((node) => node !== lost || node.backByMs > epochMs)) return { is: 'unknown' };
   const isFailed = activity?.instances.some(({ failure }) => failure !== null && !failure.ignored) ?? false;
   const isUnprobed = state.nodes.some(
@@ -167,7 +169,7 @@ function seeAbsence(
   };
 }
 
-/** How long a node had been silent when it was lost. */
+/** Returns how long a node had been unreachable when it was declared lost. */
 function silenceOf({ journal }: ClusterState, { conditionSeq }: NodeRecord): number | null {
   const silentMs = journal.findLast(({ seq }) => seq === conditionSeq)?.data.silentMs;
   return typeof silentMs === 'number' ? silentMs : null;
@@ -176,7 +178,9 @@ function silenceOf({ journal }: ClusterState, { conditionSeq }: NodeRecord): num
 const lastFailure = ({ journal }: ClusterState, names: readonly string[]): StoredEntry | undefined =>
   journal.findLast(({ kind, resource }) => kind === 'failure' && names.includes(resource ?? ''));
 
-/** The last look at a resource that was well is one interval of its monitor ago, unless the kernel told of its end. */
+/**
+ * A failed resource was last known to be healthy one monitor interval ago, unless a kernel event reported the failure.
+ */
 function sinceLastLook(failure: StoredEntry | undefined): number {
   const { trigger, intervalMs } = failure?.data ?? {};
   return trigger === 'interval' && typeof intervalMs === 'number' ? intervalMs : 0;
@@ -186,7 +190,7 @@ interface Absence {
   readonly placed: PlacedPrimitive;
   readonly names: readonly string[];
   readonly lost: NodeRecord | undefined;
-  /** Where it ran last. */
+  /** The node on which the resource last ran. */
   readonly record: NodeRecord | undefined;
 }
 

@@ -1,7 +1,8 @@
 /**
- * Whether another node could take over now: what would end with a node if that died, by the scheduler's own plan for the rest.
+ * Determines whether failover is possible now, by asking the scheduler which resources would stop if a node failed.
  *
- * The one answer to that question. `status` shows it, people are told when it changes, and a rehearsal is refused by it.
+ * This is the only implementation of that check. The status shows the result, a change causes an alert, and a failover
+ * test is refused if there is a gap.
  */
 
 import { listed } from '@nyx/foundation';
@@ -31,14 +32,17 @@ export interface TakeoverView {
   readonly schedule: Environment['schedule'];
 }
 
-/** The members without which something would end, in their order. */
+/** Returns the online nodes that are the only node to run a resource, or to have it promoted. */
 export const holdersIn = ({ state, configuration }: TakeoverView, plan: Schedule): readonly string[] =>
   state.nodes
     .filter(counts)
     .map(({ name }) => name)
     .filter((name) => heldBy(configuration, plan, name).length > 0);
 
-/** What would run nowhere if `node` died now, and why; `null` where others would take all of it over. `model` and `plan` are those of now. */
+/**
+ * Returns the services that no node would take over if `node` failed now, and the reason. Returns `null` if there are
+ * none. `model` and `plan` must belong to the current state.
+ */
 export function takeoverGap(view: TakeoverView, model: ClusterModel, plan: Schedule, node: string): TakeoverGap | null {
   const { configuration } = view;
   const gap = (ids: readonly string[], why: string): TakeoverGap => ({
@@ -62,7 +66,7 @@ export function takeoverGap(view: TakeoverView, model: ClusterModel, plan: Sched
   return gap(ended, unfit?.why ?? placementWords(without, then, first));
 }
 
-/** The floating addresses among `held` that `then` gives to a node which clients do not reach: they would run, and serve nobody. */
+/** Returns the floating addresses in `held` that the plan `then` moves to a node that clients cannot reach. */
 function hiddenAddresses({ state, configuration }: TakeoverView, held: readonly string[], then: Schedule) {
   return floatingAddresses(configuration, held).flatMap(({ resource: id }) => {
     const heir = then.assignment.resources.find(({ resource }) => resource === id)?.nextNode ?? null;
@@ -70,7 +74,7 @@ function hiddenAddresses({ state, configuration }: TakeoverView, held: readonly 
   });
 }
 
-/** Primitives that run on the node and nowhere else, or are promoted there. */
+/** Returns the primitives that run only on the node, or are promoted only there. */
 function heldBy(configuration: ClusterConfiguration, { assignment }: Schedule, node: string): readonly string[] {
   const instances = Map.groupBy(
     assignment.resources,
@@ -84,7 +88,7 @@ function heldBy(configuration: ClusterConfiguration, { assignment }: Schedule, n
   });
 }
 
-/** What keeps everybody from taking over anything of the node, whatever it is. */
+/** Returns the reason why no resource at all can fail over from the node, or `null`. */
 function obstacleTo({ state, configuration }: TakeoverView, node: string): string | null {
   const others = state.nodes.filter(({ name }) => name !== node);
   const words = unavailableNodes(state, others).map(describeUnavailable);
@@ -97,7 +101,7 @@ function obstacleTo({ state, configuration }: TakeoverView, node: string): strin
   if (devices.length === 0) return `no usable fence device is configured for ${node}`;
   const isBroken = (id: string): boolean =>
     state.devices[id]?.state === 'failing' || state.devices[id]?.disproof != null;
-  // Of two power supplies both have to be cut.
+  // Every device of a fencing level must work, for example both outlets of a host with two power supplies.
   const broken = devices.map((device) => fencingLevelOf(configuration, device).find(({ id }) => isBroken(id))?.id);
   return broken.every((id) => id !== undefined)
     ? `${[...new Set(broken)].join(' and ')} currently cannot fence ${node}`

@@ -1,58 +1,62 @@
 /**
- * When people are told that something is amiss, and that it is over.
+ * Decides when to alert on the beginning and the end of an incident.
  *
- * A trouble is told once it has lasted, and its end once that has; what comes and goes in between is one trouble. So nobody is told of what
- * a planned move or a restart of Nyx does, and of each outage once.
+ * An incident is reported after a grace period, and its end once the service has stayed up for a while. Flapping in
+ * between counts as one incident. So a planned move or a restart of Nyx causes no alert, and each outage is reported
+ * once.
  */
 import type { Subject, Trouble } from '../state/troubles.ts';
 import type { Sight } from './services.ts';
 
-/** How long a trouble lasts before it is told. */
+/** How long an incident must last before it is reported. */
 export const PATIENCE_MS = {
-  /** A service ended by itself. */
+  /** A service went down unexpectedly. */
   sudden: 10_000,
-  /** It may run on a node that does not answer, and which is being isolated. */
+  /** The service may still be running on a lost node that has not been fenced yet. */
   uncertain: 30_000,
-  /** Somebody asked for what has ended it. */
+  /** The outage was planned. */
   planned: 60_000,
-  /** No other node could take over: no service is away for that. */
+  /** Failover is not possible, but no service is down because of that. */
   redundancy: 60_000,
 } as const;
-/** How long all is well again before that is told. */
+/** How long a recovery must last before it is reported. */
 export const STEADY_MS = 10_000;
-/** How much longer that news waits for other services that are on their way back. */
+/** How much longer a recovery alert waits for other services that are still recovering. */
 const CHAIN_MS = 120_000;
 
-/** What has changed, and what is told now. */
+/** The changes to the incidents, and the alerts that are due now. */
 export interface TroubleReview {
-  /** New, or as they are from now on. */
+  /** New and changed incidents. */
   readonly troubles: readonly Trouble[];
   readonly ended: readonly Subject[];
   readonly begunToldOf: readonly Trouble[];
   readonly endToldOf: readonly Trouble[];
-  /** After how long the next decision is due by itself; `null`: nothing is open. */
+  /** The time until the next review is due, or `null` if no timer is needed. */
   readonly againMs: number | null;
 }
 
 interface Open {
   readonly trouble: Trouble;
-  /** How long until it is to be told that it began, or ended; `null`: not by the passing of time. */
+  /** The time until the beginning or the end is due to be reported, or `null` if time alone will not make it due. */
   readonly dueMs: number | null;
   readonly isOver: boolean;
 }
 
 interface Members {
-  /** For how long they have been the same. What a node that does not answer runs is told of only after that: whoever was cut off is isolated by then. */
+  /**
+   * The time since the last membership change. The grace period of an uncertain outage restarts with each change,
+   * because a partitioned member would be fenced within that period.
+   */
   readonly togetherMs: number;
-  /** All of them are leaving: a service that is away is told of now or never. */
+  /** All members are shutting down, so this is the last chance to report an outage. */
   readonly isLastLook: boolean;
-  /** They have work in hand, which may bring back what is still away. */
+  /** The cluster has not settled, so services that are down may still recover. */
   readonly isBusy: boolean;
 }
 
 /**
- * `ageOf`: how long ago something was noted that carries this civil time. A trouble whose subject is not among `sights` any more is over and
- * of no concern to anybody.
+ * Compares the known incidents with the current health of their subjects. `ageOf` returns the age of a wall-clock
+ * timestamp. An incident whose subject is no longer in `sights` ends without an alert.
  */
 export function reviewTroubles(
   known: readonly Trouble[],
@@ -71,7 +75,7 @@ export function reviewTroubles(
   }
   const isDue = ({ dueMs }: Open): boolean => dueMs !== null && dueMs <= 0;
   const isFirst = ({ trouble, isOver }: Open): boolean => !isOver && !trouble.isTold;
-  // One message tells of all that ended together.
+  // Services that went down together are reported in one alert.
   const begins = open.some((each) => isFirst(each) && isDue(each) && each.trouble.subject !== null);
   const begun = open.filter(
     (each) => isFirst(each) && (isDue(each) || (begins && each.trouble.subject !== null && each.trouble.isSudden)),
@@ -79,7 +83,7 @@ export function reviewTroubles(
   const over = open.filter((each) => each.isOver && isDue(each));
   const isNearEnd = ({ trouble, dueMs, isOver }: Open): boolean =>
     trouble.subject !== null && dueMs !== null && dueMs > 0 && (isOver || trouble.isSudden);
-  // Of a chain, such as a disk and what runs on it, the last link may come back long after the first.
+  // In a dependency chain, such as a disk and the service that uses it, the last may recover long after the first.
   const awaitsChain =
     members.isBusy &&
     open.some(({ trouble, isOver }) => trouble.subject !== null && trouble.isTold && !isOver) &&
@@ -100,10 +104,13 @@ export function reviewTroubles(
   };
 }
 
-/** Of a short outage that nobody asked for people are told once it is over. */
+/** A short unplanned outage is reported only when it has ended. */
 const isWorthTelling = ({ subject, isSudden, isTold }: Trouble): boolean => isTold || (isSudden && subject !== null);
 
-/** The trouble as it is after this sight; `null` where there is none. The same object where nothing has changed. */
+/**
+ * Returns the incident updated for the current health, or `null` if there is none. Returns `before` itself if
+ * unchanged.
+ */
 function followed(before: Trouble | undefined, subject: Subject, sight: Sight, epochMs: number): Trouble | null {
   switch (sight.is) {
     case 'unknown':
@@ -112,18 +119,18 @@ function followed(before: Trouble | undefined, subject: Subject, sight: Sight, e
       return before?.isTold ? before : null;
     case 'there':
       if (before === undefined || before.overMs !== null) return before ?? null;
-      // The node was silent, and what it runs has not been started since.
+      // If the service is up on the same node, that node was only unreachable and there was no outage.
       return before.isUncertain && before.node === sight.node
         ? { ...before, wellMs: epochMs, overMs: epochMs, isSudden: false }
         : { ...before, overMs: epochMs };
     case 'away': {
-      // Whoever moves a service means it to be away for that moment; what happens to it after that is another matter.
+      // An unplanned outage shortly after a planned move is a new incident.
       const wasMeant = before !== undefined && before.overMs !== null && !before.isSudden && !before.isTold;
       if (wasMeant && sight.isSudden) return followed(undefined, subject, sight, epochMs);
       const isSudden = sight.isSudden || (before?.isSudden ?? false);
       const isUncertain = sight.isUncertain && (before?.isUncertain ?? true);
       if (before) {
-        // A node is seen to be lost a moment before that is written down.
+        // The loss of a node is detected shortly before its event is logged.
         const causeSeq = before.causeSeq ?? sight.causeSeq;
         const now = { ...before, overMs: null, isSudden, isUncertain, causeSeq };
         const isKnown =

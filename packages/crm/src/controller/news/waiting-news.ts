@@ -1,6 +1,7 @@
 /**
- * What people are told by members that wait for others and may do nothing, not even write a journal: after a power cut one host is back, and
- * everything is down until somebody helps. The first of them speaks, once.
+ * Sends an alert from members that are waiting for other nodes, and so cannot even write to the event log. For example,
+ * only one host returns after a power failure, and all services stay down until an operator acts. The first member
+ * sends the alert, once.
  */
 import { listed } from '@nyx/foundation';
 import { placedPrimitives } from '../../configuration/index.ts';
@@ -12,14 +13,14 @@ import type { Trouble } from '../state/troubles.ts';
 import { serviceOf } from './services.ts';
 
 const TIMER = 'news/waiting';
-/** Hosts that get their power back together differ by half a minute and more. */
+/** After a power failure, the boot times of the hosts can differ by more than half a minute. */
 const PATIENCE_MS = 60_000;
 
 export class WaitingNews {
   #sinceMs: number | null = null;
   #isTold = false;
 
-  /** After each step. `epochMs` is civil time. */
+  /** Call after each step. `epochMs` is wall-clock time. */
   follow(replica: Replica, epochMs: number, effects: Effects): void {
     const { state, configuration, round } = replica;
     const isWaiting = round?.agreement?.kind === 'waiting' && state.founding !== null && configuration !== null;
@@ -38,7 +39,7 @@ export class WaitingNews {
     const wanted = placedPrimitives(configuration).filter((placed) => !isKeptStopped(state, placed));
     const services = [...new Set(wanted.map(serviceOf))];
     if (!replica.speaksFirst || services.length === 0 || absent.length === 0) return;
-    // Whoever it meets later learns of it, and takes it back.
+    // Record the incidents, so that the cluster sends a recovery alert after this node has rejoined.
     state.troubles = services.map((subject): Trouble => {
       const rest = { wellMs: null, notedMs: epochMs, node: null, causeSeq: null, isSudden: true, overMs: null };
       return { subject, ...rest, isUncertain: false, isTold: true, isToldApart: true };

@@ -1,4 +1,4 @@
-/** What the status says of disks that are replicated: how good each copy is, and what a person has to settle. */
+/** The status of replicated disks: the state of each replica, and the problems that an operator must fix. */
 import { type ReplicatedDisk, replicatedDisks } from '../../configuration/replicated-disks.ts';
 import type { ReplicaStatus, Warning } from '../../contract/status-view.ts';
 import { frozenCopy } from '../planning/unfit-copies.ts';
@@ -37,7 +37,7 @@ function frozenWarnings({ state, configuration }: StatusInput, { resource }: Rep
   return frozen ? [warning('NYX_CLUSTER_DATA_FROZEN', frozen.why, frozen.remedy)] : [];
 }
 
-/** The copies do not find together by themselves, because that would throw away what one of them has. */
+/** DRBD does not reconnect after a split brain, because that would discard the changes on one replica. */
 function partedWarnings({ resource, name }: ReplicatedDisk, copies: readonly ReplicaStatus[]): Warning[] {
   if (copies.every(({ connection }) => connection !== 'StandAlone')) return [];
   const changes = copies.map(({ node, differingKib }) => `${node} has ${differingKib} KiB of unreplicated changes`);

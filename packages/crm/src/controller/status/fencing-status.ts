@@ -1,4 +1,4 @@
-/** The status of fencing: devices, the delay that would hold now, and what is being isolated. */
+/** The status of fencing: the devices, the delay that would apply now, and the pending operations. */
 
 import { deviceDefects, type FenceDevice } from '../../configuration/index.ts';
 import type { FencingStatus } from '../../contract/status-view.ts';
@@ -8,7 +8,9 @@ import { type ClusterState, counts } from '../state/cluster-state.ts';
 import { pendingFencing } from '../state/fencing-operation.ts';
 import type { StatusInput } from './view-input.ts';
 
-/** Whether a node is there that may have to use the device, and so checks it: where none is, the latest check says nothing of now. */
+/**
+ * Returns whether an online node may need the device, and therefore checks it. If not, the last check is out of date.
+ */
 export const isChecked = ({ nodes }: ClusterState, { targets }: FenceDevice): boolean =>
   nodes.some((node) => counts(node) && targets.some((target) => target !== node.name));
 
@@ -44,14 +46,14 @@ export function fencingStatus(input: StatusInput): FencingStatus {
   };
 }
 
-/** What this node would do if its peer fell silent now. */
+/** Returns how long this node would wait before fencing its peer, if it lost the peer now. */
 function presentDelay(input: StatusInput): FencingStatus['delay'] {
   const { state, configuration, self } = input;
   if (!configuration) return { ms: 0, origin: 'the cluster has no configuration yet' };
   if (!configuration.fencing.enabled) return { ms: 0, origin: 'fencing is disabled in the configuration' };
   const peer = configuration.nodes.find((node) => node.name !== self.name);
   if (!peer) return { ms: 0, origin: 'there is no peer' };
-  // Who ran what by the disk is no more than what was so.
+  // The resource locations on disk may be out of date, so the holder is unknown.
   if (!input.isCurrent) return { ms: 0, origin: 'this node is not an active cluster member' };
   const held = holdings(state);
   const delay = fencingDelay(

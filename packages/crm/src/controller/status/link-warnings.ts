@@ -1,7 +1,7 @@
 /**
- * Whether the ring of this node uses the links that the configuration in force names.
+ * Checks that this node's ring uses the links of the current configuration.
  *
- * It need not: a node reads its links from its own file, when it starts or is told to read it again.
+ * They can differ, because a node reads its links from its own file, at startup and on a reload.
  */
 import { type NodeConfiguration, parseAddress } from '../../configuration/index.ts';
 import type { Warning } from '../../contract/status-view.ts';
@@ -9,7 +9,6 @@ import type { StatusInput } from './view-input.ts';
 
 type Path = readonly [link: number, localAddress: string, peerAddress: string];
 
-/** However an address is written. */
 const canonical = (address: string): string => parseAddress(address)?.canonical ?? address;
 
 const inWords = (paths: readonly Path[]): string =>
@@ -18,7 +17,10 @@ const inWords = (paths: readonly Path[]): string =>
     .map((path) => path.join(' '))
     .join(', ');
 
-/** The peers to whom this node has other links than the configuration in force says; none while the ring has not told. */
+/**
+ * Returns the peers whose links from this node differ from the current configuration. Skips peers for which the ring
+ * has not reported any links.
+ */
 export function peersOnOtherLinks({
   self,
   configuration,

@@ -1,4 +1,4 @@
-/** Builds what monitoring is told beside the status. A pure function of the same input. */
+/** Builds the data that monitoring gets in addition to the status. A pure function of the same input. */
 import { type ClusterConfiguration, placedPrimitives } from '../../configuration/index.ts';
 import type { MonitoredLocation, MonitoredNode, MonitoringView } from '../../contract/monitoring-view.ts';
 import { seeServices } from '../news/services.ts';
@@ -44,7 +44,7 @@ function monitoredNode(
 function services(input: StatusInput, configuration: ClusterConfiguration): MonitoringView['services'] {
   const { state, epochMs, membership, isCurrent } = input;
   const model = clusterModel({ state, configuration, epochMs, quorate: membership?.quorum.quorate ?? false });
-  // Whoever is apart from the others does not know, and accuses nobody.
+  // A node whose state is out of date cannot know whether a service is down.
   return [...seeServices({ state, configuration, epochMs }, model)].map(([id, sight]) => ({
     id,
     isAway: isCurrent && sight.is === 'away',

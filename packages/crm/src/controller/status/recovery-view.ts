@@ -1,8 +1,9 @@
 /**
- * What a person should know before saying that absent nodes are off: what is awaited, what is known of each, and what is at stake.
+ * The facts that an operator needs before confirming that absent nodes are off: what the cluster is waiting for, what
+ * is known about each node, and the risk.
  *
- * Decides nothing: whether the word of a person is taken is decided in the agreed order (`replica/requests.ts`). Whether a node answers
- * on a network is for the shell to find out; here only what the ring hears of it.
+ * This file makes no decision: a confirmation is accepted or refused in the agreed order (`replica/requests.ts`). It
+ * includes only the ring's view of a node. The shell checks whether the node responds on a network.
  */
 
 import { floatingAddresses } from '../../configuration/floating-addresses.ts';
@@ -17,10 +18,10 @@ import { isoTime } from '../state/journal.ts';
 import type { StatusInput } from './view-input.ts';
 import { atStakeOn, awaitedWords, riskWithout } from './waits.ts';
 
-/** `summaries`: what the present members told when they met. */
+/** `summaries` are the summaries that the present members sent in this epoch. */
 export function recoveryView(input: StatusInput, summaries: readonly Summary[]): Recovery {
   const { state, configuration, self } = input;
-  // Before the founding, and for a member that knows more than the others here, no word of a person helps.
+  // A confirmation does not help before bootstrap, or on a member whose state is newer than that of the other members.
   const takesWord = input.isCurrent || (input.agreement?.kind === 'waiting' && state.founding !== null);
   const absent = takesWord ? awaitedNodes(input) : [];
   return {
@@ -63,7 +64,7 @@ function departureOf(
   };
 }
 
-/** What the ring hears of a node that is not in the group. */
+/** Describes any sign of life that the ring has from a node that is not in the group. */
 function heardByRing({ membership, links, refusedPeers }: StatusInput, name: string): string | null {
   if (membership?.configuration.members.some((member) => member.name === name)) {
     return 'it responds on the cluster network; only its cluster manager is down';
@@ -74,7 +75,7 @@ function heardByRing({ membership, links, refusedPeers }: StatusInput, name: str
   return up ? `link ${up.link} to it is up` : null;
 }
 
-/** Where a host shows itself if it lives: its links, and the addresses that it would serve. */
+/** Returns the addresses at which the host may respond if it is alive: its links and its floating addresses. */
 function addressesOf(input: StatusInput, name: string): string[] {
   const { configuration, state } = input;
   if (!configuration) return [];
@@ -92,7 +93,7 @@ function diskOf(
 ): Recovery['disks'][number] {
   const summary = summaries.find((entry) => entry.name === name);
   const record = findNode(state, name);
-  // Members in step have the same state.
+  // Members that are in sync have the same state.
   if (name === self.name || !summary || (isCurrent && record && counts(record))) {
     return {
       node: name,

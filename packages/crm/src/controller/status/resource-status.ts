@@ -1,9 +1,9 @@
 /**
- * The status of each primitive: where it runs, what is done with it, and why it is where it is. Where it runs is the scheduler's
- * reading of the records (`resourceActivity`), as for every plan.
+ * The status of each primitive: where it runs, which operation is in flight, and the reason for its placement.
+ * Locations come from the scheduler's interpretation of the records (`resourceActivity`), as in every plan.
  *
- * Only what a member tells that can be asked now is shown as so. What a disk says, and what was last heard of a node whose manager is away, is
- * `unknown`, with where it was last seen.
+ * Only state that an online member reports is shown as fact. State from disk, or from a node whose manager is down, is
+ * shown as `unknown`, with the node on which the resource was last seen.
  */
 
 import { listed } from '@nyx/foundation';
@@ -34,18 +34,18 @@ import type { StatusInput } from './view-input.ts';
 
 interface Subject {
   readonly id: string;
-  /** Its names on record: one, unless its instances can be told apart. */
+  /** The resource's names in the replicated state. There is only one, unless it is a unique clone. */
   readonly names: readonly string[];
   readonly isClone: boolean;
   readonly activity: PrimitiveActivity | undefined;
-  /** Where it was last seen and is watched. */
+  /** The nodes on which the resource was last seen active and is not in maintenance mode. */
   readonly watchedOn: readonly string[];
-  /** What has it left alone wherever it may be. */
+  /** The override that puts the resource in maintenance mode on every node where it is active. */
   readonly maintenance: Readonly<Override> | undefined;
-  /** What keeps it stopped. */
+  /** The override that keeps the resource stopped. */
   readonly stop: Readonly<Override> | undefined;
   readonly awaited: string | null;
-  /** What is being done with it, other than watching and telling it something. */
+  /** The operation in flight, other than a recurring monitor or a notification. */
   readonly operation: OperationInFlight | undefined;
 }
 
@@ -140,7 +140,7 @@ function operationWords({ kind, operation, node, migration }: OperationInFlight)
   return `${kind === 'probe' ? 'probe' : operation} on ${node}`;
 }
 
-/** When the resource last began to be what it is on the node, by the records that are kept of it there. */
+/** Returns the time of the resource's latest successful start, promotion or incoming migration on the node. */
 function activeSince(instances: readonly Instance[], node: string): string | null {
   const begins = instances
     .filter((instance) => instance.node === node)
@@ -165,7 +165,10 @@ const instanceStatuses = (
     })),
   );
 
-/** Whether what is on record of the resource on a node is what that says now. No monitor is begun on a node that is to be isolated. */
+/**
+ * Returns whether the resource's record on a node is up to date. No monitor starts on a node that is waiting to be
+ * fenced, so such a node counts only if a monitor has already run there.
+ */
 function isHeard({ isCurrent, state }: StatusInput, { names }: Subject, name: string): boolean {
   const node = findNode(state, name);
   if (!isCurrent || node === undefined || !counts(node)) return false;
@@ -177,14 +180,17 @@ function isHeard({ isCurrent, state }: StatusInput, { names }: Subject, name: st
 const failureOf = (activity: PrimitiveActivity | undefined): ResourceActivity['failure'] =>
   activity?.instances.find(({ failure }) => failure !== null)?.failure ?? null;
 
-/** Where it was last seen, and what it runs there nobody can say now. Of a clone that matters once no other instance is heard of. */
+/**
+ * Returns the nodes on which the resource was last seen but cannot be checked now. For a clone, returns none while any
+ * instance can be checked.
+ */
 function unheardOf(input: StatusInput, subject: Subject): readonly string[] {
   const { activity, isClone } = subject;
   const unheard = activity?.activeOn.filter((node) => !isHeard(input, subject, node)) ?? [];
   return isClone && unheard.length < (activity?.activeOn.length ?? 0) ? [] : unheard;
 }
 
-/** Why it is where it is, after the failure that it rests on. */
+/** Explains the resource's placement, preceded by its failure if it has one. */
 function reasonOf(input: StatusInput, model: ClusterModel, subject: Subject): string {
   const { plan, isCurrent } = input;
   const { id, activity, awaited: awaits } = subject;

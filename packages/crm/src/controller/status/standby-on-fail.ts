@@ -1,10 +1,12 @@
-/** Members that stand by although nobody has asked for it: an operation with `on-fail: standby` has failed there. The scheduler decides that. */
+/**
+ * Finds the members that the scheduler has put in standby because an operation with `on-fail: standby` failed there.
+ */
 import type { Warning } from '../../contract/status-view.ts';
 import { counts, findNode } from '../state/cluster-state.ts';
 import type { StatusInput } from './view-input.ts';
 import { warning } from './warning.ts';
 
-/** Their names. The scheduler also has those stand by that are joining, or are gone from the configuration: they are none of them. */
+/** Returns their names. Excludes joining and removed nodes, which the scheduler also treats as being in standby. */
 export const standingByOnFail = ({ state, configuration, plan }: StatusInput): readonly string[] =>
   (plan?.nodes ?? [])
     .filter(({ node, standby, pending }) => standby && !pending && state.attributes[node]?.standby !== true)

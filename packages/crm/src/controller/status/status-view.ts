@@ -1,6 +1,6 @@
 /**
- * Builds the status from replicated state, the ring's view and the plan's reasons. A pure function: what one node
- * shows differs from another's only in what it sees of the ring.
+ * Builds the status from the replicated state, the ring's view and the plan's reasons. This is a pure function, so
+ * nodes with the same state differ only in their local observations.
  */
 import type { NodeState, NodeStatus, StatusView } from '../../contract/status-view.ts';
 import { listFailures } from '../instances/failures.ts';
@@ -117,7 +117,7 @@ function nodeStatuses(input: StatusInput): NodeStatus[] {
 function nodeState(input: StatusInput, name: string, record: NodeRecord | undefined): NodeState {
   const absent = input.membership?.absent.find((peer) => peer.name === name);
   const isMember = input.membership?.configuration.members.some((member) => member.name === name) ?? false;
-  // What a disk says of others is no more than what was so.
+  // The node records on disk may be out of date, so use the ring's view.
   if (!record || !input.isCurrent) return isMember ? 'joining' : (absent?.state ?? 'never-seen');
   if (input.state.fencing.some((operation) => operation.target === name && operation.phase === 'running'))
     return 'fencing';

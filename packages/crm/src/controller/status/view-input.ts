@@ -1,4 +1,4 @@
-/** What a status view is made of. */
+/** The input from which the status is built. */
 import type { LinkView, MembershipView, RingStatus } from '@nyx/membership/client';
 import type { Schedule } from '@nyx/scheduler';
 import type { ClusterConfiguration } from '../../configuration/index.ts';
@@ -13,14 +13,14 @@ export interface StatusInput {
   readonly epochMs: number;
   readonly life: LifeState;
   readonly lifeReason: string;
-  /** The state is that of the group now. Else it is what this node last knew. */
+  /** True if `state` is the group's current state. Otherwise it is the last state that this node knew. */
   readonly isCurrent: boolean;
   readonly state: ClusterState;
-  /** What the members may do; `apart` while this one is not in step. */
+  /** The role of the partition. It is `apart` while this member is not in sync. */
   readonly standing: Standing;
-  /** What the present members have made of each other, once they have. */
+  /** The agreement of the present members, or `null` until they have reached it. */
   readonly agreement: Agreement | null;
-  /** They decide by the word of a person, whatever their votes. */
+  /** An operator has allowed the members to run the cluster, whatever their votes. */
   readonly isRecovered: boolean;
   /** The names of the group's present members. */
   readonly members: readonly string[];
@@ -28,11 +28,11 @@ export interface StatusInput {
   readonly roster: readonly { readonly name: string; readonly id: number }[];
   readonly membership: MembershipView | null;
   readonly links: readonly LinkView[];
-  /** Peers that the ring does not let in. */
+  /** The peers that the ring has rejected. */
   readonly refusedPeers: RingStatus['refusedPeers'];
   readonly plan: Schedule | null;
   readonly detectionSkewMs: number;
   readonly selfImpaired: string | null;
-  /** Warnings of this node alone. */
+  /** The warnings that only this node knows about. */
   readonly localWarnings: readonly Warning[];
 }

@@ -1,7 +1,9 @@
 /**
- * What is awaited, in words: of each node and of the members together, until when, and how a person ends it.
+ * Describes what the cluster is waiting for, per node and as a whole: how long the wait lasts, and how an operator can
+ * end it.
  *
- * Every wait has a bound, or a command that is named beside it with what it risks: docs/internals/crm/control.md lists them all.
+ * Every wait has either a bound, or a command that is shown with its risk. docs/internals/crm/control.md lists them
+ * all.
  */
 
 import { formatDuration } from '@nyx/foundation';
@@ -20,7 +22,10 @@ import { warning } from './warning.ts';
 const listed = (names: readonly string[]): string =>
   names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
 
-/** How far an isolation has come that nothing has gone wrong with. Why it is delayed stands with the fencing: here it would hide what happens. */
+/**
+ * Describes the progress of fencing that has not failed. The reason for a delay would obscure that, so only the fencing
+ * status shows it.
+ */
 function isolationWords({ target, phase, delayMs, device }: FencingOperation): string {
   if (phase === 'delayed' && delayMs > 0) {
     const wholeSecondsMs = Math.ceil(delayMs / 1000) * 1000;
@@ -29,7 +34,7 @@ function isolationWords({ target, phase, delayMs, device }: FencingOperation): s
   return device === null ? `${target} is about to be fenced` : `${target} is being fenced using ${device}`;
 }
 
-/** What is awaited from or for a node, or `null`. */
+/** Describes what the cluster is waiting for with regard to one node. Returns `null` if there is no wait. */
 export function awaitedOf(input: StatusInput, name: string, record: NodeRecord | undefined): string | null {
   const fencing = pendingFencing(input.state).find((operation) => operation.target === name);
   if (fencing?.phase === 'no-device')
@@ -69,7 +74,7 @@ export function awaitedOf(input: StatusInput, name: string, record: NodeRecord |
   return input.configuration && accessAwaited(input.state, input.configuration, name);
 }
 
-/** The same with the way out, where only a repair or a person ends it. */
+/** Like `awaitedOf`, but adds the command that ends the wait if only a repair or an operator can end it. */
 export function awaitedWithEnd(input: StatusInput, name: string, record: NodeRecord | undefined): string | null {
   const awaited = awaitedOf(input, name, record);
   const isStuck =
@@ -83,7 +88,9 @@ export function awaitedWithEnd(input: StatusInput, name: string, record: NodeRec
     : awaited;
 }
 
-/** The resources that an absent node may be running. Where the members may not decide, others may have started anything there. */
+/**
+ * Returns the resources that an absent node may be running. Seen from an inquorate partition, that is every resource.
+ */
 export const atStakeOn = (
   { configuration, state, standing }: Pick<StatusInput, 'configuration' | 'state' | 'standing'>,
   name: string,
@@ -99,7 +106,7 @@ export const atStakeOn = (
 
 const namesOf = (nodes: readonly NodeRecord[]): string => listed(nodes.map((node) => node.name));
 
-/** What happens if these absent nodes are not off although a person says so, in one sentence. */
+/** Describes the risk if an operator confirms that these absent nodes are off, but they are not. */
 export function riskWithout(input: StatusInput, absent: readonly NodeRecord[]): string {
   const names = namesOf(absent);
   const isSingle = absent.length === 1;
@@ -109,7 +116,7 @@ export function riskWithout(input: StatusInput, absent: readonly NodeRecord[]): 
   return `${changes}. If ${isSingle ? names : 'one of them'} is still running, ${twice}.`;
 }
 
-/** That the services of these nodes run twice. A group is named in place of its members. */
+/** Names the services that would run on two nodes at once. A group is named instead of its members. */
 function servicesTwice(input: StatusInput, absent: readonly NodeRecord[]): string {
   const resources = new Set(absent.flatMap(({ name }) => atStakeOn(input, name)));
   const placed = input.configuration ? placedPrimitives(input.configuration) : [];
@@ -126,11 +133,11 @@ function servicesTwice(input: StatusInput, absent: readonly NodeRecord[]): strin
     : `${listed(services)} will run on two nodes at once, which can destroy ${its} data`;
 }
 
-/** How a person ends the wait for absent nodes, and what that risks. */
+/** Describes how an operator can end the wait for absent nodes, and the risk of doing so. */
 export const wayOutWithout = (input: StatusInput, absent: readonly NodeRecord[]): string =>
   `If you have verified that ${namesOf(absent)} ${absent.length === 1 ? 'is' : 'are'} powered off, run: nyxctl recover. ${riskWithout(input, absent)}`;
 
-/** What keeps the members from going on, in one sentence, or `null`. */
+/** Describes in one sentence what blocks the members. Returns `null` if they are not blocked. */
 export function awaitedWords(input: StatusInput): string | null {
   const { self, members, state, standing, configuration } = input;
   if (!input.isCurrent) return `${self.name} is waiting: ${input.lifeReason}`;
@@ -146,7 +153,7 @@ export function awaitedWords(input: StatusInput): string | null {
   return words.length === 0 ? null : words.join('; ');
 }
 
-/** What the members wait for before they decide for the cluster again, each with its end. */
+/** Returns warnings about what the members need before they can run the cluster again, each with its remedy. */
 export function waitWarnings(input: StatusInput): Warning[] {
   const { agreement, state, self, members } = input;
   const what = awaitedWords(input);

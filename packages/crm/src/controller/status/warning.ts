@@ -1,7 +1,7 @@
 import { ERROR_CATALOGUE, type NyxErrorCode } from '@nyx/foundation';
 import type { Warning } from '../../contract/status-view.ts';
 
-/** A warning with its own remedy, or with that of its code. */
+/** Creates a warning. The remedy defaults to the one that the error catalog has for the code. */
 export const warning = (code: NyxErrorCode, message: string, remedy?: string): Warning => ({
   code,
   message,

@@ -1,4 +1,4 @@
-/** What people should settle, each with the command that settles it. */
+/** The warnings of the status: problems that an operator should fix, each with its remedy. */
 
 import { listed } from '@nyx/foundation';
 import type { RingStatus } from '@nyx/membership/client';
@@ -22,7 +22,7 @@ import type { StatusInput } from './view-input.ts';
 import { waitWarnings, wayOutWithout } from './waits.ts';
 import { warning } from './warning.ts';
 
-/** `resources` is what the same status says of them. */
+/** Returns all warnings. `resources` is the resource list of the same status. */
 export function warningsOf(input: StatusInput, resources: readonly ResourceStatus[]): Warning[] {
   return [
     ...input.localWarnings,
@@ -46,14 +46,17 @@ export function warningsOf(input: StatusInput, resources: readonly ResourceStatu
   ];
 }
 
-/** A peer that the ring does not let in, as a refusal: the manager never hears of such a one itself. */
+/** Converts the ring's rejection of a peer into a refusal. The manager gets no messages from such a peer. */
 function refusalByRing({ peer, reason, cause }: RingStatus['refusedPeers'][number]) {
   if (cause === 'duplicate-node') return { code: 'NYX_CLUSTER_DUPLICATE_NODE', reason } as const;
   const code = cause === 'ring-state-unwritable' ? 'NYX_CLUSTER_STATE_UNWRITABLE' : 'NYX_CLUSTER_SETTINGS_DIFFER';
   return { code, reason: `${peer} is not allowed to join: ${reason}` } as const;
 }
 
-/** What only this node knows to be amiss: its disk, another quorum, and members that the others' histories or settings keep out. */
+/**
+ * Returns the warnings that only this node knows about: its disk error, a former node with its own quorum, and peers
+ * that were rejected or are incompatible.
+ */
 export function localWarnings(
   self: string,
   diskTrouble: string | null,
@@ -83,13 +86,15 @@ export function localWarnings(
 const diskWarning = (node: string, trouble: string): Warning =>
   warning('NYX_CLUSTER_STATE_UNWRITABLE', `${node} cannot write the cluster state to disk: ${trouble}`);
 
-/** The disks of other members: what they cannot write keeps the whole cluster from being changed. */
+/** Warns about the disk errors of other members, because they block configuration changes in the whole cluster. */
 const diskWarnings = ({ state, self }: StatusInput): Warning[] =>
   state.nodes.flatMap((node) =>
     counts(node) && node.name !== self.name && node.diskTrouble ? [diskWarning(node.name, node.diskTrouble)] : [],
   );
 
-/** Members that clients or peers cannot reach: by their own word, and this node's own by what it knows itself. */
+/**
+ * Warns about members with a network failure. For this node, uses the local observation instead of the replicated one.
+ */
 const networkWarnings = ({ state, self, selfImpaired }: StatusInput): Warning[] =>
   state.nodes.flatMap((node) => {
     const reason = node.name === self.name ? selfImpaired : counts(node) ? node.impairment : null;
@@ -133,7 +138,7 @@ function deviceRemedy(id: string, { disproof, callsOff, failsDespiteChecks, fail
 function fencingWarnings(input: StatusInput): Warning[] {
   const { state, configuration } = input;
   const warnings: Warning[] = [];
-  // A node alone has nobody who could run anything twice.
+  // A single node cannot run a service twice.
   if (configuration?.fencing.enabled === false && configuration.nodes.length > 1) {
     const [{ name } = { name: 'NODE' }] = configuration.nodes;
     warnings.push(
@@ -181,7 +186,10 @@ function fencingWarnings(input: StatusInput): Warning[] {
   return warnings;
 }
 
-/** Also of a node that runs nothing: its death would hold up a replicated disk, and every start. Of one that is lost, its isolation tells. */
+/**
+ * Includes nodes that run no resources, because their failure would still block a replicated disk and every start. A
+ * node that is waiting to be fenced gets its warning from `fencingWarnings`.
+ */
 function missingDeviceWarnings({ state, configuration }: StatusInput): Warning[] {
   if (!configuration?.fencing.enabled || configuration.watchdog?.selfFencing || configuration.nodes.length < 2)
     return [];
@@ -209,7 +217,10 @@ function sparedNodeWarnings({ state, configuration, plan }: StatusInput): Warnin
     );
 }
 
-/** A device often dies with its host: then no repair of it helps, and a person must say what it cannot. */
+/**
+ * Adds `nyxctl recover` to a remedy. A fence device often fails with its host, and then an operator must confirm that
+ * the host is off.
+ */
 function withoutFencing(input: StatusInput, target: string, remedy: string): string {
   const absent = awaitedNodes(input).filter((node) => node.name === target);
   return absent.length === 0
@@ -270,7 +281,7 @@ function activityWarnings(resources: readonly ResourceStatus[]): Warning[] {
   );
 }
 
-/** What is gone from the configuration and may still run: it is in no list of resources. */
+/** Warns about removed resources that may still be running, because no resource list shows them. */
 const removalWarnings = ({ state, configuration }: StatusInput): Warning[] =>
   (configuration ? removedInstances(state, configuration) : []).map(({ resource, node }) =>
     warning(
