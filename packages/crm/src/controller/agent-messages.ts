@@ -14,7 +14,7 @@ export const SecretUnreadable = Type.Object({
 /** The sender can launch the resource's agent again, after a result with the status `not-launched`. */
 export const Launchable = Type.Object({ type: Type.Literal('launchable'), resource: Name });
 
-/** What agents advertise on the sender's node; null of an agent that is not there or cannot be read. */
+/** The metadata of agents on the sender's node. It is null for an agent that is missing or cannot be read. */
 export const Described = Type.Object({
   type: Type.Literal('described'),
   agents: Type.Record(

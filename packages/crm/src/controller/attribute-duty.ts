@@ -1,6 +1,6 @@
 /**
- * What this member does about attributes: it passes on what agents of its node write, gives its node's attributes back to a cluster that was apart
- * from it, and as the DC ends the delay of dampened ones.
+ * Handles attributes on this member. It multicasts the writes of local agents, restores this node's attributes after a
+ * partition, and on the DC ends the delay of dampened attributes.
  */
 import type { Effects, InputBody } from './effects.ts';
 import type { Consequence, Refusal } from './replica/context.ts';
@@ -18,17 +18,20 @@ const NOT_IN_STEP: Refusal = {
 
 export class AttributeDuty {
   readonly #self: string;
-  /** The copy of the state that was looked at last, and its attributes. */
+  /** The state object that was last seen, and its attributes. */
   #state: ClusterState | null = null;
   #table: AttributeTable = [];
-  /** Names whose delay runs. */
+  /** The attribute names whose dampening timer is running. */
   readonly #delayed = new Set<string>();
 
   constructor(self: string) {
     this.#self = self;
   }
 
-  /** Sends what an agent writes. It needs no caught-up member: a manager that begins anew waits for agents that may be writing. */
+  /**
+   * Multicasts an agent's write. The member need not be caught up: a restarted manager first waits for old agents,
+   * which may be writing attributes.
+   */
   write(input: Extract<InputBody, { type: 'write-attributes' }>, replica: Replica, effects: Effects): void {
     const { writeId, changes } = input;
     const refusal = replica.inStep ? refusalByLimits(replica.state.agentAttributes, changes) : NOT_IN_STEP;
@@ -36,14 +39,14 @@ export class AttributeDuty {
     else effects.send.push({ type: 'attributes', writeId, changes: changes.map((change) => ({ ...change })) });
   }
 
-  /** An agent's write was applied here: what it reads from now on has it. */
+  /** Handles a write that was applied to this replica, and acknowledges it if it came from a local agent. */
   take(
     { writeId, node, changes }: Extract<Consequence, { type: 'attributes-written' }>,
     replica: Replica,
     effects: Effects,
   ): void {
     const { state } = replica;
-    // What comes after a state that was just taken over is newer than what this node knows by itself.
+    // A write that follows a newly adopted state is newer than this node's own values.
     this.#table = this.#state === state ? state.agentAttributes : changes.reduce(withChange, this.#table);
     if (node === this.#self && writeId !== null) effects.attributesWritten.push({ writeId, refusal: null });
   }
@@ -63,13 +66,13 @@ export class AttributeDuty {
     }
   }
 
-  /** The state was taken over from members that this one was apart from. Of this node's attributes it knows better. */
+  /** Sends this node's attributes again after the state was replaced: the other partition has outdated values. */
   #restore(state: ClusterState, effects: Effects): void {
     const changes = changesToRestore(this.#table, state.agentAttributes, this.#self);
     if (changes.length > 0) effects.send.push({ type: 'attributes', writeId: null, changes });
   }
 
-  /** Takes a timer; false where it is none of this duty's. */
+  /** Returns false if the timer belongs to another component. */
   takeTimer(id: string, replica: Replica, effects: Effects): boolean {
     if (!id.startsWith(TIMER)) return false;
     const name = id.slice(TIMER.length);

@@ -1,8 +1,8 @@
 /**
- * What this member owes to its disk: when the state and the journal are written, and whom the end of a write concerns.
+ * Decides when this member writes the state and the event log to disk, and what happens when a write finishes.
  *
- * Only what members agreed on who may decide for the cluster is written. So a disk never holds what a minority did by itself, and its record
- * of the last primary component is true.
+ * Only the primary partition writes. So a disk never contains changes that a minority made alone, and its record of the
+ * last primary partition is accurate.
  */
 import type { Effects, InputBody } from './effects.ts';
 import type { Snapshot } from './messages.ts';
@@ -13,13 +13,13 @@ import type { ClusterState } from './state/cluster-state.ts';
 const WRITE_TIMER = 'disk/write';
 const SNAPSHOT_TIMER = 'disk/snapshot';
 const COMPONENT_TIMER = 'disk/component';
-/** A disk that could not be written to is tried again after this, while others wait for what it should say. */
+/** The pause before a failed write is retried, when other members are waiting for it. */
 const TRY_AGAIN_MS = 1000;
-/** How long status may be ahead of the disk. Configuration never is. */
+/** How long a status change may stay unwritten. Configuration changes are written immediately. */
 const WRITE_DELAY_MS = 500;
-/** The same of attributes that end with a start of their node: agents write them anew, and many a minute. */
+/** The same limit for transient and private attributes, which agents rewrite many times a minute. */
 const LIGHT_WRITE_DELAY_MS = 60_000;
-/** How long a member that joins waits for the disk of the one whose state it takes over. */
+/** How long the source delays a snapshot for a joining member while its own write is pending. */
 const SNAPSHOT_PATIENCE_MS = 10_000;
 
 type Owed = Extract<
@@ -27,7 +27,7 @@ type Owed = Extract<
   { type: 'write' | 'snapshot' | 'diverged' | 'component-changed' | 'configuration-changed' }
 >;
 
-/** What is to be done once a write has ended. */
+/** The reason for a write, which determines what happens when it finishes. */
 type Purpose =
   | { readonly type: 'command'; readonly commandId: string }
   | { readonly type: 'catch-up'; readonly epoch: string; readonly revision: number }
@@ -35,24 +35,24 @@ type Purpose =
   | { readonly type: 'snapshot'; readonly epoch: string; readonly parts: readonly Snapshot[] };
 
 export class DiskDuty {
-  /** Why the disk cannot be written to, or `null`. */
+  /** The error of the last write, or `null` if the disk is writable. */
   trouble: string | null = null;
-  /** A second history that was kept and that the others must hear of. */
+  /** A diverged history that was saved to a file and still has to be reported to the other members. */
   kept: { readonly versions: string; readonly file: string } | null = null;
   /** The tokens of writes that were not made because the replica has a fault. The disk keeps the last good state. */
   readonly withheld: string[] = [];
   readonly #divergedDirectory: string;
   readonly #purposes = new Map<string, Purpose>();
   #tokens = 0;
-  /** When the state will be written, where that is owed. */
+  /** When the pending write is due, or `null` if there is none. */
   #pending: 'soon' | 'later' | null = null;
-  /** The revision that a disk should have, without those that may wait. */
+  /** The state's revision, not counting changes to transient and private attributes. */
   #weight = 0;
-  /** The copy of the state whose journal is on the disk up to `#writtenSeq`. */
+  /** The state object whose event log is on disk up to `#writtenSeq`. */
   #state: ClusterState;
   #writtenSeq: number;
 
-  /** `recovered`: the state as it was read from the disk. */
+  /** `recovered` is the state that was read from disk. */
   constructor(divergedDirectory: string, recovered: ClusterState) {
     this.#divergedDirectory = divergedDirectory;
     this.#state = recovered;
@@ -122,7 +122,7 @@ export class DiskDuty {
   }
 
   #writeJournal({ state }: Replica, effects: Effects): void {
-    // Where another member's history was taken over, entries of the same numbers may be others.
+    // After another member's state was adopted, the same numbers may refer to different entries.
     if (this.#state !== state) this.#writtenSeq = Math.min(this.#writtenSeq, agreedSeq(this.#state, state));
     const entries = state.journal.filter((entry) => entry.seq > this.#writtenSeq);
     if (entries.length > 0) effects.writes.push({ type: 'journal', entries });
@@ -130,7 +130,7 @@ export class DiskDuty {
     this.#writtenSeq = state.lastSeq;
   }
 
-  /** The state has changed: it is written soon, with what follows at once. */
+  /** Schedules a delayed write after a state change, so that one write also covers the changes that follow. */
   noteChange({ revision, lightRevisions }: ClusterState, effects: Effects): void {
     const weight = revision - lightRevisions.private - lightRevisions.transient;
     const when = weight === this.#weight ? 'later' : 'soon';
@@ -141,7 +141,7 @@ export class DiskDuty {
     effects.timers.push({ type: 'arm', id: WRITE_TIMER, delayMs });
   }
 
-  /** Takes a timer; false where it is none of this duty's. */
+  /** Returns false if the timer belongs to another component. */
   takeTimer(id: string, replica: Replica, effects: Effects): boolean {
     if (id === WRITE_TIMER) {
       this.#pending = null;
@@ -159,14 +159,14 @@ export class DiskDuty {
     return true;
   }
 
-  /** Notes whether the disk can be written to. True where that is news. */
+  /** Records the result of a write. Returns true if the error has changed. */
   note(trouble: string | null): boolean {
     const isNews = trouble !== this.trouble;
     this.trouble = trouble;
     return isNews;
   }
 
-  /** A write has ended, or cannot. Returns the revision with which this member is caught up by it, or `null`. */
+  /** Handles a finished or failed write. Returns the revision to report as caught up, or `null` for other writes. */
   takeWritten(token: string | null, trouble: string | null, replica: Replica, effects: Effects): number | null {
     const purpose = token === null ? undefined : this.#purposes.get(token);
     if (!purpose || token === null) return null;
@@ -197,7 +197,7 @@ export class DiskDuty {
   }
 }
 
-/** Up to which entry two journals say the same. */
+/** Returns the sequence number up to which two event logs agree. */
 function agreedSeq(one: ClusterState, other: ClusterState): number {
   const entries = new Map(other.journal.map((entry) => [entry.seq, entry]));
   const differing = one.journal.find(({ seq, at, by, kind, node, resource, cause }) => {

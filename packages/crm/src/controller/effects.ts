@@ -1,6 +1,4 @@
-/**
- * What goes into the manager's core and the work that it owes to the outside after each step.
- */
+/** The inputs of the manager's core, and the effects that each step returns for the shell to carry out. */
 
 import type { AlertPayload, OperationStatus } from '@nyx/agents/contract';
 import type {
@@ -22,7 +20,7 @@ import type { AttributeChange, MessageBody } from './messages.ts';
 import type { Refusal } from './replica/context.ts';
 import type { StoredEntry } from './reporting/catalog.ts';
 
-/** One thing that has happened. `nowMs` is monotonic; `epochMs` is civil time, for what people read. */
+/** One event for the core. `nowMs` is monotonic time; `epochMs` is wall-clock time. */
 export type Input = { readonly nowMs: number; readonly epochMs: number } & InputBody;
 
 export type InputBody =
@@ -30,25 +28,25 @@ export type InputBody =
   | {
       readonly type: 'membership';
       readonly view: MembershipView;
-      /** Milliseconds since the last answer of each node that has just been lost, where the shell could tell. */
+      /** Milliseconds since the last response of each newly lost node, if the shell knows it. */
       readonly silentMs: Readonly<Record<string, number>>;
     }
-  /** The group's members changed, at this place in the agreed order. */
+  /** The group's membership changed at this position in the agreed order. */
   | {
       readonly type: 'group';
       readonly configuration: GroupConfiguration;
-      /** Milliseconds since the last answer of each node that has just been lost, where the shell could tell. */
+      /** Milliseconds since the last response of each newly lost node, if the shell knows it. */
       readonly silentMs: Readonly<Record<string, number>>;
     }
-  /** The next message in the agreed order. `sentEpochMs` is the sender's civil time. */
+  /** The next message in the agreed order. `sentEpochMs` is the sender's wall-clock time. */
   | { readonly type: 'message'; readonly sender: GroupMember; readonly sentEpochMs: number; readonly body: MessageBody }
   /** A member sent a message that this release cannot decode. */
   | { readonly type: 'unreadable-message'; readonly node: number; readonly reason: string }
-  /** A write that carried this token is on disk. */
+  /** The write with this token is on disk. */
   | { readonly type: 'persisted'; readonly token: string }
   | { readonly type: 'persist-failed'; readonly token: string | null; readonly reason: string }
   | { readonly type: 'timer'; readonly id: string }
-  /** The turn to plan that an effect asked for. Events that waited meanwhile have been handled. */
+  /** The core may plan now, as `planWanted` requested. The events that were queued have been handled. */
   | { readonly type: 'plan' }
   | {
       readonly type: 'submit';
@@ -77,13 +75,13 @@ export type InputBody =
       /** The result of the status query before the order, if notable. After `late` and `failed`, no order was sent. */
       readonly query?: 'off' | 'late' | 'failed';
     }
-  /** A member has missed a heartbeat, or answers again. */
+  /** A member has missed a heartbeat, or responds again. */
   | ({ readonly type: 'silence' } & PeerSilence)
-  /** Whether the kernel of a member that is silent answers; `unknown` where its silence would show nothing. */
+  /** Whether an unreachable member's kernel responds. It is `unknown` if a missing reply would prove nothing. */
   | { readonly type: 'kernel-known'; readonly target: string; readonly kernel: KernelAnswer }
   /**
-   * `offBy`: the first device of a level all of whose devices say that the target has no power, or `null`. `aliveMsAgo`: how long ago the target last
-   * showed that it lives, as looked for after the answer; `null` where that is not known.
+   * `offBy` is the first device of a fencing level whose devices all report the target as off, or `null`. `aliveMsAgo`
+   * is the time since the target's last sign of life, checked after the devices replied, or `null` if unknown.
    */
   | {
       readonly type: 'power-known';
@@ -100,27 +98,30 @@ export type InputBody =
       readonly durationMs: number;
     }
   | ({ readonly type: 'device-tested' } & DeviceTest)
-  /** `off`: every device of the level says that the host has no power. `on`: all have answered, and one that it is on. Else `null`. */
+  /**
+   * `off`: all devices of the level report the host as off. `on`: all replied, and at least one reports it as on.
+   * Otherwise `null`.
+   */
   | { readonly type: 'power-checked'; readonly word: 'on' | 'off' | null }
   | {
       readonly type: 'links';
       readonly links: readonly LinkView[];
-      /** Peers that the ring does not let in: another key, other settings. */
+      /** Peers that the ring rejects, for example because their key or settings differ. */
       readonly refusedPeers: RingStatus['refusedPeers'];
       readonly conflictingPeers: RingStatus['conflictingPeers'];
-      /** By how much two nodes may differ in noticing that they lost each other. */
+      /** The maximum difference between the times at which two nodes detect that they have lost contact. */
       readonly detectionSkewMs: number;
     }
-  /** Why this node takes its own network for the broken one, or null where it does not any more. */
+  /** This node has detected a local network failure, or (with null) the failure has ended. */
   | { readonly type: 'impairment'; readonly trouble: LocalNetworkFailure | null }
-  /** An alert has reached its receiver. */
+  /** An alert was delivered to its recipient. */
   | { readonly type: 'alert-delivered'; readonly alert: string; readonly seq: number }
-  /** Which alerts could not be delivered from here, in words; `null` once all have been. */
+  /** Describes the alerts that this node could not deliver. `null` once all have been delivered. */
   | { readonly type: 'alert-trouble'; readonly reason: string | null }
-  /** The clients of a service get answers again, after so long without one. */
+  /** A service responds to its clients again, after an outage of `silentMs`. */
   | { readonly type: 'clients-answered'; readonly service: string; readonly silentMs: number }
   | { readonly type: 'copies'; readonly copies: readonly ReplicatedCopy[] }
-  /** This node's own configuration file was written; the digest is empty where it is no configuration. */
+  /** This node's configuration file was written. The digest is empty if the file is not a valid configuration. */
   | { readonly type: 'file-written'; readonly digest: string }
   | { readonly type: 'described'; readonly agents: Readonly<Record<string, AgentRecommendations | null>> }
   | { readonly type: 'launch-checked'; readonly resource: string; readonly canLaunch: boolean }
@@ -130,9 +131,12 @@ export type InputBody =
       readonly commandId: string;
       readonly unreadable: (NeededSecret & { readonly reason: string }) | null;
     }
-  /** What a dead predecessor's agents had left running is over. */
+  /** The agent processes that a previous manager left running have ended. */
   | { readonly type: 'swept' }
-  /** An agent of this node writes attributes. Answered by {@link Effects.attributesWritten}, unless the members come apart meanwhile. */
+  /**
+   * A local agent writes attributes. Answered by {@link Effects.attributesWritten}, unless the cluster is partitioned
+   * meanwhile.
+   */
   | { readonly type: 'write-attributes'; readonly writeId: string; readonly changes: readonly AttributeChange[] };
 
 export interface Ending {
@@ -140,15 +144,15 @@ export interface Ending {
   readonly exitCode: number;
   readonly exitReason: string;
   readonly durationMs: number;
-  /** Of an agent that exists in two forms, which of them runs the resource. */
+  /** For an agent that has two implementations, the one that runs the resource. */
   readonly implementation?: string;
 }
 
-/** Something to be written, in the order given. A token is answered with `persisted` or `persist-failed`. */
+/** A disk write. Writes are made in order. One with a token is answered by `persisted` or `persist-failed`. */
 export type Write =
   | { readonly type: 'state'; readonly text: string; readonly token: string | null }
   | { readonly type: 'journal'; readonly entries: readonly StoredEntry[] }
-  /** A second history that must not be lost: the state as it was and its document, under the directory of such histories. */
+  /** Saves a diverged history, both its state and its document, in the directory for diverged histories. */
   | { readonly type: 'diverged'; readonly file: string; readonly text: string; readonly document: string };
 
 export type TimerEffect =
@@ -159,7 +163,7 @@ export type TimerEffect =
 export type ResourceAgentWork =
   | { readonly type: 'execute'; readonly operation: OperationInFlight }
   | { readonly type: 'schedule'; readonly operation: OperationInFlight }
-  /** End this operation before its time. It is answered as any other, with the status `cancelled`. */
+  /** Cancels the operation. Its result is reported as usual, with the status `cancelled`. */
   | { readonly type: 'cancel'; readonly operationId: string }
   | {
       readonly type: 'cancel-recurring';
@@ -167,7 +171,7 @@ export type ResourceAgentWork =
       readonly operation: string;
       readonly intervalMs: number;
     }
-  /** Everything on this node is to be found out anew. */
+  /** Cancels all recurring operations, because every resource on this node will be probed again. */
   | { readonly type: 'cancel-all-recurring' }
   /** Finds out whether the operation would reach its agent now, without running it. Answered by `launch-checked`. */
   | { readonly type: 'check-launch'; readonly operation: OperationInFlight }
@@ -175,24 +179,27 @@ export type ResourceAgentWork =
   | { readonly type: 'check-secrets'; readonly commandId: string; readonly secrets: readonly NeededSecret[] }
   | { readonly type: 'describe'; readonly agents: readonly string[] };
 
-/** Agents to be run or ended on this node. */
+/** A request to run or cancel agents on this node. */
 export type AgentWork =
   | ResourceAgentWork
   | {
       readonly type: 'fence';
-      /** No two runs of fence agents in a manager's life have the same number. */
+      /** Identifies this run of fence agents. Unique within one manager process. */
       readonly run: number;
       readonly target: string;
       /** `on` unfences this node, or powers another node on. */
       readonly action: 'off' | 'on';
       /** Query the target's power status first. If that takes longer than `respondWithinMs`, send no order. */
       readonly query?: { readonly respondWithinMs: number | null };
-      /** All must do it. None, of an unfencing, where the devices are gone from the configuration meanwhile. */
+      /**
+       * All of these devices must succeed. Empty for an unfencing whose devices have been removed from the
+       * configuration.
+       */
       readonly devices: readonly DeviceUse[];
-      /** Asked first about this node: where one says that it is cut off, nothing is done and the run has failed. */
+      /** Queried first about this node. If one reports it as fabric-fenced, the run fails without sending an order. */
       readonly ownAccess?: readonly DeviceUse[];
     }
-  /** End this run before its time, if it still is under way. It is answered as one that failed. */
+  /** Cancels the run if it is still in progress. It is then reported as failed. */
   | { readonly type: 'cancel-fence'; readonly run: number }
   | {
       readonly type: 'check-device';
@@ -202,65 +209,74 @@ export type AgentWork =
       readonly secrets: Readonly<Record<string, string>>;
       readonly timeoutMs: number;
     }
-  /** Whether the target has power. Answered by `power-known` as soon as all devices of a level say *off*, or when nobody has more to say. */
+  /**
+   * Queries the target's power status. Answered by `power-known` as soon as all devices of one level report *off*, or
+   * when all queries have ended.
+   */
   | {
       readonly type: 'ask-power';
       readonly question: number;
       readonly target: string;
-      /** Where the target's kernel would answer if it lived. */
+      /** The addresses at which the target's kernel would respond if it were running. */
       readonly addresses: readonly string[];
       readonly levels: readonly { readonly device: string; readonly uses: readonly DeviceUse[] }[];
     }
-  /** What a level says of a member that runs. One at a time, answered by `power-checked`; it gives way to every `ask-power` and `fence`. */
+  /**
+   * Queries one fencing level for the power status of a running member. Only one check runs at a time, and `ask-power`
+   * and `fence` take precedence. Answered by `power-checked`.
+   */
   | { readonly type: 'check-power'; readonly target: string; readonly uses: readonly DeviceUse[] }
-  /** End that question before its time, if it still is out. */
+  /** Cancels the `check-power` query, if it is still running. */
   | { readonly type: 'cancel-power-check' }
-  /** Whether the kernel of the target answers. Answered by `kernel-known`. */
+  /** Checks whether the target's kernel responds. Answered by `kernel-known`. */
   | { readonly type: 'ask-kernel'; readonly target: string; readonly addresses: readonly string[] };
 
 export type Reply =
   | { readonly commandId: string; readonly acceptance: CommandAcceptance }
   | { readonly commandId: string; readonly refusal: Refusal };
 
-/** An event that someone is to be told of. */
+/** An alert to deliver. */
 export interface AlertEffect {
-  /** The alert's id in the configuration, which says who that is when it is sent. */
+  /** The alert's id in the configuration. The recipient is looked up when the alert is sent. */
   readonly alert: string;
-  /** When it happened, by civil time. */
+  /** The wall-clock time of the event. */
   readonly atMs: number;
   readonly news: AlertPayload;
 }
 
 /**
- * Work owed after one step, to be carried out in the order of the fields: what `writes` holds must be handed to the
- * disk before any of `send` leaves. A write that others rely on is answered by an input, and the message that says so
- * is sent only then.
+ * The work that results from one step. The shell carries it out in the order of the fields: `writes` must be handed to
+ * the disk before any message in `send` leaves. If other members rely on a write, an input reports its completion, and
+ * only then does the core send the confirming message.
  */
 export interface Effects {
   readonly writes: Write[];
   readonly send: MessageBody[];
   readonly timers: TimerEffect[];
   readonly agents: AgentWork[];
-  /** Incarnations that the ring must be told of as isolated. */
+  /** Incarnations to report to the ring as fenced. */
   readonly fenced: { readonly id: number; readonly incarnation: number }[];
-  /** Incarnations that the ring is to go on without now: they are dead. */
+  /** Incarnations that are known to be dead. The ring removes them immediately. */
   readonly givenUp: { readonly id: number; readonly incarnation: number }[];
   readonly replies: Reply[];
-  /** Writes of agents that can be read here from now on, or were refused. */
+  /** The attribute writes of local agents that are now readable on this node, or were refused. */
   readonly attributesWritten: { readonly writeId: string; readonly refusal: Refusal | null }[];
-  /** All that is to be delivered from here now, in order; null where that is as it was. What is not among them any more is no concern of this node. */
+  /**
+   * All alerts that this node must deliver now, in order, or null if the list is unchanged. This node is no longer
+   * responsible for an alert that has left the list.
+   */
   alerts: readonly AlertEffect[] | null;
-  /** New entries of the journal, in order. */
+  /** New entries of the event log, in order. */
   readonly journal: JournalEntry[];
-  /** What the status shows may have changed. */
+  /** The cluster status may have changed. */
   statusChanged: boolean;
-  /** Give a `plan` input once the events that wait now have been handled. */
+  /** Requests a `plan` input after the currently queued events have been handled. */
   planWanted: boolean;
-  /** Everything has moved away: leave the ring and end. */
+  /** The graceful shutdown is complete: leave the ring and exit. */
   leave: boolean;
-  /** This node was isolated and yet runs, or may not take part: end this manager, to begin anew. */
+  /** The reason why this manager must restart, for example because its node was fenced but is still running. */
   restart: string | null;
-  /** This node may go on without having met all others since its boot: the ring need not wait for them either. */
+  /** This node may continue without having seen all other nodes since its boot, so the ring can end `wait-for-all`. */
   endWaitForAll: boolean;
 }
 

@@ -1,7 +1,8 @@
 /**
- * Founds a new cluster with this member's file, as the DC, once every present member can take part.
+ * Bootstraps a new cluster. The DC proposes its own configuration file once no member is still joining.
  *
- * Each member must have the configuration on its disk. Where one cannot write it the founding is proposed again, because nobody else will.
+ * Every member must write the configuration to disk. If one cannot, the DC repeats the proposal, because there is no
+ * operator command that could be retried.
  */
 import type { Effects } from './effects.ts';
 import type { Membership, Replica } from './replica/replica.ts';
@@ -10,11 +11,11 @@ const RETRY_TIMER = 'founding/retry';
 const RETRY_MS = 5000;
 
 export class Founding {
-  /** The proposal that is under way, or waits to be made again. */
+  /** The id of the proposal that is pending or waiting for a retry. */
   #commandId = '';
   #attempts = 0;
 
-  /** Proposes it where there is neither a configuration nor a proposal in the present epoch. */
+  /** Proposes the first configuration, unless there is a configuration or a pending proposal. */
   propose({ state, epoch }: Replica, { document, digest }: Membership['file'], effects: Effects): void {
     const allReady = state.nodes.every((node) => node.condition !== 'joining');
     const isUnderWay = this.#commandId.startsWith(`bootstrap ${epoch} `);
@@ -29,7 +30,7 @@ export class Founding {
     if (commandId === this.#commandId) effects.timers.push({ type: 'arm', id: RETRY_TIMER, delayMs: RETRY_MS });
   }
 
-  /** Takes a timer; true where it is time to propose the founding again. */
+  /** Returns true if `id` is the retry timer. The caller then proposes the configuration again. */
   takeTimer(id: string): boolean {
     if (id !== RETRY_TIMER) return false;
     this.#commandId = '';

@@ -1,5 +1,5 @@
 /**
- * Checks periodically whether this node can launch an agent again after a launch failure, and then tells the cluster.
+ * Checks periodically whether this node can launch an agent again after a launch failure, and reports when it can.
  *
  * The DC cannot simply retry the operation: to retry a start, it would have to stop the resource on the node that has
  * taken over.

@@ -1,6 +1,6 @@
 /**
- * What this member does because the agreed order says so, whoever is in charge: it runs agents, tells how they ended, describes
- * agents, passes on what they write, and takes leave.
+ * The work that every member does on its own node, whether or not it is the DC. It runs agents, reports their results,
+ * metadata and attribute writes, and carries out a graceful shutdown.
  */
 
 import { assertNever } from '@nyx/foundation';
@@ -38,11 +38,14 @@ type LocalReport = Extract<
 >;
 
 const CHECK_TIMER = 'duties/check-devices';
-/** The first check is made while everything starts; the second one tells how long a check takes otherwise. */
+/** The first device check runs under startup load. The second one measures how long a check normally takes. */
 const SECOND_CHECK_MS = 5000;
 const CHECK_EVERY_MS = 60_000;
 const LEAVE_TIMER = 'duties/leave';
-/** How long a node that takes leave lets a start go on that is under way: what it starts would be stopped again at once. */
+/**
+ * How long a start in flight may continue on a node that is shutting down. The resource would be stopped right
+ * afterward.
+ */
 const LEAVE_GRACE_MS = 10_000;
 
 type UnfencingOrder = Extract<Consequence, { type: 'unfence' }>;
@@ -58,11 +61,11 @@ export class LocalDuties {
   #checkedDevices = '';
   readonly #fenceAgents: FenceAgentRuns;
   #fencingCount = 0;
-  /** The live migrations that this node is carrying out, by the ids of their operations. */
+  /** The live migrations that this node is sending, by operation id. */
   readonly #sending = new Map<string, NonNullable<Result['sent']>>();
-  /** Those of them that it has ended, because their target was isolated. */
+  /** The migrations in `#sending` that this node has canceled because their target was fenced. */
   readonly #givenUp = new Set<string>();
-  /** The unfencing of this node that is under way, and the one that was ordered since. */
+  /** The running unfencing of this node, and the latest one that was ordered since it began. */
   #unfencing: BegunUnfencing | null = null;
   #nextUnfencing: UnfencingOrder | null = null;
 
@@ -78,7 +81,7 @@ export class LocalDuties {
     this.#powerChecks = new PowerCheckDuty(self);
   }
 
-  /** Carries out this node's part of what a message leads to. */
+  /** Carries out this node's part of a consequence of an applied message. */
   take(consequence: Consequence, replica: Replica, nowMs: number, effects: Effects): void {
     switch (consequence.type) {
       case 'execute': {
@@ -137,8 +140,8 @@ export class LocalDuties {
   }
 
   /**
-   * This node is let in again from here: persistent reservations of a disk hold for the host that asks for them. One run ends before the next
-   * begins: a late one would let the node in after it was cut off.
+   * Unfences this node. The agents run here because a disk's persistent reservation applies to the host that requests
+   * it. Runs never overlap: a late run could restore access after the node was fabric-fenced again.
    */
   #unfence(order: UnfencingOrder, replica: Replica, effects: Effects): void {
     const { configuration, state } = replica;
@@ -155,7 +158,7 @@ export class LocalDuties {
     effects.agents.push({ type: 'fence', run, target: this.#self, action: 'on', devices });
   }
 
-  /** Tells the others what happened on this node. */
+  /** Reports a local event, such as an agent's result, to the other members. */
   report(input: LocalReport, replica: Replica, controller: Controller, nowMs: number, effects: Effects): void {
     switch (input.type) {
       case 'operation-ended': {
@@ -201,7 +204,10 @@ export class LocalDuties {
     }
   }
 
-  /** The digests that the operation was dispatched with: in flight at its first report, later in its record. */
+  /**
+   * The digests that the operation was dispatched with. They are in flight at the first report, and in the history
+   * later.
+   */
   #digestOf(replica: Replica, operationId: string, resource: string): string | null {
     const inFlight = operationsInFlight(replica.state).find((operation) => operation.operationId === operationId);
     if (inFlight) return inFlight.digest;
@@ -234,11 +240,11 @@ export class LocalDuties {
     const step = succeeded ? 'succeeded' : 'failed';
     const { epoch } = replica;
     effects.send.push({ type: 'unfencing', epoch, step, node: this.#self, ...unfencing, reason, durationMs });
-    // Agents for disks can be checked only where the node has its key.
+    // A fence agent for a disk can be checked only once the node's key is registered.
     if (succeeded && replica.configuration) this.#checkDevices(replica.configuration, effects);
   }
 
-  /** Looks after what this member owes to the group: descriptions of agents, checks of fence devices. */
+  /** Does the local work that the current state requires, such as reading agent metadata and checking fence devices. */
   tend(replica: Replica, effects: Effects): void {
     const { configuration, state } = replica;
     this.#attributes.tend(replica, effects);
@@ -259,7 +265,10 @@ export class LocalDuties {
     effects.timers.push({ type: 'arm', id: CHECK_TIMER, delayMs: SECOND_CHECK_MS });
   }
 
-  /** Ends live migrations to nodes that are isolated. A host without power refuses nothing, so the agent would wait for all of its timeout, with nobody watching the resource. */
+  /**
+   * Cancels live migrations to fenced nodes. A powered-off host does not reject connections, so the agent would run
+   * until its timeout while the resource is not monitored.
+   */
   #endHopeless(state: ClusterState, effects: Effects): void {
     for (const [operationId, { target }] of this.#sending) {
       if (findNode(state, target)?.condition !== 'fenced' || this.#givenUp.has(operationId)) continue;
@@ -268,14 +277,14 @@ export class LocalDuties {
     }
   }
 
-  /** Each node checks the devices that it may have to use, because only there it shows whether they can be reached. */
+  /** Each node checks the devices that it may have to use, because reachability differs from node to node. */
   #checkDevices(configuration: ClusterConfiguration, effects: Effects): void {
     for (const device of configuration.fencing.devices) {
       if (device.targets.some((target) => target !== this.#self)) effects.agents.push(deviceCheck(device));
     }
   }
 
-  /** Takes a timer; false where it is none of these duties'. */
+  /** Returns false if the timer belongs to another component. */
   takeTimer(id: string, replica: Replica, effects: Effects): boolean {
     if (id === LEAVE_TIMER) {
       this.#endStarts(replica, effects);
@@ -289,7 +298,7 @@ export class LocalDuties {
     return true;
   }
 
-  /** Ends what still makes something run on this node, so that its leave waits for stops alone. */
+  /** Cancels the operations that would activate a resource on this node, so that the shutdown waits only for stops. */
   #endStarts({ state }: Replica, effects: Effects): void {
     if (!isLeaving(findNode(state, this.#self))) return;
     for (const { node, kind, operationId } of operationsInFlight(state)) {
@@ -297,7 +306,10 @@ export class LocalDuties {
     }
   }
 
-  /** Links of this node whose state changed. Of two members that share a link the one with the lower name tells. */
+  /**
+   * Returns the link state changes that this node must report. Of two online peers, the one with the lower name
+   * reports.
+   */
   linkNews(before: readonly LinkView[], now: readonly LinkView[], replica: Replica): Observed['links'] {
     return now.flatMap((link) => {
       const known = before.find((other) => other.peer === link.peer && other.link === link.link);

@@ -1,6 +1,6 @@
 /**
- * Drives an xstate machine through its pure functions: delays come back as timers to be armed, custom actions as
- * requests to be carried out. No actor runs, so no clock and no randomness of xstate's is involved.
+ * Drives an xstate machine through its pure functions. Delays are returned as timers to arm, and custom actions as
+ * requests to carry out. No actor runs, so xstate uses neither a clock nor randomness.
  */
 import {
   type AnyStateMachine,
@@ -12,12 +12,12 @@ import {
   transition,
 } from 'xstate';
 
-/** A delay of a machine, to be armed or cancelled under its id. */
+/** A request to arm or cancel the timer for one of a machine's delays. */
 export type MachineTimer =
   | { readonly type: 'arm'; readonly id: string; readonly delayMs: number }
   | { readonly type: 'cancel'; readonly id: string };
 
-/** What a transition asks for. `requests` are the names of the custom actions, in order. */
+/** The result of a transition. `requests` are the names of the custom actions, in order. */
 export interface MachineStep<Machine extends AnyStateMachine> {
   readonly snapshot: SnapshotFrom<Machine>;
   readonly timers: readonly MachineTimer[];
@@ -48,7 +48,7 @@ function read<Machine extends AnyStateMachine>(
   return { snapshot, timers, requests };
 }
 
-/** The machine's beginning. */
+/** Returns the machine's initial transition. */
 export function begin<Machine extends AnyStateMachine>(
   machine: Machine,
   input: InputFrom<Machine>,
@@ -57,7 +57,7 @@ export function begin<Machine extends AnyStateMachine>(
   return read<Machine>(snapshot, actions);
 }
 
-/** What `event` does to a machine in `snapshot`. A timer that fired is the event of its id. */
+/** Applies `event` to a machine in `snapshot`. A timer that has fired is passed as an event whose type is its id. */
 export function advance<Machine extends AnyStateMachine>(
   machine: Machine,
   snapshot: SnapshotFrom<Machine>,

@@ -1,9 +1,9 @@
 /**
  * The resource manager's core: one member of the manager's process group.
  *
- * Joins the parts: the replica (what is so), the life (what this member may do), the controller (what the DC decides), the submissions
- * (what people ask). Synchronous and deterministic: equal inputs give equal effects. What each part decides is said in
- * its own file.
+ * It connects the replica (the cluster state), the local role (what this member may do), the controller (the DC's
+ * decisions) and the submissions (operators' commands). It is synchronous and deterministic: equal inputs give equal
+ * effects.
  */
 
 import type { ClusterModel } from '@nyx/scheduler';
@@ -44,12 +44,12 @@ import { refusalBeforeSending, Submissions, type SubmissionView } from './submis
 export interface ManagerCoreOptions {
   readonly self: Membership;
   readonly cluster: string;
-  /** Unique for this start of the manager: begins the ids of its operations. */
+  /** Unique to this run of the manager. Part of the ids of the operations that it dispatches. */
   readonly startId: string;
   readonly environment: Environment;
-  /** The state of the disk, or `null` where there is none. */
+  /** The state that was read from disk, or `null` if there is none. */
   readonly recovered: ClusterState | null;
-  /** Where second histories of the configuration are kept, for people to find them. */
+  /** The directory in which diverged configuration histories are saved for the operator. */
   readonly divergedDirectory: string;
 }
 
@@ -167,7 +167,7 @@ export class ManagerCore {
     this.#controller.noteSilence(this.#silenceView(), this.#controllerView(), name, silence, this.#effects);
   }
 
-  /** What a member goes by that has the votes and the state, whoever is in charge. */
+  /** The view for checking unreachable peers, on any member. `null` unless it is in sync and may fence. */
   #silenceView(): SilenceView | null {
     const { configuration, state, standing, inStep } = this.#replica;
     if (!inStep || !configuration || !may({ state, configuration, standing, quorate: this.#quorate }, 'fence'))
@@ -180,7 +180,7 @@ export class ManagerCore {
     this.#replica.noteConfiguration(configuration);
     if (configuration.left.length > 0) this.#submissions.noteMemberLost(this.#effects);
     this.#effects.statusChanged = true;
-    // A transitional configuration says who moves on together; what the members are is said by the regular one that follows.
+    // A transitional configuration is always followed by a regular one, which defines the new membership.
     if (configuration.kind === 'transitional') return;
     const self = configuration.members.find((member) => member.node === this.#options.self.id);
     this.#ring.formerNodes.listen(this.#replica);
@@ -198,13 +198,13 @@ export class ManagerCore {
     this.#freeze.takeMessage(envelope, this.#effects);
     if (this.#duties.holder.take(envelope, this.#options.self.id)) return;
     this.#replica.takeMessage(envelope);
-    // Whether another node could take over is shown, and no reason to plan.
+    // This message can change the failover readiness in the status, although it causes no new plan.
     this.#effects.statusChanged ||= envelope.body.type === 'news';
     this.#followReplica();
     if (envelope.sender.node === this.#options.self.id) this.#controller.noteDelivery(envelope.body, this.#effects);
   }
 
-  /** Carries out what the agreed order has led to, in its order. */
+  /** Carries out the consequences of the applied messages, in order. */
   #followReplica(): void {
     const view = this.#submissionView();
     for (const consequence of this.#replica.consequences.splice(0)) this.#follow(consequence, view);
@@ -272,7 +272,7 @@ export class ManagerCore {
     this.#controller.takeTimer(this.#controllerView(), id, this.#effects);
   }
 
-  /** The replicated state has changed. */
+  /** Reacts to a change of the replicated state. */
   #noteChange(): void {
     this.#effects.statusChanged = true;
     this.#disk.noteChange(this.#replica.state, this.#effects);
@@ -293,7 +293,7 @@ export class ManagerCore {
     return this.#life.state === 'inCharge' && this.#replica.inStep;
   }
 
-  /** Whether the present members have the votes, or a person's word in their place. */
+  /** Whether the members have quorum, or an operator has forced them to continue without it. */
   get #quorate(): boolean {
     return this.#ring.quorate || this.#isRecovered;
   }
@@ -328,7 +328,7 @@ export class ManagerCore {
     };
   }
 
-  /** Changes nothing; see `planning/warm-up.ts`. */
+  /** Runs the planner and discards the result; see `planning/warm-up.ts`. */
   planForNothing(): void {
     const view = this.#planningView();
     if (view) planForNothing(view);
@@ -353,7 +353,7 @@ export class ManagerCore {
     if (this.#freeze.takeCommand(commandId, command, this.#effects)) return;
     const { epoch, round, state } = this.#replica;
     const isWaiting = round?.agreement?.kind === 'waiting' && state.founding !== null;
-    // Members that wait apply nothing: the word of a person is what ends that.
+    // Waiting members apply no commands, so `recover` is sent as the message that ends the wait.
     const goesOn = command.type === 'recover' && isWaiting;
     const refusal = goesOn
       ? recoveryRefusal(this.#replica.context({ name: this.#options.self.name, epochMs: 0 }), command.confirm)
@@ -396,12 +396,14 @@ export class ManagerCore {
     }
   }
 
-  /** What to know before saying that absent nodes are off; whether they answer on a network is for the shell to find out. */
+  /**
+   * The facts that an operator needs before confirming that absent nodes are off. The shell adds whether they respond.
+   */
   recovery(): Recovery {
     return recoveryView(this.statusInput(), [...(this.#replica.round?.summaries.values() ?? [])]);
   }
 
-  /** What every view of the cluster is made of. */
+  /** The data from which every status view is built. */
   statusInput(): StatusInput {
     const model = this.schedulerModel();
     return { ...this.#statusInputWithoutPlan(), plan: model && this.#options.environment.schedule(model) };
@@ -436,19 +438,19 @@ export class ManagerCore {
     };
   }
 
-  /** The cluster as the scheduler is told of it now; `null` while this member does not know it. */
+  /** The scheduler's model of the cluster, or `null` while this member does not have the current state. */
   schedulerModel(): ClusterModel | null {
     const { state, configuration, inStep } = this.#replica;
     if (configuration === null || !inStep) return null;
     return clusterModel({ state, configuration, epochMs: this.#epochMs, quorate: this.#quorate });
   }
 
-  /** What a change is rehearsed with. */
+  /** The input for a dry run of a command. */
   rehearsalBasis(): RehearsalBasis {
     return basisOf(this.#replica.context({ name: this.#options.self.name, epochMs: this.#epochMs }), this.#quorate);
   }
 
-  /** Whether this node may run something: it does not know, or it is recorded. */
+  /** Whether a resource may be running on this node. True if this member cannot know. */
   mayRunSomething(): boolean {
     const { state, configuration, inStep } = this.#replica;
     const { name } = this.#options.self;
@@ -461,17 +463,20 @@ export class ManagerCore {
     return { version: version?.sequence ?? 0, digest: version?.digest ?? '', document };
   }
 
-  /** What has come of the command whose journal entry is `seq`. */
+  /** The outcome of the command whose event log entry is `seq`. */
   outcomeOf(seq: number): CommandOutcome {
     return this.#submissions.outcomeOf(seq, this.#submissionView());
   }
 
-  /** The configuration in force, or `null` while this member does not know it. */
+  /** The current configuration, or `null` while this member does not know it. */
   get configuration(): ClusterConfiguration | null {
     return this.#replica.configuration;
   }
 
-  /** Whether this member may be told to start what did not run here, as one of those who decide for the cluster. */
+  /**
+   * Whether this member may start resources that did not run here: it is a durable, online member of the primary
+   * partition.
+   */
   get mayStartAnew(): boolean {
     const { isPrimary, state, configuration } = this.#replica;
     const { name } = this.#options.self;
@@ -484,7 +489,7 @@ export class ManagerCore {
     return this.#replica.integrity.fault;
   }
 
-  /** The replicated state. Not to be changed. */
+  /** The replicated state. Callers must not modify it. */
   get state(): Readonly<ClusterState> {
     return this.#replica.state;
   }

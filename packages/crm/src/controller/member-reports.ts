@@ -28,7 +28,7 @@ export class MemberReports {
     effects.send.push({ type: 'observed', quorum: null, links: [], absent: [], silentMs, ...news });
   }
 
-  /** A member that is not in step reports its problems when it has caught up. */
+  /** A member that is not in sync reports its problems later, when it has caught up. */
   takeTrouble(input: Parameters<OwnTroubles['take']>[0], effects: Effects): void {
     const news = this.troubles.take(input);
     if (news.observed !== null) effects.statusChanged = true;

@@ -1,4 +1,4 @@
-/** What the schemas of messages are made of. */
+/** Building blocks for the message schemas. */
 import { type TSchema, Type } from 'typebox';
 
 export const Nullable = <Schema extends TSchema>(schema: Schema) => Type.Union([schema, Type.Null()]);
@@ -8,5 +8,5 @@ export const Name = Type.String({ minLength: 1, maxLength: 256 });
 export const Count = Type.Integer({ minimum: 0 });
 export const Texts = Type.Record(Type.String(), Type.String());
 
-/** Names the change of the group's members that a message belongs to; see `sync/epoch.ts`. */
+/** Identifies the group membership that a message belongs to; see `sync/epoch.ts`. */
 export const Epoch = Type.String();

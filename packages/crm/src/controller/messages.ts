@@ -1,9 +1,9 @@
 /**
- * What members of the manager's process group tell each other. Everything replicated is one of these messages,
- * delivered to all in one agreed order.
+ * The messages of the manager's process group. All replication uses these messages, which are delivered to all members
+ * in one agreed order.
  *
- * Decides nothing. The schemas are the validation at the edge (`io/codec.ts`): a message that does not match is dropped
- * and reported, and a core never sees it.
+ * `io/codec.ts` validates incoming messages against these schemas. A message that does not match is dropped and
+ * reported, and never reaches the core.
  */
 
 import { type Static, Type } from 'typebox';
@@ -17,7 +17,8 @@ import { ChangedAttributes, PlanAnnouncement } from './reporting/plan-events.ts'
 import { DigestMessage, FaultMessage, ResyncMessage } from './sync/integrity-messages.ts';
 
 /**
- * A node that is not in the group, by the word of the sender's ring. `without-manager`: the ring has the node, the group has not.
+ * A node that is not in the group, as the sender's ring sees it. `without-manager` means that the node is in the ring
+ * but its manager is not in the group.
  */
 const AbsentNode = Type.Object({
   name: Name,
@@ -34,54 +35,60 @@ const Component = Type.Object({
   members: Type.Array(Name),
 });
 
-/** Who a member is and what it has, sent by every member after each change of the group, and again where what holds it back changes. */
+/**
+ * Describes a member and its replica. Every member sends one after each group change, and again when its reason to wait
+ * changes.
+ */
 export const Summary = Type.Object({
   type: Type.Literal('summary'),
   epoch: Epoch,
   name: Name,
   incarnation: Count,
-  /** The epoch that this member comes from with live state; null where it knows only its disk. */
+  /** The epoch from which this member has live state, or null if it has only the state on its disk. */
   cameFrom: Nullable(Type.String()),
-  /** The last primary component that its copy of the state was part of. */
+  /** The last primary partition that its replica belonged to. */
   component: Component,
-  /** The node whose disk names it as the sole last one: it may go on alone once it is back. */
+  /** The node whose disk records it as the last survivor. It may continue alone when it returns. */
   soleOnDisk: Nullable(Name),
-  /** Messages applied to its copy so far. */
+  /** The number of messages applied to its replica. */
   revision: Count,
-  /** As many of them as were applied by the last component: the rest it did without a majority. */
+  /** The revision that it reached in its last primary partition. Later messages were applied outside one. */
   heard: Count,
-  /** Its newest journal entry. */
+  /** The number of its newest event log entry. */
   lastSeq: Count,
-  /** When that was written, by the clock of its writer. */
+  /** The time of that entry, by its writer's clock. */
   lastEventAt: Nullable(Type.String()),
-  /** Changes that its copy has and that are not in force, by their commands. */
+  /** The command ids of the uncommitted changes in its replica. */
   proposals: Type.Array(Name),
   founding: Nullable(Type.Object({ digest: Type.String(), author: Type.String(), documentDigest: Type.String() })),
   lineage: Type.Array(Type.Object({ sequence: Count, digest: Type.String() })),
-  /** The node's own configuration file: the digest of its cluster part. */
+  /** The node's own configuration file. The digest covers the cluster-wide part. */
   file: Type.Object({ path: Type.String(), digest: Nullable(Type.String()), document: Nullable(Type.String()) }),
-  /** What must be the same on all nodes, by name. */
+  /** The settings that must be equal on all nodes, by name. */
   shared: Texts,
-  /** The nodes of the configuration in force, or of the node's own file before the founding, and their votes. */
+  /** The nodes and votes of the current configuration, or of the node's own file before bootstrap. */
   nodes: Type.Array(Type.Object({ name: Name, id: Count, votes: Count })),
   twoNode: Type.Boolean(),
   waitForAll: Type.Boolean(),
-  /** Lost nodes are isolated before anything of them is taken over. */
+  /** Whether lost nodes are fenced before their resources are taken over. */
   fencing: Type.Boolean(),
-  /** Milliseconds since the last answer of each peer that has just been lost, by its name. */
+  /** Milliseconds since the last response of each newly lost peer, by name. */
   silentMs: Type.Record(Type.String(), Type.Number()),
   absent: Type.Array(AbsentNode),
-  /** What its copy has told people to be amiss while its members could not decide or had no majority, so that others may not know. */
+  /**
+   * The subjects of incidents that were alerted outside the primary partition. Other members may not know of those
+   * alerts.
+   */
   toldApart: Type.Array(Nullable(Name)),
-  /** The present boot of its host. */
+  /** Identifies the current boot of its host. */
   boot: Type.String(),
-  /** Nodes that may have gone on while its host was off, whatever its disk says of them. */
+  /** Nodes that may have run the cluster while its host was off, regardless of what its disk records. */
   rivals: Type.Array(Name),
-  /** A node that it had lost may have cut it off, and gone on. */
+  /** A peer that it lost may have fabric-fenced it and continued alone. */
   mayBeCutOff: Type.Boolean(),
-  /** It has not yet listened for former nodes for long enough. */
+  /** It is still listening for former nodes; see `sync/former-nodes.ts`. */
   isListening: Type.Boolean(),
-  /** In words: who has a quorum apart from its node, because only one of the two lists the other. */
+  /** Describes a peer that has its own quorum because only one of the two nodes lists the other. */
   estrangement: Nullable(Type.String()),
   /** The highest feature level that the member supports. */
   featureLevel: Count,
@@ -103,8 +110,8 @@ export const Snapshot = Type.Object({
 export type Snapshot = Static<typeof Snapshot>;
 
 /**
- * The sender has the state as it was at `revision`, on disk too where the members may decide and `trouble` names no reason why not, and
- * everything that earlier agents of its node had left is over.
+ * The sender has the state as of `revision`, and the agents that a previous manager left running have ended. In the
+ * primary partition the state is also on its disk, unless `trouble` reports a write error.
  */
 export const CaughtUp = Type.Object({
   type: Type.Literal('caught-up'),
@@ -113,7 +120,10 @@ export const CaughtUp = Type.Object({
   trouble: Nullable(Type.String()),
 });
 
-/** The sender has the record of the epoch's primary component on its disk, with the state of `revision`; or cannot write, for the reason in `trouble`. */
+/**
+ * The sender has written the record of this epoch's primary partition to disk, with the state as of `revision`. If the
+ * write failed, `trouble` is the error.
+ */
 export const Recorded = Type.Object({
   type: Type.Literal('recorded'),
   epoch: Epoch,
@@ -122,17 +132,17 @@ export const Recorded = Type.Object({
 });
 
 /**
- * A member that waited for others goes on from its own disk: as the sole last one, or because a person has said
- * that the others are off.
+ * Ends the wait for absent nodes. The members continue from their disks, either because the sender is the last survivor
+ * or because an operator has confirmed that the other nodes are off.
  */
 export const GoOn = Type.Object({
   type: Type.Literal('go-on'),
   epoch: Epoch,
-  /** The command by which a person said so, or null. */
+  /** The operator's `recover` command, or null for the last survivor. */
   recovery: Nullable(Type.Object({ commandId: Name })),
 });
 
-/** The DC's word that a node has had its time to come (back): it counts as lost from now on. */
+/** Sent by the DC when a node has not joined or returned in time. The node counts as lost from now on. */
 export const Overdue = Type.Object({
   type: Type.Literal('overdue'),
   epoch: Epoch,
@@ -141,7 +151,7 @@ export const Overdue = Type.Object({
   waitedMs: Count,
 });
 
-/** A command that a member was given. */
+/** A command that was submitted to a member. */
 const Command = Type.Object({
   type: Type.Literal('command'),
   commandId: Name,
@@ -149,7 +159,7 @@ const Command = Type.Object({
   asker: Requester,
 });
 
-/** The first version of a new cluster. */
+/** Proposes the first configuration version of a new cluster. */
 export const Found = Type.Object({
   type: Type.Literal('found'),
   commandId: Name,
@@ -159,12 +169,12 @@ export const Found = Type.Object({
 
 /** The sender has the proposal on disk. */
 export const Durable = Type.Object({ type: Type.Literal('durable'), commandId: Name });
-/** The sender could not write it. */
+/** The sender could not write the proposal to disk. */
 export const NotDurable = Type.Object({ type: Type.Literal('not-durable'), commandId: Name, reason: Type.String() });
 
 const InstancePlaces = Type.Array(Type.Object({ resource: Name, node: Name }));
 
-/** Which instances of a clone are and will be where: what agents are told of the others. */
+/** Where the instances of a clone run and will run. Agents receive these lists with clone notifications. */
 const InstanceLists = Type.Object({
   start: InstancePlaces,
   stop: InstancePlaces,
@@ -181,25 +191,25 @@ export type InstanceLists = Static<typeof InstanceLists>;
 
 const ToldOperation = OneOf('start', 'stop', 'promote', 'demote');
 
-/** How far the instances of a clone have been told of what is done with others: see `planning/notices.ts`. */
+/** The progress of a clone's notifications; see `planning/notices.ts`. */
 const Notice = Type.Object({
   clone: Name,
-  /** The journal entry that led to the work: with another one the lists are made anew. */
+  /** The event log entry that triggered the work. The lists are rebuilt when the trigger changes. */
   triggerSeq: Nullable(Count),
   lists: InstanceLists,
   round: Nullable(
     Type.Object({
       operation: ToldOperation,
-      /** They are told that it is to come; it is carried out; they are told that it is over. */
+      /** The `pre` notifications, the operation itself, or the `post` notifications. */
       phase: OneOf('before', 'meanwhile', 'after'),
-      /** Where it is carried out, by names on record. */
+      /** The instances on which the operation runs, named as in the replicated state. */
       instances: InstancePlaces,
     }),
   ),
 });
 export type Notice = Static<typeof Notice>;
 
-/** What an instance knows of its clone. */
+/** The clone settings that are passed to an instance's agent. */
 const CloneFacts = Type.Object({
   instance: Count,
   max: Count,
@@ -227,13 +237,13 @@ const Operation = Type.Object({
   meta: Texts,
   checkLevel: Nullable(Count),
   digest: Nullable(Type.String()),
-  /** A probe with what the resource was started with, where the configuration says something else by now. */
+  /** True for a probe that uses the resource's start parameters, because the configuration has changed since. */
   asStarted: Type.Boolean(),
-  /** Of a live migration, between which nodes; else null. */
+  /** The source and target of a live migration, or null for other operations. */
   migration: Nullable(Type.Object({ source: Name, target: Name })),
-  /** Null for what is no clone. */
+  /** Null unless the resource is a clone. */
   clone: Nullable(CloneFacts),
-  /** Null where instances are not told of each other. `event` is what a notification is about. */
+  /** Null unless the clone uses notifications. `event` is the subject of a `notify` operation. */
   notify: Nullable(
     Type.Object({
       lists: InstanceLists,
@@ -242,32 +252,32 @@ const Operation = Type.Object({
   ),
 });
 
-/** An operation that begins once all of those that it comes after have succeeded, without another plan. */
+/** An operation that starts without a new plan, once all operations in `after` have succeeded. */
 const FollowUp = Type.Object({ after: Type.Array(Name, { minItems: 1 }), operation: Operation });
 export type FollowUp = Static<typeof FollowUp>;
 
 const ResourceOnNode = Type.Object({ resource: Name, node: Name });
 
-/** What the DC decided to do next. Void unless `epoch` is the present one and the sender is the DC. */
+/** The DC's next actions. Ignored unless `epoch` is the current epoch and the sender is the DC. */
 export const Dispatch = Type.Object({
   type: Type.Literal('dispatch'),
   epoch: Epoch,
   /** The changes of the plan, if they have not been logged yet. */
   announce: Nullable(PlanAnnouncement),
-  /** The changes of attributes that led to the plan, where they did. */
+  /** The attribute changes that caused the plan, if any. */
   because: Nullable(ChangedAttributes),
   operations: Type.Array(Operation),
-  /** What follows, in an order in which it can be done; null where that is as it was. */
+  /** The follow-ups, each listed after those that it waits for. Null if they are unchanged. */
   followUps: Nullable(Type.Array(FollowUp)),
-  /** Of the state that this was decided on, as `plannedRevision` counts. */
+  /** The `plannedRevision` of the state on which the plan was based. */
   revision: Count,
   cancels: Type.Array(Type.Object({ resource: Name, node: Name, operation: Name, intervalMs: Count })),
   clearFailCounts: Type.Array(ResourceOnNode),
   /** The instances whose state becomes `unknown`. */
   reprobes: Type.Array(ResourceOnNode),
-  /** Nodes that may take leave now. */
+  /** The nodes that may complete their graceful shutdown now. */
   shutdowns: Type.Array(Name),
-  /** What instances have been told from now on. */
+  /** The new progress of clone notifications. */
   notices: Type.Array(Notice),
 });
 export type Dispatch = Static<typeof Dispatch>;
@@ -275,7 +285,7 @@ export type DispatchedOperation = Dispatch['operations'][number];
 
 const ExecutionStatus = OneOf('done', 'timed-out', 'cancelled', 'not-installed', 'not-launched', 'error');
 
-/** How an operation ended. Sent by the node that ran it, or by the DC for one that never answered. */
+/** The result of an operation. Sent by the node that ran it, or by the DC if that node never responded. */
 export const Result = Type.Object({
   type: Type.Literal('result'),
   operationId: Name,
@@ -285,7 +295,7 @@ export const Result = Type.Object({
   durationMs: Type.Number({ minimum: 0 }),
   detection: Nullable(Type.String()),
   implementation: Type.Optional(Type.String()),
-  /** Of a live migration, what it was to bring where: the state may have forgotten that since it began. */
+  /** The resource and target of a live migration. The state may have dropped them since the migration began. */
   sent: Type.Optional(Type.Object({ resource: Name, target: Name })),
 });
 export type Result = Static<typeof Result>;
@@ -309,7 +319,7 @@ export const Report = Type.Object({
 });
 export type Report = Static<typeof Report>;
 
-/** A step of a node's unfencing: `started` by the DC, the end of it by the node itself, which runs the agents. */
+/** A step of a node's unfencing. The DC sends `started`. The node runs the agents and sends the result. */
 export const Unfencing = Type.Object({
   type: Type.Literal('unfencing'),
   epoch: Epoch,
@@ -317,15 +327,15 @@ export const Unfencing = Type.Object({
   node: Name,
   incarnation: Nullable(Count),
   attempt: Count,
-  /** What the devices were when it began. */
+  /** The definition of the devices when the unfencing began. */
   definition: Type.String(),
   reason: Type.String(),
-  /** Of the agents. */
+  /** How long the agents ran. */
   durationMs: Type.Number({ minimum: 0 }),
 });
 export type Unfencing = Static<typeof Unfencing>;
 
-/** What the sender's ring shows. */
+/** The sender's observations of its ring and its own node. An optional field is absent if it has not changed. */
 export const Observed = Type.Object({
   type: Type.Literal('observed'),
   quorum: Nullable(Type.Object({ quorate: Type.Boolean(), reason: Type.String() })),
@@ -340,13 +350,13 @@ export const Observed = Type.Object({
   ),
   absent: Type.Array(AbsentNode),
   silentMs: Type.Record(Type.String(), Type.Number()),
-  /** Why the sender cannot write its state, null where it can again; not there where nothing has changed. */
+  /** Why the sender cannot write its state, or null if it can again. */
   disk: Type.Optional(Nullable(Type.String())),
-  /** Why the sender takes its own networks for broken, null where nothing says so any more; not there where nothing has changed. */
+  /** The sender's local network failure, or null if the failure has ended. */
   impairment: Type.Optional(Nullable(Type.String())),
-  /** Which alerts the sender could not deliver, null where it has delivered all; not there where nothing has changed. */
+  /** Describes the alerts that the sender could not deliver, or null if it has delivered all. */
   alertTrouble: Type.Optional(Nullable(Type.String())),
-  /** The sender's copies of replicated disks; not there where nothing has changed. */
+  /** The state of the sender's replicated disks. */
   copies: Type.Optional(
     Type.Array(
       Type.Object({
@@ -359,12 +369,12 @@ export const Observed = Type.Object({
       }),
     ),
   ),
-  /** The digest of what the sender's own configuration file says now; not there where nothing has changed. */
+  /** The current digest of the sender's own configuration file. */
   fileDigest: Type.Optional(Type.String()),
 });
 export type Observed = Static<typeof Observed>;
 
-/** The DC has nothing left to do, except what is blocked. */
+/** The DC has no work left, apart from the blocked resources. */
 const Settled = Type.Object({
   type: Type.Literal('settled'),
   epoch: Epoch,
@@ -378,23 +388,23 @@ const AttributeChange = Type.Object({
   owner: Name,
   name: Name,
   value: Nullable(Type.String()),
-  /** Null: as it was. */
+  /** Null keeps the attribute's current delay. */
   delayMs: Nullable(Count),
 });
 export type AttributeChange = Static<typeof AttributeChange>;
 
-/** What an agent on the sender's node writes. */
+/** Attribute writes from the sender's node. */
 const Attributes = Type.Object({
   type: Type.Literal('attributes'),
-  /** The sender's name for this write, where somebody waits for it. */
+  /** The sender's id for this write, or null if no agent waits for an acknowledgment. */
   writeId: Nullable(Name),
   changes: Type.Array(AttributeChange, { minItems: 1 }),
 });
 
-/** The DC's word that new values of this attribute have waited for others long enough: plans are made with them from now on. */
+/** Sent by the DC when an attribute's dampening delay has expired. Plans use its new values from now on. */
 const Dampened = Type.Object({ type: Type.Literal('dampened'), epoch: Epoch, name: Name });
 
-/** The sender kept a second history of the configuration in a file of its own. */
+/** The sender has saved a diverged configuration history to a file. */
 export const Diverged = Type.Object({ type: Type.Literal('diverged'), versions: Type.String(), file: Type.String() });
 
 export const MESSAGE_SCHEMAS = {
@@ -435,7 +445,7 @@ export type MessageType = keyof typeof MESSAGE_SCHEMAS;
 export type MessageBody = { [Kind in MessageType]: Static<(typeof MESSAGE_SCHEMAS)[Kind]> }[MessageType];
 export type MessageOf<Kind extends MessageType> = Extract<MessageBody, { readonly type: Kind }>;
 
-/** A message as it is applied: who sent it, and the sender's civil time at sending. */
+/** A delivered message with its sender, and the sender's wall-clock time when it was sent. */
 export interface Envelope {
   readonly sender: SenderIdentity;
   readonly epochMs: number;

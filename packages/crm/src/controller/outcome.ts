@@ -1,6 +1,6 @@
 /**
- * What has come of a command: what runs elsewhere than before it, what was restarted, and what does not run. One answer for all commands,
- * from where things were before anything of the command was carried out.
+ * The outcome of a command: which resources moved, were restarted or are blocked. It is computed in the same way for
+ * all commands, by comparing the resource locations with those before the command.
  */
 
 import { listed } from '@nyx/foundation';
@@ -14,7 +14,7 @@ import type { ClusterState } from './state/cluster-state.ts';
 
 type Move = CommandOutcome['moved'][number];
 
-/** `before`: as the command with the journal entry `seq` found it. */
+/** `seq` is the command's event log entry, and `before` holds the locations before the command took effect. */
 export function outcomeSince(
   seq: number,
   before: Whereabouts,
@@ -49,7 +49,7 @@ export function outcomeSince(
   };
 }
 
-/** What has failed, or was found twice: the end may look well all the same. Of each resource the latest. */
+/** Each resource's latest failure or multiple-active event since `seq`. The final state may not show these. */
 function incidentsSince(seq: number, { journal }: ClusterState): NonNullable<CommandOutcome['incidents']> {
   const latest = new Map<string, string>();
   for (const entry of journal) {
@@ -61,8 +61,8 @@ function incidentsSince(seq: number, { journal }: ClusterState): NonNullable<Com
 }
 
 /**
- * Of what can be promoted, and is before or now, the promotion is what moves: its instances are wherever they can be. What ran on a node that was out of
- * reach has moved once it runs elsewhere.
+ * For a promotable resource that was or is promoted, the move is that of the promoted role, because its instances run
+ * wherever they can. A resource on an unreachable node has moved once it runs elsewhere.
  */
 function moveOf(resource: string, before: Whereabout | undefined, now: Whereabout, isPromotable: boolean): Move | null {
   const isPromotion = isPromotable && (before?.promoted.length ?? 0) + now.promoted.length > 0;
@@ -72,7 +72,7 @@ function moveOf(resource: string, before: Whereabout | undefined, now: Whereabou
   return from === to ? null : { resource, from, to, isPromotion, isRemoved: false };
 }
 
-/** What runs where it ran before, and was started there since. */
+/** The resources that run on the same node as before, and have been started there since `seq`. */
 function restartedSince(
   seq: number,
   before: Whereabouts,

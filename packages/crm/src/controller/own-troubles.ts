@@ -1,22 +1,25 @@
-/** What this node knows of itself, and has to tell the others: its networks, its alerts, its file, its copies of replicated disks. */
+/**
+ * The local conditions that this node reports to the other members: network failures, undelivered alerts, its
+ * configuration file and its replicated disks.
+ */
 import type { LocalNetworkFailure, ReplicatedCopy } from '../ports.ts';
 import type { InputBody } from './effects.ts';
 import type { Observed } from './messages.ts';
 
-/** What has changed and is to be told. */
+/** The changes to report. */
 export interface TroubleNews {
   readonly observed: Partial<Observed> | null;
-  /** Whether clients reach the service through this node, where that has changed. */
+  /** Whether clients can reach services on this node, or `null` if that has not changed. */
   readonly isReached: boolean | null;
 }
 
 export class OwnTroubles {
-  /** Why this node takes its own networks for the broken ones, or `null`. */
+  /** Describes this node's local network failure, or `null` if there is none. */
   impairment: string | null = null;
   #isReached = true;
-  /** Which alerts could not be delivered from here, or `null`. */
+  /** Describes the alerts that this node could not deliver, or `null`. */
   #alerts: string | null = null;
-  /** The digest of its configuration file, where that was written since the start. */
+  /** The digest of this node's configuration file, if the file was written since the manager started. */
   #fileDigest: string | null = null;
   #copies: readonly ReplicatedCopy[] = [];
 
@@ -47,7 +50,7 @@ export class OwnTroubles {
     };
   }
 
-  /** All that is amiss, for others that know nothing of this node yet. */
+  /** Returns a complete report, for members that have no information about this node yet. */
   all(disk: string | null): TroubleNews {
     const file = this.#fileDigest === null ? {} : { fileDigest: this.#fileDigest };
     const amiss = { disk, impairment: this.impairment, alertTrouble: this.#alerts, ...file };

@@ -1,6 +1,7 @@
 /**
- * What a command would lead to: it is carried out on a copy of the state, by the functions that would carry it out, and the scheduler is
- * asked before and after. So what is refused is refused here too, with the same words.
+ * The dry run of a command. The real apply functions run the command on a copy of the state, and the scheduler's
+ * results before and after are compared. So a command that the replica would refuse is refused here with the same
+ * message.
  */
 import { type ClusterModel, type Consequences, consequences } from '@nyx/scheduler';
 import type { ClusterCommand, Requester } from '../contract/commands.ts';
@@ -10,14 +11,14 @@ import { adoptConfiguration, commitProposals } from './replica/changes.ts';
 import type { ApplyContext, Environment, Refusal } from './replica/context.ts';
 import type { ClusterState } from './state/cluster-state.ts';
 
-/** The cluster as one member knows it, as plain data. */
+/** One member's view of the cluster, as plain data. */
 export interface RehearsalBasis extends Pick<ApplyContext, 'standing' | 'members' | 'sender'> {
   readonly state: ClusterState;
   readonly epochMs: number;
   readonly quorate: boolean;
 }
 
-/** The journal stays away: nobody looks back there, and it is the largest part of the state. */
+/** Omits the event log, which is the largest part of the state and is not needed for a dry run. */
 export const basisOf = (
   { state, standing, members, sender, writer }: ApplyContext,
   quorate: boolean,
@@ -34,14 +35,17 @@ type Rehearsal =
   | { readonly refusal: Refusal; readonly consequences: null }
   | { readonly refusal: null; readonly consequences: Consequences };
 
-/** Carries the command out on the state of the basis, which is changed by it: within a process, it takes a copy. */
+/**
+ * Applies the command to the state in the basis, and modifies that state. A caller in the manager's own process must
+ * pass a copy.
+ */
 export function rehearse(
   { state, epochMs, quorate, ...rest }: RehearsalBasis,
   environment: Environment,
   command: ClusterCommand,
   asker: Requester,
 ): Rehearsal {
-  // Such members first agree on a state, which may be another one than this node has.
+  // These members would first agree on a state, which may differ from this node's.
   if (command.type === 'recover' && (rest.standing === 'apart' || !quorate)) {
     const message =
       'the dry run cannot predict which resources would start: the remaining nodes schedule resources only after nyxctl recover has run';
@@ -68,7 +72,7 @@ export function rehearse(
   const after = modelOf(context, quorate);
   if (!before || !after)
     return refused({ code: 'NYX_CLUSTER_NOT_READY', message: 'this node has not received the cluster state yet' });
-  // The end of a maintenance forgets what runs, to look anew. It is taken to be found as it was left, not to be stopped.
+  // Ending maintenance mode discards the resource history, to probe again. Assume that the probes find no change.
   const found = command.type === 'maintenance' ? { ...after, history: before.history } : after;
   return { refusal: null, consequences: consequences(before, found) };
 }

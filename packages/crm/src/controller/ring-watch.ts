@@ -1,8 +1,8 @@
 /**
- * What this member sees of the ring: membership, vote, links, and how long lost peers had been silent.
+ * This member's view of the ring: membership, quorum, links, and how long lost peers have been unreachable.
  *
- * It decides what of that the others must hear of. The ring's membership and the group's events come by two ways, either
- * earlier than the other, so what the ring says of absent nodes is compared with the state after each of them.
+ * It decides which changes to report to the other members. Ring views and group events arrive separately and in either
+ * order, so the ring's absent nodes are compared with the state after both kinds of event.
  */
 import type {
   GroupConfiguration,
@@ -17,7 +17,7 @@ import { conditionAfter } from './replica/presence.ts';
 import { type ClusterState, findNode } from './state/cluster-state.ts';
 import { FormerNodeWatch } from './sync/former-nodes.ts';
 
-/** Before the ring has told its timing. */
+/** The default until the ring has reported its timing. */
 const DETECTION_SKEW_MS = 250;
 
 const LEFT_GROUP: Readonly<Record<GroupLeaveReason, AbsentNode['state']>> = {
@@ -31,20 +31,20 @@ const LEFT_GROUP: Readonly<Record<GroupLeaveReason, AbsentNode['state']>> = {
 export class RingWatch {
   membership: MembershipView | null = null;
   links: readonly LinkView[] = [];
-  /** Peers that the ring does not let in, with the reason. */
+  /** The peers that the ring rejects, with the reason. */
   refusedPeers: RingStatus['refusedPeers'] = [];
-  /** By how much two nodes may differ in noticing that they lost each other. */
+  /** The maximum difference between the times at which two nodes detect that they have lost contact. */
   detectionSkewMs = DETECTION_SKEW_MS;
   readonly formerNodes = new FormerNodeWatch();
   /** The members whose messages could not be decoded in this epoch, with the reason. */
   readonly unreadablePeers = new Map<string, string>();
   #silentMs: Readonly<Record<string, number>> = {};
-  /** By name: when a node that was silent was last heard. */
+  /** When each unreachable node last responded, by name. */
   readonly #heardMs = new Map<string, number>();
   #groupRingSeq = 0;
   #toldAbsent = '';
 
-  /** Takes what the ring says of its links; true where it lets others in than before. */
+  /** Stores the ring's link status. Returns true if the rejected peers have changed. */
   takeLinks({
     links,
     refusedPeers,
@@ -66,7 +66,7 @@ export class RingWatch {
     return this.membership?.quorum.quorate ?? false;
   }
 
-  /** What the ring itself says of a node that is not in the group. */
+  /** The ring's view of a node that is not in the group. */
   #wordOf(name: string): AbsentNode {
     const absent = this.membership?.absent.find((peer) => peer.name === name);
     if (absent) return { name, state: absent.state, incarnation: absent.incarnation };
@@ -74,7 +74,7 @@ export class RingWatch {
     return { name, state: member ? 'without-manager' : 'never-seen', incarnation: member?.incarnation ?? null };
   }
 
-  /** What became of the nodes that are not in the group: by the reasons for which they left it, else by the ring's word. */
+  /** The state of each node that is not in the group, from its reason for leaving the group or else from the ring. */
   absent(
     roster: readonly { readonly name: string; readonly id: number }[],
     group: Pick<GroupConfiguration, 'members' | 'ring'>,
@@ -87,13 +87,13 @@ export class RingWatch {
       const reason = departures.get(name);
       if (reason === undefined) return word;
       const told = LEFT_GROUP[reason];
-      // Since its manager ended the node itself may have gone.
+      // The node itself may have gone down or been fenced since its manager left the group.
       const isMore = word.state !== 'never-seen' && (told === 'without-manager' || word.state === 'fenced');
       return isMore ? word : { ...word, state: told };
     });
   }
 
-  /** Keeps how long peers had been silent when they were lost, until they are back. */
+  /** Records how long peers had been unreachable when they were lost. An entry is kept until the peer returns. */
   noteSilence(silentMs: Readonly<Record<string, number>>, nowMs: number): void {
     for (const [name, ms] of Object.entries(silentMs)) this.#heardMs.set(name, nowMs - ms);
     const absent: readonly string[] = (this.membership?.absent ?? []).map((peer) => peer.name);
@@ -109,12 +109,12 @@ export class RingWatch {
     this.#heardMs.set(name, nowMs);
   }
 
-  /** For how long a node that was lost has been silent; 0 where nobody could tell. */
+  /** How long a lost node has been unreachable, or 0 if that is unknown. */
   silentForMs(name: string, nowMs: number): number {
     return Math.max(0, nowMs - (this.#heardMs.get(name) ?? nowMs));
   }
 
-  /** Takes a view of the ring. Returns the vote where it has changed. */
+  /** Stores a ring view. Returns the quorum if it was gained or lost, and otherwise null. */
   takeView(view: MembershipView): Observed['quorum'] {
     const before = this.membership;
     this.membership = view;
@@ -122,16 +122,19 @@ export class RingWatch {
     return before !== null && before.quorum.quorate !== quorate ? { quorate, reason } : null;
   }
 
-  /** Absent nodes of which the ring knows better than the state. Told once in each epoch. */
+  /**
+   * Returns the absent nodes whose state in the ring is newer than their record. A report is not repeated within an
+   * epoch.
+   */
   absentNews(state: ClusterState, epoch: string, present: readonly string[]): Observed['absent'] {
-    // A view of an earlier ring than the group's knows less.
+    // The view is outdated if its ring is older than the group's.
     if ((this.membership?.configuration.ring.seq ?? 0) < this.#groupRingSeq) return [];
     const news = state.nodes
       .filter((node) => !present.includes(node.name))
       .map((node) => this.#wordOf(node.name))
       .filter((word) => {
         const node = findNode(state, word.name);
-        // A ring that has begun anew brings a new manager with it, so here nothing is awaited that was known already.
+        // `never-seen` adds no information: a restarted ring process also restarts the manager.
         return node !== undefined && word.state !== 'never-seen' && conditionAfter(node, word) !== node.condition;
       });
     const told = JSON.stringify([epoch, news]);

@@ -1,6 +1,6 @@
 /**
- * Commands given to this member: refused at once where that is certain, else followed until the agreed order has
- * decided.
+ * Tracks the commands submitted to this member. A command that is certain to fail is refused immediately. Any other is
+ * tracked until its outcome is decided in the agreed order.
  */
 
 import { listed } from '@nyx/foundation';
@@ -31,16 +31,16 @@ export interface SubmissionView {
   readonly epochMs: number;
   readonly standing: Standing;
   readonly quorate: boolean;
-  /** The members decide by the word of a person, whatever their votes: see {@link Replica.isRecovered}. */
+  /** An operator has forced the members to continue regardless of votes; see {@link Replica.isRecovered}. */
   readonly isRecovered: boolean;
-  /** This member has the state and counts. */
+  /** This member is in sync and online. */
   readonly ready: boolean;
   readonly reason: string;
   readonly schedule: Environment['schedule'];
 }
 
 type Answer = { readonly acceptance: CommandAcceptance } | { readonly refusal: Refusal };
-/** For how many commands it is kept what they found. */
+/** The number of recent commands for which the prior resource locations are kept. */
 const FOUND_MAX = 200;
 const DEADLINE_TIMER = 'submissions/deadline/';
 /**
@@ -49,7 +49,10 @@ const DEADLINE_TIMER = 'submissions/deadline/';
  */
 const PARTITION_DEADLINE_MS = 5000;
 
-/** Why a command that the node `self` was given is refused before it is sent, or `null`. What depends on the agreed order is checked there. */
+/**
+ * Returns why the node `self` refuses a command without sending it, or `null`. Conditions that depend on the agreed
+ * order are checked on delivery.
+ */
 export function refusalBeforeSending(view: SubmissionView, command: ClusterCommand, self: string): Refusal | null {
   const { configuration } = view;
   if (!view.ready || !configuration)
@@ -57,7 +60,7 @@ export function refusalBeforeSending(view: SubmissionView, command: ClusterComma
   // An older member cannot decode an unknown command, so this check cannot wait until the command is delivered.
   const tooNew = featureLevelRefusal(view.state, COMMAND_LEVELS[command.type]);
   if (tooNew) return tooNew;
-  // Quorum is local knowledge, so it is checked here. The members check their standing when the command is delivered.
+  // Quorum is local knowledge, so it is checked here. The partition's role is checked when the command is delivered.
   if (!view.quorate && command.type !== 'leave' && command.type !== 'recover') return commitRefusal(view);
   if (command.type === 'standby' && !command.stopServices) {
     const names = namedNodes(configuration, command.nodes);
@@ -71,7 +74,7 @@ export function refusalBeforeSending(view: SubmissionView, command: ClusterComma
   return null;
 }
 
-/** Refuses a move that would end the resource, not bring it to the node that is named, or be undone at once. */
+/** Refuses a move that would stop the resource, miss the named node, or be reverted immediately. */
 function moveRefusal(
   view: SubmissionView,
   configuration: ClusterConfiguration,
@@ -81,7 +84,7 @@ function moveRefusal(
   const { epochMs, quorate } = view;
   const assumed = { ...view.state };
   const outcome = decideMove(assumed, epochMs, configuration, resource, to);
-  // The agreed order tells of that.
+  // This refusal is reported when the command is delivered.
   if ('code' in outcome) return null;
   outcome.then(assumed.lastSeq);
   const model = clusterModel({ state: assumed, configuration, epochMs, quorate });
@@ -113,8 +116,8 @@ function moveRefusal(
 }
 
 /**
- * The plan that follows when a move has ended; `null` where nobody can tell, because other work is under way, or because a promotion moves: agents give other
- * scores after that.
+ * Predicts the plan that follows the move. Returns `null` if other work is in progress, or if the move includes a
+ * promotion, after which agents set different scores.
  */
 function planAfterMove(
   view: SubmissionView,
@@ -128,7 +131,7 @@ function planAfterMove(
   return view.schedule({ ...applyPlan(model, plan).model, constraints });
 }
 
-/** A node that leaves takes its vote with it, which one in standby does not. */
+/** Unlike a node in standby, a node that leaves also removes its vote. */
 function leaveRefusal(view: SubmissionView, configuration: ClusterConfiguration, self: string): Refusal | null {
   const refusal = serviceStop(view, configuration, [self], `without ${self}`);
   const staying = view.state.nodes
@@ -138,7 +141,7 @@ function leaveRefusal(view: SubmissionView, configuration: ClusterConfiguration,
   return serviceStop({ ...view, quorate: false }, configuration, [self], `without the vote of ${self}`);
 }
 
-/** The gaps in the state are a moment old, and leave out nodes that are needed for their vote alone. */
+/** Computes the failover gap again: the gaps in the state lag, and omit nodes that are needed only for their vote. */
 function rehearsalRefusal(view: SubmissionView, configuration: ClusterConfiguration, node: string): Refusal | null {
   if (!countedNodes(view.state).has(node)) return null;
   const known = { ...view, configuration };
@@ -152,7 +155,7 @@ function rehearsalRefusal(view: SubmissionView, configuration: ClusterConfigurat
   );
 }
 
-/** Refuses to empty the nodes where services would then be without any, and names these; `how` says by what. */
+/** Refuses to evacuate the nodes if a service would have no node left. `how` names the cause in the message. */
 function serviceStop(
   view: SubmissionView,
   configuration: ClusterConfiguration,
@@ -173,7 +176,9 @@ function serviceStop(
   };
 }
 
-/** Without a quorum a plan still assigns a node to what it stops or demotes, and cannot carry that out. */
+/**
+ * Without quorum, a plan still assigns a node to the resources that it stops or demotes, but cannot start them there.
+ */
 function withoutStarts(plan: Schedule): Schedule {
   const has = (wanted: 'stop' | 'demote', id: string): boolean =>
     plan.graph.actions.some(({ kind, resource }) => kind === wanted && resource === id);
@@ -192,23 +197,26 @@ const stopWords = ({ stopped, demoted }: EndedResources): readonly string[] => [
 const countedNodes = (state: ClusterState): ReadonlySet<string> =>
   new Set(state.nodes.filter(counts).map(({ name }) => name));
 
-/** Also a member that is catching up is waited for: it has the effect on its disk before it counts. */
+/** Includes members that are catching up: they write the command's effect to disk before they are online. */
 const isPresent = (node: NodeRecord): boolean => isMember(node);
 
-/** A request whose effect, or whose end, is not on every disk yet. */
+/** A request whose effect or cancellation is not yet on every disk. */
 interface Unwritten {
-  /** The answer once enough disks have it, and otherwise. */
+  /** The answer if enough disks have it. Otherwise the answer is `answerWithoutDisks`. */
   readonly answer: Answer | { readonly writeId: string };
   readonly answerWithoutDisks: Refusal;
-  /** The state's revision with its effect. */
+  /** A revision of the state that includes the effect. */
   readonly revision: number;
-  /** The members have changed since: a disk counts only if it has their record too, or one who has not heard of it could still prevail. */
+  /**
+   * The primary partition has changed since. A disk counts only if it also has the new partition record; otherwise a
+   * replica without the effect could still win.
+   */
   readonly needsRecord: boolean;
   awaited: readonly string[];
   readonly durableOn: Set<string>;
 }
 
-/** Answers a command, or what an agent has written of a ticket: as it was decided, or with `refusal`. */
+/** Answers a command or an agent's ticket write, with `refusal` if there is one and otherwise as decided. */
 function reply(commandId: string, { answer }: Unwritten, refusal: Refusal | null, effects: Effects): void {
   if ('writeId' in answer) effects.attributesWritten.push({ writeId: answer.writeId, refusal });
   else effects.replies.push(refusal === null ? { commandId, ...answer } : { commandId, refusal });
@@ -225,7 +233,7 @@ export class Submissions {
     this.#open.add(commandId);
   }
 
-  /** Takes what the agreed order decided about commands, also about those given to other members. */
+  /** Handles the consequences of commands in the agreed order, including commands submitted to other members. */
   take(consequence: Consequence, view: SubmissionView, effects: Effects): void {
     switch (consequence.type) {
       case 'refused':
@@ -302,7 +310,10 @@ export class Submissions {
     if (isDurable) request.durableOn.add(node);
   }
 
-  /** Answers what is on every disk that can be waited for. Only for members that may decide: others may be overruled by who has not heard of it. */
+  /**
+   * Answers the requests for which no present member's write is pending. Call this only in the primary partition: in
+   * any other, a replica without the effect could still win.
+   */
   review(view: SubmissionView, effects: Effects): void {
     for (const [commandId, request] of this.#unwritten) {
       request.awaited = request.awaited.filter((name) =>
@@ -316,8 +327,8 @@ export class Submissions {
   }
 
   /**
-   * This member's state was replaced, or may decide nothing: whether an open command was carried out cannot be told from here. `cause`: the
-   * command that has led to that, whose answer is still to come.
+   * Answers pending commands with "outcome unknown", because this member's state was replaced or it left the primary
+   * partition. `cause` is the command that led to this, which is answered later.
    */
   abandon(cause: string | null, effects: Effects): void {
     for (const commandId of [...this.#open]) {
@@ -356,7 +367,7 @@ export class Submissions {
     if (this.#found.size > FOUND_MAX && oldest !== undefined) this.#found.delete(oldest);
   }
 
-  /** What has come of the command with the journal entry `seq`. */
+  /** The outcome of the command whose event log entry is `seq`. */
   outcomeOf(seq: number, { state, configuration, epochMs }: SubmissionView): CommandOutcome {
     const since = state.journal.findLast((entry) => entry.kind === 'settled');
     const settled = state.settled && since !== undefined && since.seq > seq;
@@ -375,7 +386,7 @@ const OUTCOME_UNKNOWN: Refusal = {
   message: 'the cluster membership changed while the command was in progress, so its outcome is unknown',
 };
 
-/** What is said of a ticket holds for these members all the same: it may stop what runs on without a quorum. */
+/** The ticket change still applies in this partition, where it may stop resources that run without quorum. */
 const KNOWN_HERE_ALONE: Refusal = {
   code: 'NYX_CLUSTER_NOT_DURABLE',
   message:
