@@ -1,35 +1,35 @@
 /**
- * The attributes that agents write down, and what of them plans are made with.
+ * The attributes that agents write, and the values of them that plans use.
  *
- * They are replicated and have no version: agents write them many times a minute, without a person's word, and nobody wants them
- * back as they were. What people configure is versioned (`replica/changes.ts`).
+ * They are replicated but not versioned: agents write them many times a minute without an operator, and they are never
+ * rolled back. Operators' changes are versioned (`replica/changes.ts`).
  */
 import type { AttributeChange, MessageOf } from '../messages.ts';
 
 /**
- * Whose an attribute is, and for how long.
+ * The owner and lifetime of an attribute.
  *
- * - `permanent`: of a node, kept over its restarts.
- * - `transient`: of a node, until it leaves, was isolated, or starts anew.
- * - `private`: as transient, and no plan knows of it.
- * - `capacity`: of a node, what it has for resources to use.
- * - `utilization`: of a resource, what it uses of that.
- * - `ban`: of a node, which may not run the resource that is its name until a cleanup.
- * - `cluster`: of the whole cluster; the owner is the name of the set that it is in.
- * - `ticket`: of a ticket, such as whether it is granted.
+ * - `permanent`: a node attribute that survives restarts.
+ * - `transient`: a node attribute that lasts until the node leaves, is fenced or restarts.
+ * - `private`: like `transient`, but invisible to plans.
+ * - `capacity`: the capacity that a node offers to resources.
+ * - `utilization`: the capacity that a resource uses.
+ * - `ban`: bans the resource in `name` from the node until a cleanup.
+ * - `cluster`: a cluster-wide attribute. The owner is the name of its attribute set.
+ * - `ticket`: an attribute of a ticket, such as whether it is granted.
  */
 export type AttributeScope = AttributeChange['scope'];
 
 export interface AgentAttribute {
   readonly scope: AttributeScope;
-  /** A node, a resource or a set, by the scope. */
+  /** A node, resource, attribute set or ticket, depending on the scope. */
   readonly owner: string;
   readonly name: string;
-  /** What was written last. Null where it was deleted, and plans do not know that yet. */
+  /** The latest value. Null if the attribute was deleted but plans still use its old value. */
   readonly value: string | null;
-  /** What plans are made with: the value, once its delay is over. */
+  /** The value that plans use. It becomes `value` when the delay expires. */
   readonly planned: string | null;
-  /** How long a new value waits for others, so that nodes that see the same are planned with together. */
+  /** The dampening delay. It lets one plan see the new values of all nodes that observe the same event. */
   readonly delayMs: number;
 }
 
@@ -41,7 +41,7 @@ export const findAttribute = (
 ): AgentAttribute | undefined =>
   table.find((entry) => entry.name === name && entry.owner === owner && entry.scope === scope);
 
-/** The table after a change; the same one where it changes nothing. */
+/** Returns the table after a change, or the same object if the change has no effect. */
 export function withChange(table: AttributeTable, change: AttributeChange): AttributeTable {
   const { scope, owner, name, value } = change;
   const known = findAttribute(table, change);
@@ -53,17 +53,17 @@ export function withChange(table: AttributeTable, change: AttributeChange): Attr
   return known ? table.map((entry) => (entry === known ? next : entry)) : [...table, next];
 }
 
-/** Whether plans are still made with an older value. */
+/** Whether plans still use an older value. */
 export const isDampened = ({ value, planned }: AgentAttribute): boolean => value !== planned;
 
-/** The table once plans may know all values of the attributes with this name, on whichever node. */
+/** Returns the table with the dampening of all attributes with this name ended, on every node. */
 export const withoutDelay = (table: AttributeTable, name: string): AttributeTable =>
   table.flatMap((entry) => {
     if (entry.name !== name || !isDampened(entry)) return [entry];
     return entry.value === null ? [] : [{ ...entry, planned: entry.value }];
   });
 
-/** What ends with a start of its node. */
+/** Whether the attribute ends with its node's incarnation. */
 const endsWithNode = ({ scope }: AgentAttribute): boolean => scope === 'transient' || scope === 'private';
 
 export const withoutTransientOf = (table: AttributeTable, node: string): AttributeTable =>
@@ -84,7 +84,7 @@ export const withoutOthers = (
     return (isOfNode(entry) ? nodes : resources).includes(entry.owner);
   });
 
-/** The changes that make the attributes of `node` in `theirs` what they are in `ours`. */
+/** Returns the changes that make the attributes of `node` in `theirs` equal to those in `ours`. */
 export function changesToRestore(ours: AttributeTable, theirs: AttributeTable, node: string): AttributeChange[] {
   const isOwn = (entry: AgentAttribute): boolean => isOfNode(entry) && entry.owner === node;
   const gone = theirs.filter((entry) => isOwn(entry) && !findAttribute(ours, entry));
@@ -94,7 +94,7 @@ export function changesToRestore(ours: AttributeTable, theirs: AttributeTable, n
   );
 }
 
-/** Which node may not run which resource, by the word of an agent. */
+/** The bans that agents have set. */
 export const bansIn = (table: AttributeTable): readonly { readonly node: string; readonly resource: string }[] =>
   table.filter(({ scope }) => scope === 'ban').map(({ owner, name }) => ({ node: owner, resource: name }));
 
@@ -103,12 +103,12 @@ export const withoutBan = (table: AttributeTable, resource: string, node: string
 
 const REACH = '#service-network';
 /**
- * A cable that is put back at once moves nothing, nor does a switch that both nodes lose: they look every second, and not at the same time.
- * A node that is reached again may be moved to at once.
+ * Prevents a move when a cable is replugged quickly, or when both nodes lose the same switch: they check every second,
+ * but not at the same moment. A node that is reachable again can receive resources immediately.
  */
 const UNREACHED_DELAY_MS = 3000;
 
-/** A node tells whether clients reach the service through it, as an agent that watches the network would. */
+/** The message by which a node reports whether clients can reach it, like a network monitoring agent would. */
 export const clientsReach = (node: string, isReached: boolean): MessageOf<'attributes'> => ({
   type: 'attributes',
   writeId: null,
@@ -123,11 +123,11 @@ export const clientsReach = (node: string, isReached: boolean): MessageOf<'attri
   ],
 });
 
-/** Whether plans are to know that clients do not reach the service through the node. */
+/** Whether plans treat the node as unreachable for clients. */
 export const isHidden = (table: AttributeTable, node: string): boolean =>
   plannedValues(table, 'transient', node)[REACH] !== undefined;
 
-/** What plans know of the attributes in a scope of an owner. */
+/** The values that plans use for one owner's attributes in a scope. */
 export const plannedValues = (
   table: AttributeTable,
   scope: AttributeScope,
@@ -139,7 +139,7 @@ export const plannedValues = (
     ),
   );
 
-/** The same as numbers; what is none is left out. */
+/** Like `plannedValues`, but as numbers. Values that are not numeric are omitted. */
 export const plannedNumbers = (
   table: AttributeTable,
   scope: AttributeScope,

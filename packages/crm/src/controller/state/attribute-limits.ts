@@ -1,19 +1,21 @@
 /**
- * How much agents may write down. Every member keeps all of it, plans with it and writes it to its disk, so what one agent does without a
- * measure holds up all of them.
+ * Limits on the attributes that agents write. Every member stores all attributes, plans with them and writes them to
+ * disk, so one runaway agent could slow down the whole cluster.
  */
 import type { AttributeChange } from '../messages.ts';
 import type { Refusal } from '../replica/context.ts';
 import { type AttributeTable, isOfNode, withChange } from './agent-attributes.ts';
 
-/** In characters. Agents write words, numbers and scores; those that say the most, a few hundred for each of some dozen. */
+/** In characters. The most verbose agents write a few dozen attributes of a few hundred characters each. */
 const NAME_MAX = 256;
 const VALUE_MAX = 16_384;
-/** Of one node, and of all that belongs to no node. */
+/** These limits apply to each node, and once to all attributes that belong to no node. */
 const COUNT_MAX = 1000;
 const TOTAL_MAX = 262_144;
 
-/** Why these changes are not taken, or `null`. What makes nothing more is always taken, also where there is too much. */
+/**
+ * Returns why the changes are refused, or `null`. A change that adds no data is accepted even above the total limits.
+ */
 export function refusalByLimits(table: AttributeTable, changes: readonly AttributeChange[]): Refusal | null {
   const unfit = changes.map(unfitness).find((words) => words !== null);
   if (unfit) return { code: 'NYX_CLUSTER_ATTRIBUTE_UNFIT', message: unfit };

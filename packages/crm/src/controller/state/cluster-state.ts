@@ -1,9 +1,9 @@
 /**
- * The replicated state: what every caught-up member knows, and knows alike.
+ * The replicated state, which is identical on every caught-up member.
  *
- * It changes in one way only: by a message or a change of the group's members, delivered in the agreed order, applied
- * by the functions under `replica/`. So equal histories give equal states, and any member can
- * take charge at once. It is plain data: it is sent as a snapshot and written to disk as it stands.
+ * It changes only when the functions in `replica/` apply a message or a group change in the agreed order. So equal
+ * histories give equal states, and any member can become the DC immediately. It is plain data, which is sent as a
+ * snapshot and written to disk without conversion.
  */
 
 import type { Requester } from '../../contract/commands.ts';
@@ -21,15 +21,15 @@ import type { EarlierEdition, Edition } from './editions.ts';
 import type { FencingOperation } from './fencing-operation.ts';
 import type { OwedAlert, Trouble } from './troubles.ts';
 
-/** One version of the configuration as the lineage remembers it. */
+/** One configuration version in the lineage. */
 export interface LineageEntry {
   readonly sequence: number;
   readonly digest: string;
 }
 
 /**
- * The head of the lineage. `digest` covers sequence, predecessor, ring, author, document and attributes, so two
- * nodes with the same digest have the same configuration and the same past.
+ * The head of the lineage. `digest` covers sequence, predecessor, ring, author, document and attributes, so two nodes
+ * with the same digest have the same configuration and the same history.
  */
 export interface ConfigurationVersion {
   readonly sequence: number;
@@ -38,12 +38,12 @@ export interface ConfigurationVersion {
   /** The ring in which it was proposed, `seq.representative`. */
   readonly ring: string;
   readonly author: string;
-  /** Who asked that node for it. */
+  /** The user who requested the change. */
   readonly by: string;
   readonly at: string;
 }
 
-/** The first version's digest and author: two clusters that were founded apart never merge. */
+/** The first version's digest and author. Two clusters that were created separately never merge. */
 export interface Founding {
   readonly digest: string;
   readonly author: string;
@@ -51,17 +51,19 @@ export interface Founding {
 }
 
 /**
- * Names a primary component: the members who may decide for the cluster, of which there is one set at a time. Components are
- * ordered by the first three fields, in their order; see `sync/primary-component.ts`.
+ * Identifies a primary partition: the one set of members that may make decisions for the cluster at a time.
+ * `compareComponents` in `sync/primary-component.ts` defines the order of these records.
  */
 export interface ComponentRecord {
-  /** How often a person has had the cluster go on without those who may know more. */
+  /** How often an operator has forced the cluster to continue without nodes that may have a newer state. */
   readonly recoveries: number;
-  /** The ring in which it came together. A node never enters a ring with a lower number than one that it was in. */
+  /** The ring in which the partition formed. A node never joins a ring with a lower number than its previous one. */
   readonly ringSeq: number;
-  /** The change of groups in that ring by which it came together: the ring's word, for a disk may have missed the latest components. */
+  /**
+   * The number of the group change in that ring. The ring supplies it, because a disk may have missed some partitions.
+   */
   readonly change: number;
-  /** The latest component of a majority that this one knows of: itself, unless it decides by the word of a person. Of two nodes always 0. */
+  /** The latest majority partition known to this one: itself, unless an operator forced it. Always 0 with two nodes. */
   readonly majority: { readonly ringSeq: number; readonly change: number };
   readonly members: readonly string[];
 }
@@ -81,7 +83,7 @@ export interface Proposal {
   readonly ring: string;
   readonly kind: 'founding' | 'configuration' | 'attributes';
   readonly summary: CommandSummary;
-  /** What the document was called. Null: it is the one before. */
+  /** The name of the document's source, such as a file. Null if the document is unchanged. */
   readonly origin: string | null;
   readonly document: string;
   readonly documentDigest: string;
@@ -89,9 +91,12 @@ export interface Proposal {
   readonly holds: readonly Readonly<Override>[];
   /** Absent if the change leaves the users as they are. */
   readonly users?: readonly UserCredentials[];
-  /** It ends what has everything left alone, and was made while a lost node may be deciding too: that one is isolated for it. */
+  /**
+   * The change ends cluster-wide maintenance mode while a lost node may also be making decisions. That node is fenced
+   * before the change is committed.
+   */
   readonly isolatesFirst: boolean;
-  /** The state's revision with this proposal: whoever has that state on disk has it too. */
+  /** The state's revision that includes this proposal. A disk with that revision has the proposal. */
   readonly revision: number;
   /** Members that have it on disk. */
   durableOn: string[];
@@ -103,100 +108,113 @@ export interface NodeRecord {
   /** The state of its machine in `nodes/node-machine.ts`. */
   condition: NodeCondition;
   incarnation: number | null;
-  /** Rises with each node that catches up; the lowest is the DC. 0 while it is not caught up. */
+  /** The order in which the node caught up. The node with the lowest rank is the DC. 0 while it is not caught up. */
   memberSince: number;
-  /** The journal entry that tells how it came to its condition. */
+  /** The event log entry for the last change of `condition`. */
   conditionSeq: number | null;
-  /** Why it cannot write its state, by its own word. */
+  /** Why the node cannot write its state, as it reported. */
   diskTrouble: string | null;
-  /** Why its own networks are broken, by its own word. */
+  /** The node's local network failure, as it reported. */
   impairment: string | null;
-  /** Since when they are, in civil time; null while they are not. */
+  /** The wall-clock time at which the network failure began, or null if there is none. */
   impairedSinceMs: number | null;
-  /** Which alerts it could not deliver, by its own word. */
+  /** The alerts that the node could not deliver, as it reported. */
   alertTrouble: string | null;
-  /** The boot of its host in which it last took part; null if it never did. */
+  /** The boot of its host during which it was last a member, or null if it never was. */
   boot: string | null;
   /** The highest feature level that it supported when it last took part; null if that is unknown. */
   featureLevel: number | null;
-  /** Disks of a majority know it as a member: whoever decides later isolates it before anything of it is started elsewhere. */
+  /**
+   * A majority of disks record it as a member, so any later primary partition fences it before taking over its
+   * resources.
+   */
   isOnRecord: boolean;
-  /** It was waited for in vain, and is lost until it takes part again, whatever its ring says. */
+  /** It did not join in time. It stays lost until its manager joins, whatever its ring reports. */
   isGivenUp: boolean;
-  /** The incarnation that was last isolated. */
+  /** The incarnation that was last fenced. */
   fencedIncarnation: number | null;
-  /** The device by whose word it was. */
+  /** The device that reported that fencing. */
   fencedBy: string | null;
   /**
-   * Its latest isolation took so long that it struck a later start of the node. The next one waits as long, in which the node comes back;
-   * else each would strike the next start, for ever. 0 where it did not.
+   * The duration of its last fencing, if that took so long that it hit a later incarnation; otherwise 0. The next
+   * fencing waits this long so that the node can rejoin. Without that wait, each fencing would hit the next
+   * incarnation.
    */
   struckLateMs: number;
   /** Present once Nyx has powered the host on. `joinedMs`: when it joined after that. See `replica/power-on.ts`. */
   probation?: { readonly joinedMs: number | null };
-  /** Until when it promised to be back from the restart that it announced, by the agreed clock; 0 where it is not being restarted. */
+  /** The deadline of its announced restart, by the agreed clock. 0 if no restart is announced. */
   backByMs: number;
-  /** It was out of reach and may run what nobody here knows of, until its resources have been probed or it was isolated. */
+  /** It was unreachable and may be running unknown resources. Cleared when it has been probed or fenced. */
   uncertain: boolean;
-  /** What each side held when it was lost, for the tie-break: see `holdings` and `fencing/delay.ts`. */
+  /** The holdings of each side when the node was lost, for the tie-break; see `holdings` and `fencing/delay.ts`. */
   heldAtLoss: number;
   othersHeldAtLoss: number;
 }
 
 /**
- * How far a node has been let in again by the devices that cut nodes off and leave them running (`unfence`).
+ * The unfencing state of a node, for fabric fence devices (those with `unfence`).
  *
- * - `cut-off`: such a device has isolated it, and whatever start it is in by now, it may still run what it ran then.
- * - `running`, `failed`, `done`: its latest unfencing. That holds for the start of the node in which it was.
+ * - `cut-off`: the node was fabric-fenced. Whatever its current incarnation, its old resources may still be running.
+ * - `running`, `failed`, `done`: the state of its latest unfencing, which applies only to that incarnation.
  */
 export interface UnfencingRecord {
   readonly node: string;
   readonly incarnation: number | null;
   readonly phase: 'cut-off' | 'running' | 'failed' | 'done';
   readonly attempt: number;
-  /** What the devices were, as `definitionOf` says it: others need another unfencing. */
+  /** The devices' definition, from `definitionOf`. If it changes, the node is unfenced again. */
   readonly definition: string;
-  /** When it was last unfenced, by civil time; null where it has no access. */
+  /** The wall-clock time of the last unfencing, or null if the node has no access. */
   readonly unfencedMs: number | null;
-  /** Why the latest attempt that ended has failed, in the agent's own words. */
+  /** The agent's error message, if the last finished attempt failed. */
   readonly trouble: string | null;
 }
 
-/** How a device has done: at most {@link OFF_DURATIONS_MAX} recent successful isolations. */
+/** The health of a fence device, with the durations of up to {@link OFF_DURATIONS_MAX} recent successful fencings. */
 export interface DeviceRecord {
   state: 'unknown' | 'working' | 'failing';
   /** Why it is failing. */
   trouble: string | null;
   offDurationsMs: number[];
-  /** How long its latest successful checks (`monitor`) took, {@link CHECK_DURATIONS_MAX} at most. */
+  /** The durations of up to {@link CHECK_DURATIONS_MAX} recent successful checks (`monitor`). */
   checkDurationsMs?: readonly number[];
-  /** What showed that it calls a node isolated that runs on. It isolates nobody meanwhile. */
+  /** The evidence that the device reports a running node as fenced. While this is set, it is not used for fencing. */
   disproof: string | null;
-  /** The members that it calls off while they run, where that is all its disproof: that ends once it says *on* of them. */
+  /**
+   * The running members that it reports as off, if that is the only evidence. It is trusted again once it reports them
+   * as *on*.
+   */
   callsOff?: readonly string[];
-  /** The targets for which it has failed its latest test: no check clears that trouble, only an answer about them or a cleanup. */
+  /**
+   * The targets for which its last test failed. A status reply for them or a cleanup clears the error; a check does
+   * not.
+   */
   failedTestFor?: readonly string[];
-  /** It has passed its check and failed to isolate all the same: no check clears its trouble, only an isolation or a cleanup. */
+  /**
+   * It passed its check but still failed to fence. A successful fencing or a cleanup clears the error; a check does
+   * not.
+   */
   failsDespiteChecks?: boolean;
 }
 export const OFF_DURATIONS_MAX = 10;
 export const CHECK_DURATIONS_MAX = 9;
 
-/** A move in progress: a preference that ends when the resource has arrived, or cannot. */
+/** A move in progress: a location preference that ends when the resource has arrived or cannot arrive. */
 export interface MoveRequest {
   readonly resource: string;
-  /** Where to; null: anywhere but `from`. */
+  /** The target node, or null for any node except `from`. */
   readonly to: string | null;
   readonly from: string;
   readonly seq: number;
 }
 
-/** A restart whose first half is under way: the resource is to stop. */
+/** A restart in its first phase, in which the resource is stopped. */
 export interface RestartRequest {
   readonly resource: string;
-  /** The group or clone that it belongs to, or itself: what comes back to its place. */
+  /** The top-level resource (its group or clone, or itself), which returns to its node afterward. */
   readonly top: string;
-  /** Where to; null: wherever it can be. */
+  /** The node to start it on again, or null for any node. */
   readonly from: string | null;
   readonly seq: number;
 }
@@ -205,11 +223,11 @@ export interface RequestedFencing {
   readonly target: string;
   readonly seq: number;
   readonly reason: string;
-  /** It is switched on again once others may take over. */
+  /** This is a failover test: the node is powered on again once other nodes may take over. */
   readonly isRehearsal: boolean;
 }
 
-/** A second history of the configuration that was found and kept. */
+/** A diverged configuration history that was detected and saved. */
 export interface DivergenceRecord {
   readonly node: string;
   readonly versions: string;
@@ -217,7 +235,7 @@ export interface DivergenceRecord {
   readonly seq: number;
 }
 
-/** A node's own configuration file, with the digest of what it says. */
+/** A node's own configuration file, with the digest of its content. */
 export interface NodeFile {
   readonly node: string;
   readonly path: string;
@@ -225,9 +243,9 @@ export interface NodeFile {
 }
 
 export interface ClusterState {
-  /** Rises with each applied message: members that moved together have the same. */
+  /** Increases with each applied message. Members that have stayed together have the same revision. */
   revision: number;
-  /** The last primary component that this copy was part of. */
+  /** The last primary partition that this replica belonged to. */
   component: ComponentRecord;
   founding: Founding | null;
   version: ConfigurationVersion | null;
@@ -235,75 +253,81 @@ export interface ClusterState {
   lineage: LineageEntry[];
   document: string;
   documentDigest: string;
-  /** How the document came into force; null before the founding. */
+  /** When, why and by whom the current document was applied. Null before bootstrap. */
   edition: Edition | null;
-  /** Those before it, oldest first, within limits; see `editions.ts`. Replaced as a whole by each change. */
+  /** Earlier documents, oldest first, within the limits in `editions.ts`. Each change replaces the whole array. */
   earlier: readonly EarlierEdition[];
   attributes: AttributesByNode;
-  /** What people want to be left alone or kept stopped. Part of each version, as the attributes are. */
+  /** The maintenance and stop overrides that operators have set. Part of each version, like `attributes`. */
   holds: readonly Readonly<Override>[];
-  /** Who may sign in. Part of each version too, and replaced as a whole by each change. */
+  /** The users who may sign in. Also part of each version. Each change replaces the whole array. */
   users: readonly UserCredentials[];
-  /** What agents have written down. Replaced as a whole by each change. */
+  /** The attributes that agents have written. Each change replaces the whole array. */
   agentAttributes: AttributeTable;
   /**
-   * How many revisions came about by private attributes alone, which no plan knows, and by transient ones, which a disk need not
-   * have at once.
+   * The number of revisions that changed only private attributes, which plans ignore, or only transient ones, which
+   * need not be written to disk immediately.
    */
   lightRevisions: { private: number; transient: number };
-  /** The revision after the latest message that the component applied. */
+  /** The revision after the last message that was applied in the primary partition. */
   heard: number;
-  /** Members that have the record of the component on their disks. */
+  /** The members that have the primary partition record on disk. */
   recordedOn: string[];
-  /** The node whose disk names it as the sole last one: it may go on alone once it is back. */
+  /** The node whose disk records it as the last survivor. It may continue alone when it returns. */
   soleOnDisk: string | null;
-  /** Oldest first. They come into force in order. */
+  /** Oldest first. They are committed in order. */
   proposals: Proposal[];
   divergences: DivergenceRecord[];
   files: NodeFile[];
   nodes: NodeRecord[];
-  /** Nodes that took part and were taken out of the configuration: each may come back with its files, and take itself for the last one. */
+  /**
+   * Former members that were removed from the configuration. One may return with its old files and act as the last
+   * survivor.
+   */
   formerNodes: { readonly name: string; readonly id: number }[];
-  /** The last rank that was given out, see {@link NodeRecord.memberSince}. */
+  /** The last rank that was assigned; see {@link NodeRecord.memberSince}. */
   lastRank: number;
   /** One record for each resource instance on each node. See `instances/instance.ts`. */
   instances: Instance[];
   /** Increases with each recorded result, and orders the history records. */
   callId: number;
-  /** What begins once operations in flight have succeeded; see `follow-ups.ts`. */
+  /** The operations that start once operations in flight have succeeded; see `follow-ups.ts`. */
   followUps: readonly FollowUp[];
-  /** The planned revision at which something last happened that another plan must look at before more begins. */
+  /** The `plannedRevision` at which a plan was last aborted. */
   turnedAt: number;
-  /** How far instances of clones have been told of what is done with others. */
+  /** The progress of clone notifications. */
   notices: Notice[];
-  /** Where each resource last ran, by its name on record. */
+  /** The node on which each resource last ran, by the resource name in `instances`. */
   lastNode: Record<string, string>;
   /** Where each promotable resource was last promoted. */
   lastPromoted: Record<string, string>;
   fencing: FencingOperation[];
   fenceRequests: RequestedFencing[];
   devices: Record<string, DeviceRecord>;
-  /** By node: its copies of replicated disks, as it last told. */
+  /** The last reported state of each node's replicated disks. */
   copies: Record<string, readonly ReplicatedCopy[]>;
-  /** One for each node that was unfenced or cut off. */
+  /** One record for each node that was unfenced or fabric-fenced. */
   unfencing: readonly UnfencingRecord[];
   moves: MoveRequest[];
   restarts: readonly RestartRequest[];
   agents: Record<string, AgentRecommendations | null>;
   settled: boolean;
-  /** Resources that cannot be brought to where they belong, with why, as of the last settling. */
+  /** The resources that were blocked when the cluster last settled, with the reasons. */
   blocked: { readonly resource: string; readonly why: string }[];
-  /** The journal entry that led to what is being done now. */
+  /** The event log entry that triggered the current work. */
   triggerSeq: number | null;
   /** The trigger of the transition that was announced last. */
   announcedTriggerSeq: number | null;
-  /** The journal entry of the plan that was announced last, while its work goes on. */
+  /** The event log entry of the last announced plan, while its work is in progress. */
   transitionSeq: number | null;
-  /** What is amiss with the services, as far as people are or will be told: see `news/`. */
+  /** The service incidents for which alerts have been or will be sent; see `news/`. */
   troubles: readonly Trouble[];
-  /** Resources that ran when everybody's state was last on disk alone: if they do not run now, nobody asked for that. */
+  /**
+   * The resources that were recorded as running when all members restarted from disk. If one is stopped now, the stop
+   * was unplanned.
+   */
   ranBefore: readonly string[];
-  /** The nodes without which something would run nowhere now; `null` before that was looked at. */
+  /** The nodes whose loss would leave a resource with no node to run on. `null` until first computed. */
   takeoverGaps: readonly TakeoverGap[] | null;
   lastRehearsal: Readonly<{
     node: string;
@@ -312,11 +336,11 @@ export interface ClusterState {
     isBack: boolean;
     failure?: string;
   }> | null;
-  /** In the order of the journal. */
+  /** The alerts that are still to be delivered, in event log order. */
   owedAlerts: readonly OwedAlert[];
-  /** Up to which entry it was asked who is to be told. */
+  /** The last event log entry that has been checked for alerts. */
   alertedSeq: number;
-  /** How many revisions were about what people are told alone, which no plan knows. */
+  /** The number of revisions that concerned only alerts, which plans ignore. */
   newsRevisions: number;
   dc: string | null;
   journal: StoredEntry[];
@@ -326,7 +350,7 @@ export interface ClusterState {
 export const LINEAGE_MAX = 256;
 export const JOURNAL_MAX = 2000;
 
-/** A cluster that has not been founded. */
+/** The state of a cluster before bootstrap. */
 export function emptyState(): ClusterState {
   return {
     revision: 0,
@@ -385,7 +409,7 @@ export function emptyState(): ClusterState {
   };
 }
 
-/** Rises with whatever plans may be made with. */
+/** A revision counter that increases only with changes that can affect a plan. */
 export const plannedRevision = ({ revision, lightRevisions, newsRevisions }: ClusterState): number =>
   revision - lightRevisions.private - newsRevisions;
 
@@ -394,5 +418,5 @@ export const findNode = (state: ClusterState, name: string): NodeRecord | undefi
 
 export { counts, hasDeadline, isLeaving, isMember } from '../nodes/node-machine.ts';
 
-/** Whether no agent of the node can be at work: it was isolated, has taken leave, or was never a member. */
+/** Whether no agent can be running on the node: it was fenced, shut down gracefully, or was never a member. */
 export const isGone = ({ condition }: NodeRecord): boolean => ['fenced', 'left', 'never-seen'].includes(condition);

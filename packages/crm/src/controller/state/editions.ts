@@ -1,12 +1,13 @@
 /**
- * The documents that were in force before the present one, so that people can compare with them and go back.
+ * Earlier configuration documents, which operators can compare with and roll back to.
  *
- * They are part of the state, because whoever is asked must know them, also a node that was away. The state travels to each node that joins
- * and is written often, so an earlier document is kept as what differs from its successor, and there is a limit to all of them together.
+ * They are replicated because every node must be able to serve them, even one that was offline. The state is sent to
+ * each joining node and written often, so each document is stored as a difference from its successor, and their total
+ * size is limited.
  */
 import type { ConfigurationRevision } from '../../contract/configuration-history.ts';
 
-/** How a document came into force. */
+/** When, why and by whom a document was applied. */
 export type Edition = Readonly<ConfigurationRevision>;
 
 /** An earlier document: the first `start` and the last `end` characters of its successor, with `text` between them. */
@@ -16,7 +17,7 @@ export interface EarlierEdition extends Edition {
   readonly text: string;
 }
 
-/** What the state has of documents. */
+/** The part of the state that holds the documents. */
 interface Documents {
   document: string;
   edition: Edition | null;
@@ -24,10 +25,12 @@ interface Documents {
 }
 
 const EARLIER_MAX = 100;
-/** Of the texts together. The latest is kept whatever its size: it is what people go back to. */
+/**
+ * The limit on all stored differences together. The latest is kept whatever its size, so that a rollback is possible.
+ */
 const EARLIER_CHARACTERS_MAX = 128 * 1024;
 
-/** Takes `document` into the state; the one before it becomes an earlier one. */
+/** Makes `document` the current document, and adds the previous one to the earlier documents. */
 export function succeed(state: Documents, document: string, edition: Edition): void {
   if (state.edition !== null) {
     state.earlier = withinLimits([...state.earlier, { ...state.edition, ...difference(state.document, document) }]);
@@ -55,7 +58,10 @@ function difference(document: string, successor: string): Pick<EarlierEdition, '
   return { start, end, text: document.slice(start, document.length - end) };
 }
 
-/** The largest number up to `limit` that fits, where with a number each smaller one fits: a large document is compared in milliseconds. */
+/**
+ * Finds the largest length up to `limit` that fits; all smaller lengths must fit too. Binary search compares large
+ * documents in milliseconds.
+ */
 function most(limit: number, fits: (length: number) => boolean): number {
   let [known, beyond] = [0, limit + 1];
   while (beyond - known > 1) {
@@ -71,7 +77,7 @@ export interface KeptDocument {
   readonly document: string;
 }
 
-/** Every document that is kept, the latest first. */
+/** Yields every stored document, newest first. */
 export function* editions(state: Documents): Generator<KeptDocument> {
   let { document } = state;
   if (state.edition !== null) yield { edition: state.edition, document };

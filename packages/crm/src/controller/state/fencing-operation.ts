@@ -22,7 +22,7 @@ export interface UnsettledOrder {
 }
 
 export interface FencingOperation {
-  /** The state's revision at which the operation began. It tells successive operations on one target apart. */
+  /** The state's revision at which the operation began. It distinguishes successive operations on one target. */
   readonly id: number;
   /** Rises with each step, including a step that was refused. The DC's state machine follows it. */
   steps: number;

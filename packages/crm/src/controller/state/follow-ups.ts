@@ -1,30 +1,33 @@
 /**
- * What begins as soon as operations in flight have succeeded, without a plan between.
+ * Follow-ups: operations that start as soon as operations in flight have succeeded, without a new plan.
  *
- * The DC decides it with each plan, and every member has it in its state. So the result that lets an operation begin is at once the order to
- * begin it, on all members and in the agreed order. It holds as long as everything goes as the plan had it: whatever else happens that a plan
- * depends on is a turn, and after a turn only another plan says what follows.
+ * The DC dispatches them with each plan, and they are part of the replicated state. So the result that an operation
+ * waits for also starts it, at the same position in the agreed order on all members. Any unplanned change to a plan's
+ * input aborts the plan, and no follow-up starts until the next one.
  */
 
 import { operationsInFlight } from '../instances/queries.ts';
 import type { Dispatch, DispatchedOperation, MessageBody } from '../messages.ts';
 import { type ClusterState, plannedRevision } from './cluster-state.ts';
 
-/** After these a plan goes on as it was made, unless what they tell is a failure: that is a turn by itself. */
+/** These messages do not abort the plan, unless they report a failure, which aborts it separately. */
 const AS_PLANNED: readonly MessageBody['type'][] = ['dispatch', 'settled', 'result', 'report'];
 
 export const goesAsPlanned = ({ type }: MessageBody): boolean => AS_PLANNED.includes(type);
 
-/** From here on nothing more begins before the next plan, and nothing follows that was decided before. */
+/** Aborts the plan. Drops its follow-ups, and invalidates those of dispatches that are not delivered yet. */
 export function turn(state: ClusterState): void {
   state.followUps = [];
   state.turnedAt = plannedRevision(state);
 }
 
-/** Whether a turn has come since the dispatch was decided. */
+/** Whether the plan was aborted after the DC decided on this dispatch. */
 export const isOvertaken = ({ turnedAt }: ClusterState, { revision }: Dispatch): boolean => revision < turnedAt;
 
-/** Takes over what follows the operations that are in flight now. What waits for others is left to the next plan. */
+/**
+ * Stores the follow-ups that depend only on operations in flight or on other stored follow-ups. The rest are left to
+ * the next plan.
+ */
 export function replaceFollowUps(state: ClusterState, followUps: NonNullable<Dispatch['followUps']>): void {
   const begun = new Set(operationsInFlight(state).map(({ operationId }) => operationId));
   const awaited = new Set(begun);
@@ -35,7 +38,7 @@ export function replaceFollowUps(state: ClusterState, followUps: NonNullable<Dis
   });
 }
 
-/** Notes the success of an operation, and returns those that waited for nothing else. They follow no more. */
+/** Records the success of an operation. Removes and returns the follow-ups that waited only for it. */
 export function takeFollowing(state: ClusterState, operationId: string): readonly DispatchedOperation[] {
   const left = state.followUps.map(({ after, operation }) => ({
     after: after.filter((id) => id !== operationId),

@@ -1,11 +1,13 @@
-/** Which resources are held, and by what: by their own name, that of their group or clone, their node's, or with the whole cluster. */
+/**
+ * Finds the overrides that apply to a resource: those on the resource, its group or clone, its node, or the cluster.
+ */
 import { type ClusterConfiguration, type PlacedPrimitive, placedPrimitives } from '../../configuration/index.ts';
 import type { Override } from '../../contract/overrides.ts';
 import type { ClusterState } from './cluster-state.ts';
 
 type Holds = readonly Readonly<Override>[];
 
-/** The names by which people mean a primitive. */
+/** The names by which an override can refer to a primitive. */
 const namesOf = ({ primitive, group, clone }: PlacedPrimitive): readonly (string | null | undefined)[] => [
   primitive.id,
   group,
@@ -15,7 +17,7 @@ const namesOf = ({ primitive, group, clone }: PlacedPrimitive): readonly (string
 /** The author of a maintenance mode that the configuration sets. */
 export const BY_CONFIGURATION = 'the configuration';
 
-/** What people have asked for, and what the document has left alone. */
+/** The overrides that operators have set, plus the maintenance modes that the configuration sets. */
 export function effectiveHolds(
   { holds, edition }: Pick<ClusterState, 'holds' | 'edition'>,
   configuration: ClusterConfiguration,
@@ -39,8 +41,8 @@ export function effectiveHolds(
 }
 
 /**
- * Whether anything may be started or stopped, or will be once a change that waits for it is in force. Where all that there is is left to
- * others, nothing is taken over either.
+ * Whether the cluster may start or stop any resource, now or once a change that waits for fencing is committed. If all
+ * resources are unmanaged, there is nothing to take over.
  */
 export function mayTakeOver(state: ClusterState, configuration: ClusterConfiguration): boolean {
   if (state.proposals.some(({ isolatesFirst }) => isolatesFirst)) return true;
@@ -67,15 +69,15 @@ export function unmanagedBy(
 
 export const isOfCluster = ({ node, resource }: Readonly<Override>): boolean => node === null && resource === null;
 
-/** What keeps the resource stopped, if anything. */
+/** The override that keeps the resource stopped, if any. */
 export const stopOf = (holds: Holds, placed: PlacedPrimitive): Readonly<Override> | undefined =>
   holds.find(({ kind, resource }) => kind === 'stop' && namesOf(placed).includes(resource));
 
-/** Whether people want the resource to run nowhere. */
+/** Whether the configuration or an override requires the resource to be stopped. */
 export const isKeptStopped = ({ holds }: Pick<ClusterState, 'holds'>, placed: PlacedPrimitive): boolean =>
   placed.meta.targetRole === 'Stopped' || stopOf(holds, placed) !== undefined;
 
-/** What has the resource left alone on the node, if anything; without a node: everywhere. */
+/** The override that puts the resource in maintenance mode on the node, if any. With a null node, on all nodes. */
 export const maintenanceOf = (
   holds: Holds,
   placed: PlacedPrimitive,

@@ -1,5 +1,5 @@
 /**
- * Writing the journal. Entries are made while a message is applied, so every member gives an entry the same number.
+ * Writes the event log. Entries are created while a message is applied, so every member gives an entry the same number.
  */
 
 import type { JournalEntry } from '../../contract/journal.ts';
@@ -7,7 +7,7 @@ import { type ClusterEvent, kindOf } from '../reporting/catalog.ts';
 import { type ClusterState, JOURNAL_MAX } from './cluster-state.ts';
 import { turn } from './follow-ups.ts';
 
-/** Who writes, and when by its own clock: taken from the message that is being applied. */
+/** The author of an entry and the time by its clock, both taken from the message that is being applied. */
 export interface Writer {
   readonly by: string;
   readonly epochMs: number;
@@ -67,7 +67,10 @@ export function writeEntry(state: ClusterState, writer: Writer, draft: EntryDraf
   return state.lastSeq;
 }
 
-/** Notes that `seq` is why the next plan is made, and that work may follow. */
+/**
+ * Aborts the current plan, records the entry `seq` as the trigger of the next one, and marks the cluster as not
+ * settled.
+ */
 export function trigger(state: ClusterState, seq: number): void {
   turn(state);
   state.triggerSeq = seq;

@@ -5,16 +5,19 @@ import type { ClusterState, ConfigurationVersion, LineageEntry, Proposal } from 
 import { LINEAGE_MAX } from './cluster-state.ts';
 import { succeed } from './editions.ts';
 
-/** A collision-resistant digest of a text; the shell gives SHA-256 in hexadecimal. */
+/** A collision-resistant digest of a text. The shell supplies SHA-256 in hexadecimal. */
 export type Digest = (text: string) => string;
 
-/** The digest of a document and of what is replicated with it. It is shown, and tells nothing of passwords: random secrets are among the users. */
+/**
+ * The digest of a document and the data versioned with it. Showing it reveals no passwords, because the user records
+ * contain random secrets.
+ */
 function contentDigest(digest: Digest, { document, attributes, holds, users }: Proposal): string {
   const sorted = Object.entries(attributes).sort(([left], [right]) => (left < right ? -1 : 1));
   return digest(JSON.stringify([document, sorted, holds, ...(users === undefined ? [] : [users])]));
 }
 
-/** Puts a proposal into force: it becomes the head of the lineage. */
+/** Commits a proposal, which becomes the head of the lineage. */
 export function bringIntoForce(state: ClusterState, proposal: Proposal, digest: Digest): ConfigurationVersion {
   const sequence = (state.version?.sequence ?? 0) + 1;
   const predecessor = state.version?.digest ?? '';
@@ -46,8 +49,8 @@ export function bringIntoForce(state: ClusterState, proposal: Proposal, digest: 
 }
 
 /**
- * How `theirs` relates to `ours`: equal, an ancestor of ours, a descendant, or diverged. Lineages are cut off at
- * {@link LINEAGE_MAX}; one that has been away for longer than that and shares no remembered version counts as diverged.
+ * How `theirs` relates to `ours`: equal, an ancestor, a descendant, or diverged. A lineage keeps only {@link
+ * LINEAGE_MAX} versions, so one that is further behind than that counts as diverged.
  */
 export function compareLineage(
   ours: readonly LineageEntry[],

@@ -1,4 +1,7 @@
-/** Tickets: what is said of them, and what plans know. They are kept among the attributes that agents write, because booth writes them. */
+/**
+ * Ticket changes, and the scheduler's model of tickets. Tickets are stored as agent attributes, because booth writes
+ * them.
+ */
 import type { TicketModel } from '@nyx/scheduler';
 import type { TicketState } from '../../contract/commands.ts';
 import type { AttributeChange } from '../messages.ts';
@@ -11,7 +14,7 @@ const ATTRIBUTES: Readonly<Record<TicketState, readonly [name: string, value: st
   active: ['standby', 'false'],
 };
 
-/** What is written when somebody brings a ticket into a state. */
+/** The attribute changes that put a ticket into `state`. */
 export function ticketChanges(ticket: string, state: TicketState, epochMs: number): readonly AttributeChange[] {
   const change = ([name, value]: readonly [string, string]): AttributeChange => ({
     scope: 'ticket',
@@ -24,7 +27,7 @@ export function ticketChanges(ticket: string, state: TicketState, epochMs: numbe
   return [change(ATTRIBUTES[state]), ...(state === 'granted' ? [change(grantedAt)] : [])];
 }
 
-/** The tickets that somebody has granted, revoked or given other attributes. */
+/** The scheduler's model of every ticket that has any attribute. */
 export const ticketModels = (table: AttributeTable): readonly TicketModel[] =>
   [...new Set(table.flatMap(({ scope, owner }) => (scope === 'ticket' ? [owner] : [])))].map((id) => {
     const { granted, standby, 'last-granted': last } = plannedValues(table, 'ticket', id);

@@ -1,44 +1,47 @@
 /**
- * What people are told of the service: what is amiss now, whether that was said, and what is still to be delivered.
+ * The state of alerting: the open service incidents, whether each was alerted, and the alerts still to be delivered.
  *
- * Replicated, so that whoever is in charge next goes on where the last one stopped, and says nothing twice.
+ * It is replicated, so that a new DC continues where the previous one stopped and does not repeat an alert.
  */
 
-/** What may be amiss: a top-level resource of the configuration, by its id; `null`: that another node could take over. */
+/** The subject of an incident: the id of a top-level resource, or `null` for failover readiness. */
 export type Subject = string | null;
 
-/** A service that does not run although it should, or the lack of a node that could take over. */
+/** An incident: a service that should run does not, or no node could take over. */
 export interface Trouble {
   readonly subject: Subject;
-  /** When all was last known to be well, by the civil time of whoever noted the trouble; `null`: nobody knows. */
+  /**
+   * When the subject was last known to be healthy, by the wall clock of the node that recorded the incident. `null` if
+   * unknown.
+   */
   readonly wellMs: number | null;
-  /** When it was noted, by the same clock. */
+  /** When the incident was recorded, by the same clock. */
   readonly notedMs: number;
   /** Where the service ran. */
   readonly node: string | null;
-  /** The journal entry that tells of the cause. */
+  /** The event log entry of the cause. */
   readonly causeSeq: number | null;
-  /** Nobody asked for it. */
+  /** The incident was unplanned: no operator requested it. */
   readonly isSudden: boolean;
-  /** Nothing more is known than that a node does not answer which runs the service, perhaps to this moment. */
+  /** The only evidence is that the service's node is unreachable. The service may still be running there. */
   readonly isUncertain: boolean;
   readonly isTold: boolean;
-  /** It was told by members that may not decide for the cluster, so others may not know. */
+  /** The alert was sent outside the primary partition, so other members may not know of it. */
   readonly isToldApart: boolean;
-  /** Since when all is well again; `null` while it is not. */
+  /** When the incident ended, or `null` while it lasts. */
   readonly overMs: number | null;
 }
 
-/** An entry of the journal that somebody is still to be told of. */
+/** An event log entry for which an alert still has to be delivered. */
 export interface OwedAlert {
   /** The id of the alert in the configuration. */
   readonly alert: string;
   readonly seq: number;
-  /** When it was written, by its writer's civil time. */
+  /** When the entry was written, by its writer's wall clock. */
   readonly atMs: number;
 }
 
-/** How many messages are kept for each alert; beyond it the oldest give way. */
+/** The maximum number of pending messages for each alert. Beyond it, the oldest are dropped. */
 export const OWED_MAX = 100;
-/** What is older is no news any more. */
+/** Events older than this are no longer alerted. */
 export const NEWS_MS = 86_400_000;

@@ -1,7 +1,8 @@
 /**
- * Names a change of the group's members, the same at every member: the ring, how often groups had changed in it by then, and every member with
- * its connection. The number tells apart the same members before and after somebody came and went; the members tell apart the parts of a ring
- * that ends, each of which counts for itself what the others have not received. So no name is used twice.
+ * An epoch identifies a group change, and is the same on every member. It consists of the ring, the number of the
+ * change in that ring, and every member with its connection. The number distinguishes the same members before and after
+ * another member joined and left. The members distinguish the partitions of a ring that is breaking up, each of which
+ * counts changes separately. So no epoch is used twice.
  */
 import type { GroupConfiguration, GroupMember } from '@nyx/membership/client';
 

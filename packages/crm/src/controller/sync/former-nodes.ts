@@ -1,17 +1,17 @@
 /**
- * What keeps members that have only their disks from beginning: a node with the key that has a quorum apart from them, because one of the two
- * was taken out of the cluster and does not know it. Neither can isolate the other, so whoever comes later starts nothing
- * (docs/decisions/0051).
+ * Detects a node list conflict: a peer has the cluster key and its own quorum, because one of the two nodes was removed
+ * from the cluster and does not know it. Neither can fence the other, so members that start from their disks wait and
+ * start no resources (docs/decisions/0051).
  *
- * It stops nothing, and members with live state go on: the finding is a warning there.
+ * A conflict stops no resources. Members with live state continue, and show a warning.
  */
 import type { ConflictingPeer } from '@nyx/membership/client';
 import type { Effects } from '../effects.ts';
 import type { Replica } from '../replica/replica.ts';
 
 /**
- * So many looks at the ring take four seconds: twice what it takes until a former node has heard of this one, or this one of its quorum. Looks are
- * counted and not seconds, because a host that stands still hears nothing.
+ * Ten polls of the ring take four seconds: twice the time that a former node needs to detect this node, or this node to
+ * detect its quorum. Polls are counted instead of seconds, because a stalled host receives nothing.
  */
 const LISTENING_LOOKS = 10;
 
@@ -25,19 +25,21 @@ function wordsFor({ node, address, isListed }: ConflictingPeer, replica: Replica
 }
 
 export class FormerNodeWatch {
-  /** What the ring has found, in words, or `null`. */
+  /** Describes the conflict that the ring has detected, or `null`. */
   finding: string | null = null;
   /** `null` before the first summary. */
   #looksLeft: number | null = null;
 
-  /** Called before each summary. Only a manager whose disk tells of a former node spends time on listening, and only as it begins. */
+  /**
+   * Called before each summary. A manager listens only at startup, and only if its stored state lists a former node.
+   */
   listen(replica: Replica): void {
     if (this.#looksLeft !== null) return;
     this.#looksLeft = replica.state.formerNodes.length > 0 ? LISTENING_LOOKS : 0;
     this.#tell(replica);
   }
 
-  /** Takes what one look at the ring has shown. */
+  /** Handles the result of one poll of the ring. */
   take(peers: readonly ConflictingPeer[], replica: Replica, effects: Effects): void {
     const finding = peers.map((peer) => wordsFor(peer, replica)).join('; ') || null;
     const isNews = finding !== this.finding || this.#looksLeft === 1;

@@ -1,14 +1,14 @@
 /**
- * What the members of a new epoch make of each other: whose copy of the state all go on with, and whether they may decide
- * for the cluster. They may if they are its *primary component*, of which there is one at a time.
+ * The agreement at the start of an epoch: whose replica the members continue with, and whether they are the *primary
+ * partition* (primary component), the one set of members that may make decisions for the cluster.
  *
- * The scheme is that of Amir and Tutu, "From Total Order to Database Replication" (2002), on the ring's extended virtual synchrony:
- * each copy keeps a record of the last primary component that it was part of, and the latest record wins. A primary component has a
- * majority of the configured votes, so any two have a member in common, who knows what was acknowledged. Two nodes have no
- * majority of their own: one goes on alone if it has lived without a break since both last agreed and the other is known to be
- * stopped, or if its disk names it as the sole last one.
+ * The scheme is from Amir and Tutu, "From Total Order to Database Replication" (2002), and relies on the ring's
+ * extended virtual synchrony. Each replica records the last primary partition that it belonged to, and the latest
+ * record wins. A primary partition has a majority of the configured votes, so any two share a member that knows what
+ * was acknowledged. One of two nodes has no majority. It continues alone if it has run without interruption since both
+ * last agreed and its peer is known to be stopped, or if its disk records it as the last survivor.
  *
- * A pure function of the members' summaries, so every member comes to the same answer without a further word.
+ * The agreement is a pure function of the summaries, so all members reach the same result without further messages.
  */
 import type { ClusterConfiguration } from '../../configuration/index.ts';
 import type { Summary } from '../messages.ts';
@@ -16,12 +16,12 @@ import type { ComponentRecord } from '../state/cluster-state.ts';
 import { compareLineage, missingVersions } from '../state/lineage.ts';
 
 /**
- * What members with live state may do.
+ * The role of a partition, which determines what its members may do.
  *
- * - `primary`: decide for the cluster.
- * - `contender`: one of two nodes that lost each other. It may isolate its peer, and is the primary component once it has; until then
- *   it acknowledges nothing.
- * - `apart`: stop what must be stopped, and restart in place.
+ * - `primary`: make decisions for the cluster.
+ * - `contender`: one of two nodes that lost contact. It may fence its peer, and becomes primary once that succeeds.
+ *   Until then it acknowledges nothing.
+ * - `apart`: only stop resources, and restart them in place.
  */
 export type Standing = 'primary' | 'contender' | 'apart';
 
@@ -39,27 +39,27 @@ export interface Waiting {
   readonly kind: 'waiting';
   readonly reason: string;
   readonly refused: readonly RefusedMember[];
-  /** The member that may go on from its disk once its peer has had time to show itself, or `null`. */
+  /** The last survivor, which may continue from its disk once its peer has had time to appear. Otherwise `null`. */
   readonly soleLast: string | null;
-  /** The peer of that member, where its fence devices must say first that it has no power: see `rivals.ts`. */
+  /** The last survivor's peer, if its fence devices must first report it as off; see `rivals.ts`. */
   readonly rival?: string;
-  /** They listen for former nodes, or one of them has found another quorum: see `former-nodes.ts`. */
+  /** The members are listening for former nodes, or one has detected a node list conflict; see `former-nodes.ts`. */
   readonly heldBy?: 'listening' | 'estrangement';
 }
 
 export interface Agreed {
   readonly kind: 'agreed';
   readonly standing: Standing;
-  /** Whose copy holds. */
+  /** The member whose replica wins. */
   readonly source: string;
-  /** The source has live state; otherwise it begins from its disk. */
+  /** The source has live state. Otherwise it loads the state from its disk. */
   readonly live: boolean;
-  /** Members whose copy is the source's already. */
+  /** The members whose replica already equals the source's. */
   readonly inStep: readonly string[];
-  /** Members that take the source's copy over. */
+  /** The members that must copy the source's replica. */
   readonly behind: readonly string[];
   readonly refused: readonly RefusedMember[];
-  /** Members that have versions of the configuration which the source has not. */
+  /** The members that have configuration versions which the source lacks. */
   readonly diverged: readonly { readonly name: string; readonly versions: string }[];
 }
 
@@ -69,13 +69,16 @@ type Place = ComponentRecord['majority'];
 const comparePlaces = (left: Place, right: Place): number => left.ringSeq - right.ringSeq || left.change - right.change;
 
 /**
- * The order of primary components: of two copies, the one with the later record knows more. What a majority has agreed on since is never undone by
- * those who went on by the word of a person.
+ * Orders primary partition records: the replica with the later record wins. Nodes that an operator forced to continue
+ * never overrule a later decision of a majority.
  */
 export const compareComponents = (left: ComponentRecord, right: ComponentRecord): number =>
   comparePlaces(left.majority, right.majority) || left.recoveries - right.recoveries || comparePlaces(left, right);
 
-/** The record of the primary component that follows on `latest`: later than that, whatever the disks have kept of the components between them. */
+/**
+ * Returns the record of the primary partition that follows `latest`. It always sorts after `latest`, even if disks have
+ * missed partitions in between.
+ */
 export function nextComponent(
   latest: ComponentRecord,
   next: Omit<ComponentRecord, 'majority'>,
@@ -97,14 +100,14 @@ export function nextComponent(
 export const votersOf = ({ nodes }: ClusterConfiguration): Summary['nodes'] =>
   nodes.map(({ name, id, votes }) => ({ name, id, votes }));
 
-/** Agrees on how to go on. `summaries` are those of all members, in ascending order of node id. */
+/** Computes the agreement. `summaries` are those of all members, in ascending order of node id. */
 export function agree(summaries: readonly Summary[]): Agreement {
   const agreement = agreeAmongThemselves(summaries);
   if (summaries.some(({ cameFrom }) => cameFrom !== null)) return agreement;
   const { refused } = agreement;
   const estrangement = summaries.find((summary) => summary.estrangement)?.estrangement;
   if (estrangement) return { ...waiting(estrangement), refused, heldBy: 'estrangement' };
-  // Whoever waits anyway listens meanwhile.
+  // Members that wait for another reason listen for former nodes during that wait.
   if (agreement.kind === 'waiting' || !summaries.some(({ isListening }) => isListening)) return agreement;
   const reason =
     'a node was removed from the configuration while offline; Nyx is briefly checking whether that node is running';
@@ -123,7 +126,10 @@ function agreeAmongThemselves(summaries: readonly Summary[]): Agreement {
   return agreed(standing, accepted, source, refused);
 }
 
-/** As {@link agree} where the members may decide whoever is absent: a person, or the record of the sole last one, says so. */
+/**
+ * Like {@link agree}, but the members become primary regardless of absent nodes: an operator or the last survivor's
+ * record allows it.
+ */
 export function goOnRegardless(summaries: readonly Summary[]): Agreement {
   const source = latestCopy(summaries);
   if (!source || source.founding === null) return agree(summaries);
@@ -132,7 +138,7 @@ export function goOnRegardless(summaries: readonly Summary[]): Agreement {
   return agreed('primary', accepted, source, refused);
 }
 
-/** Without a majority only live copies go on, and with them whoever knows no more than they do. The others wait. */
+/** Without a majority, only live replicas continue, with the members whose record is not newer. The others wait. */
 function goOnApart(accepted: readonly Summary[], refused: readonly RefusedMember[]): Agreement {
   const source = latestCopy(accepted.filter((summary) => summary.cameFrom !== null));
   if (!source) {
@@ -164,7 +170,10 @@ function agreed(
   };
 }
 
-/** The copy with the latest record; then one that is live, because it knows what runs; then one without a fault; then the one that heard most of that component. */
+/**
+ * Selects the source. It prefers a bootstrapped replica, then the latest record, then a live replica (which knows what
+ * is running), then one without a fault, then the one that applied the most messages in that primary partition.
+ */
 function latestCopy(summaries: readonly Summary[]): Summary | null {
   const ranked = [...summaries].sort(
     (left, right) =>
@@ -179,8 +188,8 @@ function latestCopy(summaries: readonly Summary[]): Summary | null {
 }
 
 /**
- * Equal copies: both live, from the same epoch, in which all members were given the same messages. Counters alone do not tell: two
- * members can have heard as much, each by itself.
+ * Two replicas are equal if both are live, come from the same epoch and have the same revision. The revision alone is
+ * not enough: two members can apply the same number of messages in separate partitions.
  */
 const isInStep = (summary: Summary, source: Summary): boolean =>
   summary === source ||
@@ -216,7 +225,7 @@ function standingOf(
   const live = source.cameFrom !== null;
   if (source.twoNode && present.length === 1) {
     const peer = source.absent.find((node) => node.name === absent[0]);
-    // A member that is refused is there and decides nothing.
+    // A rejected peer is present, and makes no decisions.
     if (live && refused.length > 0) return 'primary';
     return live ? standingAlone(source, peer) : waitAlone(source, peer);
   }
@@ -225,18 +234,18 @@ function standingOf(
 
 type AbsentNode = Summary['absent'][number];
 
-/** One of two nodes, alive since both last agreed. */
+/** The role of a lone node in a two-node cluster that has run without interruption since both nodes last agreed. */
 function standingAlone(source: Summary, peer: AbsentNode | undefined): Standing {
-  // Its peer could not write down that it is not alone any more, so it may go on alone as soon as it is back.
+  // The peer's disk still records it as the last survivor, so it may continue alone as soon as it returns.
   if (peer !== undefined && source.soleOnDisk === peer.name) return 'apart';
-  // That manager may have gone on alone before it ended.
+  // The peer's manager may have fabric-fenced this node and continued alone before it exited.
   if (peer?.state === 'without-manager' && source.mayBeCutOff) return 'contender';
-  // Its manager has ended, it has left or it was isolated: it can decide nothing by itself.
+  // A peer that has no manager, has left or was fenced cannot make decisions.
   const isStopped = peer !== undefined && ['without-manager', 'left', 'fenced'].includes(peer.state);
   return isStopped || !source.fencing ? 'primary' : 'contender';
 }
 
-/** One of two nodes, whose manager or host has begun anew. */
+/** The role of a lone node in a two-node cluster whose manager or host has restarted. */
 function waitAlone(source: Summary, peer: AbsentNode | undefined): Standing | Waiting {
   const name = peer?.name ?? 'the other node';
   const isSoleLast = source.component.members.length === 1 && source.component.members[0] === source.name;
@@ -249,7 +258,7 @@ function waitAlone(source: Summary, peer: AbsentNode | undefined): Standing | Wa
     const reason = `an operator may have let ${name} run the cluster alone while ${source.name} was down. ${source.name} queries the fence device every 10 seconds, and continues once ${name} is powered off or has joined`;
     return { ...waiting(reason, source.name), rival: name };
   }
-  // The ring has known it since both were there, so it cannot be somewhere on its way.
+  // The ring has already seen the peer and seen it go, so there is no need to wait for it to appear.
   if (peer && ['left', 'fenced', 'lost'].includes(peer.state)) return 'primary';
   return waiting(
     `${source.name} was the last active node; it gives ${name} a moment to join before continuing alone`,
@@ -257,7 +266,7 @@ function waitAlone(source: Summary, peer: AbsentNode | undefined): Standing | Wa
   );
 }
 
-/** Where no copy has a configuration the nodes must meet first, and their files must say the same. */
+/** Before bootstrap, all nodes must join (a majority without `wait-for-all`), and their files must be equal. */
 function foundingStanding(accepted: readonly Summary[], source: Summary): Standing | Waiting {
   const present = accepted.map((summary) => summary.name);
   const missing = source.nodes.map((node) => node.name).filter((name) => !present.includes(name));
@@ -311,7 +320,7 @@ function divergenceOf(
   source: Summary,
 ): readonly { readonly name: string; readonly versions: string }[] {
   const relation = compareLineage(source.lineage, summary.lineage);
-  // Of one component one member may have seen a change come into force a moment before another.
+  // Within one primary partition, one member may have seen a change committed just before another did.
   const isAhead = relation === 'descendant' && compareComponents(summary.component, source.component) !== 0;
   if (relation !== 'diverged' && !isAhead) return [];
   const apart = missingVersions(source.lineage, summary.lineage);

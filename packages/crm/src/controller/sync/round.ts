@@ -1,8 +1,8 @@
 /**
- * One round of coming into step, from a change of the group's members to the agreement and, for those behind, to the
- * state that they take over.
+ * One round of synchronization. It lasts from a group change to the agreement or, for members that are behind, until
+ * they have the snapshot.
  *
- * Messages that are delivered before the agreement are held by everybody: only then is it known what they may change.
+ * Every member queues the messages that are delivered before the agreement, because their validity depends on it.
  */
 import type { Envelope, Snapshot, Summary } from '../messages.ts';
 import { type Agreement, agree } from './primary-component.ts';
@@ -12,10 +12,10 @@ export interface SyncRound {
   readonly members: readonly number[];
   readonly summaries: Map<number, Summary>;
   agreement: Agreement | null;
-  /** What was delivered since the members changed and is not applied yet. */
+  /** The messages that were delivered since the group change and are not applied yet. */
   readonly held: Envelope[];
   readonly parts: string[];
-  /** The whole state of the source as it was at the sync point. */
+  /** The source's complete state at the sync point. */
   snapshot: string | null;
 }
 
@@ -30,8 +30,8 @@ export const startRound = (epoch: string, members: readonly number[]): SyncRound
 });
 
 /**
- * Takes a summary; true where it was the last one missing, or has members that wait agree on something else. That makes this place in the order
- * the sync point.
+ * Records a summary. Returns true if it is the last missing one, or if it changes the agreement of waiting members. Its
+ * position in the order is then the sync point.
  */
 export function takeSummary(round: SyncRound, node: number, summary: Summary): boolean {
   const before = round.agreement;
@@ -43,7 +43,9 @@ export function takeSummary(round: SyncRound, node: number, summary: Summary): b
   return JSON.stringify(round.agreement) !== JSON.stringify(before);
 }
 
-/** Takes a part of the snapshot; true once it is whole. Parts come in order, because the order is agreed. */
+/**
+ * Records a part of the snapshot. Returns true once the snapshot is complete. Agreed delivery keeps the parts in order.
+ */
 export function takePart(round: SyncRound, part: Snapshot): boolean {
   if (part.epoch !== round.epoch || round.snapshot !== null || part.part !== round.parts.length) return false;
   round.parts.push(part.text);
@@ -52,7 +54,7 @@ export function takePart(round: SyncRound, part: Snapshot): boolean {
   return true;
 }
 
-/** So many characters of a snapshot go into one message: well below what a ring takes in one piece. */
+/** The number of snapshot characters in one message, well below the ring's maximum message size. */
 export const PART_LENGTH = 100_000;
 
 export function splitSnapshot(epoch: string, text: string): readonly Snapshot[] {
