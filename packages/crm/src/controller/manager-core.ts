@@ -2,8 +2,7 @@
  * The resource manager's core: one member of the manager's process group.
  *
  * It connects the replica (the cluster state), the local role (what this member may do), the controller (the DC's
- * decisions) and the submissions (operators' commands). It is synchronous and deterministic: equal inputs give equal
- * effects.
+ * decisions) and the submissions (commands). It is synchronous and deterministic: equal inputs give equal effects.
  */
 
 import type { ClusterModel } from '@nyx/scheduler';
@@ -396,9 +395,7 @@ export class ManagerCore {
     }
   }
 
-  /**
-   * The facts that an operator needs before confirming that absent nodes are off. The shell adds whether they respond.
-   */
+  /** What an operator must know before confirming that absent nodes are off. The shell adds their reachability. */
   recovery(): Recovery {
     return recoveryView(this.statusInput(), [...(this.#replica.round?.summaries.values() ?? [])]);
   }
@@ -473,10 +470,7 @@ export class ManagerCore {
     return this.#replica.configuration;
   }
 
-  /**
-   * Whether this member may start resources that did not run here: it is a durable, online member of the primary
-   * partition.
-   */
+  /** Whether it may start resources that did not run here, as a durable, online member of the primary partition. */
   get mayStartAnew(): boolean {
     const { isPrimary, state, configuration } = this.#replica;
     const { name } = this.#options.self;
