@@ -21,12 +21,12 @@ export { instanceHistory, operationsInFlight } from './controller/instances/quer
 export { ManagerCore } from './controller/manager-core.ts';
 export type { AttributeChange } from './controller/messages.ts';
 export { AlertQueue } from './controller/news/alert-queue.ts';
-export { rehearse } from './controller/rehearsal.ts';
+export { dryRunCommand } from './controller/rehearsal.ts';
 export type { Environment } from './controller/replica/context.ts';
 export { messageOf, type StoredEntry } from './controller/reporting/catalog.ts';
 export { findAttribute } from './controller/state/agent-attributes.ts';
-export { type ClusterState, counts, isMember } from './controller/state/cluster-state.ts';
-export { editions } from './controller/state/editions.ts';
+export { type ClusterState, isMember, isOnline } from './controller/state/cluster-state.ts';
+export { documentRevisions } from './controller/state/editions.ts';
 export { pendingFencing } from './controller/state/fencing-operation.ts';
 export { unmanagedBy } from './controller/state/holds.ts';
 export { ticketChanges } from './controller/state/tickets.ts';

@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/device-slower-than-another.
 edits:
   - file: packages/crm/src/controller/fencing/delay.ts
     find: |
-      !node || node.isGivenUp || !isFencedForSilence(state, target)
+      !node || node.hasMissedDeadline || !isFencedOnlyForLoss(state, target)
     replace: |
-      !node || node.isGivenUp || isFencedForSilence(state, target)
+      !node || node.hasMissedDeadline || isFencedOnlyForLoss(state, target)

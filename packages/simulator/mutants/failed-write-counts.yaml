@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/disks-full-for-a-while.txt
 edits:
   - file: packages/crm/src/controller/disk-duty.ts
     find: |
-      trouble === null ? { type: 'durable', commandId } : failed
+      diskError === null ? { type: 'durable', commandId } : failed
     replace: |
-      trouble === '' ? failed : { type: 'durable', commandId }
+      diskError === '' ? failed : { type: 'durable', commandId }

@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/device-reports-running-host
 edits:
   - file: packages/crm/src/controller/replica/device-checks.ts
     find: |
-      if (check.word !== 'runs') return;
+      if (check.powerStatus !== 'runs') return;
     replace: |
-      if (check.word.length > 0) return;
+      if (check.powerStatus.length > 0) return;

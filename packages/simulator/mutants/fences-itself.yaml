@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/stop-fails-on-dc.txt
 edits:
   - file: packages/crm/src/controller/fencing/targets.ts
     find: |
-      [self, ...state.nodes.filter(counts)].map(({ name }) => name).filter((name) => name !== target)
+      [self, ...state.nodes.filter(isOnline)].map(({ name }) => name).filter((name) => name !== target)
     replace: |
-      [self, ...state.nodes.filter(counts)].map(({ name }) => name)
+      [self, ...state.nodes.filter(isOnline)].map(({ name }) => name)

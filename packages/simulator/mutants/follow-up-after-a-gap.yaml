@@ -3,6 +3,6 @@ caught-by: --systematic --scenario replanned-restart-2 --from 22
 edits:
   - file: packages/crm/src/controller/replica/replica.ts
     find: |
-      this.inStep && !this.#isTransitional
+      this.inSync && !this.#isTransitional
     replace: |
-      this.inStep
+      this.inSync

@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/joins-with-a-read-only-disk
 edits:
   - file: packages/crm/src/controller/member-reports.ts
     find: |
-      this.#reportCaughtUp(caughtUpAt, trouble, effects)
+      this.#reportCaughtUp(caughtUpAt, diskError, effects)
     replace: |
       this.#reportCaughtUp(caughtUpAt, null, effects)

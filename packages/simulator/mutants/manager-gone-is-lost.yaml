@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/all-managers-crash-at-once.
 edits:
   - file: packages/crm/src/controller/replica/presence.ts
     find: |
-      node.isGivenUp ? 'UNREACHABLE' : 'MANAGER_EXITED'
+      node.hasMissedDeadline ? 'UNREACHABLE' : 'MANAGER_EXITED'
     replace: |
       'UNREACHABLE'

@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/final-check-before-promotio
 edits:
   - file: packages/crm/src/controller/planning/safety.ts
     find: |
-      elsewhere.length < placesFor(configuration, rise)
+      elsewhere.length < maxNodesFor(configuration, activation)
     replace: |
-      rise.kind === 'promote' || elsewhere.length < placesFor(configuration, rise)
+      activation.kind === 'promote' || elsewhere.length < maxNodesFor(configuration, activation)

@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/final-check-before-start.tx
 edits:
   - file: packages/crm/src/controller/planning/safety.ts
     find: |
-      elsewhere.length < placesFor(configuration, rise)
+      elsewhere.length < maxNodesFor(configuration, activation)
     replace: |
-      rise.kind === 'start' || elsewhere.length < placesFor(configuration, rise)
+      activation.kind === 'start' || elsewhere.length < maxNodesFor(configuration, activation)

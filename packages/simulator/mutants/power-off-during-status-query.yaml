@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/no-power-off-during-status-
 edits:
   - file: packages/crm/src/controller/fencing/fencing-duty.ts
     find: |
-      askedMs + ANSWER_AWAITED_MS
+      askedMs + QUERY_WAIT_MAX_MS
     replace: |
       askedMs

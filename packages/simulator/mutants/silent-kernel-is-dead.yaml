@@ -5,4 +5,4 @@ edits:
     find: |
       this.#power.ask(view, target, effects)
     replace: |
-      effects.givenUp.push({ id: view.state.nodes.find(({ name }) => name === target)?.id ?? 0, incarnation })
+      effects.evicted.push({ id: view.state.nodes.find(({ name }) => name === target)?.id ?? 0, incarnation })

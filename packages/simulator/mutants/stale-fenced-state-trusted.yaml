@@ -3,5 +3,5 @@ caught-by: --script packages/simulator/test/clusters/majority-overridden-by-reco
 edits:
   - file: packages/crm/src/controller/replica/enter-component.ts
     find: |
-      if (!source.twoNode && recoveries === 0) doubtDepartures(state, source.rivals);
+      if (!source.twoNode && recoveries === 0) invalidateDepartures(state, source.unobservedPeers);
     replace: ''

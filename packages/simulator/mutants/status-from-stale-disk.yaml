@@ -3,7 +3,7 @@ caught-by: --script packages/simulator/test/clusters/no-status-from-stale-disk.t
 edits:
   - file: packages/crm/src/controller/status/resource-status.ts
     find: |
-      !isCurrent || node === undefined || !counts(node)
+      !isCurrent || node === undefined || !isOnline(node)
     replace: |
       node === undefined
   - file: packages/crm/src/controller/status/resource-status.ts

@@ -6,7 +6,7 @@
  * lifts that restriction once the peer has resynchronized. `drbd-unfence-peer` lifts it immediately.
  */
 import type { ResourceModel } from '@nyx/scheduler';
-import { claimOf } from '../controller/planning/constraint-models.ts';
+import { promotionRestrictionId } from '../controller/planning/constraint-models.ts';
 import { PROGRAM_EXIT } from './exit-codes.ts';
 import { primitivesIn } from './known-names.ts';
 import { type AgentProgram, type KnownCluster, type ProgramCall, ProgramFailure } from './program-call.ts';
@@ -27,7 +27,7 @@ export const claimLatestData: AgentProgram = async (call, cluster) => {
 export const releaseLatestData: AgentProgram = async (call, cluster) => {
   const known = await cluster.known();
   const resource = replicatedBy(call, known);
-  const isClaimed = known.model.constraints.locations.some(({ id }) => id === claimOf(resource));
+  const isClaimed = known.model.constraints.locations.some(({ id }) => id === promotionRestrictionId(resource));
   if (isClaimed) await cluster.submitWithRetry({ type: 'release-promotion', resource });
   return '';
 };

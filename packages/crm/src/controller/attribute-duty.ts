@@ -11,12 +11,12 @@ import type { ClusterState } from './state/cluster-state.ts';
 
 const TIMER = 'attributes/';
 
-const NOT_IN_STEP: Refusal = {
+const NOT_IN_SYNC: Refusal = {
   code: 'NYX_CLUSTER_NOT_READY',
   message: 'this node has not received the cluster state yet',
 };
 
-export class AttributeDuty {
+export class AttributeHandler {
   readonly #self: string;
   /** The state object that was last seen, and its attributes. */
   #state: ClusterState | null = null;
@@ -34,7 +34,7 @@ export class AttributeDuty {
    */
   write(input: Extract<InputBody, { type: 'write-attributes' }>, replica: Replica, effects: Effects): void {
     const { writeId, changes } = input;
-    const refusal = replica.inStep ? refusalByLimits(replica.state.agentAttributes, changes) : NOT_IN_STEP;
+    const refusal = replica.inSync ? refusalByLimits(replica.state.agentAttributes, changes) : NOT_IN_SYNC;
     if (refusal) effects.attributesWritten.push({ writeId, refusal });
     else effects.send.push({ type: 'attributes', writeId, changes: changes.map((change) => ({ ...change })) });
   }
@@ -51,9 +51,9 @@ export class AttributeDuty {
     if (node === this.#self && writeId !== null) effects.attributesWritten.push({ writeId, refusal: null });
   }
 
-  tend(replica: Replica, effects: Effects): void {
-    const { inStep, state } = replica;
-    if (!inStep) return;
+  follow(replica: Replica, effects: Effects): void {
+    const { inSync, state } = replica;
+    if (!inSync) return;
     if (this.#state !== null && this.#state !== state) this.#restore(state, effects);
     this.#state = state;
     this.#table = state.agentAttributes;
@@ -77,8 +77,8 @@ export class AttributeDuty {
     if (!id.startsWith(TIMER)) return false;
     const name = id.slice(TIMER.length);
     this.#delayed.delete(name);
-    const { epoch, inStep, state } = replica;
-    if (!inStep || state.dc !== this.#self) return true;
+    const { epoch, inSync, state } = replica;
+    if (!inSync || state.dc !== this.#self) return true;
     if (state.agentAttributes.some((attribute) => attribute.name === name && isDampened(attribute))) {
       effects.send.push({ type: 'dampened', epoch, name });
     }

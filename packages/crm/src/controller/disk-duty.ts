@@ -14,15 +14,15 @@ const WRITE_TIMER = 'disk/write';
 const SNAPSHOT_TIMER = 'disk/snapshot';
 const COMPONENT_TIMER = 'disk/component';
 /** The pause before a failed write is retried, when other members are waiting for it. */
-const TRY_AGAIN_MS = 1000;
+const RETRY_MS = 1000;
 /** How long a status change may stay unwritten. Configuration changes are written immediately. */
 const WRITE_DELAY_MS = 500;
 /** The same limit for transient and private attributes, which agents rewrite many times a minute. */
 const LIGHT_WRITE_DELAY_MS = 60_000;
 /** How long the source delays a snapshot for a joining member while its own write is pending. */
-const SNAPSHOT_PATIENCE_MS = 10_000;
+const SNAPSHOT_TIMEOUT_MS = 10_000;
 
-type Owed = Extract<
+type DiskConsequence = Extract<
   Consequence,
   { type: 'write' | 'snapshot' | 'diverged' | 'component-changed' | 'configuration-changed' }
 >;
@@ -31,14 +31,14 @@ type Owed = Extract<
 type Purpose =
   | { readonly type: 'command'; readonly commandId: string }
   | { readonly type: 'catch-up'; readonly epoch: string; readonly revision: number }
-  | { readonly type: 'component'; readonly epoch: string; readonly revision: number; readonly isAgain: boolean }
+  | { readonly type: 'component'; readonly epoch: string; readonly revision: number; readonly isRetry: boolean }
   | { readonly type: 'snapshot'; readonly epoch: string; readonly parts: readonly Snapshot[] };
 
-export class DiskDuty {
+export class DiskHandler {
   /** The error of the last write, or `null` if the disk is writable. */
-  trouble: string | null = null;
+  diskError: string | null = null;
   /** A diverged history that was saved to a file and still has to be reported to the other members. */
-  kept: { readonly versions: string; readonly file: string } | null = null;
+  savedDivergence: { readonly versions: string; readonly file: string } | null = null;
   /** The tokens of writes that were not made because the replica has a fault. The disk keeps the last good state. */
   readonly withheld: string[] = [];
   readonly #divergedDirectory: string;
@@ -47,7 +47,7 @@ export class DiskDuty {
   /** When the pending write is due, or `null` if there is none. */
   #pending: 'soon' | 'later' | null = null;
   /** The state's revision, not counting changes to transient and private attributes. */
-  #weight = 0;
+  #urgentRevision = 0;
   /** The state object whose event log is on disk up to `#writtenSeq`. */
   #state: ClusterState;
   #writtenSeq: number;
@@ -59,28 +59,28 @@ export class DiskDuty {
     this.#writtenSeq = recovered.lastSeq;
   }
 
-  take(owed: Owed, replica: Replica, effects: Effects): void {
-    switch (owed.type) {
+  take(consequence: DiskConsequence, replica: Replica, effects: Effects): void {
+    switch (consequence.type) {
       case 'write':
-        return this.#write(replica, effects, { type: 'command', commandId: owed.commandId });
+        return this.#write(replica, effects, { type: 'command', commandId: consequence.commandId });
       case 'component-changed':
         return this.#record(replica, effects, false);
       case 'configuration-changed':
         return this.#write(replica, effects, null);
       case 'snapshot': {
-        const { epoch, parts } = owed;
-        if (!owed.afterWrite) effects.send.push(...parts);
+        const { epoch, parts } = consequence;
+        if (!consequence.afterWrite) effects.send.push(...parts);
         else {
           this.#write(replica, effects, { type: 'snapshot', epoch, parts });
-          effects.timers.push({ type: 'arm', id: SNAPSHOT_TIMER, delayMs: SNAPSHOT_PATIENCE_MS });
+          effects.timers.push({ type: 'arm', id: SNAPSHOT_TIMER, delayMs: SNAPSHOT_TIMEOUT_MS });
         }
         return;
       }
       case 'diverged': {
-        const { state, versions } = owed;
+        const { state, versions } = consequence;
         const file = `${state.version?.sequence ?? 0}-${(state.version?.digest ?? '').slice(0, 12)}.yaml`;
         effects.writes.push({ type: 'diverged', file, text: JSON.stringify(state), document: state.document });
-        this.kept = { versions, file: `${this.#divergedDirectory}/${file}` };
+        this.savedDivergence = { versions, file: `${this.#divergedDirectory}/${file}` };
         return;
       }
     }
@@ -96,9 +96,9 @@ export class DiskDuty {
     else effects.send.push({ type: 'secret-unreadable', commandId, ...unreadable });
   }
 
-  #record(replica: Replica, effects: Effects, isAgain: boolean): void {
+  #record(replica: Replica, effects: Effects, isRetry: boolean): void {
     const { epoch, state } = replica;
-    this.#write(replica, effects, { type: 'component', epoch, revision: state.revision, isAgain });
+    this.#write(replica, effects, { type: 'component', epoch, revision: state.revision, isRetry });
   }
 
   writeForCatchingUp(replica: Replica, effects: Effects): void {
@@ -132,9 +132,9 @@ export class DiskDuty {
 
   /** Schedules a delayed write after a state change, so that one write also covers the changes that follow. */
   noteChange({ revision, lightRevisions }: ClusterState, effects: Effects): void {
-    const weight = revision - lightRevisions.private - lightRevisions.transient;
-    const when = weight === this.#weight ? 'later' : 'soon';
-    this.#weight = weight;
+    const urgentRevision = revision - lightRevisions.private - lightRevisions.transient;
+    const when = urgentRevision === this.#urgentRevision ? 'later' : 'soon';
+    this.#urgentRevision = urgentRevision;
     if (this.#pending === 'soon' || this.#pending === when) return;
     this.#pending = when;
     const delayMs = when === 'soon' ? WRITE_DELAY_MS : LIGHT_WRITE_DELAY_MS;
@@ -160,22 +160,22 @@ export class DiskDuty {
   }
 
   /** Records the result of a write. Returns true if the error has changed. */
-  note(trouble: string | null): boolean {
-    const isNews = trouble !== this.trouble;
-    this.trouble = trouble;
-    return isNews;
+  note(diskError: string | null): boolean {
+    const hasChanged = diskError !== this.diskError;
+    this.diskError = diskError;
+    return hasChanged;
   }
 
   /** Handles a finished or failed write. Returns the revision to report as caught up, or `null` for other writes. */
-  takeWritten(token: string | null, trouble: string | null, replica: Replica, effects: Effects): number | null {
+  takeWritten(token: string | null, diskError: string | null, replica: Replica, effects: Effects): number | null {
     const purpose = token === null ? undefined : this.#purposes.get(token);
     if (!purpose || token === null) return null;
     this.#purposes.delete(token);
     switch (purpose.type) {
       case 'command': {
         const { commandId } = purpose;
-        const failed = { type: 'not-durable', commandId, reason: trouble ?? '' } as const;
-        effects.send.push(trouble === null ? { type: 'durable', commandId } : failed);
+        const failed = { type: 'not-durable', commandId, reason: diskError ?? '' } as const;
+        effects.send.push(diskError === null ? { type: 'durable', commandId } : failed);
         return null;
       }
       case 'snapshot':
@@ -184,14 +184,14 @@ export class DiskDuty {
         return null;
       case 'component':
         if (purpose.epoch !== replica.epoch) return null;
-        if (trouble !== null) effects.timers.push({ type: 'arm', id: COMPONENT_TIMER, delayMs: TRY_AGAIN_MS });
-        if (trouble === null || !purpose.isAgain) {
-          effects.send.push({ type: 'recorded', epoch: purpose.epoch, revision: purpose.revision, trouble });
+        if (diskError !== null) effects.timers.push({ type: 'arm', id: COMPONENT_TIMER, delayMs: RETRY_MS });
+        if (diskError === null || !purpose.isRetry) {
+          effects.send.push({ type: 'recorded', epoch: purpose.epoch, revision: purpose.revision, diskError });
         }
         return null;
       case 'catch-up':
         if (purpose.epoch !== replica.epoch) return null;
-        if (trouble !== null) effects.timers.push({ type: 'arm', id: COMPONENT_TIMER, delayMs: TRY_AGAIN_MS });
+        if (diskError !== null) effects.timers.push({ type: 'arm', id: COMPONENT_TIMER, delayMs: RETRY_MS });
         return purpose.revision;
     }
   }

@@ -52,7 +52,7 @@ export type InputBody =
       readonly type: 'submit';
       readonly commandId: string;
       readonly command: ClusterCommand;
-      readonly asker: Requester;
+      readonly requester: Requester;
     }
   | ({ readonly type: 'operation-ended'; readonly operationId: string; readonly detection: string | null } & Ending)
   | ({
@@ -102,7 +102,7 @@ export type InputBody =
    * `off`: all devices of the level report the host as off. `on`: all replied, and at least one reports it as on.
    * Otherwise `null`.
    */
-  | { readonly type: 'power-checked'; readonly word: 'on' | 'off' | null }
+  | { readonly type: 'power-checked'; readonly powerStatus: 'on' | 'off' | null }
   | {
       readonly type: 'links';
       readonly links: readonly LinkView[];
@@ -113,7 +113,7 @@ export type InputBody =
       readonly detectionSkewMs: number;
     }
   /** This node has detected a local network failure, or (with null) the failure has ended. */
-  | { readonly type: 'impairment'; readonly trouble: LocalNetworkFailure | null }
+  | { readonly type: 'impairment'; readonly failure: LocalNetworkFailure | null }
   /** An alert was delivered to its recipient. */
   | { readonly type: 'alert-delivered'; readonly alert: string; readonly seq: number }
   /** Describes the alerts that this node could not deliver. `null` once all have been delivered. */
@@ -241,7 +241,7 @@ export interface AlertEffect {
   readonly alert: string;
   /** The wall-clock time of the event. */
   readonly atMs: number;
-  readonly news: AlertPayload;
+  readonly payload: AlertPayload;
 }
 
 /**
@@ -257,7 +257,7 @@ export interface Effects {
   /** Incarnations to report to the ring as fenced. */
   readonly fenced: { readonly id: number; readonly incarnation: number }[];
   /** Incarnations that are known to be dead. The ring removes them immediately. */
-  readonly givenUp: { readonly id: number; readonly incarnation: number }[];
+  readonly evicted: { readonly id: number; readonly incarnation: number }[];
   readonly replies: Reply[];
   /** The attribute writes of local agents that are now readable on this node, or were refused. */
   readonly attributesWritten: { readonly writeId: string; readonly refusal: Refusal | null }[];
@@ -286,7 +286,7 @@ export const noEffects = (): Effects => ({
   timers: [],
   agents: [],
   fenced: [],
-  givenUp: [],
+  evicted: [],
   replies: [],
   attributesWritten: [],
   alerts: null,

@@ -10,7 +10,7 @@ import type { Membership, Replica } from './replica/replica.ts';
 const RETRY_TIMER = 'founding/retry';
 const RETRY_MS = 5000;
 
-export class Founding {
+export class Bootstrapper {
   /** The id of the proposal that is pending or waiting for a retry. */
   #commandId = '';
   #attempts = 0;
@@ -18,8 +18,8 @@ export class Founding {
   /** Proposes the first configuration, unless there is a configuration or a pending proposal. */
   propose({ state, epoch }: Replica, { document, digest }: Membership['file'], effects: Effects): void {
     const allReady = state.nodes.every((node) => node.condition !== 'joining');
-    const isUnderWay = this.#commandId.startsWith(`bootstrap ${epoch} `);
-    if (state.version || state.proposals.length > 0 || !allReady || isUnderWay) return;
+    const isProposed = this.#commandId.startsWith(`bootstrap ${epoch} `);
+    if (state.version || state.proposals.length > 0 || !allReady || isProposed) return;
     if (document === null || digest === null) return;
     this.#attempts += 1;
     this.#commandId = `bootstrap ${epoch} ${this.#attempts}`;

@@ -16,7 +16,7 @@ import { renderEvent } from './reporting/catalog.ts';
 import { type ClusterState, findNode, isLeaving } from './state/cluster-state.ts';
 import { ticketModels } from './state/tickets.ts';
 import { warning } from './status/warning.ts';
-import type { Standing } from './sync/primary-component.ts';
+import type { PartitionRole } from './sync/primary-component.ts';
 
 const DIGEST_TIMER = 'freeze/digest';
 /** Long enough to keep the cost of the digest out of a failover, and to cover a burst of messages with one comparison. */
@@ -32,7 +32,7 @@ const isAllowed = (command: ClusterCommand): boolean =>
 interface FrozenView {
   readonly state: ClusterState;
   readonly configuration: ClusterConfiguration | null;
-  readonly standing: Standing;
+  readonly partitionRole: PartitionRole;
   readonly quorate: boolean;
 }
 
@@ -43,8 +43,8 @@ interface FrozenView {
 export function mayRunWhileFrozen(view: FrozenView, kind: string, node: string | null): boolean {
   if (kind === 'probe' || kind === 'monitor') return true;
   if (kind !== 'stop' && kind !== 'demote' && kind !== 'shutdown') return false;
-  const { state, configuration, standing, quorate } = view;
-  if (!quorate || standing === 'apart' || (node !== null && isLeaving(findNode(state, node)))) return true;
+  const { state, configuration, partitionRole, quorate } = view;
+  if (!quorate || partitionRole === 'apart' || (node !== null && isLeaving(findNode(state, node)))) return true;
   const held = ticketModels(state.agentAttributes).filter(({ granted, standby }) => granted && !standby);
   return (configuration?.constraints ?? []).some(
     (each) => each.kind === 'ticket' && !held.some(({ id }) => id === each.ticket),
@@ -124,14 +124,14 @@ export class Freeze {
       this.#isDigestDue = true;
       effects.timers.push({ type: 'arm', id: DIGEST_TIMER, delayMs: DIGEST_DELAY_MS });
     }
-    const { integrity, epoch, inStep, round, state, configuration, standing } = this.#replica;
+    const { integrity, epoch, inSync, round, state, configuration, partitionRole } = this.#replica;
     if (integrity.fault === null) return;
     // A member that still waits for a snapshot is about to lose its fault.
-    if (this.#announcedIn !== epoch && (inStep || round?.snapshot)) {
+    if (this.#announcedIn !== epoch && (inSync || round?.snapshot)) {
       this.#announcedIn = epoch;
       effects.send.push({ type: 'fault', epoch, ...integrity.fault });
     }
-    const view = { state, configuration, standing, quorate };
+    const view = { state, configuration, partitionRole, quorate };
     const planned = effects.agents.splice(0);
     effects.agents.push(
       ...planned.filter((work) => integrity.guard('checking an action', () => isSafeWithFault(view, work))),

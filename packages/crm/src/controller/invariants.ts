@@ -6,7 +6,7 @@
  */
 import { changesResource } from '@nyx/scheduler';
 import { isBusy } from './instances/instance-machine.ts';
-import { type ClusterState, counts, findNode } from './state/cluster-state.ts';
+import { type ClusterState, findNode, isOnline } from './state/cluster-state.ts';
 
 const areUnique = (values: readonly unknown[]): boolean => new Set(values).size === values.length;
 
@@ -14,8 +14,8 @@ const areUnique = (values: readonly unknown[]): boolean => new Set(values).size 
 const INVARIANTS: Readonly<Record<string, (state: ClusterState) => boolean>> = {
   'each node has one record': ({ nodes }) => areUnique(nodes.map(({ name }) => name)),
   'exactly the online nodes have a rank': ({ nodes, lastRank }) =>
-    nodes.every((node) => counts(node) === node.memberSince > 0 && node.memberSince <= lastRank),
-  'the DC is online': (state) => state.dc === null || counts(findNode(state, state.dc)),
+    nodes.every((node) => isOnline(node) === node.memberSince > 0 && node.memberSince <= lastRank),
+  'the DC is online': (state) => state.dc === null || isOnline(findNode(state, state.dc)),
   'an instance is busy exactly while an operation that changes it is in flight': ({ instances }) =>
     instances.every(
       ({ state, pending }) => isBusy(state) === pending.some(({ operation }) => changesResource(operation)),

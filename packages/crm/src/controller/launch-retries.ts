@@ -55,6 +55,6 @@ export class LaunchRetries {
     effects: Effects,
   ): void {
     this.#checking.delete(resource);
-    if (canLaunch && replica.inStep) effects.send.push({ type: 'launchable', resource });
+    if (canLaunch && replica.inSync) effects.send.push({ type: 'launchable', resource });
   }
 }

@@ -7,11 +7,11 @@ import { assertNever } from '@nyx/foundation';
 import type { LinkView } from '@nyx/membership/client';
 import type { ClusterConfiguration, FenceDevice } from '../configuration/index.ts';
 import { placedPrimitives, splitSecrets, unfencingDevices, useOf } from '../configuration/index.ts';
-import { AttributeDuty } from './attribute-duty.ts';
+import { AttributeHandler } from './attribute-duty.ts';
 import type { Effects, InputBody } from './effects.ts';
 import { FenceAgentRuns } from './fencing/agent-runs.ts';
 import { HolderWatch } from './fencing/holder-watch.ts';
-import { PowerCheckDuty } from './fencing/power-check-duty.ts';
+import { PowerCheckHandler } from './fencing/power-check-duty.ts';
 import { instanceHistory, makesRun, operationsInFlight } from './instances/queries.ts';
 import { LaunchRetries } from './launch-retries.ts';
 import type { Observed, Result, Unfencing } from './messages.ts';
@@ -19,7 +19,7 @@ import type { Controller } from './planning/controller.ts';
 import { changedMetadata } from './replica/agent-metadata.ts';
 import type { Consequence } from './replica/context.ts';
 import type { Replica } from './replica/replica.ts';
-import { type ClusterState, counts, findNode, isLeaving } from './state/cluster-state.ts';
+import { type ClusterState, findNode, isLeaving, isOnline } from './state/cluster-state.ts';
 
 type LocalReport = Extract<
   InputBody,
@@ -54,7 +54,7 @@ interface BegunUnfencing extends Pick<Unfencing, 'incarnation' | 'attempt' | 'de
   readonly run: number;
 }
 
-export class LocalDuties {
+export class LocalWorkHandler {
   readonly holder = new HolderWatch();
   readonly #self: string;
   readonly #described = new Set<string>();
@@ -64,21 +64,21 @@ export class LocalDuties {
   /** The live migrations that this node is sending, by operation id. */
   readonly #sending = new Map<string, NonNullable<Result['sent']>>();
   /** The migrations in `#sending` that this node has canceled because their target was fenced. */
-  readonly #givenUp = new Set<string>();
+  readonly #canceledMigrations = new Set<string>();
   /** The running unfencing of this node, and the latest one that was ordered since it began. */
   #unfencing: BegunUnfencing | null = null;
   #nextUnfencing: UnfencingOrder | null = null;
 
-  readonly #attributes: AttributeDuty;
-  readonly #powerChecks: PowerCheckDuty;
+  readonly #attributes: AttributeHandler;
+  readonly #powerChecks: PowerCheckHandler;
   readonly #launchRetries: LaunchRetries;
 
   constructor(self: string) {
     this.#self = self;
-    this.#attributes = new AttributeDuty(self);
+    this.#attributes = new AttributeHandler(self);
     this.#launchRetries = new LaunchRetries(self);
     this.#fenceAgents = new FenceAgentRuns(self);
-    this.#powerChecks = new PowerCheckDuty(self);
+    this.#powerChecks = new PowerCheckHandler(self);
   }
 
   /** Carries out this node's part of a consequence of an applied message. */
@@ -117,7 +117,7 @@ export class LocalDuties {
       case 'called-off': {
         const { node: target, device } = consequence;
         if (target !== this.#self) return;
-        effects.send.push({ type: 'power-checked', epoch: replica.epoch, device, target, word: 'runs' });
+        effects.send.push({ type: 'power-checked', epoch: replica.epoch, device, target, powerStatus: 'runs' });
         return;
       }
       case 'leave-begun':
@@ -165,8 +165,8 @@ export class LocalDuties {
         const { type: _, ...result } = input;
         const sent = this.#sending.get(input.operationId);
         this.#sending.delete(input.operationId);
-        const isGivenUp = this.#givenUp.delete(input.operationId) && result.status === 'cancelled';
-        const exitReason = sent && isGivenUp ? `the migration target ${sent.target} was fenced` : result.exitReason;
+        const wasCanceled = this.#canceledMigrations.delete(input.operationId) && result.status === 'cancelled';
+        const exitReason = sent && wasCanceled ? `the migration target ${sent.target} was fenced` : result.exitReason;
         effects.send.push({ type: 'result', ...result, exitReason, ...(sent ? { sent } : {}) });
         return;
       }
@@ -187,7 +187,7 @@ export class LocalDuties {
       }
       case 'device-tested': {
         const { device, failedFor, onFor, reason } = input;
-        if (replica.inStep) effects.send.push({ type: 'device-tested', device, failedFor, onFor, reason });
+        if (replica.inSync) effects.send.push({ type: 'device-tested', device, failedFor, onFor, reason });
         return;
       }
       case 'power-checked':
@@ -245,15 +245,15 @@ export class LocalDuties {
   }
 
   /** Does the local work that the current state requires, such as reading agent metadata and checking fence devices. */
-  tend(replica: Replica, effects: Effects): void {
+  follow(replica: Replica, effects: Effects): void {
     const { configuration, state } = replica;
-    this.#attributes.tend(replica, effects);
-    if (!configuration || !replica.inStep) return;
+    this.#attributes.follow(replica, effects);
+    if (!configuration || !replica.inSync) return;
     this.#launchRetries.follow(replica, effects);
     this.#fenceAgents.follow(replica, effects);
     this.holder.follow(replica, effects);
-    this.#endHopeless(state, effects);
-    this.#powerChecks.tend(replica, effects);
+    this.#cancelMigrationsToFenced(state, effects);
+    this.#powerChecks.follow(replica, effects);
     const agents = new Set(placedPrimitives(configuration).map(({ primitive }) => primitive.agent));
     const missing = [...agents].filter((agent) => !state.agents[agent] && !this.#described.has(agent));
     for (const agent of missing) this.#described.add(agent);
@@ -269,10 +269,10 @@ export class LocalDuties {
    * Cancels live migrations to fenced nodes. A powered-off host does not reject connections, so the agent would run
    * until its timeout while the resource is not monitored.
    */
-  #endHopeless(state: ClusterState, effects: Effects): void {
+  #cancelMigrationsToFenced(state: ClusterState, effects: Effects): void {
     for (const [operationId, { target }] of this.#sending) {
-      if (findNode(state, target)?.condition !== 'fenced' || this.#givenUp.has(operationId)) continue;
-      this.#givenUp.add(operationId);
+      if (findNode(state, target)?.condition !== 'fenced' || this.#canceledMigrations.has(operationId)) continue;
+      this.#canceledMigrations.add(operationId);
       effects.agents.push({ type: 'cancel', operationId });
     }
   }
@@ -287,19 +287,19 @@ export class LocalDuties {
   /** Returns false if the timer belongs to another component. */
   takeTimer(id: string, replica: Replica, effects: Effects): boolean {
     if (id === LEAVE_TIMER) {
-      this.#endStarts(replica, effects);
+      this.#cancelStarts(replica, effects);
       return true;
     }
     if (this.#launchRetries.takeTimer(id, replica, effects)) return true;
     if (this.#fenceAgents.takeTimer(id) || this.#powerChecks.takeTimer(id, replica, effects)) return true;
     if (id !== CHECK_TIMER) return this.#attributes.takeTimer(id, replica, effects);
-    if (replica.configuration && replica.inStep) this.#checkDevices(replica.configuration, effects);
+    if (replica.configuration && replica.inSync) this.#checkDevices(replica.configuration, effects);
     effects.timers.push({ type: 'arm', id: CHECK_TIMER, delayMs: CHECK_EVERY_MS });
     return true;
   }
 
   /** Cancels the operations that would activate a resource on this node, so that the shutdown waits only for stops. */
-  #endStarts({ state }: Replica, effects: Effects): void {
+  #cancelStarts({ state }: Replica, effects: Effects): void {
     if (!isLeaving(findNode(state, this.#self))) return;
     for (const { node, kind, operationId } of operationsInFlight(state)) {
       if (node === this.#self && makesRun(kind)) effects.agents.push({ type: 'cancel', operationId });
@@ -310,12 +310,12 @@ export class LocalDuties {
    * Returns the link state changes that this node must report. Of two online peers, the one with the lower name
    * reports.
    */
-  linkNews(before: readonly LinkView[], now: readonly LinkView[], replica: Replica): Observed['links'] {
+  linkChanges(before: readonly LinkView[], now: readonly LinkView[], replica: Replica): Observed['links'] {
     return now.flatMap((link) => {
       const known = before.find((other) => other.peer === link.peer && other.link === link.link);
-      const peerTells =
-        link.peer < this.#self && replica.state.nodes.some((node) => node.name === link.peer && counts(node));
-      if (!known || known.state === link.state || peerTells) return [];
+      const peerReports =
+        link.peer < this.#self && replica.state.nodes.some((node) => node.name === link.peer && isOnline(node));
+      if (!known || known.state === link.state || peerReports) return [];
       const { peer, localAddress, peerAddress } = link;
       return [{ peer, link: link.link, up: link.state === 'up', localAddress, peerAddress }];
     });

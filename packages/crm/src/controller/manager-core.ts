@@ -12,28 +12,28 @@ import type { Recovery } from '../contract/recovery.ts';
 import type { StatusView } from '../contract/status-view.ts';
 import { may } from './authority/authority.ts';
 import { isMembershipDurableFor } from './authority/durability.ts';
-import { DiskDuty } from './disk-duty.ts';
+import { DiskHandler } from './disk-duty.ts';
 import { type Effects, type Input, type InputBody, noEffects } from './effects.ts';
-import type { SilenceView } from './fencing/silence-duty.ts';
-import { Founding } from './founding.ts';
+import type { MissedHeartbeatView } from './fencing/silence-duty.ts';
+import { Bootstrapper } from './founding.ts';
 import { Freeze } from './freeze.ts';
 import { mayRunSomething } from './instances/queries.ts';
-import { Life } from './life/life.ts';
-import { LocalDuties } from './local-duties.ts';
+import { LocalRole } from './life/life.ts';
+import { LocalWorkHandler } from './local-duties.ts';
 import { MemberReports } from './member-reports.ts';
 import type { Envelope } from './messages.ts';
 import { Alerting } from './news/alerting.ts';
 import { clusterModel } from './planning/cluster-model.ts';
 import { Controller, type ControllerView } from './planning/controller.ts';
-import { planForNothing } from './planning/warm-up.ts';
-import { basisOf, type RehearsalBasis } from './rehearsal.ts';
+import { warmUpPlanner } from './planning/warm-up.ts';
+import { type DryRunBasis, dryRunBasisOf } from './rehearsal.ts';
 import type { Consequence, Environment } from './replica/context.ts';
 import { type Membership, Replica } from './replica/replica.ts';
 import { recoveryRefusal } from './replica/requests.ts';
 import { renderEntry } from './reporting/catalog.ts';
 import { RingWatch } from './ring-watch.ts';
 import { requestSecretCheck } from './secret-check.ts';
-import { type ClusterState, counts, findNode, plannedRevision } from './state/cluster-state.ts';
+import { type ClusterState, findNode, isOnline, plannedRevision } from './state/cluster-state.ts';
 import { recoveryView } from './status/recovery-view.ts';
 import { statusView } from './status/status-view.ts';
 import type { StatusInput } from './status/view-input.ts';
@@ -58,10 +58,10 @@ export class ManagerCore {
   readonly #controller = new Controller();
   readonly #submissions = new Submissions();
   readonly #alerting = new Alerting();
-  readonly #duties: LocalDuties;
-  readonly #disk: DiskDuty;
-  readonly #life = new Life(this.#controller.power);
-  readonly #founding = new Founding();
+  readonly #localWork: LocalWorkHandler;
+  readonly #disk: DiskHandler;
+  readonly #localRole = new LocalRole(this.#controller.power);
+  readonly #bootstrapper = new Bootstrapper();
   readonly #ring = new RingWatch();
   readonly #reports: MemberReports;
   readonly #freeze: Freeze;
@@ -73,8 +73,8 @@ export class ManagerCore {
   constructor(options: ManagerCoreOptions) {
     this.#options = options;
     this.#replica = new Replica(options.self, options.environment, options.recovered);
-    this.#duties = new LocalDuties(options.self.name);
-    this.#disk = new DiskDuty(options.divergedDirectory, this.#replica.state);
+    this.#localWork = new LocalWorkHandler(options.self.name);
+    this.#disk = new DiskHandler(options.divergedDirectory, this.#replica.state);
     this.#reports = new MemberReports(options.self.name, this.#replica, this.#ring, this.#disk);
     this.#freeze = new Freeze(this.#replica);
     this.#reportedSeq = this.#replica.state.lastSeq;
@@ -86,7 +86,7 @@ export class ManagerCore {
     this.#epochMs = input.epochMs;
     this.#effects = noEffects();
     this.#replica.integrity.guard(`handling the input "${input.type}"`, () => this.#step(input));
-    this.#freeze.finishStep(this.#isInCharge(), this.#quorate, this.#effects);
+    this.#freeze.finishStep(this.#isDc(), this.#quorate, this.#effects);
     return this.#effects;
   }
 
@@ -98,7 +98,7 @@ export class ManagerCore {
     if (this.#replica.state !== state || plannedRevision(state) !== planned) this.#noteChange();
     else if (state.revision !== revision) this.#disk.noteChange(state, this.#effects);
     this.#publishJournal();
-    this.#alerting.follow(this.#replica, this.#isInCharge(), this.#epochMs, this.#effects);
+    this.#alerting.follow(this.#replica, this.#isDc(), this.#epochMs, this.#effects);
     this.#reports.failWithheldWrites(this.#effects);
   }
 
@@ -128,11 +128,11 @@ export class ManagerCore {
         return this.#alerting.noteDelivered(input);
       case 'file-written':
         this.#replica.fileDigest = input.digest;
-        return this.#reports.takeTrouble(input, this.#effects);
+        return this.#reports.takeCondition(input, this.#effects);
       case 'impairment':
       case 'alert-trouble':
       case 'copies':
-        return this.#reports.takeTrouble(input, this.#effects);
+        return this.#reports.takeCondition(input, this.#effects);
       case 'clients-answered':
         return this.#controller.noteClients(input, this.#epochMs);
       case 'swept':
@@ -144,10 +144,10 @@ export class ManagerCore {
       case 'kernel-known':
         return this.#controller.noteKernel(this.#silenceView(), input, this.#effects);
       case 'power-known':
-        if (this.#life.takePower(input, this.#replica, this.#nowMs, this.#effects)) return;
+        if (this.#localRole.takePower(input, this.#replica, this.#nowMs, this.#effects)) return;
         return this.#controller.notePower(this.#silenceView(), this.#controllerView(), input, this.#effects);
       default:
-        return this.#duties.report(input, this.#replica, this.#controller, this.#nowMs, this.#effects);
+        return this.#localWork.report(input, this.#replica, this.#controller, this.#nowMs, this.#effects);
     }
   }
 
@@ -155,21 +155,21 @@ export class ManagerCore {
     const quorum = this.#ring.takeView(input.view);
     this.#ring.noteSilence(input.silentMs, this.#nowMs);
     this.#effects.statusChanged = true;
-    if (quorum && this.#isInCharge()) this.#reports.observe({ quorum }, this.#effects);
-    if (this.#isInCharge()) this.#reports.reportAbsent(this.#effects);
+    if (quorum && this.#isDc()) this.#reports.observe({ quorum }, this.#effects);
+    if (this.#isDc()) this.#reports.reportAbsent(this.#effects);
   }
 
   #takeSilence(silence: Extract<InputBody, { type: 'silence' }>): void {
     const name = this.#replica.nameOf(silence.node);
     if (!silence.isSilent) this.#ring.noteHeard(name, this.#nowMs);
-    if (!silence.isSilent) this.#duties.noteHeard(name, this.#effects);
+    if (!silence.isSilent) this.#localWork.noteHeard(name, this.#effects);
     this.#controller.noteSilence(this.#silenceView(), this.#controllerView(), name, silence, this.#effects);
   }
 
   /** The view for checking unreachable peers, on any member. `null` unless it is in sync and may fence. */
-  #silenceView(): SilenceView | null {
-    const { configuration, state, standing, inStep } = this.#replica;
-    if (!inStep || !configuration || !may({ state, configuration, standing, quorate: this.#quorate }, 'fence'))
+  #silenceView(): MissedHeartbeatView | null {
+    const { configuration, state, partitionRole, inSync } = this.#replica;
+    if (!inSync || !configuration || !may({ state, configuration, partitionRole, quorate: this.#quorate }, 'fence'))
       return null;
     return { self: this.#options.self, state, configuration, nowMs: this.#nowMs };
   }
@@ -195,7 +195,7 @@ export class ManagerCore {
 
   #takeMessage(envelope: Envelope): void {
     this.#freeze.takeMessage(envelope, this.#effects);
-    if (this.#duties.holder.take(envelope, this.#options.self.id)) return;
+    if (this.#localWork.holder.take(envelope, this.#options.self.id)) return;
     this.#replica.takeMessage(envelope);
     // This message can change the failover readiness in the status, although it causes no new plan.
     this.#effects.statusChanged ||= envelope.body.type === 'news';
@@ -228,7 +228,7 @@ export class ManagerCore {
       case 'restart-announced':
         return this.#controller.noteRestart(consequence, this.#nowMs);
       case 'refused':
-        this.#founding.noteRefused(consequence.commandId, this.#effects);
+        this.#bootstrapper.noteRefused(consequence.commandId, this.#effects);
         return this.#submissions.take(consequence, view, this.#effects);
       case 'accepted':
       case 'written':
@@ -248,26 +248,26 @@ export class ManagerCore {
       case 'configuration-changed':
         return this.#disk.take(consequence, this.#replica, this.#effects);
       default:
-        return this.#duties.take(consequence, this.#replica, this.#nowMs, this.#effects);
+        return this.#localWork.take(consequence, this.#replica, this.#nowMs, this.#effects);
     }
   }
 
   #takeAgreement({ agreement, commandId }: Extract<Consequence, { type: 'agreement' }>): void {
     const { name } = this.#options.self;
     const isApart =
-      agreement.kind !== 'waiting' && (agreement.standing === 'apart' || !agreement.inStep.includes(name));
+      agreement.kind !== 'waiting' && (agreement.partitionRole === 'apart' || !agreement.inSync.includes(name));
     const isRefused = agreement.refused.some((entry) => entry.name === name);
     if (isApart && !isRefused) this.#submissions.abandon(commandId, this.#effects);
-    this.#life.takeAgreement(agreement, this.#replica.state, name, this.#effects);
+    this.#localRole.takeAgreement(agreement, this.#replica.state, name, this.#effects);
   }
 
   #takeTimer(id: string): void {
-    if (this.#freeze.takeTimer(id, this.#isInCharge(), this.#effects)) return;
-    if (this.#life.takeTimer(id, this.#replica, this.#nowMs, this.#effects)) return;
+    if (this.#freeze.takeTimer(id, this.#isDc(), this.#effects)) return;
+    if (this.#localRole.takeTimer(id, this.#replica, this.#nowMs, this.#effects)) return;
     if (this.#disk.takeTimer(id, this.#replica, this.#effects)) return;
-    if (this.#duties.takeTimer(id, this.#replica, this.#effects)) return;
+    if (this.#localWork.takeTimer(id, this.#replica, this.#effects)) return;
     if (this.#submissions.takeTimer(id, this.#effects)) return;
-    if (this.#founding.takeTimer(id)) return this.#found();
+    if (this.#bootstrapper.takeTimer(id)) return this.#bootstrap();
     this.#controller.takeTimer(this.#controllerView(), id, this.#effects);
   }
 
@@ -275,21 +275,21 @@ export class ManagerCore {
   #noteChange(): void {
     this.#effects.statusChanged = true;
     this.#disk.noteChange(this.#replica.state, this.#effects);
-    if (this.#replica.inStep) this.#life.follow(this.#replica.state, this.#options.self.name, this.#effects);
-    this.#duties.tend(this.#replica, this.#effects);
+    if (this.#replica.inSync) this.#localRole.follow(this.#replica.state, this.#options.self.name, this.#effects);
+    this.#localWork.follow(this.#replica, this.#effects);
     this.#controller.noteState(this.#replica.state, this.#replica.configuration, this.#nowMs, this.#effects);
-    if (!this.#isInCharge()) return;
+    if (!this.#isDc()) return;
     this.#reports.reportAbsent(this.#effects);
-    this.#found();
+    this.#bootstrap();
     this.#controller.noteChange(this.#controllerView(), this.#effects);
   }
 
-  #found(): void {
-    if (this.#isInCharge()) this.#founding.propose(this.#replica, this.#options.self.file, this.#effects);
+  #bootstrap(): void {
+    if (this.#isDc()) this.#bootstrapper.propose(this.#replica, this.#options.self.file, this.#effects);
   }
 
-  #isInCharge(): boolean {
-    return this.#life.state === 'inCharge' && this.#replica.inStep;
+  #isDc(): boolean {
+    return this.#localRole.state === 'inCharge' && this.#replica.inSync;
   }
 
   /** Whether the members have quorum, or an operator has forced them to continue without it. */
@@ -302,25 +302,25 @@ export class ManagerCore {
   }
 
   #controllerView(): ControllerView | null {
-    return this.#isInCharge() ? this.#planningView() : null;
+    return this.#isDc() ? this.#planningView() : null;
   }
 
   #planningView(): ControllerView | null {
-    const { configuration, state, epoch, standing, inStep } = this.#replica;
-    if (!inStep || !configuration) return null;
+    const { configuration, state, epoch, partitionRole, inSync } = this.#replica;
+    if (!inSync || !configuration) return null;
     return {
       self: this.#options.self,
       epoch,
       state,
       configuration,
-      standing,
+      partitionRole,
       nowMs: this.#nowMs,
       epochMs: this.#epochMs,
       quorate: this.#quorate,
       detectionSkewMs: this.#ring.detectionSkewMs,
-      agreedHolder: this.#duties.holder.agreed,
+      agreedHolder: this.#localWork.holder.agreed,
       silentMs: (name) => this.#ring.silentForMs(name, this.#nowMs),
-      selfImpaired: this.#reports.troubles.impairment,
+      selfImpaired: this.#reports.conditions.networkFailure,
       isFrozen: this.#freeze.isFrozen,
       schedule: this.#options.environment.schedule,
       idPrefix: `${this.#options.self.name}-${this.#options.startId}`,
@@ -328,33 +328,33 @@ export class ManagerCore {
   }
 
   /** Runs the planner and discards the result; see `planning/warm-up.ts`. */
-  planForNothing(): void {
+  warmUpPlanner(): void {
     const view = this.#planningView();
-    if (view) planForNothing(view);
+    if (view) warmUpPlanner(view);
   }
 
   #submissionView(): SubmissionView {
-    const { state, configuration, standing, inStep } = this.#replica;
+    const { state, configuration, partitionRole, inSync } = this.#replica;
     return {
       state,
       configuration,
-      standing,
+      partitionRole,
       epochMs: this.#epochMs,
       quorate: this.#quorate,
       isRecovered: this.#isRecovered,
-      ready: inStep && counts(findNode(state, this.#options.self.name)),
-      reason: this.#life.reason,
+      ready: inSync && isOnline(findNode(state, this.#options.self.name)),
+      reason: this.#localRole.reason,
       schedule: this.#options.environment.schedule,
     };
   }
 
-  #submit({ commandId, command, asker }: Extract<InputBody, { type: 'submit' }>): void {
+  #submit({ commandId, command, requester }: Extract<InputBody, { type: 'submit' }>): void {
     if (this.#freeze.takeCommand(commandId, command, this.#effects)) return;
     const { epoch, round, state } = this.#replica;
     const isWaiting = round?.agreement?.kind === 'waiting' && state.founding !== null;
     // Waiting members apply no commands, so `recover` is sent as the message that ends the wait.
-    const goesOn = command.type === 'recover' && isWaiting;
-    const refusal = goesOn
+    const endsWait = command.type === 'recover' && isWaiting;
+    const refusal = endsWait
       ? recoveryRefusal(this.#replica.context({ name: this.#options.self.name, epochMs: 0 }), command.confirm)
       : refusalBeforeSending(this.#submissionView(), command, this.#options.self.name);
     if (refusal) {
@@ -363,16 +363,16 @@ export class ManagerCore {
     }
     this.#submissions.begin(commandId);
     this.#effects.send.push(
-      goesOn ? { type: 'go-on', epoch, recovery: { commandId } } : { type: 'command', commandId, command, asker },
+      endsWait ? { type: 'go-on', epoch, recovery: { commandId } } : { type: 'command', commandId, command, requester },
     );
   }
 
   #takeLinks(input: Extract<InputBody, { type: 'links' }>): void {
-    const changed = this.#duties.linkNews(this.#ring.links, input.links, this.#replica);
+    const changed = this.#localWork.linkChanges(this.#ring.links, input.links, this.#replica);
     const refusalsChanged = this.#ring.takeLinks(input);
     this.#ring.formerNodes.take(input.conflictingPeers, this.#replica, this.#effects);
     if (refusalsChanged || changed.length > 0) this.#effects.statusChanged = true;
-    if (changed.length > 0 && this.#replica.inStep) this.#reports.observe({ links: changed }, this.#effects);
+    if (changed.length > 0 && this.#replica.inSync) this.#reports.observe({ links: changed }, this.#effects);
   }
 
   #publishJournal(): void {
@@ -407,16 +407,16 @@ export class ManagerCore {
   }
 
   #statusInputWithoutPlan(): StatusInput {
-    const { state, configuration, inStep, standing, round, members } = this.#replica;
+    const { state, configuration, inSync, partitionRole, round, members } = this.#replica;
     return {
       self: this.#options.self,
       cluster: this.#options.cluster,
       epochMs: this.#epochMs,
-      life: this.#life.state,
-      lifeReason: this.#life.reason,
-      isCurrent: inStep,
+      localRole: this.#localRole.state,
+      localRoleReason: this.#localRole.reason,
+      isCurrent: inSync,
       state,
-      standing: inStep ? standing : 'apart',
+      partitionRole: inSync ? partitionRole : 'apart',
       agreement: round?.agreement ?? null,
       isRecovered: this.#isRecovered,
       members: members.map((member) => this.#replica.nameOf(member.node)),
@@ -427,32 +427,35 @@ export class ManagerCore {
       refusedPeers: this.#ring.refusedPeers,
       plan: null,
       detectionSkewMs: this.#ring.detectionSkewMs,
-      selfImpaired: this.#reports.troubles.impairment,
+      selfImpaired: this.#reports.conditions.networkFailure,
       localWarnings: [
         ...this.#freeze.warnings(),
-        ...localWarnings(this.#options.self.name, this.#disk.trouble, round?.agreement ?? null, this.#ring),
+        ...localWarnings(this.#options.self.name, this.#disk.diskError, round?.agreement ?? null, this.#ring),
       ],
     };
   }
 
   /** The scheduler's model of the cluster, or `null` while this member does not have the current state. */
   schedulerModel(): ClusterModel | null {
-    const { state, configuration, inStep } = this.#replica;
-    if (configuration === null || !inStep) return null;
+    const { state, configuration, inSync } = this.#replica;
+    if (configuration === null || !inSync) return null;
     return clusterModel({ state, configuration, epochMs: this.#epochMs, quorate: this.#quorate });
   }
 
   /** The input for a dry run of a command. */
-  rehearsalBasis(): RehearsalBasis {
-    return basisOf(this.#replica.context({ name: this.#options.self.name, epochMs: this.#epochMs }), this.#quorate);
+  dryRunBasis(): DryRunBasis {
+    return dryRunBasisOf(
+      this.#replica.context({ name: this.#options.self.name, epochMs: this.#epochMs }),
+      this.#quorate,
+    );
   }
 
   /** Whether a resource may be running on this node. True if this member cannot know. */
   mayRunSomething(): boolean {
-    const { state, configuration, inStep } = this.#replica;
+    const { state, configuration, inSync } = this.#replica;
     const { name } = this.#options.self;
     if (this.fault !== null) return true;
-    return !inStep || !counts(findNode(state, name)) || mayRunSomething(state, configuration, name);
+    return !inSync || !isOnline(findNode(state, name)) || mayRunSomething(state, configuration, name);
   }
 
   configurationDocument(): { readonly version: number; readonly digest: string; readonly document: string } {
@@ -471,10 +474,10 @@ export class ManagerCore {
   }
 
   /** Whether it may start resources that did not run here, as a durable, online member of the primary partition. */
-  get mayStartAnew(): boolean {
+  get mayStartNewResources(): boolean {
     const { isPrimary, state, configuration } = this.#replica;
     const { name } = this.#options.self;
-    const isCaughtUp = counts(findNode(state, name));
+    const isCaughtUp = isOnline(findNode(state, name));
     return isPrimary && isCaughtUp && configuration !== null && isMembershipDurableFor(state, configuration, name);
   }
 

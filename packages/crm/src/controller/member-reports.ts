@@ -1,41 +1,41 @@
 /** What this member reports to the others about itself: that it has caught up, its own problems, and its view of the ring. */
-import type { DiskDuty } from './disk-duty.ts';
+import type { DiskHandler } from './disk-duty.ts';
 import type { Effects } from './effects.ts';
 import type { Observed } from './messages.ts';
-import { OwnTroubles, type TroubleNews } from './own-troubles.ts';
+import { type ConditionReport, LocalConditions } from './own-troubles.ts';
 import type { Replica } from './replica/replica.ts';
 import type { RingWatch } from './ring-watch.ts';
 import { clientsReach } from './state/agent-attributes.ts';
 
 export class MemberReports {
-  readonly troubles = new OwnTroubles();
+  readonly conditions = new LocalConditions();
   readonly #self: string;
   readonly #replica: Replica;
   readonly #ring: RingWatch;
-  readonly #disk: DiskDuty;
+  readonly #disk: DiskHandler;
   /** The agents that a previous manager left running have ended. */
   #isSwept = false;
 
-  constructor(self: string, replica: Replica, ring: RingWatch, disk: DiskDuty) {
+  constructor(self: string, replica: Replica, ring: RingWatch, disk: DiskHandler) {
     this.#self = self;
     this.#replica = replica;
     this.#ring = ring;
     this.#disk = disk;
   }
 
-  observe(news: Partial<Observed>, effects: Effects): void {
+  observe(changes: Partial<Observed>, effects: Effects): void {
     const silentMs = this.#ring.silence();
-    effects.send.push({ type: 'observed', quorum: null, links: [], absent: [], silentMs, ...news });
+    effects.send.push({ type: 'observed', quorum: null, links: [], absent: [], silentMs, ...changes });
   }
 
   /** A member that is not in sync reports its problems later, when it has caught up. */
-  takeTrouble(input: Parameters<OwnTroubles['take']>[0], effects: Effects): void {
-    const news = this.troubles.take(input);
-    if (news.observed !== null) effects.statusChanged = true;
-    if (this.#replica.inStep) this.#report(news, effects);
+  takeCondition(input: Parameters<LocalConditions['take']>[0], effects: Effects): void {
+    const changes = this.conditions.take(input);
+    if (changes.observed !== null) effects.statusChanged = true;
+    if (this.#replica.inSync) this.#report(changes, effects);
   }
 
-  #report({ observed, isReached }: TroubleNews, effects: Effects): void {
+  #report({ observed, isReached }: ConditionReport, effects: Effects): void {
     if (observed !== null) this.observe(observed, effects);
     if (isReached !== null) effects.send.push(clientsReach(this.#self, isReached));
   }
@@ -44,7 +44,7 @@ export class MemberReports {
   reportAbsent(effects: Effects): void {
     const { state, epoch, members } = this.#replica;
     const present = members.map((member) => this.#replica.nameOf(member.node));
-    const absent = this.#ring.absentNews(state, epoch, present);
+    const absent = this.#ring.absentChanges(state, epoch, present);
     if (absent.length > 0) this.observe({ absent }, effects);
   }
 
@@ -61,22 +61,22 @@ export class MemberReports {
     else this.#reportCaughtUp(this.#replica.state.revision, null, effects);
   }
 
-  #reportCaughtUp(revision: number, trouble: string | null, effects: Effects): void {
+  #reportCaughtUp(revision: number, diskError: string | null, effects: Effects): void {
     if (!this.#replica.mustCatchUp) return;
-    effects.send.push({ type: 'caught-up', epoch: this.#replica.epoch, revision, trouble });
-    this.#report(this.troubles.all(this.#disk.trouble), effects);
-    const { kept } = this.#disk;
-    if (kept) effects.send.push({ type: 'diverged', ...kept });
-    this.#disk.kept = null;
+    effects.send.push({ type: 'caught-up', epoch: this.#replica.epoch, revision, diskError });
+    this.#report(this.conditions.all(this.#disk.diskError), effects);
+    const { savedDivergence } = this.#disk;
+    if (savedDivergence) effects.send.push({ type: 'diverged', ...savedDivergence });
+    this.#disk.savedDivergence = null;
   }
 
   /** A member without a writable disk stays in the cluster, because its peers have the state. Changes are refused meanwhile. */
-  takeWritten(token: string | null, trouble: string | null, effects: Effects): void {
-    if (this.#disk.note(trouble)) {
+  takeWritten(token: string | null, diskError: string | null, effects: Effects): void {
+    if (this.#disk.note(diskError)) {
       effects.statusChanged = true;
-      if (this.#replica.inStep) this.observe({ disk: trouble }, effects);
+      if (this.#replica.inSync) this.observe({ disk: diskError }, effects);
     }
-    this.#endWrite(token, trouble, effects);
+    this.#endWrite(token, diskError, effects);
   }
 
   /** Reports the writes that were withheld because of a fault as failed, so that the other members do not wait for them. */
@@ -85,8 +85,8 @@ export class MemberReports {
       this.#endWrite(token, 'its cluster state is inconsistent', effects);
   }
 
-  #endWrite(token: string | null, trouble: string | null, effects: Effects): void {
-    const caughtUpAt = this.#disk.takeWritten(token, trouble, this.#replica, effects);
-    if (caughtUpAt !== null) this.#reportCaughtUp(caughtUpAt, trouble, effects);
+  #endWrite(token: string | null, diskError: string | null, effects: Effects): void {
+    const caughtUpAt = this.#disk.takeWritten(token, diskError, this.#replica, effects);
+    if (caughtUpAt !== null) this.#reportCaughtUp(caughtUpAt, diskError, effects);
   }
 }

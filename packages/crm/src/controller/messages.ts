@@ -12,7 +12,7 @@ import { Described, Launchable, SecretUnreadable } from './agent-messages.ts';
 import { DeviceChecked, DeviceTested, PowerChecked } from './fencing/device-messages.ts';
 import { Fencing } from './fencing/fencing-messages.ts';
 import { Count, Epoch, Name, Nullable, OneOf, Texts } from './message-parts.ts';
-import { AlertsDelivered, News } from './news/news-messages.ts';
+import { AlertsDelivered, IncidentUpdate } from './news/news-messages.ts';
 import { ChangedAttributes, PlanAnnouncement } from './reporting/plan-events.ts';
 import { DigestMessage, FaultMessage, ResyncMessage } from './sync/integrity-messages.ts';
 
@@ -79,17 +79,17 @@ export const Summary = Type.Object({
    * The subjects of incidents that were alerted outside the primary partition. Other members may not know of those
    * alerts.
    */
-  toldApart: Type.Array(Nullable(Name)),
+  alertedOutsidePrimary: Type.Array(Nullable(Name)),
   /** Identifies the current boot of its host. */
   boot: Type.String(),
   /** Nodes that may have run the cluster while its host was off, regardless of what its disk records. */
-  rivals: Type.Array(Name),
+  unobservedPeers: Type.Array(Name),
   /** A peer that it lost may have fabric-fenced it and continued alone. */
-  mayBeCutOff: Type.Boolean(),
+  mayBeFabricFenced: Type.Boolean(),
   /** It is still listening for former nodes; see `sync/former-nodes.ts`. */
   isListening: Type.Boolean(),
   /** Describes a peer that has its own quorum because only one of the two nodes lists the other. */
-  estrangement: Nullable(Type.String()),
+  nodeListConflict: Nullable(Type.String()),
   /** The highest feature level that the member supports. */
   featureLevel: Count,
   /** The feature level that a node needs in order to read the configuration in this member's replica. */
@@ -117,7 +117,7 @@ export const CaughtUp = Type.Object({
   type: Type.Literal('caught-up'),
   epoch: Epoch,
   revision: Count,
-  trouble: Nullable(Type.String()),
+  diskError: Nullable(Type.String()),
 });
 
 /**
@@ -128,14 +128,14 @@ export const Recorded = Type.Object({
   type: Type.Literal('recorded'),
   epoch: Epoch,
   revision: Count,
-  trouble: Nullable(Type.String()),
+  diskError: Nullable(Type.String()),
 });
 
 /**
  * Ends the wait for absent nodes. The members continue from their disks, either because the sender is the last survivor
  * or because an operator has confirmed that the other nodes are off.
  */
-export const GoOn = Type.Object({
+export const ContinueMessage = Type.Object({
   type: Type.Literal('go-on'),
   epoch: Epoch,
   /** The operator's `recover` command, or null for the last survivor. */
@@ -156,11 +156,11 @@ const Command = Type.Object({
   type: Type.Literal('command'),
   commandId: Name,
   command: ClusterCommand,
-  asker: Requester,
+  requester: Requester,
 });
 
 /** Proposes the first configuration version of a new cluster. */
-export const Found = Type.Object({
+export const BootstrapMessage = Type.Object({
   type: Type.Literal('found'),
   commandId: Name,
   document: Type.String(),
@@ -172,42 +172,42 @@ export const Durable = Type.Object({ type: Type.Literal('durable'), commandId: N
 /** The sender could not write the proposal to disk. */
 export const NotDurable = Type.Object({ type: Type.Literal('not-durable'), commandId: Name, reason: Type.String() });
 
-const InstancePlaces = Type.Array(Type.Object({ resource: Name, node: Name }));
+const InstanceLocations = Type.Array(Type.Object({ resource: Name, node: Name }));
 
 /** Where the instances of a clone run and will run. Agents receive these lists with clone notifications. */
 const InstanceLists = Type.Object({
-  start: InstancePlaces,
-  stop: InstancePlaces,
-  promote: InstancePlaces,
-  demote: InstancePlaces,
-  active: InstancePlaces,
-  promoted: InstancePlaces,
-  unpromoted: InstancePlaces,
+  start: InstanceLocations,
+  stop: InstanceLocations,
+  promote: InstanceLocations,
+  demote: InstanceLocations,
+  active: InstanceLocations,
+  promoted: InstanceLocations,
+  unpromoted: InstanceLocations,
   inactive: Type.Array(Name),
   availableNodes: Type.Array(Name),
   allNodes: Type.Array(Name),
 });
 export type InstanceLists = Static<typeof InstanceLists>;
 
-const ToldOperation = OneOf('start', 'stop', 'promote', 'demote');
+const NotifiedOperation = OneOf('start', 'stop', 'promote', 'demote');
 
 /** The progress of a clone's notifications; see `planning/notices.ts`. */
-const Notice = Type.Object({
+const NotificationProgress = Type.Object({
   clone: Name,
   /** The event log entry that triggered the work. The lists are rebuilt when the trigger changes. */
   triggerSeq: Nullable(Count),
   lists: InstanceLists,
   round: Nullable(
     Type.Object({
-      operation: ToldOperation,
+      operation: NotifiedOperation,
       /** The `pre` notifications, the operation itself, or the `post` notifications. */
       phase: OneOf('before', 'meanwhile', 'after'),
       /** The instances on which the operation runs, named as in the replicated state. */
-      instances: InstancePlaces,
+      instances: InstanceLocations,
     }),
   ),
 });
-export type Notice = Static<typeof Notice>;
+export type NotificationProgress = Static<typeof NotificationProgress>;
 
 /** The clone settings that are passed to an instance's agent. */
 const CloneFacts = Type.Object({
@@ -247,7 +247,7 @@ const Operation = Type.Object({
   notify: Nullable(
     Type.Object({
       lists: InstanceLists,
-      event: Nullable(Type.Object({ type: OneOf('pre', 'post'), operation: ToldOperation })),
+      event: Nullable(Type.Object({ type: OneOf('pre', 'post'), operation: NotifiedOperation })),
     }),
   ),
 });
@@ -278,7 +278,7 @@ export const Dispatch = Type.Object({
   /** The nodes that may complete their graceful shutdown now. */
   shutdowns: Type.Array(Name),
   /** The new progress of clone notifications. */
-  notices: Type.Array(Notice),
+  notifications: Type.Array(NotificationProgress),
 });
 export type Dispatch = Static<typeof Dispatch>;
 export type DispatchedOperation = Dispatch['operations'][number];
@@ -353,9 +353,9 @@ export const Observed = Type.Object({
   /** Why the sender cannot write its state, or null if it can again. */
   disk: Type.Optional(Nullable(Type.String())),
   /** The sender's local network failure, or null if the failure has ended. */
-  impairment: Type.Optional(Nullable(Type.String())),
+  networkFailure: Type.Optional(Nullable(Type.String())),
   /** Describes the alerts that the sender could not deliver, or null if it has delivered all. */
-  alertTrouble: Type.Optional(Nullable(Type.String())),
+  alertError: Type.Optional(Nullable(Type.String())),
   /** The state of the sender's replicated disks. */
   copies: Type.Optional(
     Type.Array(
@@ -412,13 +412,13 @@ export const MESSAGE_SCHEMAS = {
   snapshot: Snapshot,
   'caught-up': CaughtUp,
   recorded: Recorded,
-  'go-on': GoOn,
+  'go-on': ContinueMessage,
   digest: DigestMessage,
   fault: FaultMessage,
   resync: ResyncMessage,
   overdue: Overdue,
   command: Command,
-  found: Found,
+  found: BootstrapMessage,
   durable: Durable,
   'not-durable': NotDurable,
   'secret-unreadable': SecretUnreadable,
@@ -437,7 +437,7 @@ export const MESSAGE_SCHEMAS = {
   diverged: Diverged,
   attributes: Attributes,
   dampened: Dampened,
-  news: News,
+  news: IncidentUpdate,
   'alerts-delivered': AlertsDelivered,
 } as const;
 

@@ -7,8 +7,8 @@ import { listed } from '@nyx/foundation';
 import { placedPrimitives, primitiveOf, withoutNumber } from '../configuration/index.ts';
 import type { CommandOutcome } from '../contract/commands.ts';
 import { removedFrom } from './instances/configuration-changes.ts';
-import type { Whereabout, Whereabouts } from './replica/context.ts';
-import { remainsOf } from './replica/whereabouts.ts';
+import type { ResourceLocation, ResourceLocations } from './replica/context.ts';
+import { nodesStillRunning } from './replica/whereabouts.ts';
 import { messageOf } from './reporting/catalog.ts';
 import type { ClusterState } from './state/cluster-state.ts';
 
@@ -17,9 +17,9 @@ type Move = CommandOutcome['moved'][number];
 /** `seq` is the command's event log entry, and `before` holds the locations before the command took effect. */
 export function outcomeSince(
   seq: number,
-  before: Whereabouts,
+  before: ResourceLocations,
   state: ClusterState,
-  now: Whereabouts,
+  now: ResourceLocations,
 ): Omit<CommandOutcome, 'settled'> {
   const moved = [
     ...[...now.of].flatMap(([resource, place]) => {
@@ -29,10 +29,10 @@ export function outcomeSince(
     ...removedFrom(before.configuration, now.configuration).flatMap((placed) => {
       const { id } = placed.primitive;
       const from = before.of.get(id)?.running ?? [];
-      const to = remainsOf(state, before.configuration, placed);
+      const to = nodesStillRunning(state, before.configuration, placed);
       return from.length + to.length === 0
         ? []
-        : [{ resource: id, from: inWords(from), to: inWords(to), isPromotion: false, isRemoved: true }];
+        : [{ resource: id, from: nodeListText(from), to: nodeListText(to), isPromotion: false, isRemoved: true }];
     }),
   ];
   const incidents = incidentsSince(seq, state);
@@ -64,10 +64,15 @@ function incidentsSince(seq: number, { journal }: ClusterState): NonNullable<Com
  * For a promotable resource that was or is promoted, the move is that of the promoted role, because its instances run
  * wherever they can. A resource on an unreachable node has moved once it runs elsewhere.
  */
-function moveOf(resource: string, before: Whereabout | undefined, now: Whereabout, isPromotable: boolean): Move | null {
+function moveOf(
+  resource: string,
+  before: ResourceLocation | undefined,
+  now: ResourceLocation,
+  isPromotable: boolean,
+): Move | null {
   const isPromotion = isPromotable && (before?.promoted.length ?? 0) + now.promoted.length > 0;
-  const of = (place: Whereabout | undefined): string | null =>
-    place ? (inWords(isPromotion ? place.promoted : place.running) ?? inWords(place.outOfReach)) : null;
+  const of = (place: ResourceLocation | undefined): string | null =>
+    place ? (nodeListText(isPromotion ? place.promoted : place.running) ?? nodeListText(place.unreachableOn)) : null;
   const [from, to] = [of(before), of(now)];
   return from === to ? null : { resource, from, to, isPromotion, isRemoved: false };
 }
@@ -75,9 +80,9 @@ function moveOf(resource: string, before: Whereabout | undefined, now: Whereabou
 /** The resources that run on the same node as before, and have been started there since `seq`. */
 function restartedSince(
   seq: number,
-  before: Whereabouts,
+  before: ResourceLocations,
   { journal }: ClusterState,
-  now: Whereabouts,
+  now: ResourceLocations,
 ): CommandOutcome['restarted'] {
   const starts = journal.filter(
     (entry) => entry.seq > seq && entry.kind === 'operation-finished' && entry.data.operation === 'start',
@@ -89,9 +94,10 @@ function restartedSince(
     const on = (now.of.get(id)?.running ?? []).filter(
       (node) => before.of.get(id)?.running.includes(node) && own.some((entry) => entry.node === node),
     );
-    const words = inWords(on);
-    return words === null ? [] : [{ resource: id, on: words }];
+    const nodesText = nodeListText(on);
+    return nodesText === null ? [] : [{ resource: id, on: nodesText }];
   });
 }
 
-const inWords = (nodes: readonly string[]): string | null => (nodes.length === 0 ? null : listed(nodes.toSorted()));
+const nodeListText = (nodes: readonly string[]): string | null =>
+  nodes.length === 0 ? null : listed(nodes.toSorted());

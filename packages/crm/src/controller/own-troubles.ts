@@ -7,15 +7,15 @@ import type { InputBody } from './effects.ts';
 import type { Observed } from './messages.ts';
 
 /** The changes to report. */
-export interface TroubleNews {
+export interface ConditionReport {
   readonly observed: Partial<Observed> | null;
   /** Whether clients can reach services on this node, or `null` if that has not changed. */
   readonly isReached: boolean | null;
 }
 
-export class OwnTroubles {
+export class LocalConditions {
   /** Describes this node's local network failure, or `null` if there is none. */
-  impairment: string | null = null;
+  networkFailure: string | null = null;
   #isReached = true;
   /** Describes the alerts that this node could not deliver, or `null`. */
   #alerts: string | null = null;
@@ -23,40 +23,42 @@ export class OwnTroubles {
   #fileDigest: string | null = null;
   #copies: readonly ReplicatedCopy[] = [];
 
-  take(news: Extract<InputBody, { type: 'impairment' | 'alert-trouble' | 'copies' | 'file-written' }>): TroubleNews {
-    switch (news.type) {
+  take(
+    input: Extract<InputBody, { type: 'impairment' | 'alert-trouble' | 'copies' | 'file-written' }>,
+  ): ConditionReport {
+    switch (input.type) {
       case 'impairment':
-        return this.#takeNetwork(news.trouble);
+        return this.#takeNetwork(input.failure);
       case 'alert-trouble':
-        this.#alerts = news.reason;
-        return { observed: { alertTrouble: news.reason }, isReached: null };
+        this.#alerts = input.reason;
+        return { observed: { alertError: input.reason }, isReached: null };
       case 'copies':
-        this.#copies = news.copies;
-        return { observed: { copies: [...news.copies] }, isReached: null };
+        this.#copies = input.copies;
+        return { observed: { copies: [...input.copies] }, isReached: null };
       case 'file-written':
-        this.#fileDigest = news.digest;
-        return { observed: { fileDigest: news.digest }, isReached: null };
+        this.#fileDigest = input.digest;
+        return { observed: { fileDigest: input.digest }, isReached: null };
     }
   }
 
-  #takeNetwork(trouble: LocalNetworkFailure | null): TroubleNews {
-    const { impairment } = this;
+  #takeNetwork(failure: LocalNetworkFailure | null): ConditionReport {
+    const { networkFailure } = this;
     const wasReached = this.#isReached;
-    this.impairment = trouble?.reason ?? null;
-    this.#isReached = !trouble?.affectsClients;
+    this.networkFailure = failure?.reason ?? null;
+    this.#isReached = !failure?.affectsClients;
     return {
-      observed: impairment === this.impairment ? null : { impairment: this.impairment },
+      observed: networkFailure === this.networkFailure ? null : { networkFailure: this.networkFailure },
       isReached: wasReached === this.#isReached ? null : this.#isReached,
     };
   }
 
   /** Returns a complete report, for members that have no information about this node yet. */
-  all(disk: string | null): TroubleNews {
+  all(disk: string | null): ConditionReport {
     const file = this.#fileDigest === null ? {} : { fileDigest: this.#fileDigest };
-    const amiss = { disk, impairment: this.impairment, alertTrouble: this.#alerts, ...file };
-    const isSomething = this.#copies.length > 0 || Object.values(amiss).some((reason) => reason !== null);
+    const problems = { disk, networkFailure: this.networkFailure, alertTrouble: this.#alerts, ...file };
+    const hasReport = this.#copies.length > 0 || Object.values(problems).some((reason) => reason !== null);
     return {
-      observed: isSomething ? { ...amiss, copies: [...this.#copies] } : null,
+      observed: hasReport ? { ...problems, copies: [...this.#copies] } : null,
       isReached: this.#isReached ? null : false,
     };
   }

@@ -12,26 +12,26 @@ import type { ApplyContext, Environment, Refusal } from './replica/context.ts';
 import type { ClusterState } from './state/cluster-state.ts';
 
 /** One member's view of the cluster, as plain data. */
-export interface RehearsalBasis extends Pick<ApplyContext, 'standing' | 'members' | 'sender'> {
+export interface DryRunBasis extends Pick<ApplyContext, 'standing' | 'members' | 'sender'> {
   readonly state: ClusterState;
   readonly epochMs: number;
   readonly quorate: boolean;
 }
 
 /** Omits the event log, which is the largest part of the state and is not needed for a dry run. */
-export const basisOf = (
-  { state, standing, members, sender, writer }: ApplyContext,
+export const dryRunBasisOf = (
+  { state, partitionRole, members, sender, writer }: ApplyContext,
   quorate: boolean,
-): RehearsalBasis => ({
+): DryRunBasis => ({
   state: { ...state, journal: [] },
-  standing,
+  partitionRole,
   members,
   sender,
   epochMs: writer.epochMs,
   quorate,
 });
 
-type Rehearsal =
+type DryRunResult =
   | { readonly refusal: Refusal; readonly consequences: null }
   | { readonly refusal: null; readonly consequences: Consequences };
 
@@ -39,14 +39,14 @@ type Rehearsal =
  * Applies the command to the state in the basis, and modifies that state. A caller in the manager's own process must
  * pass a copy.
  */
-export function rehearse(
-  { state, epochMs, quorate, ...rest }: RehearsalBasis,
+export function dryRunCommand(
+  { state, epochMs, quorate, ...rest }: DryRunBasis,
   environment: Environment,
   command: ClusterCommand,
-  asker: Requester,
-): Rehearsal {
+  requester: Requester,
+): DryRunResult {
   // These members would first agree on a state, which may differ from this node's.
-  if (command.type === 'recover' && (rest.standing === 'apart' || !quorate)) {
+  if (command.type === 'recover' && (rest.partitionRole === 'apart' || !quorate)) {
     const message =
       'the dry run cannot predict which resources would start: the remaining nodes schedule resources only after nyxctl recover has run';
     return refused({ code: 'NYX_CLUSTER_NOT_READY', message });
@@ -65,7 +65,7 @@ export function rehearse(
   };
   if (state.version) adoptConfiguration(context);
   const before = modelOf(context, quorate);
-  applyMessage(context, { type: 'command', commandId: 'rehearsal', command, asker });
+  applyMessage(context, { type: 'command', commandId: 'rehearsal', command, requester });
   for (const consequence of context.consequences)
     if (consequence.type === 'refused') return refused(consequence.refusal);
   commitProposals(context);
@@ -73,11 +73,11 @@ export function rehearse(
   if (!before || !after)
     return refused({ code: 'NYX_CLUSTER_NOT_READY', message: 'this node has not received the cluster state yet' });
   // Ending maintenance mode discards the resource history, to probe again. Assume that the probes find no change.
-  const found = command.type === 'maintenance' ? { ...after, history: before.history } : after;
-  return { refusal: null, consequences: consequences(before, found) };
+  const assumed = command.type === 'maintenance' ? { ...after, history: before.history } : after;
+  return { refusal: null, consequences: consequences(before, assumed) };
 }
 
-const refused = (refusal: Refusal): Rehearsal => ({ refusal, consequences: null });
+const refused = (refusal: Refusal): DryRunResult => ({ refusal, consequences: null });
 
 const modelOf = ({ state, configuration, writer: { epochMs } }: ApplyContext, quorate: boolean): ClusterModel | null =>
   configuration && clusterModel({ state, configuration, epochMs, quorate });

@@ -42,7 +42,7 @@ export class RingWatch {
   /** When each unreachable node last responded, by name. */
   readonly #heardMs = new Map<string, number>();
   #groupRingSeq = 0;
-  #toldAbsent = '';
+  #reportedAbsent = '';
 
   /** Stores the ring's link status. Returns true if the rejected peers have changed. */
   takeLinks({
@@ -50,11 +50,11 @@ export class RingWatch {
     refusedPeers,
     detectionSkewMs,
   }: Pick<RingWatch, 'links' | 'refusedPeers' | 'detectionSkewMs'>): boolean {
-    const isOther = JSON.stringify(refusedPeers) !== JSON.stringify(this.refusedPeers);
+    const hasChanged = JSON.stringify(refusedPeers) !== JSON.stringify(this.refusedPeers);
     this.links = links;
     this.refusedPeers = refusedPeers;
     this.detectionSkewMs = detectionSkewMs;
-    return isOther;
+    return hasChanged;
   }
 
   noteUnreadable(name: string, reason: string, effects: Effects): void {
@@ -67,7 +67,7 @@ export class RingWatch {
   }
 
   /** The ring's view of a node that is not in the group. */
-  #wordOf(name: string): AbsentNode {
+  #ringViewOf(name: string): AbsentNode {
     const absent = this.membership?.absent.find((peer) => peer.name === name);
     if (absent) return { name, state: absent.state, incarnation: absent.incarnation };
     const member = this.membership?.configuration.members.find((peer) => peer.name === name);
@@ -83,13 +83,14 @@ export class RingWatch {
     this.#groupRingSeq = group.ring.seq;
     const missing = roster.filter((node) => !group.members.some((member) => member.node === node.id));
     return missing.map(({ name }) => {
-      const word = this.#wordOf(name);
+      const ringView = this.#ringViewOf(name);
       const reason = departures.get(name);
-      if (reason === undefined) return word;
-      const told = LEFT_GROUP[reason];
+      if (reason === undefined) return ringView;
+      const reported = LEFT_GROUP[reason];
       // The node itself may have gone down or been fenced since its manager left the group.
-      const isMore = word.state !== 'never-seen' && (told === 'without-manager' || word.state === 'fenced');
-      return isMore ? word : { ...word, state: told };
+      const ringKnowsMore =
+        ringView.state !== 'never-seen' && (reported === 'without-manager' || ringView.state === 'fenced');
+      return ringKnowsMore ? ringView : { ...ringView, state: reported };
     });
   }
 
@@ -126,20 +127,22 @@ export class RingWatch {
    * Returns the absent nodes whose state in the ring is newer than their record. A report is not repeated within an
    * epoch.
    */
-  absentNews(state: ClusterState, epoch: string, present: readonly string[]): Observed['absent'] {
+  absentChanges(state: ClusterState, epoch: string, present: readonly string[]): Observed['absent'] {
     // The view is outdated if its ring is older than the group's.
     if ((this.membership?.configuration.ring.seq ?? 0) < this.#groupRingSeq) return [];
-    const news = state.nodes
+    const changes = state.nodes
       .filter((node) => !present.includes(node.name))
-      .map((node) => this.#wordOf(node.name))
-      .filter((word) => {
-        const node = findNode(state, word.name);
+      .map((node) => this.#ringViewOf(node.name))
+      .filter((ringView) => {
+        const node = findNode(state, ringView.name);
         // `never-seen` adds no information: a restarted ring process also restarts the manager.
-        return node !== undefined && word.state !== 'never-seen' && conditionAfter(node, word) !== node.condition;
+        return (
+          node !== undefined && ringView.state !== 'never-seen' && conditionAfter(node, ringView) !== node.condition
+        );
       });
-    const told = JSON.stringify([epoch, news]);
-    if (told === this.#toldAbsent) return [];
-    this.#toldAbsent = told;
-    return news;
+    const reported = JSON.stringify([epoch, changes]);
+    if (reported === this.#reportedAbsent) return [];
+    this.#reportedAbsent = reported;
+    return changes;
   }
 }

@@ -15,21 +15,21 @@ import { outcomeSince } from './outcome.ts';
 import { clusterModel } from './planning/cluster-model.ts';
 import { type EndedResources, endedResources } from './planning/ended-resources.ts';
 import { namedNodes } from './replica/changes.ts';
-import type { Consequence, Environment, Refusal, Whereabouts } from './replica/context.ts';
+import type { Consequence, Environment, Refusal, ResourceLocations } from './replica/context.ts';
 import { primitivesNamed } from './replica/names.ts';
-import { decideMove, othersRestart } from './replica/requests.ts';
-import { whereaboutsIn, withoutRetried } from './replica/whereabouts.ts';
+import { decideMove, peerRestartRefusal } from './replica/requests.ts';
+import { locationsIn, withoutRetried } from './replica/whereabouts.ts';
 import { renderEvent } from './reporting/catalog.ts';
-import { type ClusterState, counts, isMember, type NodeRecord } from './state/cluster-state.ts';
+import { type ClusterState, isMember, isOnline, type NodeRecord } from './state/cluster-state.ts';
 import { commitRefusal } from './status/denials.ts';
 import { COMMAND_LEVELS, featureLevelRefusal } from './sync/feature-level.ts';
-import type { Standing } from './sync/primary-component.ts';
+import type { PartitionRole } from './sync/primary-component.ts';
 
 export interface SubmissionView {
   readonly state: ClusterState;
   readonly configuration: ClusterConfiguration | null;
   readonly epochMs: number;
-  readonly standing: Standing;
+  readonly partitionRole: PartitionRole;
   readonly quorate: boolean;
   /** An operator has forced the members to continue regardless of votes; see {@link Replica.isRecovered}. */
   readonly isRecovered: boolean;
@@ -41,7 +41,7 @@ export interface SubmissionView {
 
 type Answer = { readonly acceptance: CommandAcceptance } | { readonly refusal: Refusal };
 /** The number of recent commands for which the prior resource locations are kept. */
-const FOUND_MAX = 200;
+const PRIOR_LOCATIONS_MAX = 200;
 const DEADLINE_TIMER = 'submissions/deadline/';
 /**
  * How long a pending command may stay unanswered after a member is lost. A majority decides it well within this time. One
@@ -68,9 +68,9 @@ export function refusalBeforeSending(view: SubmissionView, command: ClusterComma
     return serviceStop(view, configuration, names, `with ${names.join(' and ')} in standby`);
   }
   if (command.type === 'leave' && !command.stopServices)
-    return othersRestart(view.state, self, view.epochMs) ?? leaveRefusal(view, configuration, self);
+    return peerRestartRefusal(view.state, self, view.epochMs) ?? leaveRefusal(view, configuration, self);
   if (command.type === 'move') return moveRefusal(view, configuration, command.resource, command.node);
-  if (command.type === 'rehearse') return rehearsalRefusal(view, configuration, command.node);
+  if (command.type === 'rehearse') return failoverTestRefusal(view, configuration, command.node);
   return null;
 }
 
@@ -91,26 +91,26 @@ function moveRefusal(
   const plan = view.schedule(model);
   const [placed] = primitivesNamed(configuration, resource);
   const isPromotable = placed?.clone?.promotion != null;
-  const placesIn = ({ assignment }: Schedule): readonly string[] =>
+  const assignedNodesIn = ({ assignment }: Schedule): readonly string[] =>
     assignment.resources
       .filter((each) => primitiveOf(configuration, each.resource) === placed)
       .flatMap(({ nextNode, nextRole }) => (isPromotable && nextRole !== 'Promoted' ? [] : (nextNode ?? [])));
-  const places = placesIn(plan);
+  const assignedNodes = assignedNodesIn(plan);
   const code = 'NYX_CLUSTER_MOVE_REFUSED';
   const remedy = `To see why, run: nyxctl ${to === null ? `why ${resource}` : `why-not ${resource} ${to}${isPromotable ? ' --role promoted' : ''}`}`;
-  if (to === null && places.length === 0)
+  if (to === null && assignedNodes.length === 0)
     return {
       code,
       message: `cannot move ${resource}: no other node can ${isPromotable ? 'promote' : 'run'} it`,
       remedy,
     };
-  if (to !== null && !places.includes(to)) return { code, message: `cannot move ${resource} to ${to}`, remedy };
+  if (to !== null && !assignedNodes.includes(to)) return { code, message: `cannot move ${resource} to ${to}`, remedy };
   const later = planAfterMove(view, configuration, model, plan);
-  const [elsewhere] = later === null ? [] : placesIn(later).filter((node) => !places.includes(node));
+  const [elsewhere] = later === null ? [] : assignedNodesIn(later).filter((node) => !assignedNodes.includes(node));
   if (elsewhere === undefined) return null;
   return {
     code,
-    message: `${resource} would not stay on ${listed(places)}: its preference for ${elsewhere} outweighs its stickiness, so it would move there immediately`,
+    message: `${resource} would not stay on ${listed(assignedNodes)}: its preference for ${elsewhere} outweighs its stickiness, so it would move there immediately`,
     remedy: `Raise its stickiness, or lower its preference for ${elsewhere}. To see the scores, run: nyxctl why ${resource} --scores`,
   };
 }
@@ -142,8 +142,8 @@ function leaveRefusal(view: SubmissionView, configuration: ClusterConfiguration,
 }
 
 /** Computes the failover gap again: the gaps in the state lag, and omit nodes that are needed only for their vote. */
-function rehearsalRefusal(view: SubmissionView, configuration: ClusterConfiguration, node: string): Refusal | null {
-  if (!countedNodes(view.state).has(node)) return null;
+function failoverTestRefusal(view: SubmissionView, configuration: ClusterConfiguration, node: string): Refusal | null {
+  if (!onlineNodeNames(view.state).has(node)) return null;
   const known = { ...view, configuration };
   const model = clusterModel(known);
   const gap = takeoverGap(known, model, view.schedule(model), node);
@@ -166,8 +166,8 @@ function serviceStop(
   const attributes = { ...state.attributes };
   for (const name of names) attributes[name] = { standby: true };
   const plan = view.schedule(clusterModel({ state: { ...state, attributes }, configuration, epochMs, quorate }));
-  const ended = stopWords(
-    endedResources(plan, quorate ? plan : withoutStarts(plan), countedNodes(state), configuration),
+  const ended = describeStops(
+    endedResources(plan, quorate ? plan : withoutStarts(plan), onlineNodeNames(state), configuration),
   );
   if (ended.length === 0) return null;
   return {
@@ -189,13 +189,13 @@ function withoutStarts(plan: Schedule): Schedule {
   return { ...plan, assignment: { ...plan.assignment, resources } };
 }
 
-const stopWords = ({ stopped, demoted }: EndedResources): readonly string[] => [
+const describeStops = ({ stopped, demoted }: EndedResources): readonly string[] => [
   ...(stopped.length === 0 ? [] : [`${stopped.join(', ')} would have no node to run on`]),
   ...(demoted.length === 0 ? [] : [`${demoted.join(', ')} would have no node to be promoted on`]),
 ];
 
-const countedNodes = (state: ClusterState): ReadonlySet<string> =>
-  new Set(state.nodes.filter(counts).map(({ name }) => name));
+const onlineNodeNames = (state: ClusterState): ReadonlySet<string> =>
+  new Set(state.nodes.filter(isOnline).map(({ name }) => name));
 
 /** Includes members that are catching up: they write the command's effect to disk before they are online. */
 const isPresent = (node: NodeRecord): boolean => isMember(node);
@@ -225,7 +225,7 @@ function reply(commandId: string, { answer }: Unwritten, refusal: Refusal | null
 export class Submissions {
   readonly #open = new Set<string>();
   readonly #unwritten = new Map<string, Unwritten>();
-  readonly #found = new Map<number, Whereabouts>();
+  readonly #priorLocations = new Map<number, ResourceLocations>();
   /** The commands whose deadline timer is running. */
   readonly #deadlines = new Set<string>();
 
@@ -249,8 +249,8 @@ export class Submissions {
         return;
       case 'ticket-written': {
         const { writeId, commandId } = consequence;
-        const answerWithoutDisks = onNoDisk({ summary: 'the ticket change' });
-        if (commandId === null) effects.attributesWritten.push({ writeId, refusal: KNOWN_HERE_ALONE });
+        const answerWithoutDisks = effectNotDurable({ summary: 'the ticket change' });
+        if (commandId === null) effects.attributesWritten.push({ writeId, refusal: TICKET_NOT_DURABLE });
         else this.#awaitDisks(commandId, { answer: { writeId }, answerWithoutDisks }, view);
         return;
       }
@@ -268,15 +268,16 @@ export class Submissions {
   }
 
   #accept(
-    { acceptance: accepted, commandId, answer, found }: Extract<Consequence, { type: 'accepted' }>,
+    { acceptance: accepted, commandId, answer, priorLocations }: Extract<Consequence, { type: 'accepted' }>,
     view: SubmissionView,
     effects: Effects,
   ): void {
-    if (found) this.#remember(accepted.seq, withoutRetried(found, view.state));
+    if (priorLocations) this.#remember(accepted.seq, withoutRetried(priorLocations, view.state));
     if (!this.#open.delete(commandId)) return;
     const acceptance = { ...accepted, summary: renderEvent(accepted.summary) };
     if (answer === 'now') effects.replies.push({ commandId, acceptance });
-    else this.#awaitDisks(commandId, { answer: { acceptance }, answerWithoutDisks: onNoDisk(acceptance) }, view);
+    else
+      this.#awaitDisks(commandId, { answer: { acceptance }, answerWithoutDisks: effectNotDurable(acceptance) }, view);
   }
 
   #refuse(
@@ -286,7 +287,8 @@ export class Submissions {
   ): void {
     if (!this.#open.delete(commandId)) return;
     if (answer === 'now') effects.replies.push({ commandId, refusal });
-    else this.#awaitDisks(commandId, { answer: { refusal }, answerWithoutDisks: notGivenUp(refusal) }, view);
+    else
+      this.#awaitDisks(commandId, { answer: { refusal }, answerWithoutDisks: cancellationNotDurable(refusal) }, view);
   }
 
   #awaitDisks(
@@ -361,19 +363,19 @@ export class Submissions {
     return true;
   }
 
-  #remember(seq: number, found: Whereabouts): void {
-    this.#found.set(seq, found);
-    const oldest = this.#found.keys().next().value;
-    if (this.#found.size > FOUND_MAX && oldest !== undefined) this.#found.delete(oldest);
+  #remember(seq: number, priorLocations: ResourceLocations): void {
+    this.#priorLocations.set(seq, priorLocations);
+    const oldest = this.#priorLocations.keys().next().value;
+    if (this.#priorLocations.size > PRIOR_LOCATIONS_MAX && oldest !== undefined) this.#priorLocations.delete(oldest);
   }
 
   /** The outcome of the command whose event log entry is `seq`. */
   outcomeOf(seq: number, { state, configuration, epochMs }: SubmissionView): CommandOutcome {
     const since = state.journal.findLast((entry) => entry.kind === 'settled');
     const settled = state.settled && since !== undefined && since.seq > seq;
-    const found = this.#found.get(seq);
-    if (!configuration || !found) return { settled, moved: [], restarted: [], blocked: [] };
-    const outcome = outcomeSince(seq, found, state, whereaboutsIn(state, configuration, epochMs));
+    const priorLocations = this.#priorLocations.get(seq);
+    if (!configuration || !priorLocations) return { settled, moved: [], restarted: [], blocked: [] };
+    const outcome = outcomeSince(seq, priorLocations, state, locationsIn(state, configuration, epochMs));
     return { settled, ...outcome, blocked: settled ? outcome.blocked : [] };
   }
 }
@@ -387,18 +389,18 @@ const OUTCOME_UNKNOWN: Refusal = {
 };
 
 /** The ticket change still applies in this partition, where it may stop resources that run without quorum. */
-const KNOWN_HERE_ALONE: Refusal = {
+const TICKET_NOT_DURABLE: Refusal = {
   code: 'NYX_CLUSTER_NOT_DURABLE',
   message:
     'the ticket was changed only in this partition, which cannot change the cluster; the change is lost if the other nodes continue without this partition',
 };
 
-const onNoDisk = ({ summary }: Pick<CommandAcceptance, 'summary'>): Refusal => ({
+const effectNotDurable = ({ summary }: Pick<CommandAcceptance, 'summary'>): Refusal => ({
   code: 'NYX_CLUSTER_NOT_DURABLE',
   message: `the command took effect (${summary}), but too few nodes could write it to disk; it is lost if the nodes lose power now`,
 });
 
-const notGivenUp = ({ message }: Refusal): Refusal => ({
+const cancellationNotDurable = ({ message }: Refusal): Refusal => ({
   code: 'NYX_CLUSTER_OUTCOME_UNKNOWN',
   message: `${message}. The change was canceled, but too few nodes could write the cancellation to disk; the change may still take effect if the nodes lose power now`,
 });

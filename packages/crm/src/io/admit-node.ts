@@ -5,7 +5,7 @@ import type { ClusterConfiguration } from '../configuration/index.ts';
 import type { ClusterService } from '../contract/cluster-service.ts';
 import type { Requester } from '../contract/commands.ts';
 import type { JoiningNode, NodeFiles } from '../contract/joining.ts';
-import { type ClusterState, counts } from '../controller/state/cluster-state.ts';
+import { type ClusterState, isOnline } from '../controller/state/cluster-state.ts';
 import type { KeptDocument } from '../controller/state/editions.ts';
 import type { ResolveSecret } from '../ports.ts';
 import type { QueryWorker } from '../query-worker/index.ts';
@@ -29,7 +29,7 @@ export interface AdmissionHost {
  * not overwrite an edited file, so that member's ring process would never learn of the new node.
  */
 function refuseChangedFiles({ nodes, files, documentDigest }: Readonly<ClusterState>): void {
-  const present = nodes.filter(counts).map(({ name }) => name);
+  const present = nodes.filter(isOnline).map(({ name }) => name);
   const changed = files.find(({ node, digest }) => present.includes(node) && digest !== documentDigest);
   if (!changed) return;
   const { node, path } = changed;

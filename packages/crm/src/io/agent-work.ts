@@ -162,7 +162,10 @@ export class AgentRunner {
     };
     const words = await Promise.all(uses.map((use) => wordOf(use).catch(() => null)));
     this.#powerCheck.clear();
-    this.#feed({ type: 'power-checked', word: words.includes(null) ? null : words.includes('on') ? 'on' : 'off' });
+    this.#feed({
+      type: 'power-checked',
+      powerStatus: words.includes(null) ? null : words.includes('on') ? 'on' : 'off',
+    });
   }
 
   async #askKernel({ target, addresses }: Extract<AgentWork, { type: 'ask-kernel' }>): Promise<void> {

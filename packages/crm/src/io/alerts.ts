@@ -6,7 +6,7 @@ import type { AlertAddress, AlertPayload } from '@nyx/agents/contract';
 import type { Log, NyxErrorCode, WallClock } from '@nyx/foundation';
 import type { AlertConfiguration, ParameterValue } from '../configuration/index.ts';
 import type { AlertEffect } from '../controller/effects.ts';
-import { AlertQueue, type KeptAlert } from '../controller/news/alert-queue.ts';
+import { AlertQueue, type QueuedAlert } from '../controller/news/alert-queue.ts';
 import type { AlertPort, ResolveSecret } from '../ports.ts';
 
 export interface AlertsOptions {
@@ -35,7 +35,7 @@ export class Alerts {
 
   /** Replaces the set of pending alerts. Alerts that are not in the list are no longer attempted. */
   setPending(alerts: readonly AlertEffect[]): void {
-    this.#queue.owe(alerts);
+    this.#queue.setPending(alerts);
     // Defer the delivery, so that its callbacks do not re-enter the caller.
     this.#arm(0);
   }
@@ -64,18 +64,18 @@ export class Alerts {
     if (!this.#isClosed) this.#timer = setTimeout(() => this.#proceed(), delayMs);
   }
 
-  async #attempt(alert: KeptAlert, receiver: AlertConfiguration): Promise<void> {
+  async #attempt(alert: QueuedAlert, receiver: AlertConfiguration): Promise<void> {
     const { log, wallClock } = this.#options;
-    const reason = await deliverAlert(this.#options, receiver, alert.news);
+    const reason = await deliverAlert(this.#options, receiver, alert.payload);
     if (reason === null) {
       this.#queue.delivered(alert);
-      if (!this.#isClosed) this.#options.onDelivered(alert.alert, alert.news.seq);
+      if (!this.#isClosed) this.#options.onDelivered(alert.alert, alert.payload.seq);
     } else {
       this.#queue.failed(alert, reason, wallClock.epochMs());
       log.log('warn', 'could not deliver an alert; will retry', {
         code: 'NYX_CLUSTER_ALERT_UNDELIVERED' satisfies NyxErrorCode,
         alert: alert.alert,
-        event: alert.news.seq,
+        event: alert.payload.seq,
         attempt: alert.attempts + 1,
         reason,
       });
@@ -84,7 +84,7 @@ export class Alerts {
   }
 
   #reportDeliveryError(): void {
-    const error = this.#queue.trouble();
+    const error = this.#queue.describeFailures();
     if (error === this.#deliveryError || this.#isClosed) return;
     this.#deliveryError = error;
     this.#options.onDeliveryError(error);

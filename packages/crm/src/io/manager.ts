@@ -30,7 +30,7 @@ import type { Effects, InputBody, Reply } from '../controller/effects.ts';
 import { ManagerCore } from '../controller/manager-core.ts';
 import { nameOfId } from '../controller/replica/names.ts';
 import { renderEntry } from '../controller/reporting/catalog.ts';
-import { editions, type KeptDocument } from '../controller/state/editions.ts';
+import { documentRevisions, type KeptDocument } from '../controller/state/editions.ts';
 import { monitoringView } from '../controller/status/monitoring-view.ts';
 import type { AlertPort, ClientPort, NetworkEvidencePort, ReplicationPort } from '../ports.ts';
 import { QueryWorker, rejectIfInvalid } from '../query-worker/index.ts';
@@ -157,7 +157,7 @@ class Manager implements RunningManager {
       (id) => nameOfId(id, this.#core.configuration, roster),
       () => options.wallClock.epochMs(),
       options.log,
-      async () => feed({ type: 'impairment', trouble: await options.network.impairment() }),
+      async () => feed({ type: 'impairment', failure: await options.network.impairment() }),
     );
     this.#disk = new DiskWriter(store, feed, options.log);
     const heardMsAgo = (name: string): Promise<number | null> => this.#session.heardMsAgo(name);
@@ -191,9 +191,9 @@ class Manager implements RunningManager {
       wallClock: options.wallClock,
       log: options.log,
     });
-    this.#coolDown = keepWarm(() => this.#core.planForNothing());
+    this.#coolDown = keepWarm(() => this.#core.warmUpPlanner());
     this.#timers = new Timers((id) => this.#feed({ type: 'timer', id }));
-    options.network.onImpairment((failure) => feed({ type: 'impairment', trouble: failure }));
+    options.network.onImpairment((failure) => feed({ type: 'impairment', failure: failure }));
     options.replication.onChange((copies) => feed({ type: 'copies', copies }));
     options.clients.onSilence((service, silentMs) => feed({ type: 'clients-answered', service, silentMs }));
   }
@@ -230,7 +230,7 @@ class Manager implements RunningManager {
     if (effects.statusChanged || effects.agents.length > 0) this.#session.tellOccupied(this.#core.mayRunSomething());
     for (const work of effects.agents) this.#agents.carryOut(work);
     for (const { id, incarnation } of effects.fenced) void this.#session.reportFenced(id, incarnation);
-    for (const { id, incarnation } of effects.givenUp) void this.#session.giveUp(id, incarnation);
+    for (const { id, incarnation } of effects.evicted) void this.#session.giveUp(id, incarnation);
     if (effects.endWaitForAll) void this.#session.endWaitForAll();
     this.users.take(this.#core.state.users);
     for (const reply of effects.replies) this.#reply(reply);
@@ -357,7 +357,7 @@ class Manager implements RunningManager {
   }
 
   #editions(): readonly KeptDocument[] {
-    return [...editions(this.#core.state)];
+    return [...documentRevisions(this.#core.state)];
   }
 
   configurationHistory(): readonly ConfigurationRevision[] {
@@ -389,11 +389,11 @@ class Manager implements RunningManager {
       await this.#agentsNamed(change.document, caller),
       basisOf(this.#editions(), change.document),
     ];
-    return this.#queryWorker.ask(caller, 'plan', () => [this.#core.rehearsalBasis(), change, agents, sight, stored]);
+    return this.#queryWorker.ask(caller, 'plan', () => [this.#core.dryRunBasis(), change, agents, sight, stored]);
   }
 
   planCommand(command: PlannedCommand, caller: string): Promise<CommandPlan> {
-    return this.#queryWorker.ask(caller, 'planCommand', () => [this.#core.rehearsalBasis(), command, caller]);
+    return this.#queryWorker.ask(caller, 'planCommand', () => [this.#core.dryRunBasis(), command, caller]);
   }
 
   async #agentsNamed(document: string, caller: string): Promise<KnownAgents | null> {
@@ -403,7 +403,7 @@ class Manager implements RunningManager {
   }
 
   simulate(request: SimulationRequest, caller: string): Promise<Simulation> {
-    return this.#queryWorker.ask(caller, 'simulate', () => [this.#modelNow(), request, this.#core.rehearsalBasis()]);
+    return this.#queryWorker.ask(caller, 'simulate', () => [this.#modelNow(), request, this.#core.dryRunBasis()]);
   }
 
   why(resource: string, caller: string): Promise<WhyAnswer> {
@@ -476,7 +476,7 @@ class Manager implements RunningManager {
     const commandId = `${this.#startId}-${this.#commandCount}`;
     const waiting = Promise.withResolvers<CommandAcceptance>();
     this.#submitted.set(commandId, waiting);
-    this.#feed({ type: 'submit', commandId, command, asker: requester });
+    this.#feed({ type: 'submit', commandId, command, requester: requester });
     return waiting.promise;
   }
 

@@ -19,35 +19,35 @@ import type { ConfigurationChange, PlannedCommand } from '../contract/commands.t
 import type { ConfigurationCheck } from '../contract/configuration-check.ts';
 import type { CommandPlan, ConfigurationPlan } from '../contract/configuration-plan.ts';
 import type { SimulationRequest } from '../contract/simulation.ts';
-import { type RehearsalBasis, rehearse } from '../controller/rehearsal.ts';
+import { type DryRunBasis, dryRunCommand } from '../controller/rehearsal.ts';
 import { heldActionSentences } from '../controller/status/held-actions.ts';
 import { cachingEnvironment, readDocument } from '../io/environment.ts';
 import { withJoiningNode } from '../joining/index.ts';
 
 /** Predicts the effects of a configuration change. `check` is the validation result of the new configuration. */
-function planOf(basis: RehearsalBasis, change: ConfigurationChange, check: ConfigurationCheck): ConfigurationPlan {
+function planOf(basis: DryRunBasis, change: ConfigurationChange, check: ConfigurationCheck): ConfigurationPlan {
   const answer = { version: basis.state.version?.sequence ?? 0, check, refusal: null, consequences: null };
   if (!check.valid) return answer;
   const requester = { by: basis.sender, reason: '' };
   const command = { type: 'configure', ...change } as const;
-  const { refusal, consequences } = rehearse(basis, cachingEnvironment(), command, requester);
+  const { refusal, consequences } = dryRunCommand(basis, cachingEnvironment(), command, requester);
   if (refusal === null) return { ...answer, consequences };
   const { code, message, remedy } = new NyxError(refusal.code, refusal.message, refusal);
   return { ...answer, refusal: { code, message, remedy } };
 }
 
-function planCommand(basis: RehearsalBasis, command: PlannedCommand, by: string): CommandPlan {
-  const { refusal, consequences } = rehearse(basis, cachingEnvironment(), command, { by, reason: '' });
+function planCommand(basis: DryRunBasis, command: PlannedCommand, by: string): CommandPlan {
+  const { refusal, consequences } = dryRunCommand(basis, cachingEnvironment(), command, { by, reason: '' });
   if (refusal !== null) throw new NyxError(refusal.code, refusal.message, refusal);
   return consequences;
 }
 
 /** Describes the actions of the next plan that the DC would hold back. */
-function heldActions(model: ClusterModel, { state, standing, quorate }: RehearsalBasis): readonly string[] {
+function heldActions(model: ClusterModel, { state, partitionRole, quorate }: DryRunBasis): readonly string[] {
   const reading = readDocument(state.document, '');
   if (!reading.ok) return [];
   const { configuration } = reading;
-  return heldActionSentences({ state, configuration, standing, quorate, model, plan: schedule(model), schedule });
+  return heldActionSentences({ state, configuration, partitionRole, quorate, model, plan: schedule(model), schedule });
 }
 
 /** Returns the query handlers by name. `surroundings` describes this host, except for its agents. */
@@ -80,14 +80,14 @@ export const queryHandlers = (surroundings: Omit<ValidationEnvironment, 'agents'
       return one.ok && other.ok && mayFollow(one.configuration, other.configuration);
     },
     plan: (
-      basis: RehearsalBasis,
+      basis: DryRunBasis,
       change: ConfigurationChange,
       agents: KnownAgents | null,
       sight?: FileAccess,
       storedDocument = '',
     ) => planOf(basis, change, check(change.document, change.origin, agents, sight, storedDocument)),
     planCommand,
-    simulate(model: ClusterModel, { at, ...request }: SimulationRequest, basis: RehearsalBasis) {
+    simulate(model: ClusterModel, { at, ...request }: SimulationRequest, basis: DryRunBasis) {
       const simulation = simulate(at === undefined ? model : { ...model, nowMs: Date.parse(at) }, request);
       // The gates read the replicated state, which does not reflect any assumptions.
       const held = at === undefined && request.changes.length === 0 ? heldActions(model, basis) : [];

@@ -3,7 +3,7 @@ import { assert } from '@nyx/foundation';
 import { expect, it } from 'vitest';
 import { noEffects } from '../../src/controller/effects.ts';
 import { fencingStep } from '../../src/controller/fencing/fencing-messages.ts';
-import { LocalDuties } from '../../src/controller/local-duties.ts';
+import { LocalWorkHandler } from '../../src/controller/local-duties.ts';
 import { Controller } from '../../src/controller/planning/controller.ts';
 import { applyFencing } from '../../src/controller/replica/fencing.ts';
 import { Replica } from '../../src/controller/replica/replica.ts';
@@ -41,7 +41,7 @@ const operationOn = (incarnation: number): FencingOperation => ({
  * Sets up node alpha of a two-node cluster, and returns the component that runs its local work and its copy of the
  * replicated state. The test changes that state directly.
  */
-function dutiesOfAlpha(): { readonly duties: LocalDuties; readonly replica: Replica } {
+function setUpAlpha(): { readonly localWork: LocalWorkHandler; readonly replica: Replica } {
   const environment = cachingEnvironment();
   const reading = environment.readDocument(document(), 'nyx.yaml');
   assert(reading.ok, 'the configuration is valid');
@@ -50,30 +50,30 @@ function dutiesOfAlpha(): { readonly duties: LocalDuties; readonly replica: Repl
   const self = { ...TWO_NODES[0], boot: 'first', roster, file, shared: {}, twoNode: true, waitForAll: false };
   const replica = new Replica(self, environment, settledState());
   replica.configuration = reading.configuration;
-  return { duties: new LocalDuties('alpha'), replica };
+  return { localWork: new LocalWorkHandler('alpha'), replica };
 }
 
-function begin({ duties, replica }: ReturnType<typeof dutiesOfAlpha>, incarnation: number, action: string): number {
+function begin({ localWork, replica }: ReturnType<typeof setUpAlpha>, incarnation: number, action: string): number {
   replica.state.fencing = [operationOn(incarnation)];
   const effects = noEffects();
   const step = { epoch: '', target: 'beta', device: 'power-beta', by: 'alpha', attempt: 1, isLost: true };
   const order = fencingStep({ ...step, step: 'started', incarnation, action });
-  duties.take({ type: 'fence', node: 'alpha', order }, replica, 0, effects);
+  localWork.take({ type: 'fence', node: 'alpha', order }, replica, 0, effects);
   const [work] = effects.agents;
   assert(work?.type === 'fence', 'the agent is run');
   return work.run;
 }
 
 it('reports a fencing result for the incarnation that the agent was run against', () => {
-  const { duties, replica } = dutiesOfAlpha();
-  const runs = [FIRST_START, SECOND_START].map((incarnation) => begin({ duties, replica }, incarnation, 'reboot'));
-  const told = runs.map((run) => {
+  const { localWork, replica } = setUpAlpha();
+  const runs = [FIRST_START, SECOND_START].map((incarnation) => begin({ localWork, replica }, incarnation, 'reboot'));
+  const reported = runs.map((run) => {
     const effects = noEffects();
     const answer = { type: 'fence-ended', run, target: 'beta', succeeded: true, reason: '', durationMs: 1 } as const;
-    duties.report(answer, replica, new Controller(), 0, effects);
+    localWork.report(answer, replica, new Controller(), 0, effects);
     return effects.send.flatMap((body) => (body.type === 'fencing' ? [body.incarnation] : []));
   });
-  expect(told).toEqual([[FIRST_START], [SECOND_START]]);
+  expect(reported).toEqual([[FIRST_START], [SECOND_START]]);
 });
 
 it.each([
@@ -82,23 +82,23 @@ it.each([
   ['keeps running if a different incarnation of the target was fenced', 'fenced', SECOND_START, []],
   ['keeps running while the target is lost', 'lost', FIRST_START, []],
 ] as const)('a fence agent %s', (_, condition, incarnation, ended) => {
-  const { duties, replica } = dutiesOfAlpha();
+  const { localWork, replica } = setUpAlpha();
   Object.defineProperty(replica, 'inStep', { value: true });
-  begin({ duties, replica }, FIRST_START, 'off');
+  begin({ localWork, replica }, FIRST_START, 'off');
   const beta = findNode(replica.state, 'beta');
   assert(beta, 'beta has a node record');
   Object.assign(beta, { condition, incarnation });
   const effects = noEffects();
-  duties.tend(replica, effects);
+  localWork.follow(replica, effects);
   expect(effects.agents.map(({ type }) => type).filter((type) => type === 'cancel-fence')).toEqual(ended);
 });
 
 it.each([
   ['does not mark its device as failing if the target was fenced by other means', FIRST_START, undefined],
   ['marks its device as failing if the target is not fenced', SECOND_START, 'failing'],
-])('a fence agent that fails %s', (_, isolated, state) => {
-  const { duties, replica } = dutiesOfAlpha();
-  const run = begin({ duties, replica }, FIRST_START, 'off');
+])('a fence agent that fails %s', (_, fenced, state) => {
+  const { localWork, replica } = setUpAlpha();
+  const run = begin({ localWork, replica }, FIRST_START, 'off');
   const effects = noEffects();
   const answer = {
     type: 'fence-ended',
@@ -108,11 +108,11 @@ it.each([
     reason: 'ended',
     durationMs: 1,
   } as const;
-  duties.report(answer, replica, new Controller(), 0, effects);
-  const [told] = effects.send;
-  assert(told?.type === 'fencing', 'the result is sent to the other nodes');
+  localWork.report(answer, replica, new Controller(), 0, effects);
+  const [reported] = effects.send;
+  assert(reported?.type === 'fencing', 'the result is sent to the other nodes');
   replica.state.fencing = [];
-  Object.assign(findNode(replica.state, 'beta') ?? {}, { fencedIncarnation: isolated });
-  applyFencing(replica.context({ name: 'alpha', epochMs: 0 }), told);
+  Object.assign(findNode(replica.state, 'beta') ?? {}, { fencedIncarnation: fenced });
+  applyFencing(replica.context({ name: 'alpha', epochMs: 0 }), reported);
   expect(replica.state.devices['power-beta']?.state).toBe(state);
 });

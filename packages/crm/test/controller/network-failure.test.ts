@@ -24,12 +24,12 @@ it.each([
   const self = { ...TWO_NODES[0], boot: 'first', roster, file, shared: {}, twoNode: true, waitForAll: false };
   const replica = new Replica(self, environment, settledState());
   replica.configuration = reading.configuration;
-  const tells = (impairment: string | null, epochMs: number): void => {
-    const observed: Observed = { type: 'observed', links: [], quorum: null, absent: [], silentMs: {}, impairment };
+  const reportNetwork = (networkFailure: string | null, epochMs: number): void => {
+    const observed: Observed = { type: 'observed', links: [], quorum: null, absent: [], silentMs: {}, networkFailure };
     applyObserved(replica.context({ name: 'alpha', epochMs }), observed);
   };
-  tells('enp2s0 is switched off', BROKEN_MS);
+  reportNetwork('enp2s0 is switched off', BROKEN_MS);
   applyRuns(replica.state, { resource: 'web', node }, [['start', 0, 1]], { epochMs: failedMs });
-  tells(null, BROKEN_MS + 10_000);
+  reportNetwork(null, BROKEN_MS + 10_000);
   expect(listFailures(replica.state).map(({ resource }) => resource)).toEqual(left);
 });

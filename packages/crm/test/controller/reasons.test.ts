@@ -8,7 +8,7 @@ import { describe, expect, it } from 'vitest';
 import { placedPrimitives } from '../../src/configuration/index.ts';
 import type { ClusterCommand } from '../../src/contract/commands.ts';
 import { clusterModel, type ModelInput } from '../../src/controller/planning/cluster-model.ts';
-import { heldAfter, isHoldingCommand } from '../../src/controller/replica/holds.ts';
+import { isOverrideCommand, overridesAfter } from '../../src/controller/replica/holds.ts';
 import { resourceStatuses } from '../../src/controller/status/resource-status.ts';
 import { cachingEnvironment } from '../../src/io/environment.ts';
 import { applyRuns, document, settledState } from './two-nodes.ts';
@@ -31,9 +31,9 @@ function clusterAfter(...commands: readonly ClusterCommand[]): Pick<ModelInput, 
   const { configuration } = reading;
   const state = settledState();
   for (const command of commands) {
-    assert(isHoldingCommand(command), 'the command sets an override');
+    assert(isOverrideCommand(command), 'the command sets an override');
     const asked = { by: 'ada', reason: 'new disk', at: '2026-12-21T12:00:00.000Z' };
-    const held = heldAfter(configuration, state, command, asked);
+    const held = overridesAfter(configuration, state, command, asked);
     assert('holds' in held, `the command is accepted: ${JSON.stringify(held)}`);
     state.holds = held.holds;
   }
@@ -186,15 +186,15 @@ constraints:
       BOTH,
       /cannot run on beta: .* not installed .*exit code 5/,
     ],
-  ])('is stopped after a failure, according to both status and why: %s', (_, how, nodes, words) => {
+  ])('is stopped after a failure, according to both status and why: %s', (_, how, nodes, pattern) => {
     const well = modelOf(`  one: { ${AGENT}, operations: { monitor: { interval: 10s, on-fail: stop } } }\n`, {});
     const failure = { id: 'failure', callId: 2, status: 'done', expectedExitCode: 0, ...how } as const;
     const history = well.history.map((entry) =>
       entry.resource === 'one' && nodes.includes(entry.node) ? { ...entry, operations: [failure] } : entry,
     );
     const model = { ...well, history, options: { ...well.options, notConfiguredIsFatal: true } };
-    expect(placementWords(model, schedule(model), 'one')).toMatch(words);
-    expect(sentencesOf(model, 'one')).toMatch(words);
+    expect(placementWords(model, schedule(model), 'one')).toMatch(pattern);
+    expect(sentencesOf(model, 'one')).toMatch(pattern);
   });
 
   it('has a reason for a stopped member of its cloned group', () => {

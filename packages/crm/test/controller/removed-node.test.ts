@@ -22,16 +22,16 @@ it.each([
   const self = { ...TWO_NODES[0], boot: 'first', roster, file, shared: {}, twoNode: true, waitForAll: false };
   const replica = new Replica(self, environment, settledState());
   replica.configuration = reading.configuration;
-  const asker = { by: 'ada', reason: '' };
+  const requester = { by: 'ada', reason: '' };
   nodeRecord(replica.state, 'beta', 2).condition = 'fenced';
-  replica.state.holds = [{ kind: 'promotion', node, resource: 'data', ...asker, at: '2026-01-01T00:00:00.000Z' }];
+  replica.state.holds = [{ kind: 'promotion', node, resource: 'data', ...requester, at: '2026-01-01T00:00:00.000Z' }];
   const context = {
     ...replica.context({ name: 'alpha', epochMs: 0 }),
     members: ['alpha'],
     standing: 'primary' as const,
   };
   const command = { type: 'configure', document: BEFORE.replace(/.*beta.*\n/g, ''), origin: 'test' } as const;
-  applyChange(context, { type: 'command', commandId: 'one', command, asker });
+  applyChange(context, { type: 'command', commandId: 'one', command, requester });
   expect(context.consequences.flatMap((each) => (each.type === 'refused' ? [each.refusal.code] : []))).toEqual(
     refusals,
   );

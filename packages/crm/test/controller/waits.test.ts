@@ -2,23 +2,23 @@
 import { expect, it } from 'vitest';
 import type { FencingOperation } from '../../src/controller/state/fencing-operation.ts';
 import type { StatusInput } from '../../src/controller/status/view-input.ts';
-import { awaitedOf } from '../../src/controller/status/waits.ts';
+import { describeNodeWait } from '../../src/controller/status/waits.ts';
 import { settledState } from './two-nodes.ts';
 
 const REASON = 'the peer holds the service, so it may go first';
 
-function awaitedWhile(change: Partial<FencingOperation>): string | null {
+function waitTextFor(change: Partial<FencingOperation>): string | null {
   const state = settledState();
   const operation = { target: 'beta', phase: 'delayed', device: null, delayMs: 8700, lastError: null, reason: REASON };
   state.fencing = [{ ...operation, ...change } as FencingOperation];
-  return awaitedOf({ state, self: { name: 'alpha', id: 1 } } as unknown as StatusInput, 'beta', undefined);
+  return describeNodeWait({ state, self: { name: 'alpha', id: 1 } } as unknown as StatusInput, 'beta', undefined);
 }
 
 it('shows the progress of fencing, not the reason for its delay', () => {
-  expect(awaitedWhile({})).toBe('beta will be fenced after a delay of at most 9s');
-  expect(awaitedWhile({ phase: 'running', device: 'power-beta' })).toBe('beta is being fenced using power-beta');
+  expect(waitTextFor({})).toBe('beta will be fenced after a delay of at most 9s');
+  expect(waitTextFor({ phase: 'running', device: 'power-beta' })).toBe('beta is being fenced using power-beta');
 });
 
 it('shows the error after fencing has failed', () => {
-  expect(awaitedWhile({ phase: 'retrying', lastError: 'no answer' })).toContain('beta could not be fenced (no answer)');
+  expect(waitTextFor({ phase: 'retrying', lastError: 'no answer' })).toContain('beta could not be fenced (no answer)');
 });

@@ -1,7 +1,7 @@
 import { type ClusterModel, schedule } from '@nyx/scheduler';
 import { expect, test } from 'vitest';
 import type { ControllerView } from '../../src/controller/planning/controller.ts';
-import { planForNothing } from '../../src/controller/planning/warm-up.ts';
+import { warmUpPlanner } from '../../src/controller/planning/warm-up.ts';
 import { readDocument } from '../../src/io/environment.ts';
 import { document, settledState } from './two-nodes.ts';
 
@@ -32,7 +32,7 @@ test('a member that is not the DC warms up by planning for the loss of all other
     },
   };
   const before = structuredClone(state);
-  planForNothing(view);
+  warmUpPlanner(view);
   expect(state).toEqual(before);
   const [alone] = models;
   expect(alone && schedule(alone).graph.actions.map(({ node }) => node)).not.toContain('alpha');

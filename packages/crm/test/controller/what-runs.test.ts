@@ -69,7 +69,7 @@ describe('the operation history', () => {
         const state = stateAfter(runs, managed);
         const model = clusterModel({ state, configuration, epochMs: NOW_MS + 2000, quorate: true });
         const plan = schedule(model);
-        const told = runs.map((run) => run.join(' ')).join(', ');
+        const label = runs.map((run) => run.join(' ')).join(', ');
         const [status] = resourceStatuses({
           isCurrent: true,
           state,
@@ -81,13 +81,13 @@ describe('the operation history', () => {
         const [simulated] = describeStatus(model).resources;
         assert(status !== undefined && simulated?.kind === 'primitive', 'web is in the status and the simulation');
         const planned = plan.assignment.resources[0];
-        expect(status.activeOn, told).toEqual(planned?.currentNodes);
-        expect(status.activeOn, told).toEqual(simulated.nodes);
-        expect(status.state === 'stopped' || status.state === 'blocked', told).toBe(simulated.role === 'Stopped');
-        if (simulated.failed) expect(status.state, told).toBe('failed');
+        expect(status.activeOn, label).toEqual(planned?.currentNodes);
+        expect(status.activeOn, label).toEqual(simulated.nodes);
+        expect(status.state === 'stopped' || status.state === 'blocked', label).toBe(simulated.role === 'Stopped');
+        if (simulated.failed) expect(status.state, label).toBe('failed');
         for (const { node, history, state: instanceState } of state.instances) {
           if (hasSurelyStopped(history))
-            expect([instanceState, status.activeOn.includes(node)], told).toEqual(['stopped', false]);
+            expect([instanceState, status.activeOn.includes(node)], label).toEqual(['stopped', false]);
         }
       }
     },

@@ -6,14 +6,14 @@ import type { MessageBody } from '../../src/controller/messages.ts';
 import { decodeMessage, encodeManagerMessage, ManagerFrame, MESSAGE_FORMAT } from '../../src/io/codec.ts';
 
 const messages: readonly MessageBody[] = [
-  { type: 'caught-up', epoch: '7.1/1:2:3', revision: 9, trouble: null },
+  { type: 'caught-up', epoch: '7.1/1:2:3', revision: 9, diskError: null },
   { type: 'durable', commandId: 'ünïcode-1' },
   { type: 'snapshot', epoch: '7.1/1:2:3', part: 0, parts: 2, text: '{"half of a pair":"\ud83d' },
   {
     type: 'command',
     commandId: 'c',
     command: { type: 'move', resource: 'web', node: null },
-    asker: { by: 'alice', reason: 'quieter there' },
+    requester: { by: 'alice', reason: 'quieter there' },
   },
   {
     type: 'result',

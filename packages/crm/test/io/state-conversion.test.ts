@@ -92,7 +92,7 @@ it('rewrites the log in the new format at the first write, so that an older buil
 it('has a digest that ignores key order and wording, but not facts', () => {
   const digestWith = (request: ClusterState['fenceRequests'][number]): string =>
     stateDigest({ ...converted, fenceRequests: [request] }, sha256);
-  const digest = digestWith({ target: 'node-1', seq: 1, reason: 'requested', isRehearsal: false });
-  expect(digestWith({ isRehearsal: false, reason: 'asked for', seq: 1, target: 'node-1' })).toBe(digest);
-  expect(digestWith({ target: 'node-2', seq: 1, reason: 'requested', isRehearsal: false })).not.toBe(digest);
+  const digest = digestWith({ target: 'node-1', seq: 1, reason: 'requested', isFailoverTest: false });
+  expect(digestWith({ isFailoverTest: false, reason: 'asked for', seq: 1, target: 'node-1' })).toBe(digest);
+  expect(digestWith({ target: 'node-2', seq: 1, reason: 'requested', isFailoverTest: false })).not.toBe(digest);
 });

@@ -1,5 +1,5 @@
 /** Tests that a configuration change is applied on all members or on none. */
-import { editions } from '@nyx/crm/core';
+import { documentRevisions } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { document } from './documents.ts';
 import { Scene } from './scene.ts';
@@ -149,7 +149,7 @@ describe('the configuration', () => {
     cluster.ask('node-1', configure);
     cluster.boot('node-2');
     cluster.settle();
-    const kept = [...editions(cluster.core('node-2').state)];
+    const kept = [...documentRevisions(cluster.core('node-2').state)];
     expect(kept.map(({ edition }) => [edition.version, edition.by, edition.origin])).toEqual([
       [2, 'node-1', 'new.yaml'],
       [1, 'node-2', 'the initial configuration file'],

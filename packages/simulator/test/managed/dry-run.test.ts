@@ -1,5 +1,5 @@
 /** Tests that a dry run predicts what a change really does. */
-import { type ClusterCommand, cachingEnvironment, rehearse } from '@nyx/crm/core';
+import { type ClusterCommand, cachingEnvironment, dryRunCommand } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { type DocumentTerms, documentOf, SERVICE_MEMBERS } from '../../src/managed/world/documents.ts';
 import { Scene } from './scene.ts';
@@ -22,8 +22,8 @@ const change = (terms: Partial<DocumentTerms>): ClusterCommand => ({
 });
 
 function dryRunOf(cluster: Scene, command: ClusterCommand) {
-  const basis = structuredClone(cluster.core('node-2').rehearsalBasis());
-  return rehearse(basis, cachingEnvironment(), command, { by: 'alice', reason: '' });
+  const basis = structuredClone(cluster.core('node-2').dryRunBasis());
+  return dryRunCommand(basis, cachingEnvironment(), command, { by: 'alice', reason: '' });
 }
 
 /** Returns the predicted changes of a command and the operations that it really causes, such as `stop mail`. */

@@ -95,8 +95,8 @@ class OperationLog implements ManagedChecker {
         this.lines.push(`fenced ${body.target} by ${name}`);
   }
 
-  onAlert(_host: ManagedHost, { news }: AlertEffect): void {
-    this.alerts.push(news.text);
+  onAlert(_host: ManagedHost, { payload }: AlertEffect): void {
+    this.alerts.push(payload.text);
   }
 
   onRegistered({ name }: ManagedHost): void {
@@ -217,7 +217,7 @@ export class Scene {
   /** Reports a local network failure on the node, or its end if `reason` is `null`. */
   impair(name: string, reason: string | null): void {
     const failure = reason === null ? null : { reason, affectsClients: true };
-    this.host(name).manager?.take({ type: 'impairment', trouble: failure });
+    this.host(name).manager?.take({ type: 'impairment', failure: failure });
   }
 
   /** Partitions the named nodes from all other nodes. */

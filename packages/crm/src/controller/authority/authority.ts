@@ -6,14 +6,14 @@ import { assertNever } from '@nyx/foundation';
 import { type ClusterConfiguration, weakRequirementOf } from '../../configuration/index.ts';
 import { isOwner } from '../instances/ownership.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
-import type { Standing } from '../sync/primary-component.ts';
+import type { PartitionRole } from '../sync/primary-component.ts';
 import { isMembershipDurableFor } from './durability.ts';
 
 /** The members that share this node's state. */
 export interface Partition {
   readonly state: ClusterState;
   readonly configuration: ClusterConfiguration | null;
-  readonly standing: Standing;
+  readonly partitionRole: PartitionRole;
   /**
    * Whether this node's ring is quorate. Absent while a message is applied: members learn of quorum at different times,
    * so it must not affect the replicated state. Starts ignore it, because the scheduler applies `without-quorum`.
@@ -39,7 +39,7 @@ export type Denial =
 
 /** Returns why the partition may not act on the intent now, or `null` if it may. */
 export function denialOf(partition: Partition, intent: PartitionIntent): Denial | null {
-  const { state, standing, quorate = true, isFrozen = false } = partition;
+  const { state, partitionRole, quorate = true, isFrozen = false } = partition;
   // A frozen cluster fences only when an operator asks for it.
   if (isFrozen && (intent.kind !== 'fence' || state.fenceRequests.length === 0)) return 'frozen';
   switch (intent.kind) {
@@ -48,10 +48,10 @@ export function denialOf(partition: Partition, intent: PartitionIntent): Denial 
       return startDenial(partition, intent);
     case 'fence':
       // A contender has to fence its peer in order to become the primary partition.
-      return quorate && standing !== 'apart' ? null : 'no-quorum';
+      return quorate && partitionRole !== 'apart' ? null : 'no-quorum';
     case 'unfence':
     case 'commit':
-      return quorate ? STANDING_DENIALS[standing] : 'no-quorum';
+      return quorate ? PARTITION_ROLE_DENIALS[partitionRole] : 'no-quorum';
     default:
       return assertNever(intent, 'unhandled intent');
   }
@@ -60,20 +60,21 @@ export function denialOf(partition: Partition, intent: PartitionIntent): Denial 
 export const may = (partition: Partition, kind: 'fence' | 'unfence' | 'commit'): boolean =>
   denialOf(partition, { kind }) === null;
 
-const STANDING_DENIALS: Readonly<Record<Standing, Denial | null>> = {
+const PARTITION_ROLE_DENIALS: Readonly<Record<PartitionRole, Denial | null>> = {
   primary: null,
   contender: 'peer-not-fenced',
   apart: 'no-quorum',
 };
 
 function startDenial(partition: Partition, intent: Extract<PartitionIntent, { readonly node: string }>): Denial | null {
-  const { state, configuration, standing } = partition;
+  const { state, configuration, partitionRole } = partition;
   if (configuration === null) return 'membership-not-durable';
   // An inquorate node keeps feeding its watchdog while it runs nothing, yet the majority counts it as fenced once the
   // timeout has passed. So it must start nothing, not even a resource that it owns.
-  if (standing === 'apart' && configuration.watchdog?.selfFencing) return 'no-quorum';
+  if (partitionRole === 'apart' && configuration.watchdog?.selfFencing) return 'no-quorum';
   if (isOwner(state, intent)) return null;
-  const denial = weakRequirementOf(configuration, intent.resource) === 'nothing' ? null : STANDING_DENIALS[standing];
+  const denial =
+    weakRequirementOf(configuration, intent.resource) === 'nothing' ? null : PARTITION_ROLE_DENIALS[partitionRole];
   return denial ?? (isMembershipDurableFor(state, configuration, intent.node) ? null : 'membership-not-durable');
 }
 

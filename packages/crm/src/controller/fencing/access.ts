@@ -16,14 +16,20 @@ import {
 import { listFailures } from '../instances/failures.ts';
 import { makesRun, mayRunAt, mayRunOn, operationsInFlight } from '../instances/queries.ts';
 import { isProbed } from '../planning/safety.ts';
-import { FORGOTTEN, isBeingIsolated, isCutOff } from '../replica/unfencing.ts';
-import { type ClusterState, counts, findNode, type NodeRecord, type UnfencingRecord } from '../state/cluster-state.ts';
+import { ACCESS_UNKNOWN, isBeingFenced, isNodeFabricFenced } from '../replica/unfencing.ts';
+import {
+  type ClusterState,
+  findNode,
+  isOnline,
+  type NodeRecord,
+  type UnfencingRecord,
+} from '../state/cluster-state.ts';
 
 /**
  * Serializes the settings of the node's fabric fence devices. If they change, the node must be unfenced again. Empty if
  * it has no such device.
  */
-export function definitionOf(configuration: ClusterConfiguration, node: string): string {
+export function accessDefinitionOf(configuration: ClusterConfiguration, node: string): string {
   const devices = unfencingDevices(configuration, node);
   if (devices.length === 0) return '';
   return JSON.stringify(
@@ -55,31 +61,36 @@ function needsAccess(configuration: ClusterConfiguration, resource: string): boo
  * The resources that may be running on the node, or `null` until its probes and other operations (except monitors) have
  * finished.
  */
-function stillToStop(state: ClusterState, configuration: ClusterConfiguration, node: string): readonly string[] | null {
+function resourcesToStop(
+  state: ClusterState,
+  configuration: ClusterConfiguration,
+  node: string,
+): readonly string[] | null {
   const isBusy = operationsInFlight(state).some((operation) => operation.node === node && operation.kind !== 'monitor');
   return isBusy || !isProbed(state, configuration, node) ? null : mayRunOn(state, node);
 }
 
 /** Whether the node needs unfencing now. `unfencing-duty.ts` decides when a failed attempt is retried. */
 export function mustBeUnfenced(state: ClusterState, configuration: ClusterConfiguration, node: NodeRecord): boolean {
-  const definition = definitionOf(configuration, node.name);
-  if (node.condition !== 'online' || isBeingIsolated(state, node.name)) return false;
+  const definition = accessDefinitionOf(configuration, node.name);
+  if (node.condition !== 'online' || isBeingFenced(state, node.name)) return false;
   const record = accessRecord(state, node.name);
   // This applies even if the device was removed from the configuration since. Only the stops were outstanding then.
-  if (record?.phase === 'cut-off') return stillToStop(state, configuration, node.name)?.length === 0;
+  if (record?.phase === 'cut-off') return resourcesToStop(state, configuration, node.name)?.length === 0;
   if (definition === '' || record?.phase === 'running') return false;
-  if (record?.phase === 'done' && record.definition === FORGOTTEN) return runsAlone(state, configuration, node.name);
+  if (record?.phase === 'done' && record.definition === ACCESS_UNKNOWN)
+    return runsExclusively(state, configuration, node.name);
   return record?.phase !== 'done' || record.definition !== definition;
 }
 
 /** Whether the node's resources are known, and none of its exclusive resources may also be running on another node. */
-function runsAlone(state: ClusterState, configuration: ClusterConfiguration, node: string): boolean {
-  const running = stillToStop(state, configuration, node);
+function runsExclusively(state: ClusterState, configuration: ClusterConfiguration, node: string): boolean {
+  const running = resourcesToStop(state, configuration, node);
   if (running === null) return false;
-  const isUntold = (other: NodeRecord): boolean =>
-    other.uncertain || (counts(other) && !isProbed(state, configuration, other.name));
+  const isUnobserved = (other: NodeRecord): boolean =>
+    other.uncertain || (isOnline(other) && !isProbed(state, configuration, other.name));
   const isElsewhere = (resource: string): boolean =>
-    state.nodes.some((other) => other.name !== node && (isUntold(other) || mayRunAt(state, resource, other.name)));
+    state.nodes.some((other) => other.name !== node && (isUnobserved(other) || mayRunAt(state, resource, other.name)));
   return running.every(
     (resource) =>
       !primitiveOf(configuration, resource) || placesOf(configuration, resource).running > 1 || !isElsewhere(resource),
@@ -87,31 +98,31 @@ function runsAlone(state: ClusterState, configuration: ClusterConfiguration, nod
 }
 
 /** The fence agent's error if unfencing failed in the node's current incarnation, otherwise `null`. */
-export function unfencingTrouble(
+export function unfencingError(state: ClusterState, configuration: ClusterConfiguration, node: string): string | null {
+  return accessDefinitionOf(configuration, node) === '' ? null : (accessRecord(state, node)?.trouble ?? null);
+}
+
+/** Describes why the node is waiting for unfencing. Returns `null` if it is unfenced or needs no unfencing. */
+export function describeAccessWait(
   state: ClusterState,
   configuration: ClusterConfiguration,
   node: string,
 ): string | null {
-  return definitionOf(configuration, node) === '' ? null : (accessRecord(state, node)?.trouble ?? null);
-}
-
-/** Describes why the node is waiting for unfencing. Returns `null` if it is unfenced or needs no unfencing. */
-export function accessAwaited(state: ClusterState, configuration: ClusterConfiguration, node: string): string | null {
   const record = accessRecord(state, node);
   if (record?.phase !== 'cut-off') {
-    if (definitionOf(configuration, node) === '' || record?.phase === 'done') return null;
+    if (accessDefinitionOf(configuration, node) === '' || record?.phase === 'done') return null;
     return record?.trouble
       ? `unfencing of ${node} failed and will be retried (${record.trouble})`
       : `${node} is being unfenced`;
   }
-  const stuck = stuckOn(state, node);
+  const stuck = describeFailedStops(state, node);
   if (stuck === null) return `${node} was fabric-fenced and must stop all its resources before it is unfenced`;
   return `${node} was fabric-fenced and cannot be unfenced until it has stopped ${stuck}. Reboot ${node}`;
 }
 
 /** Lists the failed stops on a fabric-fenced node, with their reasons. Returns `null` if there are none. */
-export function stuckOn(state: ClusterState, node: string): string | null {
-  if (!isCutOff(state, node)) return null;
+export function describeFailedStops(state: ClusterState, node: string): string | null {
+  if (!isNodeFabricFenced(state, node)) return null;
   const failed = listFailures(state).filter((failure) => failure.node === node && failure.operation === 'stop');
   return failed.length === 0 ? null : failed.map(({ resource, reason }) => `${resource} (${reason})`).join(', ');
 }
@@ -125,23 +136,23 @@ export function awaitsAccess(
   configuration: ClusterConfiguration,
   { kind, recordedAs: resource, node: on, migrateTarget }: GraphAction,
 ): boolean {
-  if (!RISES.includes(kind) || resource === null || !needsAccess(configuration, resource)) return false;
+  if (!ACTIVATING_KINDS.includes(kind) || resource === null || !needsAccess(configuration, resource)) return false;
   const node = kind === 'migrateTo' ? migrateTarget : on;
-  if (node === null || definitionOf(configuration, node) === '') return false;
+  if (node === null || accessDefinitionOf(configuration, node) === '') return false;
   const record = accessRecord(state, node);
   if (!record || record.unfencedMs === null) return true;
   return record.phase === 'running'
     ? record.attempt === 1
-    : record.phase === 'done' && record.definition !== definitionOf(configuration, node);
+    : record.phase === 'done' && record.definition !== accessDefinitionOf(configuration, node);
 }
 
-const RISES: readonly GraphAction['kind'][] = ['start', 'promote', 'migrateTo'];
+const ACTIVATING_KINDS: readonly GraphAction['kind'][] = ['start', 'promote', 'migrateTo'];
 
 /**
  * Whether the node is being unfenced while it may be running resources. Fabric fencing is unsafe then, because the
  * unfencing could take effect after it.
  */
-export const mayLetItselfIn = (state: ClusterState, node: string): boolean =>
+export const mayUnfenceItself = (state: ClusterState, node: string): boolean =>
   accessRecord(state, node)?.phase === 'running' &&
   (mayRunOn(state, node).length > 0 ||
     operationsInFlight(state).some((operation) => operation.node === node && makesRun(operation.kind)));

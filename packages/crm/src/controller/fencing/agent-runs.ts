@@ -5,7 +5,7 @@
 import { type DeviceUse, fencingLevelOf, unfencingDevices, useOf } from '../../configuration/index.ts';
 import type { Effects, InputBody } from '../effects.ts';
 import type { Replica } from '../replica/replica.ts';
-import { canBeCutOff } from '../replica/unfencing.ts';
+import { canBeFabricFenced } from '../replica/unfencing.ts';
 import { type ClusterState, findNode, isMember } from '../state/cluster-state.ts';
 import { fencingOf } from '../state/fencing-operation.ts';
 import { hasAccess } from './access.ts';
@@ -63,10 +63,10 @@ export class FenceAgentRuns {
    * return. The devices do not prevent that: a switch obeys both nodes, and newer versions of `fence_scsi` register any
    * node that calls them.
    */
-  #accessInDoubt({ configuration, state, standing }: Replica): readonly DeviceUse[] {
+  #accessInDoubt({ configuration, state, partitionRole }: Replica): readonly DeviceUse[] {
     const self = this.#self;
-    if (!configuration || standing !== 'contender') return [];
-    if (!canBeCutOff(configuration, self) || !hasAccess(state, self)) return [];
+    if (!configuration || partitionRole !== 'contender') return [];
+    if (!canBeFabricFenced(configuration, self) || !hasAccess(state, self)) return [];
     return unfencingDevices(configuration, self).map((each) => useOf(configuration, each, self));
   }
 
@@ -83,7 +83,7 @@ export class FenceAgentRuns {
       if (!agent.hasEnded && isObsolete(state, agent)) this.#cancel(run, effects);
       if (agent.knownIn === epoch) continue;
       agent.knownIn = epoch;
-      if (agent.switchesPower && !isOnRecord(state, agent))
+      if (agent.switchesPower && !isOrderRecorded(state, agent))
         effects.send.push({ ...agent.order, epoch, step: 'unsettled', mayTakeEffect: true });
     }
   }
@@ -131,7 +131,7 @@ export class FenceAgentRuns {
 }
 
 /** Whether the replicated state knows that the run's order may take effect. */
-function isOnRecord(state: ClusterState, { order, hasEnded }: AgentRun): boolean {
+function isOrderRecorded(state: ClusterState, { order, hasEnded }: AgentRun): boolean {
   const operation = fencingOf(state, order.target);
   return operation !== undefined && (operation.unsettled !== null || (!hasEnded && operation.by === order.by));
 }

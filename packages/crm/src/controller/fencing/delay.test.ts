@@ -6,13 +6,13 @@ describe('the fencing tie-break between two nodes', () => {
   const tie = { twoNode: true, selfId: 1, peerId: 2, selfHeld: 0, peerHeld: 0, selfImpaired: null };
 
   const time = (ms: number) => ({ ms, origin: 'measured' });
-  const isolationTimes = { min: 1, max: 60_000 };
+  const offTimeRange = { min: 1, max: 60_000 };
 
   it('delays the second node until the first node would have fenced it', () => {
     const side = {
       held: fc.nat({ max: 2 }),
       impaired: fc.constantFrom(null, 'no carrier'),
-      offMs: fc.integer(isolationTimes),
+      offMs: fc.integer(offTimeRange),
     };
     fc.assert(
       fc.property(fc.record(side), fc.record(side), (one, other) => {

@@ -21,10 +21,10 @@ import {
   fencingLevelOf,
   levelDefect,
 } from '../../configuration/index.ts';
-import { leavesRunning } from '../replica/unfencing.ts';
+import { isFabricDevice } from '../replica/unfencing.ts';
 import { type ClusterState, findNode } from '../state/cluster-state.ts';
 import type { UnsettledOrder } from '../state/fencing-operation.ts';
-import { isFencedForSilence } from './targets.ts';
+import { isFencedOnlyForLoss } from './targets.ts';
 import { nextAttemptMs, type Turns } from './turns.ts';
 
 /** The inputs of the tie-break. */
@@ -60,7 +60,7 @@ const CHECK_MAX_MS = 2500;
 /**
  * The assumed time from an order to the loss of power. Neither a check nor an `off` of a powered-off host measures it.
  */
-const POWER_GOES_MS = 2000;
+const POWER_OFF_LATENCY_MS = 2000;
 /** The next `off` is assumed to take at most this multiple of the slowest recent one. */
 const OFF_MARGIN = 1.5;
 /** The default of the fence agents' parameter `power_timeout`: how long they wait for the power to change. */
@@ -85,19 +85,19 @@ function turnOf(tie: TieBreak): 0 | 1 | 2 | 3 {
 }
 
 /** The longest time needed to fence this node (`ofSelf`) and to fence its peer (`ofPeer`). */
-export interface IsolationTimes {
+export interface FencingTimes {
   readonly ofSelf: FencingDelay;
   readonly ofPeer: FencingDelay;
 }
 
-export const isolationTimes = (
+export const fencingTimesOf = (
   state: ClusterState,
   configuration: ClusterConfiguration,
   { self, peer }: { readonly self: string; readonly peer: string },
   detectionSkewMs: number,
-): IsolationTimes => ({
-  ofSelf: isolationTime(state, configuration, self, detectionSkewMs),
-  ofPeer: isolationTime(state, configuration, peer, detectionSkewMs),
+): FencingTimes => ({
+  ofSelf: fencingTimeOf(state, configuration, self, detectionSkewMs),
+  ofPeer: fencingTimeOf(state, configuration, peer, detectionSkewMs),
 });
 
 /** Estimates use the median, because a check that was slowed by a busy host says nothing about the device. */
@@ -134,7 +134,7 @@ function orderWindow(
   configuration: ClusterConfiguration,
   target: string,
 ): Pick<Turns, 'windowMs' | 'responseMs'> | null {
-  const devices = devicesFor(configuration, target).filter(({ id }) => !leavesRunning(configuration, id));
+  const devices = devicesFor(configuration, target).filter(({ id }) => !isFabricDevice(configuration, id));
   if (devices.length === 0) return null;
   const checkMs = Math.round(Math.max(...devices.map((device) => checkMsOf(state, device))));
   return { windowMs: WINDOW_MS + 2 * checkMs, responseMs: RESPONSE_MS + checkMs };
@@ -145,11 +145,11 @@ function offTime(state: ClusterState, configuration: ClusterConfiguration, devic
   const { offDurationsMs = [] } = state.devices[device.id] ?? {};
   const checkMs = checkMsOf(state, device);
   // A status check does not show how long the power stays on after an order. A guess that is too short costs both nodes.
-  if (offDurationsMs.length === 0 && !leavesRunning(configuration, device.id)) {
+  if (offDurationsMs.length === 0 && !isFabricDevice(configuration, device.id)) {
     const ms = checkMs + levelTotal(configuration, device, powerTimeoutMs);
     return { ms, origin: `fencing time not yet measured for ${device.id}; a failover test measures it` };
   }
-  const estimate = OFF_PER_CHECK * checkMs + POWER_GOES_MS;
+  const estimate = OFF_PER_CHECK * checkMs + POWER_OFF_LATENCY_MS;
   const measured = OFF_MARGIN * Math.max(0, ...offDurationsMs);
   return measured > estimate
     ? { ms: measured, origin: `fencing time measured with ${device.id}` }
@@ -157,7 +157,7 @@ function offTime(state: ClusterState, configuration: ClusterConfiguration, devic
 }
 
 /** The length of a turn against `target`: the window for orders, the slowest device's `off`, and the skew. */
-function isolationTime(
+function fencingTimeOf(
   state: ClusterState,
   configuration: ClusterConfiguration,
   target: string,
@@ -190,26 +190,26 @@ export function withDelayOfDevice(
 }
 
 /** How long a node must be unreachable before it is fenced, unless its device reports it as off. */
-export const isolationPatienceMs = ({ defaults, timing }: ClusterConfiguration): number =>
+export const fencingGracePeriodOf = ({ defaults, timing }: ClusterConfiguration): number =>
   defaults.fencingGracePeriodMs ?? FENCING_GRACE_PERIOD_MS[timing.profile];
 
 /** Adds the remainder of the grace period to a turn's delay. `silentMs` is the time since the target last responded. */
-export function afterPatience(
+export function withGracePeriod(
   { ms, origin }: FencingDelay,
   configuration: ClusterConfiguration,
   silentMs: number,
 ): FencingDelay {
-  const patienceMs = isolationPatienceMs(configuration);
-  const leftMs = Math.max(0, Math.round(patienceMs - silentMs));
+  const gracePeriodMs = fencingGracePeriodOf(configuration);
+  const leftMs = Math.max(0, Math.round(gracePeriodMs - silentMs));
   if (leftMs === 0) return { ms, origin };
   return {
     ms: ms + leftMs,
-    origin: `${origin}; the fencing grace period is ${seconds(patienceMs)}`,
+    origin: `${origin}; the fencing grace period is ${seconds(gracePeriodMs)}`,
   };
 }
 
 /** The delay before this node fences its peer, with the explanation that the status and the event log show. */
-export function fencingDelay(tie: TieBreak, { ofSelf, ofPeer }: IsolationTimes): FencingDelay {
+export function fencingDelay(tie: TieBreak, { ofSelf, ofPeer }: FencingTimes): FencingDelay {
   if (!tie.twoNode) return { ms: 0, origin: 'only the partition with quorum may fence' };
   const impaired = tie.isHolderInDoubt
     ? 'services were moving when contact was lost, so the peer'
@@ -262,8 +262,8 @@ export function firstAttempt(
 ): FencingDelay & { readonly turns: Turns | null } {
   const { self, state, configuration, nowMs } = view;
   const node = findNode(state, target);
-  if (!node || node.isGivenUp || !isFencedForSilence(state, target)) return { ms: 0, origin: '', turns: null };
-  const times = isolationTimes(state, configuration, { self: self.name, peer: target }, view.detectionSkewMs);
+  if (!node || node.hasMissedDeadline || !isFencedOnlyForLoss(state, target)) return { ms: 0, origin: '', turns: null };
+  const times = fencingTimesOf(state, configuration, { self: self.name, peer: target }, view.detectionSkewMs);
   // Without a usable device this node cannot race, and the operator should learn that without waiting for a turn.
   const twoNode = configuration.quorum.twoNode && times.ofPeer.ms > 0;
   const held = { selfHeld: node.othersHeldAtLoss, peerHeld: node.heldAtLoss };
@@ -272,11 +272,11 @@ export function firstAttempt(
   const ofTurn = withDelayOfDevice(fencingDelay({ ...tie, isHolderInDoubt }, times), configuration, target);
   const silentMs = view.silentMs(target);
   const window = twoNode ? orderWindow(state, configuration, target) : null;
-  const firstMs = nowMs - silentMs + isolationPatienceMs(configuration) + ofTurn.ms;
+  const firstMs = nowMs - silentMs + fencingGracePeriodOf(configuration) + ofTurn.ms;
   const turns = window && { ...window, firstMs, roundMs: times.ofSelf.ms + times.ofPeer.ms };
-  const tieBreak = afterPatience(ofTurn, configuration, silentMs);
+  const tieBreak = withGracePeriod(ofTurn, configuration, silentMs);
   const ms = turns ? Math.round(nextAttemptMs(turns, nowMs) - nowMs) : tieBreak.ms;
-  const returnMs = Math.max(node.struckLateMs, restartLeftMs);
+  const returnMs = Math.max(node.lateFencingMs, restartLeftMs);
   if (returnMs <= ms) return { ms, origin: tieBreak.origin, turns };
   const origin =
     returnMs === restartLeftMs

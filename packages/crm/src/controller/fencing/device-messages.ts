@@ -20,7 +20,7 @@ export const PowerChecked = Type.Object({
   epoch: Epoch,
   device: Name,
   target: Name,
-  word: OneOf('on', 'off', 'runs'),
+  powerStatus: OneOf('on', 'off', 'runs'),
 });
 
 /** The result of `nyxctl fence test`. It corresponds to `DeviceTest` in the contract. */

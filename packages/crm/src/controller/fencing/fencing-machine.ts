@@ -19,7 +19,7 @@ export interface FencingTiming {
   /** This node's turns, or `null` if there is no fence race. */
   readonly turns: Turns | null;
   /** How many times the delay has restarted because the target responded. */
-  readonly reprieves: number;
+  readonly delayRestarts: number;
 }
 
 export interface FencingContext {
@@ -74,7 +74,7 @@ const TAKEOVER_MAX_MS = 120_000;
 export const backOffMs = (attempt: number): number =>
   Math.min(BACK_OFF_MAX_MS, BACK_OFF_FIRST_MS * 2 ** Math.max(0, Math.min(attempt, 16) - 1));
 
-const FORGOTTEN = {
+const EMPTY_CONTEXT = {
   observed: null,
   timing: null,
   dueMs: 0,
@@ -107,7 +107,7 @@ const machineSetup = setup({
       const { type: _type, phase: _phase, ...data } = event as FencingEvent & { readonly phase?: unknown };
       return data as Partial<FencingContext>;
     }),
-    forget: assign(FORGOTTEN),
+    forget: assign(EMPTY_CONTEXT),
     notePlan: assign({ awaitsPlan: false }),
   },
   guards: {
@@ -128,7 +128,7 @@ const machineSetup = setup({
 
 export const fencingMachine = machineSetup.createMachine({
   id: 'fencing',
-  context: { ...FORGOTTEN, restart: null },
+  context: { ...EMPTY_CONTEXT, restart: null },
   type: 'parallel',
   on: { RESTART_ANNOUNCED: { actions: 'remember' } },
   states: {

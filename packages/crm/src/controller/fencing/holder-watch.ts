@@ -8,10 +8,10 @@
  */
 
 import type { Effects } from '../effects.ts';
-import { holdings } from '../instances/queries.ts';
+import { fenceRaceWeights } from '../instances/queries.ts';
 import type { Envelope } from '../messages.ts';
 import type { Replica } from '../replica/replica.ts';
-import { counts } from '../state/cluster-state.ts';
+import { isOnline } from '../state/cluster-state.ts';
 import { type Fencing, fencingStep } from './fencing-messages.ts';
 
 export class HolderWatch {
@@ -27,10 +27,10 @@ export class HolderWatch {
   }
 
   /** Follows the replicated state while both nodes are online. */
-  follow({ state, configuration, epoch, inStep }: Replica, effects: Effects): void {
-    const [lower, higher] = state.nodes.filter(counts);
-    if (!inStep || !configuration?.quorum.twoNode || !configuration.fencing.enabled || !lower || !higher) return;
-    const held = holdings(state);
+  follow({ state, configuration, epoch, inSync }: Replica, effects: Effects): void {
+    const [lower, higher] = state.nodes.filter(isOnline);
+    if (!inSync || !configuration?.quorum.twoNode || !configuration.fencing.enabled || !lower || !higher) return;
+    const held = fenceRaceWeights(state);
     const { name } = (held.get(higher.name) ?? 0) > (held.get(lower.name) ?? 0) ? higher : lower;
     if (this.#holder?.name === name && this.#holder.epoch === epoch) return;
     this.#holder = { name, epoch, revision: state.revision };

@@ -8,7 +8,7 @@
 
 import { type ClusterConfiguration, type DeviceUse, powerLevels, useOf } from '../../configuration/index.ts';
 import type { Effects, InputBody } from '../effects.ts';
-import { isInDoubt } from '../replica/device-checks.ts';
+import { needsStatusCheck } from '../replica/device-checks.ts';
 import { membersByRank } from '../replica/presence.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
@@ -22,7 +22,7 @@ const TIMER = 'duties/check-power';
  */
 const PAUSE_MS = 6000;
 
-interface Question {
+interface PowerCheckQuery {
   /** The first device of the level. */
   readonly device: string;
   readonly target: string;
@@ -32,16 +32,17 @@ interface Question {
 const keyOf = (device: string, target: string): string => `${device} ${target}`;
 
 /** A reply is valid only for the same membership and the same device settings, such as the address or plug. */
-const groundOf = (epoch: string, { uses }: Question): string => JSON.stringify([epoch, uses]);
+const queryBasisOf = (epoch: string, { uses }: PowerCheckQuery): string => JSON.stringify([epoch, uses]);
 
 /** Ignores operations without a usable device: they may be waiting for a power check to restore trust in a device. */
-const isIsolating = (state: ClusterState): boolean => pendingFencing(state).some(({ phase }) => phase !== 'no-device');
+const isFencingPending = (state: ClusterState): boolean =>
+  pendingFencing(state).some(({ phase }) => phase !== 'no-device');
 
-export class PowerCheckDuty {
+export class PowerCheckHandler {
   readonly #self: string;
-  /** The queries that are due, by device and target. The value is the `groundOf` of an unconfirmed `off`, or `null`. */
+  /** The queries that are due, by device and target. The value is the `queryBasisOf` of an unconfirmed `off`, or `null`. */
   readonly #due = new Map<string, string | null>();
-  #out: { readonly key: string; readonly ground: string } | null = null;
+  #pending: { readonly key: string; readonly basis: string } | null = null;
   #isPausing = false;
 
   constructor(self: string) {
@@ -59,38 +60,40 @@ export class PowerCheckDuty {
   }
 
   /** Follows a change of the replicated state: a target may have joined, or fencing may have begun. */
-  tend(replica: Replica, effects: Effects): void {
-    if (this.#out && isIsolating(replica.state)) effects.agents.push({ type: 'cancel-power-check' });
-    if (!this.#out && !this.#isPausing && this.#next(replica)) this.#pause(effects);
+  follow(replica: Replica, effects: Effects): void {
+    if (this.#pending && isFencingPending(replica.state)) effects.agents.push({ type: 'cancel-power-check' });
+    if (!this.#pending && !this.#isPausing && this.#next(replica)) this.#pause(effects);
   }
 
   /** Handles a timer. Returns false if it belongs to something else. */
   takeTimer(id: string, replica: Replica, effects: Effects): boolean {
     if (id !== TIMER) return false;
     this.#isPausing = false;
-    this.#ask(replica, effects);
+    this.#startQuery(replica, effects);
     return true;
   }
 
   /** Handles the reply to the pending query. The result is multicast only if it would change the state. */
-  take({ word }: Extract<InputBody, { type: 'power-checked' }>, replica: Replica, effects: Effects): void {
-    const out = this.#out;
-    this.#out = null;
+  take({ powerStatus }: Extract<InputBody, { type: 'power-checked' }>, replica: Replica, effects: Effects): void {
+    const pending = this.#pending;
+    this.#pending = null;
     const { epoch, state } = replica;
-    const question = this.#questions(replica).find(({ device, target }) => keyOf(device, target) === out?.key);
-    if (!out || !question || groundOf(epoch, question) !== out.ground) return this.tend(replica, effects);
-    if (word === 'off' && this.#due.get(out.key) !== out.ground) {
-      this.#due.set(out.key, out.ground);
+    const query = this.#queries(replica).find(({ device, target }) => keyOf(device, target) === pending?.key);
+    if (!pending || !query || queryBasisOf(epoch, query) !== pending.basis) return this.follow(replica, effects);
+    if (powerStatus === 'off' && this.#due.get(pending.key) !== pending.basis) {
+      this.#due.set(pending.key, pending.basis);
       return this.#pause(effects);
     }
-    this.#due.delete(out.key);
-    const { device, target, uses } = question;
-    const isDisproved = state.devices[device]?.callsOff?.includes(target) ?? false;
-    const isNews = word === 'off' ? !isDisproved : uses.some((use) => isInDoubt(state.devices[use.device], target));
-    if (word !== null && isNews) effects.send.push({ type: 'power-checked', epoch, device, target, word });
+    this.#due.delete(pending.key);
+    const { device, target, uses } = query;
+    const isDistrusted = state.devices[device]?.callsOff?.includes(target) ?? false;
+    const isChange =
+      powerStatus === 'off' ? !isDistrusted : uses.some((use) => needsStatusCheck(state.devices[use.device], target));
+    if (powerStatus !== null && isChange)
+      effects.send.push({ type: 'power-checked', epoch, device, target, powerStatus });
     // A query without a reply may have been canceled in favor of a more urgent request.
-    if (word === null) this.tend(replica, effects);
-    else if (!this.#isPausing) this.#ask(replica, effects);
+    if (powerStatus === null) this.follow(replica, effects);
+    else if (!this.#isPausing) this.#startQuery(replica, effects);
   }
 
   #pause(effects: Effects): void {
@@ -98,30 +101,30 @@ export class PowerCheckDuty {
     effects.timers.push({ type: 'arm', id: TIMER, delayMs: PAUSE_MS });
   }
 
-  #ask(replica: Replica, effects: Effects): void {
-    const question = this.#out ? undefined : this.#next(replica);
-    if (!question) return;
-    const { device, target, uses } = question;
-    this.#out = { key: keyOf(device, target), ground: groundOf(replica.epoch, question) };
+  #startQuery(replica: Replica, effects: Effects): void {
+    const query = this.#pending ? undefined : this.#next(replica);
+    if (!query) return;
+    const { device, target, uses } = query;
+    this.#pending = { key: keyOf(device, target), basis: queryBasisOf(replica.epoch, query) };
     effects.agents.push({ type: 'check-power', target, uses });
   }
 
-  #next(replica: Replica): Question | undefined {
-    if (this.#due.size === 0 || isIsolating(replica.state)) return undefined;
-    return this.#questions(replica).find(({ device, target }) => this.#due.has(keyOf(device, target)));
+  #next(replica: Replica): PowerCheckQuery | undefined {
+    if (this.#due.size === 0 || isFencingPending(replica.state)) return undefined;
+    return this.#queries(replica).find(({ device, target }) => this.#due.has(keyOf(device, target)));
   }
 
   /** All queries that this member is responsible for. */
-  #questions({ configuration, state, inStep }: Replica): readonly Question[] {
-    if (!configuration || !inStep) return [];
+  #queries({ configuration, state, inSync }: Replica): readonly PowerCheckQuery[] {
+    if (!configuration || !inSync) return [];
     const members = membersByRank(state).map(({ name }) => name);
     return members
       .filter((target) => members.find((name) => name !== target) === this.#self)
-      .flatMap((target) => questionsAbout(configuration, target));
+      .flatMap((target) => queriesAbout(configuration, target));
   }
 }
 
-const questionsAbout = (configuration: ClusterConfiguration, target: string): readonly Question[] =>
+const queriesAbout = (configuration: ClusterConfiguration, target: string): readonly PowerCheckQuery[] =>
   powerLevels(configuration, target).map(({ device, level }) => ({
     device,
     target,

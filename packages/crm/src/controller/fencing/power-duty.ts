@@ -19,7 +19,7 @@ import { fencingOf, mayBePoweringOn } from '../state/fencing-operation.ts';
 import { settlingMs } from './delay.ts';
 
 /** The longest time that a device gets to reply. After that, the query can be repeated. */
-const ANSWER_MS = 10_000;
+const QUERY_TIMEOUT_MS = 10_000;
 
 /** The inputs of a power status query. */
 export interface PowerView {
@@ -28,7 +28,7 @@ export interface PowerView {
   readonly nowMs: number;
 }
 
-export type PowerAnswer = Extract<InputBody, { readonly type: 'power-known' }>;
+export type PowerStatusReply = Extract<InputBody, { readonly type: 'power-known' }>;
 
 /** The incarnation that was found powered off, and the first device of the level that reported it. */
 export interface PowerProof {
@@ -38,15 +38,15 @@ export interface PowerProof {
   readonly tookMs: number;
 }
 
-interface Question {
+interface PendingQuery {
   readonly number: number;
   readonly incarnation: number;
   readonly askedMs: number;
 }
 
-export class PowerDuty {
+export class PowerStatusHandler {
   /** The pending query for each target. */
-  readonly #questions = new Map<string, Question>();
+  readonly #queries = new Map<string, PendingQuery>();
   readonly #proofs = new Map<string, PowerProof>();
   /** When this node first saw the unsettled power-on of each target. */
   readonly #poweringOnSinceMs = new Map<string, number>();
@@ -55,17 +55,17 @@ export class PowerDuty {
   /** Queries the power status of the target's current incarnation, unless such a query is pending. */
   ask({ state, configuration, nowMs }: PowerView, target: string, effects: Effects): void {
     const incarnation = findNode(state, target)?.incarnation ?? null;
-    if (incarnation === null || this.#questions.get(target)?.incarnation === incarnation) return;
-    if (this.#mayComeOn({ state, configuration, nowMs }, target)) return;
+    if (incarnation === null || this.#queries.get(target)?.incarnation === incarnation) return;
+    if (this.#mayPowerOn({ state, configuration, nowMs }, target)) return;
     const levels = powerLevels(configuration, target).flatMap(({ device, level }) => {
       if ((state.devices[device]?.disproof ?? null) !== null) return [];
       if (level[0] && levelDefect(configuration, level[0])) return [];
       const uses = level.map((each) => useOf(configuration, each, target));
-      return [{ device, uses: uses.map((use) => ({ ...use, timeoutMs: Math.min(use.timeoutMs, ANSWER_MS) })) }];
+      return [{ device, uses: uses.map((use) => ({ ...use, timeoutMs: Math.min(use.timeoutMs, QUERY_TIMEOUT_MS) })) }];
     });
     if (levels.length === 0) return;
     this.#count += 1;
-    this.#questions.set(target, { number: this.#count, incarnation, askedMs: nowMs });
+    this.#queries.set(target, { number: this.#count, incarnation, askedMs: nowMs });
     const addresses = configuration.nodes.find(({ name }) => name === target)?.links ?? [];
     effects.agents.push({ type: 'ask-power', question: this.#count, target, addresses, levels });
   }
@@ -74,7 +74,7 @@ export class PowerDuty {
    * Whether an order to power the target on may still take effect. The DC settles such an order, but a last survivor
    * that has rebooted has no DC yet, so the time is also counted here.
    */
-  #mayComeOn({ state, configuration, nowMs }: PowerView, target: string): boolean {
+  #mayPowerOn({ state, configuration, nowMs }: PowerView, target: string): boolean {
     const operation = fencingOf(state, target);
     if (!operation || !mayBePoweringOn(state, target)) {
       this.#poweringOnSinceMs.delete(target);
@@ -86,10 +86,10 @@ export class PowerDuty {
   }
 
   /** Handles a reply. Returns false if it does not belong to the pending query. */
-  take({ question, target, offBy, aliveMsAgo }: PowerAnswer, nowMs: number): boolean {
-    const asked = this.#questions.get(target);
+  take({ question, target, offBy, aliveMsAgo }: PowerStatusReply, nowMs: number): boolean {
+    const asked = this.#queries.get(target);
     if (asked?.number !== question) return false;
-    this.#questions.delete(target);
+    this.#queries.delete(target);
     const wasSilent = aliveMsAgo !== null && nowMs - aliveMsAgo < asked.askedMs;
     if (offBy === null || !wasSilent) return true;
     this.#proofs.set(target, { incarnation: asked.incarnation, device: offBy, tookMs: nowMs - asked.askedMs });
@@ -98,7 +98,7 @@ export class PowerDuty {
 
   /** When the pending query began, or `null` if there is none. */
   askedMs(target: string): number | null {
-    return this.#questions.get(target)?.askedMs ?? null;
+    return this.#queries.get(target)?.askedMs ?? null;
   }
 
   /** The proof that the target's current incarnation is powered off, or `null`. */
@@ -110,6 +110,6 @@ export class PowerDuty {
   /** Discards the target's proof and pending query, for example because it has responded again. */
   forget(target: string): void {
     this.#proofs.delete(target);
-    this.#questions.delete(target);
+    this.#queries.delete(target);
   }
 }

@@ -11,57 +11,57 @@ import type { Effects, InputBody } from '../effects.ts';
 import { membersByRank } from '../replica/presence.ts';
 import { isMember } from '../state/cluster-state.ts';
 import { mayTakeOver } from '../state/holds.ts';
-import type { PowerDuty, PowerView } from './power-duty.ts';
+import type { PowerStatusHandler, PowerView } from './power-duty.ts';
 
-export interface SilenceView extends PowerView {
+export interface MissedHeartbeatView extends PowerView {
   readonly self: { readonly name: string };
 }
 
-export class SilenceDuty {
-  readonly #power: PowerDuty;
+export class MissedHeartbeatHandler {
+  readonly #power: PowerStatusHandler;
   /** The incarnation of each node that is currently missing heartbeats, by name. */
   readonly #silent = new Map<string, number>();
 
-  constructor(power: PowerDuty) {
+  constructor(power: PowerStatusHandler) {
     this.#power = power;
   }
 
   /** Handles the ring's report about a peer's heartbeats. `view` is `null` if this member may not make decisions. */
-  take(view: SilenceView | null, name: string, { incarnation, isSilent }: PeerSilence, effects: Effects): void {
+  take(view: MissedHeartbeatView | null, name: string, { incarnation, isSilent }: PeerSilence, effects: Effects): void {
     if (!isSilent) {
       this.#silent.delete(name);
       this.#power.forget(name);
       return;
     }
     this.#silent.set(name, incarnation);
-    if (!view || !this.#looksAfter(view, name, incarnation)) return;
+    if (!view || !this.#isResponsibleFor(view, name, incarnation)) return;
     const addresses = view.configuration.nodes.find((node) => node.name === name)?.links ?? [];
     effects.agents.push({ type: 'ask-kernel', target: name, addresses });
   }
 
   /** Handles the result of probing the kernel of an unresponsive member. */
   takeKernel(
-    view: SilenceView | null,
+    view: MissedHeartbeatView | null,
     { target, kernel }: Extract<InputBody, { type: 'kernel-known' }>,
     effects: Effects,
   ): void {
     const incarnation = this.#silent.get(target);
     if (!view || kernel !== 'silent' || incarnation === undefined) return;
-    if (this.#looksAfter(view, target, incarnation)) this.#power.ask(view, target, effects);
+    if (this.#isResponsibleFor(view, target, incarnation)) this.#power.ask(view, target, effects);
   }
 
   /** Handles a power status reply. If the target is off, the ring stops waiting for it. */
-  notePower({ state }: SilenceView, target: string, effects: Effects): void {
+  notePower({ state }: MissedHeartbeatView, target: string, effects: Effects): void {
     const proof = this.#power.proofOf(state, target);
     const node = state.nodes.find(({ name }) => name === target);
     if (proof === null || !node || !isMember(node) || this.#silent.get(target) !== proof.incarnation) return;
-    effects.givenUp.push({ id: node.id, incarnation: proof.incarnation });
+    effects.evicted.push({ id: node.id, incarnation: proof.incarnation });
   }
 
   /**
    * Whether this member checks on the target. Only the member that would be the DC without the unresponsive nodes does.
    */
-  #looksAfter({ self, state, configuration }: SilenceView, target: string, incarnation: number): boolean {
+  #isResponsibleFor({ self, state, configuration }: MissedHeartbeatView, target: string, incarnation: number): boolean {
     const node = state.nodes.find(({ name }) => name === target);
     const [first] = membersByRank(state).filter(({ name }) => !this.#silent.has(name));
     const isSameMember = isMember(node) && node?.incarnation === incarnation;

@@ -2,12 +2,12 @@
 import type { Schedule } from '@nyx/scheduler';
 import { devicesFor, fencingLevelOf, isFabricLevel, levelDefect } from '../../configuration/fence-devices.ts';
 import type { ClusterConfiguration, FenceDevice } from '../../configuration/index.ts';
-import { holdings, knownNodes } from '../instances/queries.ts';
-import { leavesRunning } from '../replica/unfencing.ts';
-import { type ClusterState, counts, findNode, hasDeadline } from '../state/cluster-state.ts';
+import { fenceRaceWeights, knownNodes } from '../instances/queries.ts';
+import { isFabricDevice } from '../replica/unfencing.ts';
+import { type ClusterState, findNode, hasDeadline, isOnline } from '../state/cluster-state.ts';
 import { mayFenceNow } from '../state/fencing-operation.ts';
 import { mayTakeOver } from '../state/holds.ts';
-import { hasAccess, mayLetItselfIn } from './access.ts';
+import { hasAccess, mayUnfenceItself } from './access.ts';
 
 /** A node that must be fenced, with the reason and the event that caused it. */
 export interface FencingNeed {
@@ -42,12 +42,12 @@ export function lostTargets({ state, configuration }: TargetView): readonly Fenc
 function plannedTargets({ state, configuration }: TargetView, plan: Schedule): readonly FencingNeed[] {
   if (!configuration.fencing.enabled || !mayTakeOver(state, configuration)) return [];
   // The records of a node that is expected or still synchronizing may be from an earlier incarnation. It is probed first.
-  const isOnItsWay = (name: string): boolean => {
+  const isExpected = (name: string): boolean => {
     const node = findNode(state, name);
     return node !== undefined && hasDeadline(node);
   };
   return plan.graph.actions.flatMap(({ kind, operation, node, reason }) =>
-    kind !== 'fence' || operation === 'on' || node === null || isOnItsWay(node)
+    kind !== 'fence' || operation === 'on' || node === null || isExpected(node)
       ? []
       : [{ target: node, reason: reason ?? 'the scheduler requires fencing', causeSeq: state.triggerSeq }],
   );
@@ -60,7 +60,7 @@ export function neededTargets(view: TargetView, plan: Schedule): readonly Fencin
     if (!needs.has(need.target)) needs.set(need.target, need);
   }
   if (needs.size < 2) return [...needs.values()];
-  const held = holdings(view.state);
+  const held = fenceRaceWeights(view.state);
   const heldBy = ({ target }: FencingNeed): number => held.get(target) ?? 0;
   return [...needs.values()].sort(
     (left, right) => heldBy(left) - heldBy(right) || (left.target < right.target ? -1 : 1),
@@ -68,29 +68,29 @@ export function neededTargets(view: TargetView, plan: Schedule): readonly Fencin
 }
 
 /** Whether the target is fenced only because it is lost. It may then be alive, and it may come back. */
-export const isFencedForSilence = (state: ClusterState, target: string): boolean =>
+export const isFencedOnlyForLoss = (state: ClusterState, target: string): boolean =>
   findNode(state, target)?.condition === 'lost' && !state.fenceRequests.some((request) => request.target === target);
 
 /** The device for an attempt, each in turn, or the reason why there is none. */
 export function chooseDevice(view: TargetView, target: string, attempt: number): FenceDevice | string {
-  const able = devicesFor(view.configuration, target);
-  const doubtOf = (device: FenceDevice): string | null => {
+  const candidates = devicesFor(view.configuration, target);
+  const problemOf = (device: FenceDevice): string | null => {
     const defect = levelDefect(view.configuration, device);
     if (defect) return defect.problem;
     const { disproof = null, callsOff = [] } = view.state.devices[device.id] ?? {};
     if (disproof !== null)
       return `${disproof}, so the device is not trusted${callsOff.length > 0 ? '' : ' until you run nyxctl cleanup'}`;
-    return leavesRunning(view.configuration, device.id) && mayLetItselfIn(view.state, target)
+    return isFabricDevice(view.configuration, device.id) && mayUnfenceItself(view.state, target)
       ? `${device.id} cannot be used: ${target} was lost while being unfenced, and that unfencing could still restore its access`
       : null;
   };
-  const devices = able.filter((device) => doubtOf(device) === null);
+  const devices = candidates.filter((device) => problemOf(device) === null);
   const device = devices[(attempt - 1) % Math.max(1, devices.length)];
-  if (!device && able[0]) return doubtOf(able[0]) ?? '';
+  if (!device && candidates[0]) return problemOf(candidates[0]) ?? '';
   if (!device) {
     // A node that never joined was not seen to stop responding, so the time of its watchdog reset is unknown.
     const waits =
-      view.configuration.watchdog?.selfFencing && !findNode(view.state, target)?.isGivenUp
+      view.configuration.watchdog?.selfFencing && !findNode(view.state, target)?.hasMissedDeadline
         ? `; ${target} counts as fenced once its watchdog has reset it`
         : '';
     return `no fence device is configured for ${target}${waits}`;
@@ -99,7 +99,7 @@ export function chooseDevice(view: TargetView, target: string, attempt: number):
 }
 
 const otherMembers = ({ self, state }: TargetView, target: string): readonly string[] =>
-  [self, ...state.nodes.filter(counts)].map(({ name }) => name).filter((name) => name !== target);
+  [self, ...state.nodes.filter(isOnline)].map(({ name }) => name).filter((name) => name !== target);
 
 /**
  * The node that runs the agent, or `null` if the attempt must wait for another operation. This node is preferred. A
@@ -115,7 +115,7 @@ export function chooseRunner(view: TargetView, device: FenceDevice, target: stri
 /** Returns `reboot` if the target is to be powered on again afterward. A fabric-fenced node never is. */
 export function actionFor({ state, configuration }: TargetView, device: FenceDevice, target: string): 'off' | 'reboot' {
   if (isFabricLevel(configuration, device)) return 'off';
-  return state.fenceRequests.some((request) => request.target === target && request.isRehearsal)
+  return state.fenceRequests.some((request) => request.target === target && request.isFailoverTest)
     ? 'reboot'
     : device.action;
 }

@@ -2,28 +2,28 @@
  * Runs on the DC. Starts unfencing for each node that needs it, and retries failed attempts with exponential backoff.
  */
 import type { Effects } from '../effects.ts';
-import { accessRecord, definitionOf, mustBeUnfenced } from './access.ts';
+import { accessDefinitionOf, accessRecord, mustBeUnfenced } from './access.ts';
 import type { FencingView } from './fencing-duty.ts';
 import { backOffMs } from './fencing-machine.ts';
 
 const TIMER_PREFIX = 'unfencing/';
 
-export class UnfencingDuty {
+export class UnfencingReconciler {
   /** Whether each backoff has ended, by timer ID. */
   readonly #pauses = new Map<string, boolean>();
 
   reconcile(view: Pick<FencingView, 'state' | 'configuration' | 'epoch'>, effects: Effects): void {
     const { state, configuration, epoch } = view;
-    const awaited = new Set<string>();
+    const pendingPauses = new Set<string>();
     for (const node of state.nodes) {
       if (!mustBeUnfenced(state, configuration, node)) continue;
       const record = accessRecord(state, node.name);
-      const definition = definitionOf(configuration, node.name);
+      const definition = accessDefinitionOf(configuration, node.name);
       // Changed device settings may be the fix, so they are tried without a backoff.
       const failed = record?.phase === 'failed' && record.definition === definition ? record.attempt : 0;
       const pause = `${TIMER_PREFIX}${node.name}/${failed}`;
       if (failed > 0 && this.#pauses.get(pause) !== true) {
-        awaited.add(pause);
+        pendingPauses.add(pause);
         if (this.#pauses.has(pause)) continue;
         this.#pauses.set(pause, false);
         effects.timers.push({ type: 'arm', id: pause, delayMs: backOffMs(failed) });
@@ -41,7 +41,7 @@ export class UnfencingDuty {
         durationMs: 0,
       });
     }
-    for (const pause of this.#pauses.keys()) if (!awaited.has(pause)) this.#drop(pause, effects);
+    for (const pause of this.#pauses.keys()) if (!pendingPauses.has(pause)) this.#drop(pause, effects);
   }
 
   /** Handles a timer. Returns true if it is an unfencing timer, in which case a new plan is due. */

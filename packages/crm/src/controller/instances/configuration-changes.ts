@@ -13,7 +13,7 @@ import { operationModels } from '../planning/operation-settings.ts';
 import type { Refusal } from '../replica/context.ts';
 import { refusalFor } from '../reporting/refusals.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
-import { effectiveHolds, maintenanceOf } from '../state/holds.ts';
+import { effectiveOverrides, maintenanceOf } from '../state/holds.ts';
 import { cleanUpInstance } from './failures.ts';
 import { clearFailures, type InstanceKey, sendEvent } from './instance.ts';
 import { mayRun } from './queries.ts';
@@ -22,12 +22,12 @@ import { mayRun } from './queries.ts';
 export const removedFrom = (before: ClusterConfiguration, after: ClusterConfiguration): readonly PlacedPrimitive[] =>
   placedPrimitives(before).filter(({ primitive }) => primitiveOf(after, primitive.id) === undefined);
 
-/** `holdsBefore` are the effective overrides before the change; `state` already has the new ones. */
+/** `overridesBefore` are the effective overrides before the change; `state` already has the new ones. */
 export function applyToInstances(
   state: ClusterState,
   before: ClusterConfiguration,
   after: ClusterConfiguration,
-  holdsBefore: ClusterState['holds'],
+  overridesBefore: ClusterState['holds'],
 ): void {
   noteRemovals(state, before, after);
   for (const instance of state.instances.filter(losesNumber(after))) {
@@ -36,7 +36,7 @@ export function applyToInstances(
     sendEvent(instance, 'REPROBE');
   }
   retryCorrected(state, before, after);
-  probeAfterMaintenance(state, after, holdsBefore);
+  probeAfterMaintenance(state, after, overridesBefore);
 }
 
 /** Saves how to stop each removed resource, which the configuration no longer says, and clears its failures. */
@@ -81,7 +81,7 @@ function probeAfterMaintenance(
   before: ClusterState['holds'],
 ): void {
   if (!before.some(({ kind }) => kind === 'maintenance')) return;
-  const now = effectiveHolds(state, configuration);
+  const now = effectiveOverrides(state, configuration);
   for (const placed of placedPrimitives(configuration)) {
     for (const { name } of state.nodes) {
       if (!maintenanceOf(before, placed, name) || maintenanceOf(now, placed, name)) continue;

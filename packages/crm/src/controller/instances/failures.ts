@@ -1,6 +1,6 @@
 /** Lists the failures of instances for the status and for alerts, and cleans them up. */
 import { resultWords } from '@nyx/scheduler';
-import { type ClusterState, counts, findNode } from '../state/cluster-state.ts';
+import { type ClusterState, findNode, isOnline } from '../state/cluster-state.ts';
 import { isoTime } from '../state/journal.ts';
 import { clearFailures, findInstance, type InstanceKey, sendEvent } from './instance.ts';
 
@@ -36,5 +36,5 @@ export function cleanUpInstance(state: ClusterState, resource: string, node: str
   const record = findNode(state, node);
   if (!instance) return;
   clearFailures(instance);
-  if (record && counts(record)) sendEvent(instance, 'REPROBE');
+  if (record && isOnline(record)) sendEvent(instance, 'REPROBE');
 }

@@ -7,9 +7,9 @@
  * It gets no further operations until its node reports that the agent can be launched (`launch-retries.ts`).
  */
 import { judgeResult } from '@nyx/scheduler';
-import { isUnsought } from '../planning/discovery.ts';
+import { isDiscoveryDisabled } from '../planning/discovery.ts';
 import type { ApplyContext } from '../replica/context.ts';
-import { turn } from '../state/follow-ups.ts';
+import { abortPlan } from '../state/follow-ups.ts';
 import { trigger, writeEntry } from '../state/journal.ts';
 import { launchFailureEvent } from '../status/launch-failures.ts';
 import {
@@ -44,8 +44,9 @@ export function recordLaunchFailure(
     cancelMonitor(context, { resource, node, operation: record.operation, intervalMs: record.intervalMs });
   }
   instance.launchFailure = { reason, probe: kind === 'probe' ? operation : null };
-  turn(state);
-  if (!isNew || (configuration && isUnsought(state, configuration, resource, node) && kind === 'probe')) return;
+  abortPlan(state);
+  if (!isNew || (configuration && isDiscoveryDisabled(state, configuration, resource, node) && kind === 'probe'))
+    return;
   state.settled = false;
   const cause = operation?.startedSeq ?? null;
   trigger(
@@ -79,7 +80,7 @@ export function suspectUnprobed({ state, configuration }: ApplyContext, node: st
     if (
       !probe ||
       instance.startedWith !== null ||
-      (configuration && isUnsought(state, configuration, instance.resource, node))
+      (configuration && isDiscoveryDisabled(state, configuration, instance.resource, node))
     )
       continue;
     setStartParameters(instance, probe);

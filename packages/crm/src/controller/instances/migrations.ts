@@ -8,12 +8,12 @@
 import { OCF } from '@nyx/scheduler';
 import { mayMigrate, namesInState, placedPrimitives, primitiveOf } from '../../configuration/index.ts';
 import type { DispatchedOperation, Result } from '../messages.ts';
-import { isUnsought } from '../planning/discovery.ts';
+import { isDiscoveryDisabled } from '../planning/discovery.ts';
 import { operationModels } from '../planning/operation-settings.ts';
 import { maySafelyBegin } from '../planning/safety.ts';
 import type { ApplyContext } from '../replica/context.ts';
-import { type ClusterState, counts, findNode, isGone } from '../state/cluster-state.ts';
-import { turn } from '../state/follow-ups.ts';
+import { type ClusterState, findNode, isGone, isOnline } from '../state/cluster-state.ts';
+import { abortPlan } from '../state/follow-ups.ts';
 import {
   findInstance,
   type InstanceKey,
@@ -41,7 +41,7 @@ export const sendersIn = (state: ClusterState): Senders => ({
   migrations: operationsInFlight(state).filter(({ kind }) => kind === 'migrateTo'),
   unobserved: new Map(
     state.nodes
-      .filter((node) => !counts(node) && !isGone(node))
+      .filter((node) => !isOnline(node) && !isGone(node))
       .map(({ name }) => [
         name,
         new Map(instancesOn(state, name).map((each) => [each.resource, startParametersOf(each)])),
@@ -72,8 +72,8 @@ export function probeAfterSenders(context: ApplyContext, before: Senders): void 
       namesInState(configuration, placed).filter((name) => placed.clone?.unique === false || !isLocated(state, name)),
     );
   for (const resource of unlocated) {
-    const mayHaveIt = (node: string): boolean => !isUnsought(state, configuration, resource, node);
-    for (const { name } of state.nodes.filter(counts)) if (mayHaveIt(name)) discardStop(state, resource, name);
+    const mayHaveIt = (node: string): boolean => !isDiscoveryDisabled(state, configuration, resource, node);
+    for (const { name } of state.nodes.filter(isOnline)) if (mayHaveIt(name)) discardStop(state, resource, name);
     const [sent] = quiet.flatMap((running) => running.get(resource) ?? []);
     if (sent) for (const node of absent.filter(mayHaveIt)) expectArrival(state, { resource, node }, sent);
   }
@@ -85,7 +85,7 @@ export function probeAfterSenders(context: ApplyContext, before: Senders): void 
  * Clone instances are left to the plan, which notifies the other instances.
  */
 export function receptionOf(
-  { state, configuration, standing }: ApplyContext,
+  { state, configuration, partitionRole }: ApplyContext,
   { startedSeq: _, ...sent }: OperationInFlight,
 ): DispatchedOperation | null {
   const { resource, migration } = sent;
@@ -94,7 +94,7 @@ export function receptionOf(
   const { source: migrateSource, target: node } = migration;
   const action = { kind: 'migrateFrom', recordedAs: resource, node, migrateSource, migrateTarget: node } as const;
   const isExpected = startParametersOf(findInstance(state, resource, node)) !== null;
-  if (!isExpected || !maySafelyBegin({ state, configuration, standing }, action)) return null;
+  if (!isExpected || !maySafelyBegin({ state, configuration, partitionRole }, action)) return null;
   const operation = 'migrate_from';
   const settings = operationModels(configuration, placed, state.agents[sent.agent] ?? null);
   const timeoutMs = settings.find(({ name }) => name === operation)?.timeoutMs ?? sent.timeoutMs;
@@ -139,7 +139,7 @@ function failReception(
 
 /** Whether the resource is on an online node and not still arriving there. Then no other node has it to send. */
 const isLocated = (state: ClusterState, resource: string): boolean =>
-  state.nodes.filter(counts).some(({ name }) => {
+  state.nodes.filter(isOnline).some(({ name }) => {
     const instance = findInstance(state, resource, name);
     if (!instance || !mayRun(instance) || instance.history.length === 0) return false;
     return instance.state !== 'starting' && instance.history.every(({ status }) => status !== 'pending');
@@ -153,5 +153,5 @@ function discardStop(state: ClusterState, resource: string, node: string): void 
   sendEvent(instance, 'RESULTS_MISSED');
   sendEvent(instance, 'REPROBE');
   state.settled = false;
-  turn(state);
+  abortPlan(state);
 }

@@ -5,8 +5,8 @@
 import { type EndedOperation, hasSurelyStopped, OCF } from '@nyx/scheduler';
 import { placesOf, primitiveOf, restartsIfTwice } from '../../configuration/index.ts';
 import type { ApplyContext } from '../replica/context.ts';
-import { isCutOff } from '../replica/unfencing.ts';
-import { type ClusterState, counts, type NodeRecord } from '../state/cluster-state.ts';
+import { isNodeFabricFenced } from '../replica/unfencing.ts';
+import { type ClusterState, isOnline, type NodeRecord } from '../state/cluster-state.ts';
 import { writeEntry } from '../state/journal.ts';
 import { findInstance, type Instance } from './instance.ts';
 import { hasMigratedAway, isPromoted, mayRun } from './queries.ts';
@@ -58,7 +58,7 @@ function isConclusive(state: ClusterState, resource: string, node: NodeRecord, m
   const isMigrating = state.instances.some(
     (instance) => instance.resource === resource && instance.pending.some(({ migration }) => migration !== null),
   );
-  return counts(node) && !isCutOff(state, node.name) && !hasEnded && !isMigrating;
+  return isOnline(node) && !isNodeFabricFenced(state, node.name) && !hasEnded && !isMigrating;
 }
 
 /**

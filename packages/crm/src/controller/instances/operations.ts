@@ -14,7 +14,7 @@ import type { Dispatch, DispatchedOperation, Result } from '../messages.ts';
 import { operationModels } from '../planning/operation-settings.ts';
 import type { ApplyContext } from '../replica/context.ts';
 import type { OperationParameters } from '../reporting/resource-events.ts';
-import { type ClusterState, counts, findNode, isLeaving } from '../state/cluster-state.ts';
+import { type ClusterState, findNode, isLeaving, isOnline } from '../state/cluster-state.ts';
 import { writeEntry } from '../state/journal.ts';
 import {
   endOnFailPolicies,
@@ -54,7 +54,7 @@ export function beginOperation(context: ApplyContext, dispatched: DispatchedOper
   const { state, writer } = context;
   const { kind, operation, resource, intervalMs } = dispatched;
   const node = findNode(state, dispatched.node);
-  if (!node || !counts(node) || (isLeaving(node) && makesRun(kind))) return;
+  if (!node || !isOnline(node) || (isLeaving(node) && makesRun(kind))) return;
   if (kind === 'migrateTo' && !canReceive(state, dispatched)) return;
   const instance = instanceRecord(state, dispatched);
   if (instance.pending.some((other) => other.kind !== 'monitor')) return;

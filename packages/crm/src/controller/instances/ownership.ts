@@ -10,7 +10,7 @@
  * demotion): to any other node, a restart looks the same as a resource that never stopped. So the node remains the owner after a stop.
  * That ends with the next membership change, because a member that saw the stop may then be unreachable.
  */
-import { type ClusterState, counts } from '../state/cluster-state.ts';
+import { type ClusterState, isOnline } from '../state/cluster-state.ts';
 import { findInstance, type Instance, type InstanceKey } from './instance.ts';
 
 type Subject = InstanceKey & { readonly kind: keyof Instance['ownership'] };
@@ -32,7 +32,7 @@ export function updateOwnership({ state, ownership, isConfirmedUnpromoted }: Ins
  * catch up owns nothing, since this state may lack its latest results.
  */
 export function expireOwnership(state: ClusterState): void {
-  const online = new Set(state.nodes.filter(counts).map(({ name }) => name));
+  const online = new Set(state.nodes.filter(isOnline).map(({ name }) => name));
   for (const { node, ownership } of state.instances) {
     for (const kind of ['start', 'promote'] as const) {
       if (ownership[kind] === 'released' || !online.has(node)) ownership[kind] = 'none';

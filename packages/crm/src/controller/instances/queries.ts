@@ -73,7 +73,7 @@ export function hasMigratedAway(history: readonly OperationRecord[]): boolean {
  * Returns each node's weight in the fence race: the number of resources that run only there, plus the number that are
  * promoted only there. Operations in flight do not count, because their dispatch may have reached only one side.
  */
-export function holdings(state: ClusterState): ReadonlyMap<string, number> {
+export function fenceRaceWeights(state: ClusterState): ReadonlyMap<string, number> {
   const roles = state.instances.flatMap((instance) => {
     const { resource, node } = instance;
     const running = mayRun(instance) && instance.state !== 'starting' ? [{ role: resource, node }] : [];

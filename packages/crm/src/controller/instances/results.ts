@@ -8,7 +8,7 @@ import type { ApplyContext } from '../replica/context.ts';
 import type { ClusterEvent } from '../reporting/catalog.ts';
 import type { ResultParameters } from '../reporting/resource-events.ts';
 import { findNode, isLeaving } from '../state/cluster-state.ts';
-import { takeFollowing, turn } from '../state/follow-ups.ts';
+import { abortPlan, takeFollowing } from '../state/follow-ups.ts';
 import { unmanagedBy } from '../state/holds.ts';
 import { trigger, writeEntry } from '../state/journal.ts';
 import {
@@ -62,7 +62,7 @@ export function applyResult(context: ApplyContext, result: Result): void {
   if (meaning === 'failed') writeFailure(context, ended, seq, null);
   else if (multiple === null) noteLocation(context, instance, operation, seq);
   else trigger(state, seq);
-  if (meaning !== 'expected') return turn(state);
+  if (meaning !== 'expected') return abortPlan(state);
   beginFollowUps(context, operation.operationId);
   const reception = receptionOf(context, operation);
   if (reception && isManaged(context, reception)) {
@@ -134,11 +134,11 @@ function beginFollowUps(context: ApplyContext, operationId: string): void {
   const { state } = context;
   // Between a transitional configuration and the next agreement, this member may have missed a message that aborted the
   // plan on its peers.
-  if (context.epoch === '') return turn(state);
+  if (context.epoch === '') return abortPlan(state);
   for (const operation of takeFollowing(state, operationId)) {
     const { kind, resource: recordedAs, node } = operation;
     const action = { kind, recordedAs, node, migrateSource: null, migrateTarget: null };
-    if (!maySafelyBegin(context, action)) return turn(state);
+    if (!maySafelyBegin(context, action)) return abortPlan(state);
     beginOperation(context, operation, state.transitionSeq ?? state.triggerSeq);
   }
 }

@@ -5,7 +5,7 @@
  */
 import { setup } from 'xstate';
 
-export type LifeEvent =
+export type LocalRoleEvent =
   /** This member must wait for other nodes. */
   | { readonly type: 'WAITING' }
   /** This node is the last survivor. It may continue from its disk unless its peer appears. */
@@ -17,18 +17,18 @@ export type LifeEvent =
   | { readonly type: 'CHARGED' }
   | { readonly type: 'RELIEVED' };
 
-export type LifeState = 'joining' | 'soleLast' | 'catchingUp' | 'member' | 'inCharge' | 'refused';
+export type LocalRoleState = 'joining' | 'soleLast' | 'catchingUp' | 'member' | 'inCharge' | 'refused';
 
 /** How long the last survivor of two nodes waits for its peer: several times as long as a ring needs to form. */
-const PEER_SHOWS_ITSELF_MS = 10_000;
+const PEER_WAIT_MS = 10_000;
 
-export const lifeMachine = setup({
-  types: { events: {} as LifeEvent },
+export const localRoleMachine = setup({
+  types: { events: {} as LocalRoleEvent },
   actions: {
     /** The wait for the peer is over. Requests that this node continues from its disk, if that is safe. */
     tryAlone: () => {},
   },
-  delays: { peerShowsItself: PEER_SHOWS_ITSELF_MS },
+  delays: { peerShowsItself: PEER_WAIT_MS },
 }).createMachine({
   id: 'life',
   initial: 'joining',

@@ -1,57 +1,57 @@
 /** Runs the state machine in `life-machine.ts` and its timer, and keeps the reason for the current state. */
 import type { SnapshotFrom } from 'xstate';
 import type { Effects } from '../effects.ts';
-import type { PowerAnswer, PowerDuty } from '../fencing/power-duty.ts';
+import type { PowerStatusHandler, PowerStatusReply } from '../fencing/power-duty.ts';
 import { advance, begin } from '../machine.ts';
 import type { Replica } from '../replica/replica.ts';
-import { type ClusterState, counts, findNode, isMember } from '../state/cluster-state.ts';
+import { type ClusterState, findNode, isMember, isOnline } from '../state/cluster-state.ts';
 import type { Agreement } from '../sync/primary-component.ts';
-import { type LifeEvent, type LifeState, lifeMachine } from './life-machine.ts';
+import { type LocalRoleEvent, type LocalRoleState, localRoleMachine } from './life-machine.ts';
 
 const TIMER_PREFIX = 'life/';
 
 /** Sends `go-on` only if the members have agreed to wait. A round without an agreement yet may include the peer. */
-function goOn({ epoch, round }: Replica, effects: Effects): void {
+function proposeToContinue({ epoch, round }: Replica, effects: Effects): void {
   if (round?.agreement?.kind === 'waiting') effects.send.push({ type: 'go-on', epoch, recovery: null });
 }
 
-export class Life {
+export class LocalRole {
   /** The reason for the current state, as text for operators. */
   reason = 'this node has not contacted the other nodes yet';
-  #snapshot: SnapshotFrom<typeof lifeMachine> = begin(lifeMachine, undefined).snapshot;
+  #snapshot: SnapshotFrom<typeof localRoleMachine> = begin(localRoleMachine, undefined).snapshot;
   /** The peer that must be reported as powered off before this node may become the primary partition. */
-  #rival: string | null = null;
-  readonly #power: PowerDuty;
+  #unobservedPeer: string | null = null;
+  readonly #power: PowerStatusHandler;
 
-  constructor(power: PowerDuty) {
+  constructor(power: PowerStatusHandler) {
     this.#power = power;
   }
 
-  get state(): LifeState {
-    return this.#snapshot.value as LifeState;
+  get state(): LocalRoleState {
+    return this.#snapshot.value as LocalRoleState;
   }
 
-  take(event: LifeEvent, reason: string, effects: Effects): void {
+  take(event: LocalRoleEvent, reason: string, effects: Effects): void {
     this.#advance(event, effects);
     this.reason = reason;
   }
 
   /** Applies the agreement that began the epoch. `name` is this node. */
   takeAgreement(agreement: Agreement, state: ClusterState, name: string, effects: Effects): void {
-    if (this.#rival !== null) this.#power.forget(this.#rival);
-    this.#rival = agreement.kind === 'waiting' ? (agreement.rival ?? null) : null;
+    if (this.#unobservedPeer !== null) this.#power.forget(this.#unobservedPeer);
+    this.#unobservedPeer = agreement.kind === 'waiting' ? (agreement.unobservedPeer ?? null) : null;
     const refused = agreement.refused.find((entry) => entry.name === name);
     if (refused) return this.take({ type: 'REFUSED' }, refused.reason, effects);
     if (agreement.kind === 'waiting') {
-      const type = agreement.soleLast === name ? 'SOLE_LAST' : 'WAITING';
+      const type = agreement.lastSurvivor === name ? 'SOLE_LAST' : 'WAITING';
       return this.take({ type }, agreement.reason, effects);
     }
     if (agreement.behind.includes(name)) {
       this.take({ type: 'BEHIND' }, `this node is copying the cluster state from ${agreement.source}`, effects);
-    } else if (!agreement.inStep.includes(name)) {
+    } else if (!agreement.inSync.includes(name)) {
       const reason = 'this node has a newer cluster state than the other members and needs a majority to continue';
       this.take({ type: 'WAITING' }, reason, effects);
-    } else if (!counts(findNode(state, name))) {
+    } else if (!isOnline(findNode(state, name))) {
       this.take({ type: 'BEHIND' }, 'this node is starting from the cluster state on its disk', effects);
     }
   }
@@ -64,7 +64,7 @@ export class Life {
       effects.restart = 'the other nodes consider this node offline although it is running';
       return;
     }
-    if (!counts(self)) return;
+    if (!isOnline(self)) return;
     if (this.state === 'catchingUp')
       this.take({ type: 'CAUGHT_UP' }, 'this node has the current cluster state', effects);
     const isDc = state.dc === name;
@@ -79,23 +79,24 @@ export class Life {
   takeTimer(id: string, replica: Replica, nowMs: number, effects: Effects): boolean {
     if (!id.startsWith(TIMER_PREFIX)) return false;
     // xstate names a delayed event after its timer.
-    const requests = this.#advance({ type: id.slice(TIMER_PREFIX.length) } as unknown as LifeEvent, effects);
+    const requests = this.#advance({ type: id.slice(TIMER_PREFIX.length) } as unknown as LocalRoleEvent, effects);
     if (!requests.includes('tryAlone')) return true;
     const { state, configuration } = replica;
-    if (this.#rival === null) goOn(replica, effects);
-    else if (configuration) this.#power.ask({ state, configuration, nowMs }, this.#rival, effects);
+    if (this.#unobservedPeer === null) proposeToContinue(replica, effects);
+    else if (configuration) this.#power.ask({ state, configuration, nowMs }, this.#unobservedPeer, effects);
     return true;
   }
 
   /** Handles a power status reply. Returns false if it is not about the peer that this node is waiting for. */
-  takePower(answer: PowerAnswer, replica: Replica, nowMs: number, effects: Effects): boolean {
-    if (answer.target !== this.#rival) return false;
-    if (this.#power.take(answer, nowMs) && this.#power.proofOf(replica.state, answer.target)) goOn(replica, effects);
+  takePower(answer: PowerStatusReply, replica: Replica, nowMs: number, effects: Effects): boolean {
+    if (answer.target !== this.#unobservedPeer) return false;
+    if (this.#power.take(answer, nowMs) && this.#power.proofOf(replica.state, answer.target))
+      proposeToContinue(replica, effects);
     return true;
   }
 
-  #advance(event: LifeEvent, effects: Effects): readonly string[] {
-    const step = advance(lifeMachine, this.#snapshot, event);
+  #advance(event: LocalRoleEvent, effects: Effects): readonly string[] {
+    const step = advance(localRoleMachine, this.#snapshot, event);
     this.#snapshot = step.snapshot;
     for (const timer of step.timers) effects.timers.push({ ...timer, id: `${TIMER_PREFIX}${timer.id}` });
     effects.statusChanged = true;

@@ -7,43 +7,43 @@
 import type { Effects } from '../effects.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
-import { NEWS_MS, type OwedAlert } from '../state/troubles.ts';
-import { newsOf } from './selection.ts';
-import { WaitingNews } from './waiting-news.ts';
+import { ALERT_MAX_AGE_MS, type PendingAlert } from '../state/troubles.ts';
+import { alertPayloadOf } from './selection.ts';
+import { WaitingAlert } from './waiting-news.ts';
 
-type Delivery = Pick<OwedAlert, 'alert' | 'seq'>;
+type Delivery = Pick<PendingAlert, 'alert' | 'seq'>;
 
-const NOTHING: readonly OwedAlert[] = [];
+const NOTHING: readonly PendingAlert[] = [];
 
 export class Alerting {
   /** The alerts that this node has delivered, but that the replicated state still lists as pending. */
   #delivered: readonly Delivery[] = [];
   /** The epoch in which all of `#delivered` was reported to the other members. */
-  #toldIn: string | null = null;
-  readonly #waiting = new WaitingNews();
-  #handedOver: readonly OwedAlert[] | null = NOTHING;
+  #reportedInEpoch: string | null = null;
+  readonly #waiting = new WaitingAlert();
+  #handedOver: readonly PendingAlert[] | null = NOTHING;
 
   noteDelivered(delivery: Delivery): void {
     this.#delivered = [...this.#delivered, delivery];
-    this.#toldIn = null;
+    this.#reportedInEpoch = null;
   }
 
   /** Follows the replicated state after each step. `epochMs` is wall-clock time. */
-  follow(replica: Replica, isInCharge: boolean, epochMs: number, effects: Effects): void {
-    const { state, configuration, inStep, epoch } = replica;
+  follow(replica: Replica, isDc: boolean, epochMs: number, effects: Effects): void {
+    const { state, configuration, inSync, epoch } = replica;
     this.#waiting.follow(replica, epochMs, effects);
     // If a waiting member could not deliver its alert, withdraw the alert when the wait ends. Otherwise it could arrive
     // after the recovery alert.
     if (effects.alerts !== null) this.#handedOver = null;
-    if (!inStep) return;
-    if (this.#toldIn !== epoch) this.#tell(state, epoch, effects);
-    const owed = isInCharge ? state.owedAlerts : NOTHING;
-    if (owed === this.#handedOver || configuration === null) return;
-    this.#handedOver = owed;
-    effects.alerts = owed
-      .filter((each) => epochMs - each.atMs <= NEWS_MS && !this.#delivered.some(isSame(each)))
+    if (!inSync) return;
+    if (this.#reportedInEpoch !== epoch) this.#reportDeliveries(state, epoch, effects);
+    const pending = isDc ? state.owedAlerts : NOTHING;
+    if (pending === this.#handedOver || configuration === null) return;
+    this.#handedOver = pending;
+    effects.alerts = pending
+      .filter((each) => epochMs - each.atMs <= ALERT_MAX_AGE_MS && !this.#delivered.some(isSame(each)))
       .flatMap(({ alert, seq, atMs }) => {
-        const news = newsOf(state, configuration, { seq });
+        const news = alertPayloadOf(state, configuration, { seq });
         return news === null ? [] : [{ alert, atMs, news }];
       });
   }
@@ -51,9 +51,9 @@ export class Alerting {
   /**
    * Reports the deliveries again in each epoch, because the previous epoch may have ended before the report arrived.
    */
-  #tell({ owedAlerts }: ClusterState, epoch: string, effects: Effects): void {
+  #reportDeliveries({ owedAlerts }: ClusterState, epoch: string, effects: Effects): void {
     this.#delivered = this.#delivered.filter((each) => owedAlerts.some(isSame(each)));
-    this.#toldIn = epoch;
+    this.#reportedInEpoch = epoch;
     if (this.#delivered.length === 0) return;
     const deliveries = this.#delivered.map(({ alert, seq }) => ({ alert, seq }));
     effects.send.push({ type: 'alerts-delivered', deliveries });

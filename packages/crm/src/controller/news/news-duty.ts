@@ -12,13 +12,13 @@ import type { Effects } from '../effects.ts';
 import { operationsInFlight } from '../instances/queries.ts';
 import type { Environment } from '../replica/context.ts';
 import { plannedRevision } from '../state/cluster-state.ts';
-import type { Subject, Trouble } from '../state/troubles.ts';
-import { isEverybodyLeaving, LAST_WORD_TIMER } from './last-word.ts';
+import type { ServiceIncident, Subject } from '../state/troubles.ts';
+import { areAllMembersLeaving, SHUTDOWN_ALERT_TIMER } from './last-word.ts';
 import { backEntry, downEntry, redundancyBackEntry, redundancyLostEntry } from './news-entries.ts';
-import type { News } from './news-messages.ts';
-import { type ServiceView, type Sight, seeServices } from './services.ts';
+import type { IncidentUpdate } from './news-messages.ts';
+import { assessServices, type ServiceHealth, type ServiceView } from './services.ts';
 import { holdersIn, takeoverGap } from './takeover.ts';
-import { PATIENCE_MS, reviewTroubles } from './troubles.ts';
+import { ALERT_GRACE_PERIOD_MS, reviewIncidents } from './troubles.ts';
 
 const REVIEW_TIMER = 'news/review';
 const TAKEOVER_TIMER = 'news/takeover';
@@ -28,9 +28,9 @@ const TAKEOVER_TIMER = 'news/takeover';
  */
 const TAKEOVER_PAUSE_MS = 1000;
 const PAUSE_PER_RESOURCE_MS = 10;
-const PATIENCE_MAX_MS = Math.max(...Object.values(PATIENCE_MS));
+const GRACE_PERIOD_MAX_MS = Math.max(...Object.values(ALERT_GRACE_PERIOD_MS));
 
-export interface NewsView extends ServiceView {
+export interface IncidentView extends ServiceView {
   readonly epoch: string;
   readonly nowMs: number;
   readonly schedule: Environment['schedule'];
@@ -44,25 +44,25 @@ interface Round {
 }
 
 /** The number of downtime measurements to keep. It is more than one incident of a flapping service produces. */
-const SILENCES_MAX = 100;
+const DOWNTIMES_MAX = 100;
 
-export class NewsDuty {
+export class IncidentReconciler {
   /**
    * The periods in which clients got no response, as measured by this node whether or not it was the DC. `untilMs` is
    * wall-clock time.
    */
-  #silences: readonly { readonly service: string; readonly untilMs: number; readonly silentMs: number }[] = [];
+  #downtimes: readonly { readonly service: string; readonly untilMs: number; readonly silentMs: number }[] = [];
   /** Maps the wall-clock timestamps of incidents to this node's own clock. */
   #seen = new Map<number, number>();
   #round: Round | null = null;
   #isTakeoverDue = false;
   #isArmed = false;
   /** The time of the first review since the last membership change. */
-  #firstLookMs: number | null = null;
+  #firstReviewMs: number | null = null;
   /** The last update has not been delivered yet, so the replicated incidents are out of date. */
   #isInTransit = false;
   /** A review was skipped because an update was in transit. */
-  #isLookOwed = false;
+  #isReviewPending = false;
 
   reset(effects: Effects): void {
     this.#seen.clear();
@@ -70,18 +70,18 @@ export class NewsDuty {
     this.#isTakeoverDue = false;
     this.#isArmed = false;
     this.#isInTransit = false;
-    this.#isLookOwed = false;
-    this.#firstLookMs = null;
+    this.#isReviewPending = false;
+    this.#firstReviewMs = null;
     for (const id of [REVIEW_TIMER, TAKEOVER_TIMER]) effects.timers.push({ type: 'cancel', id });
   }
 
   noteClients({ service, silentMs }: { readonly service: string; readonly silentMs: number }, epochMs: number): void {
-    this.#silences = [...this.#silences, { service, silentMs, untilMs: epochMs }].slice(-SILENCES_MAX);
+    this.#downtimes = [...this.#downtimes, { service, silentMs, untilMs: epochMs }].slice(-DOWNTIMES_MAX);
   }
 
   /** Returns how long clients got no response during an incident, or `null` if this node has not measured it. */
-  #silenceIn({ subject, notedMs }: Trouble): number | null {
-    const found = this.#silences.filter(({ service, untilMs }) => service === subject && untilMs >= notedMs);
+  #measuredDowntime({ subject, notedMs }: ServiceIncident): number | null {
+    const found = this.#downtimes.filter(({ service, untilMs }) => service === subject && untilMs >= notedMs);
     return found.length === 0 ? null : found.reduce((sum, { silentMs }) => sum + silentMs, 0);
   }
 
@@ -91,62 +91,67 @@ export class NewsDuty {
       this.#isTakeoverDue = true;
       this.#isArmed = false;
     }
-    return id === TAKEOVER_TIMER || id === REVIEW_TIMER || id === LAST_WORD_TIMER;
+    return id === TAKEOVER_TIMER || id === REVIEW_TIMER || id === SHUTDOWN_ALERT_TIMER;
   }
 
   /** Records that this class's update was delivered. Returns true if a review was skipped in the meantime. */
   noteDelivery(): boolean {
-    const isLookOwed = this.#isLookOwed;
+    const isReviewPending = this.#isReviewPending;
     this.#isInTransit = false;
-    this.#isLookOwed = false;
-    return isLookOwed;
+    this.#isReviewPending = false;
+    return isReviewPending;
   }
 
   /** Reviews all services and the redundancy. `model` and `plan` must belong to the current state. */
-  look(view: NewsView, model: ClusterModel, plan: Schedule, effects: Effects): void {
+  reviewServices(view: IncidentView, model: ClusterModel, plan: Schedule, effects: Effects): void {
     const { state, epochMs, epoch } = view;
-    this.#firstLookMs ??= view.nowMs;
-    this.#isLookOwed = this.#isInTransit;
+    this.#firstReviewMs ??= view.nowMs;
+    this.#isReviewPending = this.#isInTransit;
     if (this.#isInTransit) return;
-    const found = this.#lookForTakeover(view, model, plan, effects);
+    const found = this.#checkTakeover(view, model, plan, effects);
     const takeoverGaps = found === undefined ? state.takeoverGaps : found;
-    const sights = new Map<Subject, Sight>([...seeServices(view, model), [null, redundancyOf(takeoverGaps)]]);
+    const healthBySubject = new Map<Subject, ServiceHealth>([
+      ...assessServices(view, model),
+      [null, redundancyOf(takeoverGaps)],
+    ]);
     this.#forgetAllBut(state.troubles);
-    const review = reviewTroubles(state.troubles, sights, epochMs, (notedMs) => this.#ageOf(notedMs, view), {
-      togetherMs: view.nowMs - this.#firstLookMs,
+    const review = reviewIncidents(state.troubles, healthBySubject, epochMs, (notedMs) => this.#ageOf(notedMs, view), {
+      membershipAgeMs: view.nowMs - this.#firstReviewMs,
       isBusy: !state.settled,
-      isLastLook: isEverybodyLeaving(state) && !hasStopsLeft(state, plan),
+      isFinalReview: areAllMembersLeaving(state) && !hasStopsLeft(state, plan),
     });
-    if (review.againMs === null) effects.timers.push({ type: 'cancel', id: REVIEW_TIMER });
-    else effects.timers.push({ type: 'arm', id: REVIEW_TIMER, delayMs: review.againMs });
-    const isNewsOfTakeover = JSON.stringify(takeoverGaps) !== JSON.stringify(state.takeoverGaps);
-    const { troubles, ended, begunToldOf, endToldOf } = review;
-    if (troubles.length + ended.length === 0 && !isNewsOfTakeover) return;
+    if (review.nextReviewMs === null) effects.timers.push({ type: 'cancel', id: REVIEW_TIMER });
+    else effects.timers.push({ type: 'arm', id: REVIEW_TIMER, delayMs: review.nextReviewMs });
+    const haveGapsChanged = JSON.stringify(takeoverGaps) !== JSON.stringify(state.takeoverGaps);
+    const { incidents, ended, outagesToReport, recoveriesToReport } = review;
+    if (incidents.length + ended.length === 0 && !haveGapsChanged) return;
     const isService = ({ subject }: { readonly subject: Subject }): boolean => subject !== null;
-    const entries: News['entries'] = [];
-    if (begunToldOf.some(isService)) entries.push(downEntry(begunToldOf.filter(isService), sights));
-    if (endToldOf.some(isService))
-      entries.push(backEntry(endToldOf.filter(isService), sights, (each) => this.#silenceIn(each)));
-    if (!begunToldOf.every(isService)) entries.push(redundancyLostEntry(takeoverGaps ?? []));
-    if (!endToldOf.every(isService)) entries.push(redundancyBackEntry());
+    const entries: IncidentUpdate['entries'] = [];
+    if (outagesToReport.some(isService)) entries.push(downEntry(outagesToReport.filter(isService), healthBySubject));
+    if (recoveriesToReport.some(isService))
+      entries.push(
+        backEntry(recoveriesToReport.filter(isService), healthBySubject, (each) => this.#measuredDowntime(each)),
+      );
+    if (!outagesToReport.every(isService)) entries.push(redundancyLostEntry(takeoverGaps ?? []));
+    if (!recoveriesToReport.every(isService)) entries.push(redundancyBackEntry());
     this.#isInTransit = true;
     effects.send.push({
       type: 'news',
       epoch,
-      troubles: troubles.map(({ isToldApart: _, ...trouble }) => trouble),
+      troubles: incidents.map(({ isToldApart: _, ...incident }) => incident),
       ended: [...ended],
-      ...(isNewsOfTakeover ? { takeoverGaps: copied(takeoverGaps) } : {}),
+      ...(haveGapsChanged ? { takeoverGaps: copied(takeoverGaps) } : {}),
       entries,
     });
   }
 
-  #forgetAllBut(troubles: readonly Trouble[]): void {
-    const known = new Set(troubles.flatMap((trouble) => [trouble.notedMs, trouble.overMs]));
+  #forgetAllBut(troubles: readonly ServiceIncident[]): void {
+    const known = new Set(troubles.flatMap((incident) => [incident.notedMs, incident.overMs]));
     for (const each of this.#seen.keys()) if (!known.has(each)) this.#seen.delete(each);
   }
 
-  #ageOf(notedMs: number, { nowMs, epochMs }: NewsView): number {
-    const seenMs = this.#seen.get(notedMs) ?? nowMs - Math.min(PATIENCE_MAX_MS, Math.max(0, epochMs - notedMs));
+  #ageOf(notedMs: number, { nowMs, epochMs }: IncidentView): number {
+    const seenMs = this.#seen.get(notedMs) ?? nowMs - Math.min(GRACE_PERIOD_MAX_MS, Math.max(0, epochMs - notedMs));
     this.#seen.set(notedMs, seenMs);
     return nowMs - seenMs;
   }
@@ -154,8 +159,8 @@ export class NewsDuty {
   /**
    * Returns the takeover gaps, `undefined` if there is no new result, or `null` if no resource would need a takeover.
    */
-  #lookForTakeover(
-    view: NewsView,
+  #checkTakeover(
+    view: IncidentView,
     model: ClusterModel,
     plan: Schedule,
     effects: Effects,
@@ -183,13 +188,13 @@ export class NewsDuty {
 }
 
 /** A cluster shutdown is reported in one alert for all services, after the last stop. */
-const hasStopsLeft = (state: NewsView['state'], { graph }: Schedule): boolean =>
+const hasStopsLeft = (state: IncidentView['state'], { graph }: Schedule): boolean =>
   [...operationsInFlight(state), ...graph.actions].some(({ kind }) => kind === 'stop');
 
 const copied = (gaps: readonly TakeoverGap[] | null) =>
   gaps?.map(({ node, resources, why }) => ({ node, resources: [...resources], why })) ?? null;
 
-const redundancyOf = (gaps: readonly TakeoverGap[] | null): Sight => {
+const redundancyOf = (gaps: readonly TakeoverGap[] | null): ServiceHealth => {
   if (gaps === null) return { is: 'unknown' };
   const [first] = gaps;
   if (!first) return { is: 'there', node: null };
@@ -199,7 +204,7 @@ const redundancyOf = (gaps: readonly TakeoverGap[] | null): Sight => {
     causeSeq: null,
     isSudden: true,
     isUncertain: false,
-    wellAgoMs: 0,
+    lastUpAgoMs: 0,
     cause: null,
   };
 };

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { renderEvent } from '../reporting/catalog.ts';
-import type { Trouble } from '../state/troubles.ts';
+import type { ServiceIncident } from '../state/troubles.ts';
 import { backEntry } from './news-entries.ts';
 
-const trouble = (subject: string): Trouble => ({
+const incident = (subject: string): ServiceIncident => ({
   ...{ subject, wellMs: 1000, notedMs: 3000, overMs: 8000, node: 'alpha', causeSeq: null },
   ...{ isSudden: true, isUncertain: false, isTold: true, isToldApart: false },
 });
@@ -18,19 +18,19 @@ function back(...input: Parameters<typeof backEntry>) {
 }
 
 test('reports measured downtime if available, and otherwise labels it as an estimate', () => {
-  const measured = ({ subject }: Trouble): number | null => (subject === 'web' ? 4000 : null);
-  expect(back([trouble('web')], there, measured)).toMatchObject({
+  const measured = ({ subject }: ServiceIncident): number | null => (subject === 'web' ? 4000 : null);
+  expect(back([incident('web')], there, measured)).toMatchObject({
     message: 'web is running again on beta. Clients got no response for 4 seconds.',
     data: { awayMs: 4000, estimated: false },
   });
-  expect(back([trouble('web'), trouble('mail')], there, measured)).toMatchObject({
+  expect(back([incident('web'), incident('mail')], there, measured)).toMatchObject({
     message: 'web and mail are running again on beta. Estimated downtime: about 7 seconds.',
     data: { awayMs: 7000, estimated: true },
   });
 });
 
 test('does not round a fraction of a second up to a whole second', () => {
-  const short = [{ ...trouble('web'), overMs: 1340 }];
+  const short = [{ ...incident('web'), overMs: 1340 }];
   expect(back(short, there, () => null).message).toContain('Estimated downtime: less than a second.');
   expect(back(short, there, () => 340).message).toContain('no response for less than a second.');
 });

@@ -1,29 +1,32 @@
 /** Builds the events about services and redundancy. Their texts are in `reporting/service-events.ts`. */
 import type { TakeoverGap } from '../../contract/status-view.ts';
-import type { Subject, Trouble } from '../state/troubles.ts';
-import type { News } from './news-messages.ts';
-import type { Sight } from './services.ts';
+import type { ServiceIncident, Subject } from '../state/troubles.ts';
+import type { IncidentUpdate } from './news-messages.ts';
+import type { ServiceHealth } from './services.ts';
 
-type Entry = News['entries'][number];
+type Entry = IncidentUpdate['entries'][number];
 
-const subjectsOf = (troubles: readonly Trouble[]): readonly string[] =>
-  troubles.flatMap(({ subject }) => subject ?? []);
+const subjectsOf = (incidents: readonly ServiceIncident[]): readonly string[] =>
+  incidents.flatMap(({ subject }) => subject ?? []);
 
-export function downEntry(troubles: readonly Trouble[], sights: ReadonlyMap<Subject, Sight>): Entry {
-  const names = subjectsOf(troubles);
+export function downEntry(
+  incidents: readonly ServiceIncident[],
+  healthBySubject: ReadonlyMap<Subject, ServiceHealth>,
+): Entry {
+  const names = subjectsOf(incidents);
   const absences = names.flatMap((name) => {
-    const sight = sights.get(name);
-    return sight?.is === 'away' ? [sight] : [];
+    const health = healthBySubject.get(name);
+    return health?.is === 'away' ? [health] : [];
   });
   const isSure = absences.some(({ isUncertain }) => !isUncertain);
   const all = absences.flatMap(({ cause }) => cause ?? []);
   const causes = [...new Map(all.map((cause) => [JSON.stringify(cause), cause])).values()];
-  const node = troubles[0]?.node ?? null;
+  const node = incidents[0]?.node ?? null;
   return {
     event: { code: 'service-down', parameters: { services: names, isCertain: isSure, causes } },
     node,
     resource: names[0] ?? null,
-    cause: troubles[0]?.causeSeq ?? null,
+    cause: incidents[0]?.causeSeq ?? null,
     data: { services: names.join(', '), certain: isSure },
   };
 }
@@ -33,23 +36,23 @@ export function downEntry(troubles: readonly Trouble[], sights: ReadonlyMap<Subj
  * from when the service was last known to be up until it was seen up again.
  */
 export function backEntry(
-  troubles: readonly Trouble[],
-  sights: ReadonlyMap<Subject, Sight>,
-  measured: (trouble: Trouble) => number | null,
+  incidents: readonly ServiceIncident[],
+  healthBySubject: ReadonlyMap<Subject, ServiceHealth>,
+  measured: (incident: ServiceIncident) => number | null,
 ): Entry {
-  const names = subjectsOf(troubles);
+  const names = subjectsOf(incidents);
   const nodes = new Set(
     names.flatMap((name) => {
-      const sight = sights.get(name);
-      return sight?.is === 'there' ? (sight.node ?? []) : [];
+      const health = healthBySubject.get(name);
+      return health?.is === 'there' ? (health.node ?? []) : [];
     }),
   );
-  const isEstimated = troubles.some((trouble) => measured(trouble) === null);
-  const times = troubles.flatMap((trouble) => {
-    const { wellMs, overMs } = trouble;
-    return measured(trouble) ?? (wellMs === null || overMs === null ? [] : [overMs - wellMs]);
+  const isEstimated = incidents.some((incident) => measured(incident) === null);
+  const times = incidents.flatMap((incident) => {
+    const { wellMs, overMs } = incident;
+    return measured(incident) ?? (wellMs === null || overMs === null ? [] : [overMs - wellMs]);
   });
-  const awayMs = times.length < troubles.length ? null : Math.max(0, ...times);
+  const awayMs = times.length < incidents.length ? null : Math.max(0, ...times);
   const [to = null] = nodes;
   return {
     event: {
@@ -58,8 +61,8 @@ export function backEntry(
     },
     node: to,
     resource: names[0] ?? null,
-    cause: troubles[0]?.causeSeq ?? null,
-    data: { services: names.join(', '), awayMs, estimated: isEstimated, from: troubles[0]?.node ?? null, to },
+    cause: incidents[0]?.causeSeq ?? null,
+    data: { services: names.join(', '), awayMs, estimated: isEstimated, from: incidents[0]?.node ?? null, to },
   };
 }
 

@@ -8,7 +8,7 @@ import type { ServiceEvent } from '../reporting/service-events.ts';
 const Subject = Nullable(Name);
 
 /** Updates the incidents and logs their events. Ignored unless `epoch` is current and the sender is the DC. */
-export const News = Type.Object({
+export const IncidentUpdate = Type.Object({
   type: Type.Literal('news'),
   epoch: Epoch,
   /** New and changed incidents. */
@@ -44,7 +44,7 @@ export const News = Type.Object({
     }),
   ),
 });
-export type News = Static<typeof News>;
+export type IncidentUpdate = Static<typeof IncidentUpdate>;
 
 /** The sender has delivered these alerts. */
 export const AlertsDelivered = Type.Object({

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import type { AlertConfiguration, ClusterConfiguration } from '../../configuration/index.ts';
 import type { JournalEntry, JournalKind } from '../../contract/journal.ts';
 import { emptyState } from '../state/cluster-state.ts';
-import { newsOf, owedAfter } from './selection.ts';
+import { alertPayloadOf, alertsCausedBy } from './selection.ts';
 
 const mail = { to: 'mail', recipients: ['root'] } as const;
-const people: AlertConfiguration = { id: 'people', receiver: mail, events: ['service', 'redundancy'], timeoutMs: 1 };
+const operators: AlertConfiguration = { id: 'people', receiver: mail, events: ['service', 'redundancy'], timeoutMs: 1 };
 const curious: AlertConfiguration = {
   id: 'curious',
   receiver: mail,
@@ -33,29 +33,29 @@ const entry = (seq: number, kind: JournalKind, rest: Partial<JournalEntry> = {})
 });
 
 /** Returns the alerts that the entries cause, each as "recipient sequence-number". */
-const told = (...journal: readonly JournalEntry[]): readonly string[] =>
+const alertsFor = (...journal: readonly JournalEntry[]): readonly string[] =>
   journal.flatMap((each) =>
-    [people, curious, agent]
-      .flatMap((alert) => owedAfter(journal, alert, each))
+    [operators, curious, agent]
+      .flatMap((alert) => alertsCausedBy(journal, alert, each))
       .map(({ alert, seq }) => `${alert} ${seq}`),
   );
 
 test('sends each recipient only the kinds of events that it subscribes to', () => {
-  expect(told(entry(1, 'service-down'), entry(2, 'redundancy-lost'), entry(3, 'fencing-delayed'))).toEqual([
+  expect(alertsFor(entry(1, 'service-down'), entry(2, 'redundancy-lost'), entry(3, 'fencing-delayed'))).toEqual([
     'people 1',
     'people 2',
     'curious 3',
   ]);
-  expect(told(entry(1, 'service-back'), entry(2, 'redundancy-back'))).toEqual(['people 1', 'people 2']);
+  expect(alertsFor(entry(1, 'service-back'), entry(2, 'redundancy-back'))).toEqual(['people 1', 'people 2']);
 });
 
 test('sends alert agents the results of operations and fencing, and sends no recipient a duplicate', () => {
-  expect(told(entry(1, 'operation-finished'))).toEqual(['agent 1']);
-  expect(told(entry(1, 'operation-finished', { data: { operation: 'monitor' } }))).toEqual([]);
-  expect(told(entry(1, 'operation-failed'), entry(2, 'failure'))).toEqual(['agent 1', 'curious 2']);
+  expect(alertsFor(entry(1, 'operation-finished'))).toEqual(['agent 1']);
+  expect(alertsFor(entry(1, 'operation-finished', { data: { operation: 'monitor' } }))).toEqual([]);
+  expect(alertsFor(entry(1, 'operation-failed'), entry(2, 'failure'))).toEqual(['agent 1', 'curious 2']);
   // A failed recurring monitor writes only a `failure` entry, with no `operation-failed` entry.
-  expect(told(entry(1, 'failure', { data: { trigger: 'interval' } }))).toEqual(['curious 1', 'agent 1']);
-  expect(told(entry(1, 'fencing-started'), entry(2, 'fencing-succeeded'))).toEqual([
+  expect(alertsFor(entry(1, 'failure', { data: { trigger: 'interval' } }))).toEqual(['curious 1', 'agent 1']);
+  expect(alertsFor(entry(1, 'fencing-started'), entry(2, 'fencing-succeeded'))).toEqual([
     'curious 1',
     'curious 2',
     'agent 2',
@@ -66,9 +66,9 @@ test('reports a failover in one alert after the cluster has settled', () => {
   const moved = (seq: number, resource: string): JournalEntry =>
     entry(seq, 'failover', { resource, node: 'beta', data: { from: 'alpha', to: 'beta' } });
   const journal = [moved(1, 'old'), entry(2, 'settled'), moved(3, 'disk'), moved(4, 'web'), entry(5, 'settled')];
-  expect(told(...journal)).toEqual(['curious 1', 'curious 4']);
-  expect(told(entry(1, 'settled'), entry(2, 'settled'))).toEqual([]);
+  expect(alertsFor(...journal)).toEqual(['curious 1', 'curious 4']);
+  expect(alertsFor(entry(1, 'settled'), entry(2, 'settled'))).toEqual([]);
   const configuration = { cluster: 'nyx' } as ClusterConfiguration;
-  const news = newsOf({ ...emptyState(), journal }, configuration, { seq: 4 });
-  expect(news).toMatchObject({ kind: 'failover', text: 'disk, web moved from alpha to beta', node: 'beta' });
+  const payload = alertPayloadOf({ ...emptyState(), journal }, configuration, { seq: 4 });
+  expect(payload).toMatchObject({ kind: 'failover', text: 'disk, web moved from alpha to beta', node: 'beta' });
 });

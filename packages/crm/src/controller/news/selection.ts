@@ -9,14 +9,14 @@ import type { AlertPayload } from '@nyx/agents/contract';
 import type { AlertConfiguration, AlertEvent, ClusterConfiguration } from '../../configuration/index.ts';
 import { messageOf, type StoredEntry } from '../reporting/catalog.ts';
 import { type ClusterState, findNode } from '../state/cluster-state.ts';
-import type { OwedAlert } from '../state/troubles.ts';
+import type { PendingAlert } from '../state/troubles.ts';
 
 /** Returns the alerts that the new event `entry` causes for one recipient. */
-export function owedAfter(
+export function alertsCausedBy(
   journal: readonly StoredEntry[],
   alert: AlertConfiguration,
   entry: StoredEntry,
-): readonly Pick<OwedAlert, 'alert' | 'seq'>[] {
+): readonly Pick<PendingAlert, 'alert' | 'seq'>[] {
   if (selects(alert, entry)) return [{ alert: alert.id, seq: entry.seq }];
   if (entry.kind !== 'settled' || !alert.events.includes('failover')) return [];
   const last = journal.findLast(({ kind, seq }) => seq < entry.seq && (kind === 'settled' || kind === 'failover'));
@@ -24,10 +24,10 @@ export function owedAfter(
 }
 
 /** Returns the content of an alert, or `null` if its event is no longer in the event log. */
-export function newsOf(
+export function alertPayloadOf(
   state: ClusterState,
   { cluster }: ClusterConfiguration,
-  { seq }: Pick<OwedAlert, 'seq'>,
+  { seq }: Pick<PendingAlert, 'seq'>,
 ): AlertPayload | null {
   const { journal } = state;
   const index = journal.findLastIndex((entry) => entry.seq === seq);

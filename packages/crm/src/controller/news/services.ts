@@ -18,17 +18,17 @@ import { makesRun, mayRunAt, operationsInFlight } from '../instances/queries.ts'
 import { activityIn, type PrimitiveActivity } from '../planning/activity.ts';
 import { awaitsProbe } from '../planning/discovery.ts';
 import { isCatchingUpUncertain } from '../planning/safety.ts';
-import { frozenCopy } from '../planning/unfit-copies.ts';
+import { suspendedVolume } from '../planning/unfit-copies.ts';
 import type { StoredEntry } from '../reporting/catalog.ts';
 import type { OutageCause } from '../reporting/service-events.ts';
-import { isHidden } from '../state/agent-attributes.ts';
-import { type ClusterState, counts, findNode, type NodeRecord } from '../state/cluster-state.ts';
-import { effectiveHolds, isKeptStopped, maintenanceOf } from '../state/holds.ts';
+import { isUnreachableForClients } from '../state/agent-attributes.ts';
+import { type ClusterState, findNode, isOnline, type NodeRecord } from '../state/cluster-state.ts';
+import { effectiveOverrides, isKeptStopped, maintenanceOf } from '../state/holds.ts';
 import { isoTime } from '../state/journal.ts';
 import { unavailability, unavailableNodes } from './unavailable-nodes.ts';
 
 /** The health of a service: `there` means up, and `away` means down. */
-export type Sight =
+export type ServiceHealth =
   | { readonly is: 'there'; readonly node: string | null }
   /** `resting`: the service need not run. `unknown`: it is in maintenance mode, or its state cannot be checked now. */
   | { readonly is: 'resting' | 'unknown' }
@@ -43,7 +43,7 @@ export type Sight =
       /** The service may still be running on a lost node that has not been fenced. */
       readonly isUncertain: boolean;
       /** How long ago the service was last known to be up, or `null` if that is unknown. */
-      readonly wellAgoMs: number | null;
+      readonly lastUpAgoMs: number | null;
       /** `null` for lost redundancy, whose event lists the takeover gaps instead. */
       readonly cause: OutageCause | null;
     };
@@ -58,41 +58,45 @@ export interface ServiceView {
 export const serviceOf = ({ primitive, group, clone }: PlacedPrimitive): string => clone?.id ?? group ?? primitive.id;
 
 /** Returns the health of each service by id, in configuration order. `model` is the scheduler's current input. */
-export function seeServices(view: ServiceView, model: ClusterModel): ReadonlyMap<string, Sight> {
+export function assessServices(view: ServiceView, model: ClusterModel): ReadonlyMap<string, ServiceHealth> {
   const activities = activityIn(model, view.configuration);
   const services = Map.groupBy(placedPrimitives(view.configuration), serviceOf);
-  return new Map([...services].map(([id, members]) => [id, seeService(view, members, activities)]));
+  return new Map([...services].map(([id, members]) => [id, assessService(view, members, activities)]));
 }
 
-function seeService(
+function assessService(
   view: ServiceView,
   members: readonly PlacedPrimitive[],
   activities: ReadonlyMap<string, PrimitiveActivity>,
-): Sight {
+): ServiceHealth {
   if (members.some((member) => isKeptStopped(view.state, member))) return { is: 'resting' };
   // Non-critical members may be stopped in favor of other resources, so they cause no outage. A service that was
   // reported down while it was critical still gets its recovery alert.
   const critical = members.filter(({ meta }) => meta.critical);
-  const sights = (critical.length > 0 ? critical : members).map((member) =>
-    seeMember(view, member, activities.get(member.primitive.id)),
+  const memberHealth = (critical.length > 0 ? critical : members).map((member) =>
+    assessMember(view, member, activities.get(member.primitive.id)),
   );
-  const sight = sights.find(({ is }) => is !== 'there') ?? sights.at(-1) ?? { is: 'unknown' };
-  return sight.is === 'away' && critical.length === 0 ? { is: 'resting' } : sight;
+  const health = memberHealth.find(({ is }) => is !== 'there') ?? memberHealth.at(-1) ?? { is: 'unknown' };
+  return health.is === 'away' && critical.length === 0 ? { is: 'resting' } : health;
 }
 
-function seeMember(view: ServiceView, placed: PlacedPrimitive, activity: PrimitiveActivity | undefined): Sight {
+function assessMember(
+  view: ServiceView,
+  placed: PlacedPrimitive,
+  activity: PrimitiveActivity | undefined,
+): ServiceHealth {
   const { state, configuration } = view;
   const mustBePromoted = placed.clone?.promotion != null && placed.meta.targetRole === 'Started';
-  const isHeard = (name: string): boolean => {
+  const isNodeOnline = (name: string): boolean => {
     const node = findNode(state, name);
-    return node !== undefined && counts(node);
+    return node !== undefined && isOnline(node);
   };
-  const isWell = ({ role, failure }: PrimitiveActivity['instances'][number]): boolean =>
+  const isHealthy = ({ role, failure }: PrimitiveActivity['instances'][number]): boolean =>
     (failure === null || failure.ignored) && (!mustBePromoted || role === 'Promoted');
-  const instance = activity?.instances.find((each) => isWell(each) && each.activeOn.some(isHeard));
-  const holds = effectiveHolds(state, configuration);
+  const instance = activity?.instances.find((each) => isHealthy(each) && each.activeOn.some(isNodeOnline));
+  const overrides = effectiveOverrides(state, configuration);
   const [place = null] = activity?.activeOn ?? [];
-  const frozen = frozenCopy(state, configuration, serviceOf(placed));
+  const frozen = suspendedVolume(state, configuration, serviceOf(placed));
   // Every loss of a peer briefly freezes the disk by design, so the outage gets the longer grace period of a planned
   // one.
   if (frozen)
@@ -102,69 +106,75 @@ function seeMember(view: ServiceView, placed: PlacedPrimitive, activity: Primiti
       causeSeq: null,
       isSudden: false,
       isUncertain: false,
-      wellAgoMs: 0,
+      lastUpAgoMs: 0,
       cause: { type: 'replica-frozen', reason: frozen.why, remedy: frozen.remedy },
     };
-  if (maintenanceOf(holds, placed, place)) return { is: 'unknown' };
-  const node = instance?.activeOn.find(isHeard);
-  if (node !== undefined) return seeHidden(view, placed, node) ?? { is: 'there', node };
-  return seeAbsence(view, placed, activity, mustBePromoted);
+  if (maintenanceOf(overrides, placed, place)) return { is: 'unknown' };
+  const node = instance?.activeOn.find(isNodeOnline);
+  if (node !== undefined) return unreachableAddressOutage(view, placed, node) ?? { is: 'there', node };
+  return assessDownMember(view, placed, activity, mustBePromoted);
 }
 
 /** Returns an outage if the primitive is a floating address on a node that clients cannot reach, or else `null`. */
-function seeHidden(
+function unreachableAddressOutage(
   { state, configuration, epochMs }: ServiceView,
   { primitive }: PlacedPrimitive,
   node: string,
-): Sight | null {
-  const { impairment = null, impairedSinceMs = null } = findNode(state, node) ?? {};
-  if (impairedSinceMs === null || !isHidden(state.agentAttributes, node)) return null;
+): ServiceHealth | null {
+  const { networkFailure = null, networkFailedSinceMs = null } = findNode(state, node) ?? {};
+  if (networkFailedSinceMs === null || !isUnreachableForClients(state.agentAttributes, node)) return null;
   if (floatingAddresses(configuration, [primitive.id]).length === 0) return null;
   const causeSeq = state.journal.findLast((entry) => entry.kind === 'network' && entry.node === node)?.seq ?? null;
-  const cause: OutageCause = { type: 'unreachable', node, reason: impairment ?? '' };
+  const cause: OutageCause = { type: 'unreachable', node, reason: networkFailure ?? '' };
   return {
     is: 'away',
     node,
     causeSeq,
     isSudden: true,
     isUncertain: false,
-    wellAgoMs: epochMs - impairedSinceMs,
+    lastUpAgoMs: epochMs - networkFailedSinceMs,
     cause,
   };
 }
 
 /** Returns the health of a member that has failed or is not running on any online node. */
-function seeAbsence(
+function assessDownMember(
   view: ServiceView,
   placed: PlacedPrimitive,
   activity: PrimitiveActivity | undefined,
   mustBePromoted: boolean,
-): Sight {
+): ServiceHealth {
   const { state, configuration, epochMs } = view;
   const names = namesInState(configuration, placed);
   const mayRunThere = ({ name }: NodeRecord): boolean => names.some((each) => mayRunAt(state, each, name));
-  const silent = state.nodes.filter((node) => !counts(node) && mayRunThere(node));
+  const silent = state.nodes.filter((node) => !isOnline(node) && mayRunThere(node));
   const lost = silent.find(({ condition }) => condition === 'lost');
   // Resources keep running during an announced restart, and while a node's manager is briefly down.
   if (silent.some((node) => node !== lost || node.backByMs > epochMs)) return { is: 'unknown' };
   const isFailed = activity?.instances.some(({ failure }) => failure !== null && !failure.ignored) ?? false;
   const isUnprobed = state.nodes.some(
-    (node) => counts(node) && names.every((name) => awaitsProbe(state, configuration, name, node.name)),
+    (node) => isOnline(node) && names.every((name) => awaitsProbe(state, configuration, name, node.name)),
   );
   if (!lost && !isFailed && (isUnprobed || state.nodes.some(isCatchingUpUncertain))) return { is: 'unknown' };
   const places = mustBePromoted ? state.lastPromoted : state.lastNode;
   const node = lost?.name ?? names.map((name) => places[name]).find((name) => name !== undefined) ?? null;
   const record = node === null ? undefined : findNode(state, node);
-  const isCut = record?.condition === 'lost' || record?.condition === 'fenced';
+  const isLostOrFenced = record?.condition === 'lost' || record?.condition === 'fenced';
   const ranBefore = names.some((name) => state.ranBefore.includes(name));
   const failure = isFailed ? lastFailure(state, names) : undefined;
   return {
     is: 'away',
     node,
-    causeSeq: isCut ? record.conditionSeq : (failure?.seq ?? null),
-    isSudden: isFailed || isCut || ranBefore,
+    causeSeq: isLostOrFenced ? record.conditionSeq : (failure?.seq ?? null),
+    isSudden: isFailed || isLostOrFenced || ranBefore,
     isUncertain: lost !== undefined && configuration.fencing.enabled,
-    wellAgoMs: isCut ? silenceOf(state, record) : isFailed ? sinceLastLook(failure) : ranBefore ? null : 0,
+    lastUpAgoMs: isLostOrFenced
+      ? silenceOf(state, record)
+      : isFailed
+        ? msSinceLastHealthy(failure)
+        : ranBefore
+          ? null
+          : 0,
     cause: outageCause(view, { placed, names, lost, record }),
   };
 }
@@ -181,7 +191,7 @@ const lastFailure = ({ journal }: ClusterState, names: readonly string[]): Store
 /**
  * A failed resource was last known to be healthy one monitor interval ago, unless a kernel event reported the failure.
  */
-function sinceLastLook(failure: StoredEntry | undefined): number {
+function msSinceLastHealthy(failure: StoredEntry | undefined): number {
   const { trigger, intervalMs } = failure?.data ?? {};
   return trigger === 'interval' && typeof intervalMs === 'number' ? intervalMs : 0;
 }

@@ -18,11 +18,11 @@ import {
 import type { TakeoverGap } from '../../contract/status-view.ts';
 import { wouldHaveQuorum } from '../authority/authority.ts';
 import { endedResources } from '../planning/ended-resources.ts';
-import { unfitCopies } from '../planning/unfit-copies.ts';
+import { unpromotableVolumes } from '../planning/unfit-copies.ts';
 import type { Environment } from '../replica/context.ts';
 import { describeUnavailable } from '../reporting/service-events.ts';
-import { isHidden } from '../state/agent-attributes.ts';
-import { type ClusterState, counts } from '../state/cluster-state.ts';
+import { isUnreachableForClients } from '../state/agent-attributes.ts';
+import { type ClusterState, isOnline } from '../state/cluster-state.ts';
 import { serviceOf } from './services.ts';
 import { unavailableNodes } from './unavailable-nodes.ts';
 
@@ -35,7 +35,7 @@ export interface TakeoverView {
 /** Returns the online nodes that are the only node to run a resource, or to have it promoted. */
 export const holdersIn = ({ state, configuration }: TakeoverView, plan: Schedule): readonly string[] =>
   state.nodes
-    .filter(counts)
+    .filter(isOnline)
     .map(({ name }) => name)
     .filter((name) => heldBy(configuration, plan, name).length > 0);
 
@@ -58,19 +58,19 @@ export function takeoverGap(view: TakeoverView, model: ClusterModel, plan: Sched
   const ended = [...stopped, ...demoted].filter((id) => primitiveOf(configuration, id) !== undefined);
   const [first] = ended;
   if (first === undefined) {
-    const hidden = hiddenAddresses(view, heldBy(configuration, plan, node), then);
-    const [ids, heirs] = [hidden.map(({ id }) => id), new Set(hidden.map(({ heir }) => heir))];
-    return ids.length === 0 ? null : gap(ids, `clients cannot reach ${listed([...heirs])}`);
+    const hidden = unreachableAddresses(view, heldBy(configuration, plan, node), then);
+    const [ids, successors] = [hidden.map(({ id }) => id), new Set(hidden.map(({ successor }) => successor))];
+    return ids.length === 0 ? null : gap(ids, `clients cannot reach ${listed([...successors])}`);
   }
-  const unfit = unfitCopies(view.state, configuration).find(({ primitive }) => demoted.includes(primitive));
+  const unfit = unpromotableVolumes(view.state, configuration).find(({ primitive }) => demoted.includes(primitive));
   return gap(ended, unfit?.why ?? placementWords(without, then, first));
 }
 
 /** Returns the floating addresses in `held` that the plan `then` moves to a node that clients cannot reach. */
-function hiddenAddresses({ state, configuration }: TakeoverView, held: readonly string[], then: Schedule) {
+function unreachableAddresses({ state, configuration }: TakeoverView, held: readonly string[], then: Schedule) {
   return floatingAddresses(configuration, held).flatMap(({ resource: id }) => {
-    const heir = then.assignment.resources.find(({ resource }) => resource === id)?.nextNode ?? null;
-    return heir !== null && isHidden(state.agentAttributes, heir) ? [{ id, heir }] : [];
+    const successor = then.assignment.resources.find(({ resource }) => resource === id)?.nextNode ?? null;
+    return successor !== null && isUnreachableForClients(state.agentAttributes, successor) ? [{ id, successor }] : [];
   });
 }
 
@@ -82,8 +82,8 @@ function heldBy(configuration: ClusterConfiguration, { assignment }: Schedule, n
   );
   return [...instances].flatMap(([id, all]) => {
     const running = all.filter(({ currentNodes }) => currentNodes.length > 0);
-    const telling = running.filter(({ currentRole }) => currentRole === 'Promoted');
-    const places = (telling.length > 0 ? telling : running).flatMap(({ currentNodes }) => currentNodes);
+    const promoted = running.filter(({ currentRole }) => currentRole === 'Promoted');
+    const places = (promoted.length > 0 ? promoted : running).flatMap(({ currentNodes }) => currentNodes);
     return id !== undefined && places.length > 0 && places.every((place) => place === node) ? [id] : [];
   });
 }
@@ -91,9 +91,9 @@ function heldBy(configuration: ClusterConfiguration, { assignment }: Schedule, n
 /** Returns the reason why no resource at all can fail over from the node, or `null`. */
 function obstacleTo({ state, configuration }: TakeoverView, node: string): string | null {
   const others = state.nodes.filter(({ name }) => name !== node);
-  const words = unavailableNodes(state, others).map(describeUnavailable);
-  if (words.length === others.length) return words.length === 0 ? 'there is no other node' : words.join(', ');
-  const present = others.filter(counts).map(({ name }) => name);
+  const reasons = unavailableNodes(state, others).map(describeUnavailable);
+  if (reasons.length === others.length) return reasons.length === 0 ? 'there is no other node' : reasons.join(', ');
+  const present = others.filter(isOnline).map(({ name }) => name);
   if (!wouldHaveQuorum(configuration, { voters: present }))
     return `${present.join(' and ')} alone would not have quorum`;
   if (!configuration.fencing.enabled || configuration.watchdog?.selfFencing) return null;

@@ -1,50 +1,50 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Subject, Trouble } from '../state/troubles.ts';
-import type { Sight } from './services.ts';
-import { reviewTroubles } from './troubles.ts';
+import type { ServiceIncident, Subject } from '../state/troubles.ts';
+import type { ServiceHealth } from './services.ts';
+import { reviewIncidents } from './troubles.ts';
 
-const there: Sight = { is: 'there', node: 'alpha' };
-const away = (change: Partial<Extract<Sight, { is: 'away' }>> = {}): Sight => ({
+const there: ServiceHealth = { is: 'there', node: 'alpha' };
+const away = (change: Partial<Extract<ServiceHealth, { is: 'away' }>> = {}): ServiceHealth => ({
   is: 'away',
   node: 'alpha',
   causeSeq: null,
   isSudden: true,
   isUncertain: false,
-  wellAgoMs: 0,
+  lastUpAgoMs: 0,
   cause: { type: 'node-lost', node: 'alpha', awaitsFencing: false },
   ...change,
 });
 
 /** Reviews the incidents whenever a review is due, as the DC does, and records each alert, such as `+8 web down`. */
 class Watch {
-  readonly told: string[] = [];
+  readonly alerts: string[] = [];
   nowMs = 0;
-  #troubles: readonly Trouble[] = [];
+  #incidents: readonly ServiceIncident[] = [];
   #againMs: number | null = null;
 
-  see(sights: Readonly<Record<string, Sight>>, forMs: number): void {
+  see(healthBySubject: Readonly<Record<string, ServiceHealth>>, forMs: number): void {
     const endMs = this.nowMs + forMs;
-    const all = new Map<Subject, Sight>(Object.entries(sights));
-    this.#look(all);
+    const all = new Map<Subject, ServiceHealth>(Object.entries(healthBySubject));
+    this.#review(all);
     while (this.#againMs !== null && this.nowMs + this.#againMs <= endMs) {
       this.nowMs += this.#againMs;
-      this.#look(all);
+      this.#review(all);
     }
     this.nowMs = endMs;
   }
 
-  #look(sights: ReadonlyMap<Subject, Sight>): void {
-    const review = reviewTroubles(this.#troubles, sights, this.nowMs, (notedMs) => this.nowMs - notedMs);
-    const changed = new Set([...review.ended, ...review.troubles.map(({ subject }) => subject)]);
-    this.#troubles = [...this.#troubles.filter(({ subject }) => !changed.has(subject)), ...review.troubles];
-    this.#againMs = review.againMs;
-    const note = (troubles: readonly Trouble[], word: string): void => {
+  #review(healthBySubject: ReadonlyMap<Subject, ServiceHealth>): void {
+    const review = reviewIncidents(this.#incidents, healthBySubject, this.nowMs, (notedMs) => this.nowMs - notedMs);
+    const changed = new Set([...review.ended, ...review.incidents.map(({ subject }) => subject)]);
+    this.#incidents = [...this.#incidents.filter(({ subject }) => !changed.has(subject)), ...review.incidents];
+    this.#againMs = review.nextReviewMs;
+    const note = (troubles: readonly ServiceIncident[], word: string): void => {
       if (troubles.length > 0)
-        this.told.push(`+${this.nowMs / 1000} ${troubles.map(({ subject }) => subject).join(' ')} ${word}`);
+        this.alerts.push(`+${this.nowMs / 1000} ${troubles.map(({ subject }) => subject).join(' ')} ${word}`);
     };
-    note(review.begunToldOf, 'down');
-    note(review.endToldOf, 'back');
+    note(review.outagesToReport, 'down');
+    note(review.recoveriesToReport, 'back');
   }
 }
 
@@ -118,14 +118,14 @@ test.each<readonly [string, (watch: Watch) => void, readonly string[]]>([
     },
     ['+10 web down', '+7210 web back'],
   ],
-])('%s', (_, story, told) => {
+])('%s', (_, scenario, alerts) => {
   const watch = new Watch();
-  story(watch);
-  expect(watch.told).toEqual(told);
+  scenario(watch);
+  expect(watch.alerts).toEqual(alerts);
 });
 
 test('never reports an outage twice in a row, and the last alert matches the final state', () => {
-  const sight = fc.constantFrom<Sight>(
+  const health = fc.constantFrom<ServiceHealth>(
     there,
     away(),
     away({ isSudden: false }),
@@ -133,7 +133,7 @@ test('never reports an outage twice in a row, and the last alert matches the fin
     { is: 'unknown' },
     { is: 'resting' },
   );
-  const step = fc.tuple(sight, sight, fc.integer({ min: 1, max: 70_000 }));
+  const step = fc.tuple(health, health, fc.integer({ min: 1, max: 70_000 }));
   fc.assert(
     fc.property(fc.array(step, { maxLength: 30 }), fc.boolean(), (steps, isWellAtLast) => {
       const watch = new Watch();
@@ -141,7 +141,7 @@ test('never reports an outage twice in a row, and the last alert matches the fin
       const last = isWellAtLast ? there : away();
       watch.see({ web: last, disk: last }, HOUR_MS);
       for (const subject of ['web', 'disk']) {
-        const words = watch.told.filter((line) => line.includes(subject)).map((line) => line.split(' ').at(-1));
+        const words = watch.alerts.filter((line) => line.includes(subject)).map((line) => line.split(' ').at(-1));
         for (const [index, word] of words.entries()) if (word === 'down') expect(words[index - 1]).not.toBe('down');
         if (!isWellAtLast) expect(words.at(-1)).toBe('down');
         else if (words.length > 0) expect(words.at(-1)).toBe('back');
@@ -151,25 +151,29 @@ test('never reports an outage twice in a row, and the last alert matches the fin
 });
 
 test('adopts a cause that is logged after the outage was detected', () => {
-  const look = (troubles: readonly Trouble[], causeSeq: number | null): readonly Trouble[] =>
-    reviewTroubles(troubles, new Map([['web', away({ causeSeq })]]), 0, () => 0).troubles;
-  const [seen] = look([], null);
-  const [known] = look(seen ? [seen] : [], 7);
+  const reviewOnce = (troubles: readonly ServiceIncident[], causeSeq: number | null): readonly ServiceIncident[] =>
+    reviewIncidents(troubles, new Map([['web', away({ causeSeq })]]), 0, () => 0).incidents;
+  const [seen] = reviewOnce([], null);
+  const [known] = reviewOnce(seen ? [seen] : [], 7);
   expect([seen?.causeSeq, known?.causeSeq]).toEqual([null, 7]);
-  expect(look(known ? [known] : [], 9)).toEqual([]);
+  expect(reviewOnce(known ? [known] : [], 9)).toEqual([]);
 });
 
 test('gives an outage shortly after a planned move its own start time', () => {
-  const look = (troubles: readonly Trouble[], sight: Sight, epochMs: number): readonly Trouble[] => {
-    const { troubles: changed } = reviewTroubles(
+  const reviewOnce = (
+    troubles: readonly ServiceIncident[],
+    health: ServiceHealth,
+    epochMs: number,
+  ): readonly ServiceIncident[] => {
+    const { incidents: changed } = reviewIncidents(
       troubles,
-      new Map([['web', sight]]),
+      new Map([['web', health]]),
       epochMs,
       (notedMs) => epochMs - notedMs,
     );
     return changed.length > 0 ? changed : troubles;
   };
-  const moved = look(look([], away({ isSudden: false }), 0), there, 1000);
-  const [outage] = look(moved, away({ wellAgoMs: 200 }), 5000);
+  const moved = reviewOnce(reviewOnce([], away({ isSudden: false }), 0), there, 1000);
+  const [outage] = reviewOnce(moved, away({ lastUpAgoMs: 200 }), 5000);
   expect(outage).toMatchObject({ wellMs: 4800, notedMs: 5000, isSudden: true });
 });

@@ -5,11 +5,11 @@
  * between counts as one incident. So a planned move or a restart of Nyx causes no alert, and each outage is reported
  * once.
  */
-import type { Subject, Trouble } from '../state/troubles.ts';
-import type { Sight } from './services.ts';
+import type { ServiceIncident, Subject } from '../state/troubles.ts';
+import type { ServiceHealth } from './services.ts';
 
 /** How long an incident must last before it is reported. */
-export const PATIENCE_MS = {
+export const ALERT_GRACE_PERIOD_MS = {
   /** A service went down unexpectedly. */
   sudden: 10_000,
   /** The service may still be running on a lost node that has not been fenced yet. */
@@ -25,18 +25,18 @@ export const STEADY_MS = 10_000;
 const CHAIN_MS = 120_000;
 
 /** The changes to the incidents, and the alerts that are due now. */
-export interface TroubleReview {
+export interface IncidentReview {
   /** New and changed incidents. */
-  readonly troubles: readonly Trouble[];
+  readonly incidents: readonly ServiceIncident[];
   readonly ended: readonly Subject[];
-  readonly begunToldOf: readonly Trouble[];
-  readonly endToldOf: readonly Trouble[];
+  readonly outagesToReport: readonly ServiceIncident[];
+  readonly recoveriesToReport: readonly ServiceIncident[];
   /** The time until the next review is due, or `null` if no timer is needed. */
-  readonly againMs: number | null;
+  readonly nextReviewMs: number | null;
 }
 
-interface Open {
-  readonly trouble: Trouble;
+interface OpenIncident {
+  readonly incident: ServiceIncident;
   /** The time until the beginning or the end is due to be reported, or `null` if time alone will not make it due. */
   readonly dueMs: number | null;
   readonly isOver: boolean;
@@ -47,9 +47,9 @@ interface Members {
    * The time since the last membership change. The grace period of an uncertain outage restarts with each change,
    * because a partitioned member would be fenced within that period.
    */
-  readonly togetherMs: number;
+  readonly membershipAgeMs: number;
   /** All members are shutting down, so this is the last chance to report an outage. */
-  readonly isLastLook: boolean;
+  readonly isFinalReview: boolean;
   /** The cluster has not settled, so services that are down may still recover. */
   readonly isBusy: boolean;
 }
@@ -58,61 +58,68 @@ interface Members {
  * Compares the known incidents with the current health of their subjects. `ageOf` returns the age of a wall-clock
  * timestamp. An incident whose subject is no longer in `sights` ends without an alert.
  */
-export function reviewTroubles(
-  known: readonly Trouble[],
-  sights: ReadonlyMap<Subject, Sight>,
+export function reviewIncidents(
+  known: readonly ServiceIncident[],
+  healthBySubject: ReadonlyMap<Subject, ServiceHealth>,
   epochMs: number,
   ageOf: (notedMs: number) => number,
-  members: Members = { togetherMs: Number.POSITIVE_INFINITY, isLastLook: false, isBusy: false },
-): TroubleReview {
-  const ended: Subject[] = known.filter(({ subject }) => !sights.has(subject)).map(({ subject }) => subject);
-  const open: Open[] = [];
-  for (const [subject, sight] of sights) {
-    const before = known.find((trouble) => trouble.subject === subject);
-    const trouble = followed(before, subject, sight, epochMs);
-    if (trouble !== null) open.push({ trouble, ...dueOf(trouble, sight, ageOf, members) });
+  members: Members = { membershipAgeMs: Number.POSITIVE_INFINITY, isFinalReview: false, isBusy: false },
+): IncidentReview {
+  const ended: Subject[] = known.filter(({ subject }) => !healthBySubject.has(subject)).map(({ subject }) => subject);
+  const open: OpenIncident[] = [];
+  for (const [subject, health] of healthBySubject) {
+    const before = known.find((incident) => incident.subject === subject);
+    const incident = updatedIncident(before, subject, health, epochMs);
+    if (incident !== null) open.push({ incident, ...dueOf(incident, health, ageOf, members) });
     else if (before) ended.push(subject);
   }
-  const isDue = ({ dueMs }: Open): boolean => dueMs !== null && dueMs <= 0;
-  const isFirst = ({ trouble, isOver }: Open): boolean => !isOver && !trouble.isTold;
+  const isDue = ({ dueMs }: OpenIncident): boolean => dueMs !== null && dueMs <= 0;
+  const isFirst = ({ incident, isOver }: OpenIncident): boolean => !isOver && !incident.isTold;
   // Services that went down together are reported in one alert.
-  const begins = open.some((each) => isFirst(each) && isDue(each) && each.trouble.subject !== null);
+  const begins = open.some((each) => isFirst(each) && isDue(each) && each.incident.subject !== null);
   const begun = open.filter(
-    (each) => isFirst(each) && (isDue(each) || (begins && each.trouble.subject !== null && each.trouble.isSudden)),
+    (each) => isFirst(each) && (isDue(each) || (begins && each.incident.subject !== null && each.incident.isSudden)),
   );
   const over = open.filter((each) => each.isOver && isDue(each));
-  const isNearEnd = ({ trouble, dueMs, isOver }: Open): boolean =>
-    trouble.subject !== null && dueMs !== null && dueMs > 0 && (isOver || trouble.isSudden);
+  const isNearEnd = ({ incident, dueMs, isOver }: OpenIncident): boolean =>
+    incident.subject !== null && dueMs !== null && dueMs > 0 && (isOver || incident.isSudden);
   // In a dependency chain, such as a disk and the service that uses it, the last may recover long after the first.
   const awaitsChain =
     members.isBusy &&
-    open.some(({ trouble, isOver }) => trouble.subject !== null && trouble.isTold && !isOver) &&
-    over.some(({ trouble }) => trouble.subject !== null) &&
+    open.some(({ incident, isOver }) => incident.subject !== null && incident.isTold && !isOver) &&
+    over.some(({ incident }) => incident.subject !== null) &&
     over.every(({ dueMs }) => (dueMs ?? 0) > -CHAIN_MS);
   const awaitsOthers = awaitsChain || open.some(isNearEnd);
-  const settled = over.filter(({ trouble }) => trouble.subject === null || !awaitsOthers);
-  const told = (each: Open): Trouble => (begun.includes(each) ? { ...each.trouble, isTold: true } : each.trouble);
+  const settled = over.filter(({ incident }) => incident.subject === null || !awaitsOthers);
+  const markReported = (each: OpenIncident): ServiceIncident =>
+    begun.includes(each) ? { ...each.incident, isTold: true } : each.incident;
   const rest = open.filter((each) => !settled.includes(each));
   const waits = rest.flatMap(({ dueMs }) => (dueMs === null || dueMs <= 0 ? [] : [dueMs]));
   if (awaitsChain) waits.push(STEADY_MS);
   return {
-    troubles: rest.map(told).filter((trouble) => !known.includes(trouble)),
-    ended: [...ended, ...settled.map(({ trouble }) => trouble.subject)],
-    begunToldOf: begun.map(({ trouble }) => trouble),
-    endToldOf: settled.map(({ trouble }) => trouble).filter(isWorthTelling),
-    againMs: waits.length === 0 ? null : Math.min(...waits),
+    incidents: rest.map(markReported).filter((incident) => !known.includes(incident)),
+    ended: [...ended, ...settled.map(({ incident }) => incident.subject)],
+    outagesToReport: begun.map(({ incident }) => incident),
+    recoveriesToReport: settled.map(({ incident }) => incident).filter(needsRecoveryAlert),
+    nextReviewMs: waits.length === 0 ? null : Math.min(...waits),
   };
 }
 
 /** A short unplanned outage is reported only when it has ended. */
-const isWorthTelling = ({ subject, isSudden, isTold }: Trouble): boolean => isTold || (isSudden && subject !== null);
+const needsRecoveryAlert = ({ subject, isSudden, isTold }: ServiceIncident): boolean =>
+  isTold || (isSudden && subject !== null);
 
 /**
  * Returns the incident updated for the current health, or `null` if there is none. Returns `before` itself if
  * unchanged.
  */
-function followed(before: Trouble | undefined, subject: Subject, sight: Sight, epochMs: number): Trouble | null {
-  switch (sight.is) {
+function updatedIncident(
+  before: ServiceIncident | undefined,
+  subject: Subject,
+  health: ServiceHealth,
+  epochMs: number,
+): ServiceIncident | null {
+  switch (health.is) {
     case 'unknown':
       return before ?? null;
     case 'resting':
@@ -120,18 +127,18 @@ function followed(before: Trouble | undefined, subject: Subject, sight: Sight, e
     case 'there':
       if (before === undefined || before.overMs !== null) return before ?? null;
       // If the service is up on the same node, that node was only unreachable and there was no outage.
-      return before.isUncertain && before.node === sight.node
+      return before.isUncertain && before.node === health.node
         ? { ...before, wellMs: epochMs, overMs: epochMs, isSudden: false }
         : { ...before, overMs: epochMs };
     case 'away': {
       // An unplanned outage shortly after a planned move is a new incident.
-      const wasMeant = before !== undefined && before.overMs !== null && !before.isSudden && !before.isTold;
-      if (wasMeant && sight.isSudden) return followed(undefined, subject, sight, epochMs);
-      const isSudden = sight.isSudden || (before?.isSudden ?? false);
-      const isUncertain = sight.isUncertain && (before?.isUncertain ?? true);
+      const wasPlanned = before !== undefined && before.overMs !== null && !before.isSudden && !before.isTold;
+      if (wasPlanned && health.isSudden) return updatedIncident(undefined, subject, health, epochMs);
+      const isSudden = health.isSudden || (before?.isSudden ?? false);
+      const isUncertain = health.isUncertain && (before?.isUncertain ?? true);
       if (before) {
         // The loss of a node is detected shortly before its event is logged.
-        const causeSeq = before.causeSeq ?? sight.causeSeq;
+        const causeSeq = before.causeSeq ?? health.causeSeq;
         const now = { ...before, overMs: null, isSudden, isUncertain, causeSeq };
         const isKnown =
           before.overMs === null &&
@@ -140,8 +147,8 @@ function followed(before: Trouble | undefined, subject: Subject, sight: Sight, e
           before.causeSeq === causeSeq;
         return isKnown ? before : now;
       }
-      const wellMs = sight.wellAgoMs === null ? null : epochMs - sight.wellAgoMs;
-      const { node, causeSeq } = sight;
+      const wellMs = health.lastUpAgoMs === null ? null : epochMs - health.lastUpAgoMs;
+      const { node, causeSeq } = health;
       return {
         subject,
         wellMs,
@@ -159,17 +166,20 @@ function followed(before: Trouble | undefined, subject: Subject, sight: Sight, e
 }
 
 function dueOf(
-  trouble: Trouble,
-  sight: Sight,
+  incident: ServiceIncident,
+  health: ServiceHealth,
   ageOf: (notedMs: number) => number,
-  { togetherMs, isLastLook }: Members,
-): Pick<Open, 'dueMs' | 'isOver'> {
-  const { overMs } = trouble;
-  if (overMs !== null && sight.is === 'there') return { isOver: true, dueMs: STEADY_MS - ageOf(overMs) };
-  if (trouble.isTold || sight.is !== 'away') return { isOver: false, dueMs: null };
-  const { isSudden, subject } = trouble;
-  if (isLastLook && subject !== null && !sight.isUncertain) return { isOver: false, dueMs: 0 };
-  const kind = subject === null ? 'redundancy' : sight.isUncertain ? 'uncertain' : isSudden ? 'sudden' : 'planned';
-  const ageMs = ageOf(trouble.notedMs);
-  return { isOver: false, dueMs: PATIENCE_MS[kind] - (kind === 'uncertain' ? Math.min(ageMs, togetherMs) : ageMs) };
+  { membershipAgeMs, isFinalReview }: Members,
+): Pick<OpenIncident, 'dueMs' | 'isOver'> {
+  const { overMs } = incident;
+  if (overMs !== null && health.is === 'there') return { isOver: true, dueMs: STEADY_MS - ageOf(overMs) };
+  if (incident.isTold || health.is !== 'away') return { isOver: false, dueMs: null };
+  const { isSudden, subject } = incident;
+  if (isFinalReview && subject !== null && !health.isUncertain) return { isOver: false, dueMs: 0 };
+  const kind = subject === null ? 'redundancy' : health.isUncertain ? 'uncertain' : isSudden ? 'sudden' : 'planned';
+  const ageMs = ageOf(incident.notedMs);
+  return {
+    isOver: false,
+    dueMs: ALERT_GRACE_PERIOD_MS[kind] - (kind === 'uncertain' ? Math.min(ageMs, membershipAgeMs) : ageMs),
+  };
 }

@@ -1,8 +1,8 @@
 /** Determines why a node cannot run resources now. */
 
-import { isCutOff } from '../replica/unfencing.ts';
+import { isNodeFabricFenced } from '../replica/unfencing.ts';
 import type { UnavailableNode } from '../reporting/service-events.ts';
-import { type ClusterState, counts, type NodeRecord } from '../state/cluster-state.ts';
+import { type ClusterState, isOnline, type NodeRecord } from '../state/cluster-state.ts';
 
 /** Returns the nodes among `nodes` that cannot run resources, each with the reason. */
 export const unavailableNodes = (state: ClusterState, nodes: readonly NodeRecord[]): readonly UnavailableNode[] =>
@@ -14,7 +14,7 @@ export const unavailableNodes = (state: ClusterState, nodes: readonly NodeRecord
 /** Returns `null` if the node can run resources. */
 export function unavailability(state: ClusterState, node: NodeRecord): UnavailableNode['state'] | null {
   const { name, condition } = node;
-  if (counts(node) && isCutOff(state, name)) return 'fabric-fenced';
+  if (isOnline(node) && isNodeFabricFenced(state, name)) return 'fabric-fenced';
   switch (condition) {
     case 'online':
       return state.attributes[name]?.standby === true ? 'standby' : null;
@@ -26,7 +26,7 @@ export function unavailability(state: ClusterState, node: NodeRecord): Unavailab
     case 'left':
       return condition;
     case 'fenced':
-      return isCutOff(state, name) ? 'fabric-fenced' : 'fenced';
+      return isNodeFabricFenced(state, name) ? 'fabric-fenced' : 'fenced';
     case 'awaited':
     case 'never-seen':
       return 'not-joined';

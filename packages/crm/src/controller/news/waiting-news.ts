@@ -9,16 +9,16 @@ import type { AlertEffect, Effects } from '../effects.ts';
 import type { Replica } from '../replica/replica.ts';
 import { isKeptStopped } from '../state/holds.ts';
 import { isoTime } from '../state/journal.ts';
-import type { Trouble } from '../state/troubles.ts';
+import type { ServiceIncident } from '../state/troubles.ts';
 import { serviceOf } from './services.ts';
 
 const TIMER = 'news/waiting';
 /** After a power failure, the boot times of the hosts can differ by more than half a minute. */
-const PATIENCE_MS = 60_000;
+const GRACE_PERIOD_MS = 60_000;
 
-export class WaitingNews {
+export class WaitingAlert {
   #sinceMs: number | null = null;
-  #isTold = false;
+  #isAlerted = false;
 
   /** Call after each step. `epochMs` is wall-clock time. */
   follow(replica: Replica, epochMs: number, effects: Effects): void {
@@ -30,17 +30,17 @@ export class WaitingNews {
     }
     if (this.#sinceMs === null) {
       this.#sinceMs = epochMs;
-      effects.timers.push({ type: 'arm', id: TIMER, delayMs: PATIENCE_MS });
+      effects.timers.push({ type: 'arm', id: TIMER, delayMs: GRACE_PERIOD_MS });
     }
-    if (this.#isTold || epochMs - this.#sinceMs < PATIENCE_MS) return;
-    this.#isTold = true;
+    if (this.#isAlerted || epochMs - this.#sinceMs < GRACE_PERIOD_MS) return;
+    this.#isAlerted = true;
     const present = replica.members.map(({ node }) => replica.nameOf(node));
     const absent = configuration.nodes.map(({ name }) => name as string).filter((name) => !present.includes(name));
     const wanted = placedPrimitives(configuration).filter((placed) => !isKeptStopped(state, placed));
     const services = [...new Set(wanted.map(serviceOf))];
-    if (!replica.speaksFirst || services.length === 0 || absent.length === 0) return;
+    if (!replica.isLowestMember || services.length === 0 || absent.length === 0) return;
     // Record the incidents, so that the cluster sends a recovery alert after this node has rejoined.
-    state.troubles = services.map((subject): Trouble => {
+    state.troubles = services.map((subject): ServiceIncident => {
       const rest = { wellMs: null, notedMs: epochMs, node: null, causeSeq: null, isSudden: true, overMs: null };
       return { subject, ...rest, isUncertain: false, isTold: true, isToldApart: true };
     });
@@ -52,7 +52,7 @@ export class WaitingNews {
         ({ id }): AlertEffect => ({
           alert: id,
           atMs: epochMs,
-          news: {
+          payload: {
             cluster: configuration.cluster,
             kind: 'service',
             event: 'service-down',

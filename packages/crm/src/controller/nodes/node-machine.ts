@@ -98,12 +98,12 @@ interface WithCondition {
 type MaybeNode = WithCondition | undefined;
 
 /** Whether the node is a member that has caught up. It stays online while it is leaving. */
-export const counts = (node: MaybeNode): boolean => node?.condition === 'online' || isLeaving(node);
+export const isOnline = (node: MaybeNode): boolean => node?.condition === 'online' || isLeaving(node);
 
 export const isLeaving = (node: MaybeNode): boolean => node?.condition === 'leaving';
 
 /** Whether the node's manager is in the process group. */
-export const isMember = (node: MaybeNode): boolean => node?.condition === 'joining' || counts(node);
+export const isMember = (node: MaybeNode): boolean => node?.condition === 'joining' || isOnline(node);
 
 /** Whether the cluster is waiting for the node to catch up, and declares it lost after a deadline. */
 export const hasDeadline = ({ condition }: WithCondition): boolean =>

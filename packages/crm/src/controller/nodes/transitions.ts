@@ -1,10 +1,10 @@
 /** Changes the condition of a node, and updates everything that depends on it. No other code sets a condition. */
 import { assertNever } from '@nyx/foundation';
 import { endInstancesOn, noteNodeLeft, reprobeNode } from '../instances/node-events.ts';
-import { holdings } from '../instances/queries.ts';
-import { abandonUnfencing, doubtAccess, isCutOff } from '../replica/unfencing.ts';
+import { fenceRaceWeights } from '../instances/queries.ts';
+import { abandonUnfencing, isNodeFabricFenced, markAccessUnknown } from '../replica/unfencing.ts';
 import { withoutTransientOf } from '../state/agent-attributes.ts';
-import { type ClusterState, counts, isMember, type NodeRecord } from '../state/cluster-state.ts';
+import { type ClusterState, isMember, isOnline, type NodeRecord } from '../state/cluster-state.ts';
 import { endFencing, endFencingOfMember, markUnsettled } from '../state/fencing-operation.ts';
 import { type ConditionEvent, nextCondition } from './node-machine.ts';
 
@@ -17,7 +17,7 @@ export function sendNodeEvent(state: ClusterState, node: NodeRecord, event: Cond
   const hasChanged = condition !== node.condition;
   if (!hasChanged && !REENTERING.includes(event)) return false;
   node.condition = condition;
-  if (!counts(node)) {
+  if (!isOnline(node)) {
     abandonFencingBy(state, node.name);
     node.memberSince = 0;
   }
@@ -48,7 +48,7 @@ function enter(state: ClusterState, node: NodeRecord): void {
       return enterLost(state, node);
     case 'fenced':
       abandonUnfencing(state, name);
-      endInstancesOn(state, name, isCutOff(state, name));
+      endInstancesOn(state, name, isNodeFabricFenced(state, name));
       state.fenceRequests = state.fenceRequests.filter(({ target }) => target !== name);
       return enterGone(state, node);
     case 'left':
@@ -64,9 +64,9 @@ function enter(state: ClusterState, node: NodeRecord): void {
 }
 
 function enterLost(state: ClusterState, node: NodeRecord): void {
-  const held = holdings(state);
+  const held = fenceRaceWeights(state);
   node.heldAtLoss = held.get(node.name) ?? 0;
-  node.othersHeldAtLoss = state.nodes.filter(counts).reduce((sum, { name }) => sum + (held.get(name) ?? 0), 0);
+  node.othersHeldAtLoss = state.nodes.filter(isOnline).reduce((sum, { name }) => sum + (held.get(name) ?? 0), 0);
   node.uncertain = true;
   // The result of fencing can be delivered before the loss of the node.
   if (node.incarnation !== null && node.fencedIncarnation === node.incarnation) sendNodeEvent(state, node, 'FENCED');
@@ -91,6 +91,6 @@ function abandonFencingBy(state: ClusterState, node: string): void {
     operation.steps += 1;
     operation.by = null;
     operation.lastError = `${node} left the cluster while it was running the fence agent`;
-    doubtAccess(state, operation.target);
+    markAccessUnknown(state, operation.target);
   }
 }

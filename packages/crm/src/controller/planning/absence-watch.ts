@@ -14,18 +14,18 @@ const TIMER_PREFIX = 'absence/';
  * The ring restarts a manager within seconds. Hosts that are powered on together can finish booting more than 30 s
  * apart. A member that is catching up waits for its disk and for agents that its previous manager started.
  */
-const PATIENCE_MS = { 'manager-gone': 45_000, awaited: 60_000, joining: 120_000 } as const;
+const ABSENCE_TIMEOUT_MS = { 'manager-gone': 45_000, awaited: 60_000, joining: 120_000 } as const;
 
-type Absence = keyof typeof PATIENCE_MS;
+type Absence = keyof typeof ABSENCE_TIMEOUT_MS;
 
 /** A returning manager needs the ring to join its group and again to get the state. The ring may re-form each time. */
 const RING_FORMATIONS = 2;
 
 /** Returns how long the cluster waits for a node in this condition, in milliseconds. Slow `timing` extends the wait. */
 export const absenceTimeoutMs = (condition: Absence, configuration: ClusterConfiguration | null): number =>
-  PATIENCE_MS[condition] + (configuration ? RING_FORMATIONS * ringFormationExcessMs(configuration.timing) : 0);
+  ABSENCE_TIMEOUT_MS[condition] + (configuration ? RING_FORMATIONS * ringFormationExcessMs(configuration.timing) : 0);
 
-const patienceWith = (node: NodeRecord, configuration: ClusterConfiguration | null): number | null =>
+const timeoutFor = (node: NodeRecord, configuration: ClusterConfiguration | null): number | null =>
   hasDeadline(node) ? absenceTimeoutMs(node.condition as Absence, configuration) : null;
 
 export class AbsenceWatch {
@@ -38,15 +38,15 @@ export class AbsenceWatch {
   reconcile(state: ClusterState, configuration: ClusterConfiguration | null, nowMs: number, effects: Effects): void {
     for (const node of state.nodes) {
       const id = `${TIMER_PREFIX}${node.name}`;
-      const patience = patienceWith(node, configuration);
+      const timeoutMs = timeoutFor(node, configuration);
       const known = this.#since.get(node.name);
-      if (patience === null) {
+      if (timeoutMs === null) {
         if (known) effects.timers.push({ type: 'cancel', id });
         this.#since.delete(node.name);
       } else if (known?.condition !== node.condition) {
         const sinceMs = known?.sinceMs ?? nowMs;
         this.#since.set(node.name, { condition: node.condition, sinceMs });
-        effects.timers.push({ type: 'arm', id, delayMs: Math.max(0, sinceMs + patience - nowMs) });
+        effects.timers.push({ type: 'arm', id, delayMs: Math.max(0, sinceMs + timeoutMs - nowMs) });
       }
     }
   }
@@ -71,8 +71,8 @@ export class AbsenceWatch {
     const node = view?.state.nodes.find((candidate) => candidate.name === name);
     if (!since) return true;
     // Check again later, because this member may be the DC by then.
-    effects.timers.push({ type: 'arm', id, delayMs: LOOK_AGAIN_MS });
-    if (!view || !node || patienceWith(node, view.configuration) === null) return true;
+    effects.timers.push({ type: 'arm', id, delayMs: RECHECK_MS });
+    if (!view || !node || timeoutFor(node, view.configuration) === null) return true;
     if (!mayRunSomething(view.state, view.configuration, name)) return true;
     const { epoch, nowMs } = view;
     const waitedMs = Math.round(nowMs - since.sinceMs);
@@ -81,4 +81,4 @@ export class AbsenceWatch {
   }
 }
 
-const LOOK_AGAIN_MS = 10_000;
+const RECHECK_MS = 10_000;

@@ -3,9 +3,9 @@ import { expect, it } from 'vitest';
 import type { AttributeChange } from '../messages.ts';
 import { renderEvent } from '../reporting/catalog.ts';
 import { type AttributeTable, withChange } from '../state/agent-attributes.ts';
-import { attributeNews } from './attribute-news.ts';
+import { placementAttributeChanges } from './attribute-news.ts';
 
-const model: Parameters<typeof attributeNews>[2] = {
+const model: Parameters<typeof placementAttributeChanges>[2] = {
   resources: [
     {
       kind: 'primitive',
@@ -50,8 +50,8 @@ const write = (
   scope: AttributeChange['scope'] = 'transient',
 ): AttributeTable => withChange(table, { scope, owner: 'alpha', name, value, delayMs: null });
 
-function newsText(...tables: Parameters<typeof attributeNews>): string | null {
-  const parameters = attributeNews(...tables);
+function changesText(...tables: Parameters<typeof placementAttributeChanges>): string | null {
+  const parameters = placementAttributeChanges(...tables);
   return parameters && renderEvent({ code: 'attributes-changed', parameters });
 }
 
@@ -73,14 +73,14 @@ it.each<[string, (table: AttributeTable) => AttributeTable, string | null]>([
   ['an attribute that does not affect placement', (table) => write(table, 'load', '9.5'), null],
   ['a private attribute', (table) => write(table, 'master-db', '10', 'private'), null],
   ['a value that was changed back', (table) => write(write(table, 'pingd', '0'), 'pingd', '100'), null],
-])('reports only changes that can affect placement: %s', (_, change, words) => {
-  expect(newsText(before, change(before), model)).toBe(words);
+])('reports only changes that can affect placement: %s', (_, change, expected) => {
+  expect(changesText(before, change(before), model)).toBe(expected);
 });
 
 it('lists only the last few of many changes', () => {
   const many = Array.from({ length: 9 }, (_, index) => `#health-${index}`);
   const now = many.reduce((table, name) => write(table, name, 'red'), before);
-  expect(newsText(before, now, model)).toBe(
+  expect(changesText(before, now, model)).toBe(
     'attribute #health-6 of alpha is now red, attribute #health-7 of alpha is now red, ' +
       'attribute #health-8 of alpha is now red, and 6 more attributes have changed',
   );

@@ -5,31 +5,31 @@ import type { ChangedAttributes } from '../reporting/plan-events.ts';
 import { type AgentAttribute, type AttributeTable, findAttribute } from '../state/agent-attributes.ts';
 
 /** The most changes that one event lists. The others are only counted. */
-const NEWS_MAX = 3;
+const LISTED_CHANGES_MAX = 3;
 const VALUE_LENGTH_MAX = 40;
 
 type PlannedParts = Pick<ClusterModel, 'constraints' | 'options' | 'resources'>;
 
 /** Returns the latest changes that can affect the placement or roles of resources, or `null` if there are none. */
-export function attributeNews(
+export function placementAttributeChanges(
   before: AttributeTable | null,
   now: AttributeTable,
   model: PlannedParts,
 ): ChangedAttributes | null {
   if (before === null || before === now) return null;
   const gone = before.filter((entry) => !findAttribute(now, entry)).map((entry) => ({ ...entry, planned: null }));
-  const news = [...gone, ...now].filter(
-    (entry) => entry.planned !== (findAttribute(before, entry)?.planned ?? null) && makesDifference(entry, model),
+  const relevant = [...gone, ...now].filter(
+    (entry) => entry.planned !== (findAttribute(before, entry)?.planned ?? null) && affectsPlacement(entry, model),
   );
-  if (news.length === 0) return null;
-  const changes = news
-    .slice(-NEWS_MAX)
+  if (relevant.length === 0) return null;
+  const changes = relevant
+    .slice(-LISTED_CHANGES_MAX)
     .map(({ scope, owner, name, planned }) => ({ scope, owner, name, value: planned === null ? null : clip(planned) }));
-  return { changes, omitted: news.length - changes.length };
+  return { changes, omitted: relevant.length - changes.length };
 }
 
 /** Agents also write many attributes that placement does not use, such as the load of their node. */
-function makesDifference({ scope, name }: AgentAttribute, { constraints, options, resources }: PlannedParts): boolean {
+function affectsPlacement({ scope, name }: AgentAttribute, { constraints, options, resources }: PlannedParts): boolean {
   switch (scope) {
     case 'permanent':
     case 'transient':

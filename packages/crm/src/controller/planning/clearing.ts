@@ -3,30 +3,30 @@
  * the cluster plans as if it were still absent, and a separate plan stops all resources on it. Then it is unfenced.
  */
 import type { ClusterModel, MetaAttributes, ResourceModel } from '@nyx/scheduler';
-import { isCutOff } from '../replica/unfencing.ts';
-import { type ClusterState, counts } from '../state/cluster-state.ts';
+import { isNodeFabricFenced } from '../replica/unfencing.ts';
+import { type ClusterState, isOnline } from '../state/cluster-state.ts';
 
 /** Returns the online, fabric-fenced nodes, which must stop all their resources. */
-export const clearingNodes = (state: ClusterState): readonly string[] =>
-  state.nodes.filter((node) => counts(node) && isCutOff(state, node.name)).map(({ name }) => name);
+export const drainingNodes = (state: ClusterState): readonly string[] =>
+  state.nodes.filter((node) => isOnline(node) && isNodeFabricFenced(state, node.name)).map(({ name }) => name);
 
-const knownOf = (
+const recordsOf = (
   { history, failCounts, inFlight }: ClusterModel,
-  isMeant: (node: string) => boolean,
+  isSelected: (node: string) => boolean,
 ): Pick<ClusterModel, 'history' | 'failCounts' | 'inFlight'> => ({
-  history: history.filter(({ node }) => isMeant(node)),
-  failCounts: failCounts.filter(({ node }) => isMeant(node)),
-  inFlight: inFlight.filter(({ node }) => isMeant(node)),
+  history: history.filter(({ node }) => isSelected(node)),
+  failCounts: failCounts.filter(({ node }) => isSelected(node)),
+  inFlight: inFlight.filter(({ node }) => isSelected(node)),
 });
 
 /** Returns the model without the resources that fabric-fenced nodes still run. */
-export function withoutClearing(state: ClusterState, model: ClusterModel): ClusterModel {
-  const clearing = clearingNodes(state);
-  if (clearing.length === 0) return model;
+export function withoutDrainingNodes(state: ClusterState, model: ClusterModel): ClusterModel {
+  const draining = drainingNodes(state);
+  if (draining.length === 0) return model;
   const nodes = model.nodes.map((node) =>
-    clearing.includes(node.name) ? { ...node, presence: 'joining' as const } : node,
+    draining.includes(node.name) ? { ...node, presence: 'joining' as const } : node,
   );
-  return { ...model, nodes, ...knownOf(model, (node) => !clearing.includes(node)) };
+  return { ...model, nodes, ...recordsOf(model, (node) => !draining.includes(node)) };
 }
 
 /** Stops unmanaged resources too: they cannot write anyway, and they would keep the node from being unfenced. */
@@ -44,12 +44,12 @@ function stoppedResource<Model extends ResourceModel>(resource: Model): Model {
  * Returns a model in which the node is alone and all its resources are probed and stopped. A failed stop does not cause
  * fencing, because the node is already fenced.
  */
-export const clearingModel = (model: ClusterModel, name: string): ClusterModel => ({
+export const drainModel = (model: ClusterModel, name: string): ClusterModel => ({
   ...model,
   quorate: true,
   options: { ...model.options, fencingEnabled: false },
   nodes: model.nodes.map((node) => (node.name === name ? node : { ...node, presence: 'left' })),
   dc: name,
   resources: model.resources.map(stoppedResource),
-  ...knownOf(model, (node) => node === name),
+  ...recordsOf(model, (node) => node === name),
 });

@@ -25,17 +25,17 @@ import {
   withHonoredRequirements,
 } from '../../configuration/index.ts';
 import { nodesNamed } from '../../configuration/text-forms.ts';
-import { accessRecord, definitionOf, unfencingTrouble } from '../fencing/access.ts';
+import { accessDefinitionOf, accessRecord, unfencingError } from '../fencing/access.ts';
 import type { OperationInFlight } from '../instances/instance.ts';
 import { type KnownNode, knownNodes, mayRunOn, operationsInFlight } from '../instances/queries.ts';
 import { plannedNumbers, plannedValues } from '../state/agent-attributes.ts';
-import { type ClusterState, counts, findNode, isLeaving, type NodeRecord } from '../state/cluster-state.ts';
-import { effectiveHolds, isOfCluster } from '../state/holds.ts';
+import { type ClusterState, findNode, isLeaving, isOnline, type NodeRecord } from '../state/cluster-state.ts';
+import { effectiveOverrides, isOfCluster } from '../state/holds.ts';
 import { ticketModels } from '../state/tickets.ts';
-import { withoutClearing } from './clearing.ts';
+import { withoutDrainingNodes } from './clearing.ts';
 import { cloneAttributes } from './clone-model.ts';
 import { constraintModels, isNode } from './constraint-models.ts';
-import { heldResource } from './held-model.ts';
+import { withResourceOverrides } from './held-model.ts';
 import { instanceModels, resourceAgent } from './instance-model.ts';
 import { operationModels } from './operation-settings.ts';
 import { withSparedNodes } from './spared-nodes.ts';
@@ -52,14 +52,14 @@ export interface ModelInput {
 export const SECRET_PREFIX = 'secret:';
 
 export const clusterModel = (input: ModelInput): ClusterModel =>
-  withSparedNodes(input.state, input.configuration, withoutClearing(input.state, wholeModel(input)));
+  withSparedNodes(input.state, input.configuration, withoutDrainingNodes(input.state, wholeModel(input)));
 
 /** Returns the full model, including the resources that fabric-fenced nodes still run. */
 export function wholeModel(input: ModelInput): ClusterModel {
   const { state, epochMs, quorate } = input;
   const configuration = withHonoredRequirements(input.configuration);
   const { defaults, fencing, placement } = configuration;
-  const holds = effectiveHolds(state, configuration);
+  const holds = effectiveOverrides(state, configuration);
   return {
     nowMs: epochMs,
     quorate,
@@ -94,7 +94,7 @@ export function wholeModel(input: ModelInput): ClusterModel {
       ...selfFencing(configuration),
     ],
     resources: configuration.resources.map((resource) =>
-      heldResource(state, resourceModel(state, configuration, resource)),
+      withResourceOverrides(state, resourceModel(state, configuration, resource)),
     ),
     resourceDefaults: metaAttributes(defaults),
     ...(defaults.when ? { conditionalDefaults: conditionalMeta(defaults.when) } : {}),
@@ -149,7 +149,9 @@ function nodeModel(
     ...(node?.condition === 'left' && { runsNothingElse: true }),
     shutdownRequested: isLeaving(node),
     ...(request ? { fenceRequested: request.reason } : {}),
-    maintenance: effectiveHolds(state, configuration).some((hold) => hold.kind === 'maintenance' && hold.node === name),
+    maintenance: effectiveOverrides(state, configuration).some(
+      (hold) => hold.kind === 'maintenance' && hold.node === name,
+    ),
     // Values written by agents override the configuration, because they are newer.
     attributes: { ...configured?.attributes, ...plannedValues(state.agentAttributes, 'permanent', name) },
     transientAttributes: plannedValues(state.agentAttributes, 'transient', name),
@@ -165,12 +167,12 @@ function accessModel(
   name: string,
 ): Pick<NodeModel, 'unfencedAt' | 'fabricFencedReason'> {
   if (!configuration.fencing.devices.some(({ unfence }) => unfence)) return {};
-  if (definitionOf(configuration, name) === '') return { unfencedAt: 1 };
+  if (accessDefinitionOf(configuration, name) === '') return { unfencedAt: 1 };
   const { phase, unfencedMs = null } = accessRecord(state, name) ?? {};
   if (unfencedMs !== null) return { unfencedAt: Math.floor(unfencedMs / 1000) };
   // A fabric-fenced node must still be probed, or its resources could not be started elsewhere.
   if (phase === 'cut-off') return { unfencedAt: 1 };
-  const fabricFencedReason = unfencingTrouble(state, configuration, name);
+  const fabricFencedReason = unfencingError(state, configuration, name);
   return fabricFencedReason === null ? {} : { unfencedAt: 1, fabricFencedReason };
 }
 
@@ -283,18 +285,18 @@ const parameterTexts = (written: ConfiguredParameters): Readonly<Record<string, 
     ]),
   );
 
-const ends = ({ migration }: OperationInFlight) =>
+const migrationEnds = ({ migration }: OperationInFlight) =>
   migration ? { migrateSource: migration.source, migrateTarget: migration.target } : {};
 
 function inFlight(state: ClusterState): readonly InFlightAction[] {
   const operations = operationsInFlight(state)
     .filter((operation) => {
       const node = findNode(state, operation.node);
-      return node !== undefined && counts(node);
+      return node !== undefined && isOnline(node);
     })
     .map((operation): InFlightAction => {
       const { kind, node, resource, intervalMs } = operation;
-      return { kind, node, resource, intervalMs, ...ends(operation) };
+      return { kind, node, resource, intervalMs, ...migrationEnds(operation) };
     });
   const fencing = state.fencing
     .filter((operation) => operation.phase === 'running')
@@ -302,12 +304,12 @@ function inFlight(state: ClusterState): readonly InFlightAction[] {
   const unfencing = state.unfencing
     .filter(({ phase, node, unfencedMs }) => phase === 'running' && unfencedMs === null && accessRecord(state, node))
     .map(({ node }): InFlightAction => ({ kind: 'fence', node, fenceOperation: 'on' }));
-  return [...operations, ...beingTold(state), ...fencing, ...unfencing];
+  return [...operations, ...awaitingPostNotification(state), ...fencing, ...unfencing];
 }
 
 /** Reports finished operations as in flight until their post-notifications end, so that later actions wait too. */
-const beingTold = (state: ClusterState): readonly InFlightAction[] =>
-  state.notices.flatMap(({ round }) =>
+const awaitingPostNotification = (state: ClusterState): readonly InFlightAction[] =>
+  state.notifications.flatMap(({ round }) =>
     round === null || round.phase === 'before'
       ? []
       : round.instances

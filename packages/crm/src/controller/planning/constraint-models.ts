@@ -20,9 +20,9 @@ import {
   primitiveOf,
 } from '../../configuration/index.ts';
 import { launchFailures, mayRun } from '../instances/queries.ts';
-import { bansIn, isHidden } from '../state/agent-attributes.ts';
+import { bansIn, isUnreachableForClients } from '../state/agent-attributes.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
-import { unfitCopies } from './unfit-copies.ts';
+import { unpromotableVolumes } from './unfit-copies.ts';
 
 type Constraints = ClusterModel['constraints'];
 
@@ -56,7 +56,7 @@ function locations(state: ClusterState, configuration: ClusterConfiguration): re
     node,
     score: -INFINITY,
   }));
-  const unfit = unfitCopies(state, configuration).map(({ resource, node, why }) => ({
+  const unfit = unpromotableVolumes(state, configuration).map(({ resource, node, why }) => ({
     id: why,
     resource,
     role: 'Promoted' as const,
@@ -69,7 +69,7 @@ function locations(state: ClusterState, configuration: ClusterConfiguration): re
     ...bans,
     ...unfit,
     ...launchBans(state, configuration),
-    ...claims(state),
+    ...promotionRestrictions(state),
     ...reachable(state, configuration),
   ];
 }
@@ -100,16 +100,16 @@ export const isNode = (name: string): Condition => ({
 });
 
 /** Restricts promotion to one node when the data on the other nodes may be outdated. */
-const claims = ({ holds }: ClusterState): readonly LocationConstraint[] =>
+const promotionRestrictions = ({ holds }: ClusterState): readonly LocationConstraint[] =>
   holds.flatMap(({ kind, node, resource }) => {
     if (kind !== 'promotion' || node === null || resource === null) return [];
     const condition = { kind: 'attribute', attribute: '#uname', comparison: 'ne', value: node } as const;
-    const id = claimOf(resource);
+    const id = promotionRestrictionId(resource);
     return [{ id, resource, role: 'Promoted', rules: [{ id, score: -INFINITY, condition }] }];
   });
 
 /** Returns the id of the constraint that restricts a resource's promotion to one node. */
-export const claimOf = (resource: string): string => `latest-data-of-${resource}`;
+export const promotionRestrictionId = (resource: string): string => `latest-data-of-${resource}`;
 
 /** Outweighs any stickiness except `must`. */
 const REACH_SCORE = 100_000;
@@ -117,7 +117,7 @@ const REACH_SCORE = 100_000;
 /** If clients cannot reach some nodes, services with a floating address prefer the other nodes. */
 function reachable(state: ClusterState, configuration: ClusterConfiguration): readonly LocationConstraint[] {
   const names = configuration.nodes.map(({ name }) => name as string);
-  const reached = names.filter((name) => !isHidden(state.agentAttributes, name));
+  const reached = names.filter((name) => !isUnreachableForClients(state.agentAttributes, name));
   if (reached.length === names.length) return [];
   const addresses = new Set(floatingAddresses(configuration).map(({ resource }) => resource));
   const services = new Set(

@@ -13,33 +13,33 @@ import { may } from '../authority/authority.ts';
 import { isMembershipDurableFor } from '../authority/durability.ts';
 import type { Effects, InputBody } from '../effects.ts';
 import { accessRecord, awaitsAccess } from '../fencing/access.ts';
-import { FencingDuty, type FencingView, type RestartPromise } from '../fencing/fencing-duty.ts';
+import { FencingReconciler, type FencingView, type RestartAnnouncement } from '../fencing/fencing-duty.ts';
 import { isFencingDecision } from '../fencing/fencing-messages.ts';
-import { type PowerAnswer, PowerDuty } from '../fencing/power-duty.ts';
-import { SilenceDuty, type SilenceView } from '../fencing/silence-duty.ts';
-import { UnfencingDuty } from '../fencing/unfencing-duty.ts';
+import { PowerStatusHandler, type PowerStatusReply } from '../fencing/power-duty.ts';
+import { MissedHeartbeatHandler, type MissedHeartbeatView } from '../fencing/silence-duty.ts';
+import { UnfencingReconciler } from '../fencing/unfencing-duty.ts';
 import { mayRunWhileFrozen } from '../freeze.ts';
 import { operationsInFlight } from '../instances/queries.ts';
 import { advance, begin } from '../machine.ts';
 import type { MessageBody } from '../messages.ts';
-import { LastWord } from '../news/last-word.ts';
-import { NewsDuty } from '../news/news-duty.ts';
+import { ShutdownAlert } from '../news/last-word.ts';
+import { IncidentReconciler } from '../news/news-duty.ts';
 import type { Environment } from '../replica/context.ts';
 import type { AttributeTable } from '../state/agent-attributes.ts';
-import { type ClusterState, counts, findNode, plannedRevision } from '../state/cluster-state.ts';
+import { type ClusterState, findNode, isOnline, plannedRevision } from '../state/cluster-state.ts';
 import { pendingFencing } from '../state/fencing-operation.ts';
-import type { Standing } from '../sync/primary-component.ts';
+import type { PartitionRole } from '../sync/primary-component.ts';
 import { AbsenceWatch } from './absence-watch.ts';
-import { attributeNews } from './attribute-news.ts';
+import { placementAttributeChanges } from './attribute-news.ts';
 import { blockedResources } from './awaited.ts';
-import { clearingModel, clearingNodes } from './clearing.ts';
+import { drainingNodes, drainModel } from './clearing.ts';
 import { clusterModel, wholeModel } from './cluster-model.ts';
 import { dispatchOf } from './dispatch.ts';
 import { hasStoppedAll, runGates } from './gates.ts';
 import { HeadStart } from './head-start.ts';
 import { TargetStops } from './migration-stops.ts';
 import { readyActions } from './next-steps.ts';
-import { stepNotices, toldInstances } from './notices.ts';
+import { notifiedInstances, stepNotifications } from './notices.ts';
 import { OperationWatch } from './operation-watch.ts';
 import { isCatchingUpUncertain, isProbed, maySafelyBegin } from './safety.ts';
 
@@ -47,7 +47,7 @@ import { type TransitionEvent, transitionMachine } from './transition-machine.ts
 
 export interface ControllerView extends FencingView {
   /** The role of this partition, which determines what it may do. */
-  readonly standing: Standing;
+  readonly standing: PartitionRole;
   readonly epochMs: number;
   readonly quorate: boolean;
   /** Whether a member's state is inconsistent. See `../freeze.ts`. */
@@ -62,14 +62,14 @@ const RECHECK_TIMER = 'controller/recheck';
 export class Controller {
   #transition: SnapshotFrom<typeof transitionMachine> = begin(transitionMachine, undefined).snapshot;
   /** One per manager, so that the numbers of its power status queries are unique. */
-  readonly power = new PowerDuty();
-  readonly #fencing = new FencingDuty(this.power);
-  readonly #silence = new SilenceDuty(this.power);
-  readonly #unfencing = new UnfencingDuty();
+  readonly power = new PowerStatusHandler();
+  readonly #fencing = new FencingReconciler(this.power);
+  readonly #silence = new MissedHeartbeatHandler(this.power);
+  readonly #unfencing = new UnfencingReconciler();
   readonly #watch = new OperationWatch();
   readonly #absences = new AbsenceWatch();
-  readonly #news = new NewsDuty();
-  readonly #lastWord = new LastWord();
+  readonly #alerts = new IncidentReconciler();
+  readonly #shutdownAlerts = new ShutdownAlert();
   readonly #headStart = new HeadStart();
   readonly #targetStops = new TargetStops();
   #inTransit = 0;
@@ -103,7 +103,7 @@ export class Controller {
   /** Handles the delivery of a message that this DC sent. */
   noteDelivery(body: MessageBody, effects: Effects): void {
     // Plans do not wait for alert messages. The next plan picks up the changes since this one was sent.
-    if (body.type === 'news' && this.#news.noteDelivery()) this.#take({ type: 'CHANGED' }, effects);
+    if (body.type === 'news' && this.#alerts.noteDelivery()) this.#take({ type: 'CHANGED' }, effects);
     if (!isDecision(body) || this.#inTransit === 0) return;
     this.#inTransit -= 1;
     if (this.#inTransit === 0) this.#take({ type: 'DELIVERED' }, effects);
@@ -116,18 +116,18 @@ export class Controller {
     this.#fencing.reset(effects);
     this.#unfencing.reset(effects);
     this.#watch.reset(effects);
-    this.#news.reset(effects);
+    this.#alerts.reset(effects);
     this.#headStart.end(effects);
     this.#take({ type: 'EPOCH' }, effects);
   }
 
   /** Records that a service answers its clients again. Every member does this because any may become the DC. */
   noteClients(silence: { readonly service: string; readonly silentMs: number }, epochMs: number): void {
-    this.#news.noteClients(silence, epochMs);
+    this.#alerts.noteClients(silence, epochMs);
   }
 
   /** Records that a node has announced a restart. Every member does this because any may become the DC. */
-  noteRestart(promise: RestartPromise, nowMs: number): void {
+  noteRestart(promise: RestartAnnouncement, nowMs: number): void {
     this.#fencing.noteRestart(promise, nowMs);
   }
 
@@ -142,14 +142,14 @@ export class Controller {
     if (this.#transition.value !== 'due') return;
     if (!view) return this.#take({ type: 'NOTHING_READY' }, effects);
     const before = effects.send.length;
-    const isPutOff = this.#headStart.putsOffPlan(view.state, effects);
+    const isPostponed = this.#headStart.postponesPlan(view.state, effects);
     if (view.isFrozen) this.#decideWhileFrozen(view, effects);
-    else if (!isPutOff && agentsAreDescribed(view.state, view.configuration)) this.#decide(view, effects);
+    else if (!isPostponed && agentsAreDescribed(view.state, view.configuration)) this.#decide(view, effects);
     this.#watch.reconcile(view.state, effects);
-    this.#account(before, effects);
+    this.#countDecisions(before, effects);
   }
 
-  #account(before: number, effects: Effects): void {
+  #countDecisions(before: number, effects: Effects): void {
     this.#inTransit = effects.send.slice(before).filter(isDecision).length;
     this.#take({ type: this.#inTransit > 0 ? 'DISPATCHED' : 'NOTHING_READY' }, effects);
   }
@@ -160,34 +160,34 @@ export class Controller {
     const plan = view.schedule(model);
     if (may(view, 'fence')) this.#fencing.reconcile(view, plan, effects);
     if (may(view, 'unfence')) this.#unfencing.reconcile(view, effects);
-    for (const node of clearingNodes(state)) this.#clear(view, node, effects);
+    for (const node of drainingNodes(state)) this.#drain(view, node, effects);
     const { passed, unconfirmed: unsure } = runGates({ ...view, model, plan });
     const due = passed.filter(
       ({ kind, node }) => kind !== 'shutdown' || this.#isShutdownDue(view, model, node, effects),
     );
     const ready = this.#targetStops.paced(state, due, effects);
     // A probe's result may change the plan, so there are no follow-ups while the plan has probes.
-    const isLooking = plan.graph.actions.some(({ kind }) => kind === 'probe');
-    const told = new Set([...toldInstances(state, configuration).values()].flatMap((names) => [...names]));
+    const hasProbes = plan.graph.actions.some(({ kind }) => kind === 'probe');
+    const notified = new Set([...notifiedInstances(state, configuration).values()].flatMap((names) => [...names]));
     const dispatch = dispatchOf({
       epoch: view.epoch,
       state,
       configuration,
       plan,
-      step: stepNotices({ state, configuration, plan, ready }),
+      step: stepNotifications({ state, configuration, plan, ready }),
       isFollowed: (action) =>
-        !isLooking &&
+        !hasProbes &&
         unsure.length === 0 &&
         !awaitsAccess(state, configuration, action) &&
-        !(action.recordedAs !== null && told.has(action.recordedAs)),
+        !(action.recordedAs !== null && notified.has(action.recordedAs)),
       // An operation in flight may make another probe unnecessary.
-      unsure: unsure.filter(
+      unconfirmed: unsure.filter(
         ({ resource, node }) =>
           !operationsInFlight(state).some(
             (each) => each.resource === resource && [each.node, each.migration?.target].includes(node),
           ),
       ),
-      news: attributeNews(this.#knownAttributes, state.agentAttributes, model),
+      attributeChanges: placementAttributeChanges(this.#knownAttributes, state.agentAttributes, model),
       nextOperationId: () => this.#nextOperationId(view),
     });
     if (dispatch ? dispatch.announce !== null : isQuiet(state)) this.#knownAttributes = state.agentAttributes;
@@ -209,7 +209,7 @@ export class Controller {
         blocked: [...blocked],
       });
     }
-    this.#news.look(view, model, plan, effects);
+    this.#alerts.reviewServices(view, model, plan, effects);
     armRecheck(plan, epochMs, effects);
   }
 
@@ -227,7 +227,7 @@ export class Controller {
 
   /** A shutdown is dispatched once. The DC's own waits until its alerts are sent. */
   #isShutdownDue(view: ControllerView, model: ClusterModel, node: string | null, effects: Effects): boolean {
-    if (node === view.state.dc && this.#lastWord.holdsLeave(view, model, effects)) return false;
+    if (node === view.state.dc && this.#shutdownAlerts.delaysShutdown(view, model, effects)) return false;
     return node !== null && !this.#shutdownsSent.includes(node);
   }
 
@@ -237,9 +237,9 @@ export class Controller {
   }
 
   /** Dispatches the probes and stops that drain a fabric-fenced node. */
-  #clear(view: ControllerView, node: string, effects: Effects): void {
+  #drain(view: ControllerView, node: string, effects: Effects): void {
     const { state, configuration, epochMs, quorate } = view;
-    const plan = view.schedule(clearingModel(wholeModel({ state, configuration, epochMs, quorate }), node));
+    const plan = view.schedule(drainModel(wholeModel({ state, configuration, epochMs, quorate }), node));
     const ready = readyActions(plan).filter(
       (action) => action.node === node && mayBeginWhileFenced(view, node, action),
     );
@@ -249,11 +249,21 @@ export class Controller {
   /** Dispatches `ready` without notifications or follow-ups. */
   #dispatchOnly(view: ControllerView, plan: Schedule, ready: readonly GraphAction[], effects: Effects): void {
     const { state, configuration, epoch } = view;
-    const step = { ready, notices: state.notices, tellings: [] };
+    const step = { ready, notices: state.notifications, tellings: [] };
     const nextOperationId = (): string => this.#nextOperationId(view);
     const isFollowed = null;
     const dispatch = dispatchOf({
-      ...{ epoch, state, configuration, plan, step, isFollowed, unsure: [], news: null, nextOperationId },
+      ...{
+        epoch,
+        state,
+        configuration,
+        plan,
+        step,
+        isFollowed,
+        unconfirmed: [],
+        attributeChanges: null,
+        nextOperationId,
+      },
     });
     if (!dispatch) return;
     this.#shutdownsSent = [...this.#shutdownsSent, ...dispatch.shutdowns];
@@ -262,7 +272,7 @@ export class Controller {
 
   /** Handles a timer, or returns false if it does not belong to the controller. */
   takeTimer(view: ControllerView | null, id: string, effects: Effects): boolean {
-    const waiting = [this.#unfencing, this.#news, this.#headStart, this.#targetStops];
+    const waiting = [this.#unfencing, this.#alerts, this.#headStart, this.#targetStops];
     if (id === RECHECK_TIMER || waiting.some((each) => each.takeTimer(id))) {
       this.noteChange(view, effects);
       return true;
@@ -282,7 +292,7 @@ export class Controller {
    * decisions, and `view` is `null` if it is not the DC.
    */
   noteSilence(
-    member: SilenceView | null,
+    member: MissedHeartbeatView | null,
     view: ControllerView | null,
     name: string,
     silence: PeerSilence,
@@ -294,12 +304,21 @@ export class Controller {
     this.#noteSent(before, effects);
   }
 
-  noteKernel(member: SilenceView | null, answer: Extract<InputBody, { type: 'kernel-known' }>, effects: Effects): void {
+  noteKernel(
+    member: MissedHeartbeatView | null,
+    answer: Extract<InputBody, { type: 'kernel-known' }>,
+    effects: Effects,
+  ): void {
     this.#silence.takeKernel(member, answer, effects);
   }
 
   /** Handles the power status that the fence devices report for an unreachable node. */
-  notePower(member: SilenceView | null, view: ControllerView | null, answer: PowerAnswer, effects: Effects): void {
+  notePower(
+    member: MissedHeartbeatView | null,
+    view: ControllerView | null,
+    answer: PowerStatusReply,
+    effects: Effects,
+  ): void {
     // The query has ended even if its answer cannot be used. Otherwise the target would never be queried again.
     if (!member) return this.power.forget(answer.target);
     if (!this.power.take(answer, member.nowMs)) return;
@@ -320,7 +339,7 @@ export class Controller {
 const mayBeginWhileFenced = ({ state, configuration }: ControllerView, node: string, action: GraphAction): boolean =>
   action.kind === 'shutdown'
     ? isProbed(state, configuration, node)
-    : maySafelyBegin({ state, configuration, standing: 'apart' }, action);
+    : maySafelyBegin({ state, configuration, partitionRole: 'apart' }, action);
 
 /** Whether the message is sent only by the DC and changes the input of the next plan. */
 const isDecision = (body: MessageBody): boolean =>
@@ -335,18 +354,18 @@ const agentsAreDescribed = (state: ClusterState, configuration: ClusterConfigura
 
 /** Whether starts are waiting for writable disks to record the current membership. */
 const isBeingRecorded = (state: ClusterState, configuration: ClusterConfiguration): boolean =>
-  state.nodes.some((node) => counts(node) && !isMembershipDurableFor(state, configuration, node.name)) &&
-  state.nodes.some((node) => counts(node) && node.diskTrouble === null && !state.recordedOn.includes(node.name));
+  state.nodes.some((node) => isOnline(node) && !isMembershipDurableFor(state, configuration, node.name)) &&
+  state.nodes.some((node) => isOnline(node) && node.diskError === null && !state.recordedOn.includes(node.name));
 
 /** Whether no work is in flight, and no pending fencing can proceed automatically. */
 function isQuiet(state: ClusterState): boolean {
   const busy = operationsInFlight(state).some((operation) => {
     const node = findNode(state, operation.node);
-    return node !== undefined && counts(node);
+    return node !== undefined && isOnline(node);
   });
   return (
     !busy &&
-    state.notices.every(({ round }) => round === null) &&
+    state.notifications.every(({ round }) => round === null) &&
     !state.unfencing.some(({ phase, node }) => phase === 'running' && accessRecord(state, node)) &&
     !state.nodes.some(isCatchingUpUncertain) &&
     pendingFencing(state).every((operation) => operation.phase === 'no-device')

@@ -14,7 +14,7 @@ import type { ClusterState } from '../state/cluster-state.ts';
 /**
  * Whether a resource counts as stopped on a node without a probe: it is not probed there, and was not started there.
  */
-export function isUnsought(
+export function isDiscoveryDisabled(
   state: ClusterState,
   configuration: ClusterConfiguration,
   resource: string,
@@ -38,14 +38,14 @@ export function isUnsought(
   if (stateOf(state, resource, node) !== 'unknown' || mayRunAt(state, resource, node)) return false;
   const attributes = attributesOf(state, configuration, node);
   // A condition that cannot be evaluated here is left to the scheduler, which orders starts after its probes.
-  const isMeant = (nodes: string | Condition): boolean | null => {
+  const matchesNode = (nodes: string | Condition): boolean | null => {
     if (typeof nodes === 'string') return nodes === node;
-    if (!isOfAttributesAlone(nodes)) return null;
+    if (!usesOnlyAttributes(nodes)) return null;
     return holds(nodes, { nowMs: 0, nodeAttribute: (name) => attributes.get(name) ?? null });
   };
   const exclusive = locations.filter(({ discovery }) => discovery === 'exclusive');
-  if (exclusive.length > 0) return !exclusive.some(({ nodes }) => isMeant(nodes) === true);
-  return locations.some(({ nodes }) => isMeant(nodes) !== false);
+  if (exclusive.length > 0) return !exclusive.some(({ nodes }) => matchesNode(nodes) === true);
+  return locations.some(({ nodes }) => matchesNode(nodes) !== false);
 }
 
 /** Whether the resource still needs a probe on the node. */
@@ -54,7 +54,8 @@ export const awaitsProbe = (
   configuration: ClusterConfiguration,
   resource: string,
   node: string,
-): boolean => stateOf(state, resource, node) === 'unknown' && !isUnsought(state, configuration, resource, node);
+): boolean =>
+  stateOf(state, resource, node) === 'unknown' && !isDiscoveryDisabled(state, configuration, resource, node);
 
 const NODE_NAME = '#uname';
 
@@ -73,8 +74,8 @@ const attributesOf = (
   );
 
 /** Whether a condition uses only the node's name and attributes, and not the time, a parameter or the DC. */
-function isOfAttributesAlone(condition: Condition): boolean {
-  if (condition.kind === 'and' || condition.kind === 'or') return condition.parts.every(isOfAttributesAlone);
+function usesOnlyAttributes(condition: Condition): boolean {
+  if (condition.kind === 'and' || condition.kind === 'or') return condition.parts.every(usesOnlyAttributes);
   if (condition.kind !== 'attribute' || (condition.valueSource ?? 'literal') !== 'literal') return false;
   return condition.attribute === NODE_NAME || !condition.attribute.startsWith('#');
 }

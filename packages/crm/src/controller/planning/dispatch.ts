@@ -16,7 +16,7 @@ import { isNotified } from './clone-model.ts';
 import { SECRET_PREFIX } from './cluster-model.ts';
 import { cloneFacts } from './instance-lists.ts';
 import { announcementOf, waitingSteps } from './next-steps.ts';
-import type { NoticeStep, Telling } from './notices.ts';
+import type { InstanceNotification, NotificationStep } from './notices.ts';
 import { operationModels } from './operation-settings.ts';
 
 const OPERATION_KINDS: ReadonlySet<GraphAction['kind']> = new Set([
@@ -37,13 +37,13 @@ export interface DispatchInput {
   readonly configuration: ClusterConfiguration;
   readonly plan: Schedule;
   /** The actions that may begin, and the clone notifications to send. */
-  readonly step: NoticeStep;
+  readonly step: NotificationStep;
   /** Whether an action may be or have a follow-up. If `null`, the existing follow-ups are kept. */
   readonly isFollowed: ((action: GraphAction) => boolean) | null;
   /** The instances to probe again. Their recorded results are discarded. */
-  readonly unsure: readonly { readonly resource: string; readonly node: string }[];
+  readonly unconfirmed: readonly { readonly resource: string; readonly node: string }[];
   /** The attribute changes since the previous plan, for the event log. */
-  readonly news: ChangedAttributes | null;
+  readonly attributeChanges: ChangedAttributes | null;
   /** Returns a new operation id that is unique in the cluster. */
   readonly nextOperationId: () => string;
 }
@@ -51,7 +51,7 @@ export interface DispatchInput {
 /** Returns the dispatch for `step`, or `null` if there is nothing to send. `fencing/` handles fencing separately. */
 export function dispatchOf(input: DispatchInput): Dispatch | null {
   const { state, step } = input;
-  const { ready, notices, tellings } = step;
+  const { ready, notices, toSend } = step;
   const begun = ready
     .filter((action) => OPERATION_KINDS.has(action.kind))
     .flatMap((action) => {
@@ -60,7 +60,7 @@ export function dispatchOf(input: DispatchInput): Dispatch | null {
     });
   const operations = [
     ...begun.map(({ operation }) => operation),
-    ...tellings.flatMap((telling) => notificationOf(input, telling) ?? []),
+    ...toSend.flatMap((notification) => notificationOf(input, notification) ?? []),
   ];
   const followUps = followUpsOf(input, begun);
   const onNode = (kind: GraphAction['kind']) =>
@@ -78,26 +78,27 @@ export function dispatchOf(input: DispatchInput): Dispatch | null {
     revision: plannedRevision(state),
     cancels: onNode('cancel'),
     clearFailCounts: onNode('clearFailCount').map(place),
-    reprobes: [...onNode('deleteHistory').map(place), ...input.unsure],
+    reprobes: [...onNode('deleteHistory').map(place), ...input.unconfirmed],
     shutdowns: ready.flatMap((action) => (action.kind === 'shutdown' && action.node !== null ? [action.node] : [])),
-    notices: [...notices],
+    notifications: [...notices],
   };
   const { cancels, clearFailCounts, reprobes, shutdowns } = dispatch;
   const parts: readonly (readonly unknown[])[] = [operations, cancels, clearFailCounts, reprobes, shutdowns];
-  const isNews = JSON.stringify(notices) !== JSON.stringify(state.notices);
-  if (parts.every((part) => part.length === 0) && !isNews && followUps === null) return null;
+  const notificationsChanged = JSON.stringify(notices) !== JSON.stringify(state.notifications);
+  if (parts.every((part) => part.length === 0) && !notificationsChanged && followUps === null) return null;
   const announce = announcement(input, operations);
   // If another event triggered this plan, that event is a better cause to show than the attribute changes.
   const isTriggered = state.triggerSeq !== null && state.triggerSeq !== state.announcedTriggerSeq;
-  return { ...dispatch, announce, because: announce === null || isTriggered ? null : input.news };
+  return { ...dispatch, announce, because: announce === null || isTriggered ? null : input.attributeChanges };
 }
 
 /** Announces the plan's changes once per trigger, when work other than probes and monitors begins. */
 function announcement(
-  { state, plan, configuration, news }: DispatchInput,
+  { state, plan, configuration, attributeChanges }: DispatchInput,
   operations: readonly DispatchedOperation[],
 ): PlanAnnouncement | null {
-  const isNew = news !== null || state.announcedTriggerSeq === null || state.announcedTriggerSeq !== state.triggerSeq;
+  const isNew =
+    attributeChanges !== null || state.announcedTriggerSeq === null || state.announcedTriggerSeq !== state.triggerSeq;
   const changes = operations.some(({ kind }) => kind !== 'probe' && kind !== 'monitor');
   if (!isNew || !changes) return null;
   return announcementOf(plan, configuration);
@@ -118,7 +119,7 @@ function followUpsOf(input: DispatchInput, begun: readonly Begun[]): FollowUp[] 
   if (isFollowed === null) return null;
   const isStep = (action: GraphAction): boolean => FOLLOWING_KINDS.has(action.kind) && isFollowed(action);
   const ids = new Map(
-    [...underWay(operationsInFlight(state), plan), ...begun]
+    [...inFlightSteps(operationsInFlight(state), plan), ...begun]
       .filter(({ action }) => isStep(action))
       .map(({ action, operation }) => [action.id, operation.operationId]),
   );
@@ -143,7 +144,7 @@ function followUpsOf(input: DispatchInput, begun: readonly Begun[]): FollowUp[] 
  * A plan assumes that a start or promotion in flight succeeds. A stop or demotion that the plan did not request cannot
  * have follow-ups: the plan keeps the resource as it was, and does not know the outcome yet.
  */
-const underWay = (operations: readonly DispatchedOperation[], { graph }: Schedule): readonly Begun[] =>
+const inFlightSteps = (operations: readonly DispatchedOperation[], { graph }: Schedule): readonly Begun[] =>
   graph.actions
     .filter(({ kind, inFlight, inFlightOnly }) => inFlight && !(inFlightOnly && (kind === 'stop' || kind === 'demote')))
     .flatMap((action) => {
@@ -167,25 +168,25 @@ function operationOf(input: DispatchInput, action: GraphAction, operationId: str
   const isOther =
     configured !== null && start !== null && !(start.agent === configured.agent && start.digest === configured.digest);
   const asStarted = action.kind === 'probe' && isOther;
-  const what = start && (asStarted || KINDS_AS_STARTED.has(action.kind)) ? start : configured;
-  if (!what) return null;
+  const definition = start && (asStarted || KINDS_AS_STARTED.has(action.kind)) ? start : configured;
+  if (!definition) return null;
   return {
     operationId,
     kind: action.kind as DispatchedOperation['kind'],
     resource,
     node,
-    agent: what.agent,
+    agent: definition.agent,
     operation: action.kind === 'probe' ? 'monitor' : action.operation,
     intervalMs: action.intervalMs,
     timeoutMs: (placed ? null : start?.removal?.stopTimeoutMs) ?? action.timeoutMs,
     expectedExitCode: action.expectedExitCode,
-    parameters: { ...what.parameters },
-    secrets: { ...what.secrets },
-    meta: { ...what.meta, ...action.meta },
+    parameters: { ...definition.parameters },
+    secrets: { ...definition.secrets },
+    meta: { ...definition.meta, ...action.meta },
     checkLevel: placed ? checkLevelOf(placed.primitive, action) : null,
     // A migrated resource keeps its start digest, so it restarts if its parameters change during or after the
     // migration.
-    digest: (asStarted || action.migrateTarget !== null ? what : configured)?.digest ?? null,
+    digest: (asStarted || action.migrateTarget !== null ? definition : configured)?.digest ?? null,
     asStarted,
     migration:
       action.migrateSource !== null && action.migrateTarget !== null
@@ -213,8 +214,8 @@ function cloneContext(
 }
 
 /** A notification uses the agent and parameters that the instance was started with. */
-function notificationOf(input: DispatchInput, telling: Telling): DispatchedOperation | null {
-  const { clone, resource, node, type, operation } = telling;
+function notificationOf(input: DispatchInput, notification: InstanceNotification): DispatchedOperation | null {
+  const { clone, resource, node, type, operation } = notification;
   const { state, configuration } = input;
   const start = startParametersOf(findInstance(state, resource, node));
   const placed = primitiveOf(configuration, resource);

@@ -8,7 +8,7 @@ import type { Partition } from '../authority/authority.ts';
 import { awaitsAccess } from '../fencing/access.ts';
 import type { InstanceKey } from '../instances/instance.ts';
 import { makesRun, mayRunOn } from '../instances/queries.ts';
-import { clearingNodes } from './clearing.ts';
+import { drainingNodes } from './clearing.ts';
 import { sourcesFirst } from './migration-stops.ts';
 import { readyActions } from './next-steps.ts';
 import { inOrderOfRemoval } from './removal-order.ts';
@@ -19,9 +19,9 @@ import {
   isWithheld,
   restartsInPlace,
   startDenialOf,
-  unsurePlaces,
+  unconfirmedInstances,
 } from './safety.ts';
-import { awaitsSecondLook } from './second-look.ts';
+import { awaitsReprobe } from './second-look.ts';
 
 export interface GateInput extends Partition {
   readonly configuration: ClusterConfiguration;
@@ -48,7 +48,7 @@ const GATES = {
   unfencing: (actions, { state, configuration }) =>
     actions.filter((action) => !awaitsAccess(state, configuration, action)),
   reprobe: (actions, { state, model, plan, schedule }) => {
-    const waits = awaitsSecondLook(state, model, plan, schedule);
+    const waits = awaitsReprobe(state, model, plan, schedule);
     return actions.filter((action) => !waits(action));
   },
   shutdown: (actions, input, unconfirmed) =>
@@ -68,7 +68,7 @@ export function hasStoppedAll(
   unconfirmed: readonly InstanceKey[],
 ): boolean {
   // The plan does not contain the resources that a fabric-fenced node still runs.
-  if (clearingNodes(state).includes(node) && mayRunOn(state, node).length > 0) return false;
+  if (drainingNodes(state).includes(node) && mayRunOn(state, node).length > 0) return false;
   return hasNoProbeToRun(state, configuration, node) && unconfirmed.every((instance) => instance.node !== node);
 }
 
@@ -84,7 +84,7 @@ export interface GateResult {
 /** Runs the ready actions of a plan through all gates. */
 export function runGates(input: GateInput): GateResult {
   const { state, configuration, plan } = input;
-  const unconfirmed = unsurePlaces(state, configuration, plan);
+  const unconfirmed = unconfirmedInstances(state, configuration, plan);
   const held: GateResult['held'][number][] = [];
   let passed = readyActions(plan, (action) => restartsInPlace(state, configuration, action));
   for (const gate of Object.keys(GATES) as GateName[]) {

@@ -11,7 +11,7 @@ import type { Effects } from '../effects.ts';
 import { operationsInFlight } from '../instances/queries.ts';
 import type { Dispatch } from '../messages.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
-import { isOvertaken } from '../state/follow-ups.ts';
+import { isAbortedSince } from '../state/follow-ups.ts';
 
 const TIMER = 'controller/head-start';
 const HEAD_START_MS = 300;
@@ -33,9 +33,9 @@ export class HeadStart {
   }
 
   /** Whether a due plan has to wait. The result of a step, an abort or the timer makes it due again. */
-  putsOffPlan(state: ClusterState, effects: Effects): boolean {
+  postponesPlan(state: ClusterState, effects: Effects): boolean {
     if (this.#dispatch === null) return false;
-    if (!isOvertaken(state, this.#dispatch) && operationsInFlight(state).some(isStartOrStop)) return true;
+    if (!isAbortedSince(state, this.#dispatch) && operationsInFlight(state).some(isStartOrStop)) return true;
     this.end(effects);
     return false;
   }

@@ -6,26 +6,30 @@ import type { ClusterState } from '../state/cluster-state.ts';
  * Returns the resource with its overrides. An override on a group or clone applies to all resources in it, whatever
  * their configuration says.
  */
-export function heldResource<Model extends ResourceModel>(
+export function withResourceOverrides<Model extends ResourceModel>(
   state: Pick<ClusterState, 'holds' | 'restarts'>,
   resource: Model,
   outer: MetaAttributes = {},
 ): Model {
   const { holds, restarts } = state;
   if (holds.length + restarts.length === 0) return resource;
-  const isHeld = (wanted: 'maintenance' | 'stop'): boolean =>
-    holds.some((hold) => hold.kind === wanted && hold.resource === resource.id);
-  const isStopped = isHeld('stop') || restarts.some((restart) => restart.resource === resource.id);
-  const held = {
+  const hasOverride = (wanted: 'maintenance' | 'stop'): boolean =>
+    holds.some((override) => override.kind === wanted && override.resource === resource.id);
+  const isStopped = hasOverride('stop') || restarts.some((restart) => restart.resource === resource.id);
+  const overrideMeta = {
     ...outer,
-    ...(isHeld('maintenance') ? { maintenance: 'true' } : {}),
+    ...(hasOverride('maintenance') ? { maintenance: 'true' } : {}),
     ...(isStopped ? { 'target-role': 'Stopped' } : {}),
   };
-  const meta = { ...resource.meta, ...held };
+  const meta = { ...resource.meta, ...overrideMeta };
   if (resource.kind === 'group') {
-    return { ...resource, meta, members: resource.members.map((member) => heldResource(state, member, held)) };
+    return {
+      ...resource,
+      meta,
+      members: resource.members.map((member) => withResourceOverrides(state, member, overrideMeta)),
+    };
   }
   return resource.kind === 'clone'
-    ? { ...resource, meta, child: heldResource(state, resource.child, held) }
+    ? { ...resource, meta, child: withResourceOverrides(state, resource.child, overrideMeta) }
     : { ...resource, meta };
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { InstanceLists } from '../messages.ts';
-import { continued } from './instance-lists.ts';
+import { continueLists } from './instance-lists.ts';
 
 const places = (...nodes: readonly string[]): InstanceLists['start'] =>
   nodes.map((node) => ({ resource: 'data', node }));
@@ -13,7 +13,7 @@ const lists = (changes: Partial<InstanceLists>): InstanceLists => ({
 
 it('drops an announced promotion from the notification lists when another promotion replaces it', () => {
   const before = lists({ promote: places('a') });
-  expect(continued(before, lists({ promote: places('b') })).promote).toEqual(places('b'));
+  expect(continueLists(before, lists({ promote: places('b') })).promote).toEqual(places('b'));
 });
 
 it('keeps completed actions in the notification lists until the transition ends, even if they were undone', () => {
@@ -24,14 +24,14 @@ it('keeps completed actions in the notification lists until the transition ends,
     start: places('c'),
     promoted: places('a'),
   });
-  const afterDemotion = continued(before, lists({ promote: places('b') }));
+  const afterDemotion = continueLists(before, lists({ promote: places('b') }));
   expect(afterDemotion).toEqual(before);
-  expect(continued(before, lists({ promoted: places('b') }))).toEqual(before);
+  expect(continueLists(before, lists({ promoted: places('b') }))).toEqual(before);
 });
 
 it('keeps the number of an instance in all lists even if a later plan renumbers it', () => {
   const numbered = (...nodes: readonly string[]) => nodes.map((node, index) => ({ resource: `data:${index}`, node }));
   const before = lists({ active: numbered('a', 'b'), promote: numbered('a') });
   const now = lists({ active: numbered('b', 'a'), promote: numbered('b') });
-  expect(continued(before, now).promote).toEqual([{ resource: 'data:1', node: 'b' }]);
+  expect(continueLists(before, now).promote).toEqual([{ resource: 'data:1', node: 'b' }]);
 });

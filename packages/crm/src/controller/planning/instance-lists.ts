@@ -9,11 +9,11 @@ import { type CloneConfiguration, type ClusterConfiguration, instanceCount } fro
 import type { CloneFacts, InstanceLists } from '../messages.ts';
 
 /** The operations that cause clone notifications, in the order in which they run. */
-export const TOLD_OPERATIONS = ['demote', 'stop', 'start', 'promote'] as const;
-export type ToldOperation = (typeof TOLD_OPERATIONS)[number];
+export const NOTIFIED_OPERATIONS = ['demote', 'stop', 'start', 'promote'] as const;
+export type NotifiedOperation = (typeof NOTIFIED_OPERATIONS)[number];
 
-export const isTold = (kind: GraphAction['kind']): kind is ToldOperation =>
-  (TOLD_OPERATIONS as readonly string[]).includes(kind);
+export const isNotifiedOperation = (kind: GraphAction['kind']): kind is NotifiedOperation =>
+  (NOTIFIED_OPERATIONS as readonly string[]).includes(kind);
 
 /** Returns the clone details for the instance on the node. `resource` is its name in the plan or in the state. */
 export function cloneFacts(
@@ -23,11 +23,11 @@ export function cloneFacts(
   { resource, node }: { readonly resource: string; readonly node: string },
   plan: Schedule,
 ): CloneFacts {
-  const isThere = ({ currentNodes, nextNode }: ResourceAssignment): boolean =>
+  const isOnNode = ({ currentNodes, nextNode }: ResourceAssignment): boolean =>
     currentNodes.includes(node) || nextNode === node;
   const instance = resource.includes(':')
     ? resource
-    : plan.assignment.resources.find((each) => each.resource.startsWith(`${resource}:`) && isThere(each))?.resource;
+    : plan.assignment.resources.find((each) => each.resource.startsWith(`${resource}:`) && isOnNode(each))?.resource;
   return {
     instance: Number(instance?.split(':')[1] ?? 0),
     max: instanceCount(configuration, clone),
@@ -44,7 +44,7 @@ export function cloneFacts(
 export function listsOf(configuration: ClusterConfiguration, clone: CloneConfiguration, plan: Schedule): InstanceLists {
   const instances = plan.assignment.resources.filter(({ top }) => top === clone.id);
   const names = new Set(instances.map(({ resource }) => resource));
-  const planned = (kind: ToldOperation): InstanceLists['start'] =>
+  const planned = (kind: NotifiedOperation): InstanceLists['start'] =>
     plan.graph.actions.flatMap((action) =>
       action.kind === kind && action.resource !== null && names.has(action.resource) && action.node !== null
         ? [{ resource: action.resource, node: action.node }]
@@ -73,22 +73,22 @@ export function listsOf(configuration: ClusterConfiguration, clone: CloneConfigu
  * Updates the lists for work in progress. They keep the initial roles, and contain all finished and remaining actions.
  * Abandoned actions are removed, because agents take the first entry of `promote` as the new promoted instance.
  */
-export function continued(before: InstanceLists, now: InstanceLists): InstanceLists {
+export function continueLists(before: InstanceLists, now: InstanceLists): InstanceLists {
   const isIn = (list: InstanceLists['start'], { node }: { readonly node: string }): boolean =>
     list.some((other) => other.node === node);
-  const wasDone: Readonly<Record<ToldOperation, (place: InstanceLists['start'][number]) => boolean>> = {
+  const wasDone: Readonly<Record<NotifiedOperation, (place: InstanceLists['start'][number]) => boolean>> = {
     start: (place) => isIn(now.active, place),
     // A stopped or demoted instance may have been started or promoted again since.
     stop: (place) => !isIn(now.active, place) || isIn(before.start, place),
     promote: (place) => isIn(now.promoted, place),
     demote: (place) => !isIn(now.promoted, place) || isIn(before.promote, place),
   };
-  const both = (kind: ToldOperation): InstanceLists['start'] => [
+  const both = (kind: NotifiedOperation): InstanceLists['start'] => [
     ...before[kind].filter((place) => isIn(now[kind], place) || wasDone[kind](place)),
     ...now[kind].filter((place) => !isIn(before[kind], place)),
   ];
   const start = both('start');
-  const asBefore = (kind: ToldOperation) =>
+  const asBefore = (kind: NotifiedOperation) =>
     both(kind).map((place) => numberedAsIn([...before.active, ...start], place));
   return { ...before, start, stop: asBefore('stop'), promote: asBefore('promote'), demote: asBefore('demote') };
 }

@@ -5,7 +5,7 @@ import { type ClusterConfiguration, primitiveOf } from '../../configuration/inde
 import type { Instance, InstanceKey, OperationInFlight } from '../instances/instance.ts';
 import { PENDING_EXIT_CODE, readDigests } from '../instances/operations.ts';
 import { isSuspected, makesRun } from '../instances/queries.ts';
-import { type ClusterState, counts } from '../state/cluster-state.ts';
+import { type ClusterState, isOnline } from '../state/cluster-state.ts';
 
 /** Parses the agent of a resource. Its name was validated when the configuration was read. */
 export function resourceAgent(name: string): ResourceAgent {
@@ -18,7 +18,7 @@ export function instanceModels(
   state: ClusterState,
   configuration: ClusterConfiguration,
 ): Pick<ClusterModel, 'history' | 'suspected' | 'failCounts'> {
-  const online = new Set(state.nodes.filter(counts).map(({ name }) => name));
+  const online = new Set(state.nodes.filter(isOnline).map(({ name }) => name));
   return {
     history: state.instances.flatMap((instance) => historyModel(configuration, instance, online) ?? []),
     suspected: state.instances.filter(isSuspected).map(({ resource, node }) => ({ resource, node })),

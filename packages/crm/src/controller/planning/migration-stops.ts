@@ -2,7 +2,7 @@
 import type { GraphAction } from '@nyx/scheduler';
 import type { Effects } from '../effects.ts';
 import { hasMigratedAway, instanceHistory, operationsInFlight } from '../instances/queries.ts';
-import { type ClusterState, counts } from '../state/cluster-state.ts';
+import { type ClusterState, isOnline } from '../state/cluster-state.ts';
 
 /**
  * Returns `ready` without the stops that must wait for the stop on a migration's source. That stop is ready or in
@@ -11,7 +11,7 @@ import { type ClusterState, counts } from '../state/cluster-state.ts';
  */
 export function sourcesFirst(state: ClusterState, ready: readonly GraphAction[]): readonly GraphAction[] {
   const stops = [...operationsInFlight(state), ...ready.map((action) => ({ ...action, resource: action.recordedAs }))];
-  const present = state.nodes.filter(counts).map(({ name }) => name);
+  const present = state.nodes.filter(isOnline).map(({ name }) => name);
   const atSources = stops.filter(
     ({ kind, resource, node }) =>
       kind === 'stop' &&

@@ -17,12 +17,12 @@ export function readyActions(
   plan: Schedule,
   needsNoFencing: (action: GraphAction) => boolean = () => false,
 ): readonly GraphAction[] {
-  const waits = waitingActions(plan, (action) => !isMarker(action));
-  const isIsolation = ({ kind, operation }: GraphAction): boolean => kind === 'fence' && operation !== 'on';
-  const waitsForWork = waitingActions(plan, (action) => !isMarker(action) && !isIsolation(action));
+  const waits = waitingActions(plan, (action) => !isPseudoAction(action));
+  const isFencing = ({ kind, operation }: GraphAction): boolean => kind === 'fence' && operation !== 'on';
+  const waitsForWork = waitingActions(plan, (action) => !isPseudoAction(action) && !isFencing(action));
   return plan.graph.actions.filter(
     (action) =>
-      !isMarker(action) &&
+      !isPseudoAction(action) &&
       !action.inFlight &&
       !action.inFlightOnly &&
       (!waits.has(action.id) || (!waitsForWork.has(action.id) && needsNoFencing(action))),
@@ -30,7 +30,7 @@ export function readyActions(
 }
 
 /** Notifications count as pseudo-actions here. A plan does not know which were sent, so `notices.ts` tracks them. */
-const isMarker = ({ kind }: GraphAction): boolean => kind === 'pseudo' || kind === 'notify';
+const isPseudoAction = ({ kind }: GraphAction): boolean => kind === 'pseudo' || kind === 'notify';
 
 /** Returns the ids of the actions that are ordered after unfinished work. */
 function waitingActions(plan: Schedule, isWork: (action: GraphAction) => boolean): ReadonlySet<string> {
@@ -49,8 +49,8 @@ function waitingActions(plan: Schedule, isWork: (action: GraphAction) => boolean
       if (waits.has(next)) continue;
       waits.add(next);
       // Propagate only through pseudo-actions. Real actions were in `open` from the beginning.
-      const marker = actions.get(next);
-      if (marker && isMarker(marker)) open.push(next);
+      const successor = actions.get(next);
+      if (successor && isPseudoAction(successor)) open.push(next);
     }
   }
   return waits;
@@ -73,9 +73,9 @@ export function waitingSteps({ graph: { actions, edges } }: Schedule): readonly 
   const known = new Map(actions.map((action) => [action.id, action]));
   for (const action of free) {
     const before = workBefore.get(action.id) ?? new Set();
-    if (!isMarker(action) && before.size > 0) steps.push({ action, after: [...before] });
+    if (!isPseudoAction(action) && before.size > 0) steps.push({ action, after: [...before] });
     for (const { then } of successors.get(action.id) ?? []) {
-      for (const id of isMarker(action) ? before : [action.id]) workBefore.get(then)?.add(id);
+      for (const id of isPseudoAction(action) ? before : [action.id]) workBefore.get(then)?.add(id);
       const left = (open.get(then) ?? 0) - 1;
       open.set(then, left);
       const next = known.get(then);

@@ -17,23 +17,29 @@ import {
 } from '../../configuration/index.ts';
 import type { Instance } from '../instances/instance.ts';
 import { instanceHistory, mayRun, operationsInFlight } from '../instances/queries.ts';
-import type { Notice } from '../messages.ts';
-import { type ClusterState, counts, findNode } from '../state/cluster-state.ts';
+import type { NotificationProgress } from '../messages.ts';
+import { type ClusterState, findNode, isOnline } from '../state/cluster-state.ts';
 import { isNotified } from './clone-model.ts';
-import { continued, isTold, listsOf, TOLD_OPERATIONS, type ToldOperation } from './instance-lists.ts';
+import {
+  continueLists,
+  isNotifiedOperation,
+  listsOf,
+  NOTIFIED_OPERATIONS,
+  type NotifiedOperation,
+} from './instance-lists.ts';
 
 /** A notification to send to one instance. */
-export interface Telling {
+export interface InstanceNotification {
   readonly clone: CloneConfiguration;
   readonly resource: string;
   readonly node: string;
   readonly type: 'pre' | 'post';
-  readonly operation: ToldOperation;
+  readonly operation: NotifiedOperation;
 }
 
-export interface NoticeStep {
-  readonly notices: readonly Notice[];
-  readonly tellings: readonly Telling[];
+export interface NotificationStep {
+  readonly notices: readonly NotificationProgress[];
+  readonly toSend: readonly InstanceNotification[];
   /** The actions that may begin now. Excludes those that wait for notifications. */
   readonly ready: readonly GraphAction[];
 }
@@ -46,7 +52,7 @@ interface Work {
 }
 
 /** Returns the recorded names of the instances of each clone that gets notifications. */
-export const toldInstances = (
+export const notifiedInstances = (
   state: ClusterState,
   configuration: ClusterConfiguration,
 ): ReadonlyMap<CloneConfiguration, ReadonlySet<string>> =>
@@ -65,8 +71,8 @@ export const toldInstances = (
   );
 
 /** Advances each clone's round as far as possible. */
-export function stepNotices({ state, configuration, plan, ready }: Work): NoticeStep {
-  const steps = [...toldInstances(state, configuration)].map(([clone, names]) => ({
+export function stepNotifications({ state, configuration, plan, ready }: Work): NotificationStep {
+  const steps = [...notifiedInstances(state, configuration)].map(([clone, names]) => ({
     names,
     ...stepClone({ state, configuration, plan, ready }, clone, names),
   }));
@@ -74,101 +80,110 @@ export function stepNotices({ state, configuration, plan, ready }: Work): Notice
     recordedAs !== null && steps.some(({ names }) => names.has(recordedAs));
   return {
     notices: steps.flatMap(({ notice }) => notice ?? []),
-    tellings: steps.flatMap(({ tellings }) => tellings),
+    toSend: steps.flatMap(({ toSend }) => toSend),
     ready: [
-      ...ready.filter((action) => !(isTold(action.kind) && isOfClone(action))),
+      ...ready.filter((action) => !(isNotifiedOperation(action.kind) && isOfClone(action))),
       ...steps.flatMap(({ begun }) => begun),
     ],
   };
 }
 
 interface CloneStep {
-  readonly notice: Notice | null;
-  readonly tellings: readonly Telling[];
+  readonly notice: NotificationProgress | null;
+  readonly toSend: readonly InstanceNotification[];
   readonly begun: readonly GraphAction[];
 }
 
 /** The input for one clone's round. */
-interface Part extends Work {
+interface CloneWork extends Work {
   readonly clone: CloneConfiguration;
   /** The names of its instances in the replicated state. */
   readonly names: ReadonlySet<string>;
   /** Its actions that are ready in the plan. */
   readonly wanted: readonly GraphAction[];
-  readonly audience: readonly Place[];
+  readonly recipients: readonly Place[];
 }
 
-type Round = NonNullable<Notice['round']>;
+type Round = NonNullable<NotificationProgress['round']>;
 type Place = Round['instances'][number];
 
 function stepClone(work: Work, clone: CloneConfiguration, names: ReadonlySet<string>): CloneStep {
   const { state, ready } = work;
-  const known = state.notices.find((notice) => notice.clone === clone.id) ?? null;
-  const wanted = ready.filter(({ kind, recordedAs }) => isTold(kind) && recordedAs !== null && names.has(recordedAs));
-  const part = { ...work, clone, names, wanted, audience: activeInstances(state, names) };
-  return (known?.round ? goOn(part, known, known.round) : null) ?? beginNext(part, known);
+  const known = state.notifications.find((notice) => notice.clone === clone.id) ?? null;
+  const wanted = ready.filter(
+    ({ kind, recordedAs }) => isNotifiedOperation(kind) && recordedAs !== null && names.has(recordedAs),
+  );
+  const part = { ...work, clone, names, wanted, recipients: activeInstances(state, names) };
+  return (known?.round ? advanceRound(part, known, known.round) : null) ?? beginNext(part, known);
 }
 
-const tell = ({ clone, audience }: Part, type: Telling['type'], operation: ToldOperation): readonly Telling[] =>
-  audience.map((place) => ({ clone, ...place, type, operation }));
+const notifyAll = (
+  { clone, recipients }: CloneWork,
+  type: InstanceNotification['type'],
+  operation: NotifiedOperation,
+): readonly InstanceNotification[] => recipients.map((place) => ({ clone, ...place, type, operation }));
 
 const carryOut = (
-  notice: Omit<Notice, 'round'>,
-  operation: ToldOperation,
+  notice: Omit<NotificationProgress, 'round'>,
+  operation: NotifiedOperation,
   begun: readonly GraphAction[],
 ): CloneStep => ({
   notice: { ...notice, round: { operation, phase: 'meanwhile', instances: placesOfActions(begun) } },
-  tellings: [],
+  toSend: [],
   begun,
 });
 
 /** Advances a round. Returns `null` if the plan no longer contains the announced operations. */
-function goOn(part: Part, known: Notice, round: Round): CloneStep | null {
-  const { state, names, wanted, audience } = part;
+function advanceRound(part: CloneWork, known: NotificationProgress, round: Round): CloneStep | null {
+  const { state, names, wanted, recipients } = part;
   const { operation, phase, instances } = round;
   const isBusy = operationsInFlight(state).some(
     ({ kind, resource, node }) =>
-      names.has(resource) && isThere(state, node) && kind === (phase === 'meanwhile' ? operation : 'notify'),
+      names.has(resource) && isNodeOnline(state, node) && kind === (phase === 'meanwhile' ? operation : 'notify'),
   );
-  if (isBusy) return { notice: known, tellings: [], begun: [] };
+  if (isBusy) return { notice: known, toSend: [], begun: [] };
   if (phase === 'before') {
     const isAnnounced = ({ node }: GraphAction): boolean => instances.some((each) => each.node === node);
     const actions = wanted.filter((action) => action.kind === operation && isAnnounced(action));
     return actions.length > 0 ? carryOut(known, operation, actions) : null;
   }
-  if (phase === 'meanwhile' && audience.length > 0 && instances.some((place) => hasEnded(state, operation, place))) {
-    const after: Notice = { ...known, round: { ...round, phase: 'after' } };
-    return { notice: after, tellings: tell(part, 'post', operation), begun: [] };
+  if (
+    phase === 'meanwhile' &&
+    recipients.length > 0 &&
+    instances.some((place) => hasSucceeded(state, operation, place))
+  ) {
+    const after: NotificationProgress = { ...known, round: { ...round, phase: 'after' } };
+    return { notice: after, toSend: notifyAll(part, 'post', operation), begun: [] };
   }
   // This plan still treats the round's operations as in flight, so the next plan decides what follows.
-  return { notice: { ...known, round: null }, tellings: [], begun: [] };
+  return { notice: { ...known, round: null }, toSend: [], begun: [] };
 }
 
-function beginNext(part: Part, known: Notice | null): CloneStep {
-  const { state, configuration, plan, clone, names, wanted, audience } = part;
+function beginNext(part: CloneWork, known: NotificationProgress | null): CloneStep {
+  const { state, configuration, plan, clone, names, wanted, recipients } = part;
   const { triggerSeq } = state;
   const before = known?.triggerSeq === triggerSeq ? known : null;
-  const isolated = audience.length === 0 ? [] : instancesWhere(state, names, (each) => each.needsStopNotification);
-  const operation = TOLD_OPERATIONS.find((kind) => wanted.some((action) => action.kind === kind));
-  if (operation === undefined && isolated.length === 0)
-    return { notice: before && { ...before, round: null }, tellings: [], begun: [] };
+  const fenced = recipients.length === 0 ? [] : instancesWhere(state, names, (each) => each.needsStopNotification);
+  const operation = NOTIFIED_OPERATIONS.find((kind) => wanted.some((action) => action.kind === kind));
+  if (operation === undefined && fenced.length === 0)
+    return { notice: before && { ...before, round: null }, toSend: [], begun: [] };
   const now = listsOf(configuration, clone, plan);
-  const lists = before ? continued(before.lists, now) : now;
-  if (isolated.length > 0 || operation === undefined) {
-    const notice = { clone: clone.id, triggerSeq, lists: { ...lists, stop: [...lists.stop, ...isolated] } };
-    const round: Round = { operation: 'stop', phase: 'after', instances: isolated };
-    return { notice: { ...notice, round }, tellings: tell(part, 'post', 'stop'), begun: [] };
+  const lists = before ? continueLists(before.lists, now) : now;
+  if (fenced.length > 0 || operation === undefined) {
+    const notice = { clone: clone.id, triggerSeq, lists: { ...lists, stop: [...lists.stop, ...fenced] } };
+    const round: Round = { operation: 'stop', phase: 'after', instances: fenced };
+    return { notice: { ...notice, round }, toSend: notifyAll(part, 'post', 'stop'), begun: [] };
   }
   const notice = { clone: clone.id, triggerSeq, lists };
   const actions = wanted.filter(({ kind }) => kind === operation);
-  if (audience.length === 0) return carryOut(notice, operation, actions);
+  if (recipients.length === 0) return carryOut(notice, operation, actions);
   const round: Round = { operation, phase: 'before', instances: placesOfActions(actions) };
-  return { notice: { ...notice, round }, tellings: tell(part, 'pre', operation), begun: [] };
+  return { notice: { ...notice, round }, toSend: notifyAll(part, 'pre', operation), begun: [] };
 }
 
-const isThere = (state: ClusterState, name: string): boolean => {
+const isNodeOnline = (state: ClusterState, name: string): boolean => {
   const node = findNode(state, name);
-  return node !== undefined && counts(node);
+  return node !== undefined && isOnline(node);
 };
 
 const placesOfActions = (actions: readonly GraphAction[]): Place[] =>
@@ -177,7 +192,7 @@ const placesOfActions = (actions: readonly GraphAction[]): Place[] =>
   );
 
 /** Whether the operation has succeeded on the instance. */
-const hasEnded = (state: ClusterState, operation: ToldOperation, { resource, node }: Place): boolean =>
+const hasSucceeded = (state: ClusterState, operation: NotifiedOperation, { resource, node }: Place): boolean =>
   instanceHistory(state, resource, node).some(
     (record) =>
       record.operation === operation && record.status === 'done' && record.exitCode === record.expectedExitCode,
@@ -188,7 +203,7 @@ const activeInstances = (state: ClusterState, names: ReadonlySet<string>): reado
   instancesWhere(
     state,
     names,
-    (each) => isThere(state, each.node) && mayRun(each) && each.state !== 'unknown' && each.state !== 'starting',
+    (each) => isNodeOnline(state, each.node) && mayRun(each) && each.state !== 'unknown' && each.state !== 'starting',
   );
 
 const instancesWhere = (

@@ -35,7 +35,7 @@ export function operationModels(
   const probeTimeoutMs = written.length > 0 ? Math.max(...written) : monitorTimeoutMs;
   const probe: OperationModel = { name: 'monitor', intervalMs: 0, timeoutMs: probeTimeoutMs };
   const hasRoles = clone !== null && clone.promotion !== null;
-  const wanted = configured ?? advisedMonitors(advertised, hasRoles);
+  const wanted = configured ?? recommendedMonitors(advertised, hasRoles);
   const monitors = (hasRoles ? withRoles(wanted) : wanted).map(
     (monitor): OperationModel => ({
       name: 'monitor',
@@ -59,20 +59,20 @@ export function operationModels(
 }
 
 /** Returns the agent's recommended monitors of depth 0. Deeper checks cost more, and run only if configured. */
-function advisedMonitors(advertised: AgentRecommendations | null, hasRoles: boolean): readonly MonitorSettings[] {
+function recommendedMonitors(advertised: AgentRecommendations | null, hasRoles: boolean): readonly MonitorSettings[] {
   const plain = (advertised?.operations ?? []).filter(({ name, depth }) => name === 'monitor' && depth === 0);
-  const advice = (role: MonitorSettings['role']): MonitorSettings | null => {
-    const advised = plain.find((operation) => (operation.role ?? 'Started') === role);
-    if (!advised) return null;
+  const recommendedFor = (role: MonitorSettings['role']): MonitorSettings | null => {
+    const recommended = plain.find((operation) => (operation.role ?? 'Started') === role);
+    if (!recommended) return null;
     return {
-      intervalMs: advised.intervalMs || MONITOR_INTERVAL_MS,
-      timeoutMs: advised.timeoutMs,
+      intervalMs: recommended.intervalMs || MONITOR_INTERVAL_MS,
+      timeoutMs: recommended.timeoutMs,
       onFail: null,
       role,
       checkLevel: 0,
     };
   };
-  const any = advice('Started') ?? {
+  const any = recommendedFor('Started') ?? {
     intervalMs: MONITOR_INTERVAL_MS,
     timeoutMs: null,
     onFail: null,
@@ -80,7 +80,7 @@ function advisedMonitors(advertised: AgentRecommendations | null, hasRoles: bool
     checkLevel: 0,
   };
   if (!hasRoles) return [any];
-  const inRole = (role: 'Promoted' | 'Unpromoted'): MonitorSettings => advice(role) ?? { ...any, role };
+  const inRole = (role: 'Promoted' | 'Unpromoted'): MonitorSettings => recommendedFor(role) ?? { ...any, role };
   return [inRole('Promoted'), inRole('Unpromoted')];
 }
 

@@ -30,11 +30,11 @@ export class OperationWatch {
   }
 
   /** Handles a timer, or returns false if it is not an operation timer. */
-  takeTimer(inCharge: boolean, id: string, effects: Effects): boolean {
+  takeTimer(mayTimeOut: boolean, id: string, effects: Effects): boolean {
     if (!id.startsWith(TIMER_PREFIX)) return false;
     const operationId = id.slice(TIMER_PREFIX.length);
     const timeoutMs = this.#watched.get(operationId);
-    if (timeoutMs === undefined || !inCharge) return true;
+    if (timeoutMs === undefined || !mayTimeOut) return true;
     this.#watched.delete(operationId);
     effects.send.push({
       type: 'result',

@@ -9,7 +9,7 @@ import type { GraphAction } from '@nyx/scheduler';
 import { type ClusterConfiguration, primitiveOf, withoutNumber } from '../../configuration/index.ts';
 import { findInstance } from '../instances/instance.ts';
 import { mayBePromotedAt, operationsInFlight, removedInstances, startParametersOf } from '../instances/queries.ts';
-import { type ClusterState, counts, findNode } from '../state/cluster-state.ts';
+import { type ClusterState, findNode, isOnline } from '../state/cluster-state.ts';
 
 const isEnding = ({ kind }: Pick<GraphAction, 'kind'>): boolean => kind === 'stop' || kind === 'demote';
 
@@ -25,18 +25,18 @@ export function inOrderOfRemoval(
 ): readonly GraphAction[] {
   const removed = removedInstances(state, configuration);
   if (removed.length === 0) return ready;
-  const underWay = operationsInFlight(state).filter(({ node }) => {
+  const inFlight = operationsInFlight(state).filter(({ node }) => {
     const record = findNode(state, node);
-    return record !== undefined && counts(record);
+    return record !== undefined && isOnline(record);
   });
   const ending = [
-    ...underWay.filter(isEnding),
+    ...inFlight.filter(isEnding),
     ...ready
       .filter(isEnding)
       .map(({ kind, recordedAs, node }) => ({ kind, resource: recordedAs ?? '', node: node ?? '' })),
   ];
   const endingIds = new Set(ending.map(({ resource }) => withoutNumber(resource)));
-  const going = removed.filter((start) =>
+  const stopping = removed.filter((start) =>
     ending.some(({ resource, node }) => resource === start.resource && node === start.node),
   );
   // The plan treats all instances of a removed clone as one resource, and demotes them all while one is promoted.
@@ -53,6 +53,6 @@ export function inOrderOfRemoval(
     if (agent === undefined && kind === 'demote' && isNeedless(resource, node)) return false;
     if (agent === undefined) return !isEnding(action) || !start?.removal?.stopsAfter.some((id) => endingIds.has(id));
     const isNew = kind === 'probe' && start === null;
-    return !isNew || !going.some((each) => each.node === node && each.startedWith?.agent === agent);
+    return !isNew || !stopping.some((each) => each.node === node && each.startedWith?.agent === agent);
   });
 }

@@ -11,7 +11,7 @@ import type { ClusterState } from '../state/cluster-state.ts';
 import { assumingUnchanged } from './instance-model.ts';
 
 /** Returns a test of whether an action of `plan`, which was made from `model`, waits for a probe on its node. */
-export function awaitsSecondLook(
+export function awaitsReprobe(
   state: ClusterState,
   model: ClusterModel,
   plan: Schedule,

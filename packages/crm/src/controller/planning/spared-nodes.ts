@@ -8,7 +8,7 @@
 import { type ClusterModel, judgeResult } from '@nyx/scheduler';
 import { type ClusterConfiguration, primitiveOf } from '../../configuration/index.ts';
 import { findInstance, type Instance } from '../instances/instance.ts';
-import { type ClusterState, counts } from '../state/cluster-state.ts';
+import { type ClusterState, isOnline } from '../state/cluster-state.ts';
 import { fencingOf, isUnderFencingOrder } from '../state/fencing-operation.ts';
 import { isMajority, votersOf } from '../sync/primary-component.ts';
 
@@ -37,7 +37,7 @@ export function sparedNodes(state: ClusterState, configuration: ClusterConfigura
     if (!instance || instance.history.length === 0) return primitiveOf(configuration, resource) === undefined;
     return !hasFailedStop(instance) && !hasFailedProbe(instance);
   };
-  const members = state.nodes.filter(counts);
+  const members = state.nodes.filter(isOnline);
   return members.flatMap(({ name: node }) => {
     const resources = failedStops.filter((entry) => entry.node === node).map(({ resource }) => resource);
     if (resources.length === 0 || fencingOf(state, node)?.phase === 'running') return [];

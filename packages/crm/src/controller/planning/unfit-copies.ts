@@ -7,7 +7,7 @@
  */
 import { type ClusterConfiguration, replicatedDisks } from '../../configuration/index.ts';
 import { isPromoted, stateOf } from '../instances/queries.ts';
-import { type ClusterState, counts } from '../state/cluster-state.ts';
+import { type ClusterState, isOnline } from '../state/cluster-state.ts';
 
 /** Descriptions by DRBD disk state. */
 const FLAWS: ReadonlyMap<string, string> = new Map([
@@ -17,15 +17,18 @@ const FLAWS: ReadonlyMap<string, string> = new Map([
   ['Diskless', 'has no backing disk'],
 ]);
 
-export interface UnfitCopy {
+export interface UnpromotableVolume {
   readonly resource: string;
   readonly primitive: string;
   readonly node: string;
   readonly why: string;
 }
 
-export const unfitCopies = (state: ClusterState, configuration: ClusterConfiguration): readonly UnfitCopy[] =>
-  state.nodes.filter(counts).flatMap(({ name: node }) =>
+export const unpromotableVolumes = (
+  state: ClusterState,
+  configuration: ClusterConfiguration,
+): readonly UnpromotableVolume[] =>
+  state.nodes.filter(isOnline).flatMap(({ name: node }) =>
     (state.copies[node] ?? []).flatMap(({ name, disk }) => {
       const flaw = FLAWS.get(disk);
       if (flaw === undefined) return [];
@@ -41,17 +44,17 @@ export const unfitCopies = (state: ClusterState, configuration: ClusterConfigura
   );
 
 /** Returns where and why I/O on the replicated disk `resource` is suspended, or `null` if it is not. */
-export function frozenCopy(
+export function suspendedVolume(
   state: ClusterState,
   configuration: ClusterConfiguration,
   resource: string,
 ): { readonly node: string; readonly why: string; readonly remedy: string } | null {
-  for (const { name: node } of state.nodes.filter(counts)) {
-    const copy = state.copies[node]?.find(
+  for (const { name: node } of state.nodes.filter(isOnline)) {
+    const volume = state.copies[node]?.find(
       ({ name, frozen }) =>
         frozen && replicatedDisks(configuration).some((disk) => disk.name === name && disk.resource === resource),
     );
-    if (!copy) continue;
+    if (!volume) continue;
     const lost = state.nodes.find(({ condition }) => condition === 'lost')?.name;
     const awaited = lost ? `${lost} is fenced` : `the cluster has recorded that ${node} has the up-to-date data`;
     return {

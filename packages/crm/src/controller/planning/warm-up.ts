@@ -4,13 +4,13 @@
  * a failover. Each member repeats this periodically, because the runtime discards compiled code that stays unused.
  */
 import { noEffects } from '../effects.ts';
-import { isolatedByWord } from '../replica/presence.ts';
+import { markConfirmedOff } from '../replica/presence.ts';
 import { Controller, type ControllerView } from './controller.ts';
 
-export function planForNothing(view: ControllerView): void {
+export function warmUpPlanner(view: ControllerView): void {
   const state = structuredClone({ ...view.state, journal: [] });
   const others = state.nodes.filter(({ name }) => name !== view.self.name).map(({ name }) => name);
-  isolatedByWord(state, others);
+  markConfirmedOff(state, others);
   const controller = new Controller();
   const effects = noEffects();
   const alone: ControllerView = { ...view, state, standing: 'primary', quorate: true };

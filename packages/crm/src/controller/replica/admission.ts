@@ -37,7 +37,7 @@ const RULES: { readonly [Type in Exclude<MessageType, SyncType>]: Rule<MessageOf
   resync: always,
   // Only the target itself can prove that it is running.
   'power-checked': (context, check) =>
-    inThisEpoch(context, check) && (check.word !== 'runs' || context.sender === check.target),
+    inThisEpoch(context, check) && (check.powerStatus !== 'runs' || context.sender === check.target),
   // Unlike the outcome of a fencing attempt, a status reply of "off" expires: the host may have been powered on since.
   fencing: (context, step) =>
     (!isFencingDecision(step) && step.action !== 'status') || fromDcInThisEpoch(context, step),

@@ -10,14 +10,14 @@ import { noteSent } from '../instances/migrations.ts';
 import { applyReport, applyResult } from '../instances/results.ts';
 import type { MessageBody } from '../messages.ts';
 import { plannedRevision } from '../state/cluster-state.ts';
-import { goesAsPlanned, turn } from '../state/follow-ups.ts';
+import { abortPlan, goesAsPlanned } from '../state/follow-ups.ts';
 import { isAdmitted } from './admission.ts';
 import { applyDescribed } from './agent-metadata.ts';
 import { applyAttributes, applyDampened } from './attributes.ts';
 import {
+  applyBootstrap,
   applyChange,
   applyDurable,
-  applyFound,
   applyNotDurable,
   applySecretUnreadable,
   decideProposals,
@@ -28,27 +28,27 @@ import { applyDeviceChecked, applyDeviceTested, applyPowerChecked } from './devi
 import { applyDispatch, applySettled } from './dispatches.ts';
 import { noteRecorded } from './enter-component.ts';
 import { applyFencing } from './fencing.ts';
-import { isHolding } from './holds.ts';
+import { isOverrideType } from './holds.ts';
 import { applyCaughtUp } from './manager-restart.ts';
-import { applyAlertsDelivered, applyNews } from './news.ts';
+import { applyAlertsDelivered, applyIncidentUpdate } from './news.ts';
 import { applyDiverged, applyFault, applyObserved } from './observations.ts';
 import { applyOverdue } from './presence.ts';
 import { applyRequest } from './requests.ts';
 import { applyUnfencing } from './unfencing.ts';
-import { isAboutUsers } from './users.ts';
+import { isUserCommandType } from './users.ts';
 
 /** Applies `body`. The messages that synchronize the members are handled in `sync/` and change nothing here. */
 export function applyMessage(context: ApplyContext, body: MessageBody): void {
   const { state } = context;
   const planned = plannedRevision(state);
   apply(context, body);
-  if (plannedRevision(state) !== planned && !goesAsPlanned(body)) turn(state);
+  if (plannedRevision(state) !== planned && !goesAsPlanned(body)) abortPlan(state);
 }
 
 function apply(context: ApplyContext, body: MessageBody): void {
   if (body.type === 'summary' || body.type === 'snapshot' || body.type === 'go-on') return;
   if (body.type === 'digest' || body.type === 'resync') return;
-  if (body.type === 'news') context.state.newsRevisions += 1;
+  if (body.type === 'news') context.state.alertRevisions += 1;
   if (!isAdmitted(context, body)) {
     // The message still counts as a revision, so that the DC plans again instead of waiting for its effect.
     context.state.revision += 1;
@@ -72,19 +72,19 @@ function applyByType(context: ApplyContext, body: Applied): void {
       return;
     case 'caught-up':
       applyCaughtUp(context.state, context.sender, context.writer);
-      noteStateWritten(context, body.revision, body.trouble);
-      if (body.trouble === null && context.standing === 'primary') noteRecorded(context);
+      noteStateWritten(context, body.revision, body.diskError);
+      if (body.diskError === null && context.partitionRole === 'primary') noteRecorded(context);
       return decideProposals(context);
     case 'recorded':
-      noteStateWritten(context, body.revision, body.trouble);
-      if (body.trouble === null) noteRecorded(context);
+      noteStateWritten(context, body.revision, body.diskError);
+      if (body.diskError === null) noteRecorded(context);
       return decideProposals(context);
     case 'overdue':
       return applyOverdue(context, body);
     case 'command':
       return isVersioned(body.command.type) ? applyChange(context, body) : applyRequest(context, body);
     case 'found':
-      return applyFound(context, body);
+      return applyBootstrap(context, body);
     case 'durable':
       return applyDurable(context, body);
     case 'not-durable':
@@ -121,7 +121,7 @@ function applyByType(context: ApplyContext, body: Applied): void {
     case 'dampened':
       return applyDampened(context, body);
     case 'news':
-      return applyNews(context, body);
+      return applyIncidentUpdate(context, body);
     case 'alerts-delivered':
       return applyAlertsDelivered(context, body);
     default:
@@ -129,6 +129,7 @@ function applyByType(context: ApplyContext, body: Applied): void {
   }
 }
 
-export const isVersioned = (type: string): boolean => VERSIONED.includes(type) || isHolding(type) || isAboutUsers(type);
+export const isVersioned = (type: string): boolean =>
+  VERSIONED.includes(type) || isOverrideType(type) || isUserCommandType(type);
 
 const VERSIONED: readonly string[] = ['configure', 'standby', 'unstandby'];

@@ -28,7 +28,7 @@ export function applyAttributes(context: ApplyContext, { writeId, changes }: Mes
   if (!isOfTicket) return;
   // Write even an unchanged ticket: its current value may not be on any disk yet.
   state.revision += 1;
-  const commandId = context.standing === 'primary' ? `${node} ${state.revision} ${writeId}` : null;
+  const commandId = context.partitionRole === 'primary' ? `${node} ${state.revision} ${writeId}` : null;
   consequences.push({ type: 'ticket-written', writeId, node, commandId });
   if (commandId !== null) consequences.push({ type: 'write', commandId });
 }

@@ -13,7 +13,7 @@ import type { CommandSummary } from '../reporting/command-events.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import type { Writer } from '../state/journal.ts';
 import type { Digest } from '../state/lineage.ts';
-import type { Agreement, Standing } from '../sync/primary-component.ts';
+import type { Agreement, PartitionRole } from '../sync/primary-component.ts';
 
 /** Pure functions that are injected into the core. */
 export interface Environment {
@@ -72,27 +72,27 @@ export interface Acceptance {
  * Why a resource is not running or not promoted: an operator stopped it, it is unmanaged or in maintenance mode, it may
  * be running on an unreachable node, or it cannot run.
  */
-export type Idleness = 'stopped' | 'left-alone' | 'out-of-reach' | 'blocked';
+export type IdleReason = 'stopped' | 'left-alone' | 'out-of-reach' | 'blocked';
 
-export interface Whereabout {
+export interface ResourceLocation {
   /** The online nodes on which the resource is running. */
   readonly running: readonly string[];
   /** The online nodes on which the resource is promoted. */
   readonly promoted: readonly string[];
   /** The absent nodes on which the resource may be running or, if it is promotable, may be promoted. */
-  readonly outOfReach: readonly string[];
+  readonly unreachableOn: readonly string[];
   /** `null` if the resource is running or, if it is promotable, is promoted. */
-  readonly idle: Idleness | null;
+  readonly idle: IdleReason | null;
   /** Whether the resource is blocked. A running resource can be blocked too. */
   readonly isBlocked: boolean;
   /** Whether the resource has a recorded failure on any node. */
   readonly hasFailed: boolean;
 }
 
-export interface Whereabouts {
+export interface ResourceLocations {
   readonly configuration: ClusterConfiguration;
   /** The location of every configured primitive, by id, in configuration order. */
-  readonly of: ReadonlyMap<string, Whereabout>;
+  readonly of: ReadonlyMap<string, ResourceLocation>;
 }
 
 /**
@@ -166,7 +166,7 @@ export type Consequence =
       readonly commandId: string;
       readonly acceptance: Acceptance;
       /** The resource locations before the command took effect, or `null` if there was no configuration. */
-      readonly found: Whereabouts | null;
+      readonly priorLocations: ResourceLocations | null;
       readonly answer: AnswerTime;
     }
   | {
@@ -205,7 +205,7 @@ export interface ApplyContext {
   /** The current configuration. Committing a change replaces it. */
   configuration: ClusterConfiguration | null;
   /** The role of this partition, which determines what its members may do. */
-  readonly standing: Standing;
+  readonly partitionRole: PartitionRole;
   /** The current epoch, or an empty string until its members have agreed. `ring` and `ringSeq` identify its ring. */
   readonly epoch: string;
   readonly ring: string;

@@ -4,7 +4,7 @@
  */
 import { type ClusterConfiguration, powerLevels } from '../../configuration/index.ts';
 import type { MessageOf } from '../messages.ts';
-import { CHECK_DURATIONS_MAX, type ClusterState, counts, type DeviceRecord } from '../state/cluster-state.ts';
+import { CHECK_DURATIONS_MAX, type ClusterState, type DeviceRecord, isOnline } from '../state/cluster-state.ts';
 import type { ApplyContext } from './context.ts';
 
 /** Returns the record of the device, and creates it if necessary. */
@@ -23,24 +23,24 @@ export function deviceRecord(state: ClusterState, device: string): DeviceRecord 
 }
 
 /** Whether the device is distrusted, or has failed a test, in a way that a correct status for `target` would clear. */
-export const isInDoubt = (device: DeviceRecord | undefined, target: string): boolean =>
+export const needsStatusCheck = (device: DeviceRecord | undefined, target: string): boolean =>
   [...(device?.callsOff ?? []), ...(device?.failedTestFor ?? [])].includes(target);
 
 /** Whether the device is queried for the target's power status after each check. */
-const isAskedAbout = (configuration: ClusterConfiguration | null, device: string, target: string): boolean =>
+const isQueriedFor = (configuration: ClusterConfiguration | null, device: string, target: string): boolean =>
   configuration !== null &&
   powerLevels(configuration, target).some(({ level }) => level.some(({ id }) => id === device));
 
-function noteTrouble(device: DeviceRecord, trouble: string | null): void {
+function setDeviceError(device: DeviceRecord, trouble: string | null): void {
   if (device.failsDespiteChecks) return;
   device.state = trouble === null ? 'working' : 'failing';
   device.trouble = trouble;
 }
 
-function noteCallsOff(device: DeviceRecord, id: string, targets: readonly string[]): void {
+function setReportedOff(device: DeviceRecord, id: string, targets: readonly string[]): void {
   device.callsOff = targets;
-  const said = targets.map((target) => `${target} as off while ${target} is running`);
-  device.disproof = said.length === 0 ? null : `${id} reports ${said.join(', and ')}`;
+  const reports = targets.map((target) => `${target} as off while ${target} is running`);
+  device.disproof = reports.length === 0 ? null : `${id} reports ${reports.join(', and ')}`;
 }
 
 /** Records the result of a device check. A successful check does not clear a failed test, which covers more. */
@@ -48,11 +48,11 @@ export function applyDeviceChecked({ state, configuration }: ApplyContext, check
   const device = deviceRecord(state, check.device);
   if (device.failsDespiteChecks) return;
   if (device.failedTestFor) {
-    const standing = device.state === 'failing' ? device.failedTestFor : [];
-    device.failedTestFor = standing.filter((target) => isAskedAbout(configuration, check.device, target));
+    const stillFailing = device.state === 'failing' ? device.failedTestFor : [];
+    device.failedTestFor = stillFailing.filter((target) => isQueriedFor(configuration, check.device, target));
   }
-  if (!check.working) return noteTrouble(device, check.reason || 'no reason was given');
-  if (!device.failedTestFor?.length) noteTrouble(device, null);
+  if (!check.working) return setDeviceError(device, check.reason || 'no reason was given');
+  if (!device.failedTestFor?.length) setDeviceError(device, null);
   device.checkDurationsMs = [...(device.checkDurationsMs ?? []), check.durationMs].slice(-CHECK_DURATIONS_MAX);
 }
 
@@ -62,9 +62,9 @@ export function applyDeviceChecked({ state, configuration }: ApplyContext, check
  */
 export function applyDeviceTested(context: ApplyContext, test: MessageOf<'device-tested'>): void {
   const device = deviceRecord(context.state, test.device);
-  for (const target of test.onFor) noteOn(context, test.device, target);
+  for (const target of test.onFor) noteReportedOn(context, test.device, target);
   device.failedTestFor = test.failedFor;
-  noteTrouble(device, test.failedFor.length === 0 ? null : test.reason);
+  setDeviceError(device, test.failedFor.length === 0 ? null : test.reason);
 }
 
 /**
@@ -77,24 +77,25 @@ export function applyPowerChecked(context: ApplyContext, check: MessageOf<'power
   const { target } = check;
   const asked = configuration && powerLevels(configuration, target).find(({ device }) => device === check.device);
   if (!asked) return;
-  if (check.word === 'on') for (const { id } of asked.level) noteOn(context, id, target);
-  if (check.word === 'off') context.consequences.push({ type: 'called-off', node: target, device: check.device });
-  if (check.word !== 'runs') return;
+  if (check.powerStatus === 'on') for (const { id } of asked.level) noteReportedOn(context, id, target);
+  if (check.powerStatus === 'off')
+    context.consequences.push({ type: 'called-off', node: target, device: check.device });
+  if (check.powerStatus !== 'runs') return;
   const device = deviceRecord(state, check.device);
   const callsOff = device.callsOff ?? [];
   // This device once reported a successful fencing of a node that kept running. A status reply must not clear that;
   // only `nyxctl cleanup` does.
   if (device.disproof !== null && callsOff.length === 0) return;
-  if (!callsOff.includes(target)) noteCallsOff(device, check.device, [...callsOff, target]);
+  if (!callsOff.includes(target)) setReportedOff(device, check.device, [...callsOff, target]);
 }
 
-function noteOn({ state, configuration }: ApplyContext, id: string, target: string): void {
+function noteReportedOn({ state, configuration }: ApplyContext, id: string, target: string): void {
   const device = deviceRecord(state, id);
-  const isLeft = (name: string): boolean => name !== target && isAskedAbout(configuration, id, name);
-  if (device.callsOff?.length) noteCallsOff(device, id, device.callsOff.filter(isLeft));
+  const remains = (name: string): boolean => name !== target && isQueriedFor(configuration, id, name);
+  if (device.callsOff?.length) setReportedOff(device, id, device.callsOff.filter(remains));
   if (!device.failedTestFor?.includes(target)) return;
-  device.failedTestFor = device.failedTestFor.filter(isLeft);
-  if (device.failedTestFor.length === 0) noteTrouble(device, null);
+  device.failedTestFor = device.failedTestFor.filter(remains);
+  if (device.failedTestFor.length === 0) setDeviceError(device, null);
 }
 
 /**
@@ -103,10 +104,10 @@ function noteOn({ state, configuration }: ApplyContext, id: string, target: stri
  * an offline node no reply can show that, so trust is restored.
  */
 export function trustDevicesAgain(state: ClusterState, configuration: ClusterConfiguration): void {
-  const members = state.nodes.filter(counts).map(({ name }) => name);
+  const members = state.nodes.filter(isOnline).map(({ name }) => name);
   for (const [id, device] of Object.entries(state.devices)) {
-    const isAsked = (target: string): boolean => members.includes(target) && isAskedAbout(configuration, id, target);
-    noteCallsOff(device, id, device.callsOff?.filter(isAsked) ?? []);
+    const isQueried = (target: string): boolean => members.includes(target) && isQueriedFor(configuration, id, target);
+    setReportedOff(device, id, device.callsOff?.filter(isQueried) ?? []);
     if (!device.failsDespiteChecks && !device.failedTestFor?.length) continue;
     device.failsDespiteChecks = false;
     device.failedTestFor = [];

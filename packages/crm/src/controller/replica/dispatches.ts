@@ -5,8 +5,8 @@ import { suspectUnprobed } from '../instances/launch-failures.ts';
 import { beginOperation, cancelMonitor } from '../instances/operations.ts';
 import { operationsInFlight } from '../instances/queries.ts';
 import type { Dispatch, MessageOf } from '../messages.ts';
-import { counts, plannedRevision } from '../state/cluster-state.ts';
-import { isOvertaken, replaceFollowUps } from '../state/follow-ups.ts';
+import { isOnline, plannedRevision } from '../state/cluster-state.ts';
+import { isAbortedSince, replaceFollowUps } from '../state/follow-ups.ts';
 import { trigger, writeEntry } from '../state/journal.ts';
 import type { ApplyContext } from './context.ts';
 import { startAgain } from './restarts.ts';
@@ -15,13 +15,13 @@ import { startAgain } from './restarts.ts';
 export function applyDispatch(context: ApplyContext, dispatch: Dispatch): void {
   const { state } = context;
   const { followUps } = dispatch;
-  const isCurrent = !isOvertaken(state, dispatch);
+  const isCurrent = !isAbortedSince(state, dispatch);
   const cause = announce(context, dispatch);
   for (const key of dispatch.clearFailCounts) clearFailures(instanceRecord(state, key));
   for (const key of dispatch.reprobes) sendEvent(instanceRecord(state, key), 'REPROBE');
   for (const cancel of dispatch.cancels) cancelMonitor(context, cancel);
-  state.notices = dispatch.notices;
-  for (const key of state.notices.flatMap(({ round }) => round?.instances ?? [])) {
+  state.notifications = dispatch.notifications;
+  for (const key of state.notifications.flatMap(({ round }) => round?.instances ?? [])) {
     instanceRecord(state, key).needsStopNotification = false;
   }
   for (const operation of dispatch.operations) beginOperation(context, operation, cause);
@@ -55,7 +55,7 @@ function announce(context: ApplyContext, { announce: plan, because }: Dispatch):
 export function applySettled(context: ApplyContext, settled: MessageOf<'settled'>): void {
   const { state } = context;
   if (settled.revision !== plannedRevision(state)) return;
-  const online = state.nodes.filter(counts).map(({ name }) => name);
+  const online = state.nodes.filter(isOnline).map(({ name }) => name);
   if (operationsInFlight(state).some(({ node }) => online.includes(node))) return;
   // A restart whose stop is blocked must not leave the resource stopped later: the operator wants it to run.
   if (state.restarts.length > 0) return startAgain(context, state.restarts);
@@ -63,7 +63,7 @@ export function applySettled(context: ApplyContext, settled: MessageOf<'settled'
   state.settled = true;
   state.blocked = settled.blocked.map((entry) => ({ ...entry }));
   state.moves = [];
-  state.notices = [];
+  state.notifications = [];
   for (const instance of state.instances) instance.needsStopNotification = false;
   removeBlankInstances(state);
   state.triggerSeq = null;

@@ -6,26 +6,26 @@ import { isMembershipDurable } from '../authority/durability.ts';
 import { endInstancesOn } from '../instances/node-events.ts';
 import { expireOwnership } from '../instances/ownership.ts';
 import type { Summary } from '../messages.ts';
-import { type ClusterState, counts, isMember } from '../state/cluster-state.ts';
-import { turn } from '../state/follow-ups.ts';
+import { type ClusterState, isMember, isOnline } from '../state/cluster-state.ts';
+import { abortPlan } from '../state/follow-ups.ts';
 import { trigger, writeEntry } from '../state/journal.ts';
 import { type Agreed, isMajority, nextComponent, votersOf } from '../sync/primary-component.ts';
 import { commitProposals, decideProposals } from './changes.ts';
 import type { ApplyContext } from './context.ts';
 import { applyArrival, beginFromDisk } from './manager-restart.ts';
-import { noteToldByAll, recallTold } from './news.ts';
+import { markAlertsShared, mergeAlertedIncidents } from './news.ts';
 import {
   announceConditions,
   applyAbsence,
   determineDc,
-  doubtDepartures,
-  isolatedByWord,
+  invalidateDepartures,
+  markConfirmedOff,
   nodeRecord,
   type Presence,
 } from './presence.ts';
-import { canBeCutOff, carryDoubtOver, isCutOff, noteCutOff } from './unfencing.ts';
+import { canBeFabricFenced, carryOverUnknownAccess, isNodeFabricFenced, markFabricFenced } from './unfencing.ts';
 
-export interface ComponentEntry {
+export interface PartitionEntry {
   readonly agreement: Agreed;
   readonly source: Summary;
   readonly summaries: readonly Summary[];
@@ -36,7 +36,7 @@ export interface ComponentEntry {
   readonly areOthersOff: boolean;
 }
 
-export function enterComponent(context: ApplyContext, entry: ComponentEntry): void {
+export function enterPartition(context: ApplyContext, entry: PartitionEntry): void {
   const { state, writer } = context;
   const { agreement, source, summaries, present, recoveries } = entry;
   for (const node of source.nodes) nodeRecord(state, node.name, node.id);
@@ -50,36 +50,36 @@ export function enterComponent(context: ApplyContext, entry: ComponentEntry): vo
   if (sole) state.soleOnDisk = sole.name;
   // Never reuse an event number that a member has seen, on either side of a partition.
   state.lastSeq = Math.max(...summaries.map((summary) => summary.lastSeq));
-  doubtDivergedMembers(context, agreement);
+  markDivergedUncertain(context, agreement);
   for (const member of present) {
     // After a fault the records of resources may be wrong, and a member without quorum must find all that it has to stop.
     if (!agreement.live || source.hasFault || agreement.behind.includes(member.name)) applyArrival(state, member);
   }
   const names = present.map((member) => member.name);
-  if (!agreement.live) tellNewBeginning(context, entry);
+  if (!agreement.live) logClusterRestart(context, entry);
   noteBoots(state, entry);
   // This peer may have run the cluster while the source's host was down. Although it is a member now, treat its
   // resources as unknown until it has caught up and been probed.
   for (const node of state.nodes)
-    if (names.includes(node.name) && source.rivals.includes(node.name)) node.uncertain = true;
+    if (names.includes(node.name) && source.unobservedPeers.includes(node.name)) node.uncertain = true;
   // In a two-node cluster, a node gets here only after its unobserved peer was confirmed to be off.
-  if (!source.twoNode && recoveries === 0) doubtDepartures(state, source.rivals);
+  if (!source.twoNode && recoveries === 0) invalidateDepartures(state, source.unobservedPeers);
   applyAbsence(state, absentNodes(source, summaries, names), names);
   if (entry.areOthersOff)
-    isolatedByWord(
+    markConfirmedOff(
       state,
       namesOf(state).filter((name) => !names.includes(name)),
     );
-  dropOvertakenRecords(state, entry);
+  dropStaleInstances(state, entry);
   expireOwnership(state);
   announceConditions(state, writer, source.silentMs);
-  recallTold(context, summaries, agreement.live);
-  if (agreement.standing === 'primary') promote(context, names, recoveries);
+  mergeAlertedIncidents(context, summaries, agreement.live);
+  if (agreement.partitionRole === 'primary') becomePrimary(context, names, recoveries);
   // Commit the stored proposals without waiting for disks. They may have been acknowledged, so a member that cannot
   // write must not reject them now. The partition's role was determined above, from the node list before them.
   if (!agreement.live) commitProposals(context);
   state.revision += 1;
-  turn(state);
+  abortPlan(state);
   state.settled = false;
   noteFiles(state, summaries);
   determineDc(state, writer);
@@ -90,16 +90,19 @@ export function enterComponent(context: ApplyContext, entry: ComponentEntry): vo
  * A partition can heal before this side has recorded the peer as lost. That peer may still have started resources on messages that never
  * arrived here, and its own records of them are about to be replaced.
  */
-function doubtDivergedMembers({ state, ringSeq }: ApplyContext, { inStep }: Agreed): void {
+function markDivergedUncertain({ state, ringSeq }: ApplyContext, { inSync }: Agreed): void {
   if (ringSeq === state.component.ringSeq) return;
-  for (const node of state.nodes) if (counts(node) && !inStep.includes(node.name)) node.uncertain = true;
+  for (const node of state.nodes) if (isOnline(node) && !inSync.includes(node.name)) node.uncertain = true;
 }
 
 /**
  * Logs that the cluster has restarted. No member was left to log the loss of the last member, so this event represents
  * the gap and is the cause of the first actions.
  */
-function tellNewBeginning({ state, writer }: ApplyContext, { present, summaries, areOthersOff }: ComponentEntry): void {
+function logClusterRestart(
+  { state, writer }: ApplyContext,
+  { present, summaries, areOthersOff }: PartitionEntry,
+): void {
   if (state.founding === null) return;
   const members = present.map(({ name, id }) => nodeRecord(state, name, id));
   const booted = members
@@ -115,12 +118,12 @@ function tellNewBeginning({ state, writer }: ApplyContext, { present, summaries,
   for (const member of members) member.conditionSeq = seq;
 }
 
-function noteBoots(state: ClusterState, { present, summaries }: ComponentEntry): void {
+function noteBoots(state: ClusterState, { present, summaries }: PartitionEntry): void {
   for (const { name, id, incarnation } of present) {
     const node = nodeRecord(state, name, id);
     const { boot = null, featureLevel = null } = summaries.find((summary) => summary.name === name) ?? {};
     node.featureLevel = featureLevel;
-    carryDoubtOver(state, name, incarnation, node.boot !== boot);
+    carryOverUnknownAccess(state, name, incarnation, node.boot !== boot);
     node.boot = boot;
   }
 }
@@ -130,13 +133,13 @@ function noteBoots(state: ClusterState, { present, summaries }: ComponentEntry):
  * confirmed off then, so their instance records are stale. Keeping the records would make the scheduler stop the
  * instance that now serves clients. Those nodes stay uncertain, so nothing starts until they are probed or fenced.
  */
-function dropOvertakenRecords(state: ClusterState, { agreement, source, summaries }: ComponentEntry): void {
+function dropStaleInstances(state: ClusterState, { agreement, source, summaries }: PartitionEntry): void {
   if (agreement.live) return;
   for (const { component, cameFrom } of summaries) {
     if (cameFrom === null || component.recoveries <= source.component.recoveries) continue;
     for (const { name, uncertain } of state.nodes) {
       if (!uncertain || component.members.includes(name)) continue;
-      endInstancesOn(state, name, isCutOff(state, name));
+      endInstancesOn(state, name, isNodeFabricFenced(state, name));
     }
   }
 }
@@ -150,12 +153,12 @@ const namesOf = ({ nodes }: ClusterState): readonly string[] => nodes.map((node)
 function dropUnacknowledged(state: ClusterState, source: Summary, summaries: readonly Summary[]): void {
   const disks = summaries.filter((summary) => source.component.members.includes(summary.name));
   state.proposals = state.proposals.filter(({ commandId }) =>
-    disks.every((summary) => summary.proposals.includes(commandId) || isInForce(summary, source)),
+    disks.every((summary) => summary.proposals.includes(commandId) || hasLaterVersion(summary, source)),
   );
 }
 
 /** Whether the member has committed a later version than the source. */
-const isInForce = (summary: Summary, source: Summary): boolean =>
+const hasLaterVersion = (summary: Summary, source: Summary): boolean =>
   (summary.lineage.at(-1)?.sequence ?? 0) > (source.lineage.at(-1)?.sequence ?? 0);
 
 /**
@@ -170,7 +173,7 @@ function absentNodes(source: Summary, summaries: readonly Summary[], present: re
 }
 
 /** Makes `members` the primary partition, with a record that is later than all previous records. */
-export function promote(context: ApplyContext, members: readonly string[], recoveries: number): void {
+export function becomePrimary(context: ApplyContext, members: readonly string[], recoveries: number): void {
   const { state, ringSeq, groupChange: change } = context;
   const { configuration } = context;
   // A two-node cluster has no real majority. There, operator recoveries are compared first, and then the latest record
@@ -179,14 +182,14 @@ export function promote(context: ApplyContext, members: readonly string[], recov
     configuration !== null && !configuration.quorum.twoNode && isMajority(votersOf(configuration), members);
   state.component = nextComponent(state.component, { recoveries, ringSeq, change, members }, isOfMajority);
   state.recordedOn = [];
-  noteToldByAll(state);
+  markAlertsShared(state);
   // Pending proposals must be written again, together with the new record. After a crash, a disk without that record
   // would still count toward the previous primary partition.
   for (const proposal of state.proposals) proposal.durableOn = [];
   context.consequences.push({ type: 'component-changed' });
   if (recoveries > 0) {
     // The nodes that are off now may have fabric-fenced these members earlier, and written to the shared disks since.
-    for (const name of members) if (canBeCutOff(configuration, name)) noteCutOff(state, name);
+    for (const name of members) if (canBeFabricFenced(configuration, name)) markFabricFenced(state, name);
     const event = { code: 'partition-allowed', parameters: { nodes: [...members] } } as const;
     trigger(state, writeEntry(state, context.writer, { ...event, data: { recovered: true } }));
   }

@@ -2,7 +2,7 @@
 
 import type { ClusterConfiguration } from '../../configuration/index.ts';
 import { refusalFor } from '../reporting/refusals.ts';
-import { type ClusterState, counts } from '../state/cluster-state.ts';
+import { type ClusterState, isOnline } from '../state/cluster-state.ts';
 import type { RequestOutcome } from './context.ts';
 import { unknownNode } from './names.ts';
 
@@ -17,14 +17,14 @@ export function decideFence(
   if (confirm !== name) return refusalFor('fencing-unconfirmed', { name, confirm });
   if (!configuration.fencing.devices.some((device) => (device.targets as readonly string[]).includes(name)))
     return refusalFor('no-fence-device', { name });
-  const others = state.nodes.filter((node) => counts(node) && node.name !== name);
+  const others = state.nodes.filter((node) => isOnline(node) && node.name !== name);
   if (others.length === 0) return refusalFor('no-node-to-fence-from', { name });
   return {
     summary: { code: 'fencing-requested', parameters: { node: name } },
     node: name,
     durable: true,
     then(seq) {
-      state.fenceRequests.push({ target: name, seq, reason: 'requested by an operator', isRehearsal: false });
+      state.fenceRequests.push({ target: name, seq, reason: 'requested by an operator', isFailoverTest: false });
     },
   };
 }

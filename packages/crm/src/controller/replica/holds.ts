@@ -19,27 +19,27 @@ import { BY_CONFIGURATION, isOfCluster, stopOf, unmanagedBy } from '../state/hol
 import type { Refusal } from './context.ts';
 import { primitivesNamed, unknownNode, unknownResource } from './names.ts';
 
-type Holds = ClusterState['holds'];
-type Held = { readonly holds: Holds; readonly summary: CommandSummary } | Refusal;
-const HOLDING = ['maintenance', 'stop', 'start', 'claim-promotion', 'release-promotion'] as const;
-type HoldingCommand = Extract<ClusterCommand, { type: (typeof HOLDING)[number] }>;
+type OverrideList = ClusterState['holds'];
+type OverrideResult = { readonly holds: OverrideList; readonly summary: CommandSummary } | Refusal;
+const OVERRIDE_COMMANDS = ['maintenance', 'stop', 'start', 'claim-promotion', 'release-promotion'] as const;
+type OverrideCommand = Extract<ClusterCommand, { type: (typeof OVERRIDE_COMMANDS)[number] }>;
 
-export const isHolding = (type: string): boolean => (HOLDING as readonly string[]).includes(type);
-export const isHoldingCommand = (command: ClusterCommand): command is HoldingCommand => isHolding(command.type);
+export const isOverrideType = (type: string): boolean => (OVERRIDE_COMMANDS as readonly string[]).includes(type);
+export const isOverrideCommand = (command: ClusterCommand): command is OverrideCommand => isOverrideType(command.type);
 
 /** Returns the overrides after the command is committed, or a refusal. `at` is the current time. */
-export function heldAfter(
+export function overridesAfter(
   configuration: ClusterConfiguration,
   state: ClusterState,
-  command: HoldingCommand,
-  asked: Requester & Pick<Override, 'at'>,
-): Held {
+  command: OverrideCommand,
+  request: Requester & Pick<Override, 'at'>,
+): OverrideResult {
   const { holds } = state;
-  if (command.type === 'maintenance') return maintenance(configuration, holds, command, asked);
-  if (command.type === 'claim-promotion') return claimPromotion(configuration, holds, command, asked);
+  if (command.type === 'maintenance') return maintenance(configuration, holds, command, request);
+  if (command.type === 'claim-promotion') return claimPromotion(configuration, holds, command, request);
   const { resource } = command;
   if (command.type === 'release-promotion') {
-    const others = holds.filter((hold) => hold.kind !== 'promotion' || hold.resource !== resource);
+    const others = holds.filter((override) => override.kind !== 'promotion' || override.resource !== resource);
     return { holds: others, summary: { code: 'promotion-released', parameters: { resource } } };
   }
   const placed = primitivesNamed(configuration, resource);
@@ -47,9 +47,9 @@ export function heldAfter(
   const refusal = unmanagedRefusal(state, configuration, resource);
   if (command.type === 'start') return start(holds, resource, placed, refusal === null);
   if (refusal) return refusal;
-  const others = holds.filter((hold) => hold.kind !== 'stop' || hold.resource !== resource);
+  const others = holds.filter((override) => override.kind !== 'stop' || override.resource !== resource);
   return {
-    holds: [...others, { kind: 'stop', node: null, resource, ...asked }],
+    holds: [...others, { kind: 'stop', node: null, resource, ...request }],
     summary: { code: 'stop-requested', parameters: { resource } },
   };
 }
@@ -57,16 +57,16 @@ export function heldAfter(
 /** The first claim wins, because after a partition both nodes may consider their own data the latest. */
 function claimPromotion(
   configuration: ClusterConfiguration,
-  holds: Holds,
+  holds: OverrideList,
   { resource, node }: Extract<ClusterCommand, { type: 'claim-promotion' }>,
-  asked: Requester & Pick<Override, 'at'>,
-): Held {
+  request: Requester & Pick<Override, 'at'>,
+): OverrideResult {
   if (!isPromotable(configuration, resource)) return unknownResource(configuration, resource);
   const known = configuration.nodes.map(({ name }) => name as string);
   if (!known.includes(node)) return unknownNode(node, known);
   const summary: CommandSummary = { code: 'promotion-claimed', parameters: { resource, node } };
-  const claim = holds.find((hold) => hold.kind === 'promotion' && hold.resource === resource);
-  if (claim === undefined) return { holds: [...holds, { kind: 'promotion', node, resource, ...asked }], summary };
+  const claim = holds.find((override) => override.kind === 'promotion' && override.resource === resource);
+  if (claim === undefined) return { holds: [...holds, { kind: 'promotion', node, resource, ...request }], summary };
   if (claim.node === node) return { holds, summary };
   return refusalFor('promotion-claimed', { resource, node: claim.node });
 }
@@ -95,10 +95,16 @@ export function unmanagedRefusal(
 }
 
 /** Starting a group starts all of its members, so it also clears the stop overrides of individual members. */
-function start(holds: Holds, resource: string, placed: readonly PlacedPrimitive[], isManaged: boolean): Held {
+function start(
+  holds: OverrideList,
+  resource: string,
+  placed: readonly PlacedPrimitive[],
+  isManaged: boolean,
+): OverrideResult {
   const within = placed.map(({ primitive }) => primitive.id as string);
   const left = holds.filter(
-    (hold) => hold.kind !== 'stop' || (hold.resource !== resource && !within.includes(hold.resource ?? '')),
+    (override) =>
+      override.kind !== 'stop' || (override.resource !== resource && !within.includes(override.resource ?? '')),
   );
   for (const each of placed) {
     const outer = stopOf(left, each);
@@ -111,18 +117,19 @@ function start(holds: Holds, resource: string, placed: readonly PlacedPrimitive[
 
 function maintenance(
   configuration: ClusterConfiguration,
-  holds: Holds,
+  holds: OverrideList,
   { begins, nodes, resources }: Extract<ClusterCommand, { type: 'maintenance' }>,
-  asked: Requester & Pick<Override, 'at'>,
-): Held {
+  request: Requester & Pick<Override, 'at'>,
+): OverrideResult {
   const known = configuration.nodes.map(({ name }) => name as string);
-  const stranger = nodes.find((name) => !known.includes(name));
-  if (stranger !== undefined) return unknownNode(stranger, known);
+  const unknownName = nodes.find((name) => !known.includes(name));
+  if (unknownName !== undefined) return unknownNode(unknownName, known);
   const unknown = resources.find((name) => primitivesNamed(configuration, name).length === 0);
   if (unknown !== undefined) return unknownResource(configuration, unknown);
   const isWhole = nodes.length + resources.length === 0;
-  const isNamed = (hold: Override): boolean =>
-    (hold.node !== null && nodes.includes(hold.node)) || (hold.resource !== null && resources.includes(hold.resource));
+  const isNamed = (override: Override): boolean =>
+    (override.node !== null && nodes.includes(override.node)) ||
+    (override.resource !== null && resources.includes(override.resource));
   const targets = [...nodes, ...resources];
   if (begins) {
     const scopes = [
@@ -131,18 +138,18 @@ function maintenance(
       ...resources.map((resource) => ({ node: null, resource })),
     ];
     const others = holds.filter(
-      (hold) => hold.kind !== 'maintenance' || !(isWhole ? isOfCluster(hold) : isNamed(hold)),
+      (override) => override.kind !== 'maintenance' || !(isWhole ? isOfCluster(override) : isNamed(override)),
     );
-    const begun = scopes.map((scope): Override => ({ kind: 'maintenance', ...scope, ...asked }));
+    const begun = scopes.map((scope): Override => ({ kind: 'maintenance', ...scope, ...request }));
     return { holds: [...others, ...begun], summary: { code: 'maintenance-started', parameters: { targets } } };
   }
-  const left = holds.filter((hold) => hold.kind !== 'maintenance' || !(isWhole || isNamed(hold)));
+  const left = holds.filter((override) => override.kind !== 'maintenance' || !(isWhole || isNamed(override)));
   const remaining = left.filter(({ kind }) => kind === 'maintenance').map(({ node, resource }) => node ?? resource);
   return { holds: left, summary: { code: 'maintenance-ended', parameters: { targets, remaining } } };
 }
 
 /** Returns the overrides whose nodes and resources are still configured. */
-export const heldIn = (configuration: ClusterConfiguration, holds: Holds): Holds =>
+export const configuredOverrides = (configuration: ClusterConfiguration, holds: OverrideList): OverrideList =>
   holds.filter(
     ({ node, resource }) =>
       (node === null || configuration.nodes.some(({ name }) => name === node)) &&
@@ -153,7 +160,7 @@ export const heldIn = (configuration: ClusterConfiguration, holds: Holds): Holds
  * Refuses to remove or rename a node or resource that has a promotion claim, or returns `null`. The claim would be
  * lost, and a node with stale data could be promoted without an operator's consent.
  */
-export function lostClaimRefusal(after: ClusterConfiguration, holds: Holds): Refusal | null {
+export function lostClaimRefusal(after: ClusterConfiguration, holds: OverrideList): Refusal | null {
   for (const { kind, node, resource } of holds) {
     if (kind !== 'promotion' || resource === null) continue;
     const isKept = isPromotable(after, resource);

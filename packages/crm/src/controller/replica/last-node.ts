@@ -8,7 +8,7 @@ import type { ClusterConfiguration } from '../../configuration/index.ts';
 import { wouldHaveQuorum } from '../authority/authority.ts';
 import { activityOf } from '../planning/activity.ts';
 import { refusalFor } from '../reporting/refusals.ts';
-import { counts, isLeaving } from '../state/cluster-state.ts';
+import { isLeaving, isOnline } from '../state/cluster-state.ts';
 import type { ApplyContext, Refusal } from './context.ts';
 
 /**
@@ -27,28 +27,28 @@ export function lastNodeRefusal(
     ({ name, condition }) =>
       (condition === 'online' || condition === 'joining') && !attributes[name]?.standby && !names.includes(name),
   );
-  return isAnyLeft ? null : endOfServices(context, configuration, `last-node-${command}`, names);
+  return isAnyLeft ? null : serviceStopRefusal(context, configuration, `last-node-${command}`, names);
 }
 
 /** Refuses the sender's shutdown if it would cost the quorum while other nodes are leaving, or returns `null`. */
 export function lastVoteRefusal(context: ApplyContext, configuration: ClusterConfiguration): Refusal | null {
   const { state, sender } = context;
   if (configuration.defaults.withoutQuorum !== 'stop') return null;
-  const others = state.nodes.filter((node) => counts(node) && node.name !== sender);
+  const others = state.nodes.filter((node) => isOnline(node) && node.name !== sender);
   const staying = others.filter((node) => !isLeaving(node)).map(({ name }) => name);
   if (staying.length === others.length || wouldHaveQuorum(configuration, { voters: staying })) return null;
-  return endOfServices(context, configuration, 'last-vote', [sender]);
+  return serviceStopRefusal(context, configuration, 'last-vote', [sender]);
 }
 
 /** Returns a refusal that lists all running managed resources, or `null` if there are none. */
-function endOfServices(
-  { state, writer, standing }: ApplyContext,
+function serviceStopRefusal(
+  { state, writer, partitionRole }: ApplyContext,
   configuration: ClusterConfiguration,
   code: 'last-node-standby' | 'last-node-leave' | 'last-vote',
   nodes: readonly string[],
 ): Refusal | null {
-  if (standing !== 'primary') return null;
-  const present = state.nodes.filter(counts).map(({ name }) => name);
+  if (partitionRole !== 'primary') return null;
+  const present = state.nodes.filter(isOnline).map(({ name }) => name);
   const ended = [...activityOf(state, configuration, writer.epochMs).values()]
     .filter(({ instances }) =>
       instances.some(({ managed, activeOn }) => managed && activeOn.some((name) => present.includes(name))),

@@ -17,7 +17,7 @@ import { trigger, type Writer, writeEntry } from '../state/journal.ts';
 import { disproveFencing } from './fencing.ts';
 import { beginProbation } from './power-on.ts';
 import { determineDc, nodeRecord, noteFenced, type Presence } from './presence.ts';
-import { doubtAccess, FORGOTTEN, isCutOff } from './unfencing.ts';
+import { ACCESS_UNKNOWN, isNodeFabricFenced, markAccessUnknown } from './unfencing.ts';
 
 /** Marks a node as present but not caught up. Its resources count as possibly running until they are probed. */
 export function applyArrival(state: ClusterState, arrival: Presence): void {
@@ -44,7 +44,7 @@ export function applyCaughtUp(state: ClusterState, name: string, writer: Writer)
   // Other messages of a fenced node can be delivered after the fencing result. A `caught-up` message for this epoch
   // cannot, so it proves that the fenced incarnation is still running.
   if (node.incarnation !== null && node.fencedIncarnation === node.incarnation) {
-    if (isCutOff(state, name)) noteFenced(node, null, null);
+    if (isNodeFabricFenced(state, name)) noteFenced(node, null, null);
     else disproveFencing(state, node, writer);
   }
   sendNodeEvent(state, node, 'CAUGHT_UP');
@@ -71,7 +71,7 @@ export function beginFromDisk(state: ClusterState): void {
   state.fenceRequests = [];
   state.moves = [];
   state.restarts = [];
-  state.notices = [];
+  state.notifications = [];
   state.blocked = [];
   state.takeoverGaps = null;
   state.triggerSeq = null;
@@ -82,6 +82,6 @@ export function beginFromDisk(state: ClusterState): void {
   noteStateFromDisk(state);
   for (const node of state.nodes) {
     node.uncertain = node.condition !== 'fenced' && node.condition !== 'left';
-    doubtAccess(state, node.name, FORGOTTEN);
+    markAccessUnknown(state, node.name, ACCESS_UNKNOWN);
   }
 }

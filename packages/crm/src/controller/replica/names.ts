@@ -38,6 +38,6 @@ export function nameOfId(
   configuration: ClusterConfiguration | null,
   roster: readonly { readonly name: string; readonly id: number }[],
 ): string {
-  const isIt = (node: { readonly id: number }): boolean => node.id === id;
-  return (configuration?.nodes.find(isIt) ?? roster.find(isIt))?.name ?? `node-${id}`;
+  const hasId = (node: { readonly id: number }): boolean => node.id === id;
+  return (configuration?.nodes.find(hasId) ?? roster.find(hasId))?.name ?? `node-${id}`;
 }

@@ -1,29 +1,35 @@
 /** Applies the DC's updates to service incidents, and tracks the alerts that have not been delivered yet. */
 import type { MessageOf, Summary } from '../messages.ts';
-import { owedAfter } from '../news/selection.ts';
+import { alertsCausedBy } from '../news/selection.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import { writeEntry } from '../state/journal.ts';
-import { NEWS_MS, OWED_MAX, type OwedAlert, type Subject, type Trouble } from '../state/troubles.ts';
+import {
+  ALERT_MAX_AGE_MS,
+  PENDING_ALERTS_MAX,
+  type PendingAlert,
+  type ServiceIncident,
+  type Subject,
+} from '../state/troubles.ts';
 import type { ApplyContext } from './context.ts';
 
-export function applyNews(context: ApplyContext, news: MessageOf<'news'>): void {
-  const { state, standing, writer } = context;
-  const changed = news.troubles.map((trouble): Trouble => {
-    const before = state.troubles.find(({ subject }) => subject === trouble.subject);
-    const isFirstTold = trouble.isTold && before?.isTold !== true;
-    return { ...trouble, isToldApart: isFirstTold ? standing !== 'primary' : (before?.isToldApart ?? false) };
+export function applyIncidentUpdate(context: ApplyContext, update: MessageOf<'news'>): void {
+  const { state, partitionRole, writer } = context;
+  const changed = update.troubles.map((incident): ServiceIncident => {
+    const before = state.troubles.find(({ subject }) => subject === incident.subject);
+    const isFirstAlert = incident.isTold && before?.isTold !== true;
+    return { ...incident, isToldApart: isFirstAlert ? partitionRole !== 'primary' : (before?.isToldApart ?? false) };
   });
-  const gone = new Set<Subject>([...news.ended, ...changed.map(({ subject }) => subject)]);
+  const gone = new Set<Subject>([...update.ended, ...changed.map(({ subject }) => subject)]);
   state.troubles = [...state.troubles.filter(({ subject }) => !gone.has(subject)), ...changed];
-  if (news.takeoverGaps !== undefined) state.takeoverGaps = news.takeoverGaps;
-  for (const { event, ...about } of news.entries) writeEntry(state, writer, { ...about, ...event });
+  if (update.takeoverGaps !== undefined) state.takeoverGaps = update.takeoverGaps;
+  for (const { event, ...about } of update.entries) writeEntry(state, writer, { ...about, ...event });
 }
 
 export function applyAlertsDelivered({ state }: ApplyContext, { deliveries }: MessageOf<'alerts-delivered'>): void {
-  state.newsRevisions += 1;
-  const isDelivered = (owed: OwedAlert): boolean =>
-    deliveries.some(({ alert, seq }) => alert === owed.alert && seq === owed.seq);
-  state.owedAlerts = state.owedAlerts.filter((owed) => !isDelivered(owed));
+  state.alertRevisions += 1;
+  const isDelivered = (pending: PendingAlert): boolean =>
+    deliveries.some(({ alert, seq }) => alert === pending.alert && seq === pending.seq);
+  state.owedAlerts = state.owedAlerts.filter((pending) => !isDelivered(pending));
 }
 
 /**
@@ -31,10 +37,10 @@ export function applyAlertsDelivered({ state }: ApplyContext, { deliveries }: Me
  * recovery alert. If the winning state has no such incident, the service is considered healthy, unless that state was
  * loaded from disk (`isLive` is false).
  */
-export function recallTold(context: ApplyContext, summaries: readonly Summary[], isLive: boolean): void {
+export function mergeAlertedIncidents(context: ApplyContext, summaries: readonly Summary[], isLive: boolean): void {
   const { state, writer } = context;
-  for (const subject of new Set(summaries.flatMap(({ toldApart }) => toldApart))) {
-    const known = state.troubles.find((trouble) => trouble.subject === subject);
+  for (const subject of new Set(summaries.flatMap(({ alertedOutsidePrimary }) => alertedOutsidePrimary))) {
+    const known = state.troubles.find((incident) => incident.subject === subject);
     if (known?.isTold) continue;
     const { epochMs } = writer;
     const unknown = {
@@ -48,7 +54,7 @@ export function recallTold(context: ApplyContext, summaries: readonly Summary[],
       overMs: isLive ? epochMs : null,
     };
     state.troubles = [
-      ...state.troubles.filter((trouble) => trouble !== known),
+      ...state.troubles.filter((incident) => incident !== known),
       { ...unknown, ...known, isTold: true, isToldApart: true },
     ];
   }
@@ -57,13 +63,13 @@ export function recallTold(context: ApplyContext, summaries: readonly Summary[],
 /**
  * Marks all alerted incidents as known to the primary partition. Members that join later receive them with the state.
  */
-export function noteToldByAll(state: ClusterState): void {
+export function markAlertsShared(state: ClusterState): void {
   if (!state.troubles.some(({ isToldApart }) => isToldApart)) return;
-  state.troubles = state.troubles.map((trouble) => ({ ...trouble, isToldApart: false }));
+  state.troubles = state.troubles.map((incident) => ({ ...incident, isToldApart: false }));
 }
 
 /** Queues the alerts for the events that were logged since the last call, and drops expired and excess alerts. */
-export function oweAlerts({ state, configuration, writer }: ApplyContext): void {
+export function queueAlerts({ state, configuration, writer }: ApplyContext): void {
   if (state.lastSeq === state.alertedSeq) return;
   const since = state.alertedSeq;
   state.alertedSeq = state.lastSeq;
@@ -72,12 +78,14 @@ export function oweAlerts({ state, configuration, writer }: ApplyContext): void 
   const first = state.journal.findLastIndex(({ seq }) => seq <= since) + 1;
   const fresh = state.journal
     .slice(first)
-    .flatMap((entry) => alerts.flatMap((alert) => owedAfter(state.journal, alert, entry)))
-    .map(({ alert, seq }): OwedAlert => ({ alert, seq, atMs: writer.epochMs }));
-  const isConfigured = ({ alert }: OwedAlert): boolean => alerts.some(({ id }) => id === alert);
-  const known = state.owedAlerts.filter((owed) => isConfigured(owed) && writer.epochMs - owed.atMs <= NEWS_MS);
+    .flatMap((entry) => alerts.flatMap((alert) => alertsCausedBy(state.journal, alert, entry)))
+    .map(({ alert, seq }): PendingAlert => ({ alert, seq, atMs: writer.epochMs }));
+  const isConfigured = ({ alert }: PendingAlert): boolean => alerts.some(({ id }) => id === alert);
+  const known = state.owedAlerts.filter(
+    (pending) => isConfigured(pending) && writer.epochMs - pending.atMs <= ALERT_MAX_AGE_MS,
+  );
   if (fresh.length === 0 && known.length === state.owedAlerts.length) return;
   const counted = Map.groupBy([...known, ...fresh], ({ alert }) => alert);
-  const kept = new Set([...counted.values()].flatMap((owed) => owed.slice(-OWED_MAX)));
-  state.owedAlerts = [...known, ...fresh].filter((owed) => kept.has(owed));
+  const kept = new Set([...counted.values()].flatMap((pending) => pending.slice(-PENDING_ALERTS_MAX)));
+  state.owedAlerts = [...known, ...fresh].filter((pending) => kept.has(pending));
 }

@@ -36,10 +36,10 @@ export function applyObserved(context: ApplyContext, observed: Observed): void {
     trigger(state, seq);
   }
   const node = findNode(state, sender);
-  if (node && observed.disk !== undefined) node.diskTrouble = observed.disk;
-  if (node && observed.impairment !== undefined) noteImpairment(context, node, observed.impairment);
-  if (node && observed.alertTrouble !== undefined) node.alertTrouble = observed.alertTrouble;
-  if (observed.copies !== undefined) applyCopies(context, observed.copies);
+  if (node && observed.disk !== undefined) node.diskError = observed.disk;
+  if (node && observed.networkFailure !== undefined) noteNetworkState(context, node, observed.networkFailure);
+  if (node && observed.alertError !== undefined) node.alertError = observed.alertError;
+  if (observed.copies !== undefined) applyVolumeStates(context, observed.copies);
   const { fileDigest } = observed;
   if (fileDigest !== undefined)
     state.files = state.files.map((file) => (file.node === sender ? { ...file, digest: fileDigest } : file));
@@ -50,11 +50,11 @@ export function applyObserved(context: ApplyContext, observed: Observed): void {
 const FAILED_BEFORE_MS = 5000;
 
 /** Records a network failure or recovery. A recovery clears the node's resource failures from during the outage. */
-function noteImpairment({ state, writer }: ApplyContext, node: NodeRecord, impairment: string | null): void {
-  const sinceMs = node.impairedSinceMs;
-  const wasBroken = node.impairment !== null;
-  node.impairment = impairment;
-  node.impairedSinceMs = impairment === null ? null : (sinceMs ?? writer.epochMs);
+function noteNetworkState({ state, writer }: ApplyContext, node: NodeRecord, impairment: string | null): void {
+  const sinceMs = node.networkFailedSinceMs;
+  const wasBroken = node.networkFailure !== null;
+  node.networkFailure = impairment;
+  node.networkFailedSinceMs = impairment === null ? null : (sinceMs ?? writer.epochMs);
   if (wasBroken === (impairment !== null)) return;
   const log = (event: ClusterEvent): void => trigger(state, writeEntry(state, writer, { ...event, node: node.name }));
   if (impairment !== null) return log({ code: 'network-failed', parameters: { node: node.name, reason: impairment } });
@@ -66,7 +66,7 @@ function noteImpairment({ state, writer }: ApplyContext, node: NodeRecord, impai
 }
 
 /** Stores the state of the sender's replicated volumes for the status, and logs the significant changes. */
-function applyCopies({ state, writer, sender }: ApplyContext, copies: readonly ReplicatedCopy[]): void {
+function applyVolumeStates({ state, writer, sender }: ApplyContext, copies: readonly ReplicatedCopy[]): void {
   const before = state.copies[sender] ?? [];
   state.copies = { ...state.copies, [sender]: copies };
   for (const copy of copies) {

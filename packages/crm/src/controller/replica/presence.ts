@@ -8,7 +8,7 @@ import { mayRunOn } from '../instances/queries.ts';
 import type { AbsentNode, MessageOf, Summary } from '../messages.ts';
 import { type ConditionEvent, type NodeCondition, nextCondition } from '../nodes/node-machine.ts';
 import { sendNodeEvent } from '../nodes/transitions.ts';
-import { type ClusterState, counts, findNode, hasDeadline, type NodeRecord } from '../state/cluster-state.ts';
+import { type ClusterState, findNode, hasDeadline, isOnline, type NodeRecord } from '../state/cluster-state.ts';
 import { type EntryDraft, trigger, type Writer, writeEntry } from '../state/journal.ts';
 import type { ApplyContext } from './context.ts';
 
@@ -29,17 +29,17 @@ export function nodeRecord(state: ClusterState, name: string, id: number): NodeR
     incarnation: null,
     memberSince: 0,
     conditionSeq: null,
-    diskTrouble: null,
-    impairment: null,
-    impairedSinceMs: null,
-    alertTrouble: null,
+    diskError: null,
+    networkFailure: null,
+    networkFailedSinceMs: null,
+    alertError: null,
     boot: null,
     featureLevel: null,
     isOnRecord: false,
-    isGivenUp: false,
+    hasMissedDeadline: false,
     fencedIncarnation: null,
     fencedBy: null,
-    struckLateMs: 0,
+    lateFencingMs: 0,
     backByMs: 0,
     uncertain: false,
     heldAtLoss: 0,
@@ -55,11 +55,11 @@ function eventOf(node: NodeRecord, report: AbsentNode): ConditionEvent {
   switch (report.state) {
     // A node that has missed its deadline stays lost until it has caught up, or a crashing manager would reset the wait.
     case 'without-manager':
-      return node.isGivenUp ? 'UNREACHABLE' : 'MANAGER_EXITED';
+      return node.hasMissedDeadline ? 'UNREACHABLE' : 'MANAGER_EXITED';
     case 'left':
       if (node.featureLevel !== null) return 'SHUT_DOWN';
       // The node has not joined since the stored state was converted, so no record says what it left running.
-      return node.isGivenUp ? 'UNREACHABLE' : 'NOT_SEEN_YET';
+      return node.hasMissedDeadline ? 'UNREACHABLE' : 'NOT_SEEN_YET';
     case 'fenced':
       return report.incarnation !== null && report.incarnation === node.incarnation ? 'REPORTED_FENCED' : 'UNREACHABLE';
     case 'lost':
@@ -76,10 +76,10 @@ export const conditionAfter = (node: NodeRecord, report: AbsentNode): NodeCondit
 /** Applies the ring's reports about nodes that are not in the group. Returns whether anything changed. */
 export function applyAbsence(state: ClusterState, absent: Summary['absent'], present: readonly string[]): boolean {
   let changed = false;
-  for (const word of absent) {
-    const node = findNode(state, word.name);
-    if (!node || present.includes(word.name)) continue;
-    const event = eventOf(node, word);
+  for (const report of absent) {
+    const node = findNode(state, report.name);
+    if (!node || present.includes(report.name)) continue;
+    const event = eventOf(node, report);
     if (!sendNodeEvent(state, node, event)) continue;
     changed = true;
     if (event === 'REPORTED_FENCED') noteFenced(node, node.incarnation, null);
@@ -97,14 +97,14 @@ export function noteFenced(node: NodeRecord, incarnation: number | null, device:
  * Marks nodes that had left or were fenced as possibly running resources again. The cluster waits for them, and fences
  * them if they do not join.
  */
-export function doubtDepartures(state: ClusterState, names: readonly string[]): void {
+export function invalidateDepartures(state: ClusterState, names: readonly string[]): void {
   for (const node of state.nodes) {
     if (names.includes(node.name) && sendNodeEvent(state, node, 'RECORD_OUTDATED')) noteFenced(node, null, null);
   }
 }
 
 /** Marks absent nodes as fenced because an operator or a fence device has confirmed that they are off. */
-export function isolatedByWord(state: ClusterState, off: readonly string[]): void {
+export function markConfirmedOff(state: ClusterState, off: readonly string[]): void {
   for (const node of state.nodes) {
     if (!off.includes(node.name) || node.condition === 'never-seen') continue;
     if (node.condition === 'left' && mayRunOn(state, node.name).length === 0) continue;
@@ -118,15 +118,15 @@ export function isolatedByWord(state: ClusterState, off: readonly string[]): voi
  * operator. Members whose partition role is `apart` wait for all absent nodes, whatever their recorded condition,
  * because those nodes may have formed a primary partition since.
  */
-export const awaitedNodes = ({
+export const pendingAbsentNodes = ({
   state,
-  standing,
+  partitionRole,
   members,
 }: Pick<ApplyContext, 'state' | 'standing' | 'members'>): readonly NodeRecord[] =>
   state.nodes.filter(
     ({ name, condition }) =>
       !members.includes(name) &&
-      (standing === 'apart' ||
+      (partitionRole === 'apart' ||
         ['lost', 'awaited', 'manager-gone'].includes(condition) ||
         (condition === 'left' && mayRunOn(state, name).length > 0)),
   );
@@ -144,7 +144,7 @@ export function applyOverdue(context: ApplyContext, overdue: MessageOf<'overdue'
   const node = findNode(state, overdue.node);
   if (!node || node.incarnation !== overdue.incarnation || !hasDeadline(node)) return;
   const code = node.condition === 'awaited' ? 'node-overdue' : 'manager-overdue';
-  node.isGivenUp = true;
+  node.hasMissedDeadline = true;
   sendNodeEvent(state, node, 'DEADLINE_MISSED');
   node.conditionSeq = writeEntry(state, writer, {
     code,
@@ -172,7 +172,7 @@ function conditionEntry(state: ClusterState, node: NodeRecord, silentMs: number 
     case 'lost':
       return {
         ...about,
-        code: node.isGivenUp ? 'node-not-rejoined' : 'node-unresponsive',
+        code: node.hasMissedDeadline ? 'node-not-rejoined' : 'node-unresponsive',
         data: silentMs === undefined ? {} : { silentMs },
       };
     case 'fenced':
@@ -190,7 +190,7 @@ function conditionEntry(state: ClusterState, node: NodeRecord, silentMs: number 
 
 /** Returns the online nodes, longest-standing member first. The lowest id breaks ties. */
 export const membersByRank = (state: ClusterState): readonly NodeRecord[] =>
-  state.nodes.filter(counts).sort((left, right) => left.memberSince - right.memberSince || left.id - right.id);
+  state.nodes.filter(isOnline).sort((left, right) => left.memberSince - right.memberSince || left.id - right.id);
 
 /** The first of {@link membersByRank} is the DC. */
 export function determineDc(state: ClusterState, writer: Writer): void {

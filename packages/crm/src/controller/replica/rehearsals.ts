@@ -17,7 +17,7 @@ type Report = Extract<ClusterCommand, { type: 'report-rehearsal' }>;
  * Validates a failover test. It is refused if a resource could not fail over, or if it was submitted on the target,
  * because the submitting node must survive to report the result.
  */
-export function decideRehearsal(
+export function decideFailoverTest(
   context: ApplyContext,
   configuration: ClusterConfiguration,
   name: string,
@@ -37,12 +37,12 @@ export function decideRehearsal(
     ...fencing,
     summary: { code: 'failover-test-started', parameters: { node: name } },
     then(seq) {
-      state.fenceRequests.push({ target: name, seq, reason: 'failover test', isRehearsal: true });
+      state.fenceRequests.push({ target: name, seq, reason: 'failover test', isFailoverTest: true });
     },
   };
 }
 
-export function noteRehearsal({ state, writer }: ApplyContext, report: Report): RequestOutcome {
+export function recordFailoverTest({ state, writer }: ApplyContext, report: Report): RequestOutcome {
   const { node, awayMs, slowest, isBack, failure } = report;
   return {
     summary: failure

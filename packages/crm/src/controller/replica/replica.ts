@@ -13,26 +13,26 @@ import { isMembershipDurable } from '../authority/durability.ts';
 import { probeAfterSenders, sendersIn } from '../instances/migrations.ts';
 import type { Envelope, MessageOf, Snapshot, Summary } from '../messages.ts';
 import { refusalFor } from '../reporting/refusals.ts';
-import { type ClusterState, counts, emptyState, findNode } from '../state/cluster-state.ts';
+import { type ClusterState, emptyState, findNode, isOnline } from '../state/cluster-state.ts';
 import { type Writer, writeEntry } from '../state/journal.ts';
 import { epochOf, ringText } from '../sync/epoch.ts';
 import { requiredFeatureLevel } from '../sync/feature-level.ts';
 import { Integrity } from '../sync/integrity.ts';
-import { type Agreed, goOnRegardless, isMajority, type Standing } from '../sync/primary-component.ts';
-import { rivalsOf } from '../sync/rivals.ts';
+import { type Agreed, forceAgreement, isMajority, type PartitionRole } from '../sync/primary-component.ts';
+import { unobservedPeersOf } from '../sync/rivals.ts';
 import { type SyncRound, splitSnapshot, startRound, takePart, takeSummary } from '../sync/round.ts';
 import { isAdmitted } from './admission.ts';
 import { applyMessage } from './apply.ts';
 import { adoptConfiguration } from './changes.ts';
-import type { ApplyContext, Consequence, Environment, Refusal, Whereabouts } from './context.ts';
-import { enterComponent, promote } from './enter-component.ts';
+import type { ApplyContext, Consequence, Environment, Refusal, ResourceLocations } from './context.ts';
+import { becomePrimary, enterPartition } from './enter-component.ts';
 import { nameOfId } from './names.ts';
-import { oweAlerts } from './news.ts';
+import { queueAlerts } from './news.ts';
 import { isAlone, type Presence } from './presence.ts';
 import { recoveryRefusal } from './requests.ts';
 import { followRestarts } from './restarts.ts';
-import { canBeCutOff } from './unfencing.ts';
-import { foundBy } from './whereabouts.ts';
+import { canBeFabricFenced } from './unfencing.ts';
+import { locationsBeforeCommand } from './whereabouts.ts';
 
 /** A member's identity and local settings, mostly from its own configuration file. */
 export interface Membership {
@@ -49,21 +49,21 @@ export interface Membership {
 }
 
 /** This member's view of the ring at the time of a membership change. */
-export type Sight = Pick<Summary, 'incarnation' | 'absent' | 'silentMs'>;
+export type LocalRingView = Pick<Summary, 'incarnation' | 'absent' | 'silentMs'>;
 
 /** The conditions that prevent this member from starting with its stored state. See `sync/former-nodes.ts`. */
-type Restraint = Pick<Summary, 'isListening' | 'estrangement'>;
+type StartupBlockers = Pick<Summary, 'isListening' | 'estrangement'>;
 
 /** The decision by which the members of an epoch stopped waiting for the absent nodes. */
-interface GoingOn extends Pick<MessageOf<'go-on'>, 'recovery'> {
+interface ContinueDecision extends Pick<MessageOf<'go-on'>, 'recovery'> {
   readonly areOthersOff: boolean;
   readonly writer: Writer;
-  readonly found: Whereabouts | null;
+  readonly priorLocations: ResourceLocations | null;
 }
 
-const WORD_OVERTAKEN: Refusal = refusalFor('confirmation-outdated', {});
+const CONFIRMATION_OUTDATED: Refusal = refusalFor('confirmation-outdated', {});
 
-const isWordTaken = (context: ApplyContext, body: Envelope['body']): boolean =>
+const isAcceptedRecovery = (context: ApplyContext, body: Envelope['body']): boolean =>
   body.type === 'command' && body.command.type === 'recover' && recoveryRefusal(context, body.command.confirm) === null;
 
 export class Replica {
@@ -72,7 +72,7 @@ export class Replica {
   epoch = '';
   members: readonly GroupMember[] = [];
   /** The role of this partition. Valid only while this member is in sync; until then it acts as `apart`. */
-  standing: Standing = 'apart';
+  partitionRole: PartitionRole = 'apart';
   /** Whether an operator's confirmation made this partition primary in the current epoch, regardless of its votes. */
   isRecovered = false;
   round: SyncRound | null = null;
@@ -87,11 +87,11 @@ export class Replica {
    * Identifies the history of this live replica: replicas with the same value are equal. `null` if the replica is not
    * live, for example because it was just loaded from disk.
    */
-  #past: string | null = null;
+  #historyId: string | null = null;
   /** A transitional configuration was delivered. Until the next regular one, the order may have gaps: messages of departed members. */
   #isTransitional = false;
-  #goingOn: GoingOn | null = null;
-  #restraint: Restraint = { isListening: false, estrangement: null };
+  #continueDecision: ContinueDecision | null = null;
+  #startupBlockers: StartupBlockers = { isListening: false, nodeListConflict: null };
   /** The summary that this member sent in the current epoch. */
   #summary: Summary | null = null;
   #ring = '';
@@ -127,13 +127,13 @@ export class Replica {
   }
 
   /** Whether this member's state is the group's, in the present epoch. */
-  get inStep(): boolean {
+  get inSync(): boolean {
     return this.#agreedIn !== null && this.#agreedIn === this.epoch;
   }
 
   /** Whether this member is in sync and belongs to the primary partition. */
   get isPrimary(): boolean {
-    return this.inStep && this.standing === 'primary';
+    return this.inSync && this.partitionRole === 'primary';
   }
 
   /** The nodes of the current configuration, or of the local file if there is no configuration yet. */
@@ -143,7 +143,7 @@ export class Replica {
   }
 
   /** Whether this member has the lowest id. That member sends the reports that would be the same from all members. */
-  get speaksFirst(): boolean {
+  get isLowestMember(): boolean {
     return Math.min(...this.members.map(({ node }) => node)) === this.#self.id;
   }
 
@@ -166,9 +166,9 @@ export class Replica {
       set configuration(configuration) {
         replica.configuration = configuration;
       },
-      standing: this.inStep ? this.standing : 'apart',
+      partitionRole: this.inSync ? this.partitionRole : 'apart',
       // The decisions of an epoch take effect only after its members have agreed, and only while each sees the same messages.
-      epoch: this.inStep && !this.#isTransitional ? this.epoch : '',
+      epoch: this.inSync && !this.#isTransitional ? this.epoch : '',
       ring: this.#ring,
       ringSeq: this.#ringSeq,
       groupChange: this.#groupChange,
@@ -192,10 +192,10 @@ export class Replica {
   }
 
   /** Begins a new epoch after a membership change, and sends this member's summary. */
-  takeMembers(configuration: GroupConfiguration, sight: Sight): void {
+  takeMembers(configuration: GroupConfiguration, ringView: LocalRingView): void {
     this.#leaveEpoch();
     this.isRecovered = false;
-    this.#goingOn = null;
+    this.#continueDecision = null;
     this.members = configuration.members;
     this.#ring = ringText(configuration.ring);
     this.#ringSeq = configuration.ring.seq;
@@ -206,7 +206,7 @@ export class Replica {
       this.epoch,
       this.members.map((member) => member.node),
     );
-    this.#summary = this.#summarize(sight);
+    this.#summary = this.#summarize(ringView);
     this.consequences.push({ type: 'send', body: this.#summary });
   }
 
@@ -214,10 +214,10 @@ export class Replica {
    * Updates the conditions that prevent a start from disk. If the members have not started yet, this member sends its
    * summary again, and they repeat the agreement.
    */
-  holdBack(restraint: Restraint): void {
-    this.#restraint = restraint;
+  setStartupBlockers(blockers: StartupBlockers): void {
+    this.#startupBlockers = blockers;
     if (this.#summary?.cameFrom !== null || this.round?.agreement?.kind === 'agreed') return;
-    this.consequences.push({ type: 'send', body: { ...this.#summary, ...restraint } });
+    this.consequences.push({ type: 'send', body: { ...this.#summary, ...blockers } });
   }
 
   /**
@@ -226,24 +226,25 @@ export class Replica {
    */
   #leaveEpoch(): void {
     const { round } = this;
-    if (this.#past === null || !round || this.inStep) return;
-    this.#past = this.#environment.digest(`${this.#past} ${this.epoch}`);
+    if (this.#historyId === null || !round || this.inSync) return;
+    this.#historyId = this.#environment.digest(`${this.#historyId} ${this.epoch}`);
     for (const held of round.held.splice(0)) this.#apply(held);
   }
 
-  #summarize(sight: Sight): Summary {
+  #summarize(ringView: LocalRingView): Summary {
     const { name, boot, file, shared } = this.#self;
     const { state, configuration } = this;
     const digest = (state.founding && this.fileDigest) ?? file.digest;
     const fencing = configuration?.fencing.enabled ?? true;
     const isOnRecord = configuration === null || isMembershipDurable(state, configuration);
-    const canBeOverruled = this.#past !== null && !(isOnRecord && isMajority(this.roster, state.component.members));
+    const canBeOverruled =
+      this.#historyId !== null && !(isOnRecord && isMajority(this.roster, state.component.members));
     return {
       type: 'summary',
       epoch: this.epoch,
       name,
-      ...sight,
-      cameFrom: this.#past,
+      ...ringView,
+      cameFrom: this.#historyId,
       component: {
         ...state.component,
         majority: { ...state.component.majority },
@@ -264,23 +265,24 @@ export class Replica {
       waitForAll: this.#self.waitForAll,
       fencing,
       boot,
-      rivals: fencing && this.#past === null ? rivalsOf(state, this.#self) : [],
-      mayBeCutOff: this.#mayBeCutOff,
-      ...this.#restraint,
+      unobservedPeers: fencing && this.#historyId === null ? unobservedPeersOf(state, this.#self) : [],
+      mayBeFabricFenced: this.#mayBeFabricFenced,
+      ...this.#startupBlockers,
       featureLevel: this.#environment.featureLevel,
       hasFault: this.integrity.fault !== null,
       requiredLevel: requiredFeatureLevel(state, this.#environment),
-      toldApart: state.troubles
+      alertedOutsidePrimary: state.troubles
         .filter(({ isTold, isToldApart }) => isToldApart || (isTold && canBeOverruled))
         .map(({ subject }) => subject),
     };
   }
 
   /** Whether a node that this member lost contact with may have fabric-fenced this member. */
-  get #mayBeCutOff(): boolean {
+  get #mayBeFabricFenced(): boolean {
     const { name } = this.#self;
     return (
-      canBeCutOff(this.configuration, name) && this.state.nodes.some((node) => node.name !== name && node.uncertain)
+      canBeFabricFenced(this.configuration, name) &&
+      this.state.nodes.some((node) => node.name !== name && node.uncertain)
     );
   }
 
@@ -289,8 +291,8 @@ export class Replica {
     const { body, sender } = envelope;
     if (body.type === 'summary') this.#takeSummaryOf(sender.node, envelope.epochMs, body);
     else if (body.type === 'snapshot') this.#takeSnapshotPart(body);
-    else if (body.type === 'go-on') this.#goOn(body, envelope);
-    else if (this.inStep) this.#apply(envelope);
+    else if (body.type === 'go-on') this.#stopWaiting(body, envelope);
+    else if (this.inSync) this.#apply(envelope);
     else if (this.round?.agreement?.kind !== 'waiting') this.round?.held.push(envelope);
   }
 
@@ -305,20 +307,20 @@ export class Replica {
   }
 
   #applyBody(context: ApplyContext, sender: Parameters<Replica['context']>[0], body: Envelope['body']): void {
-    const recoveries = isWordTaken(context, body) ? 1 : 0;
+    const recoveries = isAcceptedRecovery(context, body) ? 1 : 0;
     const senders = sendersIn(this.state);
     applyMessage(context, body);
     probeAfterSenders(context, senders);
     followRestarts(context);
-    oweAlerts(context);
-    if (this.inStep && this.standing === 'primary') this.state.heard = this.state.revision;
-    if (!this.inStep || this.standing === 'primary') return;
+    queueAlerts(context);
+    if (this.inSync && this.partitionRole === 'primary') this.state.heard = this.state.revision;
+    if (!this.inSync || this.partitionRole === 'primary') return;
     // Become primary if the peer can no longer act, or if an operator has confirmed that all other nodes are off.
-    if ((this.standing === 'apart' && recoveries === 0) || !isAlone(this.state, context.members)) return;
-    if (recoveries === 0 && this.#mayBeCutOff) return;
-    this.standing = 'primary';
+    if ((this.partitionRole === 'apart' && recoveries === 0) || !isAlone(this.state, context.members)) return;
+    if (recoveries === 0 && this.#mayBeFabricFenced) return;
+    this.partitionRole = 'primary';
     this.isRecovered ||= recoveries > 0;
-    promote(this.context(sender), context.members, recoveries);
+    becomePrimary(this.context(sender), context.members, recoveries);
   }
 
   #takeSummaryOf(node: number, epochMs: number, summary: Summary): void {
@@ -334,14 +336,14 @@ export class Replica {
     const { agreement } = round;
     if (!agreement) return;
     const { name } = this.#self;
-    const commandId = this.#goingOn?.recovery?.commandId ?? null;
+    const commandId = this.#continueDecision?.recovery?.commandId ?? null;
     this.consequences.push({ type: 'agreement', agreement, commandId });
-    if (agreement.kind === 'agreed' && agreement.inStep.includes(name)) {
+    if (agreement.kind === 'agreed' && agreement.inSync.includes(name)) {
       this.#enter(round, agreement, commandId === null ? 0 : 1);
     } else if (agreement.kind === 'agreed' && agreement.behind.includes(name)) {
       this.#fallBehind(round, agreement);
     } else {
-      this.#past = null;
+      this.#historyId = null;
       round.held.length = 0;
     }
   }
@@ -352,34 +354,34 @@ export class Replica {
     if (!entry) return;
     const [sourceId, source] = entry;
     this.#agreedIn = this.epoch;
-    this.#past = this.epoch;
-    this.standing = agreement.standing;
-    const wasSoleLast = source.twoNode && this.state.component.members.length === 1;
+    this.#historyId = this.epoch;
+    this.partitionRole = agreement.partitionRole;
+    const wasLastSurvivor = source.twoNode && this.state.component.members.length === 1;
     const context = this.context({ name: agreement.source, epochMs: this.#summaryTimes.get(sourceId) ?? 0 });
     this.#change('applying a membership change', () => {
       const senders = sendersIn(this.state);
-      enterComponent(context, {
+      enterPartition(context, {
         agreement,
         source,
         summaries: [...round.summaries.values()],
         present: this.#presentMembers(agreement),
         recoveries,
-        areOthersOff: this.#goingOn?.areOthersOff ?? false,
+        areOthersOff: this.#continueDecision?.areOthersOff ?? false,
       });
       probeAfterSenders(context, senders);
-      oweAlerts(context);
+      queueAlerts(context);
     });
     if (!agreement.live || source.hasFault) this.consequences.push({ type: 'adopted' });
     if (agreement.source === this.#self.name && agreement.behind.length > 0) {
       const parts = splitSnapshot(this.epoch, JSON.stringify(this.state));
       // The source's disk must no longer record it as the last survivor by the time another member comes online.
-      this.consequences.push({ type: 'snapshot', epoch: this.epoch, parts, afterWrite: wasSoleLast });
+      this.consequences.push({ type: 'snapshot', epoch: this.epoch, parts, afterWrite: wasLastSurvivor });
     }
-    this.#comeInStep(round);
+    this.#finishSync(round);
   }
 
   #presentMembers(agreement: Agreed): readonly Presence[] {
-    const accepted = [...agreement.inStep, ...agreement.behind];
+    const accepted = [...agreement.inSync, ...agreement.behind];
     return this.members
       .map((member) => ({ name: this.nameOf(member.node), id: member.node, incarnation: member.incarnation }))
       .filter((member) => accepted.includes(member.name));
@@ -393,7 +395,7 @@ export class Replica {
       source?.component.ringSeq !== own.ringSeq ||
       source.component.change !== own.change ||
       source.component.recoveries !== own.recoveries;
-    if (isOutdated) this.#past = null;
+    if (isOutdated) this.#historyId = null;
     const diverged = agreement.diverged.find((entry) => entry.name === this.#self.name);
     if (diverged) this.consequences.push({ type: 'diverged', versions: diverged.versions, state: this.state });
   }
@@ -401,7 +403,7 @@ export class Replica {
   #takeSnapshotPart(part: Snapshot): void {
     const { round } = this;
     const agreement = round?.agreement;
-    const isBehind = agreement?.kind === 'agreed' && agreement.behind.includes(this.#self.name) && !this.inStep;
+    const isBehind = agreement?.kind === 'agreed' && agreement.behind.includes(this.#self.name) && !this.inSync;
     if (!round || !isBehind || !takePart(round, part) || round.snapshot === null) return;
     const { snapshot } = round;
     const state = this.integrity.guard(`reading the state of ${agreement.source}`, () =>
@@ -413,28 +415,33 @@ export class Replica {
     if ([...round.summaries.values()].some(({ name, hasFault }) => name === agreement.source && hasFault))
       this.integrity.raise(`it is a copy of the inconsistent state on ${agreement.source}`);
     this.#agreedIn = this.epoch;
-    this.#past = this.epoch;
-    this.standing = agreement.standing;
+    this.#historyId = this.epoch;
+    this.partitionRole = agreement.partitionRole;
     this.#adoptState(`adopting the state of ${agreement.source}`);
     this.consequences.push({ type: 'adopted' });
-    this.#comeInStep(round);
+    this.#finishSync(round);
   }
 
   /** Applies a `go-on` message: the members stop waiting for the absent nodes. */
-  #goOn(message: MessageOf<'go-on'>, { sender, epochMs }: Envelope): void {
+  #stopWaiting(message: MessageOf<'go-on'>, { sender, epochMs }: Envelope): void {
     const { round } = this;
     if (!round || message.epoch !== this.epoch || round.agreement?.kind !== 'waiting') {
       if (message.recovery)
-        this.consequences.push({ type: 'refused', ...message.recovery, refusal: WORD_OVERTAKEN, answer: 'now' });
+        this.consequences.push({ type: 'refused', ...message.recovery, refusal: CONFIRMATION_OUTDATED, answer: 'now' });
       return;
     }
-    if (message.recovery === null && round.agreement.soleLast !== this.nameOf(sender.node)) return;
+    if (message.recovery === null && round.agreement.lastSurvivor !== this.nameOf(sender.node)) return;
     const ordered = [...round.summaries.entries()].sort(([left], [right]) => left - right).map(([, entry]) => entry);
-    const areOthersOff = message.recovery !== null || round.agreement.rival !== undefined;
-    round.agreement = goOnRegardless(ordered);
+    const areOthersOff = message.recovery !== null || round.agreement.unobservedPeer !== undefined;
+    round.agreement = forceAgreement(ordered);
     this.#summaryTimes.set(sender.node, epochMs);
     const context = this.context({ name: this.nameOf(sender.node), epochMs });
-    this.#goingOn = { recovery: message.recovery, areOthersOff, writer: context.writer, found: foundBy(context) };
+    this.#continueDecision = {
+      recovery: message.recovery,
+      areOthersOff,
+      writer: context.writer,
+      priorLocations: locationsBeforeCommand(context),
+    };
     this.#follow(round);
   }
 
@@ -442,15 +449,15 @@ export class Replica {
    * Finishes the synchronization: this replica now equals the group's state at the sync point. From here on, all
    * members apply the same messages, whether they had the state or copied it.
    */
-  #comeInStep(round: SyncRound): void {
+  #finishSync(round: SyncRound): void {
     this.#departures.clear();
     this.integrity.noteSyncPoint();
     this.consequences.push({ type: 'in-step' });
-    if (this.#goingOn !== null && this.isPrimary) this.#endWait(this.#goingOn);
+    if (this.#continueDecision !== null && this.isPrimary) this.#endWait(this.#continueDecision);
     for (const held of round.held.splice(0)) this.#apply(held);
   }
 
-  #endWait({ recovery, writer, found }: GoingOn): void {
+  #endWait({ recovery, writer, priorLocations }: ContinueDecision): void {
     this.consequences.push({ type: 'wait-ended' });
     if (recovery === null) return;
     this.isRecovered = true;
@@ -460,13 +467,13 @@ export class Replica {
     const acceptance = { seq, version: state.version?.sequence ?? 0, summary };
     const { commandId } = recovery;
     this.consequences.push(
-      { type: 'accepted', commandId, acceptance, found, answer: 'written' },
+      { type: 'accepted', commandId, acceptance, priorLocations, answer: 'written' },
       { type: 'write', commandId },
     );
   }
 
   /** Whether this member still has to send `caught-up`. */
   get mustCatchUp(): boolean {
-    return this.inStep && !counts(findNode(this.state, this.#self.name));
+    return this.inSync && !isOnline(findNode(this.state, this.#self.name));
   }
 }

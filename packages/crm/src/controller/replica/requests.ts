@@ -13,20 +13,20 @@ import { activityOf } from '../planning/activity.ts';
 import { attributed } from '../reporting/command-events.ts';
 import { refusalFor } from '../reporting/refusals.ts';
 import { withChange, withoutBan } from '../state/agent-attributes.ts';
-import { type ClusterState, counts, findNode, isLeaving, type NodeRecord } from '../state/cluster-state.ts';
+import { type ClusterState, findNode, isLeaving, isOnline, type NodeRecord } from '../state/cluster-state.ts';
 import { trigger, writeEntry } from '../state/journal.ts';
 import { ticketChanges } from '../state/tickets.ts';
 import { commitRefusal } from '../status/denials.ts';
-import { NOT_FOUNDED } from './changes.ts';
+import { NOT_BOOTSTRAPPED } from './changes.ts';
 import type { ApplyContext, Refusal, RequestOutcome } from './context.ts';
 import { trustDevicesAgain } from './device-checks.ts';
 import { decideFence } from './fence-requests.ts';
 import { lastNodeRefusal, lastVoteRefusal } from './last-node.ts';
 import { primitivesNamed, unknownNode, unknownResource, unknownTicket } from './names.ts';
-import { awaitedNodes, isolatedByWord } from './presence.ts';
-import { decideRehearsal, noteRehearsal } from './rehearsals.ts';
+import { markConfirmedOff, pendingAbsentNodes } from './presence.ts';
+import { decideFailoverTest, recordFailoverTest } from './rehearsals.ts';
 import { decideRestart } from './restarts.ts';
-import { foundBy } from './whereabouts.ts';
+import { locationsBeforeCommand } from './whereabouts.ts';
 
 type CommandMessage = MessageOf<'command'>;
 
@@ -46,12 +46,15 @@ export function applyRequest(context: ApplyContext, message: CommandMessage): vo
     consequences.push({ type: 'refused', commandId: message.commandId, refusal: outcome, answer: 'now' });
     return;
   }
-  const found = foundBy(context);
+  const priorLocations = locationsBeforeCommand(context);
   const seq = writeEntry(state, writer, {
-    ...attributed(outcome.summary, isSelfAsked(message.asker, context.sender) ? {} : { requester: message.asker }),
+    ...attributed(
+      outcome.summary,
+      isSelfRequested(message.requester, context.sender) ? {} : { requester: message.requester },
+    ),
     node: outcome.node ?? null,
     resource: outcome.resource ?? null,
-    data: { command: message.command.type, ...message.asker },
+    data: { command: message.command.type, ...message.requester },
   });
   trigger(state, seq);
   outcome.then(seq);
@@ -59,16 +62,16 @@ export function applyRequest(context: ApplyContext, message: CommandMessage): vo
   const durable = outcome.durable && may(context, 'commit');
   const acceptance = { seq, version: state.version?.sequence ?? 0, summary: outcome.summary, ...outcome.details };
   const { commandId } = message;
-  consequences.push({ type: 'accepted', commandId, acceptance, found, answer: durable ? 'written' : 'now' });
+  consequences.push({ type: 'accepted', commandId, acceptance, priorLocations, answer: durable ? 'written' : 'now' });
   if (durable) consequences.push({ type: 'write', commandId });
 }
 
 /** Whether the node made the request by itself. The event then does not name a requester. */
-const isSelfAsked = ({ by, reason }: Requester, sender: string): boolean => by === sender && reason === '';
+const isSelfRequested = ({ by, reason }: Requester, sender: string): boolean => by === sender && reason === '';
 
 function decide(context: ApplyContext, { command }: CommandMessage): RequestOutcome {
   const { configuration } = context;
-  if (!configuration) return NOT_FOUNDED;
+  if (!configuration) return NOT_BOOTSTRAPPED;
   switch (command.type) {
     case 'move':
       return decideMove(context.state, context.writer.epochMs, configuration, command.resource, command.node);
@@ -81,17 +84,17 @@ function decide(context: ApplyContext, { command }: CommandMessage): RequestOutc
     case 'fence':
       return decideFence(context.state, configuration, command.node, command.confirm);
     case 'rehearse':
-      return decideRehearsal(context, configuration, command.node);
+      return decideFailoverTest(context, configuration, command.node);
     case 'report-rehearsal':
-      return noteRehearsal(context, command);
+      return recordFailoverTest(context, command);
     case 'recover':
       return decideRecover(context, command.confirm);
     case 'leave':
-      return (command.stopServices ? null : whyStay(context, configuration)) ?? decideLeave(context);
+      return (command.stopServices ? null : shutdownRefusal(context, configuration)) ?? decideLeave(context);
     case 'announce-restart':
       return decideAnnouncement(context, configuration, command.withinMs);
     default:
-      return NOT_FOUNDED;
+      return NOT_BOOTSTRAPPED;
   }
 }
 
@@ -121,7 +124,7 @@ export function decideMove(
   if (to !== null && places.includes(to)) return refusalFor('move-already-there', { resource, role, to });
   const isFree = ({ name }: NodeRecord): boolean => !places.includes(name);
   const usable = state.nodes.filter(
-    (node) => counts(node) && isFree(node) && state.attributes[node.name]?.standby !== true,
+    (node) => isOnline(node) && isFree(node) && state.attributes[node.name]?.standby !== true,
   );
   if (!usable.some((node) => to === null || node.name === to)) {
     return moveRefusal(state, resource, places, to);
@@ -139,14 +142,14 @@ export function decideMove(
 }
 
 function moveRefusal(state: ClusterState, resource: string, places: readonly string[], to: string | null): Refusal {
-  const resting = state.nodes.find(
+  const standbyNode = state.nodes.find(
     (node) =>
-      counts(node) &&
+      isOnline(node) &&
       !places.includes(node.name) &&
       (to === null || node.name === to) &&
       state.attributes[node.name]?.standby,
   );
-  if (resting) return refusalFor('move-to-standby', { resource, node: resting.name });
+  if (standbyNode) return refusalFor('move-to-standby', { resource, node: standbyNode.name });
   if (to !== null) return refusalFor('move-to-offline', { resource, node: to });
   return refusalFor(places.length > 1 ? 'move-runs-everywhere' : 'move-no-other-node', { resource });
 }
@@ -201,16 +204,16 @@ function decideCleanup(
  * the operator must confirm every pending node, because any of them may have continued without these members.
  */
 export function recoveryRefusal(context: ApplyContext, confirm: readonly string[]): Refusal | null {
-  const { state, members, standing } = context;
+  const { state, members, partitionRole } = context;
   const known = state.nodes.map((node) => node.name);
   const unknown = confirm.find((name) => !known.includes(name));
   if (unknown !== undefined) return unknownNode(unknown, known);
   const present = confirm.find((name) => members.includes(name));
   if (present !== undefined) return refusalFor('node-is-member', { node: present });
-  const awaited = awaitedNodes(context).map((node) => node.name);
+  const awaited = pendingAbsentNodes(context).map((node) => node.name);
   if (awaited.length === 0) return refusalFor('nothing-to-recover', {});
   const unconfirmed = awaited.filter((name) => !confirm.includes(name));
-  if (unconfirmed.length === 0 || (standing === 'primary' && unconfirmed.length < awaited.length)) return null;
+  if (unconfirmed.length === 0 || (partitionRole === 'primary' && unconfirmed.length < awaited.length)) return null;
   return refusalFor('confirmation-incomplete', { unconfirmed, pending: awaited });
 }
 
@@ -218,7 +221,7 @@ export function recoveryRefusal(context: ApplyContext, confirm: readonly string[
 function decideRecover(context: ApplyContext, confirm: readonly string[]): RequestOutcome {
   const refusal = recoveryRefusal(context, confirm);
   if (refusal) return refusal;
-  const off = awaitedNodes(context)
+  const off = pendingAbsentNodes(context)
     .map((node) => node.name)
     .filter((name) => confirm.includes(name));
   return {
@@ -226,20 +229,20 @@ function decideRecover(context: ApplyContext, confirm: readonly string[]): Reque
     ...(off.length === 1 && off[0] ? { node: off[0] } : {}),
     durable: true,
     then() {
-      isolatedByWord(context.state, off);
+      markConfirmedOff(context.state, off);
     },
   };
 }
 
 /** Refuses the sender's shutdown, or returns `null`. Not called if the command allows services to stop. */
-const whyStay = (context: ApplyContext, configuration: ClusterConfiguration): Refusal | null =>
-  othersRestart(context.state, context.sender, context.writer.epochMs) ??
+const shutdownRefusal = (context: ApplyContext, configuration: ClusterConfiguration): Refusal | null =>
+  peerRestartRefusal(context.state, context.sender, context.writer.epochMs) ??
   lastNodeRefusal(context, configuration, [context.sender], 'leave') ??
   lastVoteRefusal(context, configuration);
 
 function decideLeave({ state, sender, consequences }: ApplyContext): RequestOutcome {
   const node = findNode(state, sender);
-  if (!node || !counts(node)) return NOT_FOUNDED;
+  if (!node || !isOnline(node)) return NOT_BOOTSTRAPPED;
   return {
     summary: { code: 'node-leaving', parameters: { node: sender } },
     node: sender,
@@ -258,7 +261,7 @@ const isBeingRestarted = (node: NodeRecord, nowMs: number): boolean =>
  * Refuses to let `self` leave while another node is restarting, or returns `null`. A node that returns from a restart
  * and finds its peer gone would wait for an operator.
  */
-export function othersRestart({ nodes }: ClusterState, self: string, epochMs: number): Refusal | null {
+export function peerRestartRefusal({ nodes }: ClusterState, self: string, epochMs: number): Refusal | null {
   const other = nodes.find((each) => each.name !== self && isBeingRestarted(each, epochMs));
   if (!other) return null;
   return refusalFor('peer-restarting', { node: other.name });
@@ -270,7 +273,7 @@ function interruptedWithoutVote(
   configuration: ClusterConfiguration,
 ): readonly string[] {
   const { defaults } = configuration;
-  const others = state.nodes.filter((node) => counts(node) && node.name !== sender).map(({ name }) => name);
+  const others = state.nodes.filter((node) => isOnline(node) && node.name !== sender).map(({ name }) => name);
   if (wouldHaveQuorum(configuration, { voters: others })) return [];
   if (defaults.withoutQuorum === 'ignore' || defaults.withoutQuorum === 'freeze') return [];
   return [...activityOf(state, configuration, writer.epochMs).values()]
@@ -291,8 +294,8 @@ function decideAnnouncement(
 ): RequestOutcome {
   const { state, sender, consequences, writer } = context;
   const node = findNode(state, sender);
-  if (!node || !counts(node)) return NOT_FOUNDED;
-  const refusal = othersRestart(state, sender, writer.epochMs);
+  if (!node || !isOnline(node)) return NOT_BOOTSTRAPPED;
+  const refusal = peerRestartRefusal(state, sender, writer.epochMs);
   if (refusal) return refusal;
   const leaving = state.nodes.find((each) => each !== node && isLeaving(each));
   if (leaving) return refusalFor('peer-leaving', { node: leaving.name });

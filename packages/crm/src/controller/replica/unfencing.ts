@@ -5,7 +5,7 @@
 import { type ClusterConfiguration, devicesFor, fencingLevelOf } from '../../configuration/index.ts';
 import { endFabricFencedInstancesOn } from '../instances/node-events.ts';
 import type { Unfencing } from '../messages.ts';
-import { type ClusterState, counts, findNode, type UnfencingRecord } from '../state/cluster-state.ts';
+import { type ClusterState, findNode, isOnline, type UnfencingRecord } from '../state/cluster-state.ts';
 import { trigger, writeEntry } from '../state/journal.ts';
 import type { ApplyContext } from './context.ts';
 
@@ -18,27 +18,27 @@ function put(state: ClusterState, node: string, record: Omit<UnfencingRecord, 'n
 }
 
 /** Whether a fence agent is running against the node. If unfenced now, it could count as fenced and still write. */
-export const isBeingIsolated = (state: ClusterState, node: string): boolean =>
+export const isBeingFenced = (state: ClusterState, node: string): boolean =>
   state.fencing.some(({ target, phase }) => target === node && phase === 'running');
 
 export function applyUnfencing(context: ApplyContext, step: Unfencing): void {
   const { state } = context;
   const node = findNode(state, step.node);
-  if (!node || !counts(node) || node.incarnation !== step.incarnation) return;
+  if (!node || !isOnline(node) || node.incarnation !== step.incarnation) return;
   const known = recordOf(state, node.name);
   if (step.step !== 'started') return applyEnd(context, step, known);
   if (known?.phase === 'running') return;
   // The DC may have decided to fence and to unfence the node in the same step.
-  if (isBeingIsolated(state, node.name)) return;
+  if (isBeingFenced(state, node.name)) return;
   const { incarnation, attempt, definition } = step;
-  const isOfThisStart = known?.incarnation === incarnation;
+  const isSameIncarnation = known?.incarnation === incarnation;
   put(state, node.name, {
     incarnation,
     phase: 'running',
     attempt,
     definition,
-    unfencedMs: isOfThisStart ? known.unfencedMs : null,
-    trouble: attempt > 1 && isOfThisStart ? known.trouble : null,
+    unfencedMs: isSameIncarnation ? known.unfencedMs : null,
+    trouble: attempt > 1 && isSameIncarnation ? known.trouble : null,
   });
   state.settled = false;
   context.consequences.push({ type: 'unfence', node: node.name, attempt, definition });
@@ -69,7 +69,7 @@ function applyEnd(
 }
 
 /** Whether the device's fencing level only revokes access, so that its targets keep running. */
-export const leavesRunning = (configuration: ClusterConfiguration | null, device: string | null): boolean => {
+export const isFabricDevice = (configuration: ClusterConfiguration | null, device: string | null): boolean => {
   const known = configuration?.fencing.devices.find(({ id }) => id === device);
   return (
     configuration !== null && known !== undefined && fencingLevelOf(configuration, known).every((each) => each.unfence)
@@ -79,18 +79,18 @@ export const leavesRunning = (configuration: ClusterConfiguration | null, device
 /**
  * Whether other nodes can fabric-fence the node. If so, the fact that it runs does not prove that it was not fenced.
  */
-export const canBeCutOff = (configuration: ClusterConfiguration | null, node: string): boolean =>
-  configuration !== null && devicesFor(configuration, node).some(({ id }) => leavesRunning(configuration, id));
+export const canBeFabricFenced = (configuration: ClusterConfiguration | null, node: string): boolean =>
+  configuration !== null && devicesFor(configuration, node).some(({ id }) => isFabricDevice(configuration, id));
 
 /** Records that a device has fenced the node. A fabric-fenced node must stop its resources before it is unfenced. */
-export function noteIsolated({ state, configuration }: ApplyContext, node: string, device: string | null): void {
-  if (leavesRunning(configuration, device)) return noteCutOff(state, node);
+export function recordFencedAccess({ state, configuration }: ApplyContext, node: string, device: string | null): void {
+  if (isFabricDevice(configuration, device)) return markFabricFenced(state, node);
   endFabricFencedInstancesOn(state, node);
   put(state, node, null);
 }
 
 /** Marks the node as fabric-fenced. It must stop all resources before it is unfenced. */
-export function noteCutOff(state: ClusterState, node: string): void {
+export function markFabricFenced(state: ClusterState, node: string): void {
   put(state, node, {
     incarnation: null,
     phase: 'cut-off',
@@ -101,16 +101,17 @@ export function noteCutOff(state: ClusterState, node: string): void {
   });
 }
 
-export const isCutOff = (state: ClusterState, node: string): boolean => recordOf(state, node)?.phase === 'cut-off';
+export const isNodeFabricFenced = (state: ClusterState, node: string): boolean =>
+  recordOf(state, node)?.phase === 'cut-off';
 
 /**
  * Marks the node's access as unknown, because a fencing attempt failed or the outcome of an unfencing was lost. The
  * node is then unfenced again, which is harmless if none of its resources were taken over.
  */
-export function doubtAccess(state: ClusterState, node: string, definition = ''): void {
+export function markAccessUnknown(state: ClusterState, node: string, definition = ''): void {
   const known = recordOf(state, node);
   if (!known || known.phase === 'cut-off') return;
-  if (known.definition === FORGOTTEN) return;
+  if (known.definition === ACCESS_UNKNOWN) return;
   put(state, node, known.unfencedMs === null ? null : { ...known, phase: 'done', definition });
 }
 
@@ -118,24 +119,29 @@ export function doubtAccess(state: ClusterState, node: string, definition = ''):
  * Records that an agent may have fabric-fenced the node. A running unfencing stays recorded, because it may still
  * restore the access, and another unfencing follows it.
  */
-export function doubtAfterAgent(state: ClusterState, node: string): void {
+export function markAccessUnknownAfterAgent(state: ClusterState, node: string): void {
   const known = recordOf(state, node);
   if (known?.phase === 'running') put(state, node, { ...known, definition: '' });
-  else doubtAccess(state, node);
+  else markAccessUnknown(state, node);
 }
 
 /** Ends a running unfencing whose outcome can no longer be reported. */
 export function abandonUnfencing(state: ClusterState, node: string): void {
-  if (recordOf(state, node)?.phase === 'running') doubtAccess(state, node);
+  if (recordOf(state, node)?.phase === 'running') markAccessUnknown(state, node);
 }
 
 /**
  * Carries `FORGOTTEN` over to the node's next incarnation. Resources survive a restart of nyxd, so only a boot removes
  * the uncertainty about whether the node was fabric-fenced.
  */
-export function carryDoubtOver(state: ClusterState, node: string, incarnation: number, hasBooted: boolean): void {
+export function carryOverUnknownAccess(
+  state: ClusterState,
+  node: string,
+  incarnation: number,
+  hasBooted: boolean,
+): void {
   const known = recordOf(state, node);
-  if (known?.definition !== FORGOTTEN || known.incarnation === incarnation) return;
+  if (known?.definition !== ACCESS_UNKNOWN || known.incarnation === incarnation) return;
   put(state, node, hasBooted ? null : { ...known, incarnation });
 }
 
@@ -143,4 +149,4 @@ export function carryDoubtOver(state: ClusterState, node: string, incarnation: n
  * A placeholder for the device definition. It means that the cluster no longer knows whether the node was fabric-fenced
  * and its resources were taken over.
  */
-export const FORGOTTEN = 'forgotten';
+export const ACCESS_UNKNOWN = 'forgotten';

@@ -6,20 +6,20 @@ import { refusalFor } from '../reporting/refusals.ts';
 import type { ClusterState, Proposal } from '../state/cluster-state.ts';
 import type { Refusal } from './context.ts';
 
-const ABOUT_USERS = ['put-user', 'remove-user', 'end-sessions'] as const;
-type UserCommand = Extract<ClusterCommand, { type: (typeof ABOUT_USERS)[number] }>;
+const USER_COMMANDS = ['put-user', 'remove-user', 'end-sessions'] as const;
+type UserCommand = Extract<ClusterCommand, { type: (typeof USER_COMMANDS)[number] }>;
 
 /** The number is limited because all users are in every state snapshot and in the memory of every proxy. */
 const USERS_MAX = 256;
 
-export const isAboutUsers = (type: string): boolean => (ABOUT_USERS as readonly string[]).includes(type);
-export const isUserCommand = (command: ClusterCommand): command is UserCommand => isAboutUsers(command.type);
+export const isUserCommandType = (type: string): boolean => (USER_COMMANDS as readonly string[]).includes(type);
+export const isUserCommand = (command: ClusterCommand): command is UserCommand => isUserCommandType(command.type);
 
 type Changed = Required<Pick<Proposal, 'users' | 'summary'>> | Refusal;
 
 /** Returns the users after the command and all earlier proposals are committed, or a refusal. */
-export function usersAfter({ users: inForce, proposals }: ClusterState, command: UserCommand): Changed {
-  const users = proposals.findLast((proposal) => proposal.users !== undefined)?.users ?? inForce;
+export function usersAfter({ users: committed, proposals }: ClusterState, command: UserCommand): Changed {
+  const users = proposals.findLast((proposal) => proposal.users !== undefined)?.users ?? committed;
   if (command.type === 'put-user') return put(users, command);
   const { name } = command;
   const user = users.find((each) => each.name === name);

@@ -13,32 +13,36 @@ import {
 } from '../../configuration/index.ts';
 import { mayRunAt, stateOf } from '../instances/queries.ts';
 import { activityOf, type PrimitiveActivity } from '../planning/activity.ts';
-import { type ClusterState, counts } from '../state/cluster-state.ts';
+import { type ClusterState, isOnline } from '../state/cluster-state.ts';
 import { isKeptStopped, unmanagedBy } from '../state/holds.ts';
-import type { ApplyContext, Idleness, Whereabout, Whereabouts } from './context.ts';
+import type { ApplyContext, IdleReason, ResourceLocation, ResourceLocations } from './context.ts';
 
 /** Returns the resource locations before a command takes effect, or `null` if there is no configuration. */
-export const foundBy = ({ state, configuration, writer }: ApplyContext): Whereabouts | null =>
-  configuration && whereaboutsIn(state, configuration, writer.epochMs);
+export const locationsBeforeCommand = ({ state, configuration, writer }: ApplyContext): ResourceLocations | null =>
+  configuration && locationsIn(state, configuration, writer.epochMs);
 
 /** Returns the location of every configured primitive. `epochMs` is the wall-clock time, used to expire failures. */
-export function whereaboutsIn(state: ClusterState, configuration: ClusterConfiguration, epochMs: number): Whereabouts {
+export function locationsIn(
+  state: ClusterState,
+  configuration: ClusterConfiguration,
+  epochMs: number,
+): ResourceLocations {
   const activities = activityOf(state, configuration, epochMs);
   const of = new Map(
-    placedPrimitives(configuration).map((placed): [string, Whereabout] => {
+    placedPrimitives(configuration).map((placed): [string, ResourceLocation] => {
       const { id } = placed.primitive;
-      return [id, whereaboutOf(state, configuration, placed, activities.get(id))];
+      return [id, resourceLocationOf(state, configuration, placed, activities.get(id))];
     }),
   );
   return { configuration, of };
 }
 
-function whereaboutOf(
+function resourceLocationOf(
   state: ClusterState,
   configuration: ClusterConfiguration,
   placed: PlacedPrimitive,
   { activeOn = [], promotedOn = [] }: Partial<PrimitiveActivity> = {},
-): Whereabout {
+): ResourceLocation {
   const names = namesInState(configuration, placed);
   const isForgotten = (name: string, node: string): boolean =>
     stateOf(state, name, node) === 'unknown' && mayRunAt(state, name, node);
@@ -49,19 +53,19 @@ function whereaboutOf(
       promotedOn.includes(node) || names.some((name) => isForgotten(name, node) && state.lastPromoted[name] === node),
   );
   const isPromotable = placed.clone?.promotion != null;
-  const outOfReach = (isPromotable ? promotedOn : activeOn).filter((node) => !present.includes(node));
+  const unreachableOn = (isPromotable ? promotedOn : activeOn).filter((node) => !present.includes(node));
   const isUp = (isPromotable ? promoted : running).length > 0;
   return {
     running,
     promoted,
-    outOfReach,
-    idle: isUp ? null : outOfReach.length > 0 ? 'out-of-reach' : idlenessOf(state, configuration, placed),
+    unreachableOn,
+    idle: isUp ? null : unreachableOn.length > 0 ? 'out-of-reach' : idleReasonOf(state, configuration, placed),
     isBlocked: state.blocked.some(({ resource }) => resource === placed.primitive.id),
     hasFailed: hasFailed(state, names),
   };
 }
 
-function idlenessOf(state: ClusterState, configuration: ClusterConfiguration, placed: PlacedPrimitive): Idleness {
+function idleReasonOf(state: ClusterState, configuration: ClusterConfiguration, placed: PlacedPrimitive): IdleReason {
   if (isKeptStopped(state, placed)) return 'stopped';
   return unmanagedBy(state, configuration, placed, null) === null ? 'blocked' : 'left-alone';
 }
@@ -69,10 +73,10 @@ function idlenessOf(state: ClusterState, configuration: ClusterConfiguration, pl
 const hasFailed = ({ instances }: ClusterState, names: readonly string[]): boolean =>
   instances.some(({ resource, failures }) => failures.length > 0 && names.includes(resource));
 
-const presentNodes = (state: ClusterState): readonly string[] => state.nodes.filter(counts).map(({ name }) => name);
+const presentNodes = (state: ClusterState): readonly string[] => state.nodes.filter(isOnline).map(({ name }) => name);
 
 /** Returns the online nodes on which a resource that was removed from the configuration may still be running. */
-export const remainsOf = (
+export const nodesStillRunning = (
   state: ClusterState,
   before: ClusterConfiguration,
   placed: PlacedPrimitive,
@@ -83,9 +87,9 @@ export const remainsOf = (
  * Adjusts the locations from before a command: resources whose failures the command cleared no longer count as idle or
  * blocked. If they still cannot run, the requester then sees that as a result. `state` includes the command's effect.
  */
-export function withoutRetried(before: Whereabouts, state: ClusterState): Whereabouts {
+export function withoutRetried(before: ResourceLocations, state: ClusterState): ResourceLocations {
   const { configuration } = before;
-  const of = placedPrimitives(configuration).flatMap((placed): [string, Whereabout][] => {
+  const of = placedPrimitives(configuration).flatMap((placed): [string, ResourceLocation][] => {
     const { id } = placed.primitive;
     const found = before.of.get(id);
     if (!found) return [];

@@ -73,7 +73,7 @@ export const isOfNode = ({ scope }: Pick<AgentAttribute, 'scope'>): boolean =>
   !['cluster', 'utilization', 'ticket'].includes(scope);
 
 /** The table without the attributes of nodes and resources that are not configured any more. */
-export const withoutOthers = (
+export const withoutUnconfigured = (
   table: AttributeTable,
   nodes: readonly string[],
   resources: readonly string[],
@@ -124,7 +124,7 @@ export const clientsReach = (node: string, isReached: boolean): MessageOf<'attri
 });
 
 /** Whether plans treat the node as unreachable for clients. */
-export const isHidden = (table: AttributeTable, node: string): boolean =>
+export const isUnreachableForClients = (table: AttributeTable, node: string): boolean =>
   plannedValues(table, 'transient', node)[REACH] !== undefined;
 
 /** The values that plans use for one owner's attributes in a scope. */

@@ -17,7 +17,7 @@ const TOTAL_MAX = 262_144;
  * Returns why the changes are refused, or `null`. A change that adds no data is accepted even above the total limits.
  */
 export function refusalByLimits(table: AttributeTable, changes: readonly AttributeChange[]): Refusal | null {
-  const unfit = changes.map(unfitness).find((words) => words !== null);
+  const unfit = changes.map(validationError).find((reason) => reason !== null);
   if (unfit) return { code: 'NYX_CLUSTER_ATTRIBUTE_UNFIT', message: unfit };
   const after = changes.reduce(withChange, table);
   for (const holder of new Set(changes.map(holderOf))) {
@@ -34,14 +34,14 @@ export function refusalByLimits(table: AttributeTable, changes: readonly Attribu
   return null;
 }
 
-function unfitness({ name, owner, value }: AttributeChange): string | null {
+function validationError({ name, owner, value }: AttributeChange): string | null {
   if (name === '' || owner === '') return 'the name of an attribute and the name of its owner must not be empty';
-  const told = name.length > 40 ? `${name.slice(0, 40)}...` : name;
+  const shortName = name.length > 40 ? `${name.slice(0, 40)}...` : name;
   if (name.length > NAME_MAX || owner.length > NAME_MAX) {
-    return `the name of attribute ${told} or of its owner has ${Math.max(name.length, owner.length)} characters; the limit is ${NAME_MAX}`;
+    return `the name of attribute ${shortName} or of its owner has ${Math.max(name.length, owner.length)} characters; the limit is ${NAME_MAX}`;
   }
   if (value === null || value.length <= VALUE_MAX) return null;
-  return `the value of attribute ${told} has ${value.length} characters; the limit is ${VALUE_MAX}`;
+  return `the value of attribute ${shortName} has ${value.length} characters; the limit is ${VALUE_MAX}`;
 }
 
 /** The node that the attribute belongs to, or null. */

@@ -12,14 +12,14 @@ import type { TakeoverGap } from '../../contract/status-view.ts';
 import type { UserCredentials } from '../../contract/users.ts';
 import type { AgentRecommendations, ReplicatedCopy } from '../../ports.ts';
 import type { Instance } from '../instances/instance.ts';
-import type { FollowUp, Notice } from '../messages.ts';
+import type { FollowUp, NotificationProgress } from '../messages.ts';
 import type { NodeCondition } from '../nodes/node-machine.ts';
 import type { StoredEntry } from '../reporting/catalog.ts';
 import type { CommandSummary } from '../reporting/command-events.ts';
 import type { AttributeTable } from './agent-attributes.ts';
-import type { EarlierEdition, Edition } from './editions.ts';
+import type { DocumentRevision, EarlierRevision } from './editions.ts';
 import type { FencingOperation } from './fencing-operation.ts';
-import type { OwedAlert, Trouble } from './troubles.ts';
+import type { PendingAlert, ServiceIncident } from './troubles.ts';
 
 /** One configuration version in the lineage. */
 export interface LineageEntry {
@@ -44,7 +44,7 @@ export interface ConfigurationVersion {
 }
 
 /** The first version's digest and author. Two clusters that were created separately never merge. */
-export interface Founding {
+export interface BootstrapRecord {
   readonly digest: string;
   readonly author: string;
   readonly documentDigest: string;
@@ -113,13 +113,13 @@ export interface NodeRecord {
   /** The event log entry for the last change of `condition`. */
   conditionSeq: number | null;
   /** Why the node cannot write its state, as it reported. */
-  diskTrouble: string | null;
+  diskError: string | null;
   /** The node's local network failure, as it reported. */
-  impairment: string | null;
+  networkFailure: string | null;
   /** The wall-clock time at which the network failure began, or null if there is none. */
-  impairedSinceMs: number | null;
+  networkFailedSinceMs: number | null;
   /** The alerts that the node could not deliver, as it reported. */
-  alertTrouble: string | null;
+  alertError: string | null;
   /** The boot of its host during which it was last a member, or null if it never was. */
   boot: string | null;
   /** The highest feature level that it supported when it last took part; null if that is unknown. */
@@ -130,7 +130,7 @@ export interface NodeRecord {
    */
   isOnRecord: boolean;
   /** It did not join in time. It stays lost until its manager joins, whatever its ring reports. */
-  isGivenUp: boolean;
+  hasMissedDeadline: boolean;
   /** The incarnation that was last fenced. */
   fencedIncarnation: number | null;
   /** The device that reported that fencing. */
@@ -140,7 +140,7 @@ export interface NodeRecord {
    * fencing waits this long so that the node can rejoin. Without that wait, each fencing would hit the next
    * incarnation.
    */
-  struckLateMs: number;
+  lateFencingMs: number;
   /** Present once Nyx has powered the host on. `joinedMs`: when it joined after that. See `replica/power-on.ts`. */
   probation?: { readonly joinedMs: number | null };
   /** The deadline of its announced restart, by the agreed clock. 0 if no restart is announced. */
@@ -224,7 +224,7 @@ export interface RequestedFencing {
   readonly seq: number;
   readonly reason: string;
   /** This is a failover test: the node is powered on again once other nodes may take over. */
-  readonly isRehearsal: boolean;
+  readonly isFailoverTest: boolean;
 }
 
 /** A diverged configuration history that was detected and saved. */
@@ -247,16 +247,16 @@ export interface ClusterState {
   revision: number;
   /** The last primary partition that this replica belonged to. */
   component: ComponentRecord;
-  founding: Founding | null;
+  founding: BootstrapRecord | null;
   version: ConfigurationVersion | null;
   /** Oldest first, the head last; at most {@link LINEAGE_MAX}. */
   lineage: LineageEntry[];
   document: string;
   documentDigest: string;
   /** When, why and by whom the current document was applied. Null before bootstrap. */
-  edition: Edition | null;
+  edition: DocumentRevision | null;
   /** Earlier documents, oldest first, within the limits in `editions.ts`. Each change replaces the whole array. */
-  earlier: readonly EarlierEdition[];
+  earlier: readonly EarlierRevision[];
   attributes: AttributesByNode;
   /** The maintenance and stop overrides that operators have set. Part of each version, like `attributes`. */
   holds: readonly Readonly<Override>[];
@@ -294,9 +294,9 @@ export interface ClusterState {
   /** The operations that start once operations in flight have succeeded; see `follow-ups.ts`. */
   followUps: readonly FollowUp[];
   /** The `plannedRevision` at which a plan was last aborted. */
-  turnedAt: number;
+  abortedAt: number;
   /** The progress of clone notifications. */
-  notices: Notice[];
+  notifications: NotificationProgress[];
   /** The node on which each resource last ran, by the resource name in `instances`. */
   lastNode: Record<string, string>;
   /** Where each promotable resource was last promoted. */
@@ -321,7 +321,7 @@ export interface ClusterState {
   /** The event log entry of the last announced plan, while its work is in progress. */
   transitionSeq: number | null;
   /** The service incidents for which alerts have been or will be sent; see `news/`. */
-  troubles: readonly Trouble[];
+  troubles: readonly ServiceIncident[];
   /**
    * The resources that were recorded as running when all members restarted from disk. If one is stopped now, the stop
    * was unplanned.
@@ -337,11 +337,11 @@ export interface ClusterState {
     failure?: string;
   }> | null;
   /** The alerts that are still to be delivered, in event log order. */
-  owedAlerts: readonly OwedAlert[];
+  owedAlerts: readonly PendingAlert[];
   /** The last event log entry that has been checked for alerts. */
   alertedSeq: number;
   /** The number of revisions that concerned only alerts, which plans ignore. */
-  newsRevisions: number;
+  alertRevisions: number;
   dc: string | null;
   journal: StoredEntry[];
   lastSeq: number;
@@ -379,8 +379,8 @@ export function emptyState(): ClusterState {
     instances: [],
     callId: 0,
     followUps: [],
-    turnedAt: 0,
-    notices: [],
+    abortedAt: 0,
+    notifications: [],
     lastNode: {},
     lastPromoted: {},
     fencing: [],
@@ -402,7 +402,7 @@ export function emptyState(): ClusterState {
     lastRehearsal: null,
     owedAlerts: [],
     alertedSeq: 0,
-    newsRevisions: 0,
+    alertRevisions: 0,
     dc: null,
     journal: [],
     lastSeq: 0,
@@ -410,13 +410,13 @@ export function emptyState(): ClusterState {
 }
 
 /** A revision counter that increases only with changes that can affect a plan. */
-export const plannedRevision = ({ revision, lightRevisions, newsRevisions }: ClusterState): number =>
-  revision - lightRevisions.private - newsRevisions;
+export const plannedRevision = ({ revision, lightRevisions, alertRevisions }: ClusterState): number =>
+  revision - lightRevisions.private - alertRevisions;
 
 export const findNode = (state: ClusterState, name: string): NodeRecord | undefined =>
   state.nodes.find((node) => node.name === name);
 
-export { counts, hasDeadline, isLeaving, isMember } from '../nodes/node-machine.ts';
+export { hasDeadline, isLeaving, isMember, isOnline } from '../nodes/node-machine.ts';
 
 /** Whether no agent can be running on the node: it was fenced, shut down gracefully, or was never a member. */
 export const isGone = ({ condition }: NodeRecord): boolean => ['fenced', 'left', 'never-seen'].includes(condition);

@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { emptyState } from './cluster-state.ts';
-import { editions, succeed } from './editions.ts';
+import { documentRevisions, replaceDocument } from './editions.ts';
 
 function stateAfter(documents: readonly string[]) {
   const state = emptyState();
   for (const [index, document] of documents.entries()) {
-    succeed(state, document, {
+    replaceDocument(state, document, {
       version: index + 1,
       at: '',
       by: 'alice',
@@ -23,7 +23,7 @@ describe('earlier configurations', () => {
     fc.assert(
       fc.property(fc.array(text, { maxLength: 30 }), (documents) => {
         const stored = JSON.parse(JSON.stringify(stateAfter(documents)));
-        const kept = [...editions(stored)];
+        const kept = [...documentRevisions(stored)];
         expect(kept.map(({ document }) => document)).toEqual(documents.toReversed());
         expect(kept.map(({ edition }) => edition.version)).toEqual(documents.map((_, index) => index + 1).toReversed());
       }),
@@ -34,14 +34,14 @@ describe('earlier configurations', () => {
     const body = 'x'.repeat(50_000);
     const documents = Array.from({ length: 120 }, (_, index) => `${body}\nstickiness: ${index}\n${body}`);
     const state = stateAfter(documents);
-    expect([...editions(state)].map(({ document }) => document)).toEqual(documents.slice(-101).toReversed());
+    expect([...documentRevisions(state)].map(({ document }) => document)).toEqual(documents.slice(-101).toReversed());
     expect(JSON.stringify(state.earlier).length).toBeLessThan(20_000);
   });
 
   it('are kept up to a size limit if they share no text, and the most recent is always kept', () => {
     const documents = ['a', 'b', 'c', 'd', 'e', 'f'].map((letter) => letter.repeat(50_000));
-    expect([...editions(stateAfter(documents))].length).toBe(3);
+    expect([...documentRevisions(stateAfter(documents))].length).toBe(3);
     const large = ['a', 'b', 'c'].map((letter) => letter.repeat(1_000_000));
-    expect([...editions(stateAfter(large))].map(({ document }) => document)).toEqual([large[2], large[1]]);
+    expect([...documentRevisions(stateAfter(large))].map(({ document }) => document)).toEqual([large[2], large[1]]);
   });
 });

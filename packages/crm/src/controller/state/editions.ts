@@ -8,10 +8,10 @@
 import type { ConfigurationRevision } from '../../contract/configuration-history.ts';
 
 /** When, why and by whom a document was applied. */
-export type Edition = Readonly<ConfigurationRevision>;
+export type DocumentRevision = Readonly<ConfigurationRevision>;
 
 /** An earlier document: the first `start` and the last `end` characters of its successor, with `text` between them. */
-export interface EarlierEdition extends Edition {
+export interface EarlierRevision extends DocumentRevision {
   readonly start: number;
   readonly end: number;
   readonly text: string;
@@ -20,8 +20,8 @@ export interface EarlierEdition extends Edition {
 /** The part of the state that holds the documents. */
 interface Documents {
   document: string;
-  edition: Edition | null;
-  earlier: readonly EarlierEdition[];
+  edition: DocumentRevision | null;
+  earlier: readonly EarlierRevision[];
 }
 
 const EARLIER_MAX = 100;
@@ -31,7 +31,7 @@ const EARLIER_MAX = 100;
 const EARLIER_CHARACTERS_MAX = 128 * 1024;
 
 /** Makes `document` the current document, and adds the previous one to the earlier documents. */
-export function succeed(state: Documents, document: string, edition: Edition): void {
+export function replaceDocument(state: Documents, document: string, edition: DocumentRevision): void {
   if (state.edition !== null) {
     state.earlier = withinLimits([...state.earlier, { ...state.edition, ...difference(state.document, document) }]);
   }
@@ -39,19 +39,19 @@ export function succeed(state: Documents, document: string, edition: Edition): v
   state.document = document;
 }
 
-function withinLimits(editions: readonly EarlierEdition[]): readonly EarlierEdition[] {
+function withinLimits(documentRevisions: readonly EarlierRevision[]): readonly EarlierRevision[] {
   let characters = 0;
-  const beyond = editions.findLastIndex(({ text }, index) => {
+  const beyond = documentRevisions.findLastIndex(({ text }, index) => {
     characters += text.length;
-    return index < editions.length - 1 && characters > EARLIER_CHARACTERS_MAX;
+    return index < documentRevisions.length - 1 && characters > EARLIER_CHARACTERS_MAX;
   });
-  return editions.slice(Math.max(beyond + 1, editions.length - EARLIER_MAX));
+  return documentRevisions.slice(Math.max(beyond + 1, documentRevisions.length - EARLIER_MAX));
 }
 
-function difference(document: string, successor: string): Pick<EarlierEdition, 'start' | 'end' | 'text'> {
+function difference(document: string, successor: string): Pick<EarlierRevision, 'start' | 'end' | 'text'> {
   const shorter = Math.min(document.length, successor.length);
-  const start = most(shorter, (length) => document.slice(0, length) === successor.slice(0, length));
-  const end = most(shorter - start, (length) => {
+  const start = largestFitting(shorter, (length) => document.slice(0, length) === successor.slice(0, length));
+  const end = largestFitting(shorter - start, (length) => {
     const [one, other] = [document.length - length, successor.length - length];
     return document.slice(one) === successor.slice(other);
   });
@@ -62,7 +62,7 @@ function difference(document: string, successor: string): Pick<EarlierEdition, '
  * Finds the largest length up to `limit` that fits; all smaller lengths must fit too. Binary search compares large
  * documents in milliseconds.
  */
-function most(limit: number, fits: (length: number) => boolean): number {
+function largestFitting(limit: number, fits: (length: number) => boolean): number {
   let [known, beyond] = [0, limit + 1];
   while (beyond - known > 1) {
     const middle = Math.floor((known + beyond) / 2);
@@ -73,12 +73,12 @@ function most(limit: number, fits: (length: number) => boolean): number {
 }
 
 export interface KeptDocument {
-  readonly edition: Edition;
+  readonly edition: DocumentRevision;
   readonly document: string;
 }
 
 /** Yields every stored document, newest first. */
-export function* editions(state: Documents): Generator<KeptDocument> {
+export function* documentRevisions(state: Documents): Generator<KeptDocument> {
   let { document } = state;
   if (state.edition !== null) yield { edition: state.edition, document };
   for (const { start, end, text, ...edition } of state.earlier.toReversed()) {

@@ -3,7 +3,7 @@ import type { OperationInFlight } from '../instances/instance.ts';
 import { instanceRecord } from '../instances/instance.ts';
 import type { Dispatch, FollowUp } from '../messages.ts';
 import { type ClusterState, emptyState } from './cluster-state.ts';
-import { isOvertaken, replaceFollowUps, takeFollowing, turn } from './follow-ups.ts';
+import { abortPlan, isAbortedSince, replaceFollowUps, takeFollowing } from './follow-ups.ts';
 
 const operation = (operationId: string) => ({ operationId }) as OperationInFlight;
 const followUp = (operationId: string, ...after: string[]): FollowUp => ({ after, operation: operation(operationId) });
@@ -36,11 +36,11 @@ describe('a follow-up operation', () => {
     const state = { ...busyWith('disk'), revision: 7 };
     const decided = { revision: 7 } as Dispatch;
     replaceFollowUps(state, [followUp('web', 'disk')]);
-    expect(isOvertaken(state, decided)).toBe(false);
+    expect(isAbortedSince(state, decided)).toBe(false);
     state.revision += 1;
-    turn(state);
+    abortPlan(state);
     expect(takeFollowing(state, 'disk')).toEqual([]);
-    expect(isOvertaken(state, decided)).toBe(true);
-    expect(isOvertaken(state, { ...decided, revision: 8 })).toBe(false);
+    expect(isAbortedSince(state, decided)).toBe(true);
+    expect(isAbortedSince(state, { ...decided, revision: 8 })).toBe(false);
   });
 });

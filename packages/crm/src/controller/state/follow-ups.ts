@@ -16,13 +16,13 @@ const AS_PLANNED: readonly MessageBody['type'][] = ['dispatch', 'settled', 'resu
 export const goesAsPlanned = ({ type }: MessageBody): boolean => AS_PLANNED.includes(type);
 
 /** Aborts the plan. Drops its follow-ups, and invalidates those of dispatches that are not delivered yet. */
-export function turn(state: ClusterState): void {
+export function abortPlan(state: ClusterState): void {
   state.followUps = [];
-  state.turnedAt = plannedRevision(state);
+  state.abortedAt = plannedRevision(state);
 }
 
 /** Whether the plan was aborted after the DC decided on this dispatch. */
-export const isOvertaken = ({ turnedAt }: ClusterState, { revision }: Dispatch): boolean => revision < turnedAt;
+export const isAbortedSince = ({ abortedAt }: ClusterState, { revision }: Dispatch): boolean => revision < abortedAt;
 
 /**
  * Stores the follow-ups that depend only on operations in flight or on other stored follow-ups. The rest are left to

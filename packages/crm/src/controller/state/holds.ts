@@ -5,7 +5,7 @@ import { type ClusterConfiguration, type PlacedPrimitive, placedPrimitives } fro
 import type { Override } from '../../contract/overrides.ts';
 import type { ClusterState } from './cluster-state.ts';
 
-type Holds = readonly Readonly<Override>[];
+type OverrideList = readonly Readonly<Override>[];
 
 /** The names by which an override can refer to a primitive. */
 const namesOf = ({ primitive, group, clone }: PlacedPrimitive): readonly (string | null | undefined)[] => [
@@ -18,10 +18,10 @@ const namesOf = ({ primitive, group, clone }: PlacedPrimitive): readonly (string
 export const BY_CONFIGURATION = 'the configuration';
 
 /** The overrides that operators have set, plus the maintenance modes that the configuration sets. */
-export function effectiveHolds(
+export function effectiveOverrides(
   { holds, edition }: Pick<ClusterState, 'holds' | 'edition'>,
   configuration: ClusterConfiguration,
-): Holds {
+): OverrideList {
   const written = (node: string | null, resource: string | null): Override => ({
     kind: 'maintenance',
     node,
@@ -46,8 +46,8 @@ export function effectiveHolds(
  */
 export function mayTakeOver(state: ClusterState, configuration: ClusterConfiguration): boolean {
   if (state.proposals.some(({ isolatesFirst }) => isolatesFirst)) return true;
-  const holds = effectiveHolds(state, configuration);
-  if (holds.some((hold) => hold.kind === 'maintenance' && isOfCluster(hold))) return false;
+  const holds = effectiveOverrides(state, configuration);
+  if (holds.some((override) => override.kind === 'maintenance' && isOfCluster(override))) return false;
   const all = placedPrimitives(configuration);
   return all.length === 0 || all.some((placed) => unmanagedBy(state, configuration, placed, null) === null);
 }
@@ -63,14 +63,14 @@ export function unmanagedBy(
   placed: PlacedPrimitive,
   node: string | null,
 ): Readonly<Override> | 'is-managed' | null {
-  const maintenance = maintenanceOf(effectiveHolds(state, configuration), placed, node);
+  const maintenance = maintenanceOf(effectiveOverrides(state, configuration), placed, node);
   return maintenance ?? (placed.meta.isManaged ? null : 'is-managed');
 }
 
 export const isOfCluster = ({ node, resource }: Readonly<Override>): boolean => node === null && resource === null;
 
 /** The override that keeps the resource stopped, if any. */
-export const stopOf = (holds: Holds, placed: PlacedPrimitive): Readonly<Override> | undefined =>
+export const stopOf = (holds: OverrideList, placed: PlacedPrimitive): Readonly<Override> | undefined =>
   holds.find(({ kind, resource }) => kind === 'stop' && namesOf(placed).includes(resource));
 
 /** Whether the configuration or an override requires the resource to be stopped. */
@@ -79,12 +79,13 @@ export const isKeptStopped = ({ holds }: Pick<ClusterState, 'holds'>, placed: Pl
 
 /** The override that puts the resource in maintenance mode on the node, if any. With a null node, on all nodes. */
 export const maintenanceOf = (
-  holds: Holds,
+  holds: OverrideList,
   placed: PlacedPrimitive,
   node: string | null,
 ): Readonly<Override> | undefined =>
   holds.find(
-    (hold) =>
-      hold.kind === 'maintenance' &&
-      (isOfCluster(hold) || (hold.resource === null ? hold.node === node : namesOf(placed).includes(hold.resource))),
+    (override) =>
+      override.kind === 'maintenance' &&
+      (isOfCluster(override) ||
+        (override.resource === null ? override.node === node : namesOf(placed).includes(override.resource))),
   );

@@ -5,7 +5,7 @@
 import type { JournalEntry } from '../../contract/journal.ts';
 import { type ClusterEvent, kindOf } from '../reporting/catalog.ts';
 import { type ClusterState, JOURNAL_MAX } from './cluster-state.ts';
-import { turn } from './follow-ups.ts';
+import { abortPlan } from './follow-ups.ts';
 
 /** The author of an entry and the time by its clock, both taken from the message that is being applied. */
 export interface Writer {
@@ -72,7 +72,7 @@ export function writeEntry(state: ClusterState, writer: Writer, draft: EntryDraf
  * settled.
  */
 export function trigger(state: ClusterState, seq: number): void {
-  turn(state);
+  abortPlan(state);
   state.triggerSeq = seq;
   state.settled = false;
 }

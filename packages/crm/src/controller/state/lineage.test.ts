@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { emptyState, type LineageEntry, type Proposal } from './cluster-state.ts';
-import { bringIntoForce, compareLineage, missingVersions } from './lineage.ts';
+import { commitVersion, compareLineage, missingVersions } from './lineage.ts';
 
 const entries = (names: string): LineageEntry[] =>
   [...names].map((name, index) => ({ sequence: index + 1, digest: `${names.slice(0, index)}${name}` }));
@@ -52,9 +52,9 @@ describe('configuration histories', () => {
       durableOn: [],
     });
     const [first, second, third] = [emptyState(), emptyState(), emptyState()];
-    for (const state of [first, second]) bringIntoForce(state, proposal('one'), digest);
-    bringIntoForce(third, proposal('other'), digest);
-    for (const state of [first, second, third]) bringIntoForce(state, proposal('two'), digest);
+    for (const state of [first, second]) commitVersion(state, proposal('one'), digest);
+    commitVersion(third, proposal('other'), digest);
+    for (const state of [first, second, third]) commitVersion(state, proposal('two'), digest);
     expect(first.version).toEqual(second.version);
     expect(first.version?.digest).not.toBe(third.version?.digest);
     expect(first.version?.predecessor).toBe(first.founding?.digest);

@@ -3,7 +3,7 @@
  */
 import type { ClusterState, ConfigurationVersion, LineageEntry, Proposal } from './cluster-state.ts';
 import { LINEAGE_MAX } from './cluster-state.ts';
-import { succeed } from './editions.ts';
+import { replaceDocument } from './editions.ts';
 
 /** A collision-resistant digest of a text. The shell supplies SHA-256 in hexadecimal. */
 export type Digest = (text: string) => string;
@@ -18,7 +18,7 @@ function contentDigest(digest: Digest, { document, attributes, holds, users }: P
 }
 
 /** Commits a proposal, which becomes the head of the lineage. */
-export function bringIntoForce(state: ClusterState, proposal: Proposal, digest: Digest): ConfigurationVersion {
+export function commitVersion(state: ClusterState, proposal: Proposal, digest: Digest): ConfigurationVersion {
   const sequence = (state.version?.sequence ?? 0) + 1;
   const predecessor = state.version?.digest ?? '';
   const content = contentDigest(digest, proposal);
@@ -36,7 +36,7 @@ export function bringIntoForce(state: ClusterState, proposal: Proposal, digest: 
   if (state.lineage.length > LINEAGE_MAX) state.lineage.splice(0, state.lineage.length - LINEAGE_MAX);
   if (proposal.origin !== null) {
     const { at, origin, asker } = proposal;
-    succeed(state, proposal.document, { version: sequence, at, origin, ...asker });
+    replaceDocument(state, proposal.document, { version: sequence, at, origin, ...asker });
     state.documentDigest = proposal.documentDigest;
   }
   state.attributes = proposal.attributes;

@@ -22,7 +22,7 @@ const [Text, Num, Flag] = [Type.String(), Type.Number(), Type.Boolean()];
 const [TextOrNull, NumOrNull, TextList] = [Nullable(Text), Nullable(Num), List(Text)];
 const Table = <Value extends TSchema>(value: Value) => Type.Record(Type.String(), value);
 
-const EDITION = { version: Num, at: Text, by: Text, reason: Text, origin: Text };
+const DOCUMENT_REVISION = { version: Num, at: Text, by: Text, reason: Text, origin: Text };
 const OPERATION = Dispatch.properties.operations.items.properties;
 const NodeAttributes = Table(Fields({ standby: Flag }));
 
@@ -55,17 +55,17 @@ const NodeRecord = Fields({
   incarnation: NumOrNull,
   memberSince: Num,
   conditionSeq: NumOrNull,
-  diskTrouble: TextOrNull,
-  impairment: TextOrNull,
-  impairedSinceMs: NumOrNull,
-  alertTrouble: TextOrNull,
+  diskError: TextOrNull,
+  networkFailure: TextOrNull,
+  networkFailedSinceMs: NumOrNull,
+  alertError: TextOrNull,
   boot: TextOrNull,
   featureLevel: NumOrNull,
   isOnRecord: Flag,
-  isGivenUp: Flag,
+  hasMissedDeadline: Flag,
   fencedIncarnation: NumOrNull,
   fencedBy: TextOrNull,
-  struckLateMs: Num,
+  lateFencingMs: Num,
   probation: Optional(Fields({ joinedMs: NumOrNull })),
   backByMs: Num,
   uncertain: Flag,
@@ -210,8 +210,8 @@ const Schema = Fields({
   lineage: Summary.properties.lineage,
   document: Text,
   documentDigest: Text,
-  edition: Nullable(Fields(EDITION)),
-  earlier: List(Fields({ ...EDITION, start: Num, end: Num, text: Text })),
+  edition: Nullable(Fields(DOCUMENT_REVISION)),
+  earlier: List(Fields({ ...DOCUMENT_REVISION, start: Num, end: Num, text: Text })),
   attributes: NodeAttributes,
   holds: List(Override),
   users: List(UserCredentials),
@@ -229,12 +229,12 @@ const Schema = Fields({
   instances: List(Instance),
   callId: Num,
   followUps: Dispatch.properties.followUps.anyOf[0],
-  turnedAt: Num,
-  notices: Dispatch.properties.notices,
+  abortedAt: Num,
+  notifications: Dispatch.properties.notifications,
   lastNode: Table(Text),
   lastPromoted: Table(Text),
   fencing: List(FencingOperation),
-  fenceRequests: List(Fields({ target: Text, seq: Num, reason: Text, isRehearsal: Flag })),
+  fenceRequests: List(Fields({ target: Text, seq: Num, reason: Text, isFailoverTest: Flag })),
   devices: Table(DeviceRecord),
   copies: Table(List(Observed.properties.copies.items)),
   unfencing: List(UnfencingRecord),
@@ -252,7 +252,7 @@ const Schema = Fields({
   lastRehearsal: Nullable(Fields({ node: Text, at: Text, awayMs: NumOrNull, isBack: Flag, failure: Optional(Text) })),
   owedAlerts: List(Fields({ alert: Text, seq: Num, atMs: Num })),
   alertedSeq: Num,
-  newsRevisions: Num,
+  alertRevisions: Num,
   dc: TextOrNull,
   journal: List(JournalEntry),
   lastSeq: Num,

@@ -8,7 +8,7 @@
 export type Subject = string | null;
 
 /** An incident: a service that should run does not, or no node could take over. */
-export interface Trouble {
+export interface ServiceIncident {
   readonly subject: Subject;
   /**
    * When the subject was last known to be healthy, by the wall clock of the node that recorded the incident. `null` if
@@ -33,7 +33,7 @@ export interface Trouble {
 }
 
 /** An event log entry for which an alert still has to be delivered. */
-export interface OwedAlert {
+export interface PendingAlert {
   /** The id of the alert in the configuration. */
   readonly alert: string;
   readonly seq: number;
@@ -42,6 +42,6 @@ export interface OwedAlert {
 }
 
 /** The maximum number of pending messages for each alert. Beyond it, the oldest are dropped. */
-export const OWED_MAX = 100;
+export const PENDING_ALERTS_MAX = 100;
 /** Events older than this are no longer alerted. */
-export const NEWS_MS = 86_400_000;
+export const ALERT_MAX_AGE_MS = 86_400_000;

@@ -1,15 +1,15 @@
 /** The status of replicated disks: the state of each replica, and the problems that an operator must fix. */
 import { type ReplicatedDisk, replicatedDisks } from '../../configuration/replicated-disks.ts';
 import type { ReplicaStatus, Warning } from '../../contract/status-view.ts';
-import { frozenCopy } from '../planning/unfit-copies.ts';
+import { suspendedVolume } from '../planning/unfit-copies.ts';
 import { hasLostDisk } from '../replica/observations.ts';
-import { counts } from '../state/cluster-state.ts';
+import { isOnline } from '../state/cluster-state.ts';
 import type { StatusInput } from './view-input.ts';
 import { warning } from './warning.ts';
 
-const copiesOf = ({ state }: StatusInput, { resource, name }: ReplicatedDisk): ReplicaStatus[] =>
+const replicasOf = ({ state }: StatusInput, { resource, name }: ReplicatedDisk): ReplicaStatus[] =>
   state.nodes
-    .filter(counts)
+    .filter(isOnline)
     .flatMap(({ name: node }) =>
       (state.copies[node] ?? [])
         .filter((copy) => copy.name === name)
@@ -19,26 +19,26 @@ const copiesOf = ({ state }: StatusInput, { resource, name }: ReplicatedDisk): R
 const disksOf = ({ configuration }: StatusInput): readonly ReplicatedDisk[] =>
   configuration === null ? [] : replicatedDisks(configuration);
 
-export const copyStatuses = (input: StatusInput): ReplicaStatus[] =>
-  disksOf(input).flatMap((disk) => copiesOf(input, disk));
+export const replicaStatuses = (input: StatusInput): ReplicaStatus[] =>
+  disksOf(input).flatMap((disk) => replicasOf(input, disk));
 
-export const copyWarnings = (input: StatusInput): Warning[] =>
+export const replicaWarnings = (input: StatusInput): Warning[] =>
   disksOf(input).flatMap((disk) => {
-    const copies = copiesOf(input, disk);
+    const copies = replicasOf(input, disk);
     return [
       ...frozenWarnings(input, disk),
-      ...partedWarnings(disk, copies),
+      ...splitBrainWarnings(disk, copies),
       ...copies.flatMap((copy) => lostDiskWarnings(disk, copy)),
     ];
   });
 
 function frozenWarnings({ state, configuration }: StatusInput, { resource }: ReplicatedDisk): Warning[] {
-  const frozen = configuration && frozenCopy(state, configuration, resource);
+  const frozen = configuration && suspendedVolume(state, configuration, resource);
   return frozen ? [warning('NYX_CLUSTER_DATA_FROZEN', frozen.why, frozen.remedy)] : [];
 }
 
 /** DRBD does not reconnect after a split brain, because that would discard the changes on one replica. */
-function partedWarnings({ resource, name }: ReplicatedDisk, copies: readonly ReplicaStatus[]): Warning[] {
+function splitBrainWarnings({ resource, name }: ReplicatedDisk, copies: readonly ReplicaStatus[]): Warning[] {
   if (copies.every(({ connection }) => connection !== 'StandAlone')) return [];
   const changes = copies.map(({ node, differingKib }) => `${node} has ${differingKib} KiB of unreplicated changes`);
   return [

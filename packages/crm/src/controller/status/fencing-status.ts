@@ -2,9 +2,9 @@
 
 import { deviceDefects, type FenceDevice } from '../../configuration/index.ts';
 import type { FencingStatus } from '../../contract/status-view.ts';
-import { afterPatience, fencingDelay, isolationTimes, withDelayOfDevice } from '../fencing/delay.ts';
-import { holdings } from '../instances/queries.ts';
-import { type ClusterState, counts } from '../state/cluster-state.ts';
+import { fencingDelay, fencingTimesOf, withDelayOfDevice, withGracePeriod } from '../fencing/delay.ts';
+import { fenceRaceWeights } from '../instances/queries.ts';
+import { type ClusterState, isOnline } from '../state/cluster-state.ts';
 import { pendingFencing } from '../state/fencing-operation.ts';
 import type { StatusInput } from './view-input.ts';
 
@@ -12,7 +12,7 @@ import type { StatusInput } from './view-input.ts';
  * Returns whether an online node may need the device, and therefore checks it. If not, the last check is out of date.
  */
 export const isChecked = ({ nodes }: ClusterState, { targets }: FenceDevice): boolean =>
-  nodes.some((node) => counts(node) && targets.some((target) => target !== node.name));
+  nodes.some((node) => isOnline(node) && targets.some((target) => target !== node.name));
 
 export function fencingStatus(input: StatusInput): FencingStatus {
   const { state, configuration } = input;
@@ -35,7 +35,7 @@ export function fencingStatus(input: StatusInput): FencingStatus {
         lastOffMs: durations.length === 0 ? null : Math.max(...durations),
       };
     }),
-    delay: presentDelay(input),
+    delay: currentDelay(input),
     pending: pendingFencing(state).map((operation) => ({
       target: operation.target,
       attempt: operation.attempt,
@@ -47,7 +47,7 @@ export function fencingStatus(input: StatusInput): FencingStatus {
 }
 
 /** Returns how long this node would wait before fencing its peer, if it lost the peer now. */
-function presentDelay(input: StatusInput): FencingStatus['delay'] {
+function currentDelay(input: StatusInput): FencingStatus['delay'] {
   const { state, configuration, self } = input;
   if (!configuration) return { ms: 0, origin: 'the cluster has no configuration yet' };
   if (!configuration.fencing.enabled) return { ms: 0, origin: 'fencing is disabled in the configuration' };
@@ -55,7 +55,7 @@ function presentDelay(input: StatusInput): FencingStatus['delay'] {
   if (!peer) return { ms: 0, origin: 'there is no peer' };
   // The resource locations on disk may be out of date, so the holder is unknown.
   if (!input.isCurrent) return { ms: 0, origin: 'this node is not an active cluster member' };
-  const held = holdings(state);
+  const held = fenceRaceWeights(state);
   const delay = fencingDelay(
     {
       twoNode: configuration.quorum.twoNode,
@@ -65,7 +65,7 @@ function presentDelay(input: StatusInput): FencingStatus['delay'] {
       peerHeld: held.get(peer.name) ?? 0,
       selfImpaired: input.selfImpaired,
     },
-    isolationTimes(state, configuration, { self: self.name, peer: peer.name }, input.detectionSkewMs),
+    fencingTimesOf(state, configuration, { self: self.name, peer: peer.name }, input.detectionSkewMs),
   );
-  return afterPatience(withDelayOfDevice(delay, configuration, peer.name), configuration, 0);
+  return withGracePeriod(withDelayOfDevice(delay, configuration, peer.name), configuration, 0);
 }

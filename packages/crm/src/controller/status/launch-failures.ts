@@ -2,7 +2,7 @@
 import { type ClusterConfiguration, primitiveOf } from '../../configuration/index.ts';
 import type { Instance } from '../instances/instance.ts';
 import { launchFailures, mayRun } from '../instances/queries.ts';
-import { isUnsought } from '../planning/discovery.ts';
+import { isDiscoveryDisabled } from '../planning/discovery.ts';
 import { type ClusterEvent, renderEvent } from '../reporting/catalog.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 
@@ -19,7 +19,8 @@ export const describeLaunchFailure = (instance: Instance): string => renderEvent
 /** Returns the instances with a launch failure, except those on nodes where the resource is not meant to run. */
 export const reportedLaunchFailures = (state: ClusterState, configuration: ClusterConfiguration): readonly Instance[] =>
   launchFailures(state).filter(
-    ({ resource, node, launchFailure }) => !launchFailure?.probe || !isUnsought(state, configuration, resource, node),
+    ({ resource, node, launchFailure }) =>
+      !launchFailure?.probe || !isDiscoveryDisabled(state, configuration, resource, node),
   );
 
 /** Explains why a stopped group member does not start, if a launch failure keeps another member from moving. Else `null`. */

@@ -11,7 +11,7 @@ type Path = readonly [link: number, localAddress: string, peerAddress: string];
 
 const canonical = (address: string): string => parseAddress(address)?.canonical ?? address;
 
-const inWords = (paths: readonly Path[]): string =>
+const pathsText = (paths: readonly Path[]): string =>
   [...paths]
     .sort(([left], [right]) => left - right)
     .map((path) => path.join(' '))
@@ -34,7 +34,7 @@ export function peersOnOtherLinks({
     .filter((peer) => {
       const used = links.filter((link) => link.peer === peer.name);
       const paths = used.map((each): Path => [each.link, canonical(each.localAddress), canonical(each.peerAddress)]);
-      return used.length > 0 && inWords(paths) !== inWords(wanted(peer));
+      return used.length > 0 && pathsText(paths) !== pathsText(wanted(peer));
     })
     .map((peer) => peer.name);
 }

@@ -1,7 +1,7 @@
 /** Builds the data that monitoring gets in addition to the status. A pure function of the same input. */
 import { type ClusterConfiguration, placedPrimitives } from '../../configuration/index.ts';
 import type { MonitoredLocation, MonitoredNode, MonitoringView } from '../../contract/monitoring-view.ts';
-import { seeServices } from '../news/services.ts';
+import { assessServices } from '../news/services.ts';
 import { clusterModel } from '../planning/cluster-model.ts';
 import { findNode, isLeaving } from '../state/cluster-state.ts';
 import type { StatusInput } from './view-input.ts';
@@ -45,9 +45,9 @@ function services(input: StatusInput, configuration: ClusterConfiguration): Moni
   const { state, epochMs, membership, isCurrent } = input;
   const model = clusterModel({ state, configuration, epochMs, quorate: membership?.quorum.quorate ?? false });
   // A node whose state is out of date cannot know whether a service is down.
-  return [...seeServices({ state, configuration, epochMs }, model)].map(([id, sight]) => ({
+  return [...assessServices({ state, configuration, epochMs }, model)].map(([id, health]) => ({
     id,
-    isAway: isCurrent && sight.is === 'away',
+    isAway: isCurrent && health.is === 'away',
   }));
 }
 

@@ -11,41 +11,41 @@ import { placedPrimitives } from '../../configuration/index.ts';
 import type { Recovery, UnconfirmedNode } from '../../contract/recovery.ts';
 import { mayRunAt } from '../instances/queries.ts';
 import type { Summary } from '../messages.ts';
-import { awaitedNodes } from '../replica/presence.ts';
+import { pendingAbsentNodes } from '../replica/presence.ts';
 import { messageOf } from '../reporting/catalog.ts';
-import { counts, findNode, type NodeRecord } from '../state/cluster-state.ts';
+import { findNode, isOnline, type NodeRecord } from '../state/cluster-state.ts';
 import { isoTime } from '../state/journal.ts';
 import type { StatusInput } from './view-input.ts';
-import { atStakeOn, awaitedWords, riskWithout } from './waits.ts';
+import { describeClusterWait, describeRecoveryRisk, resourcesAtRiskOn } from './waits.ts';
 
 /** `summaries` are the summaries that the present members sent in this epoch. */
 export function recoveryView(input: StatusInput, summaries: readonly Summary[]): Recovery {
   const { state, configuration, self } = input;
   // A confirmation does not help before bootstrap, or on a member whose state is newer than that of the other members.
-  const takesWord = input.isCurrent || (input.agreement?.kind === 'waiting' && state.founding !== null);
-  const absent = takesWord ? awaitedNodes(input) : [];
+  const acceptsConfirmation = input.isCurrent || (input.agreement?.kind === 'waiting' && state.founding !== null);
+  const absent = acceptsConfirmation ? pendingAbsentNodes(input) : [];
   return {
     seenBy: self.name,
     at: isoTime(input.epochMs),
-    blockedBy: awaitedWords(input),
-    absent: absent.map((node) => awaitedNode(input, node)),
+    blockedBy: describeClusterWait(input),
+    absent: absent.map((node) => unconfirmedNode(input, node)),
     lastRan: (configuration ? placedPrimitives(configuration) : []).flatMap(({ primitive }) => {
       const node = state.lastNode[primitive.id];
       return node === undefined ? [] : [{ resource: primitive.id, node }];
     }),
     disks: input.members.map((name) => diskOf(input, name, summaries)),
-    risk: absent.length === 0 ? null : riskWithout(input, absent),
+    risk: absent.length === 0 ? null : describeRecoveryRisk(input, absent),
   };
 }
 
-function awaitedNode(input: StatusInput, node: NodeRecord): UnconfirmedNode {
+function unconfirmedNode(input: StatusInput, node: NodeRecord): UnconfirmedNode {
   const { name } = node;
   return {
     name,
     ...departureOf(input, node),
     addresses: addressesOf(input, name),
-    answers: heardByRing(input, name),
-    mayRun: [...atStakeOn(input, name)],
+    answers: describeRingContact(input, name),
+    mayRun: [...resourcesAtRiskOn(input, name)],
   };
 }
 
@@ -65,7 +65,7 @@ function departureOf(
 }
 
 /** Describes any sign of life that the ring has from a node that is not in the group. */
-function heardByRing({ membership, links, refusedPeers }: StatusInput, name: string): string | null {
+function describeRingContact({ membership, links, refusedPeers }: StatusInput, name: string): string | null {
   if (membership?.configuration.members.some((member) => member.name === name)) {
     return 'it responds on the cluster network; only its cluster manager is down';
   }
@@ -81,8 +81,8 @@ function addressesOf(input: StatusInput, name: string): string[] {
   if (!configuration) return [];
   const links = configuration.nodes.find((node) => node.name === name)?.links ?? [];
   const runsHere = (resource: string): boolean =>
-    state.nodes.some((node) => counts(node) && mayRunAt(state, resource, node.name));
-  const served = atStakeOn(input, name).filter((resource) => !runsHere(resource));
+    state.nodes.some((node) => isOnline(node) && mayRunAt(state, resource, node.name));
+  const served = resourcesAtRiskOn(input, name).filter((resource) => !runsHere(resource));
   return [...links, ...floatingAddresses(configuration, served).map(({ address }) => address)];
 }
 
@@ -94,7 +94,7 @@ function diskOf(
   const summary = summaries.find((entry) => entry.name === name);
   const record = findNode(state, name);
   // Members that are in sync have the same state.
-  if (name === self.name || !summary || (isCurrent && record && counts(record))) {
+  if (name === self.name || !summary || (isCurrent && record && isOnline(record))) {
     return {
       node: name,
       version: state.version?.sequence ?? 0,

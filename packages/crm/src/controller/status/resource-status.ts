@@ -22,12 +22,12 @@ import type { InstanceStatus, ResourceState, ResourceStatus } from '../../contra
 import type { Instance, OperationInFlight } from '../instances/instance.ts';
 import { hasLaunchFailure, instanceHistory, operationsInFlight } from '../instances/queries.ts';
 import { activityIn, type PrimitiveActivity } from '../planning/activity.ts';
-import { awaited } from '../planning/awaited.ts';
+import { describeResourceWait } from '../planning/awaited.ts';
 import { clusterModel } from '../planning/cluster-model.ts';
 import { describeRequester } from '../reporting/template.ts';
-import { counts, findNode } from '../state/cluster-state.ts';
+import { findNode, isOnline } from '../state/cluster-state.ts';
 import { pendingFencing } from '../state/fencing-operation.ts';
-import { effectiveHolds, maintenanceOf, stopOf } from '../state/holds.ts';
+import { effectiveOverrides, maintenanceOf, stopOf } from '../state/holds.ts';
 import { isoTime } from '../state/journal.ts';
 import { describeWaitForMember } from './launch-failures.ts';
 import type { StatusInput } from './view-input.ts';
@@ -39,7 +39,7 @@ interface Subject {
   readonly isClone: boolean;
   readonly activity: PrimitiveActivity | undefined;
   /** The nodes on which the resource was last seen active and is not in maintenance mode. */
-  readonly watchedOn: readonly string[];
+  readonly monitoredOn: readonly string[];
   /** The override that puts the resource in maintenance mode on every node where it is active. */
   readonly maintenance: Readonly<Override> | undefined;
   /** The override that keeps the resource stopped. */
@@ -54,23 +54,23 @@ export function resourceStatuses(input: StatusInput): ResourceStatus[] {
   if (!configuration) return [];
   const model = clusterModel({ state, configuration, epochMs, quorate: membership?.quorum.quorate ?? false });
   const activities = activityIn(model, configuration);
-  const holds = effectiveHolds(state, configuration);
+  const holds = effectiveOverrides(state, configuration);
   return placedPrimitives(configuration).map((placed) => {
     const id = placed.primitive.id as string;
     const names = namesInState(configuration, placed);
     const activity = activities.get(id);
     const { activeOn = [] } = activity ?? {};
-    const watchedOn = activeOn.filter((node) => !maintenanceOf(holds, placed, node));
-    const [place = null] = watchedOn.length === 0 ? activeOn : [];
+    const monitoredOn = activeOn.filter((node) => !maintenanceOf(holds, placed, node));
+    const [place = null] = monitoredOn.length === 0 ? activeOn : [];
     const subject: Subject = {
       id,
       names,
       isClone: placed.clone !== null,
       activity,
-      watchedOn,
+      monitoredOn,
       maintenance: maintenanceOf(holds, placed, place),
       stop: stopOf(state.holds, placed),
-      awaited: awaited(state, configuration, id),
+      awaited: describeResourceWait(state, configuration, id),
       operation: operationsInFlight(state).find(
         ({ resource, intervalMs, kind }) => names.includes(resource) && intervalMs === 0 && kind !== 'notify',
       ),
@@ -95,7 +95,7 @@ function lostAfterFailover(
   subject: Subject,
 ): readonly string[] {
   if (!configuration.fencing.enabled || weakRequirementOf(configuration, subject.id) === null) return [];
-  if (!subject.activity?.activeOn.some((node) => isHeard(input, subject, node))) return [];
+  if (!subject.activity?.activeOn.some((node) => isRecordCurrent(input, subject, node))) return [];
   return input.state.nodes.filter(({ condition }) => condition === 'lost').map(({ name }) => name);
 }
 
@@ -109,7 +109,8 @@ function resourceStatus(
   const { state } = input;
   const { id, names, activity, operation } = subject;
   const seenOn = activity?.activeOn ?? [];
-  const isKnown = (node: string): boolean => subject.watchedOn.includes(node) && isHeard(input, subject, node);
+  const isKnown = (node: string): boolean =>
+    subject.monitoredOn.includes(node) && isRecordCurrent(input, subject, node);
   const activeOn = seenOn.filter(isKnown);
   const promotedOn = activity?.promotedOn.filter(isKnown) ?? [];
   const instances = state.instances.filter(({ resource }) => names.includes(resource));
@@ -127,7 +128,7 @@ function resourceStatus(
     since: place === undefined ? null : activeSince(instances, place),
     activeOn,
     instances: clone && instanceStatuses(isKnown, configuration, clone, activity?.instances ?? []),
-    operation: operation ? operationWords(operation) : null,
+    operation: operation ? operationText(operation) : null,
     failCounts: failCounts(instances),
     detection: activeOn.length === 0 ? null : (detections[0] ?? monitorInterval(instances)),
     implementation: implementations[0] ?? null,
@@ -135,7 +136,7 @@ function resourceStatus(
   };
 }
 
-function operationWords({ kind, operation, node, migration }: OperationInFlight): string {
+function operationText({ kind, operation, node, migration }: OperationInFlight): string {
   if (migration) return `live migration from ${migration.source} to ${migration.target}`;
   return `${kind === 'probe' ? 'probe' : operation} on ${node}`;
 }
@@ -169,12 +170,12 @@ const instanceStatuses = (
  * Returns whether the resource's record on a node is up to date. No monitor starts on a node that is waiting to be
  * fenced, so such a node counts only if a monitor has already run there.
  */
-function isHeard({ isCurrent, state }: StatusInput, { names }: Subject, name: string): boolean {
+function isRecordCurrent({ isCurrent, state }: StatusInput, { names }: Subject, name: string): boolean {
   const node = findNode(state, name);
-  if (!isCurrent || node === undefined || !counts(node)) return false;
-  const isWatched = (resource: string): boolean =>
+  if (!isCurrent || node === undefined || !isOnline(node)) return false;
+  const isMonitored = (resource: string): boolean =>
     instanceHistory(state, resource, name).some(({ intervalMs }) => intervalMs > 0);
-  return pendingFencing(state).every(({ target }) => target !== name) || names.some(isWatched);
+  return pendingFencing(state).every(({ target }) => target !== name) || names.some(isMonitored);
 }
 
 const failureOf = (activity: PrimitiveActivity | undefined): ResourceActivity['failure'] =>
@@ -184,68 +185,69 @@ const failureOf = (activity: PrimitiveActivity | undefined): ResourceActivity['f
  * Returns the nodes on which the resource was last seen but cannot be checked now. For a clone, returns none while any
  * instance can be checked.
  */
-function unheardOf(input: StatusInput, subject: Subject): readonly string[] {
+function unverifiedNodes(input: StatusInput, subject: Subject): readonly string[] {
   const { activity, isClone } = subject;
-  const unheard = activity?.activeOn.filter((node) => !isHeard(input, subject, node)) ?? [];
-  return isClone && unheard.length < (activity?.activeOn.length ?? 0) ? [] : unheard;
+  const unverified = activity?.activeOn.filter((node) => !isRecordCurrent(input, subject, node)) ?? [];
+  return isClone && unverified.length < (activity?.activeOn.length ?? 0) ? [] : unverified;
 }
 
 /** Explains the resource's placement, preceded by its failure if it has one. */
 function reasonOf(input: StatusInput, model: ClusterModel, subject: Subject): string {
   const { plan, isCurrent } = input;
-  const { id, activity, awaited: awaits } = subject;
-  const unheard = unheardOf(input, subject);
+  const { id, activity, awaited: waitReason } = subject;
+  const unverified = unverifiedNodes(input, subject);
   if (!isCurrent) {
     // A converted state has no resource records.
     if (input.state.instances.length === 0) return 'its current state is unknown';
     const seen =
-      unheard.length === 0
+      unverified.length === 0
         ? 'its current state is unknown; when this node was last a cluster member, it was stopped'
-        : `its current state is unknown; when this node was last a cluster member, it was running on ${listed(unheard)}`;
+        : `its current state is unknown; when this node was last a cluster member, it was running on ${listed(unverified)}`;
     return seen;
   }
-  if (unheard.length > 0 && awaits === null) {
-    return `it was last seen on ${listed(unheard)}, where its state cannot be checked now`;
+  if (unverified.length > 0 && waitReason === null) {
+    return `it was last seen on ${listed(unverified)}, where its state cannot be checked now`;
   }
-  if (subject.maintenance) return maintenanceWords(subject.maintenance, activity);
-  if (subject.stop && awaits === null && activity?.activeOn.length === 0) {
+  if (subject.maintenance) return maintenanceText(subject.maintenance, activity);
+  if (subject.stop && waitReason === null && activity?.activeOn.length === 0) {
     return `stopped by ${describeRequester(subject.stop)}. To start it, run: nyxctl start ${subject.stop.resource}`;
   }
   const forMember = input.configuration && describeWaitForMember(input.state, input.configuration, id);
-  const placement = awaits ?? forMember ?? (plan ? placementWords(model, plan, id) : 'it has not been scheduled yet');
+  const placement =
+    waitReason ?? forMember ?? (plan ? placementWords(model, plan, id) : 'it has not been scheduled yet');
   const failure = failureOf(activity);
   return failure ? `${failureWords(failure)}; ${placement}` : placement;
 }
 
-function maintenanceWords(hold: Readonly<Override>, activity: PrimitiveActivity | undefined): string {
+function maintenanceText(override: Readonly<Override>, activity: PrimitiveActivity | undefined): string {
   const { activeOn = [], promotedOn = [] } = activity ?? {};
   const promoted = promotedOn.length === 0 ? '' : `, promoted on ${listed(promotedOn)}`;
   const seen =
     activeOn.length === 0
       ? 'when maintenance began, it was stopped'
       : `when maintenance began, it was running on ${listed(activeOn)}${promoted}`;
-  return `put in maintenance mode by ${describeRequester(hold)}. It is not monitored; ${seen}`;
+  return `put in maintenance mode by ${describeRequester(override)}. It is not monitored; ${seen}`;
 }
 
 function resourceState(input: StatusInput, configuration: ClusterConfiguration, subject: Subject): ResourceState {
   const { state, isCurrent } = input;
-  const { id, activity, awaited: awaits, operation } = subject;
+  const { id, activity, awaited: waitReason, operation } = subject;
   if (!isCurrent) return 'unknown';
   const node = operation && findNode(state, operation.node);
-  if (operation && node && counts(node)) {
+  if (operation && node && isOnline(node)) {
     if (operation.operation === 'start') return 'starting';
     if (operation.operation === 'stop') return 'stopping';
   }
   const isLost = configuration.fencing.enabled && state.nodes.some((entry) => entry.condition === 'lost');
-  if (isLost && awaits !== null) return 'unknown';
-  if (unheardOf(input, subject).length > 0) return 'unknown';
+  if (isLost && waitReason !== null) return 'unknown';
+  if (unverifiedNodes(input, subject).length > 0) return 'unknown';
   if (subject.maintenance) return 'maintenance';
   if (failureOf(activity)) return 'failed';
   const isUnlaunchable = (name: string): boolean => subject.names.some((each) => hasLaunchFailure(state, each, name));
   if (activity && activity.activeOn.length > 0 && activity.activeOn.every(isUnlaunchable)) return 'blocked';
   const isStuck = state.blocked.some((entry) => entry.resource === id);
   if (activity && activity.activeOn.length > 0) return subject.isClone && isStuck ? 'blocked' : 'started';
-  if (awaits !== null) return 'unknown';
+  if (waitReason !== null) return 'unknown';
   return isStuck || activity?.instances.some(({ blocked }) => blocked) ? 'blocked' : 'stopped';
 }
 

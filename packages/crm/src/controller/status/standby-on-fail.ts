@@ -2,7 +2,7 @@
  * Finds the members that the scheduler has put in standby because an operation with `on-fail: standby` failed there.
  */
 import type { Warning } from '../../contract/status-view.ts';
-import { counts, findNode } from '../state/cluster-state.ts';
+import { findNode, isOnline } from '../state/cluster-state.ts';
 import type { StatusInput } from './view-input.ts';
 import { warning } from './warning.ts';
 
@@ -13,7 +13,7 @@ export const standingByOnFail = ({ state, configuration, plan }: StatusInput): r
     .map(({ node }) => node)
     .filter((name) => {
       const record = findNode(state, name);
-      return record !== undefined && counts(record) && configuration?.nodes.some((node) => node.name === name);
+      return record !== undefined && isOnline(record) && configuration?.nodes.some((node) => node.name === name);
     });
 
 export const standbyWarnings = (input: StatusInput): Warning[] =>

@@ -6,15 +6,15 @@ import type { NodeState, NodeStatus, StatusView } from '../../contract/status-vi
 import { listFailures } from '../instances/failures.ts';
 import { knownNodes } from '../instances/queries.ts';
 import { findNode, type NodeRecord } from '../state/cluster-state.ts';
-import { effectiveHolds } from '../state/holds.ts';
+import { effectiveOverrides } from '../state/holds.ts';
 import { isoTime } from '../state/journal.ts';
 import { ticketModels } from '../state/tickets.ts';
-import { copyStatuses } from './copies.ts';
+import { replicaStatuses } from './copies.ts';
 import { fencingStatus } from './fencing-status.ts';
 import { resourceStatuses } from './resource-status.ts';
 import { standingByOnFail } from './standby-on-fail.ts';
 import type { StatusInput } from './view-input.ts';
-import { awaitedWithEnd } from './waits.ts';
+import { describeNodeWaitWithRemedy } from './waits.ts';
 import { warningsOf } from './warnings.ts';
 
 const MANAGER_STATES = {
@@ -36,7 +36,7 @@ export function statusView(input: StatusInput): StatusView {
     cluster: input.cluster,
     seenBy: input.self.name,
     at: isoTime(input.epochMs),
-    manager: { state: MANAGER_STATES[input.life], reason: input.lifeReason },
+    manager: { state: MANAGER_STATES[input.localRole], reason: input.localRoleReason },
     quorum: {
       quorate: input.isRecovered || (membership?.quorum.quorate ?? false),
       votes: membership?.quorum.votes ?? 0,
@@ -52,14 +52,14 @@ export function statusView(input: StatusInput): StatusView {
       digest: state.version?.digest ?? '',
       author: state.version?.by ?? '',
     },
-    overrides: (input.configuration ? effectiveHolds(state, input.configuration) : state.holds).map((hold) => ({
-      ...hold,
+    overrides: (input.configuration ? effectiveOverrides(state, input.configuration) : state.holds).map((override) => ({
+      ...override,
     })),
     ...ticketStatuses(input),
     fencing: fencingStatus(input),
     nodes: nodeStatuses(input),
     resources,
-    replicas: copyStatuses(input),
+    replicas: replicaStatuses(input),
     takeoverGaps: input.isCurrent
       ? (state.takeoverGaps?.map((gap) => ({ ...gap, resources: [...gap.resources] })) ?? null)
       : null,
@@ -109,7 +109,7 @@ function nodeStatuses(input: StatusInput): NodeStatus[] {
       standby: !isConfigured || (input.state.attributes[name]?.standby ?? false),
       dc: input.isCurrent && input.state.dc === name,
       links: input.links.filter((link) => link.peer === name).map((link) => ({ ...link, peer: link.peer as string })),
-      pending: awaitedWithEnd(input, name, record),
+      pending: describeNodeWaitWithRemedy(input, name, record),
     };
   });
 }

@@ -3,21 +3,21 @@ import type { LinkView, MembershipView, RingStatus } from '@nyx/membership/clien
 import type { Schedule } from '@nyx/scheduler';
 import type { ClusterConfiguration } from '../../configuration/index.ts';
 import type { Warning } from '../../contract/status-view.ts';
-import type { LifeState } from '../life/life-machine.ts';
+import type { LocalRoleState } from '../life/life-machine.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
-import type { Agreement, Standing } from '../sync/primary-component.ts';
+import type { Agreement, PartitionRole } from '../sync/primary-component.ts';
 
 export interface StatusInput {
   readonly self: { readonly name: string; readonly id: number };
   readonly cluster: string;
   readonly epochMs: number;
-  readonly life: LifeState;
-  readonly lifeReason: string;
+  readonly localRole: LocalRoleState;
+  readonly localRoleReason: string;
   /** True if `state` is the group's current state. Otherwise it is the last state that this node knew. */
   readonly isCurrent: boolean;
   readonly state: ClusterState;
   /** The role of the partition. It is `apart` while this member is not in sync. */
-  readonly standing: Standing;
+  readonly partitionRole: PartitionRole;
   /** The agreement of the present members, or `null` until they have reached it. */
   readonly agreement: Agreement | null;
   /** An operator has allowed the members to run the cluster, whatever their votes. */

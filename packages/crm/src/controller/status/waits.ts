@@ -9,10 +9,10 @@
 import { formatDuration } from '@nyx/foundation';
 import { placedPrimitives } from '../../configuration/index.ts';
 import type { Warning } from '../../contract/status-view.ts';
-import { accessAwaited } from '../fencing/access.ts';
+import { describeAccessWait } from '../fencing/access.ts';
 import { mayRunOn, operationsInFlight, stateOf } from '../instances/queries.ts';
 import { absenceTimeoutMs } from '../planning/absence-watch.ts';
-import { awaitedNodes } from '../replica/presence.ts';
+import { pendingAbsentNodes } from '../replica/presence.ts';
 import { isLeaving, isMember, type NodeRecord } from '../state/cluster-state.ts';
 import { type FencingOperation, fencingOf, pendingFencing } from '../state/fencing-operation.ts';
 import { mayTakeOver } from '../state/holds.ts';
@@ -26,7 +26,7 @@ const listed = (names: readonly string[]): string =>
  * Describes the progress of fencing that has not failed. The reason for a delay would obscure that, so only the fencing
  * status shows it.
  */
-function isolationWords({ target, phase, delayMs, device }: FencingOperation): string {
+function describeFencingProgress({ target, phase, delayMs, device }: FencingOperation): string {
   if (phase === 'delayed' && delayMs > 0) {
     const wholeSecondsMs = Math.ceil(delayMs / 1000) * 1000;
     return `${target} will be fenced after a delay of at most ${formatDuration(wholeSecondsMs)}`;
@@ -35,17 +35,20 @@ function isolationWords({ target, phase, delayMs, device }: FencingOperation): s
 }
 
 /** Describes what the cluster is waiting for with regard to one node. Returns `null` if there is no wait. */
-export function awaitedOf(input: StatusInput, name: string, record: NodeRecord | undefined): string | null {
+export function describeNodeWait(input: StatusInput, name: string, record: NodeRecord | undefined): string | null {
   const fencing = pendingFencing(input.state).find((operation) => operation.target === name);
   if (fencing?.phase === 'no-device')
     return `failover is blocked: ${name} must be fenced, but ${fencing.lastError ?? 'no device can fence it'}`;
   if (fencing) {
     return fencing.lastError === null
-      ? isolationWords(fencing)
+      ? describeFencingProgress(fencing)
       : `failover is blocked: ${name} could not be fenced (${fencing.lastError})`;
   }
-  if (name === input.self.name && (input.life === 'joining' || input.life === 'soleLast' || input.life === 'refused'))
-    return input.lifeReason;
+  if (
+    name === input.self.name &&
+    (input.localRole === 'joining' || input.localRole === 'soleLast' || input.localRole === 'refused')
+  )
+    return input.localRoleReason;
   if (!record) return null;
   const ended = fencingOf(input.state, name);
   if (ended?.phase === 'powered-off') return `${name} will be powered on again after the takeover`;
@@ -71,18 +74,22 @@ export function awaitedOf(input: StatusInput, name: string, record: NodeRecord |
   if (record.condition === 'joining') return `${name} is synchronizing the cluster state`;
   if (isLeaving(record)) return `${name} leaves the cluster once its resources have moved away`;
   if (record.condition !== 'online') return null;
-  return input.configuration && accessAwaited(input.state, input.configuration, name);
+  return input.configuration && describeAccessWait(input.state, input.configuration, name);
 }
 
-/** Like `awaitedOf`, but adds the command that ends the wait if only a repair or an operator can end it. */
-export function awaitedWithEnd(input: StatusInput, name: string, record: NodeRecord | undefined): string | null {
-  const awaited = awaitedOf(input, name, record);
+/** Like `describeNodeWait`, but adds the command that ends the wait if only a repair or an operator can end it. */
+export function describeNodeWaitWithRemedy(
+  input: StatusInput,
+  name: string,
+  record: NodeRecord | undefined,
+): string | null {
+  const awaited = describeNodeWait(input, name, record);
   const isStuck =
     record?.condition === 'left' ||
     pendingFencing(input.state).some(
       ({ target, phase, lastError }) => target === name && (phase === 'no-device' || lastError),
     );
-  const isAbsent = awaitedNodes(input).some((node) => node.name === name);
+  const isAbsent = pendingAbsentNodes(input).some((node) => node.name === name);
   return awaited !== null && isStuck && isAbsent
     ? `${awaited}. If ${name} is powered off, run: nyxctl recover`
     : awaited;
@@ -91,15 +98,15 @@ export function awaitedWithEnd(input: StatusInput, name: string, record: NodeRec
 /**
  * Returns the resources that an absent node may be running. Seen from an inquorate partition, that is every resource.
  */
-export const atStakeOn = (
-  { configuration, state, standing }: Pick<StatusInput, 'configuration' | 'state' | 'standing'>,
+export const resourcesAtRiskOn = (
+  { configuration, state, partitionRole }: Pick<StatusInput, 'configuration' | 'state' | 'standing'>,
   name: string,
 ): readonly string[] =>
   (configuration ? placedPrimitives(configuration) : [])
     .map(({ primitive }) => primitive.id as string)
     .filter(
       (id) =>
-        standing === 'apart' ||
+        partitionRole === 'apart' ||
         stateOf(state, id, name) !== 'stopped' ||
         operationsInFlight(state).some((operation) => operation.resource === id && operation.node === name),
     );
@@ -107,18 +114,18 @@ export const atStakeOn = (
 const namesOf = (nodes: readonly NodeRecord[]): string => listed(nodes.map((node) => node.name));
 
 /** Describes the risk if an operator confirms that these absent nodes are off, but they are not. */
-export function riskWithout(input: StatusInput, absent: readonly NodeRecord[]): string {
+export function describeRecoveryRisk(input: StatusInput, absent: readonly NodeRecord[]): string {
   const names = namesOf(absent);
   const isSingle = absent.length === 1;
-  const twice = servicesTwice(input, absent);
-  if (input.standing !== 'apart') return `If ${isSingle ? names : `one of ${names}`} is still running, ${twice}.`;
+  const twice = describeMultipleActive(input, absent);
+  if (input.partitionRole !== 'apart') return `If ${isSingle ? names : `one of ${names}`} is still running, ${twice}.`;
   const changes = `${names} may have run the cluster without ${input.self.name}; any configuration changes made there will be overridden`;
   return `${changes}. If ${isSingle ? names : 'one of them'} is still running, ${twice}.`;
 }
 
 /** Names the services that would run on two nodes at once. A group is named instead of its members. */
-function servicesTwice(input: StatusInput, absent: readonly NodeRecord[]): string {
-  const resources = new Set(absent.flatMap(({ name }) => atStakeOn(input, name)));
+function describeMultipleActive(input: StatusInput, absent: readonly NodeRecord[]): string {
+  const resources = new Set(absent.flatMap(({ name }) => resourcesAtRiskOn(input, name)));
   const placed = input.configuration ? placedPrimitives(input.configuration) : [];
   const services = [
     ...new Set(
@@ -134,46 +141,46 @@ function servicesTwice(input: StatusInput, absent: readonly NodeRecord[]): strin
 }
 
 /** Describes how an operator can end the wait for absent nodes, and the risk of doing so. */
-export const wayOutWithout = (input: StatusInput, absent: readonly NodeRecord[]): string =>
-  `If you have verified that ${namesOf(absent)} ${absent.length === 1 ? 'is' : 'are'} powered off, run: nyxctl recover. ${riskWithout(input, absent)}`;
+export const recoveryRemedy = (input: StatusInput, absent: readonly NodeRecord[]): string =>
+  `If you have verified that ${namesOf(absent)} ${absent.length === 1 ? 'is' : 'are'} powered off, run: nyxctl recover. ${describeRecoveryRisk(input, absent)}`;
 
 /** Describes in one sentence what blocks the members. Returns `null` if they are not blocked. */
-export function awaitedWords(input: StatusInput): string | null {
-  const { self, members, state, standing, configuration } = input;
-  if (!input.isCurrent) return `${self.name} is waiting: ${input.lifeReason}`;
-  if (standing === 'apart') {
+export function describeClusterWait(input: StatusInput): string | null {
+  const { self, members, state, partitionRole, configuration } = input;
+  if (!input.isCurrent) return `${self.name} is waiting: ${input.localRoleReason}`;
+  if (partitionRole === 'apart') {
     const isAre = members.length === 1 ? 'is' : 'are';
     const all = configuration?.nodes.length ?? state.nodes.length;
     return `no quorum: of ${all} nodes, only ${listed(members)} ${isAre} online, so no resources are started`;
   }
-  const words = awaitedNodes(input).flatMap((node) => {
-    const awaited = awaitedOf(input, node.name, node);
+  const reasons = pendingAbsentNodes(input).flatMap((node) => {
+    const awaited = describeNodeWait(input, node.name, node);
     return awaited === null ? [] : [`${self.name} is waiting for ${node.name}; ${awaited}`];
   });
-  return words.length === 0 ? null : words.join('; ');
+  return reasons.length === 0 ? null : reasons.join('; ');
 }
 
 /** Returns warnings about what the members need before they can run the cluster again, each with its remedy. */
 export function waitWarnings(input: StatusInput): Warning[] {
   const { agreement, state, self, members } = input;
-  const what = awaitedWords(input);
-  if (what === null || agreement === null || input.life === 'refused') return [];
+  const what = describeClusterWait(input);
+  if (what === null || agreement === null || input.localRole === 'refused') return [];
   if (agreement.kind === 'waiting' && agreement.heldBy)
     return agreement.heldBy === 'listening' ? [] : [warning('NYX_CLUSTER_FORMER_NODE', what)];
-  if (input.life === 'soleLast' && !('rival' in agreement)) return [];
+  if (input.localRole === 'soleLast' && !('rival' in agreement)) return [];
   const awaited = (remedy: string): Warning[] => [warning('NYX_CLUSTER_WAITING_FOR_PEERS', what, remedy)];
   if (agreement.kind === 'waiting' && state.founding === null) {
     const without =
       'If a node will never join, remove it from the configuration file on the other nodes and restart Nyx there';
     return awaited(`Start the missing nodes: systemctl start nyxd. ${without}.`);
   }
-  if (input.standing !== 'apart') return [];
+  if (input.partitionRole !== 'apart') return [];
   if (agreement.kind === 'agreed' && agreement.behind.includes(self.name) && !input.isCurrent) return [];
   if (agreement.kind === 'agreed' && !input.isCurrent) {
     const others = listed(members.filter((name) => name !== self.name));
-    const anew = `If the missing nodes are powered off, run systemctl restart nyxd on ${others}, then run on this node: nyxctl recover`;
-    return awaited(`Start more nodes. ${anew}.`);
+    const restartRemedy = `If the missing nodes are powered off, run systemctl restart nyxd on ${others}, then run on this node: nyxctl recover`;
+    return awaited(`Start more nodes. ${restartRemedy}.`);
   }
-  const absent = awaitedNodes(input);
-  return awaited(`Start ${namesOf(absent)}. ${wayOutWithout(input, absent)}`);
+  const absent = pendingAbsentNodes(input);
+  return awaited(`Start ${namesOf(absent)}. ${recoveryRemedy(input, absent)}`);
 }

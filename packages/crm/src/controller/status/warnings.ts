@@ -4,22 +4,22 @@ import { listed } from '@nyx/foundation';
 import type { RingStatus } from '@nyx/membership/client';
 import { deviceDefects, devicesFor, unfencingDevices, unsafeRequirements } from '../../configuration/index.ts';
 import type { ResourceStatus, Warning } from '../../contract/status-view.ts';
-import { stuckOn, unfencingTrouble } from '../fencing/access.ts';
+import { describeFailedStops, unfencingError } from '../fencing/access.ts';
 import { removedInstances } from '../instances/queries.ts';
 import { sparedNodes } from '../planning/spared-nodes.ts';
-import { awaitedNodes } from '../replica/presence.ts';
+import { pendingAbsentNodes } from '../replica/presence.ts';
 import type { RingWatch } from '../ring-watch.ts';
 import { bansIn } from '../state/agent-attributes.ts';
-import { counts, type DeviceRecord } from '../state/cluster-state.ts';
+import { type DeviceRecord, isOnline } from '../state/cluster-state.ts';
 import { pendingFencing } from '../state/fencing-operation.ts';
 import type { Agreement } from '../sync/primary-component.ts';
-import { copyWarnings } from './copies.ts';
+import { replicaWarnings } from './copies.ts';
 import { isChecked } from './fencing-status.ts';
 import { describeLaunchFailure, reportedLaunchFailures } from './launch-failures.ts';
 import { linkWarnings } from './link-warnings.ts';
 import { standbyWarnings } from './standby-on-fail.ts';
 import type { StatusInput } from './view-input.ts';
-import { waitWarnings, wayOutWithout } from './waits.ts';
+import { recoveryRemedy, waitWarnings } from './waits.ts';
 import { warning } from './warning.ts';
 
 /** Returns all warnings. `resources` is the resource list of the same status. */
@@ -37,7 +37,7 @@ export function warningsOf(input: StatusInput, resources: readonly ResourceStatu
     ...configurationWarnings(input),
     ...requirementWarnings(input),
     ...linkWarnings(input, (message) => warning('NYX_CLUSTER_LINKS_DIFFER', message)),
-    ...copyWarnings(input),
+    ...replicaWarnings(input),
     ...activityWarnings(resources),
     ...launchWarnings(input),
     ...banWarnings(input),
@@ -68,9 +68,9 @@ export function localWarnings(
   }: Pick<RingWatch, 'refusedPeers' | 'unreadablePeers' | 'formerNodes'>,
 ): Warning[] {
   const refused = [...(agreement?.refused ?? []), ...refusedPeers.map(refusalByRing)];
-  const isSaidByWait = agreement?.kind === 'waiting' && agreement.reason === finding;
+  const isInWaitWarning = agreement?.kind === 'waiting' && agreement.reason === finding;
   return [
-    ...(finding === null || isSaidByWait ? [] : [warning('NYX_CLUSTER_FORMER_NODE', finding)]),
+    ...(finding === null || isInWaitWarning ? [] : [warning('NYX_CLUSTER_FORMER_NODE', finding)]),
     ...(diskTrouble === null ? [] : [diskWarning(self, diskTrouble)]),
     ...refused.map(({ code, reason }) => warning(code, reason)),
     // Without that member's summary there is no agreement, and without an agreement no member starts anything.
@@ -89,7 +89,7 @@ const diskWarning = (node: string, trouble: string): Warning =>
 /** Warns about the disk errors of other members, because they block configuration changes in the whole cluster. */
 const diskWarnings = ({ state, self }: StatusInput): Warning[] =>
   state.nodes.flatMap((node) =>
-    counts(node) && node.name !== self.name && node.diskTrouble ? [diskWarning(node.name, node.diskTrouble)] : [],
+    isOnline(node) && node.name !== self.name && node.diskError ? [diskWarning(node.name, node.diskError)] : [],
   );
 
 /**
@@ -97,22 +97,22 @@ const diskWarnings = ({ state, self }: StatusInput): Warning[] =>
  */
 const networkWarnings = ({ state, self, selfImpaired }: StatusInput): Warning[] =>
   state.nodes.flatMap((node) => {
-    const reason = node.name === self.name ? selfImpaired : counts(node) ? node.impairment : null;
+    const reason = node.name === self.name ? selfImpaired : isOnline(node) ? node.networkFailure : null;
     return reason ? [warning('NYX_CLUSTER_NETWORK_BROKEN', `${node.name} has a network failure: ${reason}`)] : [];
   });
 
 const alertWarnings = ({ state }: StatusInput): Warning[] =>
   state.nodes.flatMap((node) =>
-    counts(node) && node.alertTrouble
-      ? [warning('NYX_CLUSTER_ALERT_UNDELIVERED', `${node.name} cannot deliver ${node.alertTrouble}`)]
+    isOnline(node) && node.alertError
+      ? [warning('NYX_CLUSTER_ALERT_UNDELIVERED', `${node.name} cannot deliver ${node.alertError}`)]
       : [],
   );
 
 function unfencingWarnings({ state, configuration }: StatusInput): Warning[] {
   if (!configuration) return [];
-  return state.nodes.filter(counts).flatMap(({ name }) => {
-    const stuck = stuckOn(state, name);
-    const trouble = unfencingTrouble(state, configuration, name);
+  return state.nodes.filter(isOnline).flatMap(({ name }) => {
+    const stuck = describeFailedStops(state, name);
+    const trouble = unfencingError(state, configuration, name);
     if (stuck !== null) {
       const message = `${name} was fabric-fenced and cannot be unfenced, because it failed to stop ${stuck}`;
       const remedy = `Reboot ${name}. Or stop ${stuck} there manually, then run: nyxctl cleanup`;
@@ -126,9 +126,10 @@ function unfencingWarnings({ state, configuration }: StatusInput): Warning[] {
 }
 
 function deviceRemedy(id: string, { disproof, callsOff, failsDespiteChecks, failedTestFor }: DeviceRecord): string {
-  const mend = 'Check which machine the device really controls (address, plug or port) and correct its settings';
-  if (callsOff?.length) return `${mend}. Nyx checks it every minute; to check it now, run: nyxctl fence test ${id}`;
-  if (disproof) return `${mend}, then run: nyxctl cleanup`;
+  const checkTarget = 'Check which machine the device really controls (address, plug or port) and correct its settings';
+  if (callsOff?.length)
+    return `${checkTarget}. Nyx checks it every minute; to check it now, run: nyxctl fence test ${id}`;
+  if (disproof) return `${checkTarget}, then run: nyxctl cleanup`;
   if (failsDespiteChecks)
     return "Status checks of the fence device do not detect this failure. Make sure that the device's login account is allowed to control power, then run: nyxctl cleanup";
   if (failedTestFor?.length) return `Repair the fence device, then run: nyxctl fence test ${id}`;
@@ -158,11 +159,11 @@ function fencingWarnings(input: StatusInput): Warning[] {
       continue;
     }
     const record = state.devices[device.id];
-    const amiss = record?.disproof
+    const deviceError = record?.disproof
       ? `fence device ${device.id} is no longer trusted: ${record.disproof}`
       : record?.trouble && isChecked(state, device) && `fence device ${device.id} is not working: ${record.trouble}`;
-    if (!record || !amiss) continue;
-    warnings.push(warning('NYX_CLUSTER_FENCING_FAILS', amiss, deviceRemedy(device.id, record)));
+    if (!record || !deviceError) continue;
+    warnings.push(warning('NYX_CLUSTER_FENCING_FAILS', deviceError, deviceRemedy(device.id, record)));
   }
   for (const operation of pendingFencing(state)) {
     if (operation.phase === 'no-device') {
@@ -195,7 +196,7 @@ function missingDeviceWarnings({ state, configuration }: StatusInput): Warning[]
     return [];
   return state.nodes
     .filter(({ name }) => !pendingFencing(state).some(({ target }) => target === name))
-    .filter((node) => counts(node) && devicesFor(configuration, node.name).length === 0)
+    .filter((node) => isOnline(node) && devicesFor(configuration, node.name).length === 0)
     .map(({ name }) =>
       warning(
         'NYX_CLUSTER_NO_FENCE_DEVICE',
@@ -222,10 +223,10 @@ function sparedNodeWarnings({ state, configuration, plan }: StatusInput): Warnin
  * the host is off.
  */
 function withoutFencing(input: StatusInput, target: string, remedy: string): string {
-  const absent = awaitedNodes(input).filter((node) => node.name === target);
+  const absent = pendingAbsentNodes(input).filter((node) => node.name === target);
   return absent.length === 0
     ? `${remedy} Or power off ${target} manually, then confirm that with: nyxctl recover`
-    : `${remedy} ${wayOutWithout(input, absent)}`;
+    : `${remedy} ${recoveryRemedy(input, absent)}`;
 }
 
 function configurationWarnings({ state, configuration }: StatusInput): Warning[] {

@@ -13,9 +13,9 @@ import type { Replica } from '../replica/replica.ts';
  * Ten polls of the ring take four seconds: twice the time that a former node needs to detect this node, or this node to
  * detect its quorum. Polls are counted instead of seconds, because a stalled host receives nothing.
  */
-const LISTENING_LOOKS = 10;
+const LISTENING_POLLS = 10;
 
-function wordsFor({ node, address, isListed }: ConflictingPeer, replica: Replica): string {
+function describeConflict({ node, address, isListed }: ConflictingPeer, replica: Replica): string {
   if (isListed) {
     const self = replica.nameOf(replica.selfId);
     return `${replica.nameOf(node)} has quorum, and its node list does not include ${self}`;
@@ -28,29 +28,29 @@ export class FormerNodeWatch {
   /** Describes the conflict that the ring has detected, or `null`. */
   finding: string | null = null;
   /** `null` before the first summary. */
-  #looksLeft: number | null = null;
+  #pollsLeft: number | null = null;
 
   /**
    * Called before each summary. A manager listens only at startup, and only if its stored state lists a former node.
    */
   listen(replica: Replica): void {
-    if (this.#looksLeft !== null) return;
-    this.#looksLeft = replica.state.formerNodes.length > 0 ? LISTENING_LOOKS : 0;
-    this.#tell(replica);
+    if (this.#pollsLeft !== null) return;
+    this.#pollsLeft = replica.state.formerNodes.length > 0 ? LISTENING_POLLS : 0;
+    this.#updateBlockers(replica);
   }
 
   /** Handles the result of one poll of the ring. */
   take(peers: readonly ConflictingPeer[], replica: Replica, effects: Effects): void {
-    const finding = peers.map((peer) => wordsFor(peer, replica)).join('; ') || null;
-    const isNews = finding !== this.finding || this.#looksLeft === 1;
+    const finding = peers.map((peer) => describeConflict(peer, replica)).join('; ') || null;
+    const hasChanged = finding !== this.finding || this.#pollsLeft === 1;
     this.finding = finding;
-    if (this.#looksLeft) this.#looksLeft -= 1;
-    if (!isNews) return;
+    if (this.#pollsLeft) this.#pollsLeft -= 1;
+    if (!hasChanged) return;
     effects.statusChanged = true;
-    this.#tell(replica);
+    this.#updateBlockers(replica);
   }
 
-  #tell(replica: Replica): void {
-    replica.holdBack({ isListening: this.#looksLeft !== 0, estrangement: this.finding });
+  #updateBlockers(replica: Replica): void {
+    replica.setStartupBlockers({ isListening: this.#pollsLeft !== 0, nodeListConflict: this.finding });
   }
 }

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it, test } from 'vitest';
 import type { Summary } from '../messages.ts';
 import type { ComponentRecord } from '../state/cluster-state.ts';
-import { agree, goOnRegardless, nextComponent } from './primary-component.ts';
+import { agree, forceAgreement, nextComponent } from './primary-component.ts';
 
 const NODES = ['alpha', 'beta', 'gamma'].map((name, index) => ({ name, id: index + 1, votes: 1 }));
 const component = (ringSeq: number, ...members: string[]): Summary['component'] => ({
@@ -36,12 +36,12 @@ const summary = (name: string, changes: Partial<Summary> = {}): Summary => ({
   fencing: true,
   silentMs: {},
   absent: [],
-  toldApart: [],
+  alertedOutsidePrimary: [],
   boot: 'first',
-  rivals: [],
-  mayBeCutOff: false,
+  unobservedPeers: [],
+  mayBeFabricFenced: false,
   isListening: false,
-  estrangement: null,
+  nodeListConflict: null,
   featureLevel: 1,
   requiredLevel: 1,
   hasFault: false,
@@ -69,8 +69,8 @@ describe('a lone node of a two-node cluster', () => {
     ],
   ] as const)('%s: %s is %s', (_, changes, expected) => {
     const agreement = agree([summary('alpha', changes as Partial<Summary>)]);
-    if (agreement.kind === 'agreed') expect(agreement.standing).toBe(expected);
-    else expect(agreement.soleLast === 'alpha' ? 'waiting briefly for its peer' : 'waiting').toBe(expected);
+    if (agreement.kind === 'agreed') expect(agreement.partitionRole).toBe(expected);
+    else expect(agreement.lastSurvivor === 'alpha' ? 'waiting briefly for its peer' : 'waiting').toBe(expected);
   });
 });
 
@@ -117,7 +117,7 @@ describe('more than two nodes', () => {
   });
 
   it('continue with the newest state after an operator confirms the recovery', () => {
-    expect(goOnRegardless([summary('alpha', three)])).toMatchObject({ standing: 'primary', source: 'alpha' });
+    expect(forceAgreement([summary('alpha', three)])).toMatchObject({ standing: 'primary', source: 'alpha' });
   });
 });
 
@@ -164,9 +164,9 @@ describe('over any history of partitions, restarts and hung disks', () => {
           const agreement = agree(summaries);
           if (agreement.kind !== 'agreed') return;
           const source = copies[Number(agreement.source)] ?? never;
-          const present = [...agreement.inStep, ...agreement.behind].map(Number);
+          const present = [...agreement.inSync, ...agreement.behind].map(Number);
           const cameFrom = `change ${index}`;
-          if (agreement.standing !== 'primary') {
+          if (agreement.partitionRole !== 'primary') {
             for (const node of present) copies[node] = { ...source, cameFrom };
             return;
           }

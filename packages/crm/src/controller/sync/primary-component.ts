@@ -23,7 +23,7 @@ import { compareLineage, missingVersions } from '../state/lineage.ts';
  *   Until then it acknowledges nothing.
  * - `apart`: only stop resources, and restart them in place.
  */
-export type Standing = 'primary' | 'contender' | 'apart';
+export type PartitionRole = 'primary' | 'contender' | 'apart';
 
 export interface RefusedMember {
   readonly name: string;
@@ -40,22 +40,22 @@ export interface Waiting {
   readonly reason: string;
   readonly refused: readonly RefusedMember[];
   /** The last survivor, which may continue from its disk once its peer has had time to appear. Otherwise `null`. */
-  readonly soleLast: string | null;
+  readonly lastSurvivor: string | null;
   /** The last survivor's peer, if its fence devices must first report it as off; see `rivals.ts`. */
-  readonly rival?: string;
+  readonly unobservedPeer?: string;
   /** The members are listening for former nodes, or one has detected a node list conflict; see `former-nodes.ts`. */
   readonly heldBy?: 'listening' | 'estrangement';
 }
 
 export interface Agreed {
   readonly kind: 'agreed';
-  readonly standing: Standing;
+  readonly partitionRole: PartitionRole;
   /** The member whose replica wins. */
   readonly source: string;
   /** The source has live state. Otherwise it loads the state from its disk. */
   readonly live: boolean;
   /** The members whose replica already equals the source's. */
-  readonly inStep: readonly string[];
+  readonly inSync: readonly string[];
   /** The members that must copy the source's replica. */
   readonly behind: readonly string[];
   readonly refused: readonly RefusedMember[];
@@ -105,8 +105,8 @@ export function agree(summaries: readonly Summary[]): Agreement {
   const agreement = agreeAmongThemselves(summaries);
   if (summaries.some(({ cameFrom }) => cameFrom !== null)) return agreement;
   const { refused } = agreement;
-  const estrangement = summaries.find((summary) => summary.estrangement)?.estrangement;
-  if (estrangement) return { ...waiting(estrangement), refused, heldBy: 'estrangement' };
+  const nodeListConflict = summaries.find((summary) => summary.nodeListConflict)?.nodeListConflict;
+  if (nodeListConflict) return { ...waiting(nodeListConflict), refused, heldBy: 'estrangement' };
   // Members that wait for another reason listen for former nodes during that wait.
   if (agreement.kind === 'waiting' || !summaries.some(({ isListening }) => isListening)) return agreement;
   const reason =
@@ -115,23 +115,23 @@ export function agree(summaries: readonly Summary[]): Agreement {
 }
 
 function agreeAmongThemselves(summaries: readonly Summary[]): Agreement {
-  const source = latestCopy(summaries);
-  if (!source) return { kind: 'waiting', reason: 'no node is online', refused: [], soleLast: null };
+  const source = latestReplica(summaries);
+  if (!source) return { kind: 'waiting', reason: 'no node is online', refused: [], lastSurvivor: null };
   const refused = summaries.flatMap((summary) => refusalOf(summary, source) ?? []);
   const accepted = summaries.filter((summary) => !refused.some((entry) => entry.name === summary.name));
-  const standing =
-    source.founding === null ? foundingStanding(accepted, source) : standingOf(accepted, refused, source);
-  if (standing === 'apart') return goOnApart(accepted, refused);
-  if (typeof standing !== 'string') return { ...standing, refused: [...refused, ...standing.refused] };
-  return agreed(standing, accepted, source, refused);
+  const partitionRole =
+    source.founding === null ? bootstrapRole(accepted, source) : partitionRoleOf(accepted, refused, source);
+  if (partitionRole === 'apart') return agreeWithoutMajority(accepted, refused);
+  if (typeof partitionRole !== 'string') return { ...partitionRole, refused: [...refused, ...partitionRole.refused] };
+  return agreed(partitionRole, accepted, source, refused);
 }
 
 /**
  * Like {@link agree}, but the members become primary regardless of absent nodes: an operator or the last survivor's
  * record allows it.
  */
-export function goOnRegardless(summaries: readonly Summary[]): Agreement {
-  const source = latestCopy(summaries);
+export function forceAgreement(summaries: readonly Summary[]): Agreement {
+  const source = latestReplica(summaries);
   if (!source || source.founding === null) return agree(summaries);
   const refused = summaries.flatMap((summary) => refusalOf(summary, source) ?? []);
   const accepted = summaries.filter((summary) => !refused.some((entry) => entry.name === summary.name));
@@ -139,8 +139,8 @@ export function goOnRegardless(summaries: readonly Summary[]): Agreement {
 }
 
 /** Without a majority, only live replicas continue, with the members whose record is not newer. The others wait. */
-function goOnApart(accepted: readonly Summary[], refused: readonly RefusedMember[]): Agreement {
-  const source = latestCopy(accepted.filter((summary) => summary.cameFrom !== null));
+function agreeWithoutMajority(accepted: readonly Summary[], refused: readonly RefusedMember[]): Agreement {
+  const source = latestReplica(accepted.filter((summary) => summary.cameFrom !== null));
   if (!source) {
     const reason =
       'Nyx has restarted on every reachable node, and needs a majority of the nodes to determine the latest cluster state';
@@ -151,19 +151,19 @@ function goOnApart(accepted: readonly Summary[], refused: readonly RefusedMember
 }
 
 function agreed(
-  standing: Standing,
+  partitionRole: PartitionRole,
   accepted: readonly Summary[],
   source: Summary,
   refused: readonly RefusedMember[],
 ): Agreed {
-  const inStep = accepted.filter((summary) => isInStep(summary, source));
-  const behind = accepted.filter((summary) => !inStep.includes(summary));
+  const inSync = accepted.filter((summary) => isInSync(summary, source));
+  const behind = accepted.filter((summary) => !inSync.includes(summary));
   return {
     kind: 'agreed',
-    standing,
+    partitionRole,
     source: source.name,
     live: source.cameFrom !== null,
-    inStep: inStep.map((summary) => summary.name),
+    inSync: inSync.map((summary) => summary.name),
     behind: behind.map((summary) => summary.name),
     refused,
     diverged: behind.flatMap((summary) => divergenceOf(summary, source)),
@@ -174,7 +174,7 @@ function agreed(
  * Selects the source. It prefers a bootstrapped replica, then the latest record, then a live replica (which knows what
  * is running), then one without a fault, then the one that applied the most messages in that primary partition.
  */
-function latestCopy(summaries: readonly Summary[]): Summary | null {
+function latestReplica(summaries: readonly Summary[]): Summary | null {
   const ranked = [...summaries].sort(
     (left, right) =>
       Number(right.founding !== null) - Number(left.founding !== null) ||
@@ -191,7 +191,7 @@ function latestCopy(summaries: readonly Summary[]): Summary | null {
  * Two replicas are equal if both are live, come from the same epoch and have the same revision. The revision alone is
  * not enough: two members can apply the same number of messages in separate partitions.
  */
-const isInStep = (summary: Summary, source: Summary): boolean =>
+const isInSync = (summary: Summary, source: Summary): boolean =>
   summary === source ||
   (source.cameFrom !== null &&
     summary.cameFrom === source.cameFrom &&
@@ -207,18 +207,18 @@ export function isMajority(nodes: Summary['nodes'], names: readonly string[]): b
   return 2 * votesOf(nodes, names) > votesOf(nodes, all);
 }
 
-const waiting = (reason: string, soleLast: string | null = null): Waiting => ({
+const waiting = (reason: string, lastSurvivor: string | null = null): Waiting => ({
   kind: 'waiting',
   reason,
   refused: [],
-  soleLast,
+  lastSurvivor,
 });
 
-function standingOf(
+function partitionRoleOf(
   accepted: readonly Summary[],
   refused: readonly RefusedMember[],
   source: Summary,
-): Standing | Waiting {
+): PartitionRole | Waiting {
   const present = accepted.map((summary) => summary.name);
   if (isMajority(source.nodes, present)) return 'primary';
   const absent = source.nodes.map((node) => node.name).filter((name) => !present.includes(name));
@@ -227,7 +227,7 @@ function standingOf(
     const peer = source.absent.find((node) => node.name === absent[0]);
     // A rejected peer is present, and makes no decisions.
     if (live && refused.length > 0) return 'primary';
-    return live ? standingAlone(source, peer) : waitAlone(source, peer);
+    return live ? loneNodeRole(source, peer) : waitAlone(source, peer);
   }
   return 'apart';
 }
@@ -235,28 +235,28 @@ function standingOf(
 type AbsentNode = Summary['absent'][number];
 
 /** The role of a lone node in a two-node cluster that has run without interruption since both nodes last agreed. */
-function standingAlone(source: Summary, peer: AbsentNode | undefined): Standing {
+function loneNodeRole(source: Summary, peer: AbsentNode | undefined): PartitionRole {
   // The peer's disk still records it as the last survivor, so it may continue alone as soon as it returns.
   if (peer !== undefined && source.soleOnDisk === peer.name) return 'apart';
   // The peer's manager may have fabric-fenced this node and continued alone before it exited.
-  if (peer?.state === 'without-manager' && source.mayBeCutOff) return 'contender';
+  if (peer?.state === 'without-manager' && source.mayBeFabricFenced) return 'contender';
   // A peer that has no manager, has left or was fenced cannot make decisions.
   const isStopped = peer !== undefined && ['without-manager', 'left', 'fenced'].includes(peer.state);
   return isStopped || !source.fencing ? 'primary' : 'contender';
 }
 
 /** The role of a lone node in a two-node cluster whose manager or host has restarted. */
-function waitAlone(source: Summary, peer: AbsentNode | undefined): Standing | Waiting {
+function waitAlone(source: Summary, peer: AbsentNode | undefined): PartitionRole | Waiting {
   const name = peer?.name ?? 'the other node';
-  const isSoleLast = source.component.members.length === 1 && source.component.members[0] === source.name;
-  if (!isSoleLast) {
+  const isLastSurvivor = source.component.members.length === 1 && source.component.members[0] === source.name;
+  if (!isLastSurvivor) {
     return waiting(
       `${name} may have run the cluster alone and may have a newer state, so ${source.name} cannot continue without it`,
     );
   }
-  if (source.rivals.includes(name)) {
+  if (source.unobservedPeers.includes(name)) {
     const reason = `an operator may have let ${name} run the cluster alone while ${source.name} was down. ${source.name} queries the fence device every 10 seconds, and continues once ${name} is powered off or has joined`;
-    return { ...waiting(reason, source.name), rival: name };
+    return { ...waiting(reason, source.name), unobservedPeer: name };
   }
   // The ring has already seen the peer and seen it go, so there is no need to wait for it to appear.
   if (peer && ['left', 'fenced', 'lost'].includes(peer.state)) return 'primary';
@@ -267,7 +267,7 @@ function waitAlone(source: Summary, peer: AbsentNode | undefined): Standing | Wa
 }
 
 /** Before bootstrap, all nodes must join (a majority without `wait-for-all`), and their files must be equal. */
-function foundingStanding(accepted: readonly Summary[], source: Summary): Standing | Waiting {
+function bootstrapRole(accepted: readonly Summary[], source: Summary): PartitionRole | Waiting {
   const present = accepted.map((summary) => summary.name);
   const missing = source.nodes.map((node) => node.name).filter((name) => !present.includes(name));
   if (source.waitForAll ? missing.length > 0 : !isMajority(source.nodes, present)) {
@@ -312,7 +312,7 @@ function fileDisagreement(accepted: readonly Summary[]): Waiting | null {
     code: 'NYX_CLUSTER_FILES_DISAGREE' as const,
     reason,
   }));
-  return { kind: 'waiting', reason, refused, soleLast: null };
+  return { kind: 'waiting', reason, refused, lastSurvivor: null };
 }
 
 function divergenceOf(

@@ -63,7 +63,7 @@ export class BlockedResourcesAreNotTouched implements ManagedChecker {
     const { manager, name, ring } = host;
     const operation = String(data.operation);
     const isProbe = operation === 'monitor' && data.intervalMs === 0;
-    if (resource === null || isProbe || !this.#blocks(operation) || !manager?.core.mayStartAnew) return;
+    if (resource === null || isProbe || !this.#blocks(operation) || !manager?.core.mayStartNewResources) return;
     if (!managedResources(manager.core, name).includes(resource)) return;
     // Restoring a snapshot emits old failures again. Ignore those.
     if (manager.core.state.lastSeq !== seq) return;

@@ -2,7 +2,7 @@
  * Checks that an operation that never reached its agent is not a reason to fence. Unlike the general check for needless
  * fencing, this one also applies to configurations with `on-fail: fence`.
  */
-import { counts, type Effects, type InputBody } from '@nyx/crm/core';
+import { type Effects, type InputBody, isOnline } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import type { ManagedChecker } from './checker.ts';
@@ -30,13 +30,13 @@ export class LaunchFailuresNeverFence implements ManagedChecker {
       if (body.type !== 'fencing' || body.isLost || (body.step !== 'wanted' && body.step !== 'started')) continue;
       const { target, reason } = body;
       const core = manager?.core;
-      const isOnline = core?.state.nodes.some((node) => node.name === target && counts(node));
+      const isTargetOnline = core?.state.nodes.some((node) => node.name === target && isOnline(node));
       const isRequested = core?.state.fenceRequests.some((request) => request.target === target);
       const hasTickets = core?.configuration?.constraints.some(({ kind }) => kind === 'ticket');
       const isNew = !core?.state.fencing.some((operation) => operation.target === target);
       if (
         isNew &&
-        isOnline &&
+        isTargetOnline &&
         !isRequested &&
         !hasTickets &&
         this.#notLaunched.has(target) &&

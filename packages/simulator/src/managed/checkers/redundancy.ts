@@ -80,7 +80,7 @@ export class RedundancyComesBack implements ManagedChecker {
       const { dc } = due;
       if (dc.isOver || dc.stalledSinceMs !== null || !dc.core.state.settled) due.busyMs = nowMs;
       const isAnyStalled = this.#cluster.hosts.some(({ ring }) => ring.isUp && !ring.answers);
-      if (isAnyStalled || !dc.core.mayStartAnew) due.busyMs = nowMs;
+      if (isAnyStalled || !dc.core.mayStartNewResources) due.busyMs = nowMs;
       if (nowMs - due.busyMs > SETTLED_MS && !this.#cluster.host(target).isPowered)
         throw new Violation(this.property, `the takeover has finished, but ${target} is not being powered on`);
     }

@@ -145,7 +145,7 @@ export class TicketsAreEnforced implements ManagedChecker {
   #runsOn(): string | null {
     const { hosts } = this.#cluster;
     const isFree = ({ manager, answers }: ManagedHost): boolean => {
-      if (manager === null || !answers || !manager.core.mayStartAnew) return false;
+      if (manager === null || !answers || !manager.core.mayStartNewResources) return false;
       const { settled, holds } = manager.core.state;
       const fencing = pendingFencing(manager.core.state);
       // Also require that no fencing is pending. The cluster appears settled while it waits to retry failed fencing.
@@ -166,7 +166,7 @@ export class TicketsAreEnforced implements ManagedChecker {
 
   #refuseReturns(): void {
     for (const { name, manager, answers } of this.#cluster.hosts) {
-      if (manager === null || !answers || !manager.core.mayStartAnew) continue;
+      if (manager === null || !answers || !manager.core.mayStartNewResources) continue;
       for (const { ticket } of this.#needs) {
         for (const aspect of ASPECTS.filter((each) => this.#isSurelyWithheld(ticket, each, manager))) {
           this.evaluations++;

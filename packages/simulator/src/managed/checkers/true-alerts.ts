@@ -67,23 +67,23 @@ export class AlertsAreTrue implements ManagedChecker {
     }
   }
 
-  onAlert(host: ManagedHost, { news }: AlertEffect): void {
+  onAlert(host: ManagedHost, { payload }: AlertEffect): void {
     const { nowMs } = this.#cluster.queue;
-    const name = `${news.seq} ${news.at}`;
+    const name = `${payload.seq} ${payload.at}`;
     const before = this.#read.get(name);
     this.evaluations++;
     // Allow a duplicate alert from a node that is partitioned from the first sender, because that node cannot know that
     // the alert was sent.
     const isInTouch = before?.from === host || (before && host.manager?.sees(before.from.id)) === true;
     if (before && isInTouch && before.atMs - ON_ITS_WAY_MS > this.#changedMs)
-      throw new Violation(this.property, `${host.name} sent a duplicate alert: ${news.text}`);
-    this.#read.set(name, { atMs: nowMs, from: host, text: news.text });
-    const isOfCopies = news.event === 'multiply-active';
-    if (isOfCopies && !this.#twice.has(news.resource ?? ''))
-      throw new Violation(this.property, `${host.name} sent a false alert: ${news.text}`);
-    if (before || isOfCopies || news.event.startsWith('launch-')) return;
-    const services = typeof news.data.services === 'string' ? news.data.services.split(', ') : ['redundancy'];
-    for (const service of services) this.#last.set(service, { event: news.event, seq: news.seq, from: host });
+      throw new Violation(this.property, `${host.name} sent a duplicate alert: ${payload.text}`);
+    this.#read.set(name, { atMs: nowMs, from: host, text: payload.text });
+    const isOfCopies = payload.event === 'multiply-active';
+    if (isOfCopies && !this.#twice.has(payload.resource ?? ''))
+      throw new Violation(this.property, `${host.name} sent a false alert: ${payload.text}`);
+    if (before || isOfCopies || payload.event.startsWith('launch-')) return;
+    const services = typeof payload.data.services === 'string' ? payload.data.services.split(', ') : ['redundancy'];
+    for (const service of services) this.#last.set(service, { event: payload.event, seq: payload.seq, from: host });
   }
 
   atRest(): void {

@@ -1,5 +1,5 @@
 /** Decides whether a simulated cluster has fully recovered after all faults were repaired. */
-import { counts } from '@nyx/crm/core';
+import { isOnline } from '@nyx/crm/core';
 import type { DocumentTerms } from '../world/documents.ts';
 import {
   addedResources,
@@ -65,7 +65,7 @@ export function describeUnsettled(cluster: ManagedCluster): string | null {
   if (silent) return `${silent.host.name} has no responding manager`;
   for (const { host, state } of states) {
     if (state?.dc === null) return `${host.name} has no DC`;
-    const away = state?.nodes.find((node) => !counts(node));
+    const away = state?.nodes.find((node) => !isOnline(node));
     if (away) return `${host.name} sees ${away.name} as ${away.condition}`;
     if (!state?.settled) return `${host.name} has pending work`;
   }

@@ -5,7 +5,7 @@
  * boundaries. The simulator is deterministic, so each case replays that run up to one boundary and injects one fault
  * there. All checkers apply throughout, and once the fault is repaired the cluster must recover without an operator.
  */
-import { cachingEnvironment, counts, type Environment } from '@nyx/crm/core';
+import { cachingEnvironment, type Environment, isOnline } from '@nyx/crm/core';
 import { assert } from '@nyx/foundation';
 import { Violation } from '../../checkers/checker.ts';
 import { SeededRandom } from '../../world/seeded-random.ts';
@@ -249,7 +249,7 @@ class Run {
       if (!state?.settled || state.lastSeq <= lastSeq) return false;
       return hosts.every(({ name, isPowered }) => {
         const node = state.nodes.find((each) => each.name === name);
-        return isPowered ? counts(node) : node?.condition === 'fenced';
+        return isPowered ? isOnline(node) : node?.condition === 'fenced';
       });
     };
     return () => hosts.some(({ isPowered }) => isPowered) && hosts.every((host) => !host.isPowered || hasSettled(host));

@@ -27,7 +27,7 @@ export class SimulatedAlertSender {
   }
 
   owe(alerts: readonly AlertEffect[]): void {
-    this.#alerts.owe(alerts);
+    this.#alerts.setPending(alerts);
     this.#proceed();
   }
 

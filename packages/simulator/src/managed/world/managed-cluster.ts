@@ -202,7 +202,7 @@ export class ManagedCluster implements Checker {
     const askedMs = this.queue.nowMs;
     const request: OperatorRequest = { id, host: host.name, command, askedMs, answer: null, answeredMs: null };
     this.requests.push(request);
-    manager.take({ type: 'submit', commandId: id, command, asker: { by: host.name, reason: '' } });
+    manager.take({ type: 'submit', commandId: id, command, requester: { by: host.name, reason: '' } });
     return request;
   }
 
@@ -343,7 +343,7 @@ export class ManagedCluster implements Checker {
   }
 
   #onStep(host: ManagedHost, input: InputBody, effects: Effects): void {
-    host.hasTakenPart ||= host.manager?.core.mayStartAnew ?? false;
+    host.hasTakenPart ||= host.manager?.core.mayStartNewResources ?? false;
     if (host.hasTakenPart) host.awaySinceMs = null;
     for (const entry of effects.journal) this.#traceEntry(host, entry);
     for (const checker of this.#checkers) checker.onStep?.(host, input, effects);

@@ -72,7 +72,7 @@ export class ManagerProcess {
       queue: ports.queue,
       epochMs: () => ports.now().epochMs,
       show: ports.onAlert,
-      onDelivered: ({ alert, news: { seq } }) => this.take({ type: 'alert-delivered', alert, seq }),
+      onDelivered: ({ alert, payload: { seq } }) => this.take({ type: 'alert-delivered', alert, seq }),
     });
   }
 
@@ -186,7 +186,7 @@ export class ManagerProcess {
     }
     for (const work of effects.agents) runAgent(work);
     for (const { id, incarnation } of effects.fenced) this.#reportFenced(id, incarnation);
-    for (const { id, incarnation } of effects.givenUp) this.#giveUp(id, incarnation);
+    for (const { id, incarnation } of effects.evicted) this.#giveUp(id, incarnation);
     if (effects.alerts !== null) this.#alertSender.owe(effects.alerts);
     if (effects.replies.length > 0) onReplies(effects.replies);
     if (effects.planWanted) this.#queuePlan();

@@ -60,8 +60,8 @@ export class SignsOfLife {
     { target, uses }: Extract<Effects['agents'][number], { type: 'check-power' }>,
   ): void {
     const timeoutMs = Math.min(...uses.map((use) => use.timeoutMs));
-    this.#look(requester, this.#cluster.host(target), true, timeoutMs, (word) =>
-      manager.take({ type: 'power-checked', word }),
+    this.#look(requester, this.#cluster.host(target), true, timeoutMs, (powerStatus) =>
+      manager.take({ type: 'power-checked', powerStatus }),
     );
   }
 
