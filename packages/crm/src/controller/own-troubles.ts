@@ -55,7 +55,7 @@ export class LocalConditions {
   /** Returns a complete report, for members that have no information about this node yet. */
   all(disk: string | null): ConditionReport {
     const file = this.#fileDigest === null ? {} : { fileDigest: this.#fileDigest };
-    const problems = { disk, networkFailure: this.networkFailure, alertTrouble: this.#alerts, ...file };
+    const problems = { disk, networkFailure: this.networkFailure, alertError: this.#alerts, ...file };
     const hasReport = this.#copies.length > 0 || Object.values(problems).some((reason) => reason !== null);
     return {
       observed: hasReport ? { ...problems, copies: [...this.#copies] } : null,

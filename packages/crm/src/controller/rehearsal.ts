@@ -12,7 +12,7 @@ import type { ApplyContext, Environment, Refusal } from './replica/context.ts';
 import type { ClusterState } from './state/cluster-state.ts';
 
 /** One member's view of the cluster, as plain data. */
-export interface DryRunBasis extends Pick<ApplyContext, 'standing' | 'members' | 'sender'> {
+export interface DryRunBasis extends Pick<ApplyContext, 'partitionRole' | 'members' | 'sender'> {
   readonly state: ClusterState;
   readonly epochMs: number;
   readonly quorate: boolean;

@@ -31,8 +31,8 @@ describe('the authority of a partition', () => {
       { start: 'peer-not-fenced', fence: null, unfence: 'peer-not-fenced', commit: 'peer-not-fenced' },
     ],
     ['apart', true, { start: 'no-quorum', fence: 'no-quorum', unfence: 'no-quorum', commit: 'no-quorum' }],
-  ] as const)('follows from the standing %s and quorate=%s', (standing, quorate, expected) => {
-    const partition = { state: probedState(), configuration, standing, quorate };
+  ] as const)('follows from the role %s and quorate=%s', (partitionRole, quorate, expected) => {
+    const partition = { state: probedState(), configuration, partitionRole, quorate };
     const intents: readonly PartitionIntent[] = [START, { kind: 'fence' }, { kind: 'unfence' }, { kind: 'commit' }];
     expect(Object.fromEntries(intents.map((intent) => [intent.kind, denialOf(partition, intent)]))).toEqual(expected);
   });
@@ -43,7 +43,7 @@ describe('the authority of a partition', () => {
       ['start', 0, 0],
       ['stop', 0, 0],
     ]);
-    const partition = { state, configuration, standing: 'contender' } as const;
+    const partition = { state, configuration, partitionRole: 'contender' } as const;
     expect(denialOf(partition, START)).toBeNull();
     expect(denialOf(partition, { ...START, kind: 'promote' })).toBe('peer-not-fenced');
   });
@@ -55,7 +55,7 @@ it('a simulation names the gate that holds back an action, unless it has assumpt
   state.soleOnDisk = 'beta';
   const basis = {
     state,
-    standing: 'primary',
+    partitionRole: 'primary',
     quorate: true,
     members: ['alpha', 'beta'],
     sender: 'alpha',

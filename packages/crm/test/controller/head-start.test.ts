@@ -20,7 +20,7 @@ function startingGroup() {
   const state = { ...settledState(), dc: 'alpha' };
   for (const node of state.nodes) node.isOnRecord = true;
   for (const agent of ['Filesystem', 'IPaddr2', 'nginx']) state.agents[`ocf:heartbeat:${agent}`] = null;
-  const shared = { state, configuration: reading.configuration, epoch: 'epoch', standing: 'primary' } as const;
+  const shared = { state, configuration: reading.configuration, epoch: 'epoch', partitionRole: 'primary' } as const;
   const view: ControllerView = {
     ...shared,
     ...{ self: { name: 'alpha', id: 1 }, idPrefix: 'alpha', nowMs: 0, epochMs: 0, quorate: true, schedule },

@@ -83,7 +83,7 @@ it.each([
   ['keeps running while the target is lost', 'lost', FIRST_START, []],
 ] as const)('a fence agent %s', (_, condition, incarnation, ended) => {
   const { localWork, replica } = setUpAlpha();
-  Object.defineProperty(replica, 'inStep', { value: true });
+  Object.defineProperty(replica, 'inSync', { value: true });
   begin({ localWork, replica }, FIRST_START, 'off');
   const beta = findNode(replica.state, 'beta');
   assert(beta, 'beta has a node record');

@@ -28,7 +28,7 @@ it.each([
   const context = {
     ...replica.context({ name: 'alpha', epochMs: 0 }),
     members: ['alpha'],
-    standing: 'primary' as const,
+    partitionRole: 'primary' as const,
   };
   const command = { type: 'configure', document: BEFORE.replace(/.*beta.*\n/g, ''), origin: 'test' } as const;
   applyChange(context, { type: 'command', commandId: 'one', command, requester });

@@ -34,7 +34,7 @@ function clusterWith(disks: { readonly alpha: string; readonly beta: string }) {
     schedule,
     epochMs: 0,
     quorate: true,
-    standing: 'primary' as const,
+    partitionRole: 'primary' as const,
   };
   const member = { ...view, isRecovered: false, ready: true, reason: '', summaries: [] };
   const model = clusterModel(view);

@@ -16,7 +16,7 @@ test('a member that is not the DC warms up by planning for the loss of all other
     epoch: 'epoch',
     state,
     configuration: reading.configuration,
-    standing: 'apart',
+    partitionRole: 'apart',
     nowMs: 0,
     epochMs: 0,
     quorate: false,

@@ -236,14 +236,14 @@ test.each([
   ['off', 'on', 'on'],
   ['unknown', 'unknown', 'on'],
   ['off', 'silent', null],
-] as const)('if two devices report %s and %s for a member, the level reports %s', async (left, right, word) => {
+] as const)('if two devices report %s and %s for a member, the level reports %s', async (left, right, powerStatus) => {
   const { runner, asked, fed } = slowDevices();
   runner.carryOut(checkPower('left', 'right'));
   await expect.poll(() => asked.map(({ request }) => request.action)).toEqual(['status', 'status']);
   asked[0]?.end('', left);
   if (right === 'silent') asked[1]?.end('no answer');
   else asked[1]?.end('', right);
-  await expect.poll(() => fed).toEqual([{ type: 'power-checked', word }]);
+  await expect.poll(() => fed).toEqual([{ type: 'power-checked', powerStatus }]);
 });
 
 const URGENT: readonly AgentWork[] = [
@@ -266,6 +266,6 @@ test.each(URGENT)('does not send a routine power check just before or during $ty
   runner.carryOut(work);
   await expect.poll(() => fed).toHaveLength(1);
   runner.carryOut(checkPower('bmc'));
-  await expect.poll(() => fed).toMatchObject([{ word: null }, { word: null }]);
+  await expect.poll(() => fed).toMatchObject([{ powerStatus: null }, { powerStatus: null }]);
   await expect.poll(() => asked).toHaveLength(1);
 });

@@ -54,7 +54,7 @@ const open = (changes: Partial<AlertsOptions> = {}): Alerts =>
     ...changes,
   });
 
-const pending = { alert: 'chat', atMs: Date.now(), news: NEWS };
+const pending = { alert: 'chat', atMs: Date.now(), payload: NEWS };
 
 test('delivers a pending alert once the address is corrected, and clears the error', async () => {
   const alerts = open();

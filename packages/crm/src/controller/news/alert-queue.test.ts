@@ -116,7 +116,7 @@ test.each(['service', 'redundancy'] as const)(
   'never sends a %s recovery alert before the alert that opened the incident',
   (kind) => {
     const queue = new AlertQueue();
-    queue.setPending([alert(1), alert(2)].map((each) => ({ ...each, news: { ...each.payload, kind } })));
+    queue.setPending([alert(1), alert(2)].map((each) => ({ ...each, payload: { ...each.payload, kind } })));
     for (const tried of queue.due(0)) queue.failed(tried, 'no response', 0);
     expect(seqs(queue.due(1000))).toEqual([1]);
   },

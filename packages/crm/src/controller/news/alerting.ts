@@ -43,8 +43,8 @@ export class Alerting {
     effects.alerts = pending
       .filter((each) => epochMs - each.atMs <= ALERT_MAX_AGE_MS && !this.#delivered.some(isSame(each)))
       .flatMap(({ alert, seq, atMs }) => {
-        const news = alertPayloadOf(state, configuration, { seq });
-        return news === null ? [] : [{ alert, atMs, news }];
+        const payload = alertPayloadOf(state, configuration, { seq });
+        return payload === null ? [] : [{ alert, atMs, payload }];
       });
   }
 

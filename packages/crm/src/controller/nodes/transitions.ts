@@ -32,11 +32,11 @@ function enter(state: ClusterState, node: NodeRecord): void {
   switch (condition) {
     case 'joining':
       // The node reports these again once it has caught up.
-      Object.assign(node, { diskTrouble: null, impairment: null, impairedSinceMs: null, alertTrouble: null });
+      update(node, { diskError: null, networkFailure: null, networkFailedSinceMs: null, alertError: null });
       abandonUnfencing(state, name);
       return endFencingOfMember(state, name);
     case 'online':
-      Object.assign(node, { uncertain: false, isGivenUp: false, struckLateMs: 0 });
+      update(node, { uncertain: false, hasMissedDeadline: false, lateFencingMs: 0 });
       state.lastRank += 1;
       node.memberSince = state.lastRank;
       reprobeNode(state, name);
@@ -63,6 +63,10 @@ function enter(state: ClusterState, node: NodeRecord): void {
   }
 }
 
+function update(node: NodeRecord, fields: Partial<NodeRecord>): void {
+  Object.assign(node, fields);
+}
+
 function enterLost(state: ClusterState, node: NodeRecord): void {
   const held = fenceRaceWeights(state);
   node.heldAtLoss = held.get(node.name) ?? 0;
@@ -73,7 +77,7 @@ function enterLost(state: ClusterState, node: NodeRecord): void {
 }
 
 function enterGone(state: ClusterState, node: NodeRecord): void {
-  Object.assign(node, { isOnRecord: false, isGivenUp: false, uncertain: false });
+  update(node, { isOnRecord: false, hasMissedDeadline: false, uncertain: false });
   state.agentAttributes = withoutTransientOf(state.agentAttributes, node.name);
   endFencing(state, node.name);
 }

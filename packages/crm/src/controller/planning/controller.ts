@@ -47,7 +47,7 @@ import { type TransitionEvent, transitionMachine } from './transition-machine.ts
 
 export interface ControllerView extends FencingView {
   /** The role of this partition, which determines what it may do. */
-  readonly standing: PartitionRole;
+  readonly partitionRole: PartitionRole;
   readonly epochMs: number;
   readonly quorate: boolean;
   /** Whether a member's state is inconsistent. See `../freeze.ts`. */
@@ -161,7 +161,7 @@ export class Controller {
     if (may(view, 'fence')) this.#fencing.reconcile(view, plan, effects);
     if (may(view, 'unfence')) this.#unfencing.reconcile(view, effects);
     for (const node of drainingNodes(state)) this.#drain(view, node, effects);
-    const { passed, unconfirmed: unsure } = runGates({ ...view, model, plan });
+    const { passed, unconfirmed } = runGates({ ...view, model, plan });
     const due = passed.filter(
       ({ kind, node }) => kind !== 'shutdown' || this.#isShutdownDue(view, model, node, effects),
     );
@@ -177,11 +177,11 @@ export class Controller {
       step: stepNotifications({ state, configuration, plan, ready }),
       isFollowed: (action) =>
         !hasProbes &&
-        unsure.length === 0 &&
+        unconfirmed.length === 0 &&
         !awaitsAccess(state, configuration, action) &&
         !(action.recordedAs !== null && notified.has(action.recordedAs)),
       // An operation in flight may make another probe unnecessary.
-      unconfirmed: unsure.filter(
+      unconfirmed: unconfirmed.filter(
         ({ resource, node }) =>
           !operationsInFlight(state).some(
             (each) => each.resource === resource && [each.node, each.migration?.target].includes(node),
@@ -249,7 +249,7 @@ export class Controller {
   /** Dispatches `ready` without notifications or follow-ups. */
   #dispatchOnly(view: ControllerView, plan: Schedule, ready: readonly GraphAction[], effects: Effects): void {
     const { state, configuration, epoch } = view;
-    const step = { ready, notices: state.notifications, tellings: [] };
+    const step = { ready, notifications: state.notifications, toSend: [] };
     const nextOperationId = (): string => this.#nextOperationId(view);
     const isFollowed = null;
     const dispatch = dispatchOf({

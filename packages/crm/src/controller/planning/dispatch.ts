@@ -51,7 +51,7 @@ export interface DispatchInput {
 /** Returns the dispatch for `step`, or `null` if there is nothing to send. `fencing/` handles fencing separately. */
 export function dispatchOf(input: DispatchInput): Dispatch | null {
   const { state, step } = input;
-  const { ready, notices, toSend } = step;
+  const { ready, notifications, toSend } = step;
   const begun = ready
     .filter((action) => OPERATION_KINDS.has(action.kind))
     .flatMap((action) => {
@@ -80,11 +80,11 @@ export function dispatchOf(input: DispatchInput): Dispatch | null {
     clearFailCounts: onNode('clearFailCount').map(place),
     reprobes: [...onNode('deleteHistory').map(place), ...input.unconfirmed],
     shutdowns: ready.flatMap((action) => (action.kind === 'shutdown' && action.node !== null ? [action.node] : [])),
-    notifications: [...notices],
+    notifications: [...notifications],
   };
   const { cancels, clearFailCounts, reprobes, shutdowns } = dispatch;
   const parts: readonly (readonly unknown[])[] = [operations, cancels, clearFailCounts, reprobes, shutdowns];
-  const notificationsChanged = JSON.stringify(notices) !== JSON.stringify(state.notifications);
+  const notificationsChanged = JSON.stringify(notifications) !== JSON.stringify(state.notifications);
   if (parts.every((part) => part.length === 0) && !notificationsChanged && followUps === null) return null;
   const announce = announcement(input, operations);
   // If another event triggered this plan, that event is a better cause to show than the attribute changes.
@@ -206,7 +206,7 @@ function cloneContext(
   event: NonNullable<DispatchedOperation['notify']>['event'],
 ): Pick<DispatchedOperation, 'clone' | 'notify'> {
   if (clone === null) return { clone: null, notify: null };
-  const lists = step.notices.find((notice) => notice.clone === clone.id)?.lists;
+  const lists = step.notifications.find((notice) => notice.clone === clone.id)?.lists;
   return {
     clone: cloneFacts(configuration, clone, isNotified(state, clone), place, plan),
     notify: lists ? { lists, event } : null,

@@ -38,7 +38,7 @@ export interface InstanceNotification {
 }
 
 export interface NotificationStep {
-  readonly notices: readonly NotificationProgress[];
+  readonly notifications: readonly NotificationProgress[];
   readonly toSend: readonly InstanceNotification[];
   /** The actions that may begin now. Excludes those that wait for notifications. */
   readonly ready: readonly GraphAction[];
@@ -79,7 +79,7 @@ export function stepNotifications({ state, configuration, plan, ready }: Work): 
   const isOfClone = ({ recordedAs }: GraphAction): boolean =>
     recordedAs !== null && steps.some(({ names }) => names.has(recordedAs));
   return {
-    notices: steps.flatMap(({ notice }) => notice ?? []),
+    notifications: steps.flatMap(({ notice }) => notice ?? []),
     toSend: steps.flatMap(({ toSend }) => toSend),
     ready: [
       ...ready.filter((action) => !(isNotifiedOperation(action.kind) && isOfClone(action))),

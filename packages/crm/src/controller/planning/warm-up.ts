@@ -13,7 +13,7 @@ export function warmUpPlanner(view: ControllerView): void {
   markConfirmedOff(state, others);
   const controller = new Controller();
   const effects = noEffects();
-  const alone: ControllerView = { ...view, state, standing: 'primary', quorate: true };
+  const alone: ControllerView = { ...view, state, partitionRole: 'primary', quorate: true };
   controller.noteChange(alone, effects);
   controller.plan(alone, effects);
 }

@@ -31,10 +31,10 @@ const isQueriedFor = (configuration: ClusterConfiguration | null, device: string
   configuration !== null &&
   powerLevels(configuration, target).some(({ level }) => level.some(({ id }) => id === device));
 
-function setDeviceError(device: DeviceRecord, trouble: string | null): void {
+function setDeviceError(device: DeviceRecord, error: string | null): void {
   if (device.failsDespiteChecks) return;
-  device.state = trouble === null ? 'working' : 'failing';
-  device.trouble = trouble;
+  device.state = error === null ? 'working' : 'failing';
+  device.trouble = error;
 }
 
 function setReportedOff(device: DeviceRecord, id: string, targets: readonly string[]): void {

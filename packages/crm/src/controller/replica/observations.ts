@@ -50,14 +50,14 @@ export function applyObserved(context: ApplyContext, observed: Observed): void {
 const FAILED_BEFORE_MS = 5000;
 
 /** Records a network failure or recovery. A recovery clears the node's resource failures from during the outage. */
-function noteNetworkState({ state, writer }: ApplyContext, node: NodeRecord, impairment: string | null): void {
+function noteNetworkState({ state, writer }: ApplyContext, node: NodeRecord, failure: string | null): void {
   const sinceMs = node.networkFailedSinceMs;
   const wasBroken = node.networkFailure !== null;
-  node.networkFailure = impairment;
-  node.networkFailedSinceMs = impairment === null ? null : (sinceMs ?? writer.epochMs);
-  if (wasBroken === (impairment !== null)) return;
+  node.networkFailure = failure;
+  node.networkFailedSinceMs = failure === null ? null : (sinceMs ?? writer.epochMs);
+  if (wasBroken === (failure !== null)) return;
   const log = (event: ClusterEvent): void => trigger(state, writeEntry(state, writer, { ...event, node: node.name }));
-  if (impairment !== null) return log({ code: 'network-failed', parameters: { node: node.name, reason: impairment } });
+  if (failure !== null) return log({ code: 'network-failed', parameters: { node: node.name, reason: failure } });
   const since = isoTime((sinceMs ?? 0) - FAILED_BEFORE_MS);
   const failed = listFailures(state).filter((failure) => failure.node === node.name && failure.at >= since);
   const resources = [...new Set(failed.map(({ resource }) => resource))];

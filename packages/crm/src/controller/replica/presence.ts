@@ -122,7 +122,7 @@ export const pendingAbsentNodes = ({
   state,
   partitionRole,
   members,
-}: Pick<ApplyContext, 'state' | 'standing' | 'members'>): readonly NodeRecord[] =>
+}: Pick<ApplyContext, 'state' | 'partitionRole' | 'members'>): readonly NodeRecord[] =>
   state.nodes.filter(
     ({ name, condition }) =>
       !members.includes(name) &&

@@ -52,7 +52,7 @@ export interface Membership {
 export type LocalRingView = Pick<Summary, 'incarnation' | 'absent' | 'silentMs'>;
 
 /** The conditions that prevent this member from starting with its stored state. See `sync/former-nodes.ts`. */
-type StartupBlockers = Pick<Summary, 'isListening' | 'estrangement'>;
+type StartupBlockers = Pick<Summary, 'isListening' | 'nodeListConflict'>;
 
 /** The decision by which the members of an epoch stopped waiting for the absent nodes. */
 interface ContinueDecision extends Pick<MessageOf<'go-on'>, 'recovery'> {

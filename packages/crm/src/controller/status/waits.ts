@@ -99,7 +99,7 @@ export function describeNodeWaitWithRemedy(
  * Returns the resources that an absent node may be running. Seen from an inquorate partition, that is every resource.
  */
 export const resourcesAtRiskOn = (
-  { configuration, state, partitionRole }: Pick<StatusInput, 'configuration' | 'state' | 'standing'>,
+  { configuration, state, partitionRole }: Pick<StatusInput, 'configuration' | 'state' | 'partitionRole'>,
   name: string,
 ): readonly string[] =>
   (configuration ? placedPrimitives(configuration) : [])
@@ -167,7 +167,7 @@ export function waitWarnings(input: StatusInput): Warning[] {
   if (what === null || agreement === null || input.localRole === 'refused') return [];
   if (agreement.kind === 'waiting' && agreement.heldBy)
     return agreement.heldBy === 'listening' ? [] : [warning('NYX_CLUSTER_FORMER_NODE', what)];
-  if (input.localRole === 'soleLast' && !('rival' in agreement)) return [];
+  if (input.localRole === 'soleLast' && !('unobservedPeer' in agreement)) return [];
   const awaited = (remedy: string): Warning[] => [warning('NYX_CLUSTER_WAITING_FOR_PEERS', what, remedy)];
   if (agreement.kind === 'waiting' && state.founding === null) {
     const without =

@@ -59,7 +59,7 @@ function refusalByRing({ peer, reason, cause }: RingStatus['refusedPeers'][numbe
  */
 export function localWarnings(
   self: string,
-  diskTrouble: string | null,
+  diskError: string | null,
   agreement: Agreement | null,
   {
     refusedPeers,
@@ -71,7 +71,7 @@ export function localWarnings(
   const isInWaitWarning = agreement?.kind === 'waiting' && agreement.reason === finding;
   return [
     ...(finding === null || isInWaitWarning ? [] : [warning('NYX_CLUSTER_FORMER_NODE', finding)]),
-    ...(diskTrouble === null ? [] : [diskWarning(self, diskTrouble)]),
+    ...(diskError === null ? [] : [diskWarning(self, diskError)]),
     ...refused.map(({ code, reason }) => warning(code, reason)),
     // Without that member's summary there is no agreement, and without an agreement no member starts anything.
     ...[...(agreement === null ? unreadablePeers : [])].map(([peer, reason]) =>
@@ -83,8 +83,8 @@ export function localWarnings(
   ];
 }
 
-const diskWarning = (node: string, trouble: string): Warning =>
-  warning('NYX_CLUSTER_STATE_UNWRITABLE', `${node} cannot write the cluster state to disk: ${trouble}`);
+const diskWarning = (node: string, error: string): Warning =>
+  warning('NYX_CLUSTER_STATE_UNWRITABLE', `${node} cannot write the cluster state to disk: ${error}`);
 
 /** Warns about the disk errors of other members, because they block configuration changes in the whole cluster. */
 const diskWarnings = ({ state, self }: StatusInput): Warning[] =>
@@ -112,15 +112,15 @@ function unfencingWarnings({ state, configuration }: StatusInput): Warning[] {
   if (!configuration) return [];
   return state.nodes.filter(isOnline).flatMap(({ name }) => {
     const stuck = describeFailedStops(state, name);
-    const trouble = unfencingError(state, configuration, name);
+    const error = unfencingError(state, configuration, name);
     if (stuck !== null) {
       const message = `${name} was fabric-fenced and cannot be unfenced, because it failed to stop ${stuck}`;
       const remedy = `Reboot ${name}. Or stop ${stuck} there manually, then run: nyxctl cleanup`;
       return [warning('NYX_CLUSTER_UNFENCING_FAILS', message, remedy)];
     }
-    if (trouble === null) return [];
+    if (error === null) return [];
     const devices = unfencingDevices(configuration, name).map(({ id }) => id);
-    const message = `unfencing of ${name} using ${devices.join(' and ')} failed: ${trouble}`;
+    const message = `unfencing of ${name} using ${devices.join(' and ')} failed: ${error}`;
     return [warning('NYX_CLUSTER_UNFENCING_FAILS', message, `Fix the cause on ${name}. Nyx retries automatically.`)];
   });
 }

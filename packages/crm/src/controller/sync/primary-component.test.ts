@@ -78,7 +78,7 @@ describe('members that merge', () => {
   it('continue with the state from the latest primary component, whether in memory or from disk', () => {
     const stale = summary('alpha', LIVE);
     expect(agree([stale, summary('beta', { component: component(2, 'beta') })])).toMatchObject({
-      standing: 'primary',
+      partitionRole: 'primary',
       source: 'beta',
       live: false,
       behind: ['alpha'],
@@ -88,14 +88,14 @@ describe('members that merge', () => {
 
   it('are in sync only if they come from the same epoch and have the same revision', () => {
     const alpha = summary('alpha', LIVE);
-    expect(agree([alpha, summary('beta', LIVE)])).toMatchObject({ inStep: ['alpha', 'beta'], behind: [] });
+    expect(agree([alpha, summary('beta', LIVE)])).toMatchObject({ inSync: ['alpha', 'beta'], behind: [] });
     expect(agree([alpha, summary('beta', { ...LIVE, cameFrom: 'y' })])).toMatchObject({ behind: ['beta'] });
     expect(agree([alpha, summary('beta', { ...LIVE, revision: 6 })])).toMatchObject({ behind: ['beta'] });
   });
 
   it('reject a member with different shared settings, name both values, and stay primary', () => {
     const agreement = agree([summary('alpha', LIVE), summary('beta', { shared: { cluster: 'other' } })]);
-    expect(agreement).toMatchObject({ standing: 'primary', behind: [] });
+    expect(agreement).toMatchObject({ partitionRole: 'primary', behind: [] });
     expect(agreement.refused).toMatchObject([{ name: 'beta', code: 'NYX_CLUSTER_SETTINGS_DIFFER' }]);
     expect(agreement.refused[0]?.reason).toMatch(/"other".*"nyx"/);
   });
@@ -105,7 +105,7 @@ describe('more than two nodes', () => {
   const three = { nodes: NODES, twoNode: false, waitForAll: false };
 
   it('without a majority are inquorate if they were running, and wait if they have restarted', () => {
-    expect(agree([summary('alpha', { ...three, ...LIVE })])).toMatchObject({ standing: 'apart', inStep: ['alpha'] });
+    expect(agree([summary('alpha', { ...three, ...LIVE })])).toMatchObject({ partitionRole: 'apart', inSync: ['alpha'] });
     expect(agree([summary('alpha', three)]).kind).toBe('waiting');
   });
 
@@ -113,11 +113,11 @@ describe('more than two nodes', () => {
     const booted = summary('beta', { ...three, component: component(2, 'beta', 'gamma') });
     const five = { nodes: [...NODES, { name: 'delta', id: 4, votes: 1 }, { name: 'epsilon', id: 5, votes: 1 }] };
     const agreement = agree([summary('alpha', { ...three, ...five, ...LIVE }), { ...booted, ...five }]);
-    expect(agreement).toMatchObject({ standing: 'apart', source: 'alpha', behind: [] });
+    expect(agreement).toMatchObject({ partitionRole: 'apart', source: 'alpha', behind: [] });
   });
 
   it('continue with the newest state after an operator confirms the recovery', () => {
-    expect(forceAgreement([summary('alpha', three)])).toMatchObject({ standing: 'primary', source: 'alpha' });
+    expect(forceAgreement([summary('alpha', three)])).toMatchObject({ partitionRole: 'primary', source: 'alpha' });
   });
 });
 

@@ -44,7 +44,7 @@ export interface Waiting {
   /** The last survivor's peer, if its fence devices must first report it as off; see `rivals.ts`. */
   readonly unobservedPeer?: string;
   /** The members are listening for former nodes, or one has detected a node list conflict; see `former-nodes.ts`. */
-  readonly heldBy?: 'listening' | 'estrangement';
+  readonly heldBy?: 'listening' | 'node-list-conflict';
 }
 
 export interface Agreed {
@@ -106,7 +106,7 @@ export function agree(summaries: readonly Summary[]): Agreement {
   if (summaries.some(({ cameFrom }) => cameFrom !== null)) return agreement;
   const { refused } = agreement;
   const nodeListConflict = summaries.find((summary) => summary.nodeListConflict)?.nodeListConflict;
-  if (nodeListConflict) return { ...waiting(nodeListConflict), refused, heldBy: 'estrangement' };
+  if (nodeListConflict) return { ...waiting(nodeListConflict), refused, heldBy: 'node-list-conflict' };
   // Members that wait for another reason listen for former nodes during that wait.
   if (agreement.kind === 'waiting' || !summaries.some(({ isListening }) => isListening)) return agreement;
   const reason =
