@@ -5,6 +5,8 @@ export { detectionSkewMs, placedPrimitives, settingsOfHost } from './configurati
 export type { ClusterCommand, TicketState } from './contract/commands.ts';
 export type { JournalEntry } from './contract/journal.ts';
 export type { StatusView } from './contract/status-view.ts';
+export { AlertQueue } from './controller/alerts/alert-queue.ts';
+export { dryRunCommand } from './controller/dry-run.ts';
 export type {
   AgentWork,
   AlertEffect,
@@ -20,15 +22,13 @@ export { findInstance, type OperationInFlight } from './controller/instances/ins
 export { instanceHistory, operationsInFlight } from './controller/instances/queries.ts';
 export { ManagerCore } from './controller/manager-core.ts';
 export type { AttributeChange } from './controller/messages.ts';
-export { AlertQueue } from './controller/news/alert-queue.ts';
-export { dryRunCommand } from './controller/rehearsal.ts';
 export type { Environment } from './controller/replica/context.ts';
 export { messageOf, type StoredEntry } from './controller/reporting/catalog.ts';
 export { findAttribute } from './controller/state/agent-attributes.ts';
 export { type ClusterState, isMember, isOnline } from './controller/state/cluster-state.ts';
-export { documentRevisions } from './controller/state/editions.ts';
+export { documentRevisions } from './controller/state/document-revisions.ts';
 export { pendingFencing } from './controller/state/fencing-operation.ts';
-export { unmanagedBy } from './controller/state/holds.ts';
+export { unmanagedBy } from './controller/state/overrides.ts';
 export { ticketChanges } from './controller/state/tickets.ts';
 export { decodeMessage, encodeManagerMessage } from './io/codec.ts';
 export { cachingEnvironment } from './io/environment.ts';

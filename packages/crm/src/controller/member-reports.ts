@@ -1,8 +1,8 @@
 /** What this member reports to the others about itself: that it has caught up, its own problems, and its view of the ring. */
-import type { DiskHandler } from './disk-duty.ts';
+import type { DiskHandler } from './disk-handler.ts';
 import type { Effects } from './effects.ts';
+import { type ConditionReport, LocalConditions } from './local-conditions.ts';
 import type { Observed } from './messages.ts';
-import { type ConditionReport, LocalConditions } from './own-troubles.ts';
 import type { Replica } from './replica/replica.ts';
 import type { RingWatch } from './ring-watch.ts';
 import { clientsReach } from './state/agent-attributes.ts';

@@ -9,10 +9,10 @@
 import { type Static, Type } from 'typebox';
 import { ClusterCommand, Requester } from '../contract/commands.ts';
 import { Described, Launchable, SecretUnreadable } from './agent-messages.ts';
+import { AlertsDelivered, IncidentUpdate } from './alerts/alert-messages.ts';
 import { DeviceChecked, DeviceTested, PowerChecked } from './fencing/device-messages.ts';
 import { Fencing } from './fencing/fencing-messages.ts';
 import { Count, Epoch, Name, Nullable, OneOf, Texts } from './message-parts.ts';
-import { AlertsDelivered, IncidentUpdate } from './news/news-messages.ts';
 import { ChangedAttributes, PlanAnnouncement } from './reporting/plan-events.ts';
 import { DigestMessage, FaultMessage, ResyncMessage } from './sync/integrity-messages.ts';
 

@@ -8,7 +8,7 @@ import { placedPrimitives, primitiveOf, withoutNumber } from '../configuration/i
 import type { CommandOutcome } from '../contract/commands.ts';
 import { removedFrom } from './instances/configuration-changes.ts';
 import type { ResourceLocation, ResourceLocations } from './replica/context.ts';
-import { nodesStillRunning } from './replica/whereabouts.ts';
+import { nodesStillRunning } from './replica/locations.ts';
 import { messageOf } from './reporting/catalog.ts';
 import type { ClusterState } from './state/cluster-state.ts';
 

@@ -6,7 +6,7 @@ import type { ClusterService } from '../contract/cluster-service.ts';
 import type { Requester } from '../contract/commands.ts';
 import type { JoiningNode, NodeFiles } from '../contract/joining.ts';
 import { type ClusterState, isOnline } from '../controller/state/cluster-state.ts';
-import type { KeptDocument } from '../controller/state/editions.ts';
+import type { KeptDocument } from '../controller/state/document-revisions.ts';
 import type { ResolveSecret } from '../ports.ts';
 import type { QueryWorker } from '../query-worker/index.ts';
 

@@ -5,8 +5,8 @@
 import type { AlertAddress, AlertPayload } from '@nyx/agents/contract';
 import type { Log, NyxErrorCode, WallClock } from '@nyx/foundation';
 import type { AlertConfiguration, ParameterValue } from '../configuration/index.ts';
+import { AlertQueue, type QueuedAlert } from '../controller/alerts/alert-queue.ts';
 import type { AlertEffect } from '../controller/effects.ts';
-import { AlertQueue, type QueuedAlert } from '../controller/news/alert-queue.ts';
 import type { AlertPort, ResolveSecret } from '../ports.ts';
 
 export interface AlertsOptions {

@@ -1,7 +1,7 @@
 /** Looks up documents in the configuration history, which is ordered from newest to oldest. */
 import { NyxError } from '@nyx/foundation';
 import type { RevisionWithDocument } from '../contract/configuration-history.ts';
-import type { KeptDocument } from '../controller/state/editions.ts';
+import type { KeptDocument } from '../controller/state/document-revisions.ts';
 
 /** Returns a submitted document's basis: itself if it is in the history, else the current configuration. */
 export function basisOf(history: readonly KeptDocument[], document: string): string {

@@ -10,7 +10,7 @@ import { readFile, realpath, stat } from 'node:fs/promises';
 import type { Log } from '@nyx/foundation';
 import { replaceFile } from '@nyx/foundation/files';
 import { splitVersionComment, withVersion } from '../configuration/index.ts';
-import type { KeptDocument } from '../controller/state/editions.ts';
+import type { KeptDocument } from '../controller/state/document-revisions.ts';
 
 /** How often the file's timestamps and size are polled. */
 const LOOK_EVERY_MS = 2000;

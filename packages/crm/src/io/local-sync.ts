@@ -10,7 +10,7 @@ import type { RingClient } from '@nyx/membership/client';
 import { floatingAddresses } from '../configuration/floating-addresses.ts';
 import { type ClusterConfiguration, localDifferences, mayFollow } from '../configuration/index.ts';
 import { replicatedDisks } from '../configuration/replicated-disks.ts';
-import type { KeptDocument } from '../controller/state/editions.ts';
+import type { KeptDocument } from '../controller/state/document-revisions.ts';
 import type { ClientPort, NetworkEvidencePort, ReplicationPort } from '../ports.ts';
 import type { LocalFile } from './local-file.ts';
 

@@ -30,7 +30,7 @@ import type { Effects, InputBody, Reply } from '../controller/effects.ts';
 import { ManagerCore } from '../controller/manager-core.ts';
 import { nameOfId } from '../controller/replica/names.ts';
 import { renderEntry } from '../controller/reporting/catalog.ts';
-import { documentRevisions, type KeptDocument } from '../controller/state/editions.ts';
+import { documentRevisions, type KeptDocument } from '../controller/state/document-revisions.ts';
 import { monitoringView } from '../controller/status/monitoring-view.ts';
 import type { AlertPort, ClientPort, NetworkEvidencePort, ReplicationPort } from '../ports.ts';
 import { QueryWorker, rejectIfInvalid } from '../query-worker/index.ts';

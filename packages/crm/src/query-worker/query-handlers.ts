@@ -19,7 +19,7 @@ import type { ConfigurationChange, PlannedCommand } from '../contract/commands.t
 import type { ConfigurationCheck } from '../contract/configuration-check.ts';
 import type { CommandPlan, ConfigurationPlan } from '../contract/configuration-plan.ts';
 import type { SimulationRequest } from '../contract/simulation.ts';
-import { type DryRunBasis, dryRunCommand } from '../controller/rehearsal.ts';
+import { type DryRunBasis, dryRunCommand } from '../controller/dry-run.ts';
 import { heldActionSentences } from '../controller/status/held-actions.ts';
 import { cachingEnvironment, readDocument } from '../io/environment.ts';
 import { withJoiningNode } from '../joining/index.ts';

@@ -3,7 +3,7 @@ import { assert } from '@nyx/foundation';
 import { expect, it } from 'vitest';
 import { noEffects } from '../../src/controller/effects.ts';
 import { fencingStep } from '../../src/controller/fencing/fencing-messages.ts';
-import { LocalWorkHandler } from '../../src/controller/local-duties.ts';
+import { LocalWorkHandler } from '../../src/controller/local-work-handler.ts';
 import { Controller } from '../../src/controller/planning/controller.ts';
 import { applyFencing } from '../../src/controller/replica/fencing.ts';
 import { Replica } from '../../src/controller/replica/replica.ts';

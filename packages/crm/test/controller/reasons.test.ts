@@ -8,7 +8,7 @@ import { describe, expect, it } from 'vitest';
 import { placedPrimitives } from '../../src/configuration/index.ts';
 import type { ClusterCommand } from '../../src/contract/commands.ts';
 import { clusterModel, type ModelInput } from '../../src/controller/planning/cluster-model.ts';
-import { isOverrideCommand, overridesAfter } from '../../src/controller/replica/holds.ts';
+import { isOverrideCommand, overridesAfter } from '../../src/controller/replica/overrides.ts';
 import { resourceStatuses } from '../../src/controller/status/resource-status.ts';
 import { cachingEnvironment } from '../../src/io/environment.ts';
 import { applyRuns, document, settledState } from './two-nodes.ts';

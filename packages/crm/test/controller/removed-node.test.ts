@@ -2,7 +2,7 @@
 import { assert } from '@nyx/foundation';
 import { expect, it } from 'vitest';
 import { applyChange } from '../../src/controller/replica/changes.ts';
-import { lostClaimRefusal } from '../../src/controller/replica/holds.ts';
+import { lostClaimRefusal } from '../../src/controller/replica/overrides.ts';
 import { nodeRecord } from '../../src/controller/replica/presence.ts';
 import { Replica } from '../../src/controller/replica/replica.ts';
 import { cachingEnvironment } from '../../src/io/environment.ts';

@@ -1,7 +1,7 @@
 /** Tests which failing fence devices make a failover from a node impossible. */
 import { assert } from '@nyx/foundation';
 import { expect, test } from 'vitest';
-import { takeoverGap } from '../../src/controller/news/takeover.ts';
+import { takeoverGap } from '../../src/controller/alerts/takeover.ts';
 import { clusterModel } from '../../src/controller/planning/cluster-model.ts';
 import { cachingEnvironment } from '../../src/io/environment.ts';
 import { document, settledState } from './two-nodes.ts';

@@ -6,7 +6,7 @@ import { fenceRaceWeights, knownNodes } from '../instances/queries.ts';
 import { isFabricDevice } from '../replica/unfencing.ts';
 import { type ClusterState, findNode, hasDeadline, isOnline } from '../state/cluster-state.ts';
 import { mayFenceNow } from '../state/fencing-operation.ts';
-import { mayTakeOver } from '../state/holds.ts';
+import { mayTakeOver } from '../state/overrides.ts';
 import { hasAccess, mayUnfenceItself } from './access.ts';
 
 /** A node that must be fenced, with the reason and the event that caused it. */

@@ -13,7 +13,7 @@ import { operationModels } from '../planning/operation-settings.ts';
 import type { Refusal } from '../replica/context.ts';
 import { refusalFor } from '../reporting/refusals.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
-import { effectiveOverrides, maintenanceOf } from '../state/holds.ts';
+import { effectiveOverrides, maintenanceOf } from '../state/overrides.ts';
 import { cleanUpInstance } from './failures.ts';
 import { clearFailures, type InstanceKey, sendEvent } from './instance.ts';
 import { mayRun } from './queries.ts';

@@ -9,8 +9,8 @@ import type { ClusterEvent } from '../reporting/catalog.ts';
 import type { ResultParameters } from '../reporting/resource-events.ts';
 import { findNode, isLeaving } from '../state/cluster-state.ts';
 import { abortPlan, takeFollowing } from '../state/follow-ups.ts';
-import { unmanagedBy } from '../state/holds.ts';
 import { trigger, writeEntry } from '../state/journal.ts';
+import { unmanagedBy } from '../state/overrides.ts';
 import {
   findInstance,
   type Instance,

@@ -30,14 +30,14 @@ import type { OperationInFlight } from '../instances/instance.ts';
 import { type KnownNode, knownNodes, mayRunOn, operationsInFlight } from '../instances/queries.ts';
 import { plannedNumbers, plannedValues } from '../state/agent-attributes.ts';
 import { type ClusterState, findNode, isLeaving, isOnline, type NodeRecord } from '../state/cluster-state.ts';
-import { effectiveOverrides, isOfCluster } from '../state/holds.ts';
+import { effectiveOverrides, isOfCluster } from '../state/overrides.ts';
 import { ticketModels } from '../state/tickets.ts';
-import { withoutDrainingNodes } from './clearing.ts';
 import { cloneAttributes } from './clone-model.ts';
 import { constraintModels, isNode } from './constraint-models.ts';
-import { withResourceOverrides } from './held-model.ts';
+import { withoutDrainingNodes } from './draining.ts';
 import { instanceModels, resourceAgent } from './instance-model.ts';
 import { operationModels } from './operation-settings.ts';
+import { withResourceOverrides } from './override-model.ts';
 import { withSparedNodes } from './spared-nodes.ts';
 
 export interface ModelInput {

@@ -22,7 +22,7 @@ import {
 import { launchFailures, mayRun } from '../instances/queries.ts';
 import { bansIn, isUnreachableForClients } from '../state/agent-attributes.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
-import { unpromotableVolumes } from './unfit-copies.ts';
+import { unpromotableVolumes } from './unpromotable-volumes.ts';
 
 type Constraints = ClusterModel['constraints'];
 

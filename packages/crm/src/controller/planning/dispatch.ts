@@ -16,7 +16,7 @@ import { isNotified } from './clone-model.ts';
 import { SECRET_PREFIX } from './cluster-model.ts';
 import { cloneFacts } from './instance-lists.ts';
 import { announcementOf, waitingSteps } from './next-steps.ts';
-import type { InstanceNotification, NotificationStep } from './notices.ts';
+import type { InstanceNotification, NotificationStep } from './notifications.ts';
 import { operationModels } from './operation-settings.ts';
 
 const OPERATION_KINDS: ReadonlySet<GraphAction['kind']> = new Set([

@@ -8,10 +8,11 @@ import type { Partition } from '../authority/authority.ts';
 import { awaitsAccess } from '../fencing/access.ts';
 import type { InstanceKey } from '../instances/instance.ts';
 import { makesRun, mayRunOn } from '../instances/queries.ts';
-import { drainingNodes } from './clearing.ts';
+import { drainingNodes } from './draining.ts';
 import { sourcesFirst } from './migration-stops.ts';
 import { readyActions } from './next-steps.ts';
 import { inOrderOfRemoval } from './removal-order.ts';
+import { awaitsReprobe } from './reprobe-waits.ts';
 import {
   awaitsFirstProbes,
   hasNoProbeToRun,
@@ -21,7 +22,6 @@ import {
   startDenialOf,
   unconfirmedInstances,
 } from './safety.ts';
-import { awaitsReprobe } from './second-look.ts';
 
 export interface GateInput extends Partition {
   readonly configuration: ClusterConfiguration;

@@ -26,12 +26,12 @@ import {
 import type { ApplyContext } from './context.ts';
 import { applyDeviceChecked, applyDeviceTested, applyPowerChecked } from './device-checks.ts';
 import { applyDispatch, applySettled } from './dispatches.ts';
-import { noteRecorded } from './enter-component.ts';
+import { noteRecorded } from './enter-partition.ts';
 import { applyFencing } from './fencing.ts';
-import { isOverrideType } from './holds.ts';
+import { applyAlertsDelivered, applyIncidentUpdate } from './incident-alerts.ts';
 import { applyCaughtUp } from './manager-restart.ts';
-import { applyAlertsDelivered, applyIncidentUpdate } from './news.ts';
 import { applyDiverged, applyFault, applyObserved } from './observations.ts';
+import { isOverrideType } from './overrides.ts';
 import { applyOverdue } from './presence.ts';
 import { applyRequest } from './requests.ts';
 import { applyUnfencing } from './unfencing.ts';

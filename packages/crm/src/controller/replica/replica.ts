@@ -19,20 +19,20 @@ import { epochOf, ringText } from '../sync/epoch.ts';
 import { requiredFeatureLevel } from '../sync/feature-level.ts';
 import { Integrity } from '../sync/integrity.ts';
 import { type Agreed, forceAgreement, isMajority, type PartitionRole } from '../sync/primary-component.ts';
-import { unobservedPeersOf } from '../sync/rivals.ts';
 import { type SyncRound, splitSnapshot, startRound, takePart, takeSummary } from '../sync/round.ts';
+import { unobservedPeersOf } from '../sync/unobserved-peers.ts';
 import { isAdmitted } from './admission.ts';
 import { applyMessage } from './apply.ts';
 import { adoptConfiguration } from './changes.ts';
 import type { ApplyContext, Consequence, Environment, Refusal, ResourceLocations } from './context.ts';
-import { becomePrimary, enterPartition } from './enter-component.ts';
+import { becomePrimary, enterPartition } from './enter-partition.ts';
+import { queueAlerts } from './incident-alerts.ts';
+import { locationsBeforeCommand } from './locations.ts';
 import { nameOfId } from './names.ts';
-import { queueAlerts } from './news.ts';
 import { isAlone, type Presence } from './presence.ts';
 import { recoveryRefusal } from './requests.ts';
 import { followRestarts } from './restarts.ts';
 import { canBeFabricFenced } from './unfencing.ts';
-import { locationsBeforeCommand } from './whereabouts.ts';
 
 /** A member's identity and local settings, mostly from its own configuration file. */
 export interface Membership {

@@ -20,13 +20,13 @@ import { commitRefusal } from '../status/denials.ts';
 import { NOT_BOOTSTRAPPED } from './changes.ts';
 import type { ApplyContext, Refusal, RequestOutcome } from './context.ts';
 import { trustDevicesAgain } from './device-checks.ts';
+import { decideFailoverTest, recordFailoverTest } from './failover-tests.ts';
 import { decideFence } from './fence-requests.ts';
 import { lastNodeRefusal, lastVoteRefusal } from './last-node.ts';
+import { locationsBeforeCommand } from './locations.ts';
 import { primitivesNamed, unknownNode, unknownResource, unknownTicket } from './names.ts';
 import { markConfirmedOff, pendingAbsentNodes } from './presence.ts';
-import { decideFailoverTest, recordFailoverTest } from './rehearsals.ts';
 import { decideRestart } from './restarts.ts';
-import { locationsBeforeCommand } from './whereabouts.ts';
 
 type CommandMessage = MessageOf<'command'>;
 

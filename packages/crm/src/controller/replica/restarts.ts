@@ -10,8 +10,8 @@ import { refusalFor } from '../reporting/refusals.ts';
 import type { RestartRequest } from '../state/cluster-state.ts';
 import { trigger, writeEntry } from '../state/journal.ts';
 import type { ApplyContext, RequestOutcome } from './context.ts';
-import { unmanagedRefusal } from './holds.ts';
 import { primitivesNamed, unknownResource } from './names.ts';
+import { unmanagedRefusal } from './overrides.ts';
 
 export function decideRestart(
   { state, writer }: ApplyContext,

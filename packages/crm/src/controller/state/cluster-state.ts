@@ -17,9 +17,9 @@ import type { NodeCondition } from '../nodes/node-machine.ts';
 import type { StoredEntry } from '../reporting/catalog.ts';
 import type { CommandSummary } from '../reporting/command-events.ts';
 import type { AttributeTable } from './agent-attributes.ts';
-import type { DocumentRevision, EarlierRevision } from './editions.ts';
+import type { DocumentRevision, EarlierRevision } from './document-revisions.ts';
 import type { FencingOperation } from './fencing-operation.ts';
-import type { PendingAlert, ServiceIncident } from './troubles.ts';
+import type { PendingAlert, ServiceIncident } from './incidents.ts';
 
 /** One configuration version in the lineage. */
 export interface LineageEntry {

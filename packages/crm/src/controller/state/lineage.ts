@@ -3,7 +3,7 @@
  */
 import type { ClusterState, ConfigurationVersion, LineageEntry, Proposal } from './cluster-state.ts';
 import { LINEAGE_MAX } from './cluster-state.ts';
-import { replaceDocument } from './editions.ts';
+import { replaceDocument } from './document-revisions.ts';
 
 /** A collision-resistant digest of a text. The shell supplies SHA-256 in hexadecimal. */
 export type Digest = (text: string) => string;

@@ -2,7 +2,7 @@
 import { listed } from '@nyx/foundation';
 import { type Denial, denialOf, type Partition } from '../authority/authority.ts';
 import type { Refusal } from '../replica/context.ts';
-import { mayTakeOver } from '../state/holds.ts';
+import { mayTakeOver } from '../state/overrides.ts';
 
 const lostNodes = ({ state }: Pick<Partition, 'state'>): string =>
   listed(state.nodes.filter(({ condition }) => condition === 'lost').map(({ name }) => name));

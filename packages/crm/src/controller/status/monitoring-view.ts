@@ -1,7 +1,7 @@
 /** Builds the data that monitoring gets in addition to the status. A pure function of the same input. */
 import { type ClusterConfiguration, placedPrimitives } from '../../configuration/index.ts';
 import type { MonitoredLocation, MonitoredNode, MonitoringView } from '../../contract/monitoring-view.ts';
-import { assessServices } from '../news/services.ts';
+import { assessServices } from '../alerts/services.ts';
 import { clusterModel } from '../planning/cluster-model.ts';
 import { findNode, isLeaving } from '../state/cluster-state.ts';
 import type { StatusInput } from './view-input.ts';

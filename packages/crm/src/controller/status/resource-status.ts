@@ -22,13 +22,13 @@ import type { InstanceStatus, ResourceState, ResourceStatus } from '../../contra
 import type { Instance, OperationInFlight } from '../instances/instance.ts';
 import { hasLaunchFailure, instanceHistory, operationsInFlight } from '../instances/queries.ts';
 import { activityIn, type PrimitiveActivity } from '../planning/activity.ts';
-import { describeResourceWait } from '../planning/awaited.ts';
 import { clusterModel } from '../planning/cluster-model.ts';
+import { describeResourceWait } from '../planning/resource-waits.ts';
 import { describeRequester } from '../reporting/template.ts';
 import { findNode, isOnline } from '../state/cluster-state.ts';
 import { pendingFencing } from '../state/fencing-operation.ts';
-import { effectiveOverrides, maintenanceOf, stopOf } from '../state/holds.ts';
 import { isoTime } from '../state/journal.ts';
+import { effectiveOverrides, maintenanceOf, stopOf } from '../state/overrides.ts';
 import { describeWaitForMember } from './launch-failures.ts';
 import type { StatusInput } from './view-input.ts';
 

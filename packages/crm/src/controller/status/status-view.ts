@@ -6,11 +6,11 @@ import type { NodeState, NodeStatus, StatusView } from '../../contract/status-vi
 import { listFailures } from '../instances/failures.ts';
 import { knownNodes } from '../instances/queries.ts';
 import { findNode, type NodeRecord } from '../state/cluster-state.ts';
-import { effectiveOverrides } from '../state/holds.ts';
 import { isoTime } from '../state/journal.ts';
+import { effectiveOverrides } from '../state/overrides.ts';
 import { ticketModels } from '../state/tickets.ts';
-import { replicaStatuses } from './copies.ts';
 import { fencingStatus } from './fencing-status.ts';
+import { replicaStatuses } from './replica-status.ts';
 import { resourceStatuses } from './resource-status.ts';
 import { standingByOnFail } from './standby-on-fail.ts';
 import type { StatusInput } from './view-input.ts';

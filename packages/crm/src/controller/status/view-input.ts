@@ -3,7 +3,7 @@ import type { LinkView, MembershipView, RingStatus } from '@nyx/membership/clien
 import type { Schedule } from '@nyx/scheduler';
 import type { ClusterConfiguration } from '../../configuration/index.ts';
 import type { Warning } from '../../contract/status-view.ts';
-import type { LocalRoleState } from '../life/life-machine.ts';
+import type { LocalRoleState } from '../local-role/local-role-machine.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import type { Agreement, PartitionRole } from '../sync/primary-component.ts';
 

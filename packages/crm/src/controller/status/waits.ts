@@ -15,7 +15,7 @@ import { absenceTimeoutMs } from '../planning/absence-watch.ts';
 import { pendingAbsentNodes } from '../replica/presence.ts';
 import { isLeaving, isMember, type NodeRecord } from '../state/cluster-state.ts';
 import { type FencingOperation, fencingOf, pendingFencing } from '../state/fencing-operation.ts';
-import { mayTakeOver } from '../state/holds.ts';
+import { mayTakeOver } from '../state/overrides.ts';
 import type { StatusInput } from './view-input.ts';
 import { warning } from './warning.ts';
 

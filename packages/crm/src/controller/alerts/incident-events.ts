@@ -1,7 +1,7 @@
 /** Builds the events about services and redundancy. Their texts are in `reporting/service-events.ts`. */
 import type { TakeoverGap } from '../../contract/status-view.ts';
-import type { ServiceIncident, Subject } from '../state/troubles.ts';
-import type { IncidentUpdate } from './news-messages.ts';
+import type { ServiceIncident, Subject } from '../state/incidents.ts';
+import type { IncidentUpdate } from './alert-messages.ts';
 import type { ServiceHealth } from './services.ts';
 
 type Entry = IncidentUpdate['entries'][number];

@@ -1,7 +1,7 @@
 /** The status of replicated disks: the state of each replica, and the problems that an operator must fix. */
 import { type ReplicatedDisk, replicatedDisks } from '../../configuration/replicated-disks.ts';
 import type { ReplicaStatus, Warning } from '../../contract/status-view.ts';
-import { suspendedVolume } from '../planning/unfit-copies.ts';
+import { suspendedVolume } from '../planning/unpromotable-volumes.ts';
 import { hasLostDisk } from '../replica/observations.ts';
 import { isOnline } from '../state/cluster-state.ts';
 import type { StatusInput } from './view-input.ts';

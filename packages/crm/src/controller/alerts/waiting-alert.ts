@@ -7,9 +7,9 @@ import { listed } from '@nyx/foundation';
 import { placedPrimitives } from '../../configuration/index.ts';
 import type { AlertEffect, Effects } from '../effects.ts';
 import type { Replica } from '../replica/replica.ts';
-import { isKeptStopped } from '../state/holds.ts';
+import type { ServiceIncident } from '../state/incidents.ts';
 import { isoTime } from '../state/journal.ts';
-import type { ServiceIncident } from '../state/troubles.ts';
+import { isKeptStopped } from '../state/overrides.ts';
 import { serviceOf } from './services.ts';
 
 const TIMER = 'news/waiting';

@@ -10,8 +10,8 @@ import type { PeerSilence } from '@nyx/membership/client';
 import type { Effects, InputBody } from '../effects.ts';
 import { membersByRank } from '../replica/presence.ts';
 import { isMember } from '../state/cluster-state.ts';
-import { mayTakeOver } from '../state/holds.ts';
-import type { PowerStatusHandler, PowerView } from './power-duty.ts';
+import { mayTakeOver } from '../state/overrides.ts';
+import type { PowerStatusHandler, PowerView } from './power-status-handler.ts';
 
 export interface MissedHeartbeatView extends PowerView {
   readonly self: { readonly name: string };

@@ -18,13 +18,13 @@ import { makesRun, mayRunAt, operationsInFlight } from '../instances/queries.ts'
 import { activityIn, type PrimitiveActivity } from '../planning/activity.ts';
 import { awaitsProbe } from '../planning/discovery.ts';
 import { isCatchingUpUncertain } from '../planning/safety.ts';
-import { suspendedVolume } from '../planning/unfit-copies.ts';
+import { suspendedVolume } from '../planning/unpromotable-volumes.ts';
 import type { StoredEntry } from '../reporting/catalog.ts';
 import type { OutageCause } from '../reporting/service-events.ts';
 import { isUnreachableForClients } from '../state/agent-attributes.ts';
 import { type ClusterState, findNode, isOnline, type NodeRecord } from '../state/cluster-state.ts';
-import { effectiveOverrides, isKeptStopped, maintenanceOf } from '../state/holds.ts';
 import { isoTime } from '../state/journal.ts';
+import { effectiveOverrides, isKeptStopped, maintenanceOf } from '../state/overrides.ts';
 import { unavailability, unavailableNodes } from './unavailable-nodes.ts';
 
 /** The health of a service: `there` means up, and `away` means down. */

@@ -21,7 +21,7 @@ import { hasLaunchFailure, isConfirmedUnpromoted, operationsInFlight, stateOf } 
 import type { NodeCondition } from '../nodes/node-machine.ts';
 import { type ClusterState, isOnline } from '../state/cluster-state.ts';
 import { pendingFencing } from '../state/fencing-operation.ts';
-import { isKeptStopped } from '../state/holds.ts';
+import { isKeptStopped } from '../state/overrides.ts';
 import { denialReason } from '../status/denials.ts';
 import { describeLaunchFailure, describeWaitForMember, reportedLaunchFailures } from '../status/launch-failures.ts';
 import { awaitsProbe, isDiscoveryDisabled } from './discovery.ts';

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { ServiceIncident, Subject } from '../state/troubles.ts';
+import type { ServiceIncident, Subject } from '../state/incidents.ts';
+import { reviewIncidents } from './incidents.ts';
 import type { ServiceHealth } from './services.ts';
-import { reviewIncidents } from './troubles.ts';
 
 const there: ServiceHealth = { is: 'there', node: 'alpha' };
 const away = (change: Partial<Extract<ServiceHealth, { is: 'away' }>> = {}): ServiceHealth => ({

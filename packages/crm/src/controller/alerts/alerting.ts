@@ -7,9 +7,9 @@
 import type { Effects } from '../effects.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
-import { ALERT_MAX_AGE_MS, type PendingAlert } from '../state/troubles.ts';
+import { ALERT_MAX_AGE_MS, type PendingAlert } from '../state/incidents.ts';
 import { alertPayloadOf } from './selection.ts';
-import { WaitingAlert } from './waiting-news.ts';
+import { WaitingAlert } from './waiting-alert.ts';
 
 type Delivery = Pick<PendingAlert, 'alert' | 'seq'>;
 

@@ -1,7 +1,7 @@
 /** A replica with incomplete data provides no redundancy, even if its agent gives it a promotion score. */
 import { assert } from '@nyx/foundation';
 import { expect, test } from 'vitest';
-import { takeoverGap } from '../../src/controller/news/takeover.ts';
+import { takeoverGap } from '../../src/controller/alerts/takeover.ts';
 import { clusterModel } from '../../src/controller/planning/cluster-model.ts';
 import { refusalBeforeSending } from '../../src/controller/submissions.ts';
 import { cachingEnvironment } from '../../src/io/environment.ts';

@@ -3,8 +3,8 @@
  */
 import type { Effects } from '../effects.ts';
 import { accessDefinitionOf, accessRecord, mustBeUnfenced } from './access.ts';
-import type { FencingView } from './fencing-duty.ts';
 import { backOffMs } from './fencing-machine.ts';
+import type { FencingView } from './fencing-reconciler.ts';
 
 const TIMER_PREFIX = 'unfencing/';
 

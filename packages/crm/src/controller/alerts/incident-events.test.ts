@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { renderEvent } from '../reporting/catalog.ts';
-import type { ServiceIncident } from '../state/troubles.ts';
-import { backEntry } from './news-entries.ts';
+import type { ServiceIncident } from '../state/incidents.ts';
+import { backEntry } from './incident-events.ts';
 
 const incident = (subject: string): ServiceIncident => ({
   ...{ subject, wellMs: 1000, notedMs: 3000, overMs: 8000, node: 'alpha', causeSeq: null },

@@ -21,7 +21,7 @@ import {
   QUERY_PAUSE_MS,
 } from './fencing-machine.ts';
 import { type Fencing, fencingStep } from './fencing-messages.ts';
-import type { PowerStatusHandler } from './power-duty.ts';
+import type { PowerStatusHandler } from './power-status-handler.ts';
 import {
   actionFor,
   chooseDevice,

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import type { AttributeChange } from '../messages.ts';
 import { renderEvent } from '../reporting/catalog.ts';
 import { type AttributeTable, withChange } from '../state/agent-attributes.ts';
-import { placementAttributeChanges } from './attribute-news.ts';
+import { placementAttributeChanges } from './attribute-changes.ts';
 
 const model: Parameters<typeof placementAttributeChanges>[2] = {
   resources: [

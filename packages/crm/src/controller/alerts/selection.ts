@@ -9,7 +9,7 @@ import type { AlertPayload } from '@nyx/agents/contract';
 import type { AlertConfiguration, AlertEvent, ClusterConfiguration } from '../../configuration/index.ts';
 import { messageOf, type StoredEntry } from '../reporting/catalog.ts';
 import { type ClusterState, findNode } from '../state/cluster-state.ts';
-import type { PendingAlert } from '../state/troubles.ts';
+import type { PendingAlert } from '../state/incidents.ts';
 
 /** Returns the alerts that the new event `entry` causes for one recipient. */
 export function alertsCausedBy(

@@ -15,7 +15,7 @@ import { mayRunAt } from '../instances/queries.ts';
 import type { CommandSummary } from '../reporting/command-events.ts';
 import { refusalFor } from '../reporting/refusals.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
-import { BY_CONFIGURATION, isOfCluster, stopOf, unmanagedBy } from '../state/holds.ts';
+import { BY_CONFIGURATION, isOfCluster, stopOf, unmanagedBy } from '../state/overrides.ts';
 import type { Refusal } from './context.ts';
 import { primitivesNamed, unknownNode, unknownResource } from './names.ts';
 

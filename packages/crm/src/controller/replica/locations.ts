@@ -14,7 +14,7 @@ import {
 import { mayRunAt, stateOf } from '../instances/queries.ts';
 import { activityOf, type PrimitiveActivity } from '../planning/activity.ts';
 import { type ClusterState, isOnline } from '../state/cluster-state.ts';
-import { isKeptStopped, unmanagedBy } from '../state/holds.ts';
+import { isKeptStopped, unmanagedBy } from '../state/overrides.ts';
 import type { ApplyContext, IdleReason, ResourceLocation, ResourceLocations } from './context.ts';
 
 /** Returns the resource locations before a command takes effect, or `null` if there is no configuration. */

@@ -5,7 +5,7 @@
  * between counts as one incident. So a planned move or a restart of Nyx causes no alert, and each outage is reported
  * once.
  */
-import type { ServiceIncident, Subject } from '../state/troubles.ts';
+import type { ServiceIncident, Subject } from '../state/incidents.ts';
 import type { ServiceHealth } from './services.ts';
 
 /** How long an incident must last before it is reported. */

@@ -12,8 +12,8 @@ import { trigger, writeEntry } from '../state/journal.ts';
 import { type Agreed, isMajority, nextComponent, votersOf } from '../sync/primary-component.ts';
 import { commitProposals, decideProposals } from './changes.ts';
 import type { ApplyContext } from './context.ts';
+import { markAlertsShared, mergeAlertedIncidents } from './incident-alerts.ts';
 import { applyArrival, beginFromDisk } from './manager-restart.ts';
-import { markAlertsShared, mergeAlertedIncidents } from './news.ts';
 import {
   announceConditions,
   applyAbsence,

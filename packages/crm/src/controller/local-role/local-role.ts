@@ -1,12 +1,12 @@
 /** Runs the state machine in `life-machine.ts` and its timer, and keeps the reason for the current state. */
 import type { SnapshotFrom } from 'xstate';
 import type { Effects } from '../effects.ts';
-import type { PowerStatusHandler, PowerStatusReply } from '../fencing/power-duty.ts';
+import type { PowerStatusHandler, PowerStatusReply } from '../fencing/power-status-handler.ts';
 import { advance, begin } from '../machine.ts';
 import type { Replica } from '../replica/replica.ts';
 import { type ClusterState, findNode, isMember, isOnline } from '../state/cluster-state.ts';
 import type { Agreement } from '../sync/primary-component.ts';
-import { type LocalRoleEvent, type LocalRoleState, localRoleMachine } from './life-machine.ts';
+import { type LocalRoleEvent, type LocalRoleState, localRoleMachine } from './local-role-machine.ts';
 
 const TIMER_PREFIX = 'life/';
 

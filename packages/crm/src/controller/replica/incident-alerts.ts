@@ -1,15 +1,16 @@
 /** Applies the DC's updates to service incidents, and tracks the alerts that have not been delivered yet. */
+
+import { alertsCausedBy } from '../alerts/selection.ts';
 import type { MessageOf, Summary } from '../messages.ts';
-import { alertsCausedBy } from '../news/selection.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
-import { writeEntry } from '../state/journal.ts';
 import {
   ALERT_MAX_AGE_MS,
   PENDING_ALERTS_MAX,
   type PendingAlert,
   type ServiceIncident,
   type Subject,
-} from '../state/troubles.ts';
+} from '../state/incidents.ts';
+import { writeEntry } from '../state/journal.ts';
 import type { ApplyContext } from './context.ts';
 
 export function applyIncidentUpdate(context: ApplyContext, update: MessageOf<'news'>): void {

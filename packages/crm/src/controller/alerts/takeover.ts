@@ -18,7 +18,7 @@ import {
 import type { TakeoverGap } from '../../contract/status-view.ts';
 import { wouldHaveQuorum } from '../authority/authority.ts';
 import { endedResources } from '../planning/ended-resources.ts';
-import { unpromotableVolumes } from '../planning/unfit-copies.ts';
+import { unpromotableVolumes } from '../planning/unpromotable-volumes.ts';
 import type { Environment } from '../replica/context.ts';
 import { describeUnavailable } from '../reporting/service-events.ts';
 import { isUnreachableForClients } from '../state/agent-attributes.ts';

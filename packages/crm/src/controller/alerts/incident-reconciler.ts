@@ -12,13 +12,13 @@ import type { Effects } from '../effects.ts';
 import { operationsInFlight } from '../instances/queries.ts';
 import type { Environment } from '../replica/context.ts';
 import { plannedRevision } from '../state/cluster-state.ts';
-import type { ServiceIncident, Subject } from '../state/troubles.ts';
-import { areAllMembersLeaving, SHUTDOWN_ALERT_TIMER } from './last-word.ts';
-import { backEntry, downEntry, redundancyBackEntry, redundancyLostEntry } from './news-entries.ts';
-import type { IncidentUpdate } from './news-messages.ts';
+import type { ServiceIncident, Subject } from '../state/incidents.ts';
+import type { IncidentUpdate } from './alert-messages.ts';
+import { backEntry, downEntry, redundancyBackEntry, redundancyLostEntry } from './incident-events.ts';
+import { ALERT_GRACE_PERIOD_MS, reviewIncidents } from './incidents.ts';
 import { assessServices, type ServiceHealth, type ServiceView } from './services.ts';
+import { areAllMembersLeaving, SHUTDOWN_ALERT_TIMER } from './shutdown-alert.ts';
 import { holdersIn, takeoverGap } from './takeover.ts';
-import { ALERT_GRACE_PERIOD_MS, reviewIncidents } from './troubles.ts';
 
 const REVIEW_TIMER = 'news/review';
 const TAKEOVER_TIMER = 'news/takeover';

@@ -7,7 +7,7 @@
  * day are dropped.
  */
 import type { AlertEffect } from '../effects.ts';
-import { ALERT_MAX_AGE_MS } from '../state/troubles.ts';
+import { ALERT_MAX_AGE_MS } from '../state/incidents.ts';
 
 const PAUSE_FIRST_MS = 1000;
 const PAUSE_MAX_MS = 300_000;

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { emptyState } from './cluster-state.ts';
-import { documentRevisions, replaceDocument } from './editions.ts';
+import { documentRevisions, replaceDocument } from './document-revisions.ts';
 
 function stateAfter(documents: readonly string[]) {
   const state = emptyState();
