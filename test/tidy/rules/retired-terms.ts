@@ -40,11 +40,15 @@ const PATTERNS = RETIRED_TERMS.map(
 /** These files must spell out retired terms: the rule itself, and the lists of renamed settings and commands. */
 const EXEMPT = /^(?:test\/tidy\/rules(?:\/retired-terms|\.test)\.ts|docs\/guides\/upgrade\.md)$/;
 
-/**
- * In the controller's source files, only messages are checked for retired terms. Identifiers there still use those
- * terms, partly because some are stored and replicated.
- */
-const CONTROLLER = /^packages\/crm\/(?:src|test)\/controller\//;
+/** Fields of the state on disk. Renaming one needs a conversion in `controller/state/salvage.ts`. */
+const STORED_FIELDS: ReadonlySet<string> = new Set([
+  'asker',
+  'founding',
+  'isolatesFirst',
+  'lastRehearsal',
+  'trouble',
+  'troubles',
+]);
 
 interface Text {
   readonly text: string;
@@ -56,10 +60,8 @@ export function retiredTerms({ path, text, source }: RepositoryFile): readonly V
   const texts: Text[] = [];
   if (path.endsWith('.md')) texts.push({ text, line: 1 });
   if (source) texts.push(...messagesOf(source));
-  if (!CONTROLLER.test(path)) {
-    texts.push({ text: wordsOf(path).join(' '), line: 1 });
-    if (source) texts.push(...commentsOf(source), ...declaredNamesOf(source));
-  }
+  texts.push({ text: wordsOf(path).join(' '), line: 1 });
+  if (source) texts.push(...commentsOf(source), ...declaredNamesOf(source, path));
   return texts.flatMap((each) => violationsIn(path, each));
 }
 
@@ -98,12 +100,13 @@ const commentsOf = ({ comments, lineAt }: SourceFile): readonly Text[] =>
  * Returns the identifiers that the file declares, split into words. Imports and object literal keys are skipped,
  * because they only refer to names declared elsewhere.
  */
-function declaredNamesOf({ root, lineAt }: SourceFile): readonly Text[] {
+function declaredNamesOf({ root, lineAt }: SourceFile, path: string): readonly Text[] {
   const texts: Text[] = [];
   const declares = (parent: SyntaxNode | null, property: string): boolean =>
     property === 'id' || property === 'params' || (property === 'key' && isNode(parent) && parent.type !== 'Property');
   walk(root, (node, parent, property) => {
     if (!node.type.endsWith('Identifier') || typeof node.name !== 'string' || !declares(parent, property)) return;
+    if (path.includes('/controller/') && STORED_FIELDS.has(node.name)) return;
     texts.push({ text: wordsOf(node.name).join(' '), line: lineAt(node.start) });
   });
   return texts;

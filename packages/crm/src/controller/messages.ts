@@ -191,7 +191,7 @@ export type InstanceLists = Static<typeof InstanceLists>;
 
 const NotifiedOperation = OneOf('start', 'stop', 'promote', 'demote');
 
-/** The progress of a clone's notifications; see `planning/notices.ts`. */
+/** The progress of a clone's notifications; see `planning/notifications.ts`. */
 const NotificationProgress = Type.Object({
   clone: Name,
   /** The event log entry that triggered the work. The lists are rebuilt when the trigger changes. */

@@ -39,7 +39,14 @@ describe('the query worker', () => {
     const queryWorker = queryWorkerWith();
     const version = { sequence: 1, digest: 'd', predecessor: '', ring: '1.1', author: 'a', by: 'a', at: '' };
     const state = { ...emptyState(), document: document(), version };
-    const basis = { state, partitionRole: 'primary', members: ['a', 'b'], sender: 'a', epochMs: 0, quorate: true } as const;
+    const basis = {
+      state,
+      partitionRole: 'primary',
+      members: ['a', 'b'],
+      sender: 'a',
+      epochMs: 0,
+      quorate: true,
+    } as const;
     const plan = (text: string) =>
       queryWorker.ask('a', 'plan', () => [basis, { document: text, origin: 'nyx.yaml' }, null]);
     expect(await plan(`${document()}defaults: { stickiness: 7 }\n`)).toMatchObject({

@@ -1,7 +1,7 @@
 /**
  * Passes pending alerts to the shell while this member is the DC, and reports deliveries to the other members.
  *
- * Pending alerts are replicated (`replica/news.ts`), so each is sent once even if the DC changes. An alert is sent
+ * Pending alerts are replicated (`replica/incident-alerts.ts`), so each is sent once even if the DC changes. An alert is sent
  * twice only if the DC fails between delivering it and reporting the delivery.
  */
 import type { Effects } from '../effects.ts';

@@ -1,5 +1,5 @@
 /**
- * On the DC, checks the services with each plan and decides, using `troubles.ts`, which alerts to raise.
+ * On the DC, checks the services with each plan and decides, using `incidents.ts`, which alerts to raise.
  *
  * Incidents and alerts are multicast in the agreed order, so the next DC knows them. Ages are tracked on this node's
  * own clock once it has seen a timestamp, because the wall clocks of two nodes may differ.

@@ -70,7 +70,7 @@ function resourcesToStop(
   return isBusy || !isProbed(state, configuration, node) ? null : mayRunOn(state, node);
 }
 
-/** Whether the node needs unfencing now. `unfencing-duty.ts` decides when a failed attempt is retried. */
+/** Whether the node needs unfencing now. `unfencing-reconciler.ts` decides when a failed attempt is retried. */
 export function mustBeUnfenced(state: ClusterState, configuration: ClusterConfiguration, node: NodeRecord): boolean {
   const definition = accessDefinitionOf(configuration, node.name);
   if (node.condition !== 'online' || isBeingFenced(state, node.name)) return false;

@@ -4,7 +4,7 @@
  *
  * The machine follows the replicated record (`state/fencing-operation.ts`): each change of the record is an `OBSERVED`
  * event, which selects the state. So a new DC resumes an operation in the same way as the previous DC ran it. The
- * machine adds the timing. When a step is due, it makes a request, and `fencing-duty.ts` sends the message.
+ * machine adds the timing. When a step is due, it makes a request, and `fencing-reconciler.ts` sends the message.
  */
 import { assign, setup } from 'xstate';
 import type { FencingPhase } from '../state/fencing-operation.ts';
@@ -97,7 +97,7 @@ const STATE_OF_PHASE = {
 const machineSetup = setup({
   types: { context: {} as FencingContext, events: {} as FencingEvent },
   actions: {
-    // Requests to `fencing-duty.ts`.
+    // Requests to `fencing-reconciler.ts`.
     attempt: () => {},
     queryPower: () => {},
     powerOn: () => {},

@@ -1,4 +1,4 @@
-/** Runs the state machine in `life-machine.ts` and its timer, and keeps the reason for the current state. */
+/** Runs the state machine in `local-role-machine.ts` and its timer, and keeps the reason for the current state. */
 import type { SnapshotFrom } from 'xstate';
 import type { Effects } from '../effects.ts';
 import type { PowerStatusHandler, PowerStatusReply } from '../fencing/power-status-handler.ts';

@@ -29,7 +29,7 @@ export function readyActions(
   );
 }
 
-/** Notifications count as pseudo-actions here. A plan does not know which were sent, so `notices.ts` tracks them. */
+/** Notifications count as pseudo-actions here. A plan does not know which were sent, so `notifications.ts` tracks them. */
 const isPseudoAction = ({ kind }: GraphAction): boolean => kind === 'pseudo' || kind === 'notify';
 
 /** Returns the ids of the actions that are ordered after unfinished work. */

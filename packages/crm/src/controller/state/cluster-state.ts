@@ -255,7 +255,7 @@ export interface ClusterState {
   documentDigest: string;
   /** When, why and by whom the current document was applied. Null before bootstrap. */
   edition: DocumentRevision | null;
-  /** Earlier documents, oldest first, within the limits in `editions.ts`. Each change replaces the whole array. */
+  /** Earlier documents, oldest first, within the limits in `document-revisions.ts`. Each change replaces the whole array. */
   earlier: readonly EarlierRevision[];
   attributes: AttributesByNode;
   /** The maintenance and stop overrides that operators have set. Part of each version, like `attributes`. */
@@ -320,7 +320,7 @@ export interface ClusterState {
   announcedTriggerSeq: number | null;
   /** The event log entry of the last announced plan, while its work is in progress. */
   transitionSeq: number | null;
-  /** The service incidents for which alerts have been or will be sent; see `news/`. */
+  /** The service incidents for which alerts have been or will be sent; see `alerts/`. */
   troubles: readonly ServiceIncident[];
   /**
    * The resources that were recorded as running when all members restarted from disk. If one is stopped now, the stop

@@ -105,7 +105,10 @@ describe('more than two nodes', () => {
   const three = { nodes: NODES, twoNode: false, waitForAll: false };
 
   it('without a majority are inquorate if they were running, and wait if they have restarted', () => {
-    expect(agree([summary('alpha', { ...three, ...LIVE })])).toMatchObject({ partitionRole: 'apart', inSync: ['alpha'] });
+    expect(agree([summary('alpha', { ...three, ...LIVE })])).toMatchObject({
+      partitionRole: 'apart',
+      inSync: ['alpha'],
+    });
     expect(agree([summary('alpha', three)]).kind).toBe('waiting');
   });
 

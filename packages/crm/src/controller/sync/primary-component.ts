@@ -41,7 +41,7 @@ export interface Waiting {
   readonly refused: readonly RefusedMember[];
   /** The last survivor, which may continue from its disk once its peer has had time to appear. Otherwise `null`. */
   readonly lastSurvivor: string | null;
-  /** The last survivor's peer, if its fence devices must first report it as off; see `rivals.ts`. */
+  /** The last survivor's peer, if its fence devices must first report it as off; see `unobserved-peers.ts`. */
   readonly unobservedPeer?: string;
   /** The members are listening for former nodes, or one has detected a node list conflict; see `former-nodes.ts`. */
   readonly heldBy?: 'listening' | 'node-list-conflict';
