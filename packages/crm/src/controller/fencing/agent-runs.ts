@@ -144,10 +144,10 @@ function isObsolete(state: ClusterState, { order, switchesPower }: AgentRun): bo
   const node = findNode(state, order.target);
   if (order.action === 'on') return node?.condition !== 'fenced';
   const isSame = node?.incarnation === order.incarnation;
-  // The target was fenced by other means, such as an operator's confirmation.
-  if (node?.condition === 'fenced' && isSame) return true;
+  const isRequested = state.fenceRequests.some(({ target }) => target === order.target);
+  // The target was fenced by other means, such as an operator's confirmation, which also ends earlier requests.
+  if (node?.condition === 'fenced' && isSame) return !isRequested;
   // A fabric agent is left to finish, because the target's unfencing is ordered after it.
   if (!switchesPower || !node || !isMember(node)) return false;
-  const isRequested = state.fenceRequests.some(({ target }) => target === order.target);
   return !isSame || (order.isLost && !isRequested);
 }

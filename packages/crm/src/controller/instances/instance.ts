@@ -23,6 +23,8 @@ export type StartParameters = Pick<
   DispatchedOperation,
   'agent' | 'parameters' | 'secrets' | 'meta' | 'digest' | 'clone'
 > & {
+  /** True if nothing suggests that the instance runs, but its probe could not be launched before its node shut down. */
+  readonly isAssumed: boolean;
   /** Set when the resource is removed from the configuration, which then no longer says how to stop it. */
   readonly removal: { readonly stopTimeoutMs: number | null; readonly stopsAfter: readonly string[] } | null;
 };
@@ -139,6 +141,8 @@ export function sendEvent(instance: Instance, event: InstanceEvent): void {
   }
   if (ENDS_PENDING.includes(event)) instance.pending = [];
   if (state === 'stopped' || event === 'NODE_FENCED') instance.startedWith = null;
+  // On an online node, the state `unknown` blocks a start elsewhere by itself.
+  if (event === 'NODE_JOINED' && instance.startedWith?.isAssumed) instance.startedWith = null;
   // A busy instance gets its next state from the result, but a cleanup still has to discard the failures before it.
   if (state === 'unknown' || state === 'fabricFenced' || (event === 'REPROBE' && isBusy(state))) resetHistory(instance);
   if (event === 'NODE_FENCED' || event === 'NODE_FABRIC_FENCED') endOnFailPolicies(instance);
@@ -188,7 +192,11 @@ export function clearFailures(instance: Instance): void {
 }
 
 /** Records the parameters that the instance runs with from now on. */
-export function setStartParameters(instance: Instance, source: DispatchedOperation | StartParameters): void {
+export function setStartParameters(
+  instance: Instance,
+  source: DispatchedOperation | StartParameters,
+  isAssumed = false,
+): void {
   const { agent, parameters, secrets, meta, digest, clone } = source;
-  instance.startedWith = { agent, parameters, secrets, meta, digest, clone, removal: null };
+  instance.startedWith = { agent, parameters, secrets, meta, digest, clone, isAssumed, removal: null };
 }

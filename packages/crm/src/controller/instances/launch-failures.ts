@@ -83,6 +83,6 @@ export function suspectUnprobed({ state, configuration }: ApplyContext, node: st
       (configuration && isDiscoveryDisabled(state, configuration, instance.resource, node))
     )
       continue;
-    setStartParameters(instance, probe);
+    setStartParameters(instance, probe, true);
   }
 }

@@ -19,9 +19,11 @@ import {
   placedPrimitives,
   primitiveOf,
 } from '../../configuration/index.ts';
-import { launchFailures, mayRun } from '../instances/queries.ts';
+import type { InstanceKey } from '../instances/instance.ts';
+import { launchFailures, mayRun, mayRunAt } from '../instances/queries.ts';
 import { bansIn, isUnreachableForClients } from '../state/agent-attributes.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
+import { isDiscoveryDisabled } from './discovery.ts';
 import { unpromotableVolumes } from './unpromotable-volumes.ts';
 
 type Constraints = ClusterModel['constraints'];
@@ -79,7 +81,7 @@ function locations(state: ClusterState, configuration: ClusterConfiguration): re
  * there is not banned: its stop would be withheld, after its dependents had been stopped for nothing.
  *
  * A probe that cannot be launched is left out of the plan, so that unrelated actions do not wait for it. The final
- * safety check still keeps the resource from starting elsewhere.
+ * safety check still keeps the resource from starting elsewhere, so a running instance must not be stopped for a move.
  */
 const launchBans = (state: ClusterState, configuration: ClusterConfiguration): readonly LocationConstraint[] =>
   launchFailures(state).flatMap((instance): readonly LocationConstraint[] => {
@@ -87,9 +89,25 @@ const launchBans = (state: ClusterState, configuration: ClusterConfiguration): r
     if (!placed) return [];
     const resource = placed.clone?.id ?? placed.primitive.id;
     const ban = { id: `launch failure of ${resource}`, resource, node: instance.node, score: -INFINITY };
-    if (!mayRun(instance)) return [{ ...ban, ...(instance.state === 'unknown' && { discovery: 'never' }) }];
+    if (!mayRun(instance) && instance.state !== 'unknown') return [ban];
+    if (!mayRun(instance)) {
+      const others = placed.clone ? [] : unreachableTargets(state, configuration, instance);
+      return [{ ...ban, discovery: 'never' }, ...others.map((node) => ({ ...ban, node }))];
+    }
     return instance.state === 'started' && placed.clone?.promotion ? [{ ...ban, role: 'Promoted' }] : [];
   });
+
+/** Returns the nodes that a running resource cannot move to while `unprobed` has not been probed. */
+function unreachableTargets(
+  state: ClusterState,
+  configuration: ClusterConfiguration,
+  unprobed: InstanceKey,
+): readonly string[] {
+  const { resource, node } = unprobed;
+  const others = state.nodes.map(({ name }) => name).filter((name) => name !== node);
+  const idle = others.filter((name) => !mayRunAt(state, resource, name));
+  return idle.length === others.length || isDiscoveryDisabled(state, configuration, resource, node) ? [] : idle;
+}
 
 /** Returns a condition that matches only the named node. */
 export const isNode = (name: string): Condition => ({

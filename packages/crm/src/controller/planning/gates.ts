@@ -7,8 +7,9 @@ import type { ClusterConfiguration } from '../../configuration/index.ts';
 import type { Partition } from '../authority/authority.ts';
 import { awaitsAccess } from '../fencing/access.ts';
 import type { InstanceKey } from '../instances/instance.ts';
-import { makesRun, mayRunOn } from '../instances/queries.ts';
+import { makesRun, mayRunAt, mayRunOn, stateOf } from '../instances/queries.ts';
 import { drainingNodes } from './draining.ts';
+import { assumingUnchanged } from './instance-model.ts';
 import { sourcesFirst } from './migration-stops.ts';
 import { readyActions } from './next-steps.ts';
 import { inOrderOfRemoval } from './removal-order.ts';
@@ -93,5 +94,28 @@ export function runGates(input: GateInput): GateResult {
     if (passed.length === before.length) continue;
     for (const action of before) if (!passed.includes(action)) held.push({ action, gate });
   }
-  return { passed, held, unconfirmed };
+  return { passed: [...passed, ...monitorsBehindWithheldProbes(input, held, passed)], held, unconfirmed };
+}
+
+/**
+ * Returns the recurring monitors of running instances that the plan orders after a probe that cannot be launched. That
+ * probe may never run, and a crash of those instances must still be noticed.
+ */
+function monitorsBehindWithheldProbes(
+  { state, model, schedule }: GateInput,
+  held: GateResult['held'],
+  passed: readonly GraphAction[],
+): readonly GraphAction[] {
+  const probes = held.flatMap(({ gate, action: { kind, recordedAs: resource, node } }) =>
+    gate === 'launch' && kind === 'probe' && resource !== null && node !== null && mayRunAt(state, resource, node)
+      ? [{ resource, node }]
+      : [],
+  );
+  if (probes.length === 0) return [];
+  return readyActions(schedule(assumingUnchanged(model, state, probes))).filter((action) => {
+    const { kind, recordedAs, node } = action;
+    if (kind !== 'monitor' || recordedAs === null || node === null || isWithheld(state, action)) return false;
+    const isRunning = ['started', 'promoted'].includes(stateOf(state, recordedAs, node));
+    return isRunning && !passed.some((other) => other.recordedAs === recordedAs && other.node === node);
+  });
 }

@@ -7,10 +7,10 @@
 
 import { type ClusterModel, judgeResult } from '@nyx/scheduler';
 import { type ClusterConfiguration, primitiveOf } from '../../configuration/index.ts';
+import { wouldHaveQuorum } from '../authority/authority.ts';
 import { findInstance, type Instance } from '../instances/instance.ts';
 import { type ClusterState, isOnline } from '../state/cluster-state.ts';
 import { fencingOf, isUnderFencingOrder } from '../state/fencing-operation.ts';
-import { isMajority, votersOf } from '../sync/primary-component.ts';
 
 /** A member that is not fenced, with the resources that it could not stop. */
 export interface SparedNode {
@@ -37,15 +37,19 @@ export function sparedNodes(state: ClusterState, configuration: ClusterConfigura
     if (!instance || instance.history.length === 0) return primitiveOf(configuration, resource) === undefined;
     return !hasFailedStop(instance) && !hasFailedProbe(instance);
   };
+  const isBeingFenced = (node: string): boolean =>
+    isUnderFencingOrder(state, node) || state.fenceRequests.some(({ target }) => target === node);
   const members = state.nodes.filter(isOnline);
   return members.flatMap(({ name: node }) => {
     const resources = failedStops.filter((entry) => entry.node === node).map(({ resource }) => resource);
     if (resources.length === 0 || fencingOf(state, node)?.phase === 'running') return [];
     const others = members
-      .filter(({ name, condition }) => name !== node && condition !== 'leaving' && !isUnderFencingOrder(state, name))
+      .filter(({ name, condition }) => name !== node && condition !== 'leaving' && !isBeingFenced(name))
       .map(({ name }) => name);
-    const keepsQuorum = configuration.quorum.twoNode || isMajority(votersOf(configuration), others);
-    const hasSuccessor = resources.some((resource) => others.some((other) => canManage(other, resource)));
+    const keepsQuorum = wouldHaveQuorum(configuration, { voters: others });
+    const hasSuccessor = resources.some((resource) =>
+      others.some((other) => !state.attributes[other]?.standby && canManage(other, resource)),
+    );
     return keepsQuorum && hasSuccessor ? [] : [{ node, resources }];
   });
 }

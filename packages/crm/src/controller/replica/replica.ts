@@ -29,7 +29,7 @@ import { becomePrimary, enterPartition } from './enter-partition.ts';
 import { queueAlerts } from './incident-alerts.ts';
 import { locationsBeforeCommand } from './locations.ts';
 import { nameOfId } from './names.ts';
-import { isAlone, type Presence } from './presence.ts';
+import { determineDc, isAlone, type Presence } from './presence.ts';
 import { recoveryRefusal } from './requests.ts';
 import { followRestarts } from './restarts.ts';
 import { canBeFabricFenced } from './unfencing.ts';
@@ -310,6 +310,8 @@ export class Replica {
     const recoveries = isAcceptedRecovery(context, body) ? 1 : 0;
     const senders = sendersIn(this.state);
     applyMessage(context, body);
+    // Any message that changes a node's condition can change the DC.
+    determineDc(this.state, context.writer);
     probeAfterSenders(context, senders);
     followRestarts(context);
     queueAlerts(context);

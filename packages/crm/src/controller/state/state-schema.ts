@@ -120,6 +120,7 @@ const StartedWith = Nullable(
     meta: Table(Text),
     digest: TextOrNull,
     clone: OPERATION.clone,
+    isAssumed: Flag,
     removal: Nullable(Fields({ stopTimeoutMs: NumOrNull, stopsAfter: TextList })),
   }),
 );

@@ -1,0 +1,7 @@
+description: A node is fenced for a failed stop although its only peer is in standby.
+caught-by: --script packages/simulator/test/clusters/stop-fails-with-peer-in-standby.txt
+edits:
+  - file: packages/crm/src/controller/planning/spared-nodes.ts
+    find: |
+      !state.attributes[other]?.standby &&
+    replace: ''
