@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/short-partitions-cause-no-f
 edits:
   - file: packages/crm/src/controller/fencing/delay.ts
     find: |
-      Math.max(0, Math.round(gracePeriodMs - silentMs))
+      defaults.fencingGracePeriodMs ?? FENCING_GRACE_PERIOD_MS[timing.profile]
     replace: |
-      Math.min(0, Math.round(gracePeriodMs - silentMs))
+      0
