@@ -22,10 +22,11 @@ export { findInstance, type OperationInFlight } from './controller/instances/ins
 export { instanceHistory, operationsInFlight } from './controller/instances/queries.ts';
 export { ManagerCore } from './controller/manager-core.ts';
 export type { AttributeChange } from './controller/messages.ts';
+export { isMember, isOnline } from './controller/nodes/node-machine.ts';
 export type { Environment } from './controller/replica/context.ts';
 export { messageOf, type StoredEntry } from './controller/reporting/catalog.ts';
 export { findAttribute } from './controller/state/agent-attributes.ts';
-export { type ClusterState, isMember, isOnline } from './controller/state/cluster-state.ts';
+export type { ClusterState } from './controller/state/cluster-state.ts';
 export { documentRevisions } from './controller/state/document-revisions.ts';
 export { pendingFencing } from './controller/state/fencing-operation.ts';
 export { unmanagedBy } from './controller/state/overrides.ts';

@@ -6,7 +6,8 @@
  */
 import { changesResource } from '@nyx/scheduler';
 import { isBusy } from './instances/instance-machine.ts';
-import { type ClusterState, findNode, isOnline } from './state/cluster-state.ts';
+import { isOnline } from './nodes/node-machine.ts';
+import { type ClusterState, findNode } from './state/cluster-state.ts';
 
 const areUnique = (values: readonly unknown[]): boolean => new Set(values).size === values.length;
 

@@ -9,7 +9,7 @@ import type { OperationInFlight } from './instances/instance.ts';
 import { launchFailures } from './instances/queries.ts';
 import type { Replica } from './replica/replica.ts';
 
-const TIMER = 'duties/check-launch';
+const TIMER = 'local/check-launch';
 const CHECK_EVERY_MS = 3000;
 
 export class LaunchRetries {

@@ -15,11 +15,12 @@ import { PowerCheckHandler } from './fencing/power-check-handler.ts';
 import { instanceHistory, makesRun, operationsInFlight } from './instances/queries.ts';
 import { LaunchRetries } from './launch-retries.ts';
 import type { Observed, Result, Unfencing } from './messages.ts';
+import { isLeaving, isOnline } from './nodes/node-machine.ts';
 import type { Controller } from './planning/controller.ts';
 import { changedMetadata } from './replica/agent-metadata.ts';
 import type { Consequence } from './replica/context.ts';
 import type { Replica } from './replica/replica.ts';
-import { type ClusterState, findNode, isLeaving, isOnline } from './state/cluster-state.ts';
+import { type ClusterState, findNode } from './state/cluster-state.ts';
 
 type LocalReport = Extract<
   InputBody,
@@ -37,11 +38,11 @@ type LocalReport = Extract<
   }
 >;
 
-const CHECK_TIMER = 'duties/check-devices';
+const CHECK_TIMER = 'local/check-devices';
 /** The first device check runs under startup load. The second one measures how long a check normally takes. */
 const SECOND_CHECK_MS = 5000;
 const CHECK_EVERY_MS = 60_000;
-const LEAVE_TIMER = 'duties/leave';
+const LEAVE_TIMER = 'local/leave';
 /**
  * How long a start in flight may continue on a node that is shutting down. The resource would be stopped right
  * afterward.

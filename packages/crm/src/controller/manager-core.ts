@@ -24,6 +24,7 @@ import { LocalRole } from './local-role/local-role.ts';
 import { LocalWorkHandler } from './local-work-handler.ts';
 import { MemberReports } from './member-reports.ts';
 import type { Envelope } from './messages.ts';
+import { isOnline } from './nodes/node-machine.ts';
 import { clusterModel } from './planning/cluster-model.ts';
 import { Controller, type ControllerView } from './planning/controller.ts';
 import { warmUpPlanner } from './planning/warm-up.ts';
@@ -33,7 +34,7 @@ import { recoveryRefusal } from './replica/requests.ts';
 import { renderEntry } from './reporting/catalog.ts';
 import { RingWatch } from './ring-watch.ts';
 import { requestSecretCheck } from './secret-check.ts';
-import { type ClusterState, findNode, isOnline, plannedRevision } from './state/cluster-state.ts';
+import { type ClusterState, findNode, plannedRevision } from './state/cluster-state.ts';
 import { recoveryView } from './status/recovery-view.ts';
 import { statusView } from './status/status-view.ts';
 import type { StatusInput } from './status/view-input.ts';
@@ -289,7 +290,7 @@ export class ManagerCore {
   }
 
   #isDc(): boolean {
-    return this.#localRole.state === 'inCharge' && this.#replica.inSync;
+    return this.#localRole.state === 'dc' && this.#replica.inSync;
   }
 
   /** Whether the members have quorum, or an operator has forced them to continue without it. */

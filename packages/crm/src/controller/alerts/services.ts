@@ -15,6 +15,7 @@ import {
 } from '../../configuration/index.ts';
 import { listFailures } from '../instances/failures.ts';
 import { makesRun, mayRunAt, operationsInFlight } from '../instances/queries.ts';
+import { isOnline } from '../nodes/node-machine.ts';
 import { activityIn, type PrimitiveActivity } from '../planning/activity.ts';
 import { awaitsProbe } from '../planning/discovery.ts';
 import { isCatchingUpUncertain } from '../planning/safety.ts';
@@ -22,7 +23,7 @@ import { suspendedVolume } from '../planning/unpromotable-volumes.ts';
 import type { StoredEntry } from '../reporting/catalog.ts';
 import type { OutageCause } from '../reporting/service-events.ts';
 import { isUnreachableForClients } from '../state/agent-attributes.ts';
-import { type ClusterState, findNode, isOnline, type NodeRecord } from '../state/cluster-state.ts';
+import { type ClusterState, findNode, type NodeRecord } from '../state/cluster-state.ts';
 import { isoTime } from '../state/journal.ts';
 import { effectiveOverrides, isKeptStopped, maintenanceOf } from '../state/overrides.ts';
 import { unavailability, unavailableNodes } from './unavailable-nodes.ts';

@@ -4,7 +4,8 @@
  */
 import type { ClusterModel } from '@nyx/scheduler';
 import type { Effects } from '../effects.ts';
-import { type ClusterState, isLeaving, isOnline } from '../state/cluster-state.ts';
+import { isLeaving, isOnline } from '../nodes/node-machine.ts';
+import type { ClusterState } from '../state/cluster-state.ts';
 import { assessServices, type ServiceView } from './services.ts';
 
 export const SHUTDOWN_ALERT_TIMER = 'news/last-word';

@@ -17,12 +17,13 @@ import {
 } from '../../configuration/index.ts';
 import type { TakeoverGap } from '../../contract/status-view.ts';
 import { wouldHaveQuorum } from '../authority/authority.ts';
+import { isOnline } from '../nodes/node-machine.ts';
 import { endedResources } from '../planning/ended-resources.ts';
 import { unpromotableVolumes } from '../planning/unpromotable-volumes.ts';
 import type { Environment } from '../replica/context.ts';
 import { describeUnavailable } from '../reporting/service-events.ts';
 import { isUnreachableForClients } from '../state/agent-attributes.ts';
-import { type ClusterState, isOnline } from '../state/cluster-state.ts';
+import type { ClusterState } from '../state/cluster-state.ts';
 import { serviceOf } from './services.ts';
 import { unavailableNodes } from './unavailable-nodes.ts';
 

@@ -1,8 +1,9 @@
 /** Determines why a node cannot run resources now. */
 
+import { isOnline } from '../nodes/node-machine.ts';
 import { isNodeFabricFenced } from '../replica/unfencing.ts';
 import type { UnavailableNode } from '../reporting/service-events.ts';
-import { type ClusterState, isOnline, type NodeRecord } from '../state/cluster-state.ts';
+import type { ClusterState, NodeRecord } from '../state/cluster-state.ts';
 
 /** Returns the nodes among `nodes` that cannot run resources, each with the reason. */
 export const unavailableNodes = (state: ClusterState, nodes: readonly NodeRecord[]): readonly UnavailableNode[] =>

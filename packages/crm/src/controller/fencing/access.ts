@@ -15,15 +15,10 @@ import {
 } from '../../configuration/index.ts';
 import { listFailures } from '../instances/failures.ts';
 import { makesRun, mayRunAt, mayRunOn, operationsInFlight } from '../instances/queries.ts';
+import { isOnline } from '../nodes/node-machine.ts';
 import { isProbed } from '../planning/safety.ts';
 import { ACCESS_UNKNOWN, isBeingFenced, isNodeFabricFenced } from '../replica/unfencing.ts';
-import {
-  type ClusterState,
-  findNode,
-  isOnline,
-  type NodeRecord,
-  type UnfencingRecord,
-} from '../state/cluster-state.ts';
+import { type ClusterState, findNode, type NodeRecord, type UnfencingRecord } from '../state/cluster-state.ts';
 
 /**
  * Serializes the settings of the node's fabric fence devices. If they change, the node must be unfenced again. Empty if

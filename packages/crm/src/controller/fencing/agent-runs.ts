@@ -4,9 +4,10 @@
  */
 import { type DeviceUse, fencingLevelOf, unfencingDevices, useOf } from '../../configuration/index.ts';
 import type { Effects, InputBody } from '../effects.ts';
+import { isMember } from '../nodes/node-machine.ts';
 import type { Replica } from '../replica/replica.ts';
 import { canBeFabricFenced } from '../replica/unfencing.ts';
-import { type ClusterState, findNode, isMember } from '../state/cluster-state.ts';
+import { type ClusterState, findNode } from '../state/cluster-state.ts';
 import { fencingOf } from '../state/fencing-operation.ts';
 import { hasAccess } from './access.ts';
 import { settlingMs } from './delay.ts';
@@ -25,7 +26,7 @@ interface AgentRun {
   hasEnded: boolean;
 }
 
-const TIMER_PREFIX = 'duties/order/';
+const TIMER_PREFIX = 'local/order/';
 
 export class FenceAgentRuns {
   readonly #self: string;

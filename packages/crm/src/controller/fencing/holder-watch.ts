@@ -10,8 +10,8 @@
 import type { Effects } from '../effects.ts';
 import { fenceRaceWeights } from '../instances/queries.ts';
 import type { Envelope } from '../messages.ts';
+import { isOnline } from '../nodes/node-machine.ts';
 import type { Replica } from '../replica/replica.ts';
-import { isOnline } from '../state/cluster-state.ts';
 import { type Fencing, fencingStep } from './fencing-messages.ts';
 
 export class HolderWatch {

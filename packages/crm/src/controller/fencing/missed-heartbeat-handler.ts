@@ -8,8 +8,8 @@
 
 import type { PeerSilence } from '@nyx/membership/client';
 import type { Effects, InputBody } from '../effects.ts';
+import { isMember } from '../nodes/node-machine.ts';
 import { membersByRank } from '../replica/presence.ts';
-import { isMember } from '../state/cluster-state.ts';
 import { mayTakeOver } from '../state/overrides.ts';
 import type { PowerStatusHandler, PowerView } from './power-status-handler.ts';
 

@@ -14,7 +14,7 @@ import type { Replica } from '../replica/replica.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import { pendingFencing } from '../state/fencing-operation.ts';
 
-const TIMER = 'duties/check-power';
+const TIMER = 'local/check-power';
 /**
  * The pause between a check and the query. It is longer than the pause between a device's first two checks, so the
  * device gets one request at a time. It also precedes the query that confirms an `off`, because a device may be slow to

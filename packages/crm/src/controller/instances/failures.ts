@@ -1,6 +1,7 @@
 /** Lists the failures of instances for the status and for alerts, and cleans them up. */
 import { resultWords } from '@nyx/scheduler';
-import { type ClusterState, findNode, isOnline } from '../state/cluster-state.ts';
+import { isOnline } from '../nodes/node-machine.ts';
+import { type ClusterState, findNode } from '../state/cluster-state.ts';
 import { isoTime } from '../state/journal.ts';
 import { clearFailures, findInstance, type InstanceKey, sendEvent } from './instance.ts';
 

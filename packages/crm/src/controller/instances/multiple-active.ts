@@ -4,9 +4,10 @@
  */
 import { type EndedOperation, hasSurelyStopped, OCF } from '@nyx/scheduler';
 import { placesOf, primitiveOf, restartsIfTwice } from '../../configuration/index.ts';
+import { isOnline } from '../nodes/node-machine.ts';
 import type { ApplyContext } from '../replica/context.ts';
 import { isNodeFabricFenced } from '../replica/unfencing.ts';
-import { type ClusterState, isOnline, type NodeRecord } from '../state/cluster-state.ts';
+import type { ClusterState, NodeRecord } from '../state/cluster-state.ts';
 import { writeEntry } from '../state/journal.ts';
 import { findInstance, type Instance } from './instance.ts';
 import { hasMigratedAway, isPromoted, mayRun } from './queries.ts';

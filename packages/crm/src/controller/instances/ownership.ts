@@ -10,7 +10,9 @@
  * demotion): to any other node, a restart looks the same as a resource that never stopped. So the node remains the owner after a stop.
  * That ends with the next membership change, because a member that saw the stop may then be unreachable.
  */
-import { type ClusterState, isOnline } from '../state/cluster-state.ts';
+
+import { isOnline } from '../nodes/node-machine.ts';
+import type { ClusterState } from '../state/cluster-state.ts';
 import { findInstance, type Instance, type InstanceKey } from './instance.ts';
 
 type Subject = InstanceKey & { readonly kind: keyof Instance['ownership'] };

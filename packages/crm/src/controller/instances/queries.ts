@@ -4,7 +4,8 @@
  */
 import { type GraphAction, OCF, type OperationRecord } from '@nyx/scheduler';
 import { type ClusterConfiguration, namesInState, placedPrimitives, primitiveOf } from '../../configuration/index.ts';
-import { type ClusterState, isMember } from '../state/cluster-state.ts';
+import { isMember } from '../nodes/node-machine.ts';
+import type { ClusterState } from '../state/cluster-state.ts';
 import { findInstance, type Instance, instancesOn, type OperationInFlight, type StartParameters } from './instance.ts';
 import type { InstanceState } from './instance-machine.ts';
 

@@ -9,15 +9,15 @@ export type LocalRoleEvent =
   /** This member must wait for other nodes. */
   | { readonly type: 'WAITING' }
   /** This node is the last survivor. It may continue from its disk unless its peer appears. */
-  | { readonly type: 'SOLE_LAST' }
+  | { readonly type: 'LAST_SURVIVOR' }
   /** This member has the cluster state or is copying it, but is not online yet. */
   | { readonly type: 'BEHIND' }
   | { readonly type: 'REFUSED' }
   | { readonly type: 'CAUGHT_UP' }
-  | { readonly type: 'CHARGED' }
-  | { readonly type: 'RELIEVED' };
+  | { readonly type: 'BECAME_DC' }
+  | { readonly type: 'REPLACED_AS_DC' };
 
-export type LocalRoleState = 'joining' | 'soleLast' | 'catchingUp' | 'member' | 'inCharge' | 'refused';
+export type LocalRoleState = 'joining' | 'lastSurvivor' | 'catchingUp' | 'member' | 'dc' | 'refused';
 
 /** How long the last survivor of two nodes waits for its peer: several times as long as a ring needs to form. */
 const PEER_WAIT_MS = 10_000;
@@ -26,24 +26,24 @@ export const localRoleMachine = setup({
   types: { events: {} as LocalRoleEvent },
   actions: {
     /** The wait for the peer is over. Requests that this node continues from its disk, if that is safe. */
-    tryAlone: () => {},
+    continueAlone: () => {},
   },
-  delays: { peerShowsItself: PEER_WAIT_MS },
+  delays: { peerWait: PEER_WAIT_MS },
 }).createMachine({
   id: 'life',
   initial: 'joining',
   on: {
     WAITING: '.joining',
-    SOLE_LAST: '.soleLast',
+    LAST_SURVIVOR: '.lastSurvivor',
     BEHIND: '.catchingUp',
     REFUSED: '.refused',
   },
   states: {
     joining: {},
-    soleLast: { after: { peerShowsItself: { target: 'soleLast', reenter: true, actions: 'tryAlone' } } },
+    lastSurvivor: { after: { peerWait: { target: 'lastSurvivor', reenter: true, actions: 'continueAlone' } } },
     refused: {},
     catchingUp: { on: { CAUGHT_UP: 'member' } },
-    member: { on: { CHARGED: 'inCharge' } },
-    inCharge: { on: { RELIEVED: 'member' } },
+    member: { on: { BECAME_DC: 'dc' } },
+    dc: { on: { REPLACED_AS_DC: 'member' } },
   },
 });

@@ -3,8 +3,9 @@ import type { SnapshotFrom } from 'xstate';
 import type { Effects } from '../effects.ts';
 import type { PowerStatusHandler, PowerStatusReply } from '../fencing/power-status-handler.ts';
 import { advance, begin } from '../machine.ts';
+import { isMember, isOnline } from '../nodes/node-machine.ts';
 import type { Replica } from '../replica/replica.ts';
-import { type ClusterState, findNode, isMember, isOnline } from '../state/cluster-state.ts';
+import { type ClusterState, findNode } from '../state/cluster-state.ts';
 import type { Agreement } from '../sync/primary-component.ts';
 import { type LocalRoleEvent, type LocalRoleState, localRoleMachine } from './local-role-machine.ts';
 
@@ -43,7 +44,7 @@ export class LocalRole {
     const refused = agreement.refused.find((entry) => entry.name === name);
     if (refused) return this.take({ type: 'REFUSED' }, refused.reason, effects);
     if (agreement.kind === 'waiting') {
-      const type = agreement.lastSurvivor === name ? 'SOLE_LAST' : 'WAITING';
+      const type = agreement.lastSurvivor === name ? 'LAST_SURVIVOR' : 'WAITING';
       return this.take({ type }, agreement.reason, effects);
     }
     if (agreement.behind.includes(name)) {
@@ -69,9 +70,9 @@ export class LocalRole {
       this.take({ type: 'CAUGHT_UP' }, 'this node has the current cluster state', effects);
     const isDc = state.dc === name;
     if (isDc && this.state === 'member') {
-      this.take({ type: 'CHARGED' }, 'this node is the DC, because it has been online longest', effects);
-    } else if (!isDc && this.state === 'inCharge') {
-      this.take({ type: 'RELIEVED' }, `${state.dc ?? 'no node'} is the DC`, effects);
+      this.take({ type: 'BECAME_DC' }, 'this node is the DC, because it has been online longest', effects);
+    } else if (!isDc && this.state === 'dc') {
+      this.take({ type: 'REPLACED_AS_DC' }, `${state.dc ?? 'no node'} is the DC`, effects);
     }
   }
 
@@ -80,7 +81,7 @@ export class LocalRole {
     if (!id.startsWith(TIMER_PREFIX)) return false;
     // xstate names a delayed event after its timer.
     const requests = this.#advance({ type: id.slice(TIMER_PREFIX.length) } as unknown as LocalRoleEvent, effects);
-    if (!requests.includes('tryAlone')) return true;
+    if (!requests.includes('continueAlone')) return true;
     const { state, configuration } = replica;
     if (this.#unobservedPeer === null) proposeToContinue(replica, effects);
     else if (configuration) this.#power.ask({ state, configuration, nowMs }, this.#unobservedPeer, effects);

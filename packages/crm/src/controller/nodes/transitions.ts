@@ -4,9 +4,9 @@ import { endInstancesOn, noteNodeLeft, reprobeNode } from '../instances/node-eve
 import { fenceRaceWeights } from '../instances/queries.ts';
 import { abandonUnfencing, isNodeFabricFenced, markAccessUnknown } from '../replica/unfencing.ts';
 import { withoutTransientOf } from '../state/agent-attributes.ts';
-import { type ClusterState, isMember, isOnline, type NodeRecord } from '../state/cluster-state.ts';
+import type { ClusterState, NodeRecord } from '../state/cluster-state.ts';
 import { endFencing, endFencingOfMember, markUnsettled } from '../state/fencing-operation.ts';
-import { type ConditionEvent, nextCondition } from './node-machine.ts';
+import { type ConditionEvent, isMember, isOnline, nextCondition } from './node-machine.ts';
 
 /** These events have an effect even if the node is already in the condition that they lead to. */
 const REENTERING: readonly ConditionEvent[] = ['ARRIVED', 'FENCED'];

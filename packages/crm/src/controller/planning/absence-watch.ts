@@ -6,7 +6,8 @@
 import { type ClusterConfiguration, ringFormationExcessMs } from '../../configuration/index.ts';
 import type { Effects } from '../effects.ts';
 import { mayRunSomething } from '../instances/queries.ts';
-import { type ClusterState, hasDeadline, type NodeRecord } from '../state/cluster-state.ts';
+import { hasDeadline } from '../nodes/node-machine.ts';
+import type { ClusterState, NodeRecord } from '../state/cluster-state.ts';
 
 const TIMER_PREFIX = 'absence/';
 

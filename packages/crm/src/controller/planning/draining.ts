@@ -3,8 +3,9 @@
  * the cluster plans as if it were still absent, and a separate plan stops all resources on it. Then it is unfenced.
  */
 import type { ClusterModel, MetaAttributes, ResourceModel } from '@nyx/scheduler';
+import { isOnline } from '../nodes/node-machine.ts';
 import { isNodeFabricFenced } from '../replica/unfencing.ts';
-import { type ClusterState, isOnline } from '../state/cluster-state.ts';
+import type { ClusterState } from '../state/cluster-state.ts';
 
 /** Returns the online, fabric-fenced nodes, which must stop all their resources. */
 export const drainingNodes = (state: ClusterState): readonly string[] =>

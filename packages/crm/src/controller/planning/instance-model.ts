@@ -5,7 +5,8 @@ import { type ClusterConfiguration, primitiveOf } from '../../configuration/inde
 import type { Instance, InstanceKey, OperationInFlight } from '../instances/instance.ts';
 import { PENDING_EXIT_CODE, readDigests } from '../instances/operations.ts';
 import { isSuspected, makesRun } from '../instances/queries.ts';
-import { type ClusterState, isOnline } from '../state/cluster-state.ts';
+import { isOnline } from '../nodes/node-machine.ts';
+import type { ClusterState } from '../state/cluster-state.ts';
 
 /** Parses the agent of a resource. Its name was validated when the configuration was read. */
 export function resourceAgent(name: string): ResourceAgent {

@@ -2,7 +2,8 @@
 import type { GraphAction } from '@nyx/scheduler';
 import type { Effects } from '../effects.ts';
 import { hasMigratedAway, instanceHistory, operationsInFlight } from '../instances/queries.ts';
-import { type ClusterState, isOnline } from '../state/cluster-state.ts';
+import { isOnline } from '../nodes/node-machine.ts';
+import type { ClusterState } from '../state/cluster-state.ts';
 
 /**
  * Returns `ready` without the stops that must wait for the stop on a migration's source. That stop is ready or in

@@ -18,7 +18,8 @@ import {
 import type { Instance } from '../instances/instance.ts';
 import { instanceHistory, mayRun, operationsInFlight } from '../instances/queries.ts';
 import type { NotificationProgress } from '../messages.ts';
-import { type ClusterState, findNode, isOnline } from '../state/cluster-state.ts';
+import { isOnline } from '../nodes/node-machine.ts';
+import { type ClusterState, findNode } from '../state/cluster-state.ts';
 import { isNotified } from './clone-model.ts';
 import {
   continueLists,

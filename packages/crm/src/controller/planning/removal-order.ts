@@ -9,7 +9,8 @@ import type { GraphAction } from '@nyx/scheduler';
 import { type ClusterConfiguration, primitiveOf, withoutNumber } from '../../configuration/index.ts';
 import { findInstance } from '../instances/instance.ts';
 import { mayBePromotedAt, operationsInFlight, removedInstances, startParametersOf } from '../instances/queries.ts';
-import { type ClusterState, findNode, isOnline } from '../state/cluster-state.ts';
+import { isOnline } from '../nodes/node-machine.ts';
+import { type ClusterState, findNode } from '../state/cluster-state.ts';
 
 const isEnding = ({ kind }: Pick<GraphAction, 'kind'>): boolean => kind === 'stop' || kind === 'demote';
 

@@ -9,7 +9,8 @@ import { type ClusterModel, judgeResult } from '@nyx/scheduler';
 import { type ClusterConfiguration, primitiveOf } from '../../configuration/index.ts';
 import { wouldHaveQuorum } from '../authority/authority.ts';
 import { findInstance, type Instance } from '../instances/instance.ts';
-import { type ClusterState, isOnline } from '../state/cluster-state.ts';
+import { isOnline } from '../nodes/node-machine.ts';
+import type { ClusterState } from '../state/cluster-state.ts';
 import { fencingOf, isUnderFencingOrder } from '../state/fencing-operation.ts';
 
 /** A member that is not fenced, with the resources that it could not stop. */

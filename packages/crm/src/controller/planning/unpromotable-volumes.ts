@@ -7,7 +7,8 @@
  */
 import { type ClusterConfiguration, replicatedDisks } from '../../configuration/index.ts';
 import { isPromoted, stateOf } from '../instances/queries.ts';
-import { type ClusterState, isOnline } from '../state/cluster-state.ts';
+import { isOnline } from '../nodes/node-machine.ts';
+import type { ClusterState } from '../state/cluster-state.ts';
 
 /** Descriptions by DRBD disk state. */
 const FLAWS: ReadonlyMap<string, string> = new Map([

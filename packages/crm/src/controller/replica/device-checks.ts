@@ -4,7 +4,8 @@
  */
 import { type ClusterConfiguration, powerLevels } from '../../configuration/index.ts';
 import type { MessageOf } from '../messages.ts';
-import { CHECK_DURATIONS_MAX, type ClusterState, type DeviceRecord, isOnline } from '../state/cluster-state.ts';
+import { isOnline } from '../nodes/node-machine.ts';
+import { CHECK_DURATIONS_MAX, type ClusterState, type DeviceRecord } from '../state/cluster-state.ts';
 import type { ApplyContext } from './context.ts';
 
 /** Returns the record of the device, and creates it if necessary. */

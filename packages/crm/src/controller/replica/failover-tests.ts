@@ -5,8 +5,8 @@
 
 import type { ClusterConfiguration } from '../../configuration/index.ts';
 import type { ClusterCommand } from '../../contract/commands.ts';
+import { isMember } from '../nodes/node-machine.ts';
 import { refusalFor } from '../reporting/refusals.ts';
-import { isMember } from '../state/cluster-state.ts';
 import { isoTime } from '../state/journal.ts';
 import type { ApplyContext, RequestOutcome } from './context.ts';
 import { decideFence } from './fence-requests.ts';

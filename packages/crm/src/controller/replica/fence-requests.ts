@@ -1,8 +1,9 @@
 /** Validates requests to fence a node, both from `nyxctl fence` and as the first step of a failover test. */
 
 import type { ClusterConfiguration } from '../../configuration/index.ts';
+import { isOnline } from '../nodes/node-machine.ts';
 import { refusalFor } from '../reporting/refusals.ts';
-import { type ClusterState, isOnline } from '../state/cluster-state.ts';
+import type { ClusterState } from '../state/cluster-state.ts';
 import type { RequestOutcome } from './context.ts';
 import { unknownNode } from './names.ts';
 

@@ -6,9 +6,9 @@
 
 import type { ClusterConfiguration } from '../../configuration/index.ts';
 import { wouldHaveQuorum } from '../authority/authority.ts';
+import { isLeaving, isOnline } from '../nodes/node-machine.ts';
 import { activityOf } from '../planning/activity.ts';
 import { refusalFor } from '../reporting/refusals.ts';
-import { isLeaving, isOnline } from '../state/cluster-state.ts';
 import type { ApplyContext, Refusal } from './context.ts';
 
 /**

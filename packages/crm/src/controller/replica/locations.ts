@@ -12,8 +12,9 @@ import {
   placedPrimitives,
 } from '../../configuration/index.ts';
 import { mayRunAt, stateOf } from '../instances/queries.ts';
+import { isOnline } from '../nodes/node-machine.ts';
 import { activityOf, type PrimitiveActivity } from '../planning/activity.ts';
-import { type ClusterState, isOnline } from '../state/cluster-state.ts';
+import type { ClusterState } from '../state/cluster-state.ts';
 import { isKeptStopped, unmanagedBy } from '../state/overrides.ts';
 import type { ApplyContext, IdleReason, ResourceLocation, ResourceLocations } from './context.ts';
 

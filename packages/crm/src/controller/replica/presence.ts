@@ -6,9 +6,15 @@
 
 import { mayRunOn } from '../instances/queries.ts';
 import type { AbsentNode, MessageOf, Summary } from '../messages.ts';
-import { type ConditionEvent, type NodeCondition, nextCondition } from '../nodes/node-machine.ts';
+import {
+  type ConditionEvent,
+  hasDeadline,
+  isOnline,
+  type NodeCondition,
+  nextCondition,
+} from '../nodes/node-machine.ts';
 import { sendNodeEvent } from '../nodes/transitions.ts';
-import { type ClusterState, findNode, hasDeadline, isOnline, type NodeRecord } from '../state/cluster-state.ts';
+import { type ClusterState, findNode, type NodeRecord } from '../state/cluster-state.ts';
 import { type EntryDraft, trigger, type Writer, writeEntry } from '../state/journal.ts';
 import type { ApplyContext } from './context.ts';
 

@@ -5,7 +5,8 @@
 import { type ClusterConfiguration, devicesFor, fencingLevelOf } from '../../configuration/index.ts';
 import { endFabricFencedInstancesOn } from '../instances/node-events.ts';
 import type { Unfencing } from '../messages.ts';
-import { type ClusterState, findNode, isOnline, type UnfencingRecord } from '../state/cluster-state.ts';
+import { isOnline } from '../nodes/node-machine.ts';
+import { type ClusterState, findNode, type UnfencingRecord } from '../state/cluster-state.ts';
 import { trigger, writeEntry } from '../state/journal.ts';
 import type { ApplyContext } from './context.ts';
 

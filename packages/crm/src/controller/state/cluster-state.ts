@@ -416,7 +416,5 @@ export const plannedRevision = ({ revision, lightRevisions, alertRevisions }: Cl
 export const findNode = (state: ClusterState, name: string): NodeRecord | undefined =>
   state.nodes.find((node) => node.name === name);
 
-export { hasDeadline, isLeaving, isMember, isOnline } from '../nodes/node-machine.ts';
-
 /** Whether no agent can be running on the node: it was fenced, shut down gracefully, or was never a member. */
 export const isGone = ({ condition }: NodeRecord): boolean => ['fenced', 'left', 'never-seen'].includes(condition);

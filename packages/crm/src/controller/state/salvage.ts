@@ -4,9 +4,11 @@
  * Only the fields that cannot be discovered again are kept. The others, such as resource records and fencing
  * operations, start empty, and every node is probed before resources start. So those fields can change their form freely.
  */
+
+import { isMember } from '../nodes/node-machine.ts';
 import type { Environment } from '../replica/context.ts';
 import { nodeRecord } from '../replica/presence.ts';
-import { type ClusterState, emptyState, isMember, type NodeRecord, type Proposal } from './cluster-state.ts';
+import { type ClusterState, emptyState, type NodeRecord, type Proposal } from './cluster-state.ts';
 
 const KEPT_FIELDS: readonly (keyof ClusterState)[] = [
   // The configuration, its history, and the changes that may have been acknowledged.

@@ -4,7 +4,8 @@ import { deviceDefects, type FenceDevice } from '../../configuration/index.ts';
 import type { FencingStatus } from '../../contract/status-view.ts';
 import { fencingDelay, fencingTimesOf, withDelayOfDevice, withGracePeriod } from '../fencing/delay.ts';
 import { fenceRaceWeights } from '../instances/queries.ts';
-import { type ClusterState, isOnline } from '../state/cluster-state.ts';
+import { isOnline } from '../nodes/node-machine.ts';
+import type { ClusterState } from '../state/cluster-state.ts';
 import { pendingFencing } from '../state/fencing-operation.ts';
 import type { StatusInput } from './view-input.ts';
 

@@ -2,8 +2,9 @@
 import { type ClusterConfiguration, placedPrimitives } from '../../configuration/index.ts';
 import type { MonitoredLocation, MonitoredNode, MonitoringView } from '../../contract/monitoring-view.ts';
 import { assessServices } from '../alerts/services.ts';
+import { isLeaving } from '../nodes/node-machine.ts';
 import { clusterModel } from '../planning/cluster-model.ts';
-import { findNode, isLeaving } from '../state/cluster-state.ts';
+import { findNode } from '../state/cluster-state.ts';
 import type { StatusInput } from './view-input.ts';
 
 export function monitoringView(input: StatusInput): MonitoringView {

@@ -1,9 +1,9 @@
 /** The status of replicated disks: the state of each replica, and the problems that an operator must fix. */
 import { type ReplicatedDisk, replicatedDisks } from '../../configuration/replicated-disks.ts';
 import type { ReplicaStatus, Warning } from '../../contract/status-view.ts';
+import { isOnline } from '../nodes/node-machine.ts';
 import { suspendedVolume } from '../planning/unpromotable-volumes.ts';
 import { hasLostDisk } from '../replica/observations.ts';
-import { isOnline } from '../state/cluster-state.ts';
 import type { StatusInput } from './view-input.ts';
 import { warning } from './warning.ts';
 

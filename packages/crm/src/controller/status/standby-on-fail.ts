@@ -2,7 +2,8 @@
  * Finds the members that the scheduler has put in standby because an operation with `on-fail: standby` failed there.
  */
 import type { Warning } from '../../contract/status-view.ts';
-import { findNode, isOnline } from '../state/cluster-state.ts';
+import { isOnline } from '../nodes/node-machine.ts';
+import { findNode } from '../state/cluster-state.ts';
 import type { StatusInput } from './view-input.ts';
 import { warning } from './warning.ts';
 

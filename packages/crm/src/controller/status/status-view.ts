@@ -19,10 +19,10 @@ import { warningsOf } from './warnings.ts';
 
 const MANAGER_STATES = {
   joining: 'joining',
-  soleLast: 'joining',
+  lastSurvivor: 'joining',
   catchingUp: 'joining',
   member: 'member',
-  inCharge: 'dc',
+  dc: 'dc',
   refused: 'refused',
 } as const;
 

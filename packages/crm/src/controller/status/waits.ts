@@ -11,9 +11,10 @@ import { placedPrimitives } from '../../configuration/index.ts';
 import type { Warning } from '../../contract/status-view.ts';
 import { describeAccessWait } from '../fencing/access.ts';
 import { mayRunOn, operationsInFlight, stateOf } from '../instances/queries.ts';
+import { isLeaving, isMember } from '../nodes/node-machine.ts';
 import { absenceTimeoutMs } from '../planning/absence-watch.ts';
 import { pendingAbsentNodes } from '../replica/presence.ts';
-import { isLeaving, isMember, type NodeRecord } from '../state/cluster-state.ts';
+import type { NodeRecord } from '../state/cluster-state.ts';
 import { type FencingOperation, fencingOf, pendingFencing } from '../state/fencing-operation.ts';
 import { mayTakeOver } from '../state/overrides.ts';
 import type { StatusInput } from './view-input.ts';
@@ -46,7 +47,7 @@ export function describeNodeWait(input: StatusInput, name: string, record: NodeR
   }
   if (
     name === input.self.name &&
-    (input.localRole === 'joining' || input.localRole === 'soleLast' || input.localRole === 'refused')
+    (input.localRole === 'joining' || input.localRole === 'lastSurvivor' || input.localRole === 'refused')
   )
     return input.localRoleReason;
   if (!record) return null;
@@ -167,7 +168,7 @@ export function waitWarnings(input: StatusInput): Warning[] {
   if (what === null || agreement === null || input.localRole === 'refused') return [];
   if (agreement.kind === 'waiting' && agreement.heldBy)
     return agreement.heldBy === 'listening' ? [] : [warning('NYX_CLUSTER_FORMER_NODE', what)];
-  if (input.localRole === 'soleLast' && !('unobservedPeer' in agreement)) return [];
+  if (input.localRole === 'lastSurvivor' && !('unobservedPeer' in agreement)) return [];
   const awaited = (remedy: string): Warning[] => [warning('NYX_CLUSTER_WAITING_FOR_PEERS', what, remedy)];
   if (agreement.kind === 'waiting' && state.founding === null) {
     const without =

@@ -6,11 +6,12 @@ import { deviceDefects, devicesFor, unfencingDevices, unsafeRequirements } from 
 import type { ResourceStatus, Warning } from '../../contract/status-view.ts';
 import { describeFailedStops, unfencingError } from '../fencing/access.ts';
 import { removedInstances } from '../instances/queries.ts';
+import { isOnline } from '../nodes/node-machine.ts';
 import { sparedNodes } from '../planning/spared-nodes.ts';
 import { pendingAbsentNodes } from '../replica/presence.ts';
 import type { RingWatch } from '../ring-watch.ts';
 import { bansIn } from '../state/agent-attributes.ts';
-import { type DeviceRecord, isOnline } from '../state/cluster-state.ts';
+import type { DeviceRecord } from '../state/cluster-state.ts';
 import { pendingFencing } from '../state/fencing-operation.ts';
 import type { Agreement } from '../sync/primary-component.ts';
 import { isChecked } from './fencing-status.ts';
