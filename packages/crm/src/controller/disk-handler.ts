@@ -9,6 +9,7 @@ import type { Snapshot } from './messages.ts';
 import type { Consequence } from './replica/context.ts';
 import type { Replica } from './replica/replica.ts';
 import type { ClusterState } from './state/cluster-state.ts';
+import { entriesAfter } from './state/journal.ts';
 
 const WRITE_TIMER = 'disk/write';
 const SNAPSHOT_TIMER = 'disk/snapshot';
@@ -124,7 +125,7 @@ export class DiskHandler {
   #writeJournal({ state }: Replica, effects: Effects): void {
     // After another member's state was adopted, the same numbers may refer to different entries.
     if (this.#state !== state) this.#writtenSeq = Math.min(this.#writtenSeq, agreedSeq(this.#state, state));
-    const entries = state.journal.filter((entry) => entry.seq > this.#writtenSeq);
+    const entries = entriesAfter(state, this.#writtenSeq);
     if (entries.length > 0) effects.writes.push({ type: 'journal', entries });
     this.#state = state;
     this.#writtenSeq = state.lastSeq;

@@ -35,6 +35,7 @@ import { renderEntry } from './reporting/catalog.ts';
 import { RingWatch } from './ring-watch.ts';
 import { requestSecretCheck } from './secret-check.ts';
 import { type ClusterState, findNode, plannedRevision } from './state/cluster-state.ts';
+import { entriesAfter } from './state/journal.ts';
 import { recoveryView } from './status/recovery-view.ts';
 import { statusView } from './status/status-view.ts';
 import type { StatusInput } from './status/view-input.ts';
@@ -377,7 +378,7 @@ export class ManagerCore {
   }
 
   #publishJournal(): void {
-    const fresh = this.#replica.state.journal.filter((entry) => entry.seq > this.#reportedSeq);
+    const fresh = entriesAfter(this.#replica.state, this.#reportedSeq);
     if (fresh.length === 0) return;
     this.#reportedSeq = this.#replica.state.lastSeq;
     this.#effects.journal.push(...fresh.map(renderEntry));

@@ -7,7 +7,6 @@
 
 import type { PeerSilence } from '@nyx/membership/client';
 import type { ClusterModel, GraphAction, Schedule } from '@nyx/scheduler';
-import type { SnapshotFrom } from 'xstate';
 import { type ClusterConfiguration, placedPrimitives } from '../../configuration/index.ts';
 import { IncidentReconciler } from '../alerts/incident-reconciler.ts';
 import { ShutdownAlert } from '../alerts/shutdown-alert.ts';
@@ -22,7 +21,6 @@ import { PowerStatusHandler, type PowerStatusReply } from '../fencing/power-stat
 import { UnfencingReconciler } from '../fencing/unfencing-reconciler.ts';
 import { mayRunWhileFrozen } from '../freeze.ts';
 import { operationsInFlight } from '../instances/queries.ts';
-import { advance, begin } from '../machine.ts';
 import type { MessageBody } from '../messages.ts';
 import { isOnline } from '../nodes/node-machine.ts';
 import type { Environment } from '../replica/context.ts';
@@ -43,8 +41,7 @@ import { notifiedInstances, stepNotifications } from './notifications.ts';
 import { OperationWatch } from './operation-watch.ts';
 import { blockedResources } from './resource-waits.ts';
 import { isCatchingUpUncertain, isProbed, maySafelyBegin } from './safety.ts';
-
-import { type TransitionEvent, transitionMachine } from './transition-machine.ts';
+import { nextPlanningState, type PlanningEvent, type PlanningState } from './transition-machine.ts';
 
 export interface ControllerView extends FencingView {
   /** The role of this partition, which determines what it may do. */
@@ -61,7 +58,7 @@ export interface ControllerView extends FencingView {
 const RECHECK_TIMER = 'controller/recheck';
 
 export class Controller {
-  #transition: SnapshotFrom<typeof transitionMachine> = begin(transitionMachine, undefined).snapshot;
+  #planning: PlanningState = 'idle';
   /** One per manager, so that the numbers of its power status queries are unique. */
   readonly power = new PowerStatusHandler();
   readonly #fencing = new FencingReconciler(this.power);
@@ -81,7 +78,7 @@ export class Controller {
 
   /** Requests a new plan after a change to its input. */
   noteChange(view: ControllerView | null, effects: Effects): void {
-    this.#take({ type: 'CHANGED' }, effects);
+    this.#take('CHANGED', effects);
     const before = effects.send.length;
     if (view && may(view, 'fence')) this.#fencing.follow(view, effects);
     this.#noteSent(before, effects);
@@ -97,17 +94,17 @@ export class Controller {
     const sent = effects.send.slice(before).filter(isDecision).length;
     if (sent === 0) return;
     this.#inTransit += sent;
-    this.#take({ type: 'CHANGED' }, effects);
-    this.#take({ type: 'DISPATCHED' }, effects);
+    this.#take('CHANGED', effects);
+    this.#take('DISPATCHED', effects);
   }
 
   /** Handles the delivery of a message that this DC sent. */
   noteDelivery(body: MessageBody, effects: Effects): void {
     // Plans do not wait for alert messages. The next plan picks up the changes since this one was sent.
-    if (body.type === 'news' && this.#alerts.noteDelivery()) this.#take({ type: 'CHANGED' }, effects);
+    if (body.type === 'news' && this.#alerts.noteDelivery()) this.#take('CHANGED', effects);
     if (!isDecision(body) || this.#inTransit === 0) return;
     this.#inTransit -= 1;
-    if (this.#inTransit === 0) this.#take({ type: 'DELIVERED' }, effects);
+    if (this.#inTransit === 0) this.#take('DELIVERED', effects);
   }
 
   /** Handles a group change, which invalidates undelivered decisions and may change the DC. */
@@ -119,7 +116,7 @@ export class Controller {
     this.#watch.reset(effects);
     this.#alerts.reset(effects);
     this.#headStart.end(effects);
-    this.#take({ type: 'EPOCH' }, effects);
+    this.#take('EPOCH', effects);
   }
 
   /** Records that a service answers its clients again. Every member does this because any may become the DC. */
@@ -132,16 +129,16 @@ export class Controller {
     this.#fencing.noteRestart(promise, nowMs);
   }
 
-  #take(event: TransitionEvent, effects: Effects): void {
-    const step = advance(transitionMachine, this.#transition, event);
-    this.#transition = step.snapshot;
-    if (step.requests.includes('plan')) effects.planWanted = true;
+  #take(event: PlanningEvent, effects: Effects): void {
+    const next = nextPlanningState(this.#planning, event);
+    if (next === 'due' && this.#planning !== 'due') effects.planWanted = true;
+    this.#planning = next;
   }
 
   /** Plans if a plan is due. `view` is `null` if this member is not the DC or has no state to plan from yet. */
   plan(view: ControllerView | null, effects: Effects): void {
-    if (this.#transition.value !== 'due') return;
-    if (!view) return this.#take({ type: 'NOTHING_READY' }, effects);
+    if (this.#planning !== 'due') return;
+    if (!view) return this.#take('NOTHING_READY', effects);
     const before = effects.send.length;
     const isPostponed = this.#headStart.postponesPlan(view.state, effects);
     if (view.isFrozen) this.#decideWhileFrozen(view, effects);
@@ -152,7 +149,7 @@ export class Controller {
 
   #countDecisions(before: number, effects: Effects): void {
     this.#inTransit = effects.send.slice(before).filter(isDecision).length;
-    this.#take({ type: this.#inTransit > 0 ? 'DISPATCHED' : 'NOTHING_READY' }, effects);
+    this.#take(this.#inTransit > 0 ? 'DISPATCHED' : 'NOTHING_READY', effects);
   }
 
   #decide(view: ControllerView, effects: Effects): void {

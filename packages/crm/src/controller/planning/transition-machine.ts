@@ -4,31 +4,23 @@
  * The DC plans only after all its earlier decisions have been applied, so no plan uses a state that is about to change.
  * It does not wait for operations in flight.
  */
-import { setup } from 'xstate';
+import { createMachine } from 'xstate';
+import { transitionTable } from '../machine.ts';
 
-export type TransitionEvent =
-  | { readonly type: 'CHANGED' }
-  | { readonly type: 'DISPATCHED' }
-  | { readonly type: 'DELIVERED' }
-  | { readonly type: 'NOTHING_READY' }
-  | { readonly type: 'EPOCH' };
+export type PlanningState = 'idle' | 'due' | 'inTransit';
+export type PlanningEvent = 'CHANGED' | 'DISPATCHED' | 'DELIVERED' | 'NOTHING_READY' | 'EPOCH';
 
-export const transitionMachine = setup({
-  types: { events: {} as TransitionEvent },
-  actions: {
-    /** Requests a call of `Controller.plan`. */
-    plan: () => {},
-  },
-}).createMachine({
+const transitionMachine = createMachine({
   id: 'transition',
+  types: {} as { events: { type: PlanningEvent } },
   initial: 'idle',
   states: {
-    idle: { on: { CHANGED: 'due' } },
-    due: {
-      entry: 'plan',
-      on: { DISPATCHED: 'inTransit', NOTHING_READY: 'idle', EPOCH: 'idle' },
-    },
+    idle: { id: 'idle', on: { CHANGED: 'due' } },
+    due: { id: 'due', on: { DISPATCHED: 'inTransit', NOTHING_READY: 'idle', EPOCH: 'idle' } },
     // Changes in the meantime are covered by the plan that follows the delivery.
-    inTransit: { on: { DELIVERED: 'due', EPOCH: 'idle' } },
+    inTransit: { id: 'inTransit', on: { DELIVERED: 'due', EPOCH: 'idle' } },
   },
 });
+
+/** Returns the state after an event. An event that has no meaning in the state leaves it unchanged. */
+export const nextPlanningState = transitionTable<PlanningState, PlanningEvent>(transitionMachine);

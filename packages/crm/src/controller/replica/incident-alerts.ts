@@ -10,7 +10,7 @@ import {
   type ServiceIncident,
   type Subject,
 } from '../state/incidents.ts';
-import { writeEntry } from '../state/journal.ts';
+import { entriesAfter, writeEntry } from '../state/journal.ts';
 import type { ApplyContext } from './context.ts';
 
 export function applyIncidentUpdate(context: ApplyContext, update: MessageOf<'news'>): void {
@@ -76,9 +76,7 @@ export function queueAlerts({ state, configuration, writer }: ApplyContext): voi
   state.alertedSeq = state.lastSeq;
   const alerts = configuration?.alerts ?? [];
   if (alerts.length === 0 && state.owedAlerts.length === 0) return;
-  const first = state.journal.findLastIndex(({ seq }) => seq <= since) + 1;
-  const fresh = state.journal
-    .slice(first)
+  const fresh = entriesAfter(state, since)
     .flatMap((entry) => alerts.flatMap((alert) => alertsCausedBy(state.journal, alert, entry)))
     .map(({ alert, seq }): PendingAlert => ({ alert, seq, atMs: writer.epochMs }));
   const isConfigured = ({ alert }: PendingAlert): boolean => alerts.some(({ id }) => id === alert);

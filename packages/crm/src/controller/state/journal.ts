@@ -3,7 +3,7 @@
  */
 
 import type { JournalEntry } from '../../contract/journal.ts';
-import { type ClusterEvent, kindOf } from '../reporting/catalog.ts';
+import { type ClusterEvent, kindOf, type StoredEntry } from '../reporting/catalog.ts';
 import { type ClusterState, JOURNAL_MAX } from './cluster-state.ts';
 import { abortPlan } from './follow-ups.ts';
 
@@ -66,6 +66,10 @@ export function writeEntry(state: ClusterState, writer: Writer, draft: EntryDraf
   if (state.journal.length > JOURNAL_MAX) state.journal.splice(0, state.journal.length - JOURNAL_MAX);
   return state.lastSeq;
 }
+
+/** Returns the entries with a number above `seq`, oldest first. Reads only the end of the log. */
+export const entriesAfter = ({ journal }: ClusterState, seq: number): StoredEntry[] =>
+  journal.slice(journal.findLastIndex((entry) => entry.seq <= seq) + 1);
 
 /**
  * Aborts the current plan, records the entry `seq` as the trigger of the next one, and marks the cluster as not
