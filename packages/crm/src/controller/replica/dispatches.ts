@@ -1,6 +1,6 @@
 /** Applies the DC's decisions about a transition: the operations that it dispatches, and its end. */
 
-import { clearFailures, instanceRecord, removeBlankInstances, sendEvent } from '../instances/instance.ts';
+import { clearFailures, instanceRecord, sendEvent } from '../instances/instance.ts';
 import { suspectUnprobed } from '../instances/launch-failures.ts';
 import { beginOperation, cancelMonitor } from '../instances/operations.ts';
 import { operationsInFlight } from '../instances/queries.ts';
@@ -10,6 +10,7 @@ import { plannedRevision } from '../state/cluster-state.ts';
 import { isAbortedSince, replaceFollowUps } from '../state/follow-ups.ts';
 import { trigger, writeEntry } from '../state/journal.ts';
 import type { ApplyContext } from './context.ts';
+import { dropRemovedResources } from './obsolete-records.ts';
 import { startAgain } from './restarts.ts';
 
 /** Begins the next actions of a plan. Its follow-ups are dropped if the plan was aborted after it was made. */
@@ -66,7 +67,7 @@ export function applySettled(context: ApplyContext, settled: MessageOf<'settled'
   state.moves = [];
   state.notifications = [];
   for (const instance of state.instances) instance.needsStopNotification = false;
-  removeBlankInstances(state);
+  if (context.configuration) dropRemovedResources(state, context.configuration);
   state.triggerSeq = null;
   state.announcedTriggerSeq = null;
   state.transitionSeq = null;
