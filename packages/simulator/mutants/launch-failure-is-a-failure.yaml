@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/stop-not-launched.txt
 edits:
   - file: packages/crm/src/controller/instances/results.ts
     find: |
-      if (status === 'not-launched' && operation.kind !== 'notify')
+      if (isLaunchFailure(instance, operation.kind, status) && operation.kind !== 'notify')
     replace: |
       if (false)

@@ -124,7 +124,7 @@ export type InputBody =
   /** This node's configuration file was written. The digest is empty if the file is not a valid configuration. */
   | { readonly type: 'file-written'; readonly digest: string }
   | { readonly type: 'described'; readonly agents: Readonly<Record<string, AgentRecommendations | null>> }
-  | { readonly type: 'launch-checked'; readonly resource: string; readonly canLaunch: boolean }
+  | { readonly type: 'launch-checked'; readonly resource: string; readonly status: OperationStatus }
   /** The result of `check-secrets`: the first secret that cannot be read, or `null` if all can. */
   | {
       readonly type: 'secrets-checked';

@@ -5,7 +5,8 @@
  * taken over.
  */
 import type { Effects, InputBody } from './effects.ts';
-import type { OperationInFlight } from './instances/instance.ts';
+import { findInstance, type OperationInFlight } from './instances/instance.ts';
+import { isLaunchFailure } from './instances/launch-failures.ts';
 import { launchFailures } from './instances/queries.ts';
 import type { Replica } from './replica/replica.ts';
 
@@ -50,11 +51,14 @@ export class LaunchRetries {
   }
 
   takeCheck(
-    { resource, canLaunch }: Extract<InputBody, { type: 'launch-checked' }>,
+    { resource, status }: Extract<InputBody, { type: 'launch-checked' }>,
     replica: Replica,
     effects: Effects,
   ): void {
     this.#checking.delete(resource);
-    if (canLaunch && replica.inSync) effects.send.push({ type: 'launchable', resource });
+    const instance = findInstance(replica.state, resource, this.#self);
+    const kind = this.#latest.get(resource)?.kind;
+    if (!replica.inSync || !instance || !kind || isLaunchFailure(instance, kind, status)) return;
+    effects.send.push({ type: 'launchable', resource });
   }
 }

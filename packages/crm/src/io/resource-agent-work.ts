@@ -97,7 +97,7 @@ export class ResourceAgentRunner {
       return endingOfError('not-launched', error);
     }
     try {
-      return endingOf(await this.#ports.executor.execute(request), operation.kind === 'probe');
+      return endingOf(await this.#ports.executor.execute(request));
     } catch (error) {
       // An executor that throws may have launched the agent first.
       return endingOfError('error', error);
@@ -110,7 +110,7 @@ export class ResourceAgentRunner {
       { ...operation, operation: 'monitor', intervalMs: 0, checkLevel: null, migration: null, notify: null },
       { operationId: `${operation.operationId}-launch-check`, isLaunchCheck: true },
     );
-    this.#feed({ type: 'launch-checked', resource: operation.resource, canLaunch: status !== 'not-launched' });
+    this.#feed({ type: 'launch-checked', resource: operation.resource, status });
   }
 
   async #schedule(operation: OperationInFlight): Promise<void> {
@@ -165,7 +165,7 @@ export class ResourceAgentRunner {
       expectedExitCode: request.expectedExitCodes?.[0] ?? 0,
       trigger: report.trigger,
       detection: this.#detection(request.resource),
-      ...endingOf(report.result, false),
+      ...endingOf(report.result),
     });
   }
 
@@ -226,7 +226,7 @@ export const validDurationMs = (durationMs: unknown): number =>
   typeof durationMs === 'number' && Number.isFinite(durationMs) && durationMs >= 0 ? durationMs : 0;
 
 /** Converts an executor result for the core. A malformed result becomes a failed operation. */
-function endingOf(result: OperationResult, isProbe: boolean): Ending {
+function endingOf(result: OperationResult): Ending {
   const { status, exitCode, exitReason, durationMs, implementation } = result;
   if (!STATUSES.includes(status) || !Number.isInteger(exitCode) || exitCode < 0 || typeof exitReason !== 'string') {
     return {
@@ -236,9 +236,6 @@ function endingOf(result: OperationResult, isProbe: boolean): Ending {
       durationMs: 0,
     };
   }
-  // A probe that finds no agent shows that the node cannot run the resource. Any other operation has lost its agent since
-  // the probe, for example during a package upgrade, and that says nothing about the resource.
-  if (status === 'not-installed' && !isProbe) return endingOfError('not-launched', exitReason);
   const ending = { status, exitCode, exitReason: clip(exitReason), durationMs: validDurationMs(durationMs) };
   return typeof implementation === 'string' ? { ...ending, implementation: clip(implementation) } : ending;
 }

@@ -66,20 +66,17 @@ test('launches nothing while a secret is unreadable, and checks with a probe whe
       exitReason: 'mode 0644',
     });
   }
-  expect(await answerTo({ type: 'check-launch', operation: STOP })).toMatchObject({ canLaunch: false });
+  expect(await answerTo({ type: 'check-launch', operation: STOP })).toMatchObject({ status: 'not-launched' });
   expect(await answerTo(checkSecrets)).toMatchObject({ unreadable: { secret: 'team', reason: 'mode 0644' } });
   expect(requests).toEqual([]);
   isReadable = true;
-  expect(await answerTo({ type: 'check-launch', operation: STOP })).toMatchObject({ canLaunch: true });
+  expect(await answerTo({ type: 'check-launch', operation: STOP })).toMatchObject({ status: 'done' });
   expect(await answerTo(checkSecrets)).toMatchObject({ unreadable: null });
   expect(requests).toMatchObject([{ action: 'monitor', isLaunchCheck: true }]);
 });
 
-test.each([
-  [PROBE, 'not-installed'],
-  [STOP, 'not-launched'],
-])('reports a missing agent as a finding only for a probe: %#', async (operation, status) => {
+test('reports a missing agent to the core, which decides what that proves', async () => {
   const { runner, fed } = runnerWith({ resolveSecret: () => '' }, 'not-installed');
-  runner.carryOut({ type: 'execute', operation });
-  await expect.poll(() => fed.at(-1)).toMatchObject({ status });
+  runner.carryOut({ type: 'execute', operation: STOP });
+  await expect.poll(() => fed.at(-1)).toMatchObject({ status: 'not-installed' });
 });

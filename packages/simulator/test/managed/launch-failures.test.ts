@@ -101,3 +101,42 @@ describe('a probe that does not reach its agent', () => {
     cluster.runUntil(() => cluster.placeOf('chat') === 'node-1');
   });
 });
+
+describe('an agent that is missing', () => {
+  function withoutAgent(): Scene {
+    const cluster = Scene.started();
+    cluster.host('node-1').missingAgents.add('web');
+    return cluster;
+  }
+
+  it.each<[string, (cluster: Scene) => unknown]>([
+    ['a cleanup', (cluster) => cluster.ask('node-1', { type: 'cleanup', resource: null, node: null })],
+    ['a manager restart', (cluster) => cluster.restartManager('node-1')],
+  ])('does not make a running resource count as stopped after %s', (_, probeAgain) => {
+    const cluster = withoutAgent();
+    probeAgain(cluster);
+    cluster.runFor(20_000);
+    cluster.expectService('node-1');
+    expect(cluster.warnings('node-2')).toContain(WARNING);
+    cluster.host('node-1').missingAgents.clear();
+    cluster.runUntil(() => cluster.warnings('node-2').length === 0);
+    expect(cluster.fenced).toEqual([]);
+  });
+
+  it('does not block a resource that ran there only before a reboot', () => {
+    const cluster = withoutAgent();
+    cluster.runFor(2000);
+    cluster.kill('node-1', 'node-2');
+    cluster.boot('node-1', 'node-2');
+    cluster.runUntil(() => cluster.placeOf('web') === 'node-2');
+  });
+});
+
+it.each([2, 3])('the owner restarts a resource that another of %i nodes cannot probe', (nodeCount) => {
+  const cluster = Scene.started({ nodeCount });
+  cluster.host('node-2').unlaunchable.add('web');
+  cluster.restartManager('node-2');
+  cluster.runUntil(() => cluster.warnings('node-1').includes(WARNING));
+  cluster.crash('web');
+  cluster.runUntil(() => cluster.placeOf('web') === 'node-1');
+});

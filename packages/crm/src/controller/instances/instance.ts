@@ -23,7 +23,10 @@ export type StartParameters = Pick<
   DispatchedOperation,
   'agent' | 'parameters' | 'secrets' | 'meta' | 'digest' | 'clone'
 > & {
-  /** True if nothing suggests that the instance runs, but its probe could not be launched before its node shut down. */
+  /**
+   * True if nothing suggests that the instance runs: its host has rebooted, or its probe could not be launched before
+   * its node shut down. It counts as possibly running only until the node is online again.
+   */
   readonly isAssumed: boolean;
   /** Set when the resource is removed from the configuration, which then no longer says how to stop it. */
   readonly removal: { readonly stopTimeoutMs: number | null; readonly stopsAfter: readonly string[] } | null;

@@ -7,6 +7,7 @@
  * It gets no further operations until its node reports that the agent can be launched (`launch-retries.ts`).
  */
 import { judgeResult } from '@nyx/scheduler';
+import type { Result } from '../messages.ts';
 import { isDiscoveryDisabled } from '../planning/discovery.ts';
 import type { ApplyContext } from '../replica/context.ts';
 import { abortPlan } from '../state/follow-ups.ts';
@@ -23,6 +24,17 @@ import {
   setStartParameters,
 } from './instance.ts';
 import { cancelMonitor } from './operations.ts';
+
+/**
+ * Whether a result with this status says nothing about the instance. A missing agent proves that the resource is stopped
+ * only in a probe of an instance that was not running: a package upgrade can remove the agent of a running resource.
+ */
+export const isLaunchFailure = (
+  instance: Instance,
+  kind: OperationInFlight['kind'],
+  status: Result['status'],
+): boolean =>
+  status === 'not-launched' || (status === 'not-installed' && (kind !== 'probe' || instance.startedWith !== null));
 
 /** Applies a launch failure. `operation` is `null` for a recurring monitor that has reported before. */
 export function recordLaunchFailure(

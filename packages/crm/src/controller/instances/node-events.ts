@@ -36,6 +36,14 @@ export function noteNodeLeft(state: ClusterState, node: string): void {
   }
 }
 
+/** The node's host has rebooted, so the starts from before that are no evidence that its instances run. */
+export function noteReboot(state: ClusterState, node: string): void {
+  for (const instance of instancesOn(state, node)) {
+    // A removed resource is never probed, so it keeps the record that gets it stopped.
+    if (instance.startedWith?.removal === null) instance.startedWith = { ...instance.startedWith, isAssumed: true };
+  }
+}
+
 /** The state was read from disk. It is written with a delay, so a stopped instance may have been started since. */
 export function noteStateFromDisk(state: ClusterState): void {
   for (const instance of state.instances) {

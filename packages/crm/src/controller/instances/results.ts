@@ -21,7 +21,7 @@ import {
   sendEvent,
   setStartParameters,
 } from './instance.ts';
-import { recordLaunchFailure } from './launch-failures.ts';
+import { isLaunchFailure, recordLaunchFailure } from './launch-failures.ts';
 import { receptionOf } from './migrations.ts';
 import { findMultipleActive, type MultipleActive, reportMultipleActive } from './multiple-active.ts';
 import {
@@ -42,7 +42,7 @@ export function applyResult(context: ApplyContext, result: Result): void {
   const instance = instanceRecord(state, operation);
   instance.pending = instance.pending.filter((other) => other !== operation);
   const { status } = result;
-  if (status === 'not-launched' && operation.kind !== 'notify')
+  if (isLaunchFailure(instance, operation.kind, status) && operation.kind !== 'notify')
     return recordLaunchFailure(context, instance, operation, result.exitReason);
   // The result of a notification is only logged.
   const ended = endedOperation(context, operation, { ...result, status: status === 'not-launched' ? 'error' : status });
@@ -82,7 +82,7 @@ export function applyReport(context: ApplyContext, report: Report): void {
   if (!instance || (!inFlight && !before)) return;
   instance.pending = instance.pending.filter((other) => other !== inFlight);
   const { status } = report;
-  if (status === 'not-launched') {
+  if (status === 'not-launched' || status === 'not-installed') {
     if (inFlight)
       context.consequences.push({
         type: 'cancel-recurring',

@@ -20,6 +20,7 @@ import {
   primitiveOf,
 } from '../../configuration/index.ts';
 import type { InstanceKey } from '../instances/instance.ts';
+import { isOwner } from '../instances/ownership.ts';
 import { launchFailures, mayRun, mayRunAt } from '../instances/queries.ts';
 import { bansIn, isUnreachableForClients } from '../state/agent-attributes.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
@@ -105,7 +106,9 @@ function unreachableTargets(
 ): readonly string[] {
   const { resource, node } = unprobed;
   const others = state.nodes.map(({ name }) => name).filter((name) => name !== node);
-  const idle = others.filter((name) => !mayRunAt(state, resource, name));
+  const idle = others.filter(
+    (name) => !mayRunAt(state, resource, name) && !isOwner(state, { kind: 'start', resource, node: name }),
+  );
   return idle.length === others.length || isDiscoveryDisabled(state, configuration, resource, node) ? [] : idle;
 }
 

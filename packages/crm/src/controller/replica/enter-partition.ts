@@ -3,7 +3,7 @@
  * which nodes are present, the condition of the absent nodes, and the new primary partition, if there is one.
  */
 import { isMembershipDurable } from '../authority/durability.ts';
-import { endInstancesOn } from '../instances/node-events.ts';
+import { endInstancesOn, noteReboot } from '../instances/node-events.ts';
 import { expireOwnership } from '../instances/ownership.ts';
 import type { Summary } from '../messages.ts';
 import { isMember, isOnline } from '../nodes/node-machine.ts';
@@ -125,6 +125,7 @@ function noteBoots(state: ClusterState, { present, summaries }: PartitionEntry):
     const { boot = null, featureLevel = null } = summaries.find((summary) => summary.name === name) ?? {};
     node.featureLevel = featureLevel;
     carryOverUnknownAccess(state, name, incarnation, node.boot !== boot);
+    if (node.boot !== boot) noteReboot(state, name);
     node.boot = boot;
   }
 }

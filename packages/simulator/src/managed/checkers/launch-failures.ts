@@ -21,7 +21,7 @@ export class LaunchFailuresNeverFence implements ManagedChecker {
         input.type === 'recurring-report'
           ? input.exitCode === input.expectedExitCode
           : [0, 7, 8].includes(input.exitCode);
-      if (input.status === 'not-launched') this.#notLaunched.add(name);
+      if (input.status === 'not-launched' || input.status === 'not-installed') this.#notLaunched.add(name);
       else if (!isWell) this.#failed.add(name);
     }
     if (this.#notLaunched.size === 0) return;

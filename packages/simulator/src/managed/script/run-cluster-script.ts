@@ -24,6 +24,7 @@
  *     disk 1 takes 300ms              sets the duration of each write
  *     agent web stop fails|hangs 1    makes an operation on a host fail, hang or take a time (`4s`); `works` resets it
  *     launch web|all fails|works 1    makes operations on a host end before their agent runs, or reach it again
+ *     launch web missing 1            removes the agent from a host, until "works"
  *     device 1 fails|works|4s         sets the result or duration of fencing a host; the power is cut halfway through
  *     device 1 answers 8s             makes the fence device cut the power promptly but reply after the delay
  *     device 1 says on|off|nothing    forces the reply to power status queries; `says so` restores true replies
@@ -227,6 +228,7 @@ class ClusterScript {
         return;
       case 'launch':
         cluster.host(node).unlaunchable[second === 'fails' ? 'add' : 'delete'](first);
+        cluster.host(node).missingAgents[second === 'missing' ? 'add' : 'delete'](first);
         return;
       case 'device':
         return this.#setDevice(cluster, words);

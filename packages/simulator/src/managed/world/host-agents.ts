@@ -20,7 +20,7 @@ export interface AgentPorts {
   /** Decides the timing and outcome of an agent run. */
   readonly draw: (operation: OperationInFlight) => AgentRun;
   /** Returns why an operation would not reach its agent now, or `null` if it would. */
-  readonly launchError: (operation: OperationInFlight) => string | null;
+  readonly launchError: (operation: OperationInFlight) => LaunchError | null;
   /** Called when a resource starts or stops running on this host. */
   readonly onActive: (resource: string, isActive: boolean) => void;
   /** Called when an instance on this host becomes promoted or stops being promoted. */
@@ -54,7 +54,7 @@ const CANCELLED: Pick<Ending, 'status' | 'exitCode' | 'exitReason'> = {
   exitReason: '',
 };
 
-const notLaunched = (exitReason: string): typeof CANCELLED => ({ status: 'not-launched', exitCode: 1, exitReason });
+export type LaunchError = typeof CANCELLED;
 
 type Report = Extract<InputBody, { type: 'recurring-report' }>;
 
@@ -272,7 +272,7 @@ export class HostAgents {
       exitCode: isHanging ? 1 : found,
       exitReason: '',
       durationMs: Math.min(durationMs, operation.timeoutMs),
-      ...(launchError === null ? {} : notLaunched(launchError)),
+      ...launchError,
     });
   }
 
@@ -292,7 +292,7 @@ export class HostAgents {
     const isRunning = (): boolean => this.#isPowered && run.state !== 'ended';
     const launchError = this.#ports.launchError(operation);
     if (launchError !== null) {
-      queue.after(1, () => isRunning() && this.#end(runs, run, notLaunched(launchError)));
+      queue.after(1, () => isRunning() && this.#end(runs, run, launchError));
       return;
     }
     const { durationMs, effectAt, takesEffect, exitCode } = draw(operation);
@@ -319,7 +319,7 @@ export class HostAgents {
     const wasFirst = runs[0] === run;
     run.state = 'ended';
     runs.splice(runs.indexOf(run), 1);
-    if (run.operation.operation === 'stop' && ending.status !== 'not-launched') {
+    if (run.operation.operation === 'stop' && ending.status !== 'not-launched' && ending.status !== 'not-installed') {
       if (ending.exitCode === 0) this.stopFailed.delete(run.operation.resource);
       else this.stopFailed.add(run.operation.resource);
     }

@@ -3,7 +3,7 @@ import type { Environment, OperationInFlight } from '@nyx/crm/core';
 import type { NodeId } from '@nyx/foundation';
 import type { SimulatedNode } from '../../world/simulated-node.ts';
 import { nameOfNode } from './documents.ts';
-import type { HostAgents } from './host-agents.ts';
+import type { HostAgents, LaunchError } from './host-agents.ts';
 import type { ManagerProcess } from './manager-process.ts';
 import type { RingConnection } from './ring-connection.ts';
 import type { StateDisk } from './state-disk.ts';
@@ -34,6 +34,8 @@ export class ManagedHost {
   hasTakenPart = false;
   /** The secrets that the host cannot read. */
   readonly missingSecrets = new Set<string>();
+  /** The resources whose agent is not installed. */
+  readonly missingAgents = new Set<string>();
   /** The resources whose agents cannot be launched on this host. `all` stands for every resource, as with a full `/run`. */
   readonly unlaunchable = new Set<string>();
   /** How far the host's wall clock is ahead of the simulated time. */
@@ -52,10 +54,13 @@ export class ManagedHost {
   }
 
   /** Returns why the operation would not reach its agent now, or `null` if it would. */
-  launchError({ resource, secrets }: OperationInFlight): string | null {
+  launchError({ resource, secrets }: OperationInFlight): LaunchError | null {
+    const notLaunched = (exitReason: string): LaunchError => ({ status: 'not-launched', exitCode: 1, exitReason });
     const secret = Object.values(secrets).find((name) => this.missingSecrets.has(name));
-    if (secret !== undefined) return `the secret ${secret} does not exist`;
-    return this.unlaunchable.has('all') || this.unlaunchable.has(resource) ? 'no space is left in /run' : null;
+    if (secret !== undefined) return notLaunched(`the secret ${secret} does not exist`);
+    if (this.missingAgents.has(resource)) return { status: 'not-installed', exitCode: 5, exitReason: 'no such agent' };
+    const isFull = this.unlaunchable.has('all') || this.unlaunchable.has(resource);
+    return isFull ? notLaunched('no space is left in /run') : null;
   }
 
   get isPowered(): boolean {

@@ -38,7 +38,7 @@ export function runResourceAgent(work: ResourceAgentWork, { host, agents, manage
       return answer({
         type: 'launch-checked',
         resource: operation.resource,
-        canLaunch: host.launchError(operation) === null,
+        status: host.launchError(operation)?.status ?? 'done',
       });
     }
     case 'check-secrets': {
