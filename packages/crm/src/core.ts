@@ -28,7 +28,7 @@ export { messageOf, type StoredEntry } from './controller/reporting/catalog.ts';
 export { findAttribute } from './controller/state/agent-attributes.ts';
 export type { ClusterState } from './controller/state/cluster-state.ts';
 export { documentRevisions } from './controller/state/document-revisions.ts';
-export { pendingFencing } from './controller/state/fencing-operation.ts';
+export { fencingOperations, isFencingRequested, pendingFencing } from './controller/state/fencing-operation.ts';
 export { unmanagedBy } from './controller/state/overrides.ts';
 export { ticketChanges } from './controller/state/tickets.ts';
 export { decodeMessage, encodeManagerMessage } from './io/codec.ts';

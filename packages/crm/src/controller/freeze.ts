@@ -15,6 +15,7 @@ import { isLeaving } from './nodes/node-machine.ts';
 import type { Replica } from './replica/replica.ts';
 import { renderEvent } from './reporting/catalog.ts';
 import { type ClusterState, findNode } from './state/cluster-state.ts';
+import { isFencingRequested } from './state/fencing-operation.ts';
 import { ticketModels } from './state/tickets.ts';
 import { warning } from './status/warning.ts';
 import type { PartitionRole } from './sync/primary-component.ts';
@@ -54,7 +55,7 @@ export function mayRunWhileFrozen(view: FrozenView, kind: string, node: string |
 
 /** A member with a fault also checks its own orders: they may come from the very message that caused the fault. */
 function isSafeWithFault(view: FrozenView, work: AgentWork): boolean {
-  if (work.type === 'fence') return view.state.fenceRequests.some(({ target }) => target === work.target);
+  if (work.type === 'fence') return isFencingRequested(view.state, work.target);
   return work.type !== 'execute' || mayRunWhileFrozen(view, work.operation.kind, work.operation.node);
 }
 

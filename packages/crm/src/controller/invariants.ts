@@ -25,8 +25,6 @@ const INVARIANTS: Readonly<Record<string, (state: ClusterState) => boolean>> = {
     instances.every(({ state, history }) => state !== 'unknown' || history.length === 0),
   'a stopped instance has no start parameters': ({ instances }) =>
     instances.every(({ state, startedWith }) => state !== 'stopped' || startedWith === null),
-  'each node has at most one fencing operation': ({ fencing }) => areUnique(fencing.map(({ target }) => target)),
-  'each node has at most one unfencing record': ({ unfencing }) => areUnique(unfencing.map(({ node }) => node)),
   'the configuration version is the head of the lineage': ({ version, lineage }) =>
     version?.digest === lineage.at(-1)?.digest && version?.sequence === lineage.at(-1)?.sequence,
   'a cluster has a configuration exactly if it was created': ({ version, founding }) =>

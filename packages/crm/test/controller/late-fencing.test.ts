@@ -1,4 +1,5 @@
 /** A late result from a fence agent belongs to the fencing operation that ran the agent, not to a later one. */
+
 import { assert } from '@nyx/foundation';
 import { expect, it } from 'vitest';
 import { noEffects } from '../../src/controller/effects.ts';
@@ -6,6 +7,7 @@ import { fencingStep } from '../../src/controller/fencing/fencing-messages.ts';
 import { LocalWorkHandler } from '../../src/controller/local-work-handler.ts';
 import { Controller } from '../../src/controller/planning/controller.ts';
 import { applyFencing } from '../../src/controller/replica/fencing.ts';
+import { nodeRecord } from '../../src/controller/replica/presence.ts';
 import { Replica } from '../../src/controller/replica/replica.ts';
 import { findNode } from '../../src/controller/state/cluster-state.ts';
 import type { FencingOperation } from '../../src/controller/state/fencing-operation.ts';
@@ -54,7 +56,7 @@ function setUpAlpha(): { readonly localWork: LocalWorkHandler; readonly replica:
 }
 
 function begin({ localWork, replica }: ReturnType<typeof setUpAlpha>, incarnation: number, action: string): number {
-  replica.state.fencing = [operationOn(incarnation)];
+  nodeRecord(replica.state, 'beta', 2).fencing = operationOn(incarnation);
   const effects = noEffects();
   const step = { epoch: '', target: 'beta', device: 'power-beta', by: 'alpha', attempt: 1, isLost: true };
   const order = fencingStep({ ...step, step: 'started', incarnation, action });
@@ -111,8 +113,7 @@ it.each([
   localWork.report(answer, replica, new Controller(), 0, effects);
   const [reported] = effects.send;
   assert(reported?.type === 'fencing', 'the result is sent to the other nodes');
-  replica.state.fencing = [];
-  Object.assign(findNode(replica.state, 'beta') ?? {}, { fencedIncarnation: fenced });
+  Object.assign(findNode(replica.state, 'beta') ?? {}, { fencing: null, fencedIncarnation: fenced });
   applyFencing(replica.context({ name: 'alpha', epochMs: 0 }), reported);
   expect(replica.state.devices['power-beta']?.state).toBe(state);
 });

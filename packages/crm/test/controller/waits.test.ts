@@ -1,5 +1,7 @@
 /** Tests the status text of a node that is waiting to be fenced. */
+
 import { expect, it } from 'vitest';
+import { nodeRecord } from '../../src/controller/replica/presence.ts';
 import type { FencingOperation } from '../../src/controller/state/fencing-operation.ts';
 import type { StatusInput } from '../../src/controller/status/view-input.ts';
 import { describeNodeWait } from '../../src/controller/status/waits.ts';
@@ -10,7 +12,7 @@ const REASON = 'the peer holds the service, so it may go first';
 function waitTextFor(change: Partial<FencingOperation>): string | null {
   const state = settledState();
   const operation = { target: 'beta', phase: 'delayed', device: null, delayMs: 8700, lastError: null, reason: REASON };
-  state.fencing = [{ ...operation, ...change } as FencingOperation];
+  nodeRecord(state, 'beta', 2).fencing = { ...operation, ...change } as FencingOperation;
   return describeNodeWait({ state, self: { name: 'alpha', id: 1 } } as unknown as StatusInput, 'beta', undefined);
 }
 

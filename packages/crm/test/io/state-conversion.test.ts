@@ -10,6 +10,7 @@ import { invariantViolation } from '../../src/controller/invariants.ts';
 import { conditionAfter } from '../../src/controller/replica/presence.ts';
 import { renderEntry, renderEvent } from '../../src/controller/reporting/catalog.ts';
 import type { ClusterState } from '../../src/controller/state/cluster-state.ts';
+import type { RequestedFencing } from '../../src/controller/state/fencing-operation.ts';
 import { stateDigest } from '../../src/controller/sync/state-digest.ts';
 import { readDocument, sha256 } from '../../src/io/environment.ts';
 import { STATE_FORMAT, StateLog } from '../../src/io/state-log.ts';
@@ -90,9 +91,12 @@ it('rewrites the log in the new format at the first write, so that an older buil
 });
 
 it('has a digest that ignores key order and wording, but not facts', () => {
-  const digestWith = (request: ClusterState['fenceRequests'][number]): string =>
-    stateDigest({ ...converted, fenceRequests: [request] }, sha256);
-  const digest = digestWith({ target: 'node-1', seq: 1, reason: 'requested', isFailoverTest: false });
-  expect(digestWith({ isFailoverTest: false, reason: 'asked for', seq: 1, target: 'node-1' })).toBe(digest);
-  expect(digestWith({ target: 'node-2', seq: 1, reason: 'requested', isFailoverTest: false })).not.toBe(digest);
+  const digestWith = (request: RequestedFencing): string =>
+    stateDigest(
+      { ...converted, nodes: converted.nodes.map((node) => ({ ...node, fenceRequests: [request] })) },
+      sha256,
+    );
+  const digest = digestWith({ seq: 1, reason: 'requested', isFailoverTest: false });
+  expect(digestWith({ isFailoverTest: false, reason: 'asked for', seq: 1 })).toBe(digest);
+  expect(digestWith({ seq: 2, reason: 'requested', isFailoverTest: false })).not.toBe(digest);
 });

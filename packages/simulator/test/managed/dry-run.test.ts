@@ -1,5 +1,5 @@
 /** Tests that a dry run predicts what a change really does. */
-import { type ClusterCommand, cachingEnvironment, dryRunCommand } from '@nyx/crm/core';
+import { type ClusterCommand, cachingEnvironment, dryRunCommand, fencingOperations } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { type DocumentTerms, documentOf, SERVICE_MEMBERS } from '../../src/managed/world/documents.ts';
 import { Scene } from './scene.ts';
@@ -101,7 +101,7 @@ describe('the dry run of a command', () => {
     const cluster = Scene.started({ deviceWorks: () => false });
     cluster.kill('node-1');
     cluster.runUntil(
-      () => (cluster.core('node-2').state.fencing[0]?.attempt ?? 0) > 1,
+      () => (fencingOperations(cluster.core('node-2').state)[0]?.attempt ?? 0) > 1,
       60_000,
       'a failed fencing attempt',
     );

@@ -1,4 +1,5 @@
 /** Tests that a lost node is always fenced before its resources start elsewhere. */
+import { fencingOperations } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { document } from './documents.ts';
 import { Scene } from './scene.ts';
@@ -8,7 +9,7 @@ describe('fencing', () => {
     let works = false;
     const cluster = Scene.started({ deviceWorks: () => works });
     cluster.kill('node-1');
-    const attempts = () => cluster.core('node-2').state.fencing[0]?.attempt ?? 0;
+    const attempts = () => fencingOperations(cluster.core('node-2').state)[0]?.attempt ?? 0;
     cluster.runUntil(() => attempts() > 3, 60_000, 'three failed attempts');
     expect(cluster.placeOf('disk')).toBeNull();
     const status = cluster.core('node-2').status();
@@ -84,7 +85,10 @@ describe('fencing', () => {
     cluster.ask('node-1', { type: 'move', resource: 'service', node: 'node-3' });
     cluster.settle();
     cluster.kill('node-3');
-    cluster.runUntil(() => cluster.core('node-1').state.fencing.some((entry) => entry.phase === 'running'), 10_000);
+    cluster.runUntil(
+      () => fencingOperations(cluster.core('node-1').state).some((entry) => entry.phase === 'running'),
+      10_000,
+    );
     cluster.restartManager('node-1', 3000);
     cluster.settle();
     expect(cluster.log.filter((line) => line === 'fenced node-3 by node-2')).toHaveLength(1);
@@ -108,7 +112,7 @@ describe('fencing', () => {
     cluster.runUntil(() => pending().includes('once its watchdog has reset it'), 5000, 'the pending watchdog reset');
     expect(cluster.placeOf('web')).toBeNull();
     cluster.runUntil(() => cluster.placeOf('web') !== null, 30_000, 'the service on another node');
-    expect(cluster.core('node-1').state.fencing).toEqual([]);
+    expect(fencingOperations(cluster.core('node-1').state)).toEqual([]);
   });
 
   it('is triggered by a failed stop and by an operator command', () => {

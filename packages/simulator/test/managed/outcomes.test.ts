@@ -1,7 +1,7 @@
 /** Tests that the reported outcome of any command matches what happened to the resources. */
 
 import type { ClusterCommand } from '@nyx/crm/core';
-import { messageOf } from '@nyx/crm/core';
+import { fencingOperations, messageOf } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { DATA, documentOf, SERVICE_MEMBERS } from '../../src/managed/world/documents.ts';
 import { Scene } from './scene.ts';
@@ -144,7 +144,7 @@ describe('the outcome of a command', () => {
     const cluster = Scene.started({ document: withMore(), deviceWorks: () => false });
     cluster.kill('node-1');
     cluster.runUntil(
-      () => (cluster.core('node-2').state.fencing[0]?.attempt ?? 0) > 1,
+      () => (fencingOperations(cluster.core('node-2').state)[0]?.attempt ?? 0) > 1,
       60_000,
       'a failed fencing attempt',
     );

@@ -1,4 +1,5 @@
 /** Tests two nodes that are partitioned, or that reject each other's connections. */
+import { fencingOperations } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { Scene } from './scene.ts';
 
@@ -95,10 +96,13 @@ describe('a partition between two nodes', () => {
     cluster.ask('node-1', { type: 'move', resource: 'service', node: 'node-2' });
     cluster.settle();
     cluster.cut('node-1');
-    cluster.runUntil(() => cluster.core('node-1').state.fencing.some((entry) => entry.phase === 'delayed'), 5000);
+    cluster.runUntil(
+      () => fencingOperations(cluster.core('node-1').state).some((entry) => entry.phase === 'delayed'),
+      5000,
+    );
     cluster.heal();
     cluster.settle();
-    expect(cluster.core('node-1').state.fencing).toEqual([]);
+    expect(fencingOperations(cluster.core('node-1').state)).toEqual([]);
     cluster.expectService('node-2');
   });
 });

@@ -41,7 +41,8 @@ export type Denial =
 export function denialOf(partition: Partition, intent: PartitionIntent): Denial | null {
   const { state, partitionRole, quorate = true, isFrozen = false } = partition;
   // A frozen cluster fences only when an operator asks for it.
-  if (isFrozen && (intent.kind !== 'fence' || state.fenceRequests.length === 0)) return 'frozen';
+  if (isFrozen && (intent.kind !== 'fence' || state.nodes.every((node) => node.fenceRequests.length === 0)))
+    return 'frozen';
   switch (intent.kind) {
     case 'start':
     case 'promote':

@@ -34,11 +34,14 @@ export function accessDefinitionOf(configuration: ClusterConfiguration, node: st
 
 /** The unfencing record of the node's current incarnation. A record of fabric fencing applies to every incarnation. */
 export function accessRecord(state: ClusterState, node: string): UnfencingRecord | null {
-  const record = state.unfencing.find((each) => each.node === node);
+  const record = findNode(state, node)?.access;
   if (!record) return null;
   const isPresent = record.phase === 'cut-off' || record.incarnation === findNode(state, node)?.incarnation;
   return isPresent ? record : null;
 }
+
+export const isBeingUnfenced = (state: ClusterState, node: string): boolean =>
+  accessRecord(state, node)?.phase === 'running';
 
 /** Whether the node was unfenced in its current incarnation, and is not known to have been fabric-fenced since. */
 export const hasAccess = (state: ClusterState, node: string): boolean =>
@@ -148,6 +151,6 @@ const ACTIVATING_KINDS: readonly GraphAction['kind'][] = ['start', 'promote', 'm
  * unfencing could take effect after it.
  */
 export const mayUnfenceItself = (state: ClusterState, node: string): boolean =>
-  accessRecord(state, node)?.phase === 'running' &&
+  isBeingUnfenced(state, node) &&
   (mayRunOn(state, node).length > 0 ||
     operationsInFlight(state).some((operation) => operation.node === node && makesRun(operation.kind)));

@@ -2,13 +2,14 @@
  * Runs the fence agent on this node when the replicated state says so, cancels it when its order is no longer wanted,
  * and reports the result.
  */
+
 import { type DeviceUse, fencingLevelOf, unfencingDevices, useOf } from '../../configuration/index.ts';
 import type { Effects, InputBody } from '../effects.ts';
 import { isMember } from '../nodes/node-machine.ts';
 import type { Replica } from '../replica/replica.ts';
 import { canBeFabricFenced } from '../replica/unfencing.ts';
 import { type ClusterState, findNode } from '../state/cluster-state.ts';
-import { fencingOf } from '../state/fencing-operation.ts';
+import { fencingOf, isFencingRequested } from '../state/fencing-operation.ts';
 import { hasAccess } from './access.ts';
 import { settlingMs } from './delay.ts';
 import { type Fencing, fencingStep } from './fencing-messages.ts';
@@ -145,7 +146,7 @@ function isObsolete(state: ClusterState, { order, switchesPower }: AgentRun): bo
   const node = findNode(state, order.target);
   if (order.action === 'on') return node?.condition !== 'fenced';
   const isSame = node?.incarnation === order.incarnation;
-  const isRequested = state.fenceRequests.some(({ target }) => target === order.target);
+  const isRequested = isFencingRequested(state, order.target);
   // The target was fenced by other means, such as an operator's confirmation, which also ends earlier requests.
   if (node?.condition === 'fenced' && isSame) return !isRequested;
   // A fabric agent is left to finish, because the target's unfencing is ordered after it.

@@ -2,6 +2,7 @@
  * Runs fencing operations on the DC. It feeds the replicated state to one state machine per node
  * (`fencing-machine.ts`), and turns the machines' requests into messages. It keeps no state of its own.
  */
+
 import { assertNever } from '@nyx/foundation';
 import type { Schedule } from '@nyx/scheduler';
 import type { SnapshotFrom } from 'xstate';
@@ -10,7 +11,13 @@ import type { Effects } from '../effects.ts';
 import { advance, begin } from '../machine.ts';
 import { isFabricDevice } from '../replica/unfencing.ts';
 import { type ClusterState, findNode } from '../state/cluster-state.ts';
-import { type FencingOperation, fencingOf, isPending, pendingFencing } from '../state/fencing-operation.ts';
+import {
+  type FencingOperation,
+  fencingOf,
+  fencingOperations,
+  isPending,
+  pendingFencing,
+} from '../state/fencing-operation.ts';
 import { type DelayView, firstAttempt, settlingMs } from './delay.ts';
 import {
   backOffMs,
@@ -75,7 +82,7 @@ export class FencingReconciler {
 
   /** Follows a change of the replicated state, and begins to fence lost nodes, which needs no plan. */
   follow(view: FencingView, effects: Effects): void {
-    const targets = new Set([...this.#machines.keys(), ...view.state.fencing.map(({ target }) => target)]);
+    const targets = new Set([...this.#machines.keys(), ...fencingOperations(view.state).map(({ target }) => target)]);
     for (const target of targets) this.#observe(view, target, effects);
     for (const need of lostTargets(view)) this.#begin(view, need, effects);
   }
@@ -87,7 +94,7 @@ export class FencingReconciler {
       ({ target, phase }) => phase !== 'running' && !needs.some((need) => need.target === target),
     );
     for (const { target } of needless) this.#send(view, target, { step: 'cancelled' }, effects);
-    for (const { target } of view.state.fencing) {
+    for (const { target } of fencingOperations(view.state)) {
       this.#observe(view, target, effects);
       this.#take(view, target, { type: 'PLANNED', isSettled: view.state.settled }, effects);
     }

@@ -1,4 +1,5 @@
 /** Decides which nodes must be fenced, with which device, and which node runs the agent. */
+
 import type { Schedule } from '@nyx/scheduler';
 import { devicesFor, fencingLevelOf, isFabricLevel, levelDefect } from '../../configuration/fence-devices.ts';
 import type { ClusterConfiguration, FenceDevice } from '../../configuration/index.ts';
@@ -6,7 +7,7 @@ import { fenceRaceWeights, knownNodes } from '../instances/queries.ts';
 import { hasDeadline, isOnline } from '../nodes/node-machine.ts';
 import { isFabricDevice } from '../replica/unfencing.ts';
 import { type ClusterState, findNode } from '../state/cluster-state.ts';
-import { mayFenceNow } from '../state/fencing-operation.ts';
+import { failoverTestOf, isFencingRequested, mayFenceNow } from '../state/fencing-operation.ts';
 import { mayTakeOver } from '../state/overrides.ts';
 import { hasAccess, mayUnfenceItself } from './access.ts';
 
@@ -23,8 +24,10 @@ interface TargetView {
   readonly configuration: ClusterConfiguration;
 }
 
-const requestedTargets = ({ fenceRequests }: ClusterState): readonly FencingNeed[] =>
-  fenceRequests.map(({ target, reason, seq }) => ({ target, reason, causeSeq: seq }));
+const requestedTargets = ({ nodes }: ClusterState): readonly FencingNeed[] =>
+  nodes.flatMap(({ name, fenceRequests }) =>
+    fenceRequests.map(({ reason, seq }) => ({ target: name, reason, causeSeq: seq })),
+  );
 
 /** The lost nodes. They are fenced without waiting for a plan. */
 export function lostTargets({ state, configuration }: TargetView): readonly FencingNeed[] {
@@ -70,7 +73,7 @@ export function neededTargets(view: TargetView, plan: Schedule): readonly Fencin
 
 /** Whether the target is fenced only because it is lost. It may then be alive, and it may come back. */
 export const isFencedOnlyForLoss = (state: ClusterState, target: string): boolean =>
-  findNode(state, target)?.condition === 'lost' && !state.fenceRequests.some((request) => request.target === target);
+  findNode(state, target)?.condition === 'lost' && !isFencingRequested(state, target);
 
 /** The device for an attempt, each in turn, or the reason why there is none. */
 export function chooseDevice(view: TargetView, target: string, attempt: number): FenceDevice | string {
@@ -116,7 +119,5 @@ export function chooseRunner(view: TargetView, device: FenceDevice, target: stri
 /** Returns `reboot` if the target is to be powered on again afterward. A fabric-fenced node never is. */
 export function actionFor({ state, configuration }: TargetView, device: FenceDevice, target: string): 'off' | 'reboot' {
   if (isFabricLevel(configuration, device)) return 'off';
-  return state.fenceRequests.some((request) => request.target === target && request.isFailoverTest)
-    ? 'reboot'
-    : device.action;
+  return failoverTestOf(state, target) !== undefined ? 'reboot' : device.action;
 }

@@ -1,11 +1,12 @@
 /** Changes the condition of a node, and updates everything that depends on it. No other code sets a condition. */
+
 import { assertNever } from '@nyx/foundation';
 import { endInstancesOn, noteNodeLeft, reprobeNode } from '../instances/node-events.ts';
 import { fenceRaceWeights } from '../instances/queries.ts';
 import { abandonUnfencing, isNodeFabricFenced, markAccessUnknown } from '../replica/unfencing.ts';
 import { withoutTransientOf } from '../state/agent-attributes.ts';
 import type { ClusterState, NodeRecord } from '../state/cluster-state.ts';
-import { endFencing, endFencingOfMember, markUnsettled } from '../state/fencing-operation.ts';
+import { endFencing, endFencingOfMember, fencingOperations, markUnsettled } from '../state/fencing-operation.ts';
 import { type ConditionEvent, isMember, isOnline, nextCondition } from './node-machine.ts';
 
 /** These events have an effect even if the node is already in the condition that they lead to. */
@@ -49,7 +50,7 @@ function enter(state: ClusterState, node: NodeRecord): void {
     case 'fenced':
       abandonUnfencing(state, name);
       endInstancesOn(state, name, isNodeFabricFenced(state, name));
-      state.fenceRequests = state.fenceRequests.filter(({ target }) => target !== name);
+      node.fenceRequests = [];
       return enterGone(state, node);
     case 'left':
       noteNodeLeft(state, name);
@@ -84,7 +85,7 @@ function enterGone(state: ClusterState, node: NodeRecord): void {
 
 /** The node will never report the results of the fence agents that it was running, so those attempts count as failed. */
 function abandonFencingBy(state: ClusterState, node: string): void {
-  for (const operation of state.fencing) {
+  for (const operation of fencingOperations(state)) {
     if (operation.by !== node) continue;
     if (operation.phase === 'powering-on') {
       endFencing(state, operation.target);

@@ -2,6 +2,7 @@
  * Translates the configuration and the replicated state into the scheduler's model, as specified in
  * `docs/internals/scheduler/model.md`. All translation between the two goes through here. It does not decide placement.
  */
+
 import { assert } from '@nyx/foundation';
 import {
   type CloneModel,
@@ -25,12 +26,13 @@ import {
   withHonoredRequirements,
 } from '../../configuration/index.ts';
 import { nodesNamed } from '../../configuration/text-forms.ts';
-import { accessDefinitionOf, accessRecord, unfencingError } from '../fencing/access.ts';
+import { accessDefinitionOf, accessRecord, hasAccess, isBeingUnfenced, unfencingError } from '../fencing/access.ts';
 import type { OperationInFlight } from '../instances/instance.ts';
 import { type KnownNode, knownNodes, mayRunOn, operationsInFlight } from '../instances/queries.ts';
 import { isLeaving, isOnline } from '../nodes/node-machine.ts';
 import { plannedNumbers, plannedValues } from '../state/agent-attributes.ts';
 import { type ClusterState, findNode, type NodeRecord } from '../state/cluster-state.ts';
+import { fencingOperations } from '../state/fencing-operation.ts';
 import { effectiveOverrides, isOfCluster } from '../state/overrides.ts';
 import { ticketModels } from '../state/tickets.ts';
 import { cloneAttributes } from './clone-model.ts';
@@ -141,7 +143,7 @@ function nodeModel(
 ): NodeModel {
   const node = findNode(state, name);
   const configured = configuration.nodes.find((each) => each.name === name);
-  const request = state.fenceRequests.find((candidate) => candidate.target === name);
+  const request = node?.fenceRequests[0];
   return {
     id: String(id),
     name,
@@ -299,12 +301,12 @@ function inFlight(state: ClusterState): readonly InFlightAction[] {
       const { kind, node, resource, intervalMs } = operation;
       return { kind, node, resource, intervalMs, ...migrationEnds(operation) };
     });
-  const fencing = state.fencing
+  const fencing = fencingOperations(state)
     .filter((operation) => operation.phase === 'running')
     .map((operation): InFlightAction => ({ kind: 'fence', node: operation.target, fenceOperation: operation.action }));
-  const unfencing = state.unfencing
-    .filter(({ phase, node, unfencedMs }) => phase === 'running' && unfencedMs === null && accessRecord(state, node))
-    .map(({ node }): InFlightAction => ({ kind: 'fence', node, fenceOperation: 'on' }));
+  const unfencing = state.nodes
+    .filter(({ name }) => isBeingUnfenced(state, name) && !hasAccess(state, name))
+    .map(({ name }): InFlightAction => ({ kind: 'fence', node: name, fenceOperation: 'on' }));
   return [...operations, ...awaitingPostNotification(state), ...fencing, ...unfencing];
 }
 

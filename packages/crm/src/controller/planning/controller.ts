@@ -13,7 +13,7 @@ import { ShutdownAlert } from '../alerts/shutdown-alert.ts';
 import { may } from '../authority/authority.ts';
 import { isMembershipDurableFor } from '../authority/durability.ts';
 import type { Effects, InputBody } from '../effects.ts';
-import { accessRecord, awaitsAccess } from '../fencing/access.ts';
+import { awaitsAccess, isBeingUnfenced } from '../fencing/access.ts';
 import { isFencingDecision } from '../fencing/fencing-messages.ts';
 import { FencingReconciler, type FencingView, type RestartAnnouncement } from '../fencing/fencing-reconciler.ts';
 import { MissedHeartbeatHandler, type MissedHeartbeatView } from '../fencing/missed-heartbeat-handler.ts';
@@ -364,7 +364,7 @@ function isQuiet(state: ClusterState): boolean {
   return (
     !busy &&
     state.notifications.every(({ round }) => round === null) &&
-    !state.unfencing.some(({ phase, node }) => phase === 'running' && accessRecord(state, node)) &&
+    !state.nodes.some(({ name }) => isBeingUnfenced(state, name)) &&
     !state.nodes.some(isCatchingUpUncertain) &&
     pendingFencing(state).every((operation) => operation.phase === 'no-device')
   );

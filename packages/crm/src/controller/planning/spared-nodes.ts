@@ -11,7 +11,7 @@ import { wouldHaveQuorum } from '../authority/authority.ts';
 import { findInstance, type Instance } from '../instances/instance.ts';
 import { isOnline } from '../nodes/node-machine.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
-import { fencingOf, isUnderFencingOrder } from '../state/fencing-operation.ts';
+import { fencingOf, isFencingRequested, isUnderFencingOrder } from '../state/fencing-operation.ts';
 
 /** A member that is not fenced, with the resources that it could not stop. */
 export interface SparedNode {
@@ -38,8 +38,7 @@ export function sparedNodes(state: ClusterState, configuration: ClusterConfigura
     if (!instance || instance.history.length === 0) return primitiveOf(configuration, resource) === undefined;
     return !hasFailedStop(instance) && !hasFailedProbe(instance);
   };
-  const isBeingFenced = (node: string): boolean =>
-    isUnderFencingOrder(state, node) || state.fenceRequests.some(({ target }) => target === node);
+  const isBeingFenced = (node: string): boolean => isUnderFencingOrder(state, node) || isFencingRequested(state, node);
   const members = state.nodes.filter(isOnline);
   return members.flatMap(({ name: node }) => {
     const resources = failedStops.filter((entry) => entry.node === node).map(({ resource }) => resource);

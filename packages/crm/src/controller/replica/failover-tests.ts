@@ -7,6 +7,7 @@ import type { ClusterConfiguration } from '../../configuration/index.ts';
 import type { ClusterCommand } from '../../contract/commands.ts';
 import { isMember } from '../nodes/node-machine.ts';
 import { refusalFor } from '../reporting/refusals.ts';
+import { findNode } from '../state/cluster-state.ts';
 import { isoTime } from '../state/journal.ts';
 import type { ApplyContext, RequestOutcome } from './context.ts';
 import { decideFence } from './fence-requests.ts';
@@ -37,7 +38,7 @@ export function decideFailoverTest(
     ...fencing,
     summary: { code: 'failover-test-started', parameters: { node: name } },
     then(seq) {
-      state.fenceRequests.push({ target: name, seq, reason: 'failover test', isFailoverTest: true });
+      findNode(state, name)?.fenceRequests.push({ seq, reason: 'failover test', isFailoverTest: true });
     },
   };
 }

@@ -3,7 +3,7 @@
 import type { ClusterConfiguration } from '../../configuration/index.ts';
 import { isOnline } from '../nodes/node-machine.ts';
 import { refusalFor } from '../reporting/refusals.ts';
-import type { ClusterState } from '../state/cluster-state.ts';
+import { type ClusterState, findNode } from '../state/cluster-state.ts';
 import type { RequestOutcome } from './context.ts';
 import { unknownNode } from './names.ts';
 
@@ -25,7 +25,7 @@ export function decideFence(
     node: name,
     durable: true,
     then(seq) {
-      state.fenceRequests.push({ target: name, seq, reason: 'requested by an operator', isFailoverTest: false });
+      findNode(state, name)?.fenceRequests.push({ seq, reason: 'requested by an operator', isFailoverTest: false });
     },
   };
 }

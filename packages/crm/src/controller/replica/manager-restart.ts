@@ -28,7 +28,7 @@ export function applyArrival(state: ClusterState, arrival: Presence): void {
     node.backByMs = 0;
     state.agentAttributes = withoutTransientOf(state.agentAttributes, node.name);
     // Fencing requests were aimed at the previous incarnation.
-    state.fenceRequests = state.fenceRequests.filter((request) => request.target !== node.name);
+    node.fenceRequests = [];
     // The node's replicated volumes are starting again, so their first reported state must not be logged as a change.
     state.copies = { ...state.copies, [node.name]: [] };
   }
@@ -66,9 +66,6 @@ export function applyCaughtUp(state: ClusterState, name: string, writer: Writer)
  * started since, because the disk is written shortly after the action.
  */
 export function beginFromDisk(state: ClusterState): void {
-  // A host that is waiting to be powered on again keeps waiting.
-  for (const { target, phase } of state.fencing) if (phase !== 'powered-off') endFencing(state, target);
-  state.fenceRequests = [];
   state.moves = [];
   state.restarts = [];
   state.notifications = [];
@@ -82,6 +79,9 @@ export function beginFromDisk(state: ClusterState): void {
   noteStateFromDisk(state);
   for (const node of state.nodes) {
     node.uncertain = node.condition !== 'fenced' && node.condition !== 'left';
+    // A host that is waiting to be powered on again keeps waiting.
+    if (node.fencing?.phase !== 'powered-off') endFencing(state, node.name);
+    node.fenceRequests = [];
     markAccessUnknown(state, node.name, ACCESS_UNKNOWN);
   }
 }

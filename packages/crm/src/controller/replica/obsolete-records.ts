@@ -2,11 +2,13 @@
  * Deletes the records of objects that a configuration change has removed or replaced, so that a new object with the
  * same name does not inherit them.
  */
+
 import { type ClusterConfiguration, placedPrimitives, primitiveOf } from '../../configuration/index.ts';
 import { removeBlankInstances } from '../instances/instance.ts';
 import { withoutUnconfigured } from '../state/agent-attributes.ts';
 import { type ClusterState, isGone } from '../state/cluster-state.ts';
 import { nodeRecord } from './presence.ts';
+import { isNodeFabricFenced } from './unfencing.ts';
 
 /** Creates a record for each configured node, and deletes the records of removed nodes. */
 export function updateNodeRecords(state: ClusterState, { nodes }: ClusterConfiguration): void {
@@ -15,9 +17,12 @@ export function updateNodeRecords(state: ClusterState, { nodes }: ClusterConfigu
   const removedNodes = state.nodes.filter(
     (node) => !names.includes(node.name) && ['fenced', 'left'].includes(node.condition),
   );
-  state.formerNodes = [...state.formerNodes, ...removedNodes.map(({ name, id }) => ({ name, id }))].filter(
-    (former) => !nodes.some(({ id }) => id === former.id),
-  );
+  state.formerNodes = [
+    ...state.formerNodes,
+    ...removedNodes.map(({ name, id }) => ({ name, id, isFabricFenced: isNodeFabricFenced(state, name) })),
+  ]
+    .map((former) => (names.includes(former.name) ? { ...former, isFabricFenced: false } : former))
+    .filter((former) => former.isFabricFenced || !nodes.some(({ id }) => id === former.id));
   // Keep the record of a removed node that may still be running resources.
   state.nodes = state.nodes.filter((node) => names.includes(node.name) || !isGone(node));
 }

@@ -44,8 +44,7 @@ export function schedulePowerOn(
     return;
   }
   const reason = isTest ? FAILOVER_TEST : operation.reason;
-  const others = state.fencing.filter(({ target }) => target !== node.name);
-  state.fencing = [...others, { ...operation, phase: 'powered-off', by: null, reason, steps: operation.steps + 1 }];
+  node.fencing = { ...operation, phase: 'powered-off', by: null, reason, steps: operation.steps + 1 };
 }
 
 const FAILOVER_TEST = 'failover test';

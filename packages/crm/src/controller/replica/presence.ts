@@ -17,6 +17,7 @@ import { sendNodeEvent } from '../nodes/transitions.ts';
 import { type ClusterState, findNode, type NodeRecord } from '../state/cluster-state.ts';
 import { type EntryDraft, trigger, type Writer, writeEntry } from '../state/journal.ts';
 import type { ApplyContext } from './context.ts';
+import { markFabricFenced } from './unfencing.ts';
 
 export interface Presence {
   readonly name: string;
@@ -43,6 +44,9 @@ export function nodeRecord(state: ClusterState, name: string, id: number): NodeR
     featureLevel: null,
     isOnRecord: false,
     hasMissedDeadline: false,
+    fencing: null,
+    fenceRequests: [],
+    access: null,
     fencedIncarnation: null,
     fencedBy: null,
     lateFencingMs: 0,
@@ -53,6 +57,7 @@ export function nodeRecord(state: ClusterState, name: string, id: number): NodeR
   };
   state.nodes.push(record);
   state.nodes.sort((left, right) => left.id - right.id);
+  if (state.formerNodes.some((former) => former.name === name && former.isFabricFenced)) markFabricFenced(state, name);
   return record;
 }
 

@@ -11,16 +11,16 @@ import { trigger, writeEntry } from '../state/journal.ts';
 import type { ApplyContext } from './context.ts';
 
 const recordOf = (state: ClusterState, node: string): UnfencingRecord | undefined =>
-  state.unfencing.find((record) => record.node === node);
+  findNode(state, node)?.access ?? undefined;
 
-function put(state: ClusterState, node: string, record: Omit<UnfencingRecord, 'node'> | null): void {
-  const others = state.unfencing.filter((each) => each.node !== node);
-  state.unfencing = record === null ? others : [...others, { node, ...record }];
+function put(state: ClusterState, name: string, record: UnfencingRecord | null): void {
+  const node = findNode(state, name);
+  if (node) node.access = record;
 }
 
 /** Whether a fence agent is running against the node. If unfenced now, it could count as fenced and still write. */
 export const isBeingFenced = (state: ClusterState, node: string): boolean =>
-  state.fencing.some(({ target, phase }) => target === node && phase === 'running');
+  findNode(state, node)?.fencing?.phase === 'running';
 
 export function applyUnfencing(context: ApplyContext, step: Unfencing): void {
   const { state } = context;

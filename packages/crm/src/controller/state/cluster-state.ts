@@ -18,7 +18,7 @@ import type { StoredEntry } from '../reporting/catalog.ts';
 import type { CommandSummary } from '../reporting/command-events.ts';
 import type { AttributeTable } from './agent-attributes.ts';
 import type { DocumentRevision, EarlierRevision } from './document-revisions.ts';
-import type { FencingOperation } from './fencing-operation.ts';
+import type { FencingOperation, RequestedFencing } from './fencing-operation.ts';
 import type { PendingAlert, ServiceIncident } from './incidents.ts';
 
 /** One configuration version in the lineage. */
@@ -131,6 +131,11 @@ export interface NodeRecord {
   isOnRecord: boolean;
   /** It did not join in time. It stays lost until its manager joins, whatever its ring reports. */
   hasMissedDeadline: boolean;
+  /** The fencing operation that has this node as its target. */
+  fencing: FencingOperation | null;
+  /** The operators' requests to fence its current incarnation, oldest first. */
+  fenceRequests: RequestedFencing[];
+  access: UnfencingRecord | null;
   /** The incarnation that was last fenced. */
   fencedIncarnation: number | null;
   /** The device that reported that fencing. */
@@ -159,7 +164,6 @@ export interface NodeRecord {
  * - `running`, `failed`, `done`: the state of its latest unfencing, which applies only to that incarnation.
  */
 export interface UnfencingRecord {
-  readonly node: string;
   readonly incarnation: number | null;
   readonly phase: 'cut-off' | 'running' | 'failed' | 'done';
   readonly attempt: number;
@@ -219,14 +223,6 @@ export interface RestartRequest {
   readonly seq: number;
 }
 
-export interface RequestedFencing {
-  readonly target: string;
-  readonly seq: number;
-  readonly reason: string;
-  /** This is a failover test: the node is powered on again once other nodes may take over. */
-  readonly isFailoverTest: boolean;
-}
-
 /** A diverged configuration history that was detected and saved. */
 export interface DivergenceRecord {
   readonly node: string;
@@ -282,9 +278,9 @@ export interface ClusterState {
   nodes: NodeRecord[];
   /**
    * Former members that were removed from the configuration. One may return with its old files and act as the last
-   * survivor.
+   * survivor. A node that was fabric-fenced when it was removed is still fabric-fenced if it is added again.
    */
-  formerNodes: { readonly name: string; readonly id: number }[];
+  formerNodes: { readonly name: string; readonly id: number; readonly isFabricFenced: boolean }[];
   /** The last rank that was assigned; see {@link NodeRecord.memberSince}. */
   lastRank: number;
   /** One record for each resource instance on each node. See `instances/instance.ts`. */
@@ -301,13 +297,9 @@ export interface ClusterState {
   lastNode: Record<string, string>;
   /** Where each promotable resource was last promoted. */
   lastPromoted: Record<string, string>;
-  fencing: FencingOperation[];
-  fenceRequests: RequestedFencing[];
   devices: Record<string, DeviceRecord>;
   /** The last reported state of each node's replicated disks. */
   copies: Record<string, readonly ReplicatedCopy[]>;
-  /** One record for each node that was unfenced or fabric-fenced. */
-  unfencing: readonly UnfencingRecord[];
   moves: MoveRequest[];
   restarts: readonly RestartRequest[];
   agents: Record<string, AgentRecommendations | null>;
@@ -383,11 +375,8 @@ export function emptyState(): ClusterState {
     notifications: [],
     lastNode: {},
     lastPromoted: {},
-    fencing: [],
-    fenceRequests: [],
     devices: {},
     copies: {},
-    unfencing: [],
     moves: [],
     restarts: [],
     agents: {},

@@ -49,13 +49,38 @@ export interface FencingOperation {
   unsettled: UnsettledOrder | null;
 }
 
+export interface RequestedFencing {
+  readonly seq: number;
+  readonly reason: string;
+  /** This is a failover test: the node is powered on again once other nodes may take over. */
+  readonly isFailoverTest: boolean;
+}
+
 /** The part of the replicated state that these functions use. */
 interface FencingState {
   readonly revision: number;
-  readonly nodes: readonly { readonly name: string; readonly condition: NodeCondition }[];
-  readonly fenceRequests: readonly { readonly target: string }[];
-  fencing: FencingOperation[];
+  readonly nodes: readonly {
+    readonly name: string;
+    readonly condition: NodeCondition;
+    readonly fenceRequests: readonly RequestedFencing[];
+    fencing: FencingOperation | null;
+  }[];
 }
+
+const targetNode = ({ nodes }: FencingState, target: string) => nodes.find(({ name }) => name === target);
+
+export const isFencingRequested = (state: FencingState, target: string): boolean =>
+  Boolean(targetNode(state, target)?.fenceRequests.length);
+
+export const failoverTestOf = (state: FencingState, target: string): RequestedFencing | undefined =>
+  targetNode(state, target)?.fenceRequests.find(({ isFailoverTest }) => isFailoverTest);
+
+/** All fencing operations, oldest first. */
+export const fencingOperations = ({ nodes }: FencingState): readonly FencingOperation[] =>
+  nodes
+    .map(({ fencing }) => fencing)
+    .filter((operation) => operation !== null)
+    .sort((left, right) => left.id - right.id);
 
 export type PendingFencing = FencingOperation & { readonly phase: PendingPhase };
 
@@ -65,10 +90,11 @@ export const isPending = (operation: FencingOperation): operation is PendingFenc
   PENDING.includes(operation.phase);
 
 /** The operations whose targets still have to be fenced. */
-export const pendingFencing = (state: FencingState): readonly PendingFencing[] => state.fencing.filter(isPending);
+export const pendingFencing = (state: FencingState): readonly PendingFencing[] =>
+  fencingOperations(state).filter(isPending);
 
 export const fencingOf = (state: FencingState, target: string): FencingOperation | undefined =>
-  state.fencing.find((operation) => operation.target === target);
+  targetNode(state, target)?.fencing ?? undefined;
 
 /** Whether an order to fence the node is under way or unsettled, so that the node can be gone at any moment. */
 export function isUnderFencingOrder(state: FencingState, node: string): boolean {
@@ -105,13 +131,14 @@ export function markUnsettled(state: FencingState, operation: FencingOperation, 
 
 /** Ends the operation on `target`, if there is one. Its record stays for as long as an order is unsettled. */
 export function endFencing(state: FencingState, target: string): void {
-  const operation = fencingOf(state, target);
-  if (!operation) return;
+  const node = targetNode(state, target);
+  if (!node?.fencing) return;
+  const operation = node.fencing;
   if (operation.phase === 'running' || operation.phase === 'powering-on') markUnsettled(state, operation, false);
   operation.phase = 'ended';
   operation.by = null;
   operation.steps += 1;
-  if (!operation.unsettled) state.fencing = state.fencing.filter((each) => each !== operation);
+  if (!operation.unsettled) node.fencing = null;
 }
 
 /**
@@ -119,7 +146,6 @@ export function endFencing(state: FencingState, target: string): void {
  * that runs it cancels it (`fencing/agent-runs.ts`), and the operation ends with its result.
  */
 export function endFencingOfMember(state: FencingState, name: string): void {
-  const isRequested = state.fenceRequests.some(({ target }) => target === name);
   const phase = fencingOf(state, name)?.phase;
-  if (!isRequested && phase !== 'running' && phase !== 'powering-on') endFencing(state, name);
+  if (!isFencingRequested(state, name) && phase !== 'running' && phase !== 'powering-on') endFencing(state, name);
 }

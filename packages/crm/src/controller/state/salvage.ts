@@ -5,10 +5,9 @@
  * operations, start empty, and every node is probed before resources start. So those fields can change their form freely.
  */
 
-import { isMember } from '../nodes/node-machine.ts';
+import { salvageNodes } from '../nodes/salvage-nodes.ts';
 import type { Environment } from '../replica/context.ts';
-import { nodeRecord } from '../replica/presence.ts';
-import { type ClusterState, emptyState, type NodeRecord, type Proposal } from './cluster-state.ts';
+import { type ClusterState, emptyState, type Proposal } from './cluster-state.ts';
 
 const KEPT_FIELDS: readonly (keyof ClusterState)[] = [
   // The configuration, its history, and the changes that may have been acknowledged.
@@ -17,14 +16,10 @@ const KEPT_FIELDS: readonly (keyof ClusterState)[] = [
   ...(['attributes', 'holds', 'users', 'agentAttributes'] as const),
   // These fields decide whose state wins, and whether a node may continue alone.
   ...(['revision', 'heard', 'component', 'recordedOn', 'soleOnDisk', 'formerNodes'] as const),
-  // A fence device that has lied stays untrusted, and a fabric-fenced node must stop its resources before it is unfenced.
-  ...(['devices', 'unfencing'] as const),
+  // A fence device that has lied stays untrusted.
+  'devices',
   // The event log, and the alerts that are still to be sent.
   ...(['journal', 'lastSeq', 'troubles', 'owedAlerts', 'alertedSeq', 'lastRehearsal'] as const),
-];
-
-const KEPT_NODE_FIELDS: readonly (keyof NodeRecord)[] = [
-  ...(['condition', 'conditionSeq', 'incarnation', 'boot', 'isOnRecord', 'fencedIncarnation', 'fencedBy'] as const),
 ];
 
 const pick = <Whole extends object>(whole: Partial<Whole>, keys: readonly (keyof Whole)[]): Partial<Whole> =>
@@ -33,13 +28,7 @@ const pick = <Whole extends object>(whole: Partial<Whole>, keys: readonly (keyof
 /** Returns a state with the kept fields of `stored`. May throw if they are malformed; the caller validates the result. */
 export function salvageState(stored: Partial<ClusterState>, readDocument: Environment['readDocument']): ClusterState {
   const state = { ...emptyState(), ...pick(stored, KEPT_FIELDS) };
-  for (const old of stored.nodes ?? []) {
-    const node = Object.assign(nodeRecord(state, old.name, old.id), pick(old, KEPT_NODE_FIELDS));
-    // Older builds call every member `member`. No member has caught up with this state yet.
-    if (isMember(node) || String(node.condition) === 'member') node.condition = 'joining';
-    // A node leaves its unmanaged resources running, and the records of those are gone now.
-    if (node.condition === 'left') node.condition = 'awaited';
-  }
+  salvageNodes(state, stored);
   // Older builds computed the digest of a document differently.
   const digestOf = (document: string): string => {
     const reading = readDocument(document, 'the stored configuration');

@@ -48,31 +48,6 @@ const Proposal = Fields({
   durableOn: TextList,
 });
 
-const NodeRecord = Fields({
-  name: Text,
-  id: Num,
-  condition: OneOf(...NODE_CONDITIONS),
-  incarnation: NumOrNull,
-  memberSince: Num,
-  conditionSeq: NumOrNull,
-  diskError: TextOrNull,
-  networkFailure: TextOrNull,
-  networkFailedSinceMs: NumOrNull,
-  alertError: TextOrNull,
-  boot: TextOrNull,
-  featureLevel: NumOrNull,
-  isOnRecord: Flag,
-  hasMissedDeadline: Flag,
-  fencedIncarnation: NumOrNull,
-  fencedBy: TextOrNull,
-  lateFencingMs: Num,
-  probation: Optional(Fields({ joinedMs: NumOrNull })),
-  backByMs: Num,
-  uncertain: Flag,
-  heldAtLoss: Num,
-  othersHeldAtLoss: Num,
-});
-
 const AgentAttribute = Fields({
   scope: MESSAGE_SCHEMAS.attributes.properties.changes.items.properties.scope,
   owner: Text,
@@ -169,13 +144,40 @@ const FencingOperation = Fields({
 });
 
 const UnfencingRecord = Fields({
-  node: Text,
   incarnation: NumOrNull,
   phase: OneOf('cut-off', 'running', 'failed', 'done'),
   attempt: Num,
   definition: Text,
   unfencedMs: NumOrNull,
   trouble: TextOrNull,
+});
+
+const NodeRecord = Fields({
+  name: Text,
+  id: Num,
+  condition: OneOf(...NODE_CONDITIONS),
+  incarnation: NumOrNull,
+  memberSince: Num,
+  conditionSeq: NumOrNull,
+  diskError: TextOrNull,
+  networkFailure: TextOrNull,
+  networkFailedSinceMs: NumOrNull,
+  alertError: TextOrNull,
+  boot: TextOrNull,
+  featureLevel: NumOrNull,
+  isOnRecord: Flag,
+  hasMissedDeadline: Flag,
+  fencing: Nullable(FencingOperation),
+  fenceRequests: List(Fields({ seq: Num, reason: Text, isFailoverTest: Flag })),
+  access: Nullable(UnfencingRecord),
+  fencedIncarnation: NumOrNull,
+  fencedBy: TextOrNull,
+  lateFencingMs: Num,
+  probation: Optional(Fields({ joinedMs: NumOrNull })),
+  backByMs: Num,
+  uncertain: Flag,
+  heldAtLoss: Num,
+  othersHeldAtLoss: Num,
 });
 
 const DeviceRecord = Fields({
@@ -225,7 +227,7 @@ const Schema = Fields({
   divergences: List(Fields({ node: Text, versions: Text, file: Text, seq: Num })),
   files: List(Fields({ node: Text, path: Text, digest: Text })),
   nodes: List(NodeRecord),
-  formerNodes: List(Fields({ name: Text, id: Num })),
+  formerNodes: List(Fields({ name: Text, id: Num, isFabricFenced: Flag })),
   lastRank: Num,
   instances: List(Instance),
   callId: Num,
@@ -234,11 +236,8 @@ const Schema = Fields({
   notifications: Dispatch.properties.notifications,
   lastNode: Table(Text),
   lastPromoted: Table(Text),
-  fencing: List(FencingOperation),
-  fenceRequests: List(Fields({ target: Text, seq: Num, reason: Text, isFailoverTest: Flag })),
   devices: Table(DeviceRecord),
   copies: Table(List(Observed.properties.copies.items)),
-  unfencing: List(UnfencingRecord),
   moves: List(Fields({ resource: Text, to: TextOrNull, from: Text, seq: Num })),
   restarts: List(Fields({ resource: Text, top: Text, from: TextOrNull, seq: Num })),
   agents: Described.properties.agents,

@@ -119,8 +119,7 @@ function nodeState(input: StatusInput, name: string, record: NodeRecord | undefi
   const isMember = input.membership?.configuration.members.some((member) => member.name === name) ?? false;
   // The node records on disk may be out of date, so use the ring's view.
   if (!record || !input.isCurrent) return isMember ? 'joining' : (absent?.state ?? 'never-seen');
-  if (input.state.fencing.some((operation) => operation.target === name && operation.phase === 'running'))
-    return 'fencing';
+  if (record.fencing?.phase === 'running') return 'fencing';
   switch (record.condition) {
     case 'online':
     case 'leaving':

@@ -30,10 +30,11 @@ export class LaunchFailuresNeverFence implements ManagedChecker {
       if (body.type !== 'fencing' || body.isLost || (body.step !== 'wanted' && body.step !== 'started')) continue;
       const { target, reason } = body;
       const core = manager?.core;
-      const isTargetOnline = core?.state.nodes.some((node) => node.name === target && isOnline(node));
-      const isRequested = core?.state.fenceRequests.some((request) => request.target === target);
+      const node = core?.state.nodes.find(({ name }) => name === target);
+      const isTargetOnline = isOnline(node);
+      const isRequested = Boolean(node?.fenceRequests.length);
       const hasTickets = core?.configuration?.constraints.some(({ kind }) => kind === 'ticket');
-      const isNew = !core?.state.fencing.some((operation) => operation.target === target);
+      const isNew = !node?.fencing;
       if (
         isNew &&
         isTargetOnline &&

@@ -1,4 +1,5 @@
 /** Checks that two nodes never power each other off. A device executes an order even if its sender is dead by then. */
+import { isFencingRequested } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
 import type { FenceOrder } from '../world/fence-devices.ts';
 import type { HostAgents } from '../world/host-agents.ts';
@@ -25,7 +26,7 @@ export class OneNodeSurvives implements ManagedChecker {
     const state = manager?.core.state;
     const isLost = state?.nodes.some((node) => node.name === order.target && node.condition === 'lost');
     // An operator's `nyxctl fence` of a lost node does not wait for a turn. That is a documented exception.
-    if (isLost && state?.fenceRequests.some(({ target }) => target === order.target)) return;
+    if (isLost && state && isFencingRequested(state, order.target)) return;
     if (agents) this.#senders.set(order, { name, boot: agents });
   }
 

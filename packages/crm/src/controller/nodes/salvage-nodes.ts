@@ -1,0 +1,40 @@
+/** Converts the node records of a stored state. See `state/salvage.ts`. */
+import { nodeRecord } from '../replica/presence.ts';
+import type { ClusterState, NodeRecord, UnfencingRecord } from '../state/cluster-state.ts';
+import { isMember } from './node-machine.ts';
+
+interface StoredNodes {
+  readonly nodes?: readonly (Partial<NodeRecord> & Pick<NodeRecord, 'name' | 'id'>)[];
+  /** Older builds kept the access of all nodes in this table. */
+  readonly unfencing?: readonly (UnfencingRecord & { readonly node: string })[];
+}
+
+const KEPT_FIELDS = [
+  'condition',
+  'conditionSeq',
+  'incarnation',
+  'boot',
+  'isOnRecord',
+  'fencedIncarnation',
+  'fencedBy',
+  'access',
+] as const;
+
+/** Adds the stored nodes to `state`. A fabric-fenced node stays so, because it must stop its resources before it is unfenced. */
+export function salvageNodes(state: ClusterState, { nodes = [], unfencing = [] }: StoredNodes): void {
+  for (const old of nodes) {
+    const node = nodeRecord(state, old.name, old.id);
+    for (const key of KEPT_FIELDS) if (key in old) Object.assign(node, { [key]: old[key] });
+    // Older builds call every member `member`. No member has caught up with this state yet.
+    if (isMember(node) || String(node.condition) === 'member') node.condition = 'joining';
+    // A node leaves its unmanaged resources running, and the records of those are gone now.
+    if (node.condition === 'left') node.condition = 'awaited';
+    for (const { node: name, ...access } of unfencing) if (name === node.name) node.access = access;
+  }
+  const removed = unfencing.filter(({ node }) => !nodes.some(({ name }) => name === node));
+  state.formerNodes = state.formerNodes.map((former) => ({
+    ...former,
+    isFabricFenced:
+      former.isFabricFenced || removed.some(({ node, phase }) => node === former.name && phase === 'cut-off'),
+  }));
+}
