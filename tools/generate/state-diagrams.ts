@@ -28,6 +28,7 @@ interface Section {
   readonly source: string;
   readonly root: StateNode;
   readonly introduction: string;
+  readonly hasDiagramPerRegion?: boolean;
 }
 
 const SECTIONS: readonly Section[] = [
@@ -47,7 +48,12 @@ previous state.`,
     root: nodeMachine.root,
     introduction: `Every member keeps this machine for each node. Only a \`lost\` node is fenced for being unreachable, and only by a
 partition that has the [authority](control.md#authority) to fence. A member is fenced only on an operator's request, or
-because a stop or an operation with \`on-fail: fence\` has failed there.`,
+because a stop or an operation with \`on-fail: fence\` has failed there.
+
+The machine has three parallel regions, because members are also fenced and unfenced: \`membership\`, \`fencing\` (the
+operation against the node) and \`access\` (to shared storage or networks). A new incarnation counts as \`not-unfenced\`,
+unless the node is \`fabric-fenced\` or its access is \`unknown\`.`,
+    hasDiagramPerRegion: true,
   },
   {
     title: 'Fencing',
@@ -117,22 +123,23 @@ function table(root: StateNode): readonly string[] {
   return ['| state | meaning |', '|---|---|', ...rows];
 }
 
+const figures = (root: StateNode): readonly string[] => ['', ...diagram(root), '', ...table(root)];
+
 const text = `${[
   '# State machines',
   '',
   'This page is generated from the source by `pnpm gen`. An arrow that leaves a group of states applies to each state in the',
   'group, unless that state has its own arrow for the event. An event without an arrow changes nothing.',
-  ...SECTIONS.flatMap(({ title, source, root, introduction }) => [
+  ...SECTIONS.flatMap(({ title, source, root, introduction, hasDiagramPerRegion }) => [
     '',
     `## ${title}`,
     '',
     introduction,
     '',
     `Source: \`packages/crm/src/controller/${source}\``,
-    '',
-    ...diagram(root),
-    '',
-    ...table(root),
+    ...(hasDiagramPerRegion
+      ? childrenOf(root).flatMap((region) => ['', `### Region \`${region.key}\``, ...figures(region)])
+      : figures(root)),
   ]),
 ].join('\n')}\n`;
 

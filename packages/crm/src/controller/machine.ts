@@ -70,7 +70,7 @@ export function advance<Machine extends AnyStateMachine>(
 /**
  * Returns the transition function of a machine without context, guards or actions, whose innermost states have their
  * names as IDs. The replicated state stores only that name. Each transition is computed once, because a takeover applies
- * thousands of them.
+ * thousands of them. For a parallel machine, the function returns the next state in the region of `state`.
  */
 export function transitionTable<State extends string, Event extends string>(
   machine: AnyStateMachine,
@@ -85,7 +85,9 @@ export function transitionTable<State extends string, Event extends string>(
     const parents = machine.getStateNodeById(state).path.slice(0, -1);
     const value = parents.reduceRight<StateValue>((inner, parent) => ({ [parent]: inner }), state);
     const [snapshot] = transition(machine, machine.resolveState({ value, context: {} }), { type: event });
-    const next = innermost(snapshot.value) as State;
+    const next = innermost(
+      machine.root.type === 'parallel' ? snapshot.value[String(parents[0])] : snapshot.value,
+    ) as State;
     table.set(key, next);
     return next;
   };

@@ -1,10 +1,13 @@
 /** The only node with up-to-date data cannot be removed from the configuration. */
+
 import { assert } from '@nyx/foundation';
 import { expect, it } from 'vitest';
 import { applyChange } from '../../src/controller/replica/changes.ts';
+import { updateNodeRecords } from '../../src/controller/replica/obsolete-records.ts';
 import { lostClaimRefusal } from '../../src/controller/replica/overrides.ts';
 import { nodeRecord } from '../../src/controller/replica/presence.ts';
 import { Replica } from '../../src/controller/replica/replica.ts';
+import { sendAccessEvent } from '../../src/controller/replica/unfencing.ts';
 import { cachingEnvironment } from '../../src/io/environment.ts';
 import { document, settledState, TWO_NODES } from './two-nodes.ts';
 
@@ -44,4 +47,19 @@ it('rejects renaming a resource while only one node has its up-to-date data', ()
   expect(lostClaimRefusal(reading.configuration, [claim])?.message).toContain(
     'cannot remove data from the configuration',
   );
+});
+
+it('a fabric-fenced node that is replaced and later added again is still fabric-fenced', () => {
+  const state = settledState();
+  const beta = nodeRecord(state, 'beta', 2);
+  beta.condition = 'fenced';
+  sendAccessEvent(beta, 'FABRIC_FENCED');
+  const phases = ['gamma', 'beta'].map((name) => {
+    const reading = cachingEnvironment().readDocument(document().replaceAll('beta', name), 'nyx.yaml');
+    assert(reading.ok, 'the configuration is valid');
+    updateNodeRecords(state, reading.configuration);
+    return state.nodes.slice(1).map(({ access }) => access.phase);
+  });
+  expect(phases).toEqual([['not-unfenced'], ['fabric-fenced']]);
+  expect(state.formerNodes).toEqual([]);
 });

@@ -100,3 +100,16 @@ it('has a digest that ignores key order and wording, but not facts', () => {
   expect(digestWith({ isFailoverTest: false, reason: 'asked for', seq: 1 })).toBe(digest);
   expect(digestWith({ seq: 2, reason: 'requested', isFailoverTest: false })).not.toBe(digest);
 });
+
+it('keeps nodes fabric-fenced, in the state of an older build and in an inconsistent state', () => {
+  const fenced = { incarnation: null, phase: 'cut-off', attempt: 0, definition: '', unfencedMs: null };
+  const unfencing = [
+    { ...fenced, node: 'node-1', phase: 'done', incarnation: 7, unfencedMs: 1 },
+    { ...fenced, node: 'node-2' },
+    { ...fenced, node: 'node-4' },
+  ];
+  const { state } = recover(logOf({ ...OLD, unfencing, formerNodes: [{ name: 'node-4', id: 4 }] }));
+  expect(state.nodes.map(({ access }) => access.phase)).toEqual(['unknown', 'fabric-fenced', 'not-unfenced']);
+  expect(state.formerNodes).toEqual([{ name: 'node-4', id: 4, isFabricFenced: true }]);
+  expect(recover(logOf({ ...state, dc: 'node-9' })).state).toEqual(state);
+});

@@ -5,6 +5,7 @@
  * A device with `unfence` revokes a node's access but leaves it running. If the node were unfenced with its old
  * resources still running, it would flush pending writes over data that other nodes have written since.
  */
+
 import type { GraphAction } from '@nyx/scheduler';
 import {
   type ClusterConfiguration,
@@ -15,10 +16,11 @@ import {
 } from '../../configuration/index.ts';
 import { listFailures } from '../instances/failures.ts';
 import { makesRun, mayRunAt, mayRunOn, operationsInFlight } from '../instances/queries.ts';
+import { type AccessRecord, isUnfencing, NO_ACCESS } from '../nodes/access-region.ts';
 import { isOnline } from '../nodes/node-machine.ts';
 import { isProbed } from '../planning/safety.ts';
-import { ACCESS_UNKNOWN, isBeingFenced, isNodeFabricFenced } from '../replica/unfencing.ts';
-import { type ClusterState, findNode, type NodeRecord, type UnfencingRecord } from '../state/cluster-state.ts';
+import { isBeingFenced, isNodeFabricFenced } from '../replica/unfencing.ts';
+import { type ClusterState, findNode, type NodeRecord } from '../state/cluster-state.ts';
 
 /**
  * Serializes the settings of the node's fabric fence devices. If they change, the node must be unfenced again. Empty if
@@ -32,20 +34,16 @@ export function accessDefinitionOf(configuration: ClusterConfiguration, node: st
   );
 }
 
-/** The unfencing record of the node's current incarnation. A record of fabric fencing applies to every incarnation. */
-export function accessRecord(state: ClusterState, node: string): UnfencingRecord | null {
-  const record = findNode(state, node)?.access;
-  if (!record) return null;
-  const isPresent = record.phase === 'cut-off' || record.incarnation === findNode(state, node)?.incarnation;
-  return isPresent ? record : null;
+/** The access record of the node's current incarnation. A record of fabric fencing applies to every incarnation. */
+export function accessRecord(state: ClusterState, node: string): AccessRecord {
+  const { access = NO_ACCESS, incarnation } = findNode(state, node) ?? {};
+  return access.phase === 'fabric-fenced' || access.incarnation === incarnation ? access : NO_ACCESS;
 }
 
-export const isBeingUnfenced = (state: ClusterState, node: string): boolean =>
-  accessRecord(state, node)?.phase === 'running';
+export const isBeingUnfenced = (state: ClusterState, node: string): boolean => isUnfencing(accessRecord(state, node));
 
 /** Whether the node was unfenced in its current incarnation, and is not known to have been fabric-fenced since. */
-export const hasAccess = (state: ClusterState, node: string): boolean =>
-  (accessRecord(state, node)?.unfencedMs ?? null) !== null;
+export const hasAccess = (state: ClusterState, node: string): boolean => accessRecord(state, node).unfencedMs !== null;
 
 /**
  * Whether a resource requires unfencing. A resource that was removed from the configuration is assumed to require it.
@@ -74,11 +72,10 @@ export function mustBeUnfenced(state: ClusterState, configuration: ClusterConfig
   if (node.condition !== 'online' || isBeingFenced(state, node.name)) return false;
   const record = accessRecord(state, node.name);
   // This applies even if the device was removed from the configuration since. Only the stops were outstanding then.
-  if (record?.phase === 'cut-off') return resourcesToStop(state, configuration, node.name)?.length === 0;
-  if (definition === '' || record?.phase === 'running') return false;
-  if (record?.phase === 'done' && record.definition === ACCESS_UNKNOWN)
-    return runsExclusively(state, configuration, node.name);
-  return record?.phase !== 'done' || record.definition !== definition;
+  if (record.phase === 'fabric-fenced') return resourcesToStop(state, configuration, node.name)?.length === 0;
+  if (definition === '' || isUnfencing(record)) return false;
+  if (record.phase === 'unknown') return runsExclusively(state, configuration, node.name);
+  return record.phase !== 'unfenced' || record.definition !== definition;
 }
 
 /** Whether the node's resources are known, and none of its exclusive resources may also be running on another node. */
@@ -97,7 +94,7 @@ function runsExclusively(state: ClusterState, configuration: ClusterConfiguratio
 
 /** The fence agent's error if unfencing failed in the node's current incarnation, otherwise `null`. */
 export function unfencingError(state: ClusterState, configuration: ClusterConfiguration, node: string): string | null {
-  return accessDefinitionOf(configuration, node) === '' ? null : (accessRecord(state, node)?.trouble ?? null);
+  return accessDefinitionOf(configuration, node) === '' ? null : accessRecord(state, node).failure;
 }
 
 /** Describes why the node is waiting for unfencing. Returns `null` if it is unfenced or needs no unfencing. */
@@ -107,10 +104,11 @@ export function describeAccessWait(
   node: string,
 ): string | null {
   const record = accessRecord(state, node);
-  if (record?.phase !== 'cut-off') {
-    if (accessDefinitionOf(configuration, node) === '' || record?.phase === 'done') return null;
-    return record?.trouble
-      ? `unfencing of ${node} failed and will be retried (${record.trouble})`
+  if (record.phase !== 'fabric-fenced') {
+    const wasUnfenced = record.phase === 'unfenced' || record.phase === 'unverified' || record.phase === 'unknown';
+    if (accessDefinitionOf(configuration, node) === '' || wasUnfenced) return null;
+    return record.failure
+      ? `unfencing of ${node} failed and will be retried (${record.failure})`
       : `${node} is being unfenced`;
   }
   const stuck = describeFailedStops(state, node);
@@ -138,10 +136,10 @@ export function awaitsAccess(
   const node = kind === 'migrateTo' ? migrateTarget : on;
   if (node === null || accessDefinitionOf(configuration, node) === '') return false;
   const record = accessRecord(state, node);
-  if (!record || record.unfencedMs === null) return true;
-  return record.phase === 'running'
-    ? record.attempt === 1
-    : record.phase === 'done' && record.definition !== accessDefinitionOf(configuration, node);
+  if (record.unfencedMs === null) return true;
+  if (isUnfencing(record)) return record.attempt === 1;
+  if (record.phase === 'unfencing-failed') return false;
+  return record.phase !== 'unfenced' || record.definition !== accessDefinitionOf(configuration, node);
 }
 
 const ACTIVATING_KINDS: readonly GraphAction['kind'][] = ['start', 'promote', 'migrateTo'];

@@ -7,7 +7,7 @@
  * machine adds the timing. When a step is due, it makes a request, and `fencing-reconciler.ts` sends the message.
  */
 import { assign, setup } from 'xstate';
-import type { FencingPhase } from '../state/fencing-operation.ts';
+import type { FencingPhase } from '../nodes/fencing-region.ts';
 import type { Turns } from './turns.ts';
 
 /** When the attempts of one operation may begin. Times are on this node's monotonic clock. */

@@ -20,7 +20,7 @@ export class UnfencingReconciler {
       const record = accessRecord(state, node.name);
       const definition = accessDefinitionOf(configuration, node.name);
       // Changed device settings may be the fix, so they are tried without a backoff.
-      const failed = record?.phase === 'failed' && record.definition === definition ? record.attempt : 0;
+      const failed = record.phase === 'unfencing-failed' && record.definition === definition ? record.attempt : 0;
       const pause = `${TIMER_PREFIX}${node.name}/${failed}`;
       if (failed > 0 && this.#pauses.get(pause) !== true) {
         pendingPauses.add(pause);

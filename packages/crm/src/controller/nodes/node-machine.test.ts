@@ -1,9 +1,12 @@
 import { expect, it } from 'vitest';
+import type { AccessEvent } from './access-region.ts';
 import {
   type ConditionEvent,
   NODE_CONDITIONS,
   type NodeCondition,
+  nextAccessPhase,
   nextCondition,
+  nextFencingPhase,
   nodeMachine,
 } from './node-machine.ts';
 
@@ -28,4 +31,20 @@ it('a node that is gone or was never a member does not become lost', () => {
   for (const from of ['never-seen', 'fenced', 'left'] as const) {
     expect(EVENTS.map((event) => nextCondition(from, event))).not.toContain('lost');
   }
+});
+
+it('a node stays fabric-fenced until it is unfenced or powered off', () => {
+  const exits = (nodeMachine.events as AccessEvent[]).filter(
+    (event) => nextAccessPhase('fabric-fenced', event) !== 'fabric-fenced',
+  );
+  expect(exits.toSorted()).toEqual(['POWER_FENCED', 'UNFENCING_STARTED']);
+});
+
+it('an unfencing that overlaps with a fence agent does not prove access', () => {
+  const events: AccessEvent[] = ['UNFENCING_STARTED', 'FENCE_AGENT_ENDED', 'UNFENCING_SUCCEEDED'];
+  expect(events.reduce(nextAccessPhase, 'unfenced')).toBe('unverified');
+});
+
+it.each(['FENCING_CANCELED', 'NO_DEVICE'] as const)('%s does not end the wait for a running fence agent', (event) => {
+  expect(nextFencingPhase('running', event)).toBe('running');
 });

@@ -1,9 +1,13 @@
 /**
- * The state machine of one node, as every member sees it. `ARRIVED` begins a new incarnation, or resumes one whose
- * manager or links were down. Fencing and unfencing have their own records, because both also happen to members.
+ * The state machine of one node, as every member sees it. Membership, fencing and access are parallel regions, because
+ * members are also fenced and unfenced. `ARRIVED` begins a new incarnation, or resumes one whose manager or links were
+ * down. Each event belongs to one region.
  */
+
 import { createMachine } from 'xstate';
 import { transitionTable } from '../machine.ts';
+import { type AccessEvent, type AccessPhase, accessRegion } from './access-region.ts';
+import { type FencingPhase, type FencingPhaseEvent, fencingRegion } from './fencing-region.ts';
 
 export const NODE_CONDITIONS = [
   'never-seen',
@@ -38,9 +42,7 @@ export type ConditionEvent =
 
 const UNTIL_DEADLINE = { DEADLINE_MISSED: '#lost' } as const;
 
-export const nodeMachine = createMachine({
-  id: 'node',
-  types: {} as { events: { type: ConditionEvent } },
+const membershipRegion = {
   initial: 'never-seen',
   on: { ARRIVED: '#joining', FENCED: '#fenced' },
   states: {
@@ -87,10 +89,19 @@ export const nodeMachine = createMachine({
       },
     },
   },
+} as const;
+
+export const nodeMachine = createMachine({
+  id: 'node',
+  types: {} as { events: { type: ConditionEvent | FencingPhaseEvent | AccessEvent } },
+  type: 'parallel',
+  states: { membership: membershipRegion, fencing: fencingRegion, access: accessRegion },
 });
 
 /** Returns the condition after an event. An event that has no meaning in the condition leaves it unchanged. */
 export const nextCondition = transitionTable<NodeCondition, ConditionEvent>(nodeMachine);
+export const nextFencingPhase = transitionTable<FencingPhase, FencingPhaseEvent>(nodeMachine);
+export const nextAccessPhase = transitionTable<AccessPhase, AccessEvent>(nodeMachine);
 
 interface WithCondition {
   readonly condition: NodeCondition;

@@ -1,12 +1,16 @@
 /** Converts the node records of a stored state. See `state/salvage.ts`. */
+
 import { nodeRecord } from '../replica/presence.ts';
-import type { ClusterState, NodeRecord, UnfencingRecord } from '../state/cluster-state.ts';
+import type { ClusterState, NodeRecord } from '../state/cluster-state.ts';
+import { type AccessRecord, NO_ACCESS } from './access-region.ts';
 import { isMember } from './node-machine.ts';
+
+type StoredAccess = Pick<AccessRecord, 'incarnation' | 'unfencedMs'> & { readonly phase: string };
 
 interface StoredNodes {
   readonly nodes?: readonly (Partial<NodeRecord> & Pick<NodeRecord, 'name' | 'id'>)[];
   /** Older builds kept the access of all nodes in this table. */
-  readonly unfencing?: readonly (UnfencingRecord & { readonly node: string })[];
+  readonly unfencing?: readonly (StoredAccess & { readonly node: string })[];
 }
 
 const KEPT_FIELDS = [
@@ -17,7 +21,6 @@ const KEPT_FIELDS = [
   'isOnRecord',
   'fencedIncarnation',
   'fencedBy',
-  'access',
 ] as const;
 
 /** Adds the stored nodes to `state`. A fabric-fenced node stays so, because it must stop its resources before it is unfenced. */
@@ -29,7 +32,7 @@ export function salvageNodes(state: ClusterState, { nodes = [], unfencing = [] }
     if (isMember(node) || String(node.condition) === 'member') node.condition = 'joining';
     // A node leaves its unmanaged resources running, and the records of those are gone now.
     if (node.condition === 'left') node.condition = 'awaited';
-    for (const { node: name, ...access } of unfencing) if (name === node.name) node.access = access;
+    node.access = salvageAccess(old.access ?? unfencing.find((record) => record.node === node.name) ?? NO_ACCESS);
   }
   const removed = unfencing.filter(({ node }) => !nodes.some(({ name }) => name === node));
   state.formerNodes = state.formerNodes.map((former) => ({
@@ -37,4 +40,10 @@ export function salvageNodes(state: ClusterState, { nodes = [], unfencing = [] }
     isFabricFenced:
       former.isFabricFenced || removed.some(({ node, phase }) => node === former.name && phase === 'cut-off'),
   }));
+}
+
+/** Any access that a disk records may have been revoked since. Older builds call a fabric-fenced node `cut-off`. */
+function salvageAccess({ phase, incarnation, unfencedMs }: StoredAccess): AccessRecord {
+  if (phase === 'fabric-fenced' || phase === 'cut-off') return { ...NO_ACCESS, phase: 'fabric-fenced' };
+  return unfencedMs === null ? NO_ACCESS : { ...NO_ACCESS, phase: 'unknown', incarnation, unfencedMs };
 }

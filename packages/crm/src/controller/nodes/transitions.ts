@@ -3,10 +3,10 @@
 import { assertNever } from '@nyx/foundation';
 import { endInstancesOn, noteNodeLeft, reprobeNode } from '../instances/node-events.ts';
 import { fenceRaceWeights } from '../instances/queries.ts';
-import { abandonUnfencing, isNodeFabricFenced, markAccessUnknown } from '../replica/unfencing.ts';
+import { isNodeFabricFenced, sendAccessEvent } from '../replica/unfencing.ts';
 import { withoutTransientOf } from '../state/agent-attributes.ts';
 import type { ClusterState, NodeRecord } from '../state/cluster-state.ts';
-import { endFencing, endFencingOfMember, fencingOperations, markUnsettled } from '../state/fencing-operation.ts';
+import { endFencing, endFencingOfMember, markUnsettled, sendFencingEvent } from '../state/fencing-operation.ts';
 import { type ConditionEvent, isMember, isOnline, nextCondition } from './node-machine.ts';
 
 /** These events have an effect even if the node is already in the condition that they lead to. */
@@ -34,7 +34,7 @@ function enter(state: ClusterState, node: NodeRecord): void {
     case 'joining':
       // The node reports these again once it has caught up.
       update(node, { diskError: null, networkFailure: null, networkFailedSinceMs: null, alertError: null });
-      abandonUnfencing(state, name);
+      sendAccessEvent(node, 'UNFENCING_ABANDONED');
       return endFencingOfMember(state, name);
     case 'online':
       update(node, { uncertain: false, hasMissedDeadline: false, lateFencingMs: 0 });
@@ -48,7 +48,7 @@ function enter(state: ClusterState, node: NodeRecord): void {
     case 'lost':
       return enterLost(state, node);
     case 'fenced':
-      abandonUnfencing(state, name);
+      sendAccessEvent(node, 'UNFENCING_ABANDONED');
       endInstancesOn(state, name, isNodeFabricFenced(state, name));
       node.fenceRequests = [];
       return enterGone(state, node);
@@ -85,17 +85,18 @@ function enterGone(state: ClusterState, node: NodeRecord): void {
 
 /** The node will never report the results of the fence agents that it was running, so those attempts count as failed. */
 function abandonFencingBy(state: ClusterState, node: string): void {
-  for (const operation of fencingOperations(state)) {
-    if (operation.by !== node) continue;
+  for (const target of state.nodes) {
+    const operation = target.fencing;
+    if (operation?.by !== node) continue;
     if (operation.phase === 'powering-on') {
       endFencing(state, operation.target);
       continue;
     }
     markUnsettled(state, operation, false);
-    operation.phase = 'retrying';
+    sendFencingEvent(operation, 'ATTEMPT_FAILED');
     operation.steps += 1;
     operation.by = null;
     operation.lastError = `${node} left the cluster while it was running the fence agent`;
-    markAccessUnknown(state, operation.target);
+    sendAccessEvent(target, 'FENCE_AGENT_LOST');
   }
 }

@@ -171,10 +171,10 @@ function accessModel(
 ): Pick<NodeModel, 'unfencedAt' | 'fabricFencedReason'> {
   if (!configuration.fencing.devices.some(({ unfence }) => unfence)) return {};
   if (accessDefinitionOf(configuration, name) === '') return { unfencedAt: 1 };
-  const { phase, unfencedMs = null } = accessRecord(state, name) ?? {};
+  const { phase, unfencedMs } = accessRecord(state, name);
   if (unfencedMs !== null) return { unfencedAt: Math.floor(unfencedMs / 1000) };
   // A fabric-fenced node must still be probed, or its resources could not be started elsewhere.
-  if (phase === 'cut-off') return { unfencedAt: 1 };
+  if (phase === 'fabric-fenced') return { unfencedAt: 1 };
   const fabricFencedReason = unfencingError(state, configuration, name);
   return fabricFencedReason === null ? {} : { unfencedAt: 1, fabricFencedReason };
 }

@@ -7,7 +7,7 @@ import { endInstancesOn, noteReboot } from '../instances/node-events.ts';
 import { expireOwnership } from '../instances/ownership.ts';
 import type { Summary } from '../messages.ts';
 import { isMember, isOnline } from '../nodes/node-machine.ts';
-import type { ClusterState } from '../state/cluster-state.ts';
+import { type ClusterState, findNode } from '../state/cluster-state.ts';
 import { abortPlan } from '../state/follow-ups.ts';
 import { trigger, writeEntry } from '../state/journal.ts';
 import { type Agreed, isMajority, nextComponent, votersOf } from '../sync/primary-component.ts';
@@ -24,7 +24,7 @@ import {
   nodeRecord,
   type Presence,
 } from './presence.ts';
-import { canBeFabricFenced, carryOverUnknownAccess, isNodeFabricFenced, markFabricFenced } from './unfencing.ts';
+import { canBeFabricFenced, carryOverUnknownAccess, isNodeFabricFenced, sendAccessEvent } from './unfencing.ts';
 
 export interface PartitionEntry {
   readonly agreement: Agreed;
@@ -124,7 +124,7 @@ function noteBoots(state: ClusterState, { present, summaries }: PartitionEntry):
     const node = nodeRecord(state, name, id);
     const { boot = null, featureLevel = null } = summaries.find((summary) => summary.name === name) ?? {};
     node.featureLevel = featureLevel;
-    carryOverUnknownAccess(state, name, incarnation, node.boot !== boot);
+    carryOverUnknownAccess(node, incarnation, node.boot !== boot);
     if (node.boot !== boot) noteReboot(state, name);
     node.boot = boot;
   }
@@ -191,7 +191,8 @@ export function becomePrimary(context: ApplyContext, members: readonly string[],
   context.consequences.push({ type: 'component-changed' });
   if (recoveries > 0) {
     // The nodes that are off now may have fabric-fenced these members earlier, and written to the shared disks since.
-    for (const name of members) if (canBeFabricFenced(configuration, name)) markFabricFenced(state, name);
+    for (const name of members)
+      if (canBeFabricFenced(configuration, name)) sendAccessEvent(findNode(state, name), 'FABRIC_FENCED');
     const event = { code: 'partition-allowed', parameters: { nodes: [...members] } } as const;
     trigger(state, writeEntry(state, context.writer, { ...event, data: { recovered: true } }));
   }

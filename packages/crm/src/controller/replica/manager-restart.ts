@@ -17,7 +17,7 @@ import { trigger, type Writer, writeEntry } from '../state/journal.ts';
 import { disproveFencing } from './fencing.ts';
 import { beginProbation } from './power-on.ts';
 import { determineDc, nodeRecord, noteFenced, type Presence } from './presence.ts';
-import { ACCESS_UNKNOWN, isNodeFabricFenced, markAccessUnknown } from './unfencing.ts';
+import { isNodeFabricFenced, sendAccessEvent } from './unfencing.ts';
 
 /** Marks a node as present but not caught up. Its resources count as possibly running until they are probed. */
 export function applyArrival(state: ClusterState, arrival: Presence): void {
@@ -82,6 +82,6 @@ export function beginFromDisk(state: ClusterState): void {
     // A host that is waiting to be powered on again keeps waiting.
     if (node.fencing?.phase !== 'powered-off') endFencing(state, node.name);
     node.fenceRequests = [];
-    markAccessUnknown(state, node.name, ACCESS_UNKNOWN);
+    sendAccessEvent(node, 'LOADED_FROM_DISK');
   }
 }

@@ -4,10 +4,11 @@
  * A host is powered on at most once until it has rejoined and stayed in the cluster. Otherwise a host that fails after
  * every boot would be power-cycled forever.
  */
+
 import type { Fencing } from '../fencing/fencing-messages.ts';
 import type { NodeRecord } from '../state/cluster-state.ts';
 import { findNode } from '../state/cluster-state.ts';
-import { endFencing, type FencingOperation, markUnsettled } from '../state/fencing-operation.ts';
+import { endFencing, type FencingOperation, markUnsettled, sendFencingEvent } from '../state/fencing-operation.ts';
 import { writeEntry } from '../state/journal.ts';
 import type { ApplyContext } from './context.ts';
 
@@ -44,7 +45,8 @@ export function schedulePowerOn(
     return;
   }
   const reason = isTest ? FAILOVER_TEST : operation.reason;
-  node.fencing = { ...operation, phase: 'powered-off', by: null, reason, steps: operation.steps + 1 };
+  node.fencing = { ...operation, reason, steps: operation.steps + 1 };
+  sendFencingEvent(node.fencing, 'POWER_ON_SCHEDULED');
 }
 
 const FAILOVER_TEST = 'failover test';
@@ -57,7 +59,7 @@ export function applyPowerOnStarted(context: ApplyContext, step: Fencing, operat
     ({ id, targets }) => id === step.device && (targets as readonly string[]).includes(step.target),
   );
   if (node?.condition !== 'fenced' || !isConfigured || step.by === null) return endFencing(state, step.target);
-  operation.phase = 'powering-on';
+  sendFencingEvent(operation, 'POWER_ON_STARTED');
   operation.action = 'on';
   operation.by = step.by;
   // A failover test is no sign of a faulty host, so it does not use up the host's one automatic power-on.
@@ -80,7 +82,7 @@ export function applyPowerOnEnded(context: ApplyContext, step: Fencing, operatio
     });
   }
   if (operation?.phase !== 'powering-on') return;
-  operation.phase = 'ended';
+  sendFencingEvent(operation, 'POWER_ON_ENDED');
   if (step.mayTakeEffect) markUnsettled(state, operation, true);
   endFencing(state, target);
 }

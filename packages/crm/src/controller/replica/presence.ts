@@ -6,6 +6,7 @@
 
 import { mayRunOn } from '../instances/queries.ts';
 import type { AbsentNode, MessageOf, Summary } from '../messages.ts';
+import { NO_ACCESS } from '../nodes/access-region.ts';
 import {
   type ConditionEvent,
   hasDeadline,
@@ -17,7 +18,7 @@ import { sendNodeEvent } from '../nodes/transitions.ts';
 import { type ClusterState, findNode, type NodeRecord } from '../state/cluster-state.ts';
 import { type EntryDraft, trigger, type Writer, writeEntry } from '../state/journal.ts';
 import type { ApplyContext } from './context.ts';
-import { markFabricFenced } from './unfencing.ts';
+import { sendAccessEvent } from './unfencing.ts';
 
 export interface Presence {
   readonly name: string;
@@ -46,7 +47,7 @@ export function nodeRecord(state: ClusterState, name: string, id: number): NodeR
     hasMissedDeadline: false,
     fencing: null,
     fenceRequests: [],
-    access: null,
+    access: NO_ACCESS,
     fencedIncarnation: null,
     fencedBy: null,
     lateFencingMs: 0,
@@ -57,7 +58,8 @@ export function nodeRecord(state: ClusterState, name: string, id: number): NodeR
   };
   state.nodes.push(record);
   state.nodes.sort((left, right) => left.id - right.id);
-  if (state.formerNodes.some((former) => former.name === name && former.isFabricFenced)) markFabricFenced(state, name);
+  if (state.formerNodes.some((former) => former.name === name && former.isFabricFenced))
+    sendAccessEvent(record, 'FABRIC_FENCED');
   return record;
 }
 

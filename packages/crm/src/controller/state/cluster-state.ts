@@ -13,6 +13,7 @@ import type { UserCredentials } from '../../contract/users.ts';
 import type { AgentRecommendations, ReplicatedCopy } from '../../ports.ts';
 import type { Instance } from '../instances/instance.ts';
 import type { FollowUp, NotificationProgress } from '../messages.ts';
+import type { AccessRecord } from '../nodes/access-region.ts';
 import type { NodeCondition } from '../nodes/node-machine.ts';
 import type { StoredEntry } from '../reporting/catalog.ts';
 import type { CommandSummary } from '../reporting/command-events.ts';
@@ -105,7 +106,7 @@ export interface Proposal {
 export interface NodeRecord {
   readonly name: string;
   readonly id: number;
-  /** The state of its machine in `nodes/node-machine.ts`. */
+  /** The membership region of its machine in `nodes/node-machine.ts`. */
   condition: NodeCondition;
   incarnation: number | null;
   /** The order in which the node caught up. The node with the lowest rank is the DC. 0 while it is not caught up. */
@@ -135,7 +136,7 @@ export interface NodeRecord {
   fencing: FencingOperation | null;
   /** The operators' requests to fence its current incarnation, oldest first. */
   fenceRequests: RequestedFencing[];
-  access: UnfencingRecord | null;
+  access: AccessRecord;
   /** The incarnation that was last fenced. */
   fencedIncarnation: number | null;
   /** The device that reported that fencing. */
@@ -155,24 +156,6 @@ export interface NodeRecord {
   /** The holdings of each side when the node was lost, for the tie-break; see `holdings` and `fencing/delay.ts`. */
   heldAtLoss: number;
   othersHeldAtLoss: number;
-}
-
-/**
- * The unfencing state of a node, for fabric fence devices (those with `unfence`).
- *
- * - `cut-off`: the node was fabric-fenced. Whatever its current incarnation, its old resources may still be running.
- * - `running`, `failed`, `done`: the state of its latest unfencing, which applies only to that incarnation.
- */
-export interface UnfencingRecord {
-  readonly incarnation: number | null;
-  readonly phase: 'cut-off' | 'running' | 'failed' | 'done';
-  readonly attempt: number;
-  /** The devices' definition, from `definitionOf`. If it changes, the node is unfenced again. */
-  readonly definition: string;
-  /** The wall-clock time of the last unfencing, or null if the node has no access. */
-  readonly unfencedMs: number | null;
-  /** The agent's error message, if the last finished attempt failed. */
-  readonly trouble: string | null;
 }
 
 /** The health of a fence device, with the durations of up to {@link OFF_DURATIONS_MAX} recent successful fencings. */

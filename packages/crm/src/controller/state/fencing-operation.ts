@@ -1,15 +1,6 @@
 /** The replicated record of a fencing operation. A node is the target of at most one. `replica/fencing.ts` changes it. */
-import { isMember, type NodeCondition } from '../nodes/node-machine.ts';
-
-/** The phases in which the target still has to be fenced. */
-export type PendingPhase = 'delayed' | 'running' | 'retrying' | 'no-device';
-
-/**
- * - `powered-off`: Nyx has powered the target off, and powers it on again after the takeover.
- * - `powering-on`: the fence agent is powering it on.
- * - `ended`: the operation has nothing more to do. The record is kept until its last order is settled.
- */
-export type FencingPhase = PendingPhase | 'powered-off' | 'powering-on' | 'ended';
+import { type FencingPhase, type FencingPhaseEvent, PENDING_PHASES } from '../nodes/fencing-region.ts';
+import { isMember, type NodeCondition, nextFencingPhase } from '../nodes/node-machine.ts';
 
 /** An order that may have reached the fence device, whose outcome is unknown. It can still switch the target's power. */
 export interface UnsettledOrder {
@@ -28,7 +19,8 @@ export interface FencingOperation {
   steps: number;
   readonly target: string;
   incarnation: number | null;
-  phase: FencingPhase;
+  /** Only {@link sendFencingEvent} changes it. */
+  readonly phase: FencingPhase;
   attempt: number;
   device: string | null;
   agent: string | null;
@@ -82,12 +74,10 @@ export const fencingOperations = ({ nodes }: FencingState): readonly FencingOper
     .filter((operation) => operation !== null)
     .sort((left, right) => left.id - right.id);
 
-export type PendingFencing = FencingOperation & { readonly phase: PendingPhase };
-
-const PENDING: readonly FencingPhase[] = ['delayed', 'running', 'retrying', 'no-device'] satisfies PendingPhase[];
+export type PendingFencing = FencingOperation & { readonly phase: (typeof PENDING_PHASES)[number] };
 
 export const isPending = (operation: FencingOperation): operation is PendingFencing =>
-  PENDING.includes(operation.phase);
+  PENDING_PHASES.some((phase) => phase === operation.phase);
 
 /** The operations whose targets still have to be fenced. */
 export const pendingFencing = (state: FencingState): readonly PendingFencing[] =>
@@ -122,6 +112,10 @@ export function mayFenceNow(state: FencingState, runner: string, target: string)
   return !members.includes(target) || members.every((name) => name === target || !isUnderFencingOrder(state, name));
 }
 
+/** Applies an event to the fencing region of the target's machine. Returns the resulting phase. */
+export const sendFencingEvent = (operation: FencingOperation, event: FencingPhaseEvent): FencingPhase =>
+  Object.assign(operation, { phase: nextFencingPhase(operation.phase, event) }).phase;
+
 /** Records that the operation's latest order may still take effect. */
 export function markUnsettled(state: FencingState, operation: FencingOperation, hasAgentEnded: boolean): void {
   if (!operation.switchesPower) return;
@@ -135,7 +129,7 @@ export function endFencing(state: FencingState, target: string): void {
   if (!node?.fencing) return;
   const operation = node.fencing;
   if (operation.phase === 'running' || operation.phase === 'powering-on') markUnsettled(state, operation, false);
-  operation.phase = 'ended';
+  sendFencingEvent(operation, 'FENCING_ENDED');
   operation.by = null;
   operation.steps += 1;
   if (!operation.unsettled) node.fencing = null;

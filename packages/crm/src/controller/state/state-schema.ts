@@ -13,6 +13,8 @@ import { Described } from '../agent-messages.ts';
 import { INSTANCE_STATES } from '../instances/instance-machine.ts';
 import { Nullable, OneOf } from '../message-parts.ts';
 import { Dispatch, MESSAGE_SCHEMAS, Observed, Summary } from '../messages.ts';
+import { ACCESS_PHASES } from '../nodes/access-region.ts';
+import { FENCING_PHASES } from '../nodes/fencing-region.ts';
 import { NODE_CONDITIONS } from '../nodes/node-machine.ts';
 import type { CommandSummary } from '../reporting/command-events.ts';
 import type { ClusterState } from './cluster-state.ts';
@@ -126,7 +128,7 @@ const FencingOperation = Fields({
   incarnation: NumOrNull,
   id: Num,
   steps: Num,
-  phase: OneOf('delayed', 'running', 'retrying', 'no-device', 'powered-off', 'powering-on', 'ended'),
+  phase: OneOf(...FENCING_PHASES),
   switchesPower: Flag,
   lateResponseMs: Num,
   unsettled: Nullable(Fields({ action: OneOf('off', 'on'), device: TextOrNull, hasAgentEnded: Flag, revision: Num })),
@@ -143,13 +145,13 @@ const FencingOperation = Fields({
   startedSeq: NumOrNull,
 });
 
-const UnfencingRecord = Fields({
+const AccessRecord = Fields({
   incarnation: NumOrNull,
-  phase: OneOf('cut-off', 'running', 'failed', 'done'),
+  phase: OneOf(...ACCESS_PHASES),
   attempt: Num,
-  definition: Text,
+  definition: TextOrNull,
   unfencedMs: NumOrNull,
-  trouble: TextOrNull,
+  failure: TextOrNull,
 });
 
 const NodeRecord = Fields({
@@ -169,7 +171,7 @@ const NodeRecord = Fields({
   hasMissedDeadline: Flag,
   fencing: Nullable(FencingOperation),
   fenceRequests: List(Fields({ seq: Num, reason: Text, isFailoverTest: Flag })),
-  access: Nullable(UnfencingRecord),
+  access: AccessRecord,
   fencedIncarnation: NumOrNull,
   fencedBy: TextOrNull,
   lateFencingMs: Num,

@@ -1,0 +1,8 @@
+description: After all managers restart, a node is unfenced although its resources may have been taken over.
+caught-by: --script packages/simulator/test/clusters/fabric-fencing-forgotten-after-restart.txt
+edits:
+  - file: packages/crm/src/controller/nodes/access-region.ts
+    find: |
+      FENCE_AGENT_LOST: '#unverified', LOADED_FROM_DISK: '#unknown'
+    replace: |
+      FENCE_AGENT_LOST: '#unverified', LOADED_FROM_DISK: '#unverified'
