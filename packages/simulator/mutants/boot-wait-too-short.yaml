@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/one-node-boots-slowly.txt
 edits:
   - file: packages/crm/src/controller/planning/absence-watch.ts
     find: |
-      awaited: 60_000
+      pending: 60_000
     replace: |
-      awaited: 6_000
+      pending: 6_000

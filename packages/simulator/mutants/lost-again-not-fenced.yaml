@@ -5,4 +5,4 @@ edits:
     find: |
       (operation && isPending(operation))) return
     replace: |
-      (operation && isPending(operation)) || findNode(view.state, target)?.fencedIncarnation) return
+      (operation && isPending(operation)) || findNode(view.state, target)?.lastFenced) return

@@ -3,5 +3,5 @@ caught-by: --script packages/simulator/test/clusters/device-reports-running-host
 edits:
   - file: packages/crm/src/controller/replica/device-checks.ts
     find: |
-      if (device.callsOff?.length) setReportedOff(device, id, device.callsOff.filter(remains));
+      if (device.misreportedNodes?.length) setReportedOff(device, id, device.misreportedNodes.filter(remains));
     replace: ''

@@ -41,14 +41,7 @@ const PATTERNS = RETIRED_TERMS.map(
 const EXEMPT = /^(?:test\/tidy\/rules(?:\/retired-terms|\.test)\.ts|docs\/guides\/upgrade\.md)$/;
 
 /** Fields of the state on disk. Renaming one needs a conversion in `controller/state/salvage.ts`. */
-const STORED_FIELDS: ReadonlySet<string> = new Set([
-  'asker',
-  'founding',
-  'isolatesFirst',
-  'lastRehearsal',
-  'trouble',
-  'troubles',
-]);
+const STORED_FIELDS: ReadonlySet<string> = new Set(['asker', 'founding', 'isolatesFirst', 'lastRehearsal', 'troubles']);
 
 interface Text {
   readonly text: string;

@@ -113,7 +113,10 @@ it.each([
   localWork.report(answer, replica, new Controller(), 0, effects);
   const [reported] = effects.send;
   assert(reported?.type === 'fencing', 'the result is sent to the other nodes');
-  Object.assign(findNode(replica.state, 'beta') ?? {}, { fencing: null, fencedIncarnation: fenced });
+  Object.assign(findNode(replica.state, 'beta') ?? {}, {
+    fencing: null,
+    lastFenced: { incarnation: fenced, device: null },
+  });
   applyFencing(replica.context({ name: 'alpha', epochMs: 0 }), reported);
   expect(replica.state.devices['power-beta']?.state).toBe(state);
 });

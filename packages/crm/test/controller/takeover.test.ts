@@ -17,10 +17,10 @@ test.each([
   const state = settledState();
   state.devices.outlet = {
     state: 'failing',
-    trouble: 'it is silent',
+    failure: 'it is silent',
     offDurationsMs: [],
     checkDurationsMs: [],
-    disproof: null,
+    distrustReason: null,
   };
   const view = { state, configuration: reading.configuration, schedule, epochMs: 0, quorate: true };
   const model = clusterModel(view);

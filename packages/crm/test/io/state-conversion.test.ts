@@ -61,10 +61,10 @@ it('shows the text of the events and of a pending change that an older build sto
 it('assumes that every node may run resources until it is probed, even a node that leaves gracefully', () => {
   const reading = readDocument(converted.document, '');
   assert(reading.ok, 'the configuration is valid');
-  expect(converted.nodes.map(({ condition }) => condition)).toEqual(['joining', 'joining', 'awaited']);
+  expect(converted.nodes.map(({ condition }) => condition)).toEqual(['joining', 'joining', 'pending']);
   for (const node of converted.nodes) {
     expect(mayRunSomething(converted, reading.configuration, node.name)).toBe(true);
-    expect(conditionAfter(node, { name: node.name, state: 'left', incarnation: node.incarnation })).toBe('awaited');
+    expect(conditionAfter(node, { name: node.name, state: 'left', incarnation: node.incarnation })).toBe('pending');
   }
 });
 
@@ -111,5 +111,20 @@ it('keeps nodes fabric-fenced, in the state of an older build and in an inconsis
   const { state } = recover(logOf({ ...OLD, unfencing, formerNodes: [{ name: 'node-4', id: 4 }] }));
   expect(state.nodes.map(({ access }) => access.phase)).toEqual(['unknown', 'fabric-fenced', 'not-unfenced']);
   expect(state.formerNodes).toEqual([{ name: 'node-4', id: 4, isFabricFenced: true }]);
+  expect(recover(logOf({ ...state, dc: 'node-9' })).state).toEqual(state);
+});
+
+it('keeps the evidence about fencing that an older build stored under other names', () => {
+  const device = { state: 'failing', offDurationsMs: [] };
+  const devices = { bmc: { ...device, trouble: 'timeout', disproof: 'wrong status', callsOff: ['node-1'] } };
+  const nodes = OLD.nodes.map((node) => ({ ...node, condition: 'awaited', fencedIncarnation: 7, fencedBy: 'bmc' }));
+  const { state } = recover(logOf({ ...OLD, devices, nodes }));
+  expect(state.devices.bmc).toEqual({
+    ...device,
+    failure: 'timeout',
+    distrustReason: 'wrong status',
+    misreportedNodes: ['node-1'],
+  });
+  expect(state.nodes[0]).toMatchObject({ condition: 'pending', lastFenced: { incarnation: 7, device: 'bmc' } });
   expect(recover(logOf({ ...state, dc: 'node-9' })).state).toEqual(state);
 });

@@ -51,7 +51,7 @@ it('a fabric-fenced node that kept running is unfenced on its return without dis
   cluster.settle();
   expect(unfencings(cluster)).toHaveLength(3);
   cluster.expectService('node-1');
-  expect(cluster.core('node-1').state.devices.reservation?.disproof ?? null).toBeNull();
+  expect(cluster.core('node-1').state.devices.reservation?.distrustReason ?? null).toBeNull();
 });
 
 it('a node that was unfenced and is lost again is fenced again', () => {

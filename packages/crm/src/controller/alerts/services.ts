@@ -122,18 +122,18 @@ function unreachableAddressOutage(
   { primitive }: PlacedPrimitive,
   node: string,
 ): ServiceHealth | null {
-  const { networkFailure = null, networkFailedSinceMs = null } = findNode(state, node) ?? {};
-  if (networkFailedSinceMs === null || !isUnreachableForClients(state.agentAttributes, node)) return null;
+  const networkFailure = findNode(state, node)?.networkFailure;
+  if (!networkFailure || !isUnreachableForClients(state.agentAttributes, node)) return null;
   if (floatingAddresses(configuration, [primitive.id]).length === 0) return null;
   const causeSeq = state.journal.findLast((entry) => entry.kind === 'network' && entry.node === node)?.seq ?? null;
-  const cause: OutageCause = { type: 'unreachable', node, reason: networkFailure ?? '' };
+  const cause: OutageCause = { type: 'unreachable', node, reason: networkFailure.reason };
   return {
     is: 'away',
     node,
     causeSeq,
     isSudden: true,
     isUncertain: false,
-    lastUpAgoMs: epochMs - networkFailedSinceMs,
+    lastUpAgoMs: epochMs - networkFailure.sinceMs,
     cause,
   };
 }

@@ -101,7 +101,7 @@ function obstacleTo({ state, configuration }: TakeoverView, node: string): strin
   const devices = devicesFor(configuration, node).filter((device) => !levelDefect(configuration, device));
   if (devices.length === 0) return `no usable fence device is configured for ${node}`;
   const isBroken = (id: string): boolean =>
-    state.devices[id]?.state === 'failing' || state.devices[id]?.disproof != null;
+    state.devices[id]?.state === 'failing' || state.devices[id]?.distrustReason != null;
   // Every device of a fencing level must work, for example both outlets of a host with two power supplies.
   const broken = devices.map((device) => fencingLevelOf(configuration, device).find(({ id }) => isBroken(id))?.id);
   return broken.every((id) => id !== undefined)

@@ -28,7 +28,7 @@ export function unavailability(state: ClusterState, node: NodeRecord): Unavailab
       return condition;
     case 'fenced':
       return isNodeFabricFenced(state, name) ? 'fabric-fenced' : 'fenced';
-    case 'awaited':
+    case 'pending':
     case 'never-seen':
       return 'not-joined';
   }

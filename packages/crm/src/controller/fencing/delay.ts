@@ -266,8 +266,7 @@ export function firstAttempt(
   const times = fencingTimesOf(state, configuration, { self: self.name, peer: target }, view.detectionSkewMs);
   // Without a usable device this node cannot race, and the operator should learn that without waiting for a turn.
   const twoNode = configuration.quorum.twoNode && times.ofPeer.ms > 0;
-  const held = { selfHeld: node.othersHeldAtLoss, peerHeld: node.heldAtLoss };
-  const tie = { twoNode, selfId: self.id, peerId: node.id, selfImpaired: view.selfImpaired, ...held };
+  const tie = { twoNode, selfId: self.id, peerId: node.id, selfImpaired: view.selfImpaired, ...node.heldAtLoss };
   const isHolderInDoubt = view.agreedHolder !== (holdsMore(tie) ? self.name : target);
   const ofTurn = withDelayOfDevice(fencingDelay({ ...tie, isHolderInDoubt }, times), configuration, target);
   const silentMs = view.silentMs(target);

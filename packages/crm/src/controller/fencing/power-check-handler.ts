@@ -86,7 +86,7 @@ export class PowerCheckHandler {
     }
     this.#due.delete(pending.key);
     const { device, target, uses } = query;
-    const isDistrusted = state.devices[device]?.callsOff?.includes(target) ?? false;
+    const isDistrusted = state.devices[device]?.misreportedNodes?.includes(target) ?? false;
     const isChange =
       powerStatus === 'off' ? !isDistrusted : uses.some((use) => needsStatusCheck(state.devices[use.device], target));
     if (powerStatus !== null && isChange)

@@ -58,7 +58,7 @@ export class PowerStatusHandler {
     if (incarnation === null || this.#queries.get(target)?.incarnation === incarnation) return;
     if (this.#mayPowerOn({ state, configuration, nowMs }, target)) return;
     const levels = powerLevels(configuration, target).flatMap(({ device, level }) => {
-      if ((state.devices[device]?.disproof ?? null) !== null) return [];
+      if ((state.devices[device]?.distrustReason ?? null) !== null) return [];
       if (level[0] && levelDefect(configuration, level[0])) return [];
       const uses = level.map((each) => useOf(configuration, each, target));
       return [{ device, uses: uses.map((use) => ({ ...use, timeoutMs: Math.min(use.timeoutMs, QUERY_TIMEOUT_MS) })) }];

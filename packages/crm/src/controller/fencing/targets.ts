@@ -81,9 +81,9 @@ export function chooseDevice(view: TargetView, target: string, attempt: number):
   const problemOf = (device: FenceDevice): string | null => {
     const defect = levelDefect(view.configuration, device);
     if (defect) return defect.problem;
-    const { disproof = null, callsOff = [] } = view.state.devices[device.id] ?? {};
-    if (disproof !== null)
-      return `${disproof}, so the device is not trusted${callsOff.length > 0 ? '' : ' until you run nyxctl cleanup'}`;
+    const { distrustReason = null, misreportedNodes = [] } = view.state.devices[device.id] ?? {};
+    if (distrustReason !== null)
+      return `${distrustReason}, so the device is not trusted${misreportedNodes.length > 0 ? '' : ' until you run nyxctl cleanup'}`;
     return isFabricDevice(view.configuration, device.id) && mayUnfenceItself(view.state, target)
       ? `${device.id} cannot be used: ${target} was lost while being unfenced, and that unfencing could still restore its access`
       : null;

@@ -15,7 +15,7 @@ export const NODE_CONDITIONS = [
   'online',
   'leaving',
   'manager-gone',
-  'awaited',
+  'pending',
   'lost',
   'fenced',
   'left',
@@ -51,7 +51,7 @@ const membershipRegion = {
       initial: 'joining',
       on: {
         MANAGER_EXITED: '#manager-gone',
-        NOT_SEEN_YET: '#awaited',
+        NOT_SEEN_YET: '#pending',
         UNREACHABLE: '#lost',
         SHUT_DOWN: '#left',
         REPORTED_FENCED: '#fenced',
@@ -69,8 +69,8 @@ const membershipRegion = {
           description: 'Its ring responds but its manager is down. Its resources keep running and are not taken over.',
           on: UNTIL_DEADLINE,
         },
-        awaited: {
-          id: 'awaited',
+        pending: {
+          id: 'pending',
           description: 'Not seen since the members restarted. It may still be booting, so it is not fenced yet.',
           on: UNTIL_DEADLINE,
         },
@@ -82,7 +82,7 @@ const membershipRegion = {
     },
     gone: {
       initial: 'fenced',
-      on: { RECORD_OUTDATED: '#awaited' },
+      on: { RECORD_OUTDATED: '#pending' },
       states: {
         fenced: { id: 'fenced', description: 'Its resources count as stopped.' },
         left: { id: 'left', description: 'Shut down gracefully. Only its unmanaged resources may still be running.' },

@@ -5,7 +5,7 @@ import { endInstancesOn, noteNodeLeft, reprobeNode } from '../instances/node-eve
 import { fenceRaceWeights } from '../instances/queries.ts';
 import { isNodeFabricFenced, sendAccessEvent } from '../replica/unfencing.ts';
 import { withoutTransientOf } from '../state/agent-attributes.ts';
-import type { ClusterState, NodeRecord } from '../state/cluster-state.ts';
+import { type ClusterState, isIncarnationFenced, type NodeRecord } from '../state/cluster-state.ts';
 import { endFencing, endFencingOfMember, markUnsettled, sendFencingEvent } from '../state/fencing-operation.ts';
 import { type ConditionEvent, isMember, isOnline, nextCondition } from './node-machine.ts';
 
@@ -33,7 +33,7 @@ function enter(state: ClusterState, node: NodeRecord): void {
   switch (condition) {
     case 'joining':
       // The node reports these again once it has caught up.
-      update(node, { diskError: null, networkFailure: null, networkFailedSinceMs: null, alertError: null });
+      update(node, { diskError: null, networkFailure: null, alertError: null });
       sendAccessEvent(node, 'UNFENCING_ABANDONED');
       return endFencingOfMember(state, name);
     case 'online':
@@ -42,7 +42,7 @@ function enter(state: ClusterState, node: NodeRecord): void {
       node.memberSince = state.lastRank;
       reprobeNode(state, name);
       return endFencingOfMember(state, name);
-    case 'awaited':
+    case 'pending':
       node.uncertain = true;
       return;
     case 'lost':
@@ -70,11 +70,11 @@ function update(node: NodeRecord, fields: Partial<NodeRecord>): void {
 
 function enterLost(state: ClusterState, node: NodeRecord): void {
   const held = fenceRaceWeights(state);
-  node.heldAtLoss = held.get(node.name) ?? 0;
-  node.othersHeldAtLoss = state.nodes.filter(isOnline).reduce((sum, { name }) => sum + (held.get(name) ?? 0), 0);
+  const selfHeld = state.nodes.filter(isOnline).reduce((sum, { name }) => sum + (held.get(name) ?? 0), 0);
+  node.heldAtLoss = { selfHeld, peerHeld: held.get(node.name) ?? 0 };
   node.uncertain = true;
   // The result of fencing can be delivered before the loss of the node.
-  if (node.incarnation !== null && node.fencedIncarnation === node.incarnation) sendNodeEvent(state, node, 'FENCED');
+  if (isIncarnationFenced(node, node.incarnation)) sendNodeEvent(state, node, 'FENCED');
 }
 
 function enterGone(state: ClusterState, node: NodeRecord): void {

@@ -15,7 +15,7 @@ const TIMER_PREFIX = 'absence/';
  * The ring restarts a manager within seconds. Hosts that are powered on together can finish booting more than 30 s
  * apart. A member that is catching up waits for its disk and for agents that its previous manager started.
  */
-const ABSENCE_TIMEOUT_MS = { 'manager-gone': 45_000, awaited: 60_000, joining: 120_000 } as const;
+const ABSENCE_TIMEOUT_MS = { 'manager-gone': 45_000, pending: 60_000, joining: 120_000 } as const;
 
 type Absence = keyof typeof ABSENCE_TIMEOUT_MS;
 

@@ -122,7 +122,7 @@ function presenceOf(state: ClusterState, node: NodeRecord): NodeModel['presence'
       return 'member';
     case 'joining':
     case 'manager-gone':
-    case 'awaited':
+    case 'pending':
       return 'joining';
     case 'lost':
       return 'lost';

@@ -96,7 +96,7 @@ function limitedRoleOn(
 
 const ABSENCE_TEXT: Partial<Record<NodeCondition, string>> = {
   left: 'which left the cluster without stopping the resource, because stopping it was not allowed. The resource starts when that node rejoins. If that node is powered off, run: nyxctl recover',
-  awaited: 'which still has time to rejoin',
+  pending: 'which still has time to rejoin',
   'manager-gone': 'where the cluster manager is not running',
 };
 

@@ -14,10 +14,10 @@ export function deviceRecord(state: ClusterState, device: string): DeviceRecord 
   if (known) return known;
   const made: DeviceRecord = {
     state: 'unknown',
-    trouble: null,
+    failure: null,
     offDurationsMs: [],
     checkDurationsMs: [],
-    disproof: null,
+    distrustReason: null,
   };
   state.devices[device] = made;
   return made;
@@ -25,7 +25,7 @@ export function deviceRecord(state: ClusterState, device: string): DeviceRecord 
 
 /** Whether the device is distrusted, or has failed a test, in a way that a correct status for `target` would clear. */
 export const needsStatusCheck = (device: DeviceRecord | undefined, target: string): boolean =>
-  [...(device?.callsOff ?? []), ...(device?.failedTestFor ?? [])].includes(target);
+  [...(device?.misreportedNodes ?? []), ...(device?.failedTestFor ?? [])].includes(target);
 
 /** Whether the device is queried for the target's power status after each check. */
 const isQueriedFor = (configuration: ClusterConfiguration | null, device: string, target: string): boolean =>
@@ -35,13 +35,13 @@ const isQueriedFor = (configuration: ClusterConfiguration | null, device: string
 function setDeviceError(device: DeviceRecord, error: string | null): void {
   if (device.failsDespiteChecks) return;
   device.state = error === null ? 'working' : 'failing';
-  device.trouble = error;
+  device.failure = error;
 }
 
 function setReportedOff(device: DeviceRecord, id: string, targets: readonly string[]): void {
-  device.callsOff = targets;
+  device.misreportedNodes = targets;
   const reports = targets.map((target) => `${target} as off while ${target} is running`);
-  device.disproof = reports.length === 0 ? null : `${id} reports ${reports.join(', and ')}`;
+  device.distrustReason = reports.length === 0 ? null : `${id} reports ${reports.join(', and ')}`;
 }
 
 /** Records the result of a device check. A successful check does not clear a failed test, which covers more. */
@@ -83,17 +83,17 @@ export function applyPowerChecked(context: ApplyContext, check: MessageOf<'power
     context.consequences.push({ type: 'called-off', node: target, device: check.device });
   if (check.powerStatus !== 'runs') return;
   const device = deviceRecord(state, check.device);
-  const callsOff = device.callsOff ?? [];
+  const misreportedNodes = device.misreportedNodes ?? [];
   // This device once reported a successful fencing of a node that kept running. A status reply must not clear that;
   // only `nyxctl cleanup` does.
-  if (device.disproof !== null && callsOff.length === 0) return;
-  if (!callsOff.includes(target)) setReportedOff(device, check.device, [...callsOff, target]);
+  if (device.distrustReason !== null && misreportedNodes.length === 0) return;
+  if (!misreportedNodes.includes(target)) setReportedOff(device, check.device, [...misreportedNodes, target]);
 }
 
 function noteReportedOn({ state, configuration }: ApplyContext, id: string, target: string): void {
   const device = deviceRecord(state, id);
   const remains = (name: string): boolean => name !== target && isQueriedFor(configuration, id, name);
-  if (device.callsOff?.length) setReportedOff(device, id, device.callsOff.filter(remains));
+  if (device.misreportedNodes?.length) setReportedOff(device, id, device.misreportedNodes.filter(remains));
   if (!device.failedTestFor?.includes(target)) return;
   device.failedTestFor = device.failedTestFor.filter(remains);
   if (device.failedTestFor.length === 0) setDeviceError(device, null);
@@ -108,11 +108,11 @@ export function trustDevicesAgain(state: ClusterState, configuration: ClusterCon
   const members = state.nodes.filter(isOnline).map(({ name }) => name);
   for (const [id, device] of Object.entries(state.devices)) {
     const isQueried = (target: string): boolean => members.includes(target) && isQueriedFor(configuration, id, target);
-    setReportedOff(device, id, device.callsOff?.filter(isQueried) ?? []);
+    setReportedOff(device, id, device.misreportedNodes?.filter(isQueried) ?? []);
     if (!device.failsDespiteChecks && !device.failedTestFor?.length) continue;
     device.failsDespiteChecks = false;
     device.failedTestFor = [];
     device.state = 'unknown';
-    device.trouble = null;
+    device.failure = null;
   }
 }

@@ -11,12 +11,12 @@ import { mayRun } from '../instances/queries.ts';
 import { sendNodeEvent } from '../nodes/transitions.ts';
 import { withoutTransientOf } from '../state/agent-attributes.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
-import { findNode } from '../state/cluster-state.ts';
+import { findNode, isIncarnationFenced } from '../state/cluster-state.ts';
 import { endFencing } from '../state/fencing-operation.ts';
 import { trigger, type Writer, writeEntry } from '../state/journal.ts';
 import { disproveFencing } from './fencing.ts';
 import { beginProbation } from './power-on.ts';
-import { determineDc, nodeRecord, noteFenced, type Presence } from './presence.ts';
+import { determineDc, nodeRecord, type Presence } from './presence.ts';
 import { isNodeFabricFenced, sendAccessEvent } from './unfencing.ts';
 
 /** Marks a node as present but not caught up. Its resources count as possibly running until they are probed. */
@@ -43,8 +43,8 @@ export function applyCaughtUp(state: ClusterState, name: string, writer: Writer)
   if (node?.condition !== 'joining') return;
   // Other messages of a fenced node can be delivered after the fencing result. A `caught-up` message for this epoch
   // cannot, so it proves that the fenced incarnation is still running.
-  if (node.incarnation !== null && node.fencedIncarnation === node.incarnation) {
-    if (isNodeFabricFenced(state, name)) noteFenced(node, null, null);
+  if (isIncarnationFenced(node, node.incarnation)) {
+    if (isNodeFabricFenced(state, name)) node.lastFenced = null;
     else disproveFencing(state, node, writer);
   }
   sendNodeEvent(state, node, 'CAUGHT_UP');

@@ -51,14 +51,13 @@ const FAILED_BEFORE_MS = 5000;
 
 /** Records a network failure or recovery. A recovery clears the node's resource failures from during the outage. */
 function noteNetworkState({ state, writer }: ApplyContext, node: NodeRecord, failure: string | null): void {
-  const sinceMs = node.networkFailedSinceMs;
+  const sinceMs = node.networkFailure?.sinceMs ?? writer.epochMs;
   const wasBroken = node.networkFailure !== null;
-  node.networkFailure = failure;
-  node.networkFailedSinceMs = failure === null ? null : (sinceMs ?? writer.epochMs);
+  node.networkFailure = failure === null ? null : { reason: failure, sinceMs };
   if (wasBroken === (failure !== null)) return;
   const log = (event: ClusterEvent): void => trigger(state, writeEntry(state, writer, { ...event, node: node.name }));
   if (failure !== null) return log({ code: 'network-failed', parameters: { node: node.name, reason: failure } });
-  const since = isoTime((sinceMs ?? 0) - FAILED_BEFORE_MS);
+  const since = isoTime(sinceMs - FAILED_BEFORE_MS);
   const failed = listFailures(state).filter((failure) => failure.node === node.name && failure.at >= since);
   const resources = [...new Set(failed.map(({ resource }) => resource))];
   for (const resource of resources) clearFailures(instanceRecord(state, { resource, node: node.name }));

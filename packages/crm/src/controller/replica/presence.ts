@@ -39,7 +39,6 @@ export function nodeRecord(state: ClusterState, name: string, id: number): NodeR
     conditionSeq: null,
     diskError: null,
     networkFailure: null,
-    networkFailedSinceMs: null,
     alertError: null,
     boot: null,
     featureLevel: null,
@@ -48,13 +47,11 @@ export function nodeRecord(state: ClusterState, name: string, id: number): NodeR
     fencing: null,
     fenceRequests: [],
     access: NO_ACCESS,
-    fencedIncarnation: null,
-    fencedBy: null,
+    lastFenced: null,
     lateFencingMs: 0,
     backByMs: 0,
     uncertain: false,
-    heldAtLoss: 0,
-    othersHeldAtLoss: 0,
+    heldAtLoss: { selfHeld: 0, peerHeld: 0 },
   };
   state.nodes.push(record);
   state.nodes.sort((left, right) => left.id - right.id);
@@ -95,15 +92,9 @@ export function applyAbsence(state: ClusterState, absent: Summary['absent'], pre
     const event = eventOf(node, report);
     if (!sendNodeEvent(state, node, event)) continue;
     changed = true;
-    if (event === 'REPORTED_FENCED') noteFenced(node, node.incarnation, null);
+    if (event === 'REPORTED_FENCED') node.lastFenced = { incarnation: node.incarnation, device: null };
   }
   return changed;
-}
-
-/** Records which incarnation of the node was fenced, and by which device, if any. Two `null`s clear the record. */
-export function noteFenced(node: NodeRecord, incarnation: number | null, device: string | null): void {
-  node.fencedIncarnation = incarnation;
-  node.fencedBy = device;
 }
 
 /**
@@ -112,7 +103,7 @@ export function noteFenced(node: NodeRecord, incarnation: number | null, device:
  */
 export function invalidateDepartures(state: ClusterState, names: readonly string[]): void {
   for (const node of state.nodes) {
-    if (names.includes(node.name) && sendNodeEvent(state, node, 'RECORD_OUTDATED')) noteFenced(node, null, null);
+    if (names.includes(node.name) && sendNodeEvent(state, node, 'RECORD_OUTDATED')) node.lastFenced = null;
   }
 }
 
@@ -121,7 +112,7 @@ export function markConfirmedOff(state: ClusterState, off: readonly string[]): v
   for (const node of state.nodes) {
     if (!off.includes(node.name) || node.condition === 'never-seen') continue;
     if (node.condition === 'left' && mayRunOn(state, node.name).length === 0) continue;
-    noteFenced(node, node.incarnation, null);
+    node.lastFenced = { incarnation: node.incarnation, device: null };
     sendNodeEvent(state, node, 'FENCED');
   }
 }
@@ -140,7 +131,7 @@ export const pendingAbsentNodes = ({
     ({ name, condition }) =>
       !members.includes(name) &&
       (partitionRole === 'apart' ||
-        ['lost', 'awaited', 'manager-gone'].includes(condition) ||
+        ['lost', 'pending', 'manager-gone'].includes(condition) ||
         (condition === 'left' && mayRunOn(state, name).length > 0)),
   );
 
@@ -156,7 +147,7 @@ export function applyOverdue(context: ApplyContext, overdue: MessageOf<'overdue'
   const { state, writer } = context;
   const node = findNode(state, overdue.node);
   if (!node || node.incarnation !== overdue.incarnation || !hasDeadline(node)) return;
-  const code = node.condition === 'awaited' ? 'node-overdue' : 'manager-overdue';
+  const code = node.condition === 'pending' ? 'node-overdue' : 'manager-overdue';
   node.hasMissedDeadline = true;
   sendNodeEvent(state, node, 'DEADLINE_MISSED');
   node.conditionSeq = writeEntry(state, writer, {
@@ -192,7 +183,7 @@ function conditionEntry(state: ClusterState, node: NodeRecord, silentMs: number 
       return { ...about, code: 'node-offline-fenced', data: { fenced: true } };
     case 'left':
       return { ...about, code: 'node-left', parameters: { node: node.name, mayRun: mayRunOn(state, node.name) } };
-    case 'awaited':
+    case 'pending':
       return { ...about, code: 'node-pending', data: { awaited: true } };
     case 'manager-gone':
       return { ...about, code: 'manager-exited', data: { managerOnly: true } };

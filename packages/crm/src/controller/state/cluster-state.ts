@@ -115,10 +115,8 @@ export interface NodeRecord {
   conditionSeq: number | null;
   /** Why the node cannot write its state, as it reported. */
   diskError: string | null;
-  /** The node's local network failure, as it reported. */
-  networkFailure: string | null;
-  /** The wall-clock time at which the network failure began, or null if there is none. */
-  networkFailedSinceMs: number | null;
+  /** The node's local network failure, as it reported, with the wall-clock time at which it began. */
+  networkFailure: { readonly reason: string; readonly sinceMs: number } | null;
   /** The alerts that the node could not deliver, as it reported. */
   alertError: string | null;
   /** The boot of its host during which it was last a member, or null if it never was. */
@@ -137,10 +135,8 @@ export interface NodeRecord {
   /** The operators' requests to fence its current incarnation, oldest first. */
   fenceRequests: RequestedFencing[];
   access: AccessRecord;
-  /** The incarnation that was last fenced. */
-  fencedIncarnation: number | null;
-  /** The device that reported that fencing. */
-  fencedBy: string | null;
+  /** The incarnation that was last fenced, and the device that reported it, if any. */
+  lastFenced: { readonly incarnation: number | null; readonly device: string | null } | null;
   /**
    * The duration of its last fencing, if that took so long that it hit a later incarnation; otherwise 0. The next
    * fencing waits this long so that the node can rejoin. Without that wait, each fencing would hit the next
@@ -153,26 +149,25 @@ export interface NodeRecord {
   backByMs: number;
   /** It was unreachable and may be running unknown resources. Cleared when it has been probed or fenced. */
   uncertain: boolean;
-  /** The holdings of each side when the node was lost, for the tie-break; see `holdings` and `fencing/delay.ts`. */
-  heldAtLoss: number;
-  othersHeldAtLoss: number;
+  /** The `fenceRaceWeights` of the online nodes (self) and of this node (peer) when it was lost; see `fencing/delay.ts`. */
+  heldAtLoss: { readonly selfHeld: number; readonly peerHeld: number };
 }
 
 /** The health of a fence device, with the durations of up to {@link OFF_DURATIONS_MAX} recent successful fencings. */
 export interface DeviceRecord {
   state: 'unknown' | 'working' | 'failing';
   /** Why it is failing. */
-  trouble: string | null;
+  failure: string | null;
   offDurationsMs: number[];
   /** The durations of up to {@link CHECK_DURATIONS_MAX} recent successful checks (`monitor`). */
   checkDurationsMs?: readonly number[];
   /** The evidence that the device reports a running node as fenced. While this is set, it is not used for fencing. */
-  disproof: string | null;
+  distrustReason: string | null;
   /**
    * The running members that it reports as off, if that is the only evidence. It is trusted again once it reports them
    * as *on*.
    */
-  callsOff?: readonly string[];
+  misreportedNodes?: readonly string[];
   /**
    * The targets for which its last test failed. A status reply for them or a cleanup clears the error; a check does
    * not.
@@ -390,3 +385,6 @@ export const findNode = (state: ClusterState, name: string): NodeRecord | undefi
 
 /** Whether no agent can be running on the node: it was fenced, shut down gracefully, or was never a member. */
 export const isGone = ({ condition }: NodeRecord): boolean => ['fenced', 'left', 'never-seen'].includes(condition);
+
+export const isIncarnationFenced = (node: NodeRecord | undefined, incarnation: number | null): boolean =>
+  incarnation !== null && node?.lastFenced?.incarnation === incarnation;

@@ -5,7 +5,7 @@
  * operations, start empty, and every node is probed before resources start. So those fields can change their form freely.
  */
 
-import { salvageNodes } from '../nodes/salvage-nodes.ts';
+import { salvageDevices, salvageNodes } from '../nodes/salvage-nodes.ts';
 import type { Environment } from '../replica/context.ts';
 import { type ClusterState, emptyState, type Proposal } from './cluster-state.ts';
 
@@ -29,6 +29,7 @@ const pick = <Whole extends object>(whole: Partial<Whole>, keys: readonly (keyof
 export function salvageState(stored: Partial<ClusterState>, readDocument: Environment['readDocument']): ClusterState {
   const state = { ...emptyState(), ...pick(stored, KEPT_FIELDS) };
   salvageNodes(state, stored);
+  salvageDevices(state);
   // Older builds computed the digest of a document differently.
   const digestOf = (document: string): string => {
     const reading = readDocument(document, 'the stored configuration');

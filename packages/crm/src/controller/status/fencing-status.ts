@@ -28,7 +28,7 @@ export function fencingStatus(input: StatusInput): FencingStatus {
         agent: device.agent,
         targets: [...device.targets],
         state:
-          record?.disproof || deviceDefects(devices).has(device.id)
+          record?.distrustReason || deviceDefects(devices).has(device.id)
             ? 'failing'
             : input.isCurrent && isChecked(state, device)
               ? (record?.state ?? 'unknown')

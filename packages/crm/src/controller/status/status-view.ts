@@ -129,7 +129,7 @@ function nodeState(input: StatusInput, name: string, record: NodeRecord | undefi
     case 'joining':
     case 'manager-gone':
       return 'joining';
-    case 'awaited':
+    case 'pending':
       return 'never-seen';
     default:
       return record.condition;

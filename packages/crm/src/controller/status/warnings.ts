@@ -98,7 +98,8 @@ const diskWarnings = ({ state, self }: StatusInput): Warning[] =>
  */
 const networkWarnings = ({ state, self, selfImpaired }: StatusInput): Warning[] =>
   state.nodes.flatMap((node) => {
-    const reason = node.name === self.name ? selfImpaired : isOnline(node) ? node.networkFailure : null;
+    const reason =
+      node.name === self.name ? selfImpaired : isOnline(node) ? (node.networkFailure?.reason ?? null) : null;
     return reason ? [warning('NYX_CLUSTER_NETWORK_BROKEN', `${node.name} has a network failure: ${reason}`)] : [];
   });
 
@@ -126,11 +127,14 @@ function unfencingWarnings({ state, configuration }: StatusInput): Warning[] {
   });
 }
 
-function deviceRemedy(id: string, { disproof, callsOff, failsDespiteChecks, failedTestFor }: DeviceRecord): string {
+function deviceRemedy(
+  id: string,
+  { distrustReason, misreportedNodes, failsDespiteChecks, failedTestFor }: DeviceRecord,
+): string {
   const checkTarget = 'Check which machine the device really controls (address, plug or port) and correct its settings';
-  if (callsOff?.length)
+  if (misreportedNodes?.length)
     return `${checkTarget}. Nyx checks it every minute; to check it now, run: nyxctl fence test ${id}`;
-  if (disproof) return `${checkTarget}, then run: nyxctl cleanup`;
+  if (distrustReason) return `${checkTarget}, then run: nyxctl cleanup`;
   if (failsDespiteChecks)
     return "Status checks of the fence device do not detect this failure. Make sure that the device's login account is allowed to control power, then run: nyxctl cleanup";
   if (failedTestFor?.length) return `Repair the fence device, then run: nyxctl fence test ${id}`;
@@ -160,9 +164,9 @@ function fencingWarnings(input: StatusInput): Warning[] {
       continue;
     }
     const record = state.devices[device.id];
-    const deviceError = record?.disproof
-      ? `fence device ${device.id} is no longer trusted: ${record.disproof}`
-      : record?.trouble && isChecked(state, device) && `fence device ${device.id} is not working: ${record.trouble}`;
+    const deviceError = record?.distrustReason
+      ? `fence device ${device.id} is no longer trusted: ${record.distrustReason}`
+      : record?.failure && isChecked(state, device) && `fence device ${device.id} is not working: ${record.failure}`;
     if (!record || !deviceError) continue;
     warnings.push(warning('NYX_CLUSTER_FENCING_FAILS', deviceError, deviceRemedy(device.id, record)));
   }

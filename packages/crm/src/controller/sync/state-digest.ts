@@ -3,14 +3,7 @@ import type { ClusterState } from '../state/cluster-state.ts';
 import type { Digest } from '../state/lineage.ts';
 
 /** Fields that hold sentences for operators. Two releases with the same feature level may word them differently. */
-const PROSE_FIELDS: ReadonlySet<string> = new Set([
-  'reason',
-  'exitReason',
-  'lastError',
-  'disproof',
-  'trouble',
-  'failure',
-]);
+const PROSE_FIELDS: ReadonlySet<string> = new Set(['reason', 'exitReason', 'lastError', 'distrustReason', 'failure']);
 
 /** Like JSON, but independent of the order of keys, which may also differ between releases. */
 function canonicalText(value: unknown): string {

@@ -45,9 +45,13 @@ export class ReportedStatusIsTrue implements ManagedChecker {
    * results only if a script makes them say "off".
    */
   #refuseAccusations({ name, manager }: ManagedHost): void {
-    for (const [device, { disproof, callsOff = [] }] of Object.entries(manager?.core.state.devices ?? {})) {
-      if (callsOff.length > 0 && callsOff.every((node) => this.#cluster.behavior.calledOff?.has(node))) continue;
-      if (disproof !== null) throw new Violation(this.property, `${name} no longer trusts ${device}: ${disproof}`);
+    for (const [device, { distrustReason, misreportedNodes = [] }] of Object.entries(
+      manager?.core.state.devices ?? {},
+    )) {
+      if (misreportedNodes.length > 0 && misreportedNodes.every((node) => this.#cluster.behavior.calledOff?.has(node)))
+        continue;
+      if (distrustReason !== null)
+        throw new Violation(this.property, `${name} no longer trusts ${device}: ${distrustReason}`);
     }
   }
 
