@@ -197,8 +197,7 @@ export const SimulationSchema = Type.Object(
   {
     before: ClusterStatus,
     remarks: Type.Array(Type.String(), {
-      description:
-        'Constraints that have no effect, and why. Without assumptions, also the actions that the DC holds back.',
+      description: 'Constraints that have no effect, and why. Also the actions that the DC would hold back.',
     }),
     transitions: Type.Array(Transition, {
       minItems: 1,

@@ -3,13 +3,16 @@
  * results before and after are compared. So a command that the replica would refuse is refused here with the same
  * message.
  */
-import { type ClusterModel, type Consequences, consequences } from '@nyx/scheduler';
+import { type ClusterModel, type Consequences, consequences, type GraphAction, schedule } from '@nyx/scheduler';
 import type { ClusterCommand, Requester } from '../contract/commands.ts';
 import { clusterModel } from './planning/cluster-model.ts';
+import { forecastGates } from './planning/forecast.ts';
+import type { GateInput } from './planning/gates.ts';
 import { applyMessage } from './replica/apply.ts';
 import { adoptConfiguration, commitProposals } from './replica/changes.ts';
 import type { ApplyContext, Environment, Refusal } from './replica/context.ts';
 import type { ClusterState } from './state/cluster-state.ts';
+import { gateReason } from './status/held-actions.ts';
 
 /** One member's view of the cluster, as plain data. */
 export interface DryRunBasis extends Pick<ApplyContext, 'partitionRole' | 'members' | 'sender'> {
@@ -70,11 +73,29 @@ export function dryRunCommand(
     if (consequence.type === 'refused') return refused(consequence.refusal);
   commitProposals(context);
   const after = modelOf(context, quorate);
-  if (!before || !after)
+  const { configuration, partitionRole } = context;
+  if (!before || !after || !configuration)
     return refused({ code: 'NYX_CLUSTER_NOT_READY', message: 'this node has not received the cluster state yet' });
   // Ending maintenance mode discards the resource history, to probe again. Assume that the probes find no change.
   const assumed = command.type === 'maintenance' ? { ...after, history: before.history } : after;
-  return { refusal: null, consequences: consequences(before, assumed) };
+  const { changes, blocked } = consequences(before, assumed);
+  const input = { state, configuration, partitionRole, quorate, model: assumed, schedule };
+  const held = changes.length === 0 ? [] : newlyHeld({ ...input, plan: schedule(assumed) }, before);
+  const others = held.filter(({ resource }) => !blocked.some((each) => each.resource === resource));
+  return { refusal: null, consequences: { changes, blocked: [...blocked, ...others] } };
+}
+
+/** Returns the resources for which the command adds an action that a gate would hold back. */
+function newlyHeld(after: GateInput, before: ClusterModel): Consequences['blocked'] {
+  const { input, held } = forecastGates(after, []);
+  const keyOf = ({ kind, recordedAs, node }: GraphAction): string => [kind, recordedAs, node].join();
+  const known = new Set(held.length === 0 ? [] : schedule(before).graph.actions.map(keyOf));
+  const sentences = new Map<string, string>();
+  for (const { action, gate } of held) {
+    if (action.recordedAs !== null && !known.has(keyOf(action)))
+      sentences.set(action.recordedAs, gateReason(input, gate, action));
+  }
+  return [...sentences].map(([resource, sentence]) => ({ resource, sentence }));
 }
 
 const refused = (refusal: Refusal): DryRunResult => ({ refusal, consequences: null });

@@ -5,7 +5,7 @@
  */
 
 import { NyxError } from '@nyx/foundation';
-import { type ClusterModel, schedule, simulate, whatIf, why, whyNot } from '@nyx/scheduler';
+import { type ClusterModel, inject, schedule, simulate, whatIf, why, whyNot } from '@nyx/scheduler';
 import {
   agentsNamed,
   checkDocument,
@@ -20,6 +20,8 @@ import type { ConfigurationCheck } from '../contract/configuration-check.ts';
 import type { CommandPlan, ConfigurationPlan } from '../contract/configuration-plan.ts';
 import type { SimulationRequest } from '../contract/simulation.ts';
 import { type DryRunBasis, dryRunCommand } from '../controller/dry-run.ts';
+import { forecastGates } from '../controller/planning/forecast.ts';
+import { runGates } from '../controller/planning/gates.ts';
 import { heldActionSentences } from '../controller/status/held-actions.ts';
 import { cachingEnvironment, readDocument } from '../io/environment.ts';
 import { withJoiningNode } from '../joining/index.ts';
@@ -42,12 +44,15 @@ function planCommand(basis: DryRunBasis, command: PlannedCommand, by: string): C
   return consequences;
 }
 
-/** Describes the actions of the next plan that the DC would hold back. */
-function heldActions(model: ClusterModel, { state, partitionRole, quorate }: DryRunBasis): readonly string[] {
-  const reading = readDocument(state.document, '');
+/** Describes the actions of the next plan that the DC would hold back. `base` is the model without the assumptions. */
+function heldActions(base: ClusterModel, { at, changes }: SimulationRequest, basis: DryRunBasis): readonly string[] {
+  const reading = readDocument(basis.state.document, '');
   if (!reading.ok) return [];
-  const { configuration } = reading;
-  return heldActionSentences({ state, configuration, partitionRole, quorate, model, plan: schedule(model), schedule });
+  const model = inject(base, changes);
+  const current = { ...basis, configuration: reading.configuration, model, plan: schedule(model), schedule };
+  const heldNow = at === undefined && changes.length === 0 ? runGates(current).held : [];
+  const { input, held } = forecastGates({ ...current, state: structuredClone(basis.state) }, changes);
+  return [...new Set([...heldActionSentences(current, heldNow), ...heldActionSentences(input, held)])];
 }
 
 /** Returns the query handlers by name. `surroundings` describes this host, except for its agents. */
@@ -87,11 +92,10 @@ export const queryHandlers = (surroundings: Omit<ValidationEnvironment, 'agents'
       storedDocument = '',
     ) => planOf(basis, change, check(change.document, change.origin, agents, sight, storedDocument)),
     planCommand,
-    simulate(model: ClusterModel, { at, ...request }: SimulationRequest, basis: DryRunBasis) {
-      const simulation = simulate(at === undefined ? model : { ...model, nowMs: Date.parse(at) }, request);
-      // The gates read the replicated state, which does not reflect any assumptions.
-      const held = at === undefined && request.changes.length === 0 ? heldActions(model, basis) : [];
-      return { ...simulation, remarks: [...simulation.remarks, ...held] };
+    simulate(current: ClusterModel, request: SimulationRequest, basis: DryRunBasis) {
+      const model = request.at === undefined ? current : { ...current, nowMs: Date.parse(request.at) };
+      const simulation = simulate(model, request);
+      return { ...simulation, remarks: [...simulation.remarks, ...heldActions(model, request, basis)] };
     },
     why,
     whyNot,

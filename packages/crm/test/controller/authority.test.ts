@@ -1,7 +1,10 @@
 import { assert } from '@nyx/foundation';
+import type { Injection } from '@nyx/scheduler';
 import { describe, expect, it } from 'vitest';
 import { denialOf, type PartitionIntent } from '../../src/controller/authority/authority.ts';
 import { clusterModel } from '../../src/controller/planning/cluster-model.ts';
+import { nodeRecord } from '../../src/controller/replica/presence.ts';
+import type { ClusterState } from '../../src/controller/state/cluster-state.ts';
 import { cachingEnvironment } from '../../src/io/environment.ts';
 import { queryHandlers } from '../../src/query-worker/query-handlers.ts';
 import { applyRuns, document, GROUP, settledState } from './two-nodes.ts';
@@ -49,23 +52,38 @@ describe('the authority of a partition', () => {
   });
 });
 
-it('a simulation names the gate that holds back an action, unless it has assumptions', () => {
-  const state = probedState();
-  // The disk of beta still calls it the last survivor, so nothing may start on alpha.
-  state.soleOnDisk = 'beta';
-  const basis = {
-    state,
-    partitionRole: 'primary',
-    quorate: true,
-    members: ['alpha', 'beta'],
-    sender: 'alpha',
-    epochMs: 0,
-  } as const;
-  const model = clusterModel({ state, configuration, epochMs: 0, quorate: true });
-  const request = { changes: [], failures: [], fencingFails: [], run: false };
-  const { simulate } = queryHandlers({});
-  expect(simulate(model, request, basis).remarks).toEqual([
-    'The start of disk on alpha is held back by the authority gate: too few nodes can write the cluster membership to disk.',
-  ]);
-  expect(simulate(model, { ...request, changes: [{ kind: 'quorum', quorate: true }] }, basis).remarks).toEqual([]);
+describe('a simulation', () => {
+  function remarksOf(state: ClusterState, ...changes: readonly Injection[]) {
+    const members = ['alpha', 'beta'];
+    const basis = { state, partitionRole: 'primary', quorate: true, members, sender: 'alpha', epochMs: 0 } as const;
+    const model = clusterModel({ state, configuration, epochMs: 0, quorate: true });
+    return queryHandlers({}).simulate(model, { changes, failures: [], fencingFails: [], run: false }, basis).remarks;
+  }
+
+  /** The group runs on beta, whose disk still calls it the last survivor. Until that changes, alpha may start nothing. */
+  function runningOnBeta(diskError: string | null) {
+    const state = probedState();
+    for (const resource of GROUP) applyRuns(state, { resource, node: 'beta' }, [['start', 0, 0]]);
+    state.soleOnDisk = 'beta';
+    nodeRecord(state, 'beta', 2).diskError = diskError;
+    return state;
+  }
+
+  const heldStart = (resource: string) =>
+    `The start of ${resource} on alpha is held back by the authority gate: too few nodes can write the cluster membership to disk.`;
+
+  it('names the gate that holds back an action now', () => {
+    const state = probedState();
+    state.soleOnDisk = 'beta';
+    expect(remarksOf(state)).toEqual([heldStart('disk')]);
+  });
+
+  it.each([
+    ['standby', 'disk full', GROUP],
+    ['standby', null, []],
+    ['down', 'disk full', []],
+    ['unclean', 'disk full', []],
+  ] as const)('with a node assumed %s and the disk error %s holds back %j', (state, diskError, held) => {
+    expect(remarksOf(runningOnBeta(diskError), { kind: 'node', node: 'beta', state })).toEqual(held.map(heldStart));
+  });
 });

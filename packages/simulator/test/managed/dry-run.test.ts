@@ -28,12 +28,12 @@ function dryRunOf(cluster: Scene, command: ClusterCommand) {
 
 /** Returns the predicted changes of a command and the operations that it really causes, such as `stop mail`. */
 function saidAndDone(cluster: Scene, command: ClusterCommand) {
-  const changes = dryRunOf(cluster, command).consequences?.changes ?? [];
+  const { changes = [], blocked = [] } = dryRunOf(cluster, command).consequences ?? {};
   const before = cluster.log.length;
   cluster.ask('node-1', command);
   cluster.settle();
   const done = cluster.log.slice(before).map((line) => line.split(' ').slice(0, 2).join(' '));
-  return { said: changes.map(({ sentence }) => sentence), done: done.toSorted() };
+  return { said: [...changes, ...blocked].map(({ sentence }) => sentence), done: done.toSorted() };
 }
 
 describe('the dry run of a configuration change', () => {
@@ -58,6 +58,23 @@ describe('the dry run of a configuration change', () => {
   ])('predicts the real operations: %s', (_, terms, said, done) => {
     const cluster = Scene.started({ document: documentOf(TERMS) });
     expect(saidAndDone(cluster, change(terms))).toEqual({ said, done });
+  });
+
+  it('reports a new resource as blocked if a gate would hold back its start', () => {
+    const basis = structuredClone(
+      Scene.started({ document: documentOf(TERMS) })
+        .core('node-2')
+        .dryRunBasis(),
+    );
+    basis.state.soleOnDisk = 'node-1';
+    for (const node of basis.state.nodes) {
+      if (node.name === 'node-1') node.diskError = 'the disk is full';
+      else node.isOnRecord = false;
+    }
+    const command = change({ resources: [...TERMS.resources, 'queue'] });
+    expect(
+      dryRunCommand(basis, cachingEnvironment(), command, { by: 'alice', reason: '' }).consequences?.blocked,
+    ).toEqual([{ resource: 'queue', sentence: 'too few nodes can write the cluster membership to disk' }]);
   });
 
   it('also predicts the moves caused by a standby command', () => {
@@ -107,6 +124,7 @@ describe('the dry run of a command', () => {
     );
     const { consequences } = dryRunOf(cluster, RECOVER);
     expect(consequences?.changes.map(({ sentence }) => sentence)).toEqual(startsOn('node-2').said);
+    expect(consequences?.blocked).toEqual([]);
   });
 
   it('says that it cannot predict the result while the node is waiting for its peer', () => {

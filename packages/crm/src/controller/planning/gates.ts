@@ -40,7 +40,7 @@ type Gate = (
 ) => readonly GraphAction[];
 
 /** Each gate returns the actions that may pass. They run in this order. */
-const GATES = {
+export const GATES = {
   authority: (actions, input) => actions.filter((action) => startDenialOf(input, action) === null),
   launch: (actions, { state }) => actions.filter((action) => !isWithheld(state, action)),
   'first-probes': (actions, { state, plan }) =>

@@ -1,6 +1,6 @@
-/** Explains which ready actions of a plan the DC holds back, and why. */
+/** Explains which actions of a plan the DC holds back, and why. */
 import type { GraphAction } from '@nyx/scheduler';
-import { type GateInput, type GateName, runGates } from '../planning/gates.ts';
+import type { GateInput, GateName, GateResult } from '../planning/gates.ts';
 import { startDenialOf } from '../planning/safety.ts';
 import { denialReason } from './denials.ts';
 
@@ -15,15 +15,15 @@ const REASONS: Readonly<Record<Exclude<GateName, 'authority'>, string>> = {
   'migration-source': 'the resource has to stop on the source of its live migration first',
 };
 
-function reasonOf(input: GateInput, gate: GateName, action: GraphAction): string {
+export function gateReason(input: GateInput, gate: GateName, action: GraphAction): string {
   return gate === 'authority' ? denialReason(input, startDenialOf(input, action) ?? 'no-quorum') : REASONS[gate];
 }
 
 /** Returns one sentence for each held action. */
-export const heldActionSentences = (input: GateInput): readonly string[] =>
-  runGates(input).held.map(({ action, gate }) => {
+export const heldActionSentences = (input: GateInput, held: GateResult['held']): readonly string[] =>
+  held.map(({ action, gate }) => {
     const { kind, operation, recordedAs, node } = action;
     const subject =
       recordedAs === null ? `${kind} of ${node}` : `${kind === 'probe' ? kind : operation} of ${recordedAs} on ${node}`;
-    return `The ${subject} is held back by the ${gate} gate: ${reasonOf(input, gate, action)}.`;
+    return `The ${subject} is held back by the ${gate} gate: ${gateReason(input, gate, action)}.`;
   });
