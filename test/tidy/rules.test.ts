@@ -7,6 +7,7 @@ import { sharedNames } from './rules/shared-names.ts';
 
 const CORE = 'packages/membership/src/core/ring/gather.ts';
 const CONTROLLER = 'packages/crm/src/controller/a.ts';
+const REPLICA = 'packages/crm/src/controller/replica/a.ts';
 const SHELL = 'packages/membership/src/io/ring.ts';
 const TEST = 'packages/membership/src/core/ring/gather.test.ts';
 const AGENT = 'packages/agents/src/builtin/a.ts';
@@ -19,6 +20,8 @@ const asObjects = (cases: readonly Case[]) =>
   cases.map(([rule, what, path, text, line = 1]) => ({ rule, what, path, text, line }));
 
 const CAUGHT: readonly Case[] = [
+  ['message-catalog', 'a sentence in the state machine', REPLICA, "x.reason = 'no node is online';"],
+  ['message-catalog', 'a sentence with parameters', REPLICA, `x.reason = \`\${node} is lost\`;`],
   ['import-table', 'an import of a forbidden package', 'packages/crm/src/a.ts', "import { run } from '@nyx/agents';"],
   [
     'import-table',
@@ -121,6 +124,8 @@ const CAUGHT: readonly Case[] = [
 ];
 
 const ACCEPTED: readonly Case[] = [
+  ['message-catalog', 'an assertion', REPLICA, "assert(x, 'a node must be online');"],
+  ['message-catalog', 'the description of a state', REPLICA, "x = { description: 'The node is lost.' };"],
   [
     'import-table',
     'an import that the table allows',

@@ -25,6 +25,7 @@ export type { AttributeChange } from './controller/messages.ts';
 export { isMember, isOnline } from './controller/nodes/node-machine.ts';
 export type { Environment } from './controller/replica/context.ts';
 export { messageOf, type StoredEntry } from './controller/reporting/catalog.ts';
+export { renderPhrase } from './controller/reporting/phrases.ts';
 export { findAttribute } from './controller/state/agent-attributes.ts';
 export type { ClusterState } from './controller/state/cluster-state.ts';
 export { documentRevisions } from './controller/state/document-revisions.ts';

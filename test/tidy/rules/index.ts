@@ -7,6 +7,7 @@ import { fileNames } from './file-names.ts';
 import { importCycles } from './import-cycles.ts';
 import { importTable } from './import-table.ts';
 import { leftovers } from './leftovers.ts';
+import { messageCatalog } from './message-catalog.ts';
 import { retiredTerms } from './retired-terms.ts';
 import { sharedNames } from './shared-names.ts';
 import { sizes } from './sizes.ts';
@@ -21,6 +22,7 @@ export const RULES: Readonly<Record<string, Rule>> = {
   'import-table': importTable,
   'core-rule': coreRule,
   'blocking-io': blockingIo,
+  'message-catalog': messageCatalog,
   sizes,
   words,
   'retired-terms': retiredTerms,

@@ -8,6 +8,7 @@ import type { Effects, InputBody } from './effects.ts';
 import type { Snapshot } from './messages.ts';
 import type { Consequence } from './replica/context.ts';
 import type { Replica } from './replica/replica.ts';
+import type { Phrase } from './reporting/phrases.ts';
 import type { ClusterState } from './state/cluster-state.ts';
 import { entriesAfter } from './state/journal.ts';
 
@@ -39,7 +40,7 @@ export class DiskHandler {
   /** The error of the last write, or `null` if the disk is writable. */
   diskError: string | null = null;
   /** A diverged history that was saved to a file and still has to be reported to the other members. */
-  savedDivergence: { readonly versions: string; readonly file: string } | null = null;
+  savedDivergence: { readonly versions: Phrase; readonly file: string } | null = null;
   /** The tokens of writes that were not made because the replica has a fault. The disk keeps the last good state. */
   readonly withheld: string[] = [];
   readonly #divergedDirectory: string;

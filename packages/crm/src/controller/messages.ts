@@ -13,6 +13,7 @@ import { AlertsDelivered, IncidentUpdate } from './alerts/alert-messages.ts';
 import { DeviceChecked, DeviceTested, PowerChecked } from './fencing/device-messages.ts';
 import { Fencing } from './fencing/fencing-messages.ts';
 import { Count, Epoch, Name, Nullable, OneOf, Texts } from './message-parts.ts';
+import { Phrase } from './reporting/phrases.ts';
 import { ChangedAttributes, PlanAnnouncement } from './reporting/plan-events.ts';
 import { DigestMessage, FaultMessage, ResyncMessage } from './sync/integrity-messages.ts';
 
@@ -89,7 +90,7 @@ export const Summary = Type.Object({
   /** It is still listening for former nodes; see `sync/former-nodes.ts`. */
   isListening: Type.Boolean(),
   /** Describes a peer that has its own quorum because only one of the two nodes lists the other. */
-  nodeListConflict: Nullable(Type.String()),
+  nodeListConflict: Nullable(Phrase),
   /** The highest feature level that the member supports. */
   featureLevel: Count,
   /** The feature level that a node needs in order to read the configuration in this member's replica. */
@@ -379,7 +380,7 @@ const Settled = Type.Object({
   type: Type.Literal('settled'),
   epoch: Epoch,
   revision: Count,
-  blocked: Type.Array(Type.Object({ resource: Name, why: Type.String() })),
+  blocked: Type.Array(Type.Object({ resource: Name, why: Phrase })),
 });
 
 /** One attribute that an agent writes, or deletes where the value is null; see `state/agent-attributes.ts`. */
@@ -405,7 +406,7 @@ const Attributes = Type.Object({
 const Dampened = Type.Object({ type: Type.Literal('dampened'), epoch: Epoch, name: Name });
 
 /** The sender has saved a diverged configuration history to a file. */
-export const Diverged = Type.Object({ type: Type.Literal('diverged'), versions: Type.String(), file: Type.String() });
+export const Diverged = Type.Object({ type: Type.Literal('diverged'), versions: Phrase, file: Type.String() });
 
 export const MESSAGE_SCHEMAS = {
   summary: Summary,

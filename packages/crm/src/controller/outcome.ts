@@ -10,6 +10,7 @@ import { removedFrom } from './instances/configuration-changes.ts';
 import type { ResourceLocation, ResourceLocations } from './replica/context.ts';
 import { nodesStillRunning } from './replica/locations.ts';
 import { messageOf } from './reporting/catalog.ts';
+import { renderPhrase } from './reporting/phrases.ts';
 import type { ClusterState } from './state/cluster-state.ts';
 
 type Move = CommandOutcome['moved'][number];
@@ -43,7 +44,11 @@ export function outcomeSince(
     ),
     blocked: state.blocked.map(({ resource, why }) => {
       const { idle = null, isBlocked = false } = before.of.get(resource) ?? {};
-      return { resource, why, wasBefore: (idle !== null || isBlocked) && idle === now.of.get(resource)?.idle };
+      return {
+        resource,
+        why: renderPhrase(why),
+        wasBefore: (idle !== null || isBlocked) && idle === now.of.get(resource)?.idle,
+      };
     }),
     ...(incidents.length === 0 ? {} : { incidents }),
   };

@@ -6,6 +6,7 @@ import { neededSecrets } from '../configuration/needed-secrets.ts';
 import type { Effects } from './effects.ts';
 import type { Environment } from './replica/context.ts';
 import type { Replica } from './replica/replica.ts';
+import { phraseText } from './reporting/phrases.ts';
 
 /**
  * Requests the check if the proposal of `commandId` makes `node` need a secret that it did not need before, and returns
@@ -22,7 +23,7 @@ export function requestSecretCheck(
 ): boolean {
   const proposal = state.proposals.find((each) => each.commandId === commandId);
   if (proposal?.kind !== 'configuration' || configuration === null) return false;
-  const reading = environment.readDocument(proposal.document, 'the proposed configuration');
+  const reading = environment.readDocument(proposal.document, phraseText('proposed-document'));
   if (!reading.ok) return false;
   const before = neededSecrets(configuration, node);
   const secrets = neededSecrets(reading.configuration, node).filter(

@@ -21,6 +21,7 @@ import { locationsIn, withoutRetried } from './replica/locations.ts';
 import { primitivesNamed } from './replica/names.ts';
 import { decideMove, peerRestartRefusal } from './replica/requests.ts';
 import { renderEvent } from './reporting/catalog.ts';
+import { renderPhrase } from './reporting/phrases.ts';
 import type { ClusterState, NodeRecord } from './state/cluster-state.ts';
 import { commitRefusal } from './status/denials.ts';
 import { COMMAND_LEVELS, featureLevelRefusal } from './sync/feature-level.ts';
@@ -151,7 +152,7 @@ function failoverTestRefusal(view: SubmissionView, configuration: ClusterConfigu
   return (
     gap && {
       code: 'NYX_CLUSTER_FAILOVER_TEST_REFUSED',
-      message: `the services would not be able to fail over from ${node}: ${gap.why}`,
+      message: `the services would not be able to fail over from ${node}: ${renderPhrase(gap.why)}`,
     }
   );
 }

@@ -3,6 +3,7 @@ import { assert } from '@nyx/foundation';
 import { expect, test } from 'vitest';
 import { takeoverGap } from '../../src/controller/alerts/takeover.ts';
 import { clusterModel } from '../../src/controller/planning/cluster-model.ts';
+import { renderPhrase } from '../../src/controller/reporting/phrases.ts';
 import { cachingEnvironment } from '../../src/io/environment.ts';
 import { document, settledState } from './two-nodes.ts';
 
@@ -24,5 +25,6 @@ test.each([
   };
   const view = { state, configuration: reading.configuration, schedule, epochMs: 0, quorate: true };
   const model = clusterModel(view);
-  expect(takeoverGap(view, model, schedule(model), 'alpha')?.why).toBe(why);
+  const gap = takeoverGap(view, model, schedule(model), 'alpha');
+  expect(gap ? renderPhrase(gap.why) : undefined).toBe(why);
 });

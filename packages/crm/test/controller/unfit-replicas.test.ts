@@ -3,6 +3,7 @@ import { assert } from '@nyx/foundation';
 import { expect, test } from 'vitest';
 import { takeoverGap } from '../../src/controller/alerts/takeover.ts';
 import { clusterModel } from '../../src/controller/planning/cluster-model.ts';
+import { renderPhrase } from '../../src/controller/reporting/phrases.ts';
 import { refusalBeforeSending } from '../../src/controller/submissions.ts';
 import { cachingEnvironment } from '../../src/io/environment.ts';
 import { applyRuns, document, settledState } from './two-nodes.ts';
@@ -41,7 +42,7 @@ function clusterWith(disks: { readonly alpha: string; readonly beta: string }) {
   const plan = schedule(model);
   return {
     promoted: plan.assignment.resources.find(({ nextRole }) => nextRole === 'Promoted')?.nextNode,
-    gap: takeoverGap(view, model, plan, 'alpha')?.why,
+    gap: renderPhrase(takeoverGap(view, model, plan, 'alpha')?.why ?? '') || undefined,
     standby: refusalBeforeSending(member, { type: 'standby', nodes: ['alpha'], stopServices: false }, 'alpha')?.code,
     leave: refusalBeforeSending(member, { type: 'leave', stopServices: false }, 'alpha')?.code,
   };

@@ -1,7 +1,7 @@
 /**
  * Tests operator commands: the durability of acknowledgments, the explanations for rejections, and graceful shutdown.
  */
-import { listFailures, messageOf, operationsInFlight } from '@nyx/crm/core';
+import { listFailures, messageOf, operationsInFlight, renderPhrase } from '@nyx/crm/core';
 import { describe, expect, it } from 'vitest';
 import { document, GROUP } from './documents.ts';
 import { Scene } from './scene.ts';
@@ -298,7 +298,8 @@ describe('explanations for blocked resources', () => {
     cluster.runUntil(() => cluster.core('node-2').state.settled, 10_000, 'a settled cluster');
     const { state } = cluster.core('node-2');
     expect(state.blocked).toHaveLength(GROUP.length);
-    for (const { why } of state.blocked) expect(why).toMatch(/^it may be running on node-1, .*nyxctl recover$/);
+    for (const { why } of state.blocked)
+      expect(renderPhrase(why)).toMatch(/^it may be running on node-1, .*nyxctl recover$/);
   });
 
   it('name a failure that keeps a resource off a node', () => {

@@ -1,9 +1,9 @@
 /** The group messages about incidents and alerts. */
 
 import { type Static, Type } from 'typebox';
-import { TakeoverGap } from '../../contract/status-view.ts';
 import { Count, Epoch, Name, Nullable, OneOf } from '../message-parts.ts';
 import type { ServiceEvent } from '../reporting/service-events.ts';
+import { RecordedGap } from '../reporting/service-events.ts';
 
 const Subject = Nullable(Name);
 
@@ -27,7 +27,7 @@ export const IncidentUpdate = Type.Object({
   ),
   ended: Type.Array(Subject),
   /** The nodes whose failure would leave a resource with no node to run on. `null` if unknown, absent if unchanged. */
-  takeoverGaps: Type.Optional(Nullable(Type.Array(TakeoverGap))),
+  takeoverGaps: Type.Optional(Nullable(Type.Array(RecordedGap))),
   /** The events to log, which cause the alerts. */
   entries: Type.Array(
     Type.Object({

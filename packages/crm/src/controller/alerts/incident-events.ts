@@ -1,5 +1,5 @@
 /** Builds the events about services and redundancy. Their texts are in `reporting/service-events.ts`. */
-import type { TakeoverGap } from '../../contract/status-view.ts';
+import type { RecordedGap } from '../reporting/service-events.ts';
 import type { ServiceIncident, Subject } from '../state/incidents.ts';
 import type { IncidentUpdate } from './alert-messages.ts';
 import type { ServiceHealth } from './services.ts';
@@ -66,7 +66,7 @@ export function backEntry(
   };
 }
 
-export function redundancyLostEntry(gaps: readonly TakeoverGap[]): Entry {
+export function redundancyLostEntry(gaps: readonly RecordedGap[]): Entry {
   const [first] = gaps;
   return {
     event: { code: 'redundancy-lost', parameters: { gaps } },

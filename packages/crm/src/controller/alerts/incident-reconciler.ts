@@ -7,10 +7,10 @@
 
 import type { ClusterModel, Schedule } from '@nyx/scheduler';
 import { placedPrimitives } from '../../configuration/index.ts';
-import type { TakeoverGap } from '../../contract/status-view.ts';
 import type { Effects } from '../effects.ts';
 import { operationsInFlight } from '../instances/queries.ts';
 import type { Environment } from '../replica/context.ts';
+import type { RecordedGap } from '../reporting/service-events.ts';
 import { plannedRevision } from '../state/cluster-state.ts';
 import type { ServiceIncident, Subject } from '../state/incidents.ts';
 import type { IncidentUpdate } from './alert-messages.ts';
@@ -39,7 +39,7 @@ export interface IncidentView extends ServiceView {
 /** One pass over the nodes for a state revision: the gaps found so far, and the nodes still to be checked. */
 interface Round {
   readonly revision: number;
-  readonly gaps: readonly TakeoverGap[];
+  readonly gaps: readonly RecordedGap[];
   readonly left: readonly string[];
 }
 
@@ -164,9 +164,9 @@ export class IncidentReconciler {
     model: ClusterModel,
     plan: Schedule,
     effects: Effects,
-  ): readonly TakeoverGap[] | null | undefined {
+  ): readonly RecordedGap[] | null | undefined {
     const revision = plannedRevision(view.state);
-    let found: readonly TakeoverGap[] | null | undefined;
+    let found: readonly RecordedGap[] | null | undefined;
     if (this.#isTakeoverDue) {
       this.#isTakeoverDue = false;
       const isBegun = this.#round !== null && this.#round.left.length > 0;
@@ -191,10 +191,10 @@ export class IncidentReconciler {
 const hasStopsLeft = (state: IncidentView['state'], { graph }: Schedule): boolean =>
   [...operationsInFlight(state), ...graph.actions].some(({ kind }) => kind === 'stop');
 
-const copied = (gaps: readonly TakeoverGap[] | null) =>
+const copied = (gaps: readonly RecordedGap[] | null) =>
   gaps?.map(({ node, resources, why }) => ({ node, resources: [...resources], why })) ?? null;
 
-const redundancyOf = (gaps: readonly TakeoverGap[] | null): ServiceHealth => {
+const redundancyOf = (gaps: readonly RecordedGap[] | null): ServiceHealth => {
   if (gaps === null) return { is: 'unknown' };
   const [first] = gaps;
   if (!first) return { is: 'there', node: null };

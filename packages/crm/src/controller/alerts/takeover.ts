@@ -5,7 +5,6 @@
  * test is refused if there is a gap.
  */
 
-import { listed } from '@nyx/foundation';
 import { type ClusterModel, inject, placementWords, type Schedule } from '@nyx/scheduler';
 import { floatingAddresses } from '../../configuration/floating-addresses.ts';
 import {
@@ -15,13 +14,13 @@ import {
   levelDefect,
   primitiveOf,
 } from '../../configuration/index.ts';
-import type { TakeoverGap } from '../../contract/status-view.ts';
 import { wouldHaveQuorum } from '../authority/authority.ts';
 import { isOnline } from '../nodes/node-machine.ts';
 import { endedResources } from '../planning/ended-resources.ts';
 import { unpromotableVolumes } from '../planning/unpromotable-volumes.ts';
 import type { Environment } from '../replica/context.ts';
-import { describeUnavailable } from '../reporting/service-events.ts';
+import { type Phrase, phrase } from '../reporting/phrases.ts';
+import type { RecordedGap } from '../reporting/service-events.ts';
 import { isUnreachableForClients } from '../state/agent-attributes.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import { serviceOf } from './services.ts';
@@ -44,9 +43,9 @@ export const holdersIn = ({ state, configuration }: TakeoverView, plan: Schedule
  * Returns the services that no node would take over if `node` failed now, and the reason. Returns `null` if there are
  * none. `model` and `plan` must belong to the current state.
  */
-export function takeoverGap(view: TakeoverView, model: ClusterModel, plan: Schedule, node: string): TakeoverGap | null {
+export function takeoverGap(view: TakeoverView, model: ClusterModel, plan: Schedule, node: string): RecordedGap | null {
   const { configuration } = view;
-  const gap = (ids: readonly string[], why: string): TakeoverGap => ({
+  const gap = (ids: readonly string[], why: Phrase): RecordedGap => ({
     node,
     resources: [...new Set(ids.flatMap((id) => primitiveOf(configuration, id) ?? []).map(serviceOf))],
     why,
@@ -61,7 +60,7 @@ export function takeoverGap(view: TakeoverView, model: ClusterModel, plan: Sched
   if (first === undefined) {
     const hidden = unreachableAddresses(view, heldBy(configuration, plan, node), then);
     const [ids, successors] = [hidden.map(({ id }) => id), new Set(hidden.map(({ successor }) => successor))];
-    return ids.length === 0 ? null : gap(ids, `clients cannot reach ${listed([...successors])}`);
+    return ids.length === 0 ? null : gap(ids, phrase('successors-unreachable', { nodes: [...successors] }));
   }
   const unfit = unpromotableVolumes(view.state, configuration).find(({ primitive }) => demoted.includes(primitive));
   return gap(ended, unfit?.why ?? placementWords(without, then, first));
@@ -90,21 +89,21 @@ function heldBy(configuration: ClusterConfiguration, { assignment }: Schedule, n
 }
 
 /** Returns the reason why no resource at all can fail over from the node, or `null`. */
-function obstacleTo({ state, configuration }: TakeoverView, node: string): string | null {
+function obstacleTo({ state, configuration }: TakeoverView, node: string): Phrase | null {
   const others = state.nodes.filter(({ name }) => name !== node);
-  const reasons = unavailableNodes(state, others).map(describeUnavailable);
-  if (reasons.length === others.length) return reasons.length === 0 ? 'there is no other node' : reasons.join(', ');
+  const nodes = unavailableNodes(state, others);
+  if (nodes.length === others.length)
+    return nodes.length === 0 ? phrase('no-other-node') : phrase('nodes-unavailable', { nodes });
   const present = others.filter(isOnline).map(({ name }) => name);
-  if (!wouldHaveQuorum(configuration, { voters: present }))
-    return `${present.join(' and ')} alone would not have quorum`;
+  if (!wouldHaveQuorum(configuration, { voters: present })) return phrase('successors-inquorate', { nodes: present });
   if (!configuration.fencing.enabled || configuration.watchdog?.selfFencing) return null;
   const devices = devicesFor(configuration, node).filter((device) => !levelDefect(configuration, device));
-  if (devices.length === 0) return `no usable fence device is configured for ${node}`;
+  if (devices.length === 0) return phrase('no-usable-device', { node });
   const isBroken = (id: string): boolean =>
     state.devices[id]?.state === 'failing' || state.devices[id]?.distrustReason != null;
   // Every device of a fencing level must work, for example both outlets of a host with two power supplies.
   const broken = devices.map((device) => fencingLevelOf(configuration, device).find(({ id }) => isBroken(id))?.id);
   return broken.every((id) => id !== undefined)
-    ? `${[...new Set(broken)].join(' and ')} currently cannot fence ${node}`
+    ? phrase('devices-broken', { devices: [...new Set(broken)], node })
     : null;
 }

@@ -2,7 +2,7 @@
 
 import { isOnline } from '../nodes/node-machine.ts';
 import { isNodeFabricFenced } from '../replica/unfencing.ts';
-import type { UnavailableNode } from '../reporting/service-events.ts';
+import type { UnavailableNode } from '../reporting/resource-phrases.ts';
 import type { ClusterState, NodeRecord } from '../state/cluster-state.ts';
 
 /** Returns the nodes among `nodes` that cannot run resources, each with the reason. */

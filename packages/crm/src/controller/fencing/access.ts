@@ -20,6 +20,7 @@ import { type AccessRecord, isUnfencing, NO_ACCESS } from '../nodes/access-regio
 import { isOnline } from '../nodes/node-machine.ts';
 import { isProbed } from '../planning/safety.ts';
 import { isBeingFenced, isNodeFabricFenced } from '../replica/unfencing.ts';
+import { phraseText } from '../reporting/phrases.ts';
 import { type ClusterState, findNode, type NodeRecord } from '../state/cluster-state.ts';
 
 /**
@@ -108,12 +109,12 @@ export function describeAccessWait(
     const wasUnfenced = record.phase === 'unfenced' || record.phase === 'unverified' || record.phase === 'unknown';
     if (accessDefinitionOf(configuration, node) === '' || wasUnfenced) return null;
     return record.failure
-      ? `unfencing of ${node} failed and will be retried (${record.failure})`
-      : `${node} is being unfenced`;
+      ? phraseText('unfencing-retried', { node, error: record.failure })
+      : phraseText('being-unfenced', { node });
   }
   const stuck = describeFailedStops(state, node);
-  if (stuck === null) return `${node} was fabric-fenced and must stop all its resources before it is unfenced`;
-  return `${node} was fabric-fenced and cannot be unfenced until it has stopped ${stuck}. Reboot ${node}`;
+  if (stuck === null) return phraseText('unfencing-awaits-stops', { node });
+  return phraseText('unfencing-blocked', { node, stuck });
 }
 
 /** Lists the failed stops on a fabric-fenced node, with their reasons. Returns `null` if there are none. */

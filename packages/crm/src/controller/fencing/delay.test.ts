@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { renderPhrase } from '../reporting/phrases.ts';
 import { fencingDelay } from './delay.ts';
 
 describe('the fencing tie-break between two nodes', () => {
@@ -36,7 +37,7 @@ describe('the fencing tie-break between two nodes', () => {
   });
 
   it('explains which node waits and why', () => {
-    expect(fencingDelay({ ...tie, peerHeld: 3 }, { ofSelf: time(2250), ofPeer: time(400) }).origin).toBe(
+    expect(renderPhrase(fencingDelay({ ...tie, peerHeld: 3 }, { ofSelf: time(2250), ofPeer: time(400) }).origin)).toBe(
       'the peer runs more services, so it gets 2.25 s to fence this node first (measured)',
     );
   });

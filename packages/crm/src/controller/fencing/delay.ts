@@ -22,6 +22,7 @@ import {
   levelDefect,
 } from '../../configuration/index.ts';
 import { isFabricDevice } from '../replica/unfencing.ts';
+import { type Phrase, phrase } from '../reporting/phrases.ts';
 import { type ClusterState, findNode } from '../state/cluster-state.ts';
 import type { UnsettledOrder } from '../state/fencing-operation.ts';
 import { isFencedOnlyForLoss } from './targets.ts';
@@ -45,7 +46,7 @@ export interface TieBreak {
 
 export interface FencingDelay {
   readonly ms: number;
-  readonly origin: string;
+  readonly origin: Phrase;
 }
 
 /** The assumed duration of a device check if none has been measured. */
@@ -69,8 +70,6 @@ const POWER_TIMEOUT_DEFAULT_S = 20;
 const WINDOW_MS = 2500;
 /** The time in that window that is reserved for a status query, in addition to its usual duration. */
 const RESPONSE_MS = 500;
-
-const seconds = (ms: number): string => `${Number((ms / 1000).toFixed(2))} s`;
 
 const holdsMore = (tie: TieBreak): boolean =>
   tie.selfHeld === tie.peerHeld ? tie.selfId < tie.peerId : tie.selfHeld > tie.peerHeld;
@@ -147,13 +146,13 @@ function offTime(state: ClusterState, configuration: ClusterConfiguration, devic
   // A status check does not show how long the power stays on after an order. A guess that is too short costs both nodes.
   if (offDurationsMs.length === 0 && !isFabricDevice(configuration, device.id)) {
     const ms = checkMs + levelTotal(configuration, device, powerTimeoutMs);
-    return { ms, origin: `fencing time not yet measured for ${device.id}; a failover test measures it` };
+    return { ms, origin: phrase('time-unmeasured', { device: device.id }) };
   }
   const estimate = OFF_PER_CHECK * checkMs + POWER_OFF_LATENCY_MS;
   const measured = OFF_MARGIN * Math.max(0, ...offDurationsMs);
   return measured > estimate
-    ? { ms: measured, origin: `fencing time measured with ${device.id}` }
-    : { ms: estimate, origin: `fencing time estimated for ${device.id}` };
+    ? { ms: measured, origin: phrase('time-measured', { device: device.id }) }
+    : { ms: estimate, origin: phrase('time-estimated', { device: device.id }) };
 }
 
 /** The length of a turn against `target`: the window for orders, the slowest device's `off`, and the skew. */
@@ -170,7 +169,7 @@ function fencingTimeOf(
       return { ms: ms + device.delayMs, origin };
     })
     .sort((left, right) => right.ms - left.ms);
-  if (!slowest) return { ms: 0, origin: `no device can fence ${target}` };
+  if (!slowest) return { ms: 0, origin: phrase('time-without-device', { target }) };
   const windowMs = orderWindow(state, configuration, target)?.windowMs ?? 0;
   return { ms: windowMs + Math.round(slowest.ms) + detectionSkewMs, origin: slowest.origin };
 }
@@ -185,7 +184,7 @@ export function withDelayOfDevice(
   if (!device || device.delayMs === 0) return { ms, origin };
   return {
     ms: ms + device.delayMs,
-    origin: `${origin}; ${device.id} has a configured delay of ${seconds(device.delayMs)}`,
+    origin: phrase('with-device-delay', { origin, device: device.id, ms: device.delayMs }),
   };
 }
 
@@ -204,36 +203,31 @@ export function withGracePeriod(
   if (leftMs === 0) return { ms, origin };
   return {
     ms: ms + leftMs,
-    origin: `${origin}; the fencing grace period is ${seconds(gracePeriodMs)}`,
+    origin: phrase('with-grace-period', { origin, ms: gracePeriodMs }),
   };
 }
 
 /** The delay before this node fences its peer, with the explanation that the status and the event log show. */
 export function fencingDelay(tie: TieBreak, { ofSelf, ofPeer }: FencingTimes): FencingDelay {
-  if (!tie.twoNode) return { ms: 0, origin: 'only the partition with quorum may fence' };
-  const impaired = tie.isHolderInDoubt
-    ? 'services were moving when contact was lost, so the peer'
-    : `this node has a network failure (${tie.selfImpaired}), so the peer`;
-  const yielding = (who: string, ms: number): FencingDelay => ({
+  if (!tie.twoNode) return { ms: 0, origin: phrase('no-fence-race') };
+  const basis = ofSelf.origin;
+  const yielding = (ms: number): FencingDelay => ({
     ms,
-    origin: `${who} gets ${seconds(ms)} to fence this node first (${ofSelf.origin})`,
+    origin: tie.isHolderInDoubt
+      ? phrase('yields-in-doubt', { ms, basis })
+      : phrase('yields-impaired', { ms, basis, failure: tie.selfImpaired }),
   });
   switch (turnOf(tie)) {
-    case 0: {
-      const why =
-        tie.selfHeld > tie.peerHeld
-          ? 'this node runs more services'
-          : 'both nodes run equally many services and this node has the lower ID';
-      return { ms: 0, origin: `${why}, so it fences first` };
-    }
+    case 0:
+      return { ms: 0, origin: phrase(tie.selfHeld > tie.peerHeld ? 'first-by-services' : 'first-by-id') };
     case 1: {
-      const why = tie.peerHeld > tie.selfHeld ? 'the peer runs more services' : 'the peer has the lower node ID';
-      return yielding(`${why}, so it`, ofSelf.ms);
+      const code = tie.peerHeld > tie.selfHeld ? 'yields-by-services' : 'yields-by-id';
+      return { ms: ofSelf.ms, origin: phrase(code, { ms: ofSelf.ms, basis }) };
     }
     case 2:
-      return yielding(impaired, ofPeer.ms + ofSelf.ms);
+      return yielding(ofPeer.ms + ofSelf.ms);
     case 3:
-      return yielding(impaired, ofSelf.ms + ofPeer.ms + ofSelf.ms);
+      return yielding(ofSelf.ms + ofPeer.ms + ofSelf.ms);
   }
 }
 
@@ -278,9 +272,7 @@ export function firstAttempt(
   const returnMs = Math.max(node.lateFencingMs, restartLeftMs);
   if (returnMs <= ms) return { ms, origin: tieBreak.origin, turns };
   const origin =
-    returnMs === restartLeftMs
-      ? `${target} announced a restart and may rejoin before the delay ends`
-      : `${target} had already restarted when it was last fenced, so it may rejoin soon`;
+    returnMs === restartLeftMs ? phrase('restart-announced', { target }) : phrase('may-rejoin-soon', { target });
   // A node that has restarted does not race, so the attempt need not wait for a later turn.
   return { ms: returnMs, origin, turns: turns && { ...turns, firstMs: nowMs + returnMs } };
 }

@@ -1,6 +1,7 @@
 /** The message that carries the steps of a fencing operation. `replica/fencing.ts` applies it. */
 import { type Static, Type } from 'typebox';
 import { Count, Epoch, Name, Nullable, OneOf } from '../message-parts.ts';
+import { Phrase } from '../reporting/phrases.ts';
 
 /**
  * Steps that the DC decides. They apply only in the epoch that they name.
@@ -38,7 +39,7 @@ export const Fencing = Type.Object({
   agent: Nullable(Type.String()),
   action: Type.String(),
   by: Nullable(Type.String()),
-  reason: Type.String(),
+  reason: Phrase,
   delayMs: Type.Number({ minimum: 0 }),
   /** Since the operation began, including its delay and earlier attempts. */
   durationMs: Type.Number({ minimum: 0 }),

@@ -10,6 +10,7 @@ import type { ClusterConfiguration } from '../../configuration/index.ts';
 import type { Effects } from '../effects.ts';
 import { advance, begin } from '../machine.ts';
 import { isFabricDevice } from '../replica/unfencing.ts';
+import { isPhrase } from '../reporting/phrases.ts';
 import { type ClusterState, findNode } from '../state/cluster-state.ts';
 import {
   type FencingOperation,
@@ -283,8 +284,7 @@ export class FencingReconciler {
     if (waitMs > 0) return this.#take(view, target, { type: 'QUERY_PENDING', waitMs }, effects);
     const attempt = operation.attempt + 1;
     const device = chooseDevice(view, target, attempt);
-    if (typeof device === 'string')
-      return this.#send(view, target, { step: 'no-device', attempt, reason: device }, effects);
+    if (isPhrase(device)) return this.#send(view, target, { step: 'no-device', attempt, reason: device }, effects);
     const by = chooseRunner(view, device, target);
     if (by === null) return this.#take(view, target, { type: 'QUEUED' }, effects);
     const wait = waitFor(view, timing, 0);

@@ -6,6 +6,7 @@ import type { ClusterConfiguration, FenceDevice } from '../../configuration/inde
 import { fenceRaceWeights, knownNodes } from '../instances/queries.ts';
 import { hasDeadline, isOnline } from '../nodes/node-machine.ts';
 import { isFabricDevice } from '../replica/unfencing.ts';
+import { type Phrase, phrase } from '../reporting/phrases.ts';
 import { type ClusterState, findNode } from '../state/cluster-state.ts';
 import { failoverTestOf, isFencingRequested, mayFenceNow } from '../state/fencing-operation.ts';
 import { mayTakeOver } from '../state/overrides.ts';
@@ -14,7 +15,7 @@ import { hasAccess, mayUnfenceItself } from './access.ts';
 /** A node that must be fenced, with the reason and the event that caused it. */
 export interface FencingNeed {
   readonly target: string;
-  readonly reason: string;
+  readonly reason: Phrase;
   readonly causeSeq: number | null;
 }
 
@@ -38,7 +39,7 @@ export function lostTargets({ state, configuration }: TargetView): readonly Fenc
     .filter((node) => node.condition === 'lost' && known.includes(node.name))
     .map((node) => ({
       target: node.name,
-      reason: `${node.name} stopped responding and may still be running resources`,
+      reason: phrase('target-lost', { target: node.name }),
       causeSeq: node.conditionSeq,
     }));
 }
@@ -53,7 +54,7 @@ function plannedTargets({ state, configuration }: TargetView, plan: Schedule): r
   return plan.graph.actions.flatMap(({ kind, operation, node, reason }) =>
     kind !== 'fence' || operation === 'on' || node === null || isExpected(node)
       ? []
-      : [{ target: node, reason: reason ?? 'the scheduler requires fencing', causeSeq: state.triggerSeq }],
+      : [{ target: node, reason: reason ?? phrase('target-planned'), causeSeq: state.triggerSeq }],
   );
 }
 
@@ -76,16 +77,16 @@ export const isFencedOnlyForLoss = (state: ClusterState, target: string): boolea
   findNode(state, target)?.condition === 'lost' && !isFencingRequested(state, target);
 
 /** The device for an attempt, each in turn, or the reason why there is none. */
-export function chooseDevice(view: TargetView, target: string, attempt: number): FenceDevice | string {
+export function chooseDevice(view: TargetView, target: string, attempt: number): FenceDevice | Phrase {
   const candidates = devicesFor(view.configuration, target);
-  const problemOf = (device: FenceDevice): string | null => {
+  const problemOf = (device: FenceDevice): Phrase | null => {
     const defect = levelDefect(view.configuration, device);
     if (defect) return defect.problem;
     const { distrustReason = null, misreportedNodes = [] } = view.state.devices[device.id] ?? {};
     if (distrustReason !== null)
-      return `${distrustReason}, so the device is not trusted${misreportedNodes.length > 0 ? '' : ' until you run nyxctl cleanup'}`;
+      return phrase('device-untrusted', { distrustReason, needsCleanup: misreportedNodes.length === 0 });
     return isFabricDevice(view.configuration, device.id) && mayUnfenceItself(view.state, target)
-      ? `${device.id} cannot be used: ${target} was lost while being unfenced, and that unfencing could still restore its access`
+      ? phrase('lost-while-unfencing', { device: device.id, target })
       : null;
   };
   const devices = candidates.filter((device) => problemOf(device) === null);
@@ -93,13 +94,11 @@ export function chooseDevice(view: TargetView, target: string, attempt: number):
   if (!device && candidates[0]) return problemOf(candidates[0]) ?? '';
   if (!device) {
     // A node that never joined was not seen to stop responding, so the time of its watchdog reset is unknown.
-    const waits =
-      view.configuration.watchdog?.selfFencing && !findNode(view.state, target)?.hasMissedDeadline
-        ? `; ${target} counts as fenced once its watchdog has reset it`
-        : '';
-    return `no fence device is configured for ${target}${waits}`;
+    const awaitsWatchdog =
+      view.configuration.watchdog?.selfFencing === true && !findNode(view.state, target)?.hasMissedDeadline;
+    return phrase('no-device', { target, awaitsWatchdog });
   }
-  return otherMembers(view, target).length === 0 ? `no other node is online to fence ${target}` : device;
+  return otherMembers(view, target).length === 0 ? phrase('no-runner', { target }) : device;
 }
 
 const otherMembers = ({ self, state }: TargetView, target: string): readonly string[] =>

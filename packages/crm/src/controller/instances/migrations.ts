@@ -13,6 +13,7 @@ import { isDiscoveryDisabled } from '../planning/discovery.ts';
 import { operationModels } from '../planning/operation-settings.ts';
 import { maySafelyBegin } from '../planning/safety.ts';
 import type { ApplyContext } from '../replica/context.ts';
+import { phraseText } from '../reporting/phrases.ts';
 import { type ClusterState, findNode, isGone } from '../state/cluster-state.ts';
 import { abortPlan } from '../state/follow-ups.ts';
 import {
@@ -130,7 +131,7 @@ function failReception(
   const instance = findInstance(context.state, sent.resource, target);
   if (!instance || !mayRun(instance)) return;
   const reception = { ...sent, node: target, operation: 'migrate_from', digest: null };
-  const exitReason = `the migration source ${source} was fenced`;
+  const exitReason = phraseText('source-fenced', { source });
   recordInterruption(
     context,
     instance,

@@ -4,6 +4,7 @@ import { assertNever } from '@nyx/foundation';
 import { endInstancesOn, noteNodeLeft, reprobeNode } from '../instances/node-events.ts';
 import { fenceRaceWeights } from '../instances/queries.ts';
 import { isNodeFabricFenced, sendAccessEvent } from '../replica/unfencing.ts';
+import { phrase } from '../reporting/phrases.ts';
 import { withoutTransientOf } from '../state/agent-attributes.ts';
 import { type ClusterState, isIncarnationFenced, type NodeRecord } from '../state/cluster-state.ts';
 import { endFencing, endFencingOfMember, markUnsettled, sendFencingEvent } from '../state/fencing-operation.ts';
@@ -96,7 +97,7 @@ function abandonFencingBy(state: ClusterState, node: string): void {
     sendFencingEvent(operation, 'ATTEMPT_FAILED');
     operation.steps += 1;
     operation.by = null;
-    operation.lastError = `${node} left the cluster while it was running the fence agent`;
+    operation.lastError = phrase('runner-left', { node });
     sendAccessEvent(target, 'FENCE_AGENT_LOST');
   }
 }

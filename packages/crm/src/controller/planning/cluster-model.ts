@@ -30,6 +30,7 @@ import { accessDefinitionOf, accessRecord, hasAccess, isBeingUnfenced, unfencing
 import type { OperationInFlight } from '../instances/instance.ts';
 import { type KnownNode, knownNodes, mayRunOn, operationsInFlight } from '../instances/queries.ts';
 import { isLeaving, isOnline } from '../nodes/node-machine.ts';
+import { renderPhrase } from '../reporting/phrases.ts';
 import { plannedNumbers, plannedValues } from '../state/agent-attributes.ts';
 import { type ClusterState, findNode, type NodeRecord } from '../state/cluster-state.ts';
 import { fencingOperations } from '../state/fencing-operation.ts';
@@ -151,7 +152,7 @@ function nodeModel(
     standby: !isConfigured || (state.attributes[name]?.standby ?? false),
     ...(node?.condition === 'left' && { runsNothingElse: true }),
     shutdownRequested: isLeaving(node),
-    ...(request ? { fenceRequested: request.reason } : {}),
+    ...(request ? { fenceRequested: renderPhrase(request.reason) } : {}),
     maintenance: effectiveOverrides(state, configuration).some(
       (hold) => hold.kind === 'maintenance' && hold.node === name,
     ),

@@ -22,6 +22,7 @@ import {
 import type { InstanceKey } from '../instances/instance.ts';
 import { isOwner } from '../instances/ownership.ts';
 import { launchFailures, mayRun, mayRunAt } from '../instances/queries.ts';
+import { phraseText, renderPhrase } from '../reporting/phrases.ts';
 import { bansIn, isUnreachableForClients } from '../state/agent-attributes.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import { isDiscoveryDisabled } from './discovery.ts';
@@ -46,7 +47,7 @@ function locations(state: ClusterState, configuration: ClusterConfiguration): re
     return [{ ...shared, rules: [{ id, score, ...(scoreAttribute === null ? {} : { scoreAttribute }), condition }] }];
   });
   const moves = state.moves.map((move) => ({
-    id: `move of ${move.resource}`,
+    id: phraseText('move-constraint', { resource: move.resource }),
     resource: move.resource,
     // For a promotable resource, a move applies to the promoted role.
     ...(isPromotable(configuration, move.resource) ? { role: 'Promoted' as const } : {}),
@@ -54,13 +55,13 @@ function locations(state: ClusterState, configuration: ClusterConfiguration): re
     score: move.to === null ? -INFINITY : INFINITY,
   }));
   const bans = bansIn(state.agentAttributes).map(({ node, resource }) => ({
-    id: `ban of ${resource}`,
+    id: phraseText('ban-constraint', { resource }),
     resource,
     node,
     score: -INFINITY,
   }));
   const unfit = unpromotableVolumes(state, configuration).map(({ resource, node, why }) => ({
-    id: why,
+    id: renderPhrase(why),
     resource,
     role: 'Promoted' as const,
     node,
@@ -89,7 +90,7 @@ const launchBans = (state: ClusterState, configuration: ClusterConfiguration): r
     const placed = primitiveOf(configuration, instance.resource);
     if (!placed) return [];
     const resource = placed.clone?.id ?? placed.primitive.id;
-    const ban = { id: `launch failure of ${resource}`, resource, node: instance.node, score: -INFINITY };
+    const ban = { id: phraseText('launch-constraint', { resource }), resource, node: instance.node, score: -INFINITY };
     if (!mayRun(instance) && instance.state !== 'unknown') return [ban];
     if (!mayRun(instance)) {
       const others = placed.clone ? [] : unreachableTargets(state, configuration, instance);
@@ -147,7 +148,12 @@ function reachable(state: ClusterState, configuration: ClusterConfiguration): re
     ),
   );
   return [...services].flatMap((resource) =>
-    reached.map((node) => ({ id: `clients reach ${resource} on ${node}`, resource, node, score: REACH_SCORE })),
+    reached.map((node) => ({
+      id: phraseText('reach-constraint', { resource, node }),
+      resource,
+      node,
+      score: REACH_SCORE,
+    })),
   );
 }
 

@@ -6,6 +6,7 @@
  */
 import type { Effects } from '../effects.ts';
 import { operationsInFlight } from '../instances/queries.ts';
+import { phraseText } from '../reporting/phrases.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 
 const TIMER_PREFIX = 'operation/';
@@ -41,7 +42,7 @@ export class OperationWatch {
       operationId,
       status: 'timed-out',
       exitCode: 1,
-      exitReason: 'the node did not report a result',
+      exitReason: phraseText('no-result'),
       durationMs: timeoutMs,
       detection: null,
     });

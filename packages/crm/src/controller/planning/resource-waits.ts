@@ -18,13 +18,12 @@ import {
 import { isMembershipDurableFor } from '../authority/durability.ts';
 import type { OperationInFlight } from '../instances/instance.ts';
 import { hasLaunchFailure, isConfirmedUnpromoted, operationsInFlight, stateOf } from '../instances/queries.ts';
-import type { NodeCondition } from '../nodes/node-machine.ts';
 import { isOnline } from '../nodes/node-machine.ts';
+import { type Phrase, phrase } from '../reporting/phrases.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import { pendingFencing } from '../state/fencing-operation.ts';
 import { isKeptStopped } from '../state/overrides.ts';
-import { denialReason } from '../status/denials.ts';
-import { describeLaunchFailure, describeWaitForMember, reportedLaunchFailures } from '../status/launch-failures.ts';
+import { describeWaitForMember, launchFailureEvent, reportedLaunchFailures } from '../status/launch-failures.ts';
 import { awaitsProbe, isDiscoveryDisabled } from './discovery.ts';
 import { isCatchingUpUncertain } from './safety.ts';
 
@@ -33,9 +32,9 @@ export function describeResourceWait(
   state: ClusterState,
   configuration: ClusterConfiguration,
   resource: string,
-): string | null {
+): Phrase | null {
   const returning = state.nodes.find(isCatchingUpUncertain);
-  if (returning) return `it may be running on ${returning.name}, which was unreachable and is still synchronizing`;
+  if (returning) return phrase('on-returning-node', { node: returning.name });
   const placed = primitiveOf(configuration, resource);
   const names = placed ? namesInState(configuration, placed) : [resource];
   for (const node of state.nodes) {
@@ -43,35 +42,36 @@ export function describeResourceWait(
     const role = limitedRoleOn(state, configuration, names, node.name);
     if (role === null) continue;
     const fencing = pendingFencing(state).find((operation) => operation.target === node.name);
-    const step = fencing ? FENCING_PHASE_TEXT[fencing.phase] : 'must be fenced';
-    const errorText = fencing?.lastError
-      ? ` (${fencing.lastError}). If ${node.name} is powered off, run: nyxctl recover`
-      : '';
-    return `it may still be ${role} on ${node.name}, which is lost and ${step}${errorText}`;
+    return phrase('on-lost-node', {
+      role,
+      node: node.name,
+      phase: fencing?.phase ?? null,
+      error: fencing?.lastError ?? null,
+    });
   }
   for (const { name, condition } of state.nodes) {
-    const absenceText = ABSENCE_TEXT[condition];
+    if (condition !== 'left' && condition !== 'pending' && condition !== 'manager-gone') continue;
     const isRecorded = names.some((each) => stateOf(state, each, name) !== 'unknown');
-    const role = absenceText === undefined || !isRecorded ? null : limitedRoleOn(state, configuration, names, name);
-    if (role !== null) return `it may be ${role} on ${name}, ${absenceText}`;
+    const role = isRecorded ? limitedRoleOn(state, configuration, names, name) : null;
+    if (role !== null) return phrase('on-absent-node', { role, node: name, condition });
   }
   if (!state.nodes.some((node) => isOnline(node) && isMembershipDurableFor(state, configuration, node.name)))
-    return denialReason({ state }, 'membership-not-durable');
+    return phrase('membership-not-durable');
   const unlaunchable = reportedLaunchFailures(state, configuration).find(
     (instance) => names.includes(instance.resource) && instance.state !== 'stopped',
   );
-  if (unlaunchable) return describeLaunchFailure(unlaunchable);
+  if (unlaunchable) return launchFailureEvent(unlaunchable);
   const unprobed = state.nodes.filter(
     (node) => isOnline(node) && names.some((name) => awaitsProbe(state, configuration, name, node.name)),
   );
   if (unprobed.length === 0) return null;
-  const where = unprobed.map((node) => node.name).join(', ');
+  const nodes = unprobed.map((node) => node.name);
   const isProbed = ({ kind, resource: name }: OperationInFlight): boolean => kind === 'probe' && names.includes(name);
   const isMigrating = ({ kind, resource: name }: OperationInFlight): boolean =>
     kind === 'migrateTo' && names.includes(name);
   return operationsInFlight(state).some(isMigrating) && !operationsInFlight(state).some(isProbed)
-    ? `it will be probed on ${where} after its live migration ends`
-    : `it is being probed on ${where}`;
+    ? phrase('probe-after-migration', { nodes })
+    : phrase('being-probed', { nodes });
 }
 
 /**
@@ -94,26 +94,13 @@ function limitedRoleOn(
   return null;
 }
 
-const ABSENCE_TEXT: Partial<Record<NodeCondition, string>> = {
-  left: 'which left the cluster without stopping the resource, because stopping it was not allowed. The resource starts when that node rejoins. If that node is powered off, run: nyxctl recover',
-  pending: 'which still has time to rejoin',
-  'manager-gone': 'where the cluster manager is not running',
-};
-
-const FENCING_PHASE_TEXT = {
-  delayed: 'will be fenced after a delay',
-  running: 'is being fenced',
-  retrying: 'could not be fenced; Nyx keeps retrying',
-  'no-device': 'has no usable fence device',
-} as const;
-
 /** Returns the resources that should be running but are not, each with the reason. */
 export function blockedResources(
   state: ClusterState,
   configuration: ClusterConfiguration,
   model: ClusterModel,
   plan: Schedule,
-): readonly { readonly resource: string; readonly why: string }[] {
+): readonly { readonly resource: string; readonly why: Phrase }[] {
   const present = new Set<string>(state.nodes.filter(isOnline).map((node) => node.name));
   return placedPrimitives(configuration).flatMap((placed) => {
     const { primitive, clone, meta } = placed;

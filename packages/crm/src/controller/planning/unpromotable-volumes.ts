@@ -8,21 +8,16 @@
 import { type ClusterConfiguration, replicatedDisks } from '../../configuration/index.ts';
 import { isPromoted, stateOf } from '../instances/queries.ts';
 import { isOnline } from '../nodes/node-machine.ts';
+import { type Phrase, phrase } from '../reporting/phrases.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 
-/** Descriptions by DRBD disk state. */
-const FLAWS: ReadonlyMap<string, string> = new Map([
-  ['Inconsistent', 'is not fully synchronized'],
-  ['Outdated', 'is outdated'],
-  ['Failed', 'has no backing disk'],
-  ['Diskless', 'has no backing disk'],
-]);
+const UNFIT_DISK_STATES = ['Inconsistent', 'Outdated', 'Failed', 'Diskless'] as const;
 
 export interface UnpromotableVolume {
   readonly resource: string;
   readonly primitive: string;
   readonly node: string;
-  readonly why: string;
+  readonly why: Phrase;
 }
 
 export const unpromotableVolumes = (
@@ -31,7 +26,7 @@ export const unpromotableVolumes = (
 ): readonly UnpromotableVolume[] =>
   state.nodes.filter(isOnline).flatMap(({ name: node }) =>
     (state.copies[node] ?? []).flatMap(({ name, disk }) => {
-      const flaw = FLAWS.get(disk);
+      const flaw = UNFIT_DISK_STATES.find((each) => each === disk);
       if (flaw === undefined) return [];
       return replicatedDisks(configuration)
         .filter((each) => each.name === name && !isPromoted(stateOf(state, each.primitive, node)))
@@ -39,7 +34,7 @@ export const unpromotableVolumes = (
           resource,
           primitive,
           node,
-          why: `the replica of ${resource} on ${node} ${flaw}`,
+          why: phrase('replica-unfit', { resource, node, disk: flaw }),
         }));
     }),
   );
@@ -49,21 +44,18 @@ export function suspendedVolume(
   state: ClusterState,
   configuration: ClusterConfiguration,
   resource: string,
-): { readonly node: string; readonly why: string; readonly remedy: string } | null {
+): { readonly node: string; readonly why: Phrase; readonly remedy: Phrase } | null {
   for (const { name: node } of state.nodes.filter(isOnline)) {
     const volume = state.copies[node]?.find(
       ({ name, frozen }) =>
         frozen && replicatedDisks(configuration).some((disk) => disk.name === name && disk.resource === resource),
     );
     if (!volume) continue;
-    const lost = state.nodes.find(({ condition }) => condition === 'lost')?.name;
-    const awaited = lost ? `${lost} is fenced` : `the cluster has recorded that ${node} has the up-to-date data`;
+    const lost = state.nodes.find(({ condition }) => condition === 'lost')?.name ?? null;
     return {
       node,
-      why: `I/O on ${resource} is suspended on ${node} until ${awaited}`,
-      remedy: lost
-        ? `If ${lost} is powered off, run: nyxctl recover`
-        : `Check the log on ${node} for the cause, such as a full disk: journalctl -u nyxd -n 20`,
+      why: phrase('io-suspended', { resource, node, lost }),
+      remedy: lost ? phrase('recover-if-off', { lost }) : phrase('check-log', { node }),
     };
   }
   return null;

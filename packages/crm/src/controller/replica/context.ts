@@ -10,6 +10,7 @@ import type { Fencing } from '../fencing/fencing-messages.ts';
 import type { OperationInFlight } from '../instances/instance.ts';
 import type { AttributeChange, MessageBody, Snapshot } from '../messages.ts';
 import type { CommandSummary } from '../reporting/command-events.ts';
+import type { Phrase } from '../reporting/phrases.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import type { Writer } from '../state/journal.ts';
 import type { Digest } from '../state/lineage.ts';
@@ -122,7 +123,7 @@ export type Consequence =
   /** The state came from another member or from disk, so the state of this node's resources is unknown. */
   | { readonly type: 'adopted' }
   /** This member has configuration versions that are missing from the state that it is about to adopt. */
-  | { readonly type: 'diverged'; readonly versions: string; readonly state: ClusterState }
+  | { readonly type: 'diverged'; readonly versions: Phrase; readonly state: ClusterState }
   /** This member is in sync in the current epoch, and must report that once the state is on disk. */
   | { readonly type: 'in-step' }
   /** The primary partition record has changed and should be written to disk soon. */

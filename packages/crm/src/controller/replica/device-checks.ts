@@ -5,6 +5,7 @@
 import { type ClusterConfiguration, powerLevels } from '../../configuration/index.ts';
 import type { MessageOf } from '../messages.ts';
 import { isOnline } from '../nodes/node-machine.ts';
+import { type Phrase, phrase } from '../reporting/phrases.ts';
 import { CHECK_DURATIONS_MAX, type ClusterState, type DeviceRecord } from '../state/cluster-state.ts';
 import type { ApplyContext } from './context.ts';
 
@@ -32,7 +33,7 @@ const isQueriedFor = (configuration: ClusterConfiguration | null, device: string
   configuration !== null &&
   powerLevels(configuration, target).some(({ level }) => level.some(({ id }) => id === device));
 
-function setDeviceError(device: DeviceRecord, error: string | null): void {
+function setDeviceError(device: DeviceRecord, error: Phrase | null): void {
   if (device.failsDespiteChecks) return;
   device.state = error === null ? 'working' : 'failing';
   device.failure = error;
@@ -40,8 +41,7 @@ function setDeviceError(device: DeviceRecord, error: string | null): void {
 
 function setReportedOff(device: DeviceRecord, id: string, targets: readonly string[]): void {
   device.misreportedNodes = targets;
-  const reports = targets.map((target) => `${target} as off while ${target} is running`);
-  device.distrustReason = reports.length === 0 ? null : `${id} reports ${reports.join(', and ')}`;
+  device.distrustReason = targets.length === 0 ? null : phrase('reports-running-as-off', { device: id, targets });
 }
 
 /** Records the result of a device check. A successful check does not clear a failed test, which covers more. */
@@ -52,7 +52,7 @@ export function applyDeviceChecked({ state, configuration }: ApplyContext, check
     const stillFailing = device.state === 'failing' ? device.failedTestFor : [];
     device.failedTestFor = stillFailing.filter((target) => isQueriedFor(configuration, check.device, target));
   }
-  if (!check.working) return setDeviceError(device, check.reason || 'no reason was given');
+  if (!check.working) return setDeviceError(device, check.reason || phrase('no-reason'));
   if (!device.failedTestFor?.length) setDeviceError(device, null);
   device.checkDurationsMs = [...(device.checkDurationsMs ?? []), check.durationMs].slice(-CHECK_DURATIONS_MAX);
 }

@@ -6,6 +6,7 @@
 import type { ClusterConfiguration } from '../../configuration/index.ts';
 import type { ClusterCommand } from '../../contract/commands.ts';
 import { isMember } from '../nodes/node-machine.ts';
+import { phrase } from '../reporting/phrases.ts';
 import { refusalFor } from '../reporting/refusals.ts';
 import { findNode } from '../state/cluster-state.ts';
 import { isoTime } from '../state/journal.ts';
@@ -38,7 +39,7 @@ export function decideFailoverTest(
     ...fencing,
     summary: { code: 'failover-test-started', parameters: { node: name } },
     then(seq) {
-      findNode(state, name)?.fenceRequests.push({ seq, reason: 'failover test', isFailoverTest: true });
+      findNode(state, name)?.fenceRequests.push({ seq, reason: phrase('failover-test'), isFailoverTest: true });
     },
   };
 }

@@ -2,6 +2,7 @@
 
 import type { ClusterConfiguration } from '../../configuration/index.ts';
 import { isOnline } from '../nodes/node-machine.ts';
+import { phrase } from '../reporting/phrases.ts';
 import { refusalFor } from '../reporting/refusals.ts';
 import { type ClusterState, findNode } from '../state/cluster-state.ts';
 import type { RequestOutcome } from './context.ts';
@@ -25,7 +26,7 @@ export function decideFence(
     node: name,
     durable: true,
     then(seq) {
-      findNode(state, name)?.fenceRequests.push({ seq, reason: 'requested by an operator', isFailoverTest: false });
+      findNode(state, name)?.fenceRequests.push({ seq, reason: phrase('target-requested'), isFailoverTest: false });
     },
   };
 }

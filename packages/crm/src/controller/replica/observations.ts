@@ -5,6 +5,7 @@ import { listFailures } from '../instances/failures.ts';
 import { clearFailures, instanceRecord } from '../instances/instance.ts';
 import type { MessageOf, Observed } from '../messages.ts';
 import type { ClusterEvent } from '../reporting/catalog.ts';
+import { renderPhrase } from '../reporting/phrases.ts';
 import { findNode, type NodeRecord } from '../state/cluster-state.ts';
 import { isoTime, trigger, writeEntry } from '../state/journal.ts';
 import type { ApplyContext } from './context.ts';
@@ -110,7 +111,7 @@ export function applyDiverged(context: ApplyContext, diverged: MessageOf<'diverg
     code: 'configuration-diverged',
     parameters: { node: sender, versions: diverged.versions, file: diverged.file },
     node: sender,
-    data: { file: diverged.file, versions: diverged.versions },
+    data: { file: diverged.file, versions: renderPhrase(diverged.versions) },
   });
   state.divergences.push({ node: sender, versions: diverged.versions, file: diverged.file, seq });
 }

@@ -6,6 +6,7 @@
  */
 
 import type { Fencing } from '../fencing/fencing-messages.ts';
+import { hasPhraseCode, phrase } from '../reporting/phrases.ts';
 import type { NodeRecord } from '../state/cluster-state.ts';
 import { findNode } from '../state/cluster-state.ts';
 import { endFencing, type FencingOperation, markUnsettled, sendFencingEvent } from '../state/fencing-operation.ts';
@@ -44,12 +45,10 @@ export function schedulePowerOn(
     writeEntry(state, writer, { code: 'power-on-withheld', parameters, node: node.name, cause: node.conditionSeq });
     return;
   }
-  const reason = isTest ? FAILOVER_TEST : operation.reason;
+  const reason = isTest ? phrase('failover-test') : operation.reason;
   node.fencing = { ...operation, reason, steps: operation.steps + 1 };
   sendFencingEvent(node.fencing, 'POWER_ON_SCHEDULED');
 }
-
-const FAILOVER_TEST = 'failover test';
 
 export function applyPowerOnStarted(context: ApplyContext, step: Fencing, operation: FencingOperation): void {
   const { state, configuration } = context;
@@ -63,7 +62,7 @@ export function applyPowerOnStarted(context: ApplyContext, step: Fencing, operat
   operation.action = 'on';
   operation.by = step.by;
   // A failover test is no sign of a faulty host, so it does not use up the host's one automatic power-on.
-  if (operation.reason !== FAILOVER_TEST) node.probation = { joinedMs: null };
+  if (!hasPhraseCode(operation.reason, 'failover-test')) node.probation = { joinedMs: null };
   context.consequences.push({ type: 'fence', node: step.by, order: step });
 }
 

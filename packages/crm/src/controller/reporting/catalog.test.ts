@@ -3,6 +3,7 @@ import { emptyState } from '../state/cluster-state.ts';
 import { writeEntry } from '../state/journal.ts';
 import { CATALOG_PARTS, type ClusterEvent, renderEntry, renderEvent } from './catalog.ts';
 import { attributed } from './command-events.ts';
+import { type Phrase, phrase } from './phrases.ts';
 
 const writer = { by: 'alpha', epochMs: 0 };
 
@@ -41,4 +42,17 @@ it.each([
   ['parameters that the template cannot use', 'node-left'],
 ])('shows the code and parameters of an event with %s', (_, code) => {
   expect(renderEvent({ code, parameters: { node: 'beta' } })).toBe(`${code} {"node":"beta"}`);
+});
+
+it.each<[string, Phrase, string]>([
+  [
+    'nested phrases',
+    phrase('with-grace-period', { origin: phrase('no-fence-race'), ms: 1500 }),
+    'only the partition with quorum may fence; the fencing grace period is 1.5 s',
+  ],
+  ['the text that an older build stored', 'the peer runs more services', 'the peer runs more services'],
+  ['an unknown phrase', { code: 'future', parameters: { ms: 1 } }, 'future {"ms":1}'],
+])('renders an event with %s', (_, reason, text) => {
+  const stored = JSON.stringify({ code: 'fencing-delayed', parameters: { target: 'beta', delayMs: 5, reason } });
+  expect(renderEvent(JSON.parse(stored))).toBe(`fencing of beta is delayed by 5 ms: ${text}`);
 });

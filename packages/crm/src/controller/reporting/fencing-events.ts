@@ -1,13 +1,15 @@
 /** The events of fencing and unfencing. In a failure, `reason` is the error of the fence agent. */
 import { formatDuration } from '@nyx/foundation';
+import { type Phrase, renderPhrase } from './phrases.ts';
 import { event } from './template.ts';
 
 type Attempt = { target: string; device: string | null };
 
 export const FENCING_EVENTS = {
-  'fencing-delayed': event<{ target: string; delayMs: number; reason: string }>(
+  'fencing-delayed': event<{ target: string; delayMs: number; reason: Phrase }>(
     'fencing-delayed',
-    ({ target, delayMs, reason }) => `fencing of ${target} is delayed by ${Math.round(delayMs)} ms: ${reason}`,
+    ({ target, delayMs, reason }) =>
+      `fencing of ${target} is delayed by ${Math.round(delayMs)} ms: ${renderPhrase(reason)}`,
   ),
   'fencing-started': event<Attempt & { by: string; agent: string | null; action: string; attempt: number }>(
     'fencing-started',
@@ -22,9 +24,9 @@ export const FENCING_EVENTS = {
     'fencing-succeeded',
     ({ target, device }) => `${target} counts as fenced: ${device} reports that it is powered off`,
   ),
-  'fencing-failed': event<Attempt & { reason: string }>(
+  'fencing-failed': event<Attempt & { reason: Phrase }>(
     'fencing-failed',
-    ({ target, device, reason }) => `fencing of ${target} using ${device} failed: ${reason}`,
+    ({ target, device, reason }) => `fencing of ${target} using ${device} failed: ${renderPhrase(reason)}`,
   ),
   'fencing-postponed': event<Attempt>(
     'fencing-failed',
@@ -49,23 +51,24 @@ export const FENCING_EVENTS = {
       `fabric fencing of ${target} using ${device} finished too late to count: ${target} may have been unfenced in the meantime`,
   ),
   'powered-on': event<Attempt>('powered-on', ({ target, device }) => `${target} was powered on again using ${device}`),
-  'power-on-failed': event<Attempt & { reason: string }>(
+  'power-on-failed': event<Attempt & { reason: Phrase }>(
     'power-on-failed',
     ({ target, device, reason }) =>
-      `${target} could not be powered on again using ${device}: ${reason}. Power it on manually`,
+      `${target} could not be powered on again using ${device}: ${renderPhrase(reason)}. Power it on manually`,
   ),
   'power-on-withheld': event<{ target: string; probationMs: number }>(
     'power-on-failed',
     ({ target, probationMs }) =>
       `${target} stays powered off: Nyx has already powered it on once, and it did not stay in the cluster for ${formatDuration(probationMs)}. Repair ${target}, then power it on`,
   ),
-  'failover-test-aborted': event<{ target: string; reason: string }>(
+  'failover-test-aborted': event<{ target: string; reason: Phrase }>(
     'command',
-    ({ target, reason }) => `the failover test was aborted because ${target} could not be powered off: ${reason}`,
+    ({ target, reason }) =>
+      `the failover test was aborted because ${target} could not be powered off: ${renderPhrase(reason)}`,
   ),
   'unfencing-succeeded': event<{ node: string }>('unfencing-succeeded', ({ node }) => `${node} was unfenced`),
-  'unfencing-failed': event<{ node: string; reason: string }>(
+  'unfencing-failed': event<{ node: string; reason: Phrase }>(
     'unfencing-failed',
-    ({ node, reason }) => `unfencing of ${node} failed: ${reason}`,
+    ({ node, reason }) => `unfencing of ${node} failed: ${renderPhrase(reason)}`,
   ),
 };

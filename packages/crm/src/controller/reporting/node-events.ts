@@ -1,5 +1,6 @@
 /** The events of membership, quorum, networks, replicated disks and the replicated state. */
 import { listed } from '@nyx/foundation';
+import { type Phrase, renderPhrase } from './phrases.ts';
 import { event, type Names } from './template.ts';
 
 type OfNode = { node: string };
@@ -103,10 +104,10 @@ export const NODE_EVENTS = {
     ({ node, volume }) => `the replica of ${volume} on ${node} has lost its backing disk`,
   ),
 
-  'configuration-diverged': event<{ node: string; versions: string; file: string }>(
+  'configuration-diverged': event<{ node: string; versions: Phrase; file: string }>(
     'divergence',
     ({ node, versions, file }) =>
-      `${node} changed the configuration while separated from the other nodes (${versions}); its configuration is saved in ${file}`,
+      `${node} changed the configuration while separated from the other nodes (${renderPhrase(versions)}); its configuration is saved in ${file}`,
   ),
   'state-inconsistent': event<{ node: string; reason: string }>(
     'divergence',

@@ -3,8 +3,13 @@
  *
  * Unlike an event, a refusal is neither replicated nor stored, so it is rendered as soon as it is made.
  */
+
+import { listed } from '@nyx/foundation';
 import type { Refusal } from '../replica/context.ts';
+import { type Phrase, renderPhrase } from './phrases.ts';
 import type { Names } from './template.ts';
+
+const shortened = (name: string): string => (name.length > 40 ? `${name.slice(0, 40)}...` : name);
 
 const REFUSALS = {
   // Unknown names
@@ -19,6 +24,33 @@ const REFUSALS = {
   'unknown-ticket': ({ name, near }: { name: string; near: string | null }) => ({
     code: 'NYX_CLUSTER_UNKNOWN_TICKET',
     message: `no constraint uses the ticket "${name}"${near ? `; did you mean ${near}?` : ''}`,
+  }),
+
+  // Limits
+  'level-unsupported': ({ level, nodes }: { level: number; nodes: Names }) => ({
+    code: 'NYX_CLUSTER_OLDER_MEMBER',
+    message: `this change needs feature level ${level}, which the Nyx release on ${listed(nodes)} does not support`,
+    remedy: `Upgrade Nyx on ${listed(nodes)}, wait until all upgraded nodes are online, and repeat the change.`,
+  }),
+  'too-many-attributes': ({ holder, max }: { holder: string | null; max: number }) => ({
+    code: 'NYX_CLUSTER_TOO_MANY_ATTRIBUTES',
+    message: `${holder ?? 'the cluster'} would exceed the limit of ${max} attributes`,
+  }),
+  'attributes-too-large': ({ holder, max }: { holder: string | null; max: number }) => ({
+    code: 'NYX_CLUSTER_TOO_MANY_ATTRIBUTES',
+    message: `${holder ?? 'the cluster'} would exceed the limit of ${max} characters of attribute data`,
+  }),
+  'attribute-unnamed': () => ({
+    code: 'NYX_CLUSTER_ATTRIBUTE_UNFIT',
+    message: 'the name of an attribute and the name of its owner must not be empty',
+  }),
+  'attribute-name-too-long': ({ name, length, max }: { name: string; length: number; max: number }) => ({
+    code: 'NYX_CLUSTER_ATTRIBUTE_UNFIT',
+    message: `the name of attribute ${shortened(name)} or of its owner has ${length} characters; the limit is ${max}`,
+  }),
+  'attribute-value-too-long': ({ name, length, max }: { name: string; length: number; max: number }) => ({
+    code: 'NYX_CLUSTER_ATTRIBUTE_UNFIT',
+    message: `the value of attribute ${shortened(name)} has ${length} characters; the limit is ${max}`,
   }),
 
   // Users
@@ -265,9 +297,9 @@ const REFUSALS = {
     message: 'the cluster still has actions in progress',
     remedy: 'Wait until the cluster has settled: nyxctl status --watch',
   }),
-  'test-without-takeover': ({ resources, why }: { resources: Names; why: string }) => ({
+  'test-without-takeover': ({ resources, why }: { resources: Names; why: Phrase }) => ({
     code: 'NYX_CLUSTER_FAILOVER_TEST_REFUSED',
-    message: `no other node would be able to take over ${resources.join(' and ')}: ${why}`,
+    message: `no other node would be able to take over ${resources.join(' and ')}: ${renderPhrase(why)}`,
   }),
   'test-takeover-unknown': () => ({
     code: 'NYX_CLUSTER_FAILOVER_TEST_REFUSED',

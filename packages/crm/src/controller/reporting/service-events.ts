@@ -1,27 +1,17 @@
 /** The events that operators are alerted to by default: whether the services run, and whether they could fail over. */
 import { listed } from '@nyx/foundation';
-import type { TakeoverGap } from '../../contract/status-view.ts';
+import { type Static, Type } from 'typebox';
+import { Phrase, renderPhrase } from './phrases.ts';
+import { describeUnavailable, type UnavailableNode } from './resource-phrases.ts';
 import { type EventOf, event, isOrAre, type Names } from './template.ts';
 
-/** Why a node cannot run resources. */
-export type UnavailableNode = { readonly node: string; readonly state: keyof typeof NODE_STATES };
-
-const NODE_STATES = {
-  'fabric-fenced': 'is fabric-fenced',
-  fenced: 'is fenced',
-  leaving: 'is leaving the cluster',
-  left: 'has left the cluster',
-  lost: 'is not responding',
-  'not-joined': 'has not joined yet',
-  standby: 'is in standby',
-  starting: 'is starting',
-};
-
-export const describeUnavailable = ({ node, state }: UnavailableNode): string => `${node} ${NODE_STATES[state]}`;
+/** A takeover gap as it is replicated. The status shows it with its reason rendered. */
+export const RecordedGap = Type.Object({ node: Type.String(), resources: Type.Array(Type.String()), why: Phrase });
+export type RecordedGap = Static<typeof RecordedGap>;
 
 /** Why a service is down. */
 export type OutageCause = Readonly<
-  | { type: 'replica-frozen'; reason: string; remedy: string }
+  | { type: 'replica-frozen'; reason: Phrase; remedy: Phrase }
   | { type: 'unreachable'; node: string; reason: string }
   | { type: 'node-lost'; node: string; awaitsFencing: boolean }
   | { type: 'failed'; resource: string; node: string; operation: string; reason: string }
@@ -31,15 +21,15 @@ export type OutageCause = Readonly<
       lastNode: string | null;
       lastNodeState: UnavailableNode['state'] | null;
       startingOn: string | null;
-      /** The scheduler's explanation, if the resource is blocked. */
-      blockedBy: string | null;
+      /** The reason, if the resource is blocked. */
+      blockedBy: Phrase | null;
     }
 >;
 
 function describeCause(cause: OutageCause): string {
   switch (cause.type) {
     case 'replica-frozen':
-      return `${cause.reason}. ${cause.remedy}.`;
+      return `${renderPhrase(cause.reason)}. ${renderPhrase(cause.remedy)}.`;
     case 'unreachable':
       return `Clients cannot reach ${cause.node}: ${cause.reason}.`;
     case 'node-lost':
@@ -53,7 +43,8 @@ function describeCause(cause: OutageCause): string {
     case 'no-node':
       return `No node can run it: ${cause.nodes.map(describeUnavailable).join(', ')}.`;
     case 'stopped': {
-      const { lastNode: node, lastNodeState: state, startingOn, blockedBy } = cause;
+      const { lastNode: node, lastNodeState: state, startingOn } = cause;
+      const blockedBy = cause.blockedBy && renderPhrase(cause.blockedBy);
       const but = node !== null && state !== null ? `, but ${describeUnavailable({ node, state })}` : '';
       const last = node === null ? 'It has never been started.' : `It was running on ${node}${but}.`;
       if (startingOn !== null) return `${last} It is starting on ${startingOn}.`;
@@ -100,10 +91,13 @@ export const SERVICE_EVENTS = {
         : `${listed(services)} ${isOrAre(services)} running again${where}. ${describeDowntime(downtimeMs, isEstimated)}`;
     },
   ),
-  'redundancy-lost': event<{ gaps: readonly TakeoverGap[] }>('redundancy-lost', ({ gaps }) =>
+  'redundancy-lost': event<{ gaps: readonly RecordedGap[] }>('redundancy-lost', ({ gaps }) =>
     gaps
       .slice(0, REASONS_MAX)
-      .map(({ node, resources, why }) => `No failover is possible for ${listed(resources)} on ${node}: ${why}.`)
+      .map(
+        ({ node, resources, why }) =>
+          `No failover is possible for ${listed(resources)} on ${node}: ${renderPhrase(why)}.`,
+      )
       .join(' '),
   ),
   'redundancy-back': event('redundancy-back', () => 'Failover is possible again.'),

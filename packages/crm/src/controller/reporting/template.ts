@@ -28,3 +28,6 @@ export const isOrAre = (subjects: readonly unknown[]): string => (subjects.lengt
 
 /** The user who gave a command, and the reason if there is one: `alice: more memory`. */
 export const describeRequester = ({ by, reason }: Requester): string => (reason === '' ? by : `${by}: ${reason}`);
+
+/** The text parameters of a phrase, by name. */
+export type With<Name extends string> = Record<Name, string>;

@@ -8,7 +8,6 @@
 
 import type { Requester } from '../../contract/commands.ts';
 import type { Override } from '../../contract/overrides.ts';
-import type { TakeoverGap } from '../../contract/status-view.ts';
 import type { UserCredentials } from '../../contract/users.ts';
 import type { AgentRecommendations, ReplicatedCopy } from '../../ports.ts';
 import type { Instance } from '../instances/instance.ts';
@@ -17,6 +16,8 @@ import type { AccessRecord } from '../nodes/access-region.ts';
 import type { NodeCondition } from '../nodes/node-machine.ts';
 import type { StoredEntry } from '../reporting/catalog.ts';
 import type { CommandSummary } from '../reporting/command-events.ts';
+import type { Phrase } from '../reporting/phrases.ts';
+import type { RecordedGap } from '../reporting/service-events.ts';
 import type { AttributeTable } from './agent-attributes.ts';
 import type { DocumentRevision, EarlierRevision } from './document-revisions.ts';
 import type { FencingOperation, RequestedFencing } from './fencing-operation.ts';
@@ -157,12 +158,12 @@ export interface NodeRecord {
 export interface DeviceRecord {
   state: 'unknown' | 'working' | 'failing';
   /** Why it is failing. */
-  failure: string | null;
+  failure: Phrase | null;
   offDurationsMs: number[];
   /** The durations of up to {@link CHECK_DURATIONS_MAX} recent successful checks (`monitor`). */
   checkDurationsMs?: readonly number[];
   /** The evidence that the device reports a running node as fenced. While this is set, it is not used for fencing. */
-  distrustReason: string | null;
+  distrustReason: Phrase | null;
   /**
    * The running members that it reports as off, if that is the only evidence. It is trusted again once it reports them
    * as *on*.
@@ -204,7 +205,7 @@ export interface RestartRequest {
 /** A diverged configuration history that was detected and saved. */
 export interface DivergenceRecord {
   readonly node: string;
-  readonly versions: string;
+  readonly versions: Phrase;
   readonly file: string;
   readonly seq: number;
 }
@@ -283,7 +284,7 @@ export interface ClusterState {
   agents: Record<string, AgentRecommendations | null>;
   settled: boolean;
   /** The resources that were blocked when the cluster last settled, with the reasons. */
-  blocked: { readonly resource: string; readonly why: string }[];
+  blocked: { readonly resource: string; readonly why: Phrase }[];
   /** The event log entry that triggered the current work. */
   triggerSeq: number | null;
   /** The trigger of the transition that was announced last. */
@@ -298,13 +299,13 @@ export interface ClusterState {
    */
   ranBefore: readonly string[];
   /** The nodes whose loss would leave a resource with no node to run on. `null` until first computed. */
-  takeoverGaps: readonly TakeoverGap[] | null;
+  takeoverGaps: readonly RecordedGap[] | null;
   lastRehearsal: Readonly<{
     node: string;
     at: string;
     awayMs: number | null;
     isBack: boolean;
-    failure?: string;
+    failure?: Phrase;
   }> | null;
   /** The alerts that are still to be delivered, in event log order. */
   owedAlerts: readonly PendingAlert[];

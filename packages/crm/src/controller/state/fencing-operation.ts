@@ -1,6 +1,7 @@
 /** The replicated record of a fencing operation. A node is the target of at most one. `replica/fencing.ts` changes it. */
 import { type FencingPhase, type FencingPhaseEvent, PENDING_PHASES } from '../nodes/fencing-region.ts';
 import { isMember, type NodeCondition, nextFencingPhase } from '../nodes/node-machine.ts';
+import type { Phrase } from '../reporting/phrases.ts';
 
 /** An order that may have reached the fence device, whose outcome is unknown. It can still switch the target's power. */
 export interface UnsettledOrder {
@@ -29,12 +30,12 @@ export interface FencingOperation {
   switchesPower: boolean;
   /** The node that runs the agent. */
   by: string | null;
-  reason: string;
+  reason: Phrase;
   readonly causeSeq: number | null;
   /** When the operation began, by the DC's wall clock. */
   readonly sinceMs: number;
   delayMs: number;
-  lastError: string | null;
+  lastError: Phrase | null;
   startedSeq: number | null;
   /** How long the device took to respond when it last responded too late for this node's turn. Otherwise 0. */
   lateResponseMs: number;
@@ -43,7 +44,7 @@ export interface FencingOperation {
 
 export interface RequestedFencing {
   readonly seq: number;
-  readonly reason: string;
+  readonly reason: Phrase;
   /** This is a failover test: the node is powered on again once other nodes may take over. */
   readonly isFailoverTest: boolean;
 }

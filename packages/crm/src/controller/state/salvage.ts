@@ -7,6 +7,7 @@
 
 import { salvageDevices, salvageNodes } from '../nodes/salvage-nodes.ts';
 import type { Environment } from '../replica/context.ts';
+import { phraseText } from '../reporting/phrases.ts';
 import { type ClusterState, emptyState, type Proposal } from './cluster-state.ts';
 
 const KEPT_FIELDS: readonly (keyof ClusterState)[] = [
@@ -32,7 +33,7 @@ export function salvageState(stored: Partial<ClusterState>, readDocument: Enviro
   salvageDevices(state);
   // Older builds computed the digest of a document differently.
   const digestOf = (document: string): string => {
-    const reading = readDocument(document, 'the stored configuration');
+    const reading = readDocument(document, phraseText('stored-document'));
     return reading.ok ? reading.digest : '';
   };
   state.documentDigest = digestOf(state.document);

@@ -7,7 +7,6 @@
 import { type Static, type TSchema, Type } from 'typebox';
 import { JournalKind } from '../../contract/journal.ts';
 import { Override } from '../../contract/overrides.ts';
-import { TakeoverGap } from '../../contract/status-view.ts';
 import { UserCredentials } from '../../contract/users.ts';
 import { Described } from '../agent-messages.ts';
 import { INSTANCE_STATES } from '../instances/instance-machine.ts';
@@ -17,6 +16,8 @@ import { ACCESS_PHASES } from '../nodes/access-region.ts';
 import { FENCING_PHASES } from '../nodes/fencing-region.ts';
 import { NODE_CONDITIONS } from '../nodes/node-machine.ts';
 import type { CommandSummary } from '../reporting/command-events.ts';
+import { Phrase } from '../reporting/phrases.ts';
+import { RecordedGap } from '../reporting/service-events.ts';
 import type { ClusterState } from './cluster-state.ts';
 
 const { Array: List, Object: Fields, Optional } = Type;
@@ -137,11 +138,11 @@ const FencingOperation = Fields({
   agent: TextOrNull,
   action: Text,
   by: TextOrNull,
-  reason: Text,
+  reason: Phrase,
   causeSeq: NumOrNull,
   sinceMs: Num,
   delayMs: Num,
-  lastError: TextOrNull,
+  lastError: Nullable(Phrase),
   startedSeq: NumOrNull,
 });
 
@@ -169,7 +170,7 @@ const NodeRecord = Fields({
   isOnRecord: Flag,
   hasMissedDeadline: Flag,
   fencing: Nullable(FencingOperation),
-  fenceRequests: List(Fields({ seq: Num, reason: Text, isFailoverTest: Flag })),
+  fenceRequests: List(Fields({ seq: Num, reason: Phrase, isFailoverTest: Flag })),
   access: AccessRecord,
   lastFenced: Nullable(Fields({ incarnation: NumOrNull, device: TextOrNull })),
   lateFencingMs: Num,
@@ -181,10 +182,10 @@ const NodeRecord = Fields({
 
 const DeviceRecord = Fields({
   state: OneOf('unknown', 'working', 'failing'),
-  failure: TextOrNull,
+  failure: Nullable(Phrase),
   offDurationsMs: List(Num),
   checkDurationsMs: Optional(List(Num)),
-  distrustReason: TextOrNull,
+  distrustReason: Nullable(Phrase),
   misreportedNodes: Optional(TextList),
   failedTestFor: Optional(TextList),
   failsDespiteChecks: Optional(Flag),
@@ -223,7 +224,7 @@ const Schema = Fields({
   recordedOn: TextList,
   soleOnDisk: TextOrNull,
   proposals: List(Proposal),
-  divergences: List(Fields({ node: Text, versions: Text, file: Text, seq: Num })),
+  divergences: List(Fields({ node: Text, versions: Phrase, file: Text, seq: Num })),
   files: List(Fields({ node: Text, path: Text, digest: Text })),
   nodes: List(NodeRecord),
   formerNodes: List(Fields({ name: Text, id: Num, isFabricFenced: Flag })),
@@ -241,14 +242,14 @@ const Schema = Fields({
   restarts: List(Fields({ resource: Text, top: Text, from: TextOrNull, seq: Num })),
   agents: Described.properties.agents,
   settled: Flag,
-  blocked: List(Fields({ resource: Text, why: Text })),
+  blocked: List(Fields({ resource: Text, why: Phrase })),
   triggerSeq: NumOrNull,
   announcedTriggerSeq: NumOrNull,
   transitionSeq: NumOrNull,
   troubles: List(Fields({ ...MESSAGE_SCHEMAS.news.properties.troubles.items.properties, isToldApart: Flag })),
   ranBefore: TextList,
-  takeoverGaps: Nullable(List(TakeoverGap)),
-  lastRehearsal: Nullable(Fields({ node: Text, at: Text, awayMs: NumOrNull, isBack: Flag, failure: Optional(Text) })),
+  takeoverGaps: Nullable(List(RecordedGap)),
+  lastRehearsal: Nullable(Fields({ node: Text, at: Text, awayMs: NumOrNull, isBack: Flag, failure: Optional(Phrase) })),
   owedAlerts: List(Fields({ alert: Text, seq: Num, atMs: Num })),
   alertedSeq: Num,
   alertRevisions: Num,

@@ -2,6 +2,7 @@
 import { listed } from '@nyx/foundation';
 import { type Denial, denialOf, type Partition } from '../authority/authority.ts';
 import type { Refusal } from '../replica/context.ts';
+import { phraseText } from '../reporting/phrases.ts';
 import { mayTakeOver } from '../state/overrides.ts';
 
 const lostNodes = ({ state }: Pick<Partition, 'state'>): string =>
@@ -12,7 +13,7 @@ const REASONS: Readonly<Record<Denial, (partition: Pick<Partition, 'state'>) => 
   frozen: () => 'the cluster state is inconsistent',
   'peer-not-fenced': (partition) =>
     `${lostNodes(partition)} is unreachable and not fenced, so it may still be running the cluster on its own`,
-  'membership-not-durable': () => 'too few nodes can write the cluster membership to disk',
+  'membership-not-durable': () => phraseText('membership-not-durable'),
 };
 
 export const denialReason = (partition: Pick<Partition, 'state'>, denial: Denial): string => REASONS[denial](partition);

@@ -5,6 +5,7 @@ import type { FencingStatus } from '../../contract/status-view.ts';
 import { fencingDelay, fencingTimesOf, withDelayOfDevice, withGracePeriod } from '../fencing/delay.ts';
 import { fenceRaceWeights } from '../instances/queries.ts';
 import { isOnline } from '../nodes/node-machine.ts';
+import { renderPhrase } from '../reporting/phrases.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import { pendingFencing } from '../state/fencing-operation.ts';
 import type { StatusInput } from './view-input.ts';
@@ -41,8 +42,8 @@ export function fencingStatus(input: StatusInput): FencingStatus {
       target: operation.target,
       attempt: operation.attempt,
       state: operation.phase,
-      reason: operation.reason,
-      lastError: operation.lastError,
+      reason: renderPhrase(operation.reason),
+      lastError: operation.lastError && renderPhrase(operation.lastError),
     })),
   };
 }
@@ -68,5 +69,6 @@ function currentDelay(input: StatusInput): FencingStatus['delay'] {
     },
     fencingTimesOf(state, configuration, { self: self.name, peer: peer.name }, input.detectionSkewMs),
   );
-  return withGracePeriod(withDelayOfDevice(delay, configuration, peer.name), configuration, 0);
+  const { ms, origin } = withGracePeriod(withDelayOfDevice(delay, configuration, peer.name), configuration, 0);
+  return { ms, origin: renderPhrase(origin) };
 }

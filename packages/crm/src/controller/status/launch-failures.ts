@@ -4,6 +4,7 @@ import type { Instance } from '../instances/instance.ts';
 import { launchFailures, mayRun } from '../instances/queries.ts';
 import { isDiscoveryDisabled } from '../planning/discovery.ts';
 import { type ClusterEvent, renderEvent } from '../reporting/catalog.ts';
+import { type Phrase, phrase } from '../reporting/phrases.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 
 /** Returns the cause of an instance's launch failure and its consequence, as an event. */
@@ -28,11 +29,11 @@ export function describeWaitForMember(
   state: ClusterState,
   configuration: ClusterConfiguration,
   resource: string,
-): string | null {
+): Phrase | null {
   const group = primitiveOf(configuration, resource)?.group ?? null;
   if (group === null || state.instances.some((each) => each.resource === resource && mayRun(each))) return null;
   const member = launchFailures(state).find(
     (each) => mayRun(each) && primitiveOf(configuration, each.resource)?.group === group,
   );
-  return member ? `it waits for ${member.resource}, whose agent ${member.node} cannot launch` : null;
+  return member ? phrase('awaits-group-member', { resource: member.resource, node: member.node }) : null;
 }

@@ -4,6 +4,7 @@ import type { ReplicaStatus, Warning } from '../../contract/status-view.ts';
 import { isOnline } from '../nodes/node-machine.ts';
 import { suspendedVolume } from '../planning/unpromotable-volumes.ts';
 import { hasLostDisk } from '../replica/observations.ts';
+import { renderPhrase } from '../reporting/phrases.ts';
 import type { StatusInput } from './view-input.ts';
 import { warning } from './warning.ts';
 
@@ -34,7 +35,7 @@ export const replicaWarnings = (input: StatusInput): Warning[] =>
 
 function frozenWarnings({ state, configuration }: StatusInput, { resource }: ReplicatedDisk): Warning[] {
   const frozen = configuration && suspendedVolume(state, configuration, resource);
-  return frozen ? [warning('NYX_CLUSTER_DATA_FROZEN', frozen.why, frozen.remedy)] : [];
+  return frozen ? [warning('NYX_CLUSTER_DATA_FROZEN', renderPhrase(frozen.why), renderPhrase(frozen.remedy))] : [];
 }
 
 /** DRBD does not reconnect after a split brain, because that would discard the changes on one replica. */

@@ -25,6 +25,7 @@ import { isOnline } from '../nodes/node-machine.ts';
 import { activityIn, type PrimitiveActivity } from '../planning/activity.ts';
 import { clusterModel } from '../planning/cluster-model.ts';
 import { describeResourceWait } from '../planning/resource-waits.ts';
+import { renderPhrase } from '../reporting/phrases.ts';
 import { describeRequester } from '../reporting/template.ts';
 import { findNode } from '../state/cluster-state.ts';
 import { pendingFencing } from '../state/fencing-operation.ts';
@@ -63,6 +64,7 @@ export function resourceStatuses(input: StatusInput): ResourceStatus[] {
     const { activeOn = [] } = activity ?? {};
     const monitoredOn = activeOn.filter((node) => !maintenanceOf(holds, placed, node));
     const [place = null] = monitoredOn.length === 0 ? activeOn : [];
+    const wait = describeResourceWait(state, configuration, id);
     const subject: Subject = {
       id,
       names,
@@ -71,7 +73,7 @@ export function resourceStatuses(input: StatusInput): ResourceStatus[] {
       monitoredOn,
       maintenance: maintenanceOf(holds, placed, place),
       stop: stopOf(state.holds, placed),
-      awaited: describeResourceWait(state, configuration, id),
+      awaited: wait && renderPhrase(wait),
       operation: operationsInFlight(state).find(
         ({ resource, intervalMs, kind }) => names.includes(resource) && intervalMs === 0 && kind !== 'notify',
       ),
@@ -214,8 +216,9 @@ function reasonOf(input: StatusInput, model: ClusterModel, subject: Subject): st
     return `stopped by ${describeRequester(subject.stop)}. To start it, run: nyxctl start ${subject.stop.resource}`;
   }
   const forMember = input.configuration && describeWaitForMember(input.state, input.configuration, id);
-  const placement =
-    waitReason ?? forMember ?? (plan ? placementWords(model, plan, id) : 'it has not been scheduled yet');
+  const placement = renderPhrase(
+    waitReason ?? forMember ?? (plan ? placementWords(model, plan, id) : 'it has not been scheduled yet'),
+  );
   const failure = failureOf(activity);
   return failure ? `${failureWords(failure)}; ${placement}` : placement;
 }

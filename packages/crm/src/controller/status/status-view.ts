@@ -5,6 +5,7 @@
 import type { NodeState, NodeStatus, StatusView } from '../../contract/status-view.ts';
 import { listFailures } from '../instances/failures.ts';
 import { knownNodes } from '../instances/queries.ts';
+import { renderPhrase } from '../reporting/phrases.ts';
 import { findNode, type NodeRecord } from '../state/cluster-state.ts';
 import { isoTime } from '../state/journal.ts';
 import { effectiveOverrides } from '../state/overrides.ts';
@@ -61,7 +62,8 @@ export function statusView(input: StatusInput): StatusView {
     resources,
     replicas: replicaStatuses(input),
     takeoverGaps: input.isCurrent
-      ? (state.takeoverGaps?.map((gap) => ({ ...gap, resources: [...gap.resources] })) ?? null)
+      ? (state.takeoverGaps?.map((gap) => ({ ...gap, resources: [...gap.resources], why: renderPhrase(gap.why) })) ??
+        null)
       : null,
     lastFailoverTest: lastFailoverTest(input),
     failures: listFailures(state)
@@ -75,8 +77,8 @@ export function statusView(input: StatusInput): StatusView {
 /** The replicated state keeps the field names that are on disk; the API has its own. */
 function lastFailoverTest({ state }: StatusInput): StatusView['lastFailoverTest'] {
   if (!state.lastRehearsal) return null;
-  const { awayMs, isBack, ...rest } = state.lastRehearsal;
-  return { ...rest, downtimeMs: awayMs, rejoined: isBack };
+  const { awayMs, isBack, failure, ...rest } = state.lastRehearsal;
+  return { ...rest, ...(failure ? { failure: renderPhrase(failure) } : {}), downtimeMs: awayMs, rejoined: isBack };
 }
 
 function ticketStatuses({ state, configuration }: StatusInput): Pick<StatusView, 'tickets'> {

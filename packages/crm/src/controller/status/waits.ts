@@ -14,6 +14,7 @@ import { mayRunOn, operationsInFlight, stateOf } from '../instances/queries.ts';
 import { isLeaving, isMember } from '../nodes/node-machine.ts';
 import { absenceTimeoutMs } from '../planning/absence-watch.ts';
 import { pendingAbsentNodes } from '../replica/presence.ts';
+import { renderPhrase } from '../reporting/phrases.ts';
 import type { NodeRecord } from '../state/cluster-state.ts';
 import { type FencingOperation, fencingOf, pendingFencing } from '../state/fencing-operation.ts';
 import { mayTakeOver } from '../state/overrides.ts';
@@ -39,11 +40,11 @@ function describeFencingProgress({ target, phase, delayMs, device }: FencingOper
 export function describeNodeWait(input: StatusInput, name: string, record: NodeRecord | undefined): string | null {
   const fencing = pendingFencing(input.state).find((operation) => operation.target === name);
   if (fencing?.phase === 'no-device')
-    return `failover is blocked: ${name} must be fenced, but ${fencing.lastError ?? 'no device can fence it'}`;
+    return `failover is blocked: ${name} must be fenced, but ${renderPhrase(fencing.lastError ?? 'no device can fence it')}`;
   if (fencing) {
     return fencing.lastError === null
       ? describeFencingProgress(fencing)
-      : `failover is blocked: ${name} could not be fenced (${fencing.lastError})`;
+      : `failover is blocked: ${name} could not be fenced (${renderPhrase(fencing.lastError)})`;
   }
   if (
     name === input.self.name &&

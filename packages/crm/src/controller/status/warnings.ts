@@ -9,6 +9,7 @@ import { removedInstances } from '../instances/queries.ts';
 import { isOnline } from '../nodes/node-machine.ts';
 import { sparedNodes } from '../planning/spared-nodes.ts';
 import { pendingAbsentNodes } from '../replica/presence.ts';
+import { renderPhrase } from '../reporting/phrases.ts';
 import type { RingWatch } from '../ring-watch.ts';
 import { bansIn } from '../state/agent-attributes.ts';
 import type { DeviceRecord } from '../state/cluster-state.ts';
@@ -62,13 +63,10 @@ export function localWarnings(
   self: string,
   diskError: string | null,
   agreement: Agreement | null,
-  {
-    refusedPeers,
-    unreadablePeers,
-    formerNodes: { finding },
-  }: Pick<RingWatch, 'refusedPeers' | 'unreadablePeers' | 'formerNodes'>,
+  { refusedPeers, unreadablePeers, formerNodes }: Pick<RingWatch, 'refusedPeers' | 'unreadablePeers' | 'formerNodes'>,
 ): Warning[] {
   const refused = [...(agreement?.refused ?? []), ...refusedPeers.map(refusalByRing)];
+  const finding = formerNodes.finding && renderPhrase(formerNodes.finding);
   const isInWaitWarning = agreement?.kind === 'waiting' && agreement.reason === finding;
   return [
     ...(finding === null || isInWaitWarning ? [] : [warning('NYX_CLUSTER_FORMER_NODE', finding)]),
@@ -165,8 +163,10 @@ function fencingWarnings(input: StatusInput): Warning[] {
     }
     const record = state.devices[device.id];
     const deviceError = record?.distrustReason
-      ? `fence device ${device.id} is no longer trusted: ${record.distrustReason}`
-      : record?.failure && isChecked(state, device) && `fence device ${device.id} is not working: ${record.failure}`;
+      ? `fence device ${device.id} is no longer trusted: ${renderPhrase(record.distrustReason)}`
+      : record?.failure &&
+        isChecked(state, device) &&
+        `fence device ${device.id} is not working: ${renderPhrase(record.failure)}`;
     if (!record || !deviceError) continue;
     warnings.push(warning('NYX_CLUSTER_FENCING_FAILS', deviceError, deviceRemedy(device.id, record)));
   }
@@ -175,7 +175,7 @@ function fencingWarnings(input: StatusInput): Warning[] {
       warnings.push(
         warning(
           'NYX_CLUSTER_NO_FENCE_DEVICE',
-          `${operation.target} must be fenced, but ${operation.lastError ?? 'no device can fence it'}`,
+          `${operation.target} must be fenced, but ${renderPhrase(operation.lastError ?? 'no device can fence it')}`,
           withoutFencing(input, operation.target, `Configure a fence device for ${operation.target}.`),
         ),
       );
@@ -183,7 +183,7 @@ function fencingWarnings(input: StatusInput): Warning[] {
       warnings.push(
         warning(
           'NYX_CLUSTER_FENCING_FAILS',
-          `fencing of ${operation.target} failed (attempt ${operation.attempt}): ${operation.lastError}`,
+          `fencing of ${operation.target} failed (attempt ${operation.attempt}): ${renderPhrase(operation.lastError)}`,
           withoutFencing(input, operation.target, 'Repair the fence device. Nyx retries automatically.'),
         ),
       );
@@ -249,7 +249,7 @@ function configurationWarnings({ state, configuration }: StatusInput): Warning[]
   const divergences = state.divergences.map((entry) =>
     warning(
       'NYX_CLUSTER_DIVERGED',
-      `${entry.node} changed the configuration while separated from the other nodes (${entry.versions}); its configuration is saved on ${entry.node}`,
+      `${entry.node} changed the configuration while separated from the other nodes (${renderPhrase(entry.versions)}); its configuration is saved on ${entry.node}`,
       `Compare the saved and the current configuration. To use the saved one, run on ${entry.node}: nyxctl config apply ${entry.file}. To keep the current one, run: nyxctl config show > FILE; nyxctl config apply FILE`,
     ),
   );

@@ -5,9 +5,10 @@
  * supports the levels up to {@link FEATURE_LEVEL}. The cluster works at the lowest level of its nodes, and refuses a
  * change that needs a higher one. See `docs/internals/crm/feature-levels.md`.
  */
-import { listed } from '@nyx/foundation';
 import type { ClusterCommand } from '../../contract/commands.ts';
 import type { Environment, Refusal } from '../replica/context.ts';
+import { phraseText } from '../reporting/phrases.ts';
+import { refusalFor } from '../reporting/refusals.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 
 /** The highest feature level that this release supports. */
@@ -47,17 +48,12 @@ export const COMMAND_LEVELS: Readonly<Record<ClusterCommand['type'], number>> = 
 export function featureLevelRefusal({ nodes }: ClusterState, level: number): Refusal | null {
   const older = nodes.filter(({ featureLevel }) => featureLevel !== null && featureLevel < level);
   if (older.length === 0) return null;
-  const names = listed(older.map(({ name }) => name));
-  return {
-    code: 'NYX_CLUSTER_OLDER_MEMBER',
-    message: `this change needs feature level ${level}, which the Nyx release on ${names} does not support`,
-    remedy: `Upgrade Nyx on ${names}, wait until all upgraded nodes are online, and repeat the change.`,
-  };
+  return refusalFor('level-unsupported', { level, nodes: older.map(({ name }) => name) });
 }
 
 /** The feature level that a node needs in order to read the current and the proposed configurations of `state`. */
 export function requiredFeatureLevel(state: ClusterState, environment: Environment): number {
   const documents = state.version === null ? state.proposals : [state, ...state.proposals];
-  const readings = documents.map(({ document }) => environment.readDocument(document, 'the current configuration'));
+  const readings = documents.map(({ document }) => environment.readDocument(document, phraseText('current-document')));
   return Math.max(1, ...readings.flatMap((reading) => (reading.ok ? [reading.featureLevel] : [])));
 }

@@ -8,6 +8,7 @@
 import type { ConflictingPeer } from '@nyx/membership/client';
 import type { Effects } from '../effects.ts';
 import type { Replica } from '../replica/replica.ts';
+import { type Phrase, phrase } from '../reporting/phrases.ts';
 
 /**
  * Ten polls of the ring take four seconds: twice the time that a former node needs to detect this node, or this node to
@@ -15,18 +16,18 @@ import type { Replica } from '../replica/replica.ts';
  */
 const LISTENING_POLLS = 10;
 
-function describeConflict({ node, address, isListed }: ConflictingPeer, replica: Replica): string {
+function describeConflict({ node, address, isListed }: ConflictingPeer, replica: Replica): Phrase {
   if (isListed) {
     const self = replica.nameOf(replica.selfId);
-    return `${replica.nameOf(node)} has quorum, and its node list does not include ${self}`;
+    return phrase('not-listed-by-peer', { peer: replica.nameOf(node), node: self });
   }
-  const name = replica.state.formerNodes.find(({ id }) => id === node)?.name ?? `node ${node}`;
-  return `${name} at ${address} is not a node of this cluster, but has its own quorum and may be running the services`;
+  const name = replica.state.formerNodes.find(({ id }) => id === node)?.name ?? phrase('unnamed-node', { id: node });
+  return phrase('former-node-quorate', { name, address });
 }
 
 export class FormerNodeWatch {
   /** Describes the conflict that the ring has detected, or `null`. */
-  finding: string | null = null;
+  finding: Phrase | null = null;
   /** `null` before the first summary. */
   #pollsLeft: number | null = null;
 
@@ -41,8 +42,9 @@ export class FormerNodeWatch {
 
   /** Handles the result of one poll of the ring. */
   take(peers: readonly ConflictingPeer[], replica: Replica, effects: Effects): void {
-    const finding = peers.map((peer) => describeConflict(peer, replica)).join('; ') || null;
-    const hasChanged = finding !== this.finding || this.#pollsLeft === 1;
+    const conflicts = peers.map((peer) => describeConflict(peer, replica));
+    const finding = conflicts.length === 0 ? null : phrase('conflicts', { conflicts });
+    const hasChanged = JSON.stringify(finding) !== JSON.stringify(this.finding) || this.#pollsLeft === 1;
     this.finding = finding;
     if (this.#pollsLeft) this.#pollsLeft -= 1;
     if (!hasChanged) return;

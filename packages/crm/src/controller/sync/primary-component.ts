@@ -12,6 +12,7 @@
  */
 import type { ClusterConfiguration } from '../../configuration/index.ts';
 import type { Summary } from '../messages.ts';
+import { type Phrase, phrase, phraseText, renderPhrase } from '../reporting/phrases.ts';
 import type { ComponentRecord } from '../state/cluster-state.ts';
 import { compareLineage, missingVersions } from '../state/lineage.ts';
 
@@ -60,7 +61,7 @@ export interface Agreed {
   readonly behind: readonly string[];
   readonly refused: readonly RefusedMember[];
   /** The members that have configuration versions which the source lacks. */
-  readonly diverged: readonly { readonly name: string; readonly versions: string }[];
+  readonly diverged: readonly { readonly name: string; readonly versions: Phrase }[];
 }
 
 export type Agreement = Waiting | Agreed;
@@ -106,17 +107,16 @@ export function agree(summaries: readonly Summary[]): Agreement {
   if (summaries.some(({ cameFrom }) => cameFrom !== null)) return agreement;
   const { refused } = agreement;
   const nodeListConflict = summaries.find((summary) => summary.nodeListConflict)?.nodeListConflict;
-  if (nodeListConflict) return { ...waiting(nodeListConflict), refused, heldBy: 'node-list-conflict' };
+  if (nodeListConflict) return { ...waiting(renderPhrase(nodeListConflict)), refused, heldBy: 'node-list-conflict' };
   // Members that wait for another reason listen for former nodes during that wait.
   if (agreement.kind === 'waiting' || !summaries.some(({ isListening }) => isListening)) return agreement;
-  const reason =
-    'a node was removed from the configuration while offline; Nyx is briefly checking whether that node is running';
+  const reason = phraseText('listening');
   return { ...waiting(reason), refused, heldBy: 'listening' };
 }
 
 function agreeAmongThemselves(summaries: readonly Summary[]): Agreement {
   const source = latestReplica(summaries);
-  if (!source) return { kind: 'waiting', reason: 'no node is online', refused: [], lastSurvivor: null };
+  if (!source) return { kind: 'waiting', reason: phraseText('no-member'), refused: [], lastSurvivor: null };
   const refused = summaries.flatMap((summary) => refusalOf(summary, source) ?? []);
   const accepted = summaries.filter((summary) => !refused.some((entry) => entry.name === summary.name));
   const partitionRole =
@@ -142,8 +142,7 @@ export function forceAgreement(summaries: readonly Summary[]): Agreement {
 function agreeWithoutMajority(accepted: readonly Summary[], refused: readonly RefusedMember[]): Agreement {
   const source = latestReplica(accepted.filter((summary) => summary.cameFrom !== null));
   if (!source) {
-    const reason =
-      'Nyx has restarted on every reachable node, and needs a majority of the nodes to determine the latest cluster state';
+    const reason = phraseText('needs-majority');
     return { ...waiting(reason), refused };
   }
   const followers = accepted.filter((summary) => compareComponents(summary.component, source.component) <= 0);
@@ -247,23 +246,18 @@ function loneNodeRole(source: Summary, peer: AbsentNode | undefined): PartitionR
 
 /** The role of a lone node in a two-node cluster whose manager or host has restarted. */
 function waitAlone(source: Summary, peer: AbsentNode | undefined): PartitionRole | Waiting {
-  const name = peer?.name ?? 'the other node';
+  const name = peer?.name ?? phraseText('unnamed-peer');
   const isLastSurvivor = source.component.members.length === 1 && source.component.members[0] === source.name;
   if (!isLastSurvivor) {
-    return waiting(
-      `${name} may have run the cluster alone and may have a newer state, so ${source.name} cannot continue without it`,
-    );
+    return waiting(phraseText('peer-may-be-newer', { peer: name, node: source.name }));
   }
   if (source.unobservedPeers.includes(name)) {
-    const reason = `an operator may have let ${name} run the cluster alone while ${source.name} was down. ${source.name} queries the fence device every 10 seconds, and continues once ${name} is powered off or has joined`;
+    const reason = phraseText('peer-unobserved', { peer: name, node: source.name });
     return { ...waiting(reason, source.name), unobservedPeer: name };
   }
   // The ring has already seen the peer and seen it go, so there is no need to wait for it to appear.
   if (peer && ['left', 'fenced', 'lost'].includes(peer.state)) return 'primary';
-  return waiting(
-    `${source.name} was the last active node; it gives ${name} a moment to join before continuing alone`,
-    source.name,
-  );
+  return waiting(phraseText('last-survivor', { node: source.name, peer: name }), source.name);
 }
 
 /** Before bootstrap, all nodes must join (a majority without `wait-for-all`), and their files must be equal. */
@@ -271,32 +265,35 @@ function bootstrapRole(accepted: readonly Summary[], source: Summary): Partition
   const present = accepted.map((summary) => summary.name);
   const missing = source.nodes.map((node) => node.name).filter((name) => !present.includes(name));
   if (source.waitForAll ? missing.length > 0 : !isMajority(source.nodes, present)) {
-    const which = source.waitForAll ? 'all nodes' : 'a majority of the nodes';
-    return waiting(
-      `the cluster has not been created yet, which requires ${which} to be online; missing: ${missing.join(', ')}`,
-    );
+    return waiting(phraseText('not-created', { needsAll: source.waitForAll, missing }));
   }
   return fileDisagreement(accepted) ?? 'primary';
 }
 
 function refusalOf(summary: Summary, source: Summary): RefusedMember | null {
   if (summary.founding && source.founding && summary.founding.digest !== source.founding.digest) {
-    const of = (one: Summary): string =>
-      `${one.name} belongs to the cluster created by ${one.founding?.author} (${one.founding?.digest.slice(0, 12)})`;
-    return { name: summary.name, code: 'NYX_CLUSTER_CREATED_SEPARATELY', reason: `${of(summary)}, ${of(source)}` };
+    const members = [
+      { ...summary.founding, name: summary.name },
+      { ...source.founding, name: source.name },
+    ];
+    return {
+      name: summary.name,
+      code: 'NYX_CLUSTER_CREATED_SEPARATELY',
+      reason: phraseText('created-separately', { members }),
+    };
   }
   if (summary.featureLevel < source.requiredLevel) {
-    const reason = `the configuration needs feature level ${source.requiredLevel}, which the Nyx release on ${summary.name} does not support`;
+    const reason = phraseText('level-unsupported', { level: source.requiredLevel, node: summary.name });
     return { name: summary.name, code: 'NYX_CLUSTER_OLDER_MEMBER', reason };
   }
   const names = [...new Set([...Object.keys(source.shared), ...Object.keys(summary.shared)])];
   const differing = names.find((name) => source.shared[name] !== summary.shared[name]);
   if (differing === undefined) return null;
-  const value = (one: Summary): string => `${one.name} has "${one.shared[differing] ?? 'nothing'}"`;
+  const members = [summary, source].map(({ name, shared }) => ({ name, value: shared[differing] ?? null }));
   return {
     name: summary.name,
     code: 'NYX_CLUSTER_SETTINGS_DIFFER',
-    reason: `the setting ${differing} differs: ${value(summary)}, ${value(source)}`,
+    reason: phraseText('setting-differs', { setting: differing, members }),
   };
 }
 
@@ -304,9 +301,7 @@ function fileDisagreement(accepted: readonly Summary[]): Waiting | null {
   const first = accepted[0];
   const other = accepted.find((summary) => summary.file.digest !== first?.file.digest);
   if (!first || !other) return null;
-  const of = (one: Summary): string =>
-    `${one.file.path} on ${one.name} (${one.file.digest?.slice(0, 12) ?? 'unreadable'})`;
-  const reason = `cannot create the cluster: ${of(first)} and ${of(other)} differ`;
+  const reason = phraseText('files-differ', { files: [first, other].map(({ name, file }) => ({ ...file, name })) });
   const refused = accepted.map((summary) => ({
     name: summary.name,
     code: 'NYX_CLUSTER_FILES_DISAGREE' as const,
@@ -318,7 +313,7 @@ function fileDisagreement(accepted: readonly Summary[]): Waiting | null {
 function divergenceOf(
   summary: Summary,
   source: Summary,
-): readonly { readonly name: string; readonly versions: string }[] {
+): readonly { readonly name: string; readonly versions: Phrase }[] {
   const relation = compareLineage(source.lineage, summary.lineage);
   // Within one primary partition, one member may have seen a change committed just before another did.
   const isAhead = relation === 'descendant' && compareComponents(summary.component, source.component) !== 0;
@@ -330,7 +325,7 @@ function divergenceOf(
   return [
     {
       name: summary.name,
-      versions: first === last ? `version ${first.sequence}` : `versions ${first.sequence} to ${last.sequence}`,
+      versions: phrase('versions', { first: first.sequence, last: last.sequence }),
     },
   ];
 }

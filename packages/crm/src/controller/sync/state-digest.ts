@@ -2,7 +2,7 @@
 import type { ClusterState } from '../state/cluster-state.ts';
 import type { Digest } from '../state/lineage.ts';
 
-/** Fields that hold sentences for operators. Two releases with the same feature level may word them differently. */
+/** Fields that may hold text instead of a code. Two releases with the same feature level may word it differently. */
 const PROSE_FIELDS: ReadonlySet<string> = new Set(['reason', 'exitReason', 'lastError', 'distrustReason', 'failure']);
 
 /** Like JSON, but independent of the order of keys, which may also differ between releases. */

@@ -51,7 +51,7 @@ export class ReportedStatusIsTrue implements ManagedChecker {
       if (misreportedNodes.length > 0 && misreportedNodes.every((node) => this.#cluster.behavior.calledOff?.has(node)))
         continue;
       if (distrustReason !== null)
-        throw new Violation(this.property, `${name} no longer trusts ${device}: ${distrustReason}`);
+        throw new Violation(this.property, `${name} no longer trusts ${device}: ${JSON.stringify(distrustReason)}`);
     }
   }
 

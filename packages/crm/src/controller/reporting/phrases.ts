@@ -1,0 +1,61 @@
+/**
+ * Phrases: the reasons inside events, messages and the replicated state, as codes with parameters.
+ *
+ * Like the code of an event, the code of a phrase is stored, so it keeps the meaning of its parameters.
+ */
+import { type Static, Type } from 'typebox';
+import { CLUSTER_PHRASES } from './cluster-phrases.ts';
+import { FENCING_PHRASES } from './fencing-phrases.ts';
+import { RESOURCE_PHRASES } from './resource-phrases.ts';
+
+/** A plain string is text from an agent, an operator, the operating system, the scheduler or an older build. */
+export const Phrase = Type.Union([
+  Type.String(),
+  Type.Object({ code: Type.String(), parameters: Type.Record(Type.String(), Type.Unknown()) }),
+]);
+export type Phrase = Static<typeof Phrase>;
+
+const PHRASES = { ...CLUSTER_PHRASES, ...FENCING_PHRASES, ...RESOURCE_PHRASES };
+const TEMPLATES = new Map<string, (parameters: never) => string>(Object.entries(PHRASES));
+
+type Code = keyof typeof PHRASES;
+
+/** A phrase can stand for any text parameter. The template receives it rendered. */
+type Nested<Value> = string extends Value
+  ? Value | Phrase
+  : Value extends readonly string[]
+    ? readonly Phrase[]
+    : Value;
+type ArgumentsOf<Name extends Code> =
+  Parameters<(typeof PHRASES)[Name]> extends [infer First] ? [{ [Key in keyof First]: Nested<First[Key]> }] : [];
+
+/** Creates a phrase. Its parameters must survive a JSON round trip. */
+export const phrase = <Name extends Code>(code: Name, ...[parameters]: ArgumentsOf<Name>): Phrase => ({
+  code,
+  parameters: parameters ?? {},
+});
+
+export const isPhrase = (value: unknown): value is Phrase =>
+  typeof value === 'string' || (typeof value === 'object' && value !== null && 'code' in value);
+
+export const hasPhraseCode = (value: Phrase, code: Code): boolean => typeof value !== 'string' && value.code === code;
+
+const renderParameter = (value: unknown): unknown =>
+  Array.isArray(value) ? value.map(renderParameter) : isPhrase(value) ? renderPhrase(value) : value;
+
+/** Returns the text of a phrase. Never throws: a phrase that this release cannot render is shown as code and JSON. */
+export function renderPhrase(value: Phrase): string {
+  if (typeof value === 'string') return value;
+  try {
+    const parameters = Object.entries(value.parameters).map(([name, each]) => [name, renderParameter(each)]);
+    const template = TEMPLATES.get(value.code);
+    if (template) return template(Object.fromEntries(parameters) as never);
+  } catch {
+    // The parameters do not have the expected form. The status must still be readable.
+  }
+  return `${value.code} ${JSON.stringify(value.parameters)}`;
+}
+
+/** Renders a phrase at once, for a text that stays on this node or that the scheduler needs as a string. */
+export const phraseText = <Name extends Code>(code: Name, ...parameters: ArgumentsOf<Name>): string =>
+  renderPhrase(phrase(code, ...parameters));
