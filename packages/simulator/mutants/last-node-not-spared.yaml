@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/stop-fails-on-both.txt
 edits:
   - file: packages/crm/src/controller/planning/spared-nodes.ts
     find: |
-      keepsQuorum && hasSuccessor
+      !isWorthFencing(view, name)
     replace: |
-      keepsQuorum || hasSuccessor
+      false

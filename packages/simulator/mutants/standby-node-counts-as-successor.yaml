@@ -3,5 +3,6 @@ caught-by: --script packages/simulator/test/clusters/stop-fails-with-peer-in-sta
 edits:
   - file: packages/crm/src/controller/planning/spared-nodes.ts
     find: |
-      !state.attributes[other]?.standby &&
-    replace: ''
+      if (successors.length === 0 ||
+    replace: |
+      if (successors.length === 0) return others.length > 0; if (

@@ -2,21 +2,31 @@
  * Decides when a failed stop does not justify fencing.
  *
  * Fencing a node after a failed stop lets another node take the resource over. If no node could, fencing would only
- * take the node's healthy services down as well. The resource is then blocked, as with `on-fail: block`.
+ * take the node's healthy services down as well. The resource is then blocked, as with `on-fail: block`. The scheduler
+ * decides which of the two applies, by planning the cluster without the node.
  */
 
-import { type ClusterModel, judgeResult } from '@nyx/scheduler';
+import {
+  type ClusterModel,
+  inject,
+  judgeResult,
+  type ResourceAssignment,
+  type Schedule,
+  schedule,
+} from '@nyx/scheduler';
 import { type ClusterConfiguration, primitiveOf } from '../../configuration/index.ts';
 import { wouldHaveQuorum } from '../authority/authority.ts';
 import { findInstance, type Instance } from '../instances/instance.ts';
 import { isOnline } from '../nodes/node-machine.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import { fencingOf, isFencingRequested, isUnderFencingOrder } from '../state/fencing-operation.ts';
+import { endedResources } from './ended-resources.ts';
 
-/** A member that is not fenced, with the resources that it could not stop. */
-export interface SparedNode {
-  readonly node: string;
-  readonly resources: readonly string[];
+interface SparingView {
+  readonly state: ClusterState;
+  readonly configuration: ClusterConfiguration;
+  /** The model in which every failed stop blocks its resource. */
+  readonly blocking: ClusterModel;
 }
 
 const hasFailedStop = ({ state, history }: Instance): boolean =>
@@ -28,40 +38,84 @@ const hasFailedProbe = ({ state, history }: Instance): boolean =>
     (record) => record.operation === 'monitor' && record.intervalMs === 0 && judgeResult(record) === 'failed',
   );
 
-/** The members that have a failed stop and that no other member could replace. */
-export function sparedNodes(state: ClusterState, configuration: ClusterConfiguration): readonly SparedNode[] {
-  const failedStops = state.instances.filter(hasFailedStop);
-  if (failedStops.length === 0 || !configuration.fencing.enabled) return [];
-  // An agent that is broken everywhere fails its probe on every node, so the decision waits for the other nodes' probes.
-  const canManage = (node: string, resource: string): boolean => {
-    const instance = findInstance(state, resource, node);
-    if (!instance || instance.history.length === 0) return primitiveOf(configuration, resource) === undefined;
-    return !hasFailedStop(instance) && !hasFailedProbe(instance);
-  };
-  const isBeingFenced = (node: string): boolean => isUnderFencingOrder(state, node) || isFencingRequested(state, node);
-  const members = state.nodes.filter(isOnline);
-  return members.flatMap(({ name: node }) => {
-    const resources = failedStops.filter((entry) => entry.node === node).map(({ resource }) => resource);
-    if (resources.length === 0 || fencingOf(state, node)?.phase === 'running') return [];
-    const others = members
-      .filter(({ name, condition }) => name !== node && condition !== 'leaving' && !isBeingFenced(name))
-      .map(({ name }) => name);
-    const keepsQuorum = wouldHaveQuorum(configuration, { voters: others });
-    const hasSuccessor = resources.some((resource) =>
-      others.some((other) => !state.attributes[other]?.standby && canManage(other, resource)),
-    );
-    return keepsQuorum && hasSuccessor ? [] : [{ node, resources }];
-  });
-}
+/** The resources that the node could not stop. */
+export const failedStopsOn = (state: ClusterState, node: string): readonly string[] =>
+  state.instances.filter((each) => each.node === node && hasFailedStop(each)).map(({ resource }) => resource);
 
-/** Returns the model in which a failed stop on a spared node blocks the resource. */
+const blockingOn = (model: ClusterModel, names: readonly string[]): ClusterModel => ({
+  ...model,
+  nodes: model.nodes.map((node) => (names.includes(node.name) ? { ...node, blocksOnFailedStop: true } : node)),
+});
+
+/** Returns the model in which a failed stop blocks the resource on each member that is not worth fencing. */
 export function withSparedNodes(
   state: ClusterState,
   configuration: ClusterConfiguration,
   model: ClusterModel,
 ): ClusterModel {
-  const spared = sparedNodes(state, configuration).map(({ node }) => node);
-  if (spared.length === 0) return model;
-  const nodes = model.nodes.map((node) => (spared.includes(node.name) ? { ...node, blocksOnFailedStop: true } : node));
-  return { ...model, nodes };
+  if (!configuration.fencing.enabled || !state.instances.some(hasFailedStop)) return model;
+  const failing = model.nodes
+    .filter(({ name, presence }) => presence === 'member' && failedStopsOn(state, name).length > 0)
+    .map(({ name }) => name)
+    .filter((name) => fencingOf(state, name)?.phase !== 'running');
+  const view = { state, configuration, blocking: { ...blockingOn(model, failing), quorate: true } };
+  const spared = failing.filter((name) => !isWorthFencing(view, name));
+  return blockingOn(model, spared);
 }
+
+function isWorthFencing({ state, configuration, blocking }: SparingView, node: string): boolean {
+  const isBeingFenced = (name: string): boolean => isUnderFencingOrder(state, name) || isFencingRequested(state, name);
+  const others = state.nodes
+    .filter(isOnline)
+    .filter(({ name, condition }) => name !== node && condition !== 'leaving' && !isBeingFenced(name))
+    .map(({ name }) => name);
+  const successors = others.filter((name) => !state.attributes[name]?.standby);
+  if (successors.length === 0 || !wouldHaveQuorum(configuration, { voters: others })) return false;
+  // An agent that is broken everywhere fails its probe on every node, so the decision waits for the other nodes' probes.
+  const canManage = (other: string, resource: string): boolean => {
+    const instance = findInstance(state, resource, other);
+    if (!instance || instance.history.length === 0) return primitiveOf(configuration, resource) === undefined;
+    return !hasFailedStop(instance) && !hasFailedProbe(instance);
+  };
+  const idOf = (resource: string): string => primitiveOf(configuration, resource)?.primitive.id ?? resource;
+  const placed = ({ assignment }: Schedule): readonly ResourceAssignment[] =>
+    assignment.resources.filter(({ nextNode, nextRole }) => nextNode !== null && nextRole !== 'Stopped');
+  const failed = failedStopsOn(state, node);
+  const manageable = failed.filter((resource) => successors.some((other) => canManage(other, resource))).map(idOf);
+
+  // Other nodes that cannot stop the same resource would be fenced next, so they do not keep it blocked.
+  const history = blocking.history.filter(
+    (each) => !manageable.includes(idOf(each.resource)) || !failedStopsOn(state, each.node).includes(each.resource),
+  );
+  const fenced = inject({ ...blocking, history }, [{ kind: 'node', node, state: 'down' }]);
+  const then = schedule(fenced);
+  const running = (plan: Schedule): readonly ResourceAssignment[] =>
+    placed(plan).filter(({ resource }) => !plan.blocked.some((each) => each.resource === resource));
+  const takenOver = running(then).filter(({ nextNode }) => successors.some((name) => name === nextNode));
+  if (takenOver.some(({ resource }) => manageable.includes(idOf(resource)))) return true;
+
+  // The blocked resource can also hold up others, for example those that must stop after it.
+  const now = schedule(blocking);
+  const roleOf = ({ resource, nextRole }: ResourceAssignment): string => `${idOf(resource)} ${nextRole === 'Promoted'}`;
+  const served = new Set(running(now).flatMap((each) => [roleOf(each), roleOf({ ...each, nextRole: 'Started' })]));
+  if (takenOver.some((each) => !failed.map(idOf).includes(idOf(each.resource)) && !served.has(roleOf(each))))
+    return true;
+
+  // A resource that is meant to be stopped needs no successor. Fencing completes its stop, but not at the cost of another
+  // service, unless a ticket is missing: another site may then start the resource.
+  const wanted = new Set(placed(schedule(unrestricted(fenced, node))).map(({ resource }) => idOf(resource)));
+  if (manageable.every((id) => wanted.has(id))) return false;
+  const { stopped, demoted } = endedResources(now, then, new Set([node]), configuration);
+  const isTicketMissing = blocking.tickets.some(({ granted, standby }) => !granted || standby);
+  return isTicketMissing || [...stopped, ...demoted].every((id) => !wanted.has(id));
+}
+
+/** Returns the model in which the fenced node is back and may run any resource that is meant to run. */
+const unrestricted = (fenced: ClusterModel, node: string): ClusterModel => ({
+  ...inject(fenced, [
+    { kind: 'node', node, state: 'up' },
+    { kind: 'node', node, state: 'online' },
+  ]),
+  options: { ...fenced.options, symmetricCluster: true, nodeHealthStrategy: 'none' },
+  constraints: { ...fenced.constraints, locations: [], colocations: [] },
+});

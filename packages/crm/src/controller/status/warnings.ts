@@ -7,7 +7,8 @@ import type { ResourceStatus, Warning } from '../../contract/status-view.ts';
 import { describeFailedStops, unfencingError } from '../fencing/access.ts';
 import { removedInstances } from '../instances/queries.ts';
 import { isOnline } from '../nodes/node-machine.ts';
-import { sparedNodes } from '../planning/spared-nodes.ts';
+import { clusterModel } from '../planning/cluster-model.ts';
+import { failedStopsOn } from '../planning/spared-nodes.ts';
 import { pendingAbsentNodes } from '../replica/presence.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
 import type { RingWatch } from '../ring-watch.ts';
@@ -211,14 +212,15 @@ function missingDeviceWarnings({ state, configuration }: StatusInput): Warning[]
     );
 }
 
-function sparedNodeWarnings({ state, configuration, plan }: StatusInput): Warning[] {
-  if (!configuration || !plan) return [];
-  return sparedNodes(state, configuration)
-    .filter(({ node }) => plan.assignment.resources.some((each) => each.blocked && each.currentNodes.includes(node)))
-    .map(({ node, resources }) =>
+function sparedNodeWarnings({ state, configuration, plan, epochMs }: StatusInput): Warning[] {
+  if (!configuration || !plan?.assignment.resources.some(({ blocked }) => blocked)) return [];
+  return clusterModel({ state, configuration, epochMs, quorate: true })
+    .nodes.flatMap(({ name, blocksOnFailedStop }) => (blocksOnFailedStop ? [name] : []))
+    .filter((node) => plan.assignment.resources.some((each) => each.blocked && each.currentNodes.includes(node)))
+    .map((node) =>
       warning(
         'NYX_CLUSTER_STOP_BLOCKED',
-        `${node} could not stop ${listed(resources)}, and is not fenced because no other node could take over`,
+        `${node} could not stop ${listed(failedStopsOn(state, node))}, and is not fenced because no other node could take over`,
       ),
     );
 }

@@ -1,0 +1,44 @@
+/** Tests when a failed stop causes fencing, and when it only blocks the resource. */
+import { expect, it } from 'vitest';
+import { document } from './documents.ts';
+import { Scene } from './scene.ts';
+
+const pinned = (resource: string): string => `{ locate: ${resource}, avoid: node-2, score: must }`;
+
+/** Returns a cluster in which node-1 runs everything and cannot stop `mail`. */
+function started(constraints: readonly string[]): Scene {
+  const all = ['{ locate: mail, prefer: node-1 }', '{ locate: backup, prefer: node-1 }', ...constraints];
+  const cluster = Scene.started({
+    document: document(`  mail: { agent: ocf:heartbeat:Dummy }
+  backup: { agent: ocf:heartbeat:Dummy }
+constraints: [${all.join(', ')}]
+`),
+    agent: ({ resource, operation }) =>
+      resource === 'mail' && operation === 'stop' ? { exitCode: 1, takesEffect: false } : null,
+  });
+  expect(['mail', 'backup'].map((resource) => cluster.placeOf(resource))).toEqual(['node-1', 'node-1']);
+  return cluster;
+}
+
+const CAUSES = {
+  crash: (cluster: Scene) => cluster.crash('mail'),
+  stop: (cluster: Scene) => cluster.ask('node-2', { type: 'stop', resource: 'mail' }),
+  standby: (cluster: Scene) => cluster.ask('node-2', { type: 'standby', nodes: ['node-1'], stopServices: true }),
+};
+
+it.each([
+  ['fences', 'the peer can run it', 'crash', [pinned('backup')]],
+  ['blocks', 'it is banned from the peer', 'crash', [pinned('mail')]],
+  ['blocks', 'it is banned from the peer of a node in standby', 'standby', [pinned('mail')]],
+  ['blocks', 'its colocation excludes the peer', 'crash', [pinned('backup'), '{ colocate: mail, with: backup }']],
+  ['fences', 'it keeps another resource from moving', 'standby', [pinned('mail'), '{ order: [backup, mail] }']],
+  ['fences', 'an operator stopped it', 'stop', []],
+  ['blocks', 'an operator stopped it and fencing would end another resource', 'stop', [pinned('backup')]],
+] as const)('the failed stop of a resource %s if %s', (outcome, _, cause, constraints) => {
+  const cluster = started(constraints);
+  CAUSES[cause](cluster);
+  cluster.runFor(12_000);
+  cluster.settle();
+  expect(cluster.fenced).toEqual(outcome === 'fences' ? ['fenced node-1 by node-2'] : []);
+  expect(cluster.warnings('node-2').includes('NYX_CLUSTER_STOP_BLOCKED')).toBe(outcome === 'blocks');
+});
