@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/devices-grow-slower.txt
 edits:
   - file: packages/crm/src/controller/replica/fencing.ts
     find: |
-      [...device.offDurationsMs, step.agentMs].slice(-OFF_DURATIONS_MAX)
+      [...device.offDurationsMs, step.offMs].slice(-OFF_DURATIONS_MAX)
     replace: |
-      [...device.offDurationsMs, step.agentMs].slice(0, OFF_DURATIONS_MAX)
+      [...device.offDurationsMs, step.offMs].slice(0, OFF_DURATIONS_MAX)

@@ -74,6 +74,8 @@ export type InputBody =
       readonly durationMs: number;
       /** The result of the status query before the order, if notable. After `late` and `failed`, no order was sent. */
       readonly query?: 'off' | 'late' | 'failed';
+      /** With a success: the part of `durationMs` that passed before the order, if a query preceded it. */
+      readonly queryMs?: number;
     }
   /** A member has missed a heartbeat, or responds again. */
   | ({ readonly type: 'silence' } & PeerSilence)
@@ -189,8 +191,8 @@ export type AgentWork =
       readonly target: string;
       /** `on` unfences this node, or powers another node on. */
       readonly action: 'off' | 'on';
-      /** Query the target's power status first. If that takes longer than `respondWithinMs`, send no order. */
-      readonly query?: { readonly respondWithinMs: number | null };
+      /** Run `action` first, to see that the devices respond. If that takes longer than `respondWithinMs`, send no order. */
+      readonly query?: { readonly action: 'status' | 'monitor'; readonly respondWithinMs: number | null };
       /**
        * All of these devices must succeed. Empty for an unfencing whose devices have been removed from the
        * configuration.

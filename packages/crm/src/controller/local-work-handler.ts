@@ -78,8 +78,8 @@ export class LocalWorkHandler {
     this.#self = self;
     this.#attributes = new AttributeHandler(self);
     this.#launchRetries = new LaunchRetries(self);
-    this.#fenceAgents = new FenceAgentRuns(self);
     this.#powerChecks = new PowerCheckHandler(self);
+    this.#fenceAgents = new FenceAgentRuns(self, this.#powerChecks);
   }
 
   /** Carries out this node's part of a consequence of an applied message. */

@@ -69,21 +69,22 @@ export class FenceRuns {
     let wasOff = false;
     if (query) {
       const powerDevices = devices.filter(({ unfence }) => !unfence);
-      const answers = await Promise.all(powerDevices.map((use) => this.#execute(run, use, target, 'status')));
+      const answers = await Promise.all(powerDevices.map((use) => this.#execute(run, use, target, query.action)));
       durationMs += Math.max(0, ...answers.map((answer) => answer.durationMs));
-      // A prompt failure does not stop the run: some agents have no status action, and `off` would fail as promptly.
+      // A prompt failure does not stop the run: the agent may lack this action, and `off` would fail as promptly.
       if (run.isCanceled || durationMs > (query.respondWithinMs ?? Number.POSITIVE_INFINITY)) {
         const failure = run.isCanceled ? CANCELED : answers.find(({ reason }) => reason !== '')?.reason;
         return { succeeded: false, reason: failure ?? '', durationMs, query: failure ? 'failed' : 'late' };
       }
       wasOff = answers.every(({ result }) => result?.succeeded && result.power === 'off');
     }
+    const queried = query ? { queryMs: durationMs } : {};
     for (const use of devices) {
       const answer = await this.#execute(run, use, target, action);
       durationMs += answer.durationMs;
       if (answer.reason !== '') return { succeeded: false, reason: answer.reason, durationMs };
     }
-    return { succeeded: true, reason: '', durationMs, ...(wasOff ? { query: 'off' } : {}) };
+    return { succeeded: true, reason: '', durationMs, ...queried, ...(wasOff ? { query: 'off' } : {}) };
   }
 
   /**
@@ -103,7 +104,12 @@ export class FenceRuns {
     return { ...answer, reason };
   }
 
-  async #execute(run: Run, use: DeviceUse, target: string, action: 'off' | 'on' | 'status'): Promise<Answer> {
+  async #execute(
+    run: Run,
+    use: DeviceUse,
+    target: string,
+    action: 'off' | 'on' | 'status' | 'monitor',
+  ): Promise<Answer> {
     const { fencing, requestTo, explain } = this.#parts;
     const operationId = `fence-${target}-${run.number}-${use.device}-${action}`;
     try {

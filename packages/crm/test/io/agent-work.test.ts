@@ -163,12 +163,30 @@ test.each([
 ] as const)('a fencing run %s', async (_, respondWithinMs, failure, power, ending) => {
   const { runner, asked, fed } = slowDevices();
   const devices = [use('left')];
-  runner.carryOut({ type: 'fence', run: 1, target: 'beta', action: 'off', devices, query: { respondWithinMs } });
+  runner.carryOut({
+    type: 'fence',
+    run: 1,
+    target: 'beta',
+    action: 'off',
+    devices,
+    query: { action: 'status', respondWithinMs },
+  });
   await expect.poll(() => asked).toMatchObject([{ request: { action: 'status', target: 'beta' } }]);
   asked[0]?.end(failure, power);
   await expect.poll(() => asked.length + fed.length).toBe(2);
   asked[1]?.end('');
   await expect.poll(() => fed).toMatchObject([ending]);
+});
+
+test('a fencing run can query the device with monitor, and reports the time of the query separately', async () => {
+  const { runner, asked, fed } = slowDevices();
+  const query = { action: 'monitor', respondWithinMs: 8000 } as const;
+  runner.carryOut({ type: 'fence', run: 1, target: 'beta', action: 'off', devices: [use('left')], query });
+  await expect.poll(() => asked).toMatchObject([{ request: { action: 'monitor' } }]);
+  asked[0]?.end('');
+  await expect.poll(() => asked.length).toBe(2);
+  asked[1]?.end('');
+  await expect.poll(() => fed).toMatchObject([{ succeeded: true, durationMs: 14_000, queryMs: 7000 }]);
 });
 
 test('starts no agent for a fencing run that is canceled while its secrets are being read', async () => {

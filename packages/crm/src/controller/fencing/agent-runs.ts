@@ -13,6 +13,7 @@ import { fencingOf, isFencingRequested } from '../state/fencing-operation.ts';
 import { hasAccess } from './access.ts';
 import { settlingMs } from './delay.ts';
 import { type Fencing, fencingStep } from './fencing-messages.ts';
+import type { PowerCheckHandler } from './power-check-handler.ts';
 
 type Ending = Extract<InputBody, { type: 'fence-ended' }>;
 
@@ -33,8 +34,10 @@ export class FenceAgentRuns {
   readonly #self: string;
   /** The running agents, and the ended ones whose orders may still take effect. */
   readonly #runs = new Map<number, AgentRun>();
+  readonly #powerChecks: PowerCheckHandler;
 
-  constructor(self: string) {
+  constructor(self: string, powerChecks: PowerCheckHandler) {
+    this.#powerChecks = powerChecks;
     this.#self = self;
   }
 
@@ -53,10 +56,12 @@ export class FenceAgentRuns {
     }
     // A host that was already off is not powered on again, so its power status is needed even without a fence race.
     const needsStatus = order.action === 'reboot' && !isMember(findNode(state, target));
+    // `status` is the better proof that the device is reachable, because some agents answer `monitor` without asking it.
+    const action = respondWithinMs !== null && this.#powerChecks.lacksStatus(device.id, target) ? 'monitor' : 'status';
     effects.agents.push({
       ...{ type: 'fence', run, target, action: 'off', devices: level },
       ownAccess: this.#accessInDoubt(replica),
-      ...(respondWithinMs !== null || needsStatus ? { query: { respondWithinMs } } : {}),
+      ...(respondWithinMs !== null || needsStatus ? { query: { action, respondWithinMs } } : {}),
     });
   }
 
@@ -102,7 +107,10 @@ export class FenceAgentRuns {
     const agent = this.#runs.get(ending.run);
     if (!agent || agent.hasEnded) return;
     const { order } = agent;
-    const { succeeded, query, durationMs } = ending;
+    const { succeeded, query, durationMs, queryMs = 0 } = ending;
+    const device = configuration?.fencing.devices.find(({ id }) => id === order.device);
+    if (device && query === 'failed' && Math.ceil(durationMs) >= device.timeoutMs)
+      this.#powerChecks.noteStatusTimeout(device.id, order.target);
     const failure = agent.isCanceled ? 'aborted' : query === 'late' ? 'late' : 'failed';
     const mayTakeEffect = !succeeded && agent.switchesPower && query !== 'late' && query !== 'failed';
     effects.send.push(
@@ -114,6 +122,7 @@ export class FenceAgentRuns {
         reason: ending.reason,
         durationMs: elapsedMs ?? durationMs + order.delayMs,
         agentMs: durationMs,
+        offMs: query === 'off' ? null : durationMs - queryMs,
         mayTakeEffect,
       }),
     );

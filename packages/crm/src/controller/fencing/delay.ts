@@ -56,8 +56,11 @@ const UNMEASURED_CHECK_MS = 500;
  * it.
  */
 const OFF_PER_CHECK = 2;
-/** Caps the check duration in estimates. A measured `off` is better evidence, and a longer turn delays the failover. */
-const CHECK_MAX_MS = 2500;
+/**
+ * How long a pending status query may delay an attempt. A device that has two requests to answer takes longer for both,
+ * and a late `off` hits the next boot of a host that was off already.
+ */
+export const QUERY_WAIT_MAX_MS = 3000;
 /**
  * The assumed time from an order to the loss of power. Neither a check nor an `off` of a powered-off host measures it.
  */
@@ -66,7 +69,7 @@ const POWER_OFF_LATENCY_MS = 2000;
 const OFF_MARGIN = 1.5;
 /** The default of the fence agents' parameter `power_timeout`: how long they wait for the power to change. */
 const POWER_TIMEOUT_DEFAULT_S = 20;
-/** The window for orders at the beginning of a turn, in addition to the time for two status queries. */
+/** The window for orders at the beginning of a turn, in addition to the time for a pending query and a new one. */
 const WINDOW_MS = 2500;
 /** The time in that window that is reserved for a status query, in addition to its usual duration. */
 const RESPONSE_MS = 500;
@@ -106,7 +109,7 @@ function medianOf(durationsMs: readonly number[]): number | null {
 }
 
 const checkMsOf = (state: ClusterState, { id }: FenceDevice): number =>
-  Math.min(CHECK_MAX_MS, medianOf(state.devices[id]?.checkDurationsMs ?? []) ?? UNMEASURED_CHECK_MS);
+  medianOf(state.devices[id]?.checkDurationsMs ?? []) ?? UNMEASURED_CHECK_MS;
 
 /** The longest time from an order to its effect that the agent accepts. A slower device counts as broken. */
 function powerTimeoutMs({ parameters, timeoutMs }: FenceDevice): number {
@@ -136,7 +139,7 @@ function orderWindow(
   const devices = devicesFor(configuration, target).filter(({ id }) => !isFabricDevice(configuration, id));
   if (devices.length === 0) return null;
   const checkMs = Math.round(Math.max(...devices.map((device) => checkMsOf(state, device))));
-  return { windowMs: WINDOW_MS + 2 * checkMs, responseMs: RESPONSE_MS + checkMs };
+  return { windowMs: WINDOW_MS + Math.min(checkMs, QUERY_WAIT_MAX_MS) + checkMs, responseMs: RESPONSE_MS + checkMs };
 }
 
 /** How long the level that begins with `device` may take from the start of its `off` until the target is fenced. */

@@ -45,9 +45,11 @@ export const Fencing = Type.Object({
   durationMs: Type.Number({ minimum: 0 }),
   /** The duration of the agent alone. */
   agentMs: Type.Number({ minimum: 0 }),
+  /** With `succeeded`: the duration of the `off` alone, or `null` if the host had no power to cut. */
+  offMs: Nullable(Type.Number({ minimum: 0 })),
   causeSeq: Nullable(Count),
   /**
-   * With `started` in a fence race: the order is sent only if the device has answered a status query by this time. It is
+   * With `started` in a fence race: the order is sent only if the device has answered a query by this time. It is
    * on the sender's monotonic clock. The sender is the only member then, so it runs the agent itself.
    */
   orderByMs: Nullable(Type.Number()),
@@ -74,6 +76,7 @@ export const fencingStep = (fields: Pick<Fencing, 'epoch' | 'step' | 'target'> &
   delayMs: 0,
   durationMs: 0,
   agentMs: 0,
+  offMs: null,
   causeSeq: null,
   orderByMs: null,
   isRevocable: false,

@@ -19,7 +19,7 @@ import {
   isPending,
   pendingFencing,
 } from '../state/fencing-operation.ts';
-import { type DelayView, firstAttempt, settlingMs } from './delay.ts';
+import { type DelayView, firstAttempt, QUERY_WAIT_MAX_MS, settlingMs } from './delay.ts';
 import {
   backOffMs,
   type FencingContext,
@@ -57,11 +57,6 @@ export interface RestartAnnouncement {
 type Request = 'attempt' | 'queryPower' | 'powerOn' | 'settle';
 
 const TIMER_PREFIX = 'fencing/';
-/**
- * How long a pending status query may delay an attempt. A device that has two requests to answer takes longer for both,
- * and a late `off` hits the next boot of a host that was off already.
- */
-const QUERY_WAIT_MAX_MS = 3000;
 /** How often the delay restarts for a target that responds to heartbeats but does not rejoin. */
 const DELAY_RESTARTS_MAX = 3;
 /** A device that responded too late gets this multiple of its response time in the next turn, or it could never be used. */

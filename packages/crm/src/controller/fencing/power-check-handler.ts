@@ -44,9 +44,21 @@ export class PowerCheckHandler {
   readonly #due = new Map<string, string | null>();
   #pending: { readonly key: string; readonly basis: string } | null = null;
   #isPausing = false;
+  /** Whether each level reports its target's status. A level that has done so may miss one query, such as a canceled one. */
+  readonly #statusSupport = new Map<string, 'works' | 'missed-once' | 'lacking'>();
 
   constructor(self: string) {
     this.#self = self;
+  }
+
+  /** Whether the level that begins with `device` is known not to report the target's power status. */
+  lacksStatus(device: string, target: string): boolean {
+    return this.#statusSupport.get(keyOf(device, target)) === 'lacking';
+  }
+
+  /** A status query timed out during fencing. If the level has answered before, it is more likely to be unreachable. */
+  noteStatusTimeout(device: string, target: string): void {
+    if (!this.#statusSupport.has(keyOf(device, target))) this.#statusSupport.set(keyOf(device, target), 'lacking');
   }
 
   /** Handles the end of a device check on this node. A device that failed its check is not queried. */
@@ -80,6 +92,8 @@ export class PowerCheckHandler {
     const { epoch, state } = replica;
     const query = this.#queries(replica).find(({ device, target }) => keyOf(device, target) === pending?.key);
     if (!pending || !query || queryBasisOf(epoch, query) !== pending.basis) return this.follow(replica, effects);
+    const afterMiss = this.#statusSupport.get(pending.key) === 'works' ? 'missed-once' : 'lacking';
+    this.#statusSupport.set(pending.key, powerStatus === null ? afterMiss : 'works');
     if (powerStatus === 'off' && this.#due.get(pending.key) !== pending.basis) {
       this.#due.set(pending.key, pending.basis);
       return this.#pause(effects);

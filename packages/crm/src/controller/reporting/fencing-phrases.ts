@@ -32,7 +32,7 @@ export const FENCING_PHRASES = {
 
   // Why fencing is delayed
   'time-unmeasured': ({ device }: With<'device'>) =>
-    `fencing time not yet measured for ${device}; a failover test measures it`,
+    `fencing time not yet measured for ${device}; test failover in both directions or set its power_timeout`,
   'time-measured': ({ device }: With<'device'>) => `fencing time measured with ${device}`,
   'time-estimated': ({ device }: With<'device'>) => `fencing time estimated for ${device}`,
   'time-without-device': ({ target }: With<'target'>) => `no device can fence ${target}`,

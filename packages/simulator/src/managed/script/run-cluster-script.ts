@@ -28,6 +28,7 @@
  *     device 1 fails|works|4s         sets the result or duration of fencing a host; the power is cut halfway through
  *     device 1 answers 8s             makes the fence device cut the power promptly but reply after the delay
  *     device 1 says on|off|nothing    forces the reply to power status queries; `says so` restores true replies
+ *     device 1 says never             makes power status queries time out
  *     device 1|all unreachable        makes agents retry for 20 s; `device all reachable` ends all such outages
  *     device 1 cuts 8s                makes the fence device answer queries promptly but cut the power after the delay
  *     freeze 1 5s | hang 1 5s         stalls the whole host | stalls its processes while its kernel still answers
@@ -272,7 +273,7 @@ class ClusterScript {
     for (const { name } of this.#hosts(nodes)) {
       if (word === 'off') this.#behavior.calledOff.add(name);
       if (word === 'so') this.#behavior.words.delete(name);
-      else this.#behavior.words.set(name, word as 'on' | 'off' | 'nothing');
+      else this.#behavior.words.set(name, word as 'on' | 'off' | 'nothing' | 'never');
     }
   }
 

@@ -33,7 +33,7 @@ export class ScriptedBehavior implements ClusterBehavior {
    * The power state that the script makes each node's fence device report, regardless of the real state. `nothing`
    * means that the device cannot report a state.
    */
-  readonly words = new Map<string, 'on' | 'off' | 'nothing'>();
+  readonly words = new Map<string, 'on' | 'off' | 'nothing' | 'never'>();
   readonly calledOff = new Set<string>();
   /** The delay before an exited manager is restarted. */
   restMs = 0;
@@ -54,6 +54,7 @@ export class ScriptedBehavior implements ClusterBehavior {
   power(target: string): PowerQueryRun {
     const { answerMs: offMs, statusMs: answerMs = offMs, succeeds } = this.device(target);
     const says = this.words.get(target) ?? null;
+    if (says === 'never') return { answerMs: 3_600_000, looksAt: 0, says: null, succeeds: false };
     if (says === 'nothing') return { answerMs: REFUSAL_MS, looksAt: 0.5, says: null, succeeds: false };
     return { answerMs, looksAt: 0.5, says, succeeds };
   }

@@ -34,7 +34,7 @@ export interface FenceOrder {
 }
 
 type Work = Extract<AgentWork, { type: 'fence' }>;
-type Ending = Pick<Extract<InputBody, { type: 'fence-ended' }>, 'succeeded' | 'query'>;
+type Ending = Pick<Extract<InputBody, { type: 'fence-ended' }>, 'succeeded' | 'query' | 'queryMs'>;
 
 /** The parts of the simulated cluster that the devices use. */
 interface Surroundings {
@@ -68,6 +68,13 @@ const RETRY_PAUSE_MS = 1000;
 const RETRIES = 20;
 /** The time that an `on` action takes. */
 const POWER_ON_MS = 300;
+
+/** The reply to `monitor`, which never reports a host as off. */
+const asCheck = ({ answerMs, statusMs = answerMs, succeeds }: FenceRun) => ({
+  answerMs: statusMs,
+  succeeds,
+  says: 'on',
+});
 
 export class FenceDevices {
   readonly #cluster: Surroundings;
@@ -137,19 +144,21 @@ export class FenceDevices {
   #query(agent: Agent, deadlineMs: number): void {
     const { queue, behavior } = this.#cluster;
     const { target } = agent.work;
+    const startedMs = queue.nowMs;
     const answer = (hasAnswered: boolean, isOff: boolean): void => {
       if (queue.nowMs > deadlineMs) agent.end({ succeeded: false, query: hasAnswered ? 'late' : 'failed' });
-      else if (agent.isAlive()) this.#order(agent, hasAnswered && isOff);
+      else if (agent.isAlive()) this.#order(agent, hasAnswered && isOff, queue.nowMs - startedMs);
     };
     this.reach(agent.host, target, agent.timeoutMs, (isReached) => {
       if (!isReached) return answer(false, false);
-      const { answerMs, succeeds, says } = behavior.power(target, true);
+      const { answerMs, succeeds, says } =
+        agent.work.query?.action === 'monitor' ? asCheck(behavior.device(target)) : behavior.power(target, true);
       const isOff = says === null ? !this.#cluster.host(target).isPowered : says === 'off';
       queue.after(Math.min(answerMs, agent.timeoutMs), () => answer(succeeds && answerMs <= agent.timeoutMs, isOff));
     });
   }
 
-  #order(agent: Agent, wasOff: boolean): void {
+  #order(agent: Agent, wasOff: boolean, queryMs = 0): void {
     const { queue, behavior } = this.#cluster;
     const { work, timeoutMs } = agent;
     agent.stage = 'ordering';
@@ -163,7 +172,7 @@ export class FenceDevices {
         if (cutMs !== null) queue.after(cutMs - HEARD_MS, () => this.#switchOff(agent, succeeds));
         const succeeded = succeeds && answerMs <= timeoutMs;
         queue.after(Math.min(answerMs, timeoutMs) - HEARD_MS, () =>
-          agent.end({ succeeded, ...(succeeded && wasOff ? { query: 'off' } : {}) }),
+          agent.end({ succeeded, queryMs, ...(succeeded && wasOff ? { query: 'off' } : {}) }),
         );
       });
     });
