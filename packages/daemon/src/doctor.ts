@@ -36,6 +36,8 @@ export function startDoctor({ ring, manager, agents, options, local, log }: Doct
     },
     document,
     lastFailoverTest: () => manager.status().lastFailoverTest,
+    unmeasuredDevices: () =>
+      manager.status().fencing.devices.flatMap(({ id, lastOffMs }) => (lastOffMs === null ? [id] : [])),
     wallClock,
     log,
   });

@@ -76,6 +76,7 @@ interface Cluster {
   document: string;
   silent: Examined['silent'];
   lastFailoverTest: Examined['lastFailoverTest'];
+  unmeasuredDevices: string[];
 }
 
 function examined(change: (cluster: Cluster) => void): Examined {
@@ -85,17 +86,18 @@ function examined(change: (cluster: Cluster) => void): Examined {
     clocksMs: [1_000_000, 1_000_200],
     document: DOCUMENT,
     silent: [],
+    unmeasuredDevices: [],
     lastFailoverTest: { node: 'alpha', at: '2026-11-21T12:00:00.000Z', downtimeMs: 3400, rejoined: true },
   };
   change(cluster);
-  const { alpha, beta, clocksMs, document, silent, lastFailoverTest } = cluster;
+  const { alpha, beta, clocksMs, document, silent, lastFailoverTest, unmeasuredDevices } = cluster;
   const hosts = [alpha, beta].map((facts, index) => ({
     node: facts.hostName,
     facts,
     clockMs: clocksMs[index] ?? null,
   }));
   const answered = hosts.filter(({ node }) => !silent.some((each) => each.node === node));
-  return { configuration: configurationOf(document), hosts: answered, silent, lastFailoverTest };
+  return { configuration: configurationOf(document), hosts: answered, silent, lastFailoverTest, unmeasuredDevices };
 }
 
 const of = <Item>(items: readonly Item[] | null, index = 0): Item => {
@@ -177,6 +179,9 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
   },
   'watchdog-unused': ({ alpha }) => {
     alpha.hasWatchdogDevice = true;
+  },
+  'fencing-unmeasured': (cluster) => {
+    cluster.unmeasuredDevices = ['power-beta'];
   },
   'failover-untested': (cluster) => {
     cluster.lastFailoverTest = null;

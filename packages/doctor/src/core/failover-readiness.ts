@@ -3,7 +3,7 @@
  * been tested.
  */
 
-import { DRBD_HANDLER_REMEDY, deviceDefects, writeSecret } from '@nyx/crm/configuration';
+import { DRBD_HANDLER_REMEDY, deviceDefects, powerLevels, writeSecret } from '@nyx/crm/configuration';
 import { listed } from '@nyx/foundation';
 import { isFalselyOff } from './device-report.ts';
 import type { FindingKind, Occurrence } from './finding-kind.ts';
@@ -211,6 +211,28 @@ const failoverUntested: FindingKind = {
         ],
 };
 
+const fencingUnmeasured: FindingKind = {
+  severity: 'hint',
+  commands: 'none',
+  look: ({ configuration, unmeasuredDevices }) => {
+    if (!configuration?.quorum.twoNode) return [];
+    const levels = configuration.nodes.flatMap(({ name }) => powerLevels(configuration, name));
+    const devices = unmeasuredDevices.filter((id) =>
+      levels.some(({ device, level }) => device === id && level.some(({ parameters }) => !parameters.power_timeout)),
+    );
+    if (devices.length === 0) return [];
+    return [
+      {
+        nodes: [],
+        message: `failover from a hung host can take 25 s or more, because the power-off time of ${listed(devices)} has not been measured`,
+        remedy:
+          "Run nyxctl failover test in both directions. For a device that the test does not use, set the agent's parameter power_timeout to a number of seconds that the device never exceeds.",
+        commands: [],
+      },
+    ];
+  },
+};
+
 const failoverTestFailed: FindingKind = {
   severity: 'warning',
   commands: 'none',
@@ -239,4 +261,5 @@ export const FAILOVER_READINESS = {
   'fencing-slow': fencingSlow,
   'watchdog-unused': watchdogUnused,
   'failover-untested': failoverUntested,
+  'fencing-unmeasured': fencingUnmeasured,
 } as const satisfies Readonly<Record<string, FindingKind>>;

@@ -30,6 +30,8 @@ export interface Examined {
   readonly silent: readonly SilentNode[];
   /** Null if no failover test has been run; undefined if that is unknown. */
   readonly lastFailoverTest: FailoverTestResult | null | undefined;
+  /** The fence devices that have never powered a host off. */
+  readonly unmeasuredDevices: readonly string[];
 }
 
 export type Occurrence = Pick<HostFinding, 'nodes' | 'message' | 'remedy' | 'commands'>;

@@ -27,6 +27,7 @@ export async function examineAlone(
       hosts: [{ node, facts, clockMs: null }],
       silent: [],
       lastFailoverTest: undefined,
+      unmeasuredDevices: [],
     }),
   };
 }

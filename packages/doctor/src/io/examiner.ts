@@ -53,6 +53,7 @@ export interface ExaminerOptions {
   /** Returns the current configuration text, or the initial one if the cluster has not been created yet. */
   readonly document: () => string;
   readonly lastFailoverTest: () => FailoverTestResult | null;
+  readonly unmeasuredDevices: () => readonly string[];
   readonly wallClock: WallClock;
   readonly log: Log;
 }
@@ -137,7 +138,7 @@ export class Examiner implements Doctor {
   }
 
   async #examine(): Promise<Examination> {
-    const { ring, lastFailoverTest, wallClock, look } = this.#options;
+    const { ring, lastFailoverTest, unmeasuredDevices, wallClock, look } = this.#options;
     const hosts = await this.#hosts();
     const configuration = this.configuration();
     const status = await within(ring.status(), RING_LIMIT_MS);
@@ -149,7 +150,13 @@ export class Examiner implements Doctor {
       at: new Date(wallClock.epochMs()).toISOString(),
       seenBy: status?.membership.self.name ?? look.hostName,
       nodes: hosts.map(({ node }) => node),
-      ...judge({ configuration, hosts, silent, lastFailoverTest: lastFailoverTest() }),
+      ...judge({
+        configuration,
+        hosts,
+        silent,
+        lastFailoverTest: lastFailoverTest(),
+        unmeasuredDevices: unmeasuredDevices(),
+      }),
     };
   }
 
