@@ -81,9 +81,9 @@ describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
     expect(await property('MainPID', 'web.service')).toBe(web);
   });
 
-  it('upgrades a build without feature levels only in maintenance mode, while resources keep running', async () => {
+  it('upgrades an incompatible build only in maintenance mode, while resources keep running', async () => {
     const [daemon, web] = [await property('MainPID', 'nyxd.service'), await property('MainPID', 'web.service')];
-    const { stderr } = await host.run(`rm /usr/lib/nyx/feature-levels; NYX_UPGRADE_ALONE=1 ${install('later')}`);
+    const { stderr } = await host.run(`rm /usr/lib/nyx/message-format-3; NYX_UPGRADE_ALONE=1 ${install('later')}`);
     expect(stderr).toContain('the cluster is not in maintenance mode');
     expect(await property('MainPID', 'nyxd.service')).toBe(daemon);
     await host.must(`nyxctl maintenance on && ${install('later')}`);

@@ -31,7 +31,7 @@ function stopServerOnFencing(): void {
     return outcome;
   };
   bed.service.onCommand = ({ type }) => {
-    if (type !== 'rehearse') return;
+    if (type !== 'test-failover') return;
     page.close();
     page.closeAllConnections();
     bed.service.append('fencing-succeeded', 'fenced', { node: 'nyx-primary', data: { durationMs: 1900 } });
@@ -49,9 +49,9 @@ describe('failover test', () => {
     expect(stdout).toContain('nyx-primary is back online and ready to take over.');
     expect(code).toBe(0);
     const [asked, reported, ...others] = bed.service.commands;
-    expect([asked, others]).toEqual([{ type: 'rehearse', node: 'nyx-primary' }, []]);
-    expect(reported).toMatchObject({ type: 'report-rehearsal', node: 'nyx-primary', isBack: true });
-    expect(reported?.type === 'report-rehearsal' && (reported.awayMs ?? 0) > 0).toBe(true);
+    expect([asked, others]).toEqual([{ type: 'test-failover', node: 'nyx-primary' }, []]);
+    expect(reported).toMatchObject({ type: 'report-failover-test', node: 'nyx-primary', isBack: true });
+    expect(reported?.type === 'report-failover-test' && (reported.awayMs ?? 0) > 0).toBe(true);
   });
 
   it('fails if the service does not respond afterwards, even if the cluster has settled', async () => {
@@ -87,7 +87,7 @@ describe('failover test', () => {
       code: 0,
       stdout: expect.stringContaining('Failover in the other direction, to nyx-primary, was not tested'),
     });
-    expect(bed.service.commands.map(({ type }) => type)).toEqual(['rehearse', 'report-rehearsal', 'move']);
+    expect(bed.service.commands.map(({ type }) => type)).toEqual(['test-failover', 'report-failover-test', 'move']);
   });
 
   it('does nothing if the user declines or there is no terminal', async () => {
@@ -134,7 +134,7 @@ describe('failover test', () => {
 
   it('fails if the node could not be powered off, even though the service responds', async () => {
     bed.service.onCommand = () =>
-      void bed.service.append('command', 'the test was aborted', { data: { endsRehearsal: true } });
+      void bed.service.append('command', 'the test was aborted', { data: { endsFailoverTest: true } });
     const { code, stdout, stderr } = await bed.ask('failover', 'test', '--yes', '--ask', url);
     expect([code, stdout, stderr]).toEqual([1, '', expect.stringContaining('the test was aborted')]);
   });

@@ -3,5 +3,5 @@ caught-by: --script packages/simulator/test/clusters/standby-between-two-starts.
 edits:
   - file: packages/crm/src/controller/state/follow-ups.ts
     find: |
-      state.followUps = [];
+      state.transition.followUps = [];
     replace: ''

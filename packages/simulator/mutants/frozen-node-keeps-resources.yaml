@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/inconsistent-node-loses-quo
 edits:
   - file: packages/crm/src/controller/freeze.ts
     find: |
-      !quorate || partitionRole === 'apart' ||
+      !quorate || partitionRole === 'non-primary' ||
     replace: |
       (!quorate && partitionRole === 'contender') ||

@@ -3,5 +3,5 @@ caught-by: --script packages/simulator/test/clusters/failback-after-move.txt
 edits:
   - file: packages/crm/src/controller/replica/dispatches.ts
     find: |
-      state.moves = [];
+      state.transition.moves = [];
     replace: ''

@@ -40,9 +40,6 @@ const PATTERNS = RETIRED_TERMS.map(
 /** These files must spell out retired terms: the rule itself, and the lists of renamed settings and commands. */
 const EXEMPT = /^(?:test\/tidy\/rules(?:\/retired-terms|\.test)\.ts|docs\/guides\/upgrade\.md)$/;
 
-/** Fields of the state on disk. Renaming one needs a conversion in `controller/state/salvage.ts`. */
-const STORED_FIELDS: ReadonlySet<string> = new Set(['asker', 'founding', 'isolatesFirst', 'lastRehearsal', 'troubles']);
-
 interface Text {
   readonly text: string;
   readonly line: number;
@@ -54,7 +51,7 @@ export function retiredTerms({ path, text, source }: RepositoryFile): readonly V
   if (path.endsWith('.md')) texts.push({ text, line: 1 });
   if (source) texts.push(...messagesOf(source));
   texts.push({ text: wordsOf(path).join(' '), line: 1 });
-  if (source) texts.push(...commentsOf(source), ...declaredNamesOf(source, path));
+  if (source) texts.push(...commentsOf(source), ...declaredNamesOf(source));
   return texts.flatMap((each) => violationsIn(path, each));
 }
 
@@ -93,13 +90,12 @@ const commentsOf = ({ comments, lineAt }: SourceFile): readonly Text[] =>
  * Returns the identifiers that the file declares, split into words. Imports and object literal keys are skipped,
  * because they only refer to names declared elsewhere.
  */
-function declaredNamesOf({ root, lineAt }: SourceFile, path: string): readonly Text[] {
+function declaredNamesOf({ root, lineAt }: SourceFile): readonly Text[] {
   const texts: Text[] = [];
   const declares = (parent: SyntaxNode | null, property: string): boolean =>
     property === 'id' || property === 'params' || (property === 'key' && isNode(parent) && parent.type !== 'Property');
   walk(root, (node, parent, property) => {
     if (!node.type.endsWith('Identifier') || typeof node.name !== 'string' || !declares(parent, property)) return;
-    if (path.includes('/controller/') && STORED_FIELDS.has(node.name)) return;
     texts.push({ text: wordsOf(node.name).join(' '), line: lineAt(node.start) });
   });
   return texts;

@@ -22,7 +22,7 @@ export const failoverTestRoutes: RoutePlugin = async (app, { service }) => {
     },
     async ({ params, query }, reply) => {
       requireKnownNode(service, params.name);
-      return executeCommand(service, { type: 'rehearse', node: params.name }, query, reply);
+      return executeCommand(service, { type: 'test-failover', node: params.name }, query, reply);
     },
   );
 
@@ -45,7 +45,7 @@ export const failoverTestRoutes: RoutePlugin = async (app, { service }) => {
       // must still understand.
       const { downtimeMs, rejoined, ...rest } = body;
       const result = { ...rest, node: params.name, awayMs: downtimeMs, isBack: rejoined };
-      return executeCommand(service, { type: 'report-rehearsal', ...result }, query, reply);
+      return executeCommand(service, { type: 'report-failover-test', ...result }, query, reply);
     },
   );
 };

@@ -221,7 +221,7 @@ async function carryOut(context: CommandContext, { node, url }: Plan, timeoutMs:
         new NyxError('NYX_API_TIMED_OUT', `Timed out waiting for the failover from ${node}.`),
       );
     const { events } = await api.events(acceptance.seq);
-    const givenUp = events.find(({ data }) => data.endsRehearsal === true);
+    const givenUp = events.find(({ data }) => data.endsFailoverTest === true);
     if (givenUp)
       throw failure(
         givenUp.message,

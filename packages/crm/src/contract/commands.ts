@@ -115,7 +115,7 @@ export const ClusterCommand = Type.Union(
       confirm: Type.String({ description: 'The name of the node to fence, repeated as confirmation.' }),
     }),
     Type.Object(
-      { type: Type.Literal('rehearse'), node: Type.String() },
+      { type: Type.Literal('test-failover'), node: Type.String() },
       {
         description:
           'Test failover by powering a node off and on through its fence device. Refused if no other node could take over.',
@@ -123,7 +123,7 @@ export const ClusterCommand = Type.Union(
     ),
     Type.Object(
       {
-        type: Type.Literal('report-rehearsal'),
+        type: Type.Literal('report-failover-test'),
         node: Type.String(),
         awayMs: Type.Union([Type.Integer({ minimum: 0 }), Type.Null()], {
           description:

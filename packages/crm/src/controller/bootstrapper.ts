@@ -7,7 +7,7 @@
 import type { Effects } from './effects.ts';
 import type { Membership, Replica } from './replica/replica.ts';
 
-const RETRY_TIMER = 'founding/retry';
+const RETRY_TIMER = 'bootstrap/retry';
 const RETRY_MS = 5000;
 
 export class Bootstrapper {
@@ -19,11 +19,11 @@ export class Bootstrapper {
   propose({ state, epoch }: Replica, { document, digest }: Membership['file'], effects: Effects): void {
     const allReady = state.nodes.every((node) => node.condition !== 'joining');
     const isProposed = this.#commandId.startsWith(`bootstrap ${epoch} `);
-    if (state.version || state.proposals.length > 0 || !allReady || isProposed) return;
+    if (state.committed.version || state.proposals.length > 0 || !allReady || isProposed) return;
     if (document === null || digest === null) return;
     this.#attempts += 1;
     this.#commandId = `bootstrap ${epoch} ${this.#attempts}`;
-    effects.send.push({ type: 'found', commandId: this.#commandId, document, documentDigest: digest });
+    effects.send.push({ type: 'bootstrap', commandId: this.#commandId, document, documentDigest: digest });
   }
 
   noteRefused(commandId: string, effects: Effects): void {

@@ -80,8 +80,13 @@ export class DiskHandler {
       }
       case 'diverged': {
         const { state, versions } = consequence;
-        const file = `${state.version?.sequence ?? 0}-${(state.version?.digest ?? '').slice(0, 12)}.yaml`;
-        effects.writes.push({ type: 'diverged', file, text: JSON.stringify(state), document: state.document });
+        const file = `${state.committed.version?.sequence ?? 0}-${(state.committed.version?.digest ?? '').slice(0, 12)}.yaml`;
+        effects.writes.push({
+          type: 'diverged',
+          file,
+          text: JSON.stringify(state),
+          document: state.committed.document,
+        });
         this.savedDivergence = { versions, file: `${this.#divergedDirectory}/${file}` };
         return;
       }
@@ -133,8 +138,8 @@ export class DiskHandler {
   }
 
   /** Schedules a delayed write after a state change, so that one write also covers the changes that follow. */
-  noteChange({ revision, lightRevisions }: ClusterState, effects: Effects): void {
-    const urgentRevision = revision - lightRevisions.private - lightRevisions.transient;
+  noteChange({ revision, minorRevisions }: ClusterState, effects: Effects): void {
+    const urgentRevision = revision - minorRevisions.private - minorRevisions.transient;
     const when = urgentRevision === this.#urgentRevision ? 'later' : 'soon';
     this.#urgentRevision = urgentRevision;
     if (this.#pending === 'soon' || this.#pending === when) return;

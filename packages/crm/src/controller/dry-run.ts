@@ -49,7 +49,7 @@ export function dryRunCommand(
   requester: Requester,
 ): DryRunResult {
   // These members would first agree on a state, which may differ from this node's.
-  if (command.type === 'recover' && (rest.partitionRole === 'apart' || !quorate)) {
+  if (command.type === 'recover' && (rest.partitionRole === 'non-primary' || !quorate)) {
     const message =
       'the dry run cannot predict which resources would start: the remaining nodes schedule resources only after nyxctl recover has run';
     return refused({ code: 'NYX_CLUSTER_NOT_READY', message });
@@ -66,9 +66,9 @@ export function dryRunCommand(
     writer: { by: rest.sender, epochMs },
     consequences: [],
   };
-  if (state.version) adoptConfiguration(context);
+  if (state.committed.version) adoptConfiguration(context);
   const before = modelOf(context, quorate);
-  applyMessage(context, { type: 'command', commandId: 'rehearsal', command, requester });
+  applyMessage(context, { type: 'command', commandId: 'dry-run', command, requester });
   for (const consequence of context.consequences)
     if (consequence.type === 'refused') return refused(consequence.refusal);
   commitProposals(context);

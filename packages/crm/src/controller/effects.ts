@@ -115,11 +115,11 @@ export type InputBody =
       readonly detectionSkewMs: number;
     }
   /** This node has detected a local network failure, or (with null) the failure has ended. */
-  | { readonly type: 'impairment'; readonly failure: LocalNetworkFailure | null }
+  | { readonly type: 'network-failure'; readonly failure: LocalNetworkFailure | null }
   /** An alert was delivered to its recipient. */
   | { readonly type: 'alert-delivered'; readonly alert: string; readonly seq: number }
   /** Describes the alerts that this node could not deliver. `null` once all have been delivered. */
-  | { readonly type: 'alert-trouble'; readonly reason: string | null }
+  | { readonly type: 'alert-error'; readonly reason: string | null }
   /** A service responds to its clients again, after an outage of `silentMs`. */
   | { readonly type: 'clients-answered'; readonly service: string; readonly silentMs: number }
   | { readonly type: 'copies'; readonly copies: readonly ReplicatedCopy[] }

@@ -46,7 +46,7 @@ export function mayRunWhileFrozen(view: FrozenView, kind: string, node: string |
   if (kind === 'probe' || kind === 'monitor') return true;
   if (kind !== 'stop' && kind !== 'demote' && kind !== 'shutdown') return false;
   const { state, configuration, partitionRole, quorate } = view;
-  if (!quorate || partitionRole === 'apart' || (node !== null && isLeaving(findNode(state, node)))) return true;
+  if (!quorate || partitionRole === 'non-primary' || (node !== null && isLeaving(findNode(state, node)))) return true;
   const held = ticketModels(state.agentAttributes).filter(({ granted, standby }) => granted && !standby);
   return (configuration?.constraints ?? []).some(
     (each) => each.kind === 'ticket' && !held.some(({ id }) => id === each.ticket),
@@ -99,10 +99,10 @@ export class Freeze {
       effects.replies.push({ commandId, refusal: { code: 'NYX_CLUSTER_STATE_INCONSISTENT', message } });
       return true;
     }
-    const { lastSeq: seq, version } = this.#replica.state;
+    const { lastSeq: seq, committed } = this.#replica.state;
     const summary = renderEvent({ code: 'resync-requested', parameters: {} });
     effects.send.push({ type: 'resync' });
-    effects.replies.push({ commandId, acceptance: { seq, version: version?.sequence ?? 0, summary } });
+    effects.replies.push({ commandId, acceptance: { seq, version: committed.version?.sequence ?? 0, summary } });
     return true;
   }
 

@@ -14,8 +14,7 @@ const areUnique = (values: readonly unknown[]): boolean => new Set(values).size 
 /** Each key states a property. Its function tells whether a state has that property. */
 const INVARIANTS: Readonly<Record<string, (state: ClusterState) => boolean>> = {
   'each node has one record': ({ nodes }) => areUnique(nodes.map(({ name }) => name)),
-  'exactly the online nodes have a rank': ({ nodes, lastRank }) =>
-    nodes.every((node) => isOnline(node) === node.memberSince > 0 && node.memberSince <= lastRank),
+  'exactly the online nodes have a rank': ({ nodes }) => nodes.every((node) => isOnline(node) === node.memberSince > 0),
   'the DC is online': (state) => state.dc === null || isOnline(findNode(state, state.dc)),
   'an instance is busy exactly while an operation that changes it is in flight': ({ instances }) =>
     instances.every(
@@ -25,14 +24,14 @@ const INVARIANTS: Readonly<Record<string, (state: ClusterState) => boolean>> = {
     instances.every(({ state, history }) => state !== 'unknown' || history.length === 0),
   'a stopped instance has no start parameters': ({ instances }) =>
     instances.every(({ state, startedWith }) => state !== 'stopped' || startedWith === null),
-  'the configuration version is the head of the lineage': ({ version, lineage }) =>
+  'the configuration version is the head of the lineage': ({ committed: { version, lineage } }) =>
     version?.digest === lineage.at(-1)?.digest && version?.sequence === lineage.at(-1)?.sequence,
-  'a cluster has a configuration exactly if it was created': ({ version, founding }) =>
-    (version === null) === (founding === null),
+  'a cluster has a configuration exactly if it was created': ({ committed: { version, bootstrap } }) =>
+    (version === null) === (bootstrap === null),
   'pending changes are in the order of their revisions': ({ proposals, revision }) =>
     proposals.every((proposal, index) => proposal.revision <= (proposals[index + 1]?.revision ?? revision)),
-  'no event has a number above the last one': ({ journal, lastSeq, alertedSeq }) =>
-    (journal.at(-1)?.seq ?? 0) <= lastSeq && alertedSeq <= lastSeq,
+  'no event has a number above the last one': ({ journal, lastSeq, alerting }) =>
+    (journal.at(-1)?.seq ?? 0) <= lastSeq && alerting.alertedSeq <= lastSeq,
 };
 
 const ENTRIES = Object.entries(INVARIANTS);

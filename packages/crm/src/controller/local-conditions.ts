@@ -24,12 +24,12 @@ export class LocalConditions {
   #copies: readonly ReplicatedCopy[] = [];
 
   take(
-    input: Extract<InputBody, { type: 'impairment' | 'alert-trouble' | 'copies' | 'file-written' }>,
+    input: Extract<InputBody, { type: 'network-failure' | 'alert-error' | 'copies' | 'file-written' }>,
   ): ConditionReport {
     switch (input.type) {
-      case 'impairment':
+      case 'network-failure':
         return this.#takeNetwork(input.failure);
-      case 'alert-trouble':
+      case 'alert-error':
         this.#alerts = input.reason;
         return { observed: { alertError: input.reason }, isReached: null };
       case 'copies':

@@ -115,7 +115,7 @@ export class LocalWorkHandler {
         if (consequence.node !== this.#self || consequence.incarnation === null) return;
         effects.fenced.push({ id: consequence.id, incarnation: consequence.incarnation });
         return;
-      case 'called-off': {
+      case 'reported-off': {
         const { node: target, device } = consequence;
         if (target !== this.#self) return;
         effects.send.push({ type: 'power-checked', epoch: replica.epoch, device, target, powerStatus: 'runs' });
@@ -125,7 +125,7 @@ export class LocalWorkHandler {
         if (consequence.node !== this.#self) return;
         effects.timers.push({ type: 'arm', id: LEAVE_TIMER, delayMs: LEAVE_GRACE_MS });
         return;
-      case 'take-leave':
+      case 'shut-down':
         if (consequence.node === this.#self) effects.leave = true;
         return;
       case 'attributes-written':

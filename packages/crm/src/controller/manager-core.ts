@@ -131,8 +131,8 @@ export class ManagerCore {
       case 'file-written':
         this.#replica.fileDigest = input.digest;
         return this.#reports.takeCondition(input, this.#effects);
-      case 'impairment':
-      case 'alert-trouble':
+      case 'network-failure':
+      case 'alert-error':
       case 'copies':
         return this.#reports.takeCondition(input, this.#effects);
       case 'clients-answered':
@@ -200,7 +200,7 @@ export class ManagerCore {
     if (this.#localWork.holder.take(envelope, this.#options.self.id)) return;
     this.#replica.takeMessage(envelope);
     // This message can change the failover readiness in the status, although it causes no new plan.
-    this.#effects.statusChanged ||= envelope.body.type === 'news';
+    this.#effects.statusChanged ||= envelope.body.type === 'incidents';
     this.#followReplica();
     if (envelope.sender.node === this.#options.self.id) this.#controller.noteDelivery(envelope.body, this.#effects);
   }
@@ -222,7 +222,7 @@ export class ManagerCore {
       case 'adopted':
         this.#effects.agents.push({ type: 'cancel-all-recurring' });
         return;
-      case 'in-step':
+      case 'in-sync':
         return this.#reports.catchUp(this.#effects);
       case 'wait-ended':
         this.#effects.endWaitForAll = true;
@@ -256,10 +256,10 @@ export class ManagerCore {
 
   #takeAgreement({ agreement, commandId }: Extract<Consequence, { type: 'agreement' }>): void {
     const { name } = this.#options.self;
-    const isApart =
-      agreement.kind !== 'waiting' && (agreement.partitionRole === 'apart' || !agreement.inSync.includes(name));
+    const isExcluded =
+      agreement.kind !== 'waiting' && (agreement.partitionRole === 'non-primary' || !agreement.inSync.includes(name));
     const isRefused = agreement.refused.some((entry) => entry.name === name);
-    if (isApart && !isRefused) this.#submissions.abandon(commandId, this.#effects);
+    if (isExcluded && !isRefused) this.#submissions.abandon(commandId, this.#effects);
     this.#localRole.takeAgreement(agreement, this.#replica.state, name, this.#effects);
   }
 
@@ -322,7 +322,7 @@ export class ManagerCore {
       detectionSkewMs: this.#ring.detectionSkewMs,
       agreedHolder: this.#localWork.holder.agreed,
       silentMs: (name) => this.#ring.silentForMs(name, this.#nowMs),
-      selfImpaired: this.#reports.conditions.networkFailure,
+      ownNetworkFailure: this.#reports.conditions.networkFailure,
       isFrozen: this.#freeze.isFrozen,
       schedule: this.#options.environment.schedule,
       idPrefix: `${this.#options.self.name}-${this.#options.startId}`,
@@ -353,7 +353,7 @@ export class ManagerCore {
   #submit({ commandId, command, requester }: Extract<InputBody, { type: 'submit' }>): void {
     if (this.#freeze.takeCommand(commandId, command, this.#effects)) return;
     const { epoch, round, state } = this.#replica;
-    const isWaiting = round?.agreement?.kind === 'waiting' && state.founding !== null;
+    const isWaiting = round?.agreement?.kind === 'waiting' && state.committed.bootstrap !== null;
     // Waiting members apply no commands, so `recover` is sent as the message that ends the wait.
     const endsWait = command.type === 'recover' && isWaiting;
     const refusal = endsWait
@@ -365,7 +365,9 @@ export class ManagerCore {
     }
     this.#submissions.begin(commandId);
     this.#effects.send.push(
-      endsWait ? { type: 'go-on', epoch, recovery: { commandId } } : { type: 'command', commandId, command, requester },
+      endsWait
+        ? { type: 'continue', epoch, recovery: { commandId } }
+        : { type: 'command', commandId, command, requester },
     );
   }
 
@@ -418,7 +420,7 @@ export class ManagerCore {
       localRoleReason: this.#localRole.reason,
       isCurrent: inSync,
       state,
-      partitionRole: inSync ? partitionRole : 'apart',
+      partitionRole: inSync ? partitionRole : 'non-primary',
       agreement: round?.agreement ?? null,
       isRecovered: this.#isRecovered,
       members: members.map((member) => this.#replica.nameOf(member.node)),
@@ -429,7 +431,7 @@ export class ManagerCore {
       refusedPeers: this.#ring.refusedPeers,
       plan: null,
       detectionSkewMs: this.#ring.detectionSkewMs,
-      selfImpaired: this.#reports.conditions.networkFailure,
+      ownNetworkFailure: this.#reports.conditions.networkFailure,
       localWarnings: [
         ...this.#freeze.warnings(),
         ...localWarnings(this.#options.self.name, this.#disk.diskError, round?.agreement ?? null, this.#ring),
@@ -461,7 +463,7 @@ export class ManagerCore {
   }
 
   configurationDocument(): { readonly version: number; readonly digest: string; readonly document: string } {
-    const { version, document } = this.#replica.state;
+    const { version, document } = this.#replica.state.committed;
     return { version: version?.sequence ?? 0, digest: version?.digest ?? '', document };
   }
 

@@ -50,18 +50,18 @@ export const Summary = Type.Object({
   /** The last primary partition that its replica belonged to. */
   component: Component,
   /** The node whose disk records it as the last survivor. It may continue alone when it returns. */
-  soleOnDisk: Nullable(Name),
+  survivorOnDisk: Nullable(Name),
   /** The number of messages applied to its replica. */
   revision: Count,
   /** The revision that it reached in its last primary partition. Later messages were applied outside one. */
-  heard: Count,
+  primaryRevision: Count,
   /** The number of its newest event log entry. */
   lastSeq: Count,
   /** The time of that entry, by its writer's clock. */
   lastEventAt: Nullable(Type.String()),
   /** The command ids of the uncommitted changes in its replica. */
   proposals: Type.Array(Name),
-  founding: Nullable(Type.Object({ digest: Type.String(), author: Type.String(), documentDigest: Type.String() })),
+  bootstrap: Nullable(Type.Object({ digest: Type.String(), author: Type.String(), documentDigest: Type.String() })),
   lineage: Type.Array(Type.Object({ sequence: Count, digest: Type.String() })),
   /** The node's own configuration file. The digest covers the cluster-wide part. */
   file: Type.Object({ path: Type.String(), digest: Nullable(Type.String()), document: Nullable(Type.String()) }),
@@ -112,7 +112,7 @@ export type Snapshot = Static<typeof Snapshot>;
 
 /**
  * The sender has the state as of `revision`, and the agents that a previous manager left running have ended. In the
- * primary partition the state is also on its disk, unless `trouble` reports a write error.
+ * primary partition the state is also on its disk, unless `diskError` reports a write error.
  */
 export const CaughtUp = Type.Object({
   type: Type.Literal('caught-up'),
@@ -123,7 +123,7 @@ export const CaughtUp = Type.Object({
 
 /**
  * The sender has written the record of this epoch's primary partition to disk, with the state as of `revision`. If the
- * write failed, `trouble` is the error.
+ * write failed, `diskError` is the error.
  */
 export const Recorded = Type.Object({
   type: Type.Literal('recorded'),
@@ -137,7 +137,7 @@ export const Recorded = Type.Object({
  * or because an operator has confirmed that the other nodes are off.
  */
 export const ContinueMessage = Type.Object({
-  type: Type.Literal('go-on'),
+  type: Type.Literal('continue'),
   epoch: Epoch,
   /** The operator's `recover` command, or null for the last survivor. */
   recovery: Nullable(Type.Object({ commandId: Name })),
@@ -162,7 +162,7 @@ const Command = Type.Object({
 
 /** Proposes the first configuration version of a new cluster. */
 export const BootstrapMessage = Type.Object({
-  type: Type.Literal('found'),
+  type: Type.Literal('bootstrap'),
   commandId: Name,
   document: Type.String(),
   documentDigest: Type.String(),
@@ -413,13 +413,13 @@ export const MESSAGE_SCHEMAS = {
   snapshot: Snapshot,
   'caught-up': CaughtUp,
   recorded: Recorded,
-  'go-on': ContinueMessage,
+  continue: ContinueMessage,
   digest: DigestMessage,
   fault: FaultMessage,
   resync: ResyncMessage,
   overdue: Overdue,
   command: Command,
-  found: BootstrapMessage,
+  bootstrap: BootstrapMessage,
   durable: Durable,
   'not-durable': NotDurable,
   'secret-unreadable': SecretUnreadable,
@@ -438,7 +438,7 @@ export const MESSAGE_SCHEMAS = {
   diverged: Diverged,
   attributes: Attributes,
   dampened: Dampened,
-  news: IncidentUpdate,
+  incidents: IncidentUpdate,
   'alerts-delivered': AlertsDelivered,
 } as const;
 

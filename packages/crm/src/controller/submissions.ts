@@ -22,7 +22,7 @@ import { primitivesNamed } from './replica/names.ts';
 import { decideMove, peerRestartRefusal } from './replica/requests.ts';
 import { renderEvent } from './reporting/catalog.ts';
 import { renderPhrase } from './reporting/phrases.ts';
-import type { ClusterState, NodeRecord } from './state/cluster-state.ts';
+import { type ClusterState, type NodeRecord, withCommitted } from './state/cluster-state.ts';
 import { commitRefusal } from './status/denials.ts';
 import { COMMAND_LEVELS, featureLevelRefusal } from './sync/feature-level.ts';
 import type { PartitionRole } from './sync/primary-component.ts';
@@ -72,7 +72,7 @@ export function refusalBeforeSending(view: SubmissionView, command: ClusterComma
   if (command.type === 'leave' && !command.stopServices)
     return peerRestartRefusal(view.state, self, view.epochMs) ?? leaveRefusal(view, configuration, self);
   if (command.type === 'move') return moveRefusal(view, configuration, command.resource, command.node);
-  if (command.type === 'rehearse') return failoverTestRefusal(view, configuration, command.node);
+  if (command.type === 'test-failover') return failoverTestRefusal(view, configuration, command.node);
   return null;
 }
 
@@ -84,7 +84,7 @@ function moveRefusal(
   to: string | null,
 ): Refusal | null {
   const { epochMs, quorate } = view;
-  const assumed = { ...view.state };
+  const assumed = { ...view.state, transition: { ...view.state.transition } };
   const outcome = decideMove(assumed, epochMs, configuration, resource, to);
   // This refusal is reported when the command is delivered.
   if ('code' in outcome) return null;
@@ -165,9 +165,11 @@ function serviceStop(
   how: string,
 ): Refusal | null {
   const { state, epochMs, quorate } = view;
-  const attributes = { ...state.attributes };
+  const attributes = { ...state.committed.attributes };
   for (const name of names) attributes[name] = { standby: true };
-  const plan = view.schedule(clusterModel({ state: { ...state, attributes }, configuration, epochMs, quorate }));
+  const plan = view.schedule(
+    clusterModel({ state: withCommitted(state, { attributes }), configuration, epochMs, quorate }),
+  );
   const ended = describeStops(
     endedResources(plan, quorate ? plan : withoutStarts(plan), onlineNodeNames(state), configuration),
   );

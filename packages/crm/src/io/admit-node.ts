@@ -19,7 +19,7 @@ export interface AdmissionHost {
   /** The current configuration, or `null` if this node does not have it yet. */
   configuration(): ClusterConfiguration | null;
   /** The configuration history, newest first. */
-  editions(): readonly KeptDocument[];
+  revisions(): readonly KeptDocument[];
   state(): Readonly<ClusterState>;
   /** Resolves once this node's local file and ring reflect the current configuration. */
   followed(): Promise<void>;
@@ -29,11 +29,10 @@ export interface AdmissionHost {
  * Rejects the join if an existing member's local configuration file differs from the current configuration. Nyx does
  * not overwrite an edited file, so that member's ring process would never learn of the new node.
  */
-function refuseChangedFiles({ nodes, files, documentDigest }: Readonly<ClusterState>): void {
-  const present = nodes.filter(isOnline).map(({ name }) => name);
-  const changed = files.find(({ node, digest }) => present.includes(node) && digest !== documentDigest);
-  if (!changed) return;
-  const { node, path } = changed;
+function refuseChangedFiles({ nodes, committed }: Readonly<ClusterState>): void {
+  const changed = nodes.filter(isOnline).find(({ file }) => file && file.digest !== committed.documentDigest);
+  if (!changed?.file) return;
+  const [node, { path }] = [changed.name, changed.file];
   throw new NyxError('NYX_CLUSTER_FILE_DIFFERS', `${path} on ${node} differs from the current configuration`, {
     remedy: `To discard the local changes, run on ${node}: nyxctl config show > ${path}. Then join the new host again.`,
   });
@@ -63,13 +62,13 @@ export async function admitNode(host: AdmissionHost, newcomer: JoiningNode, requ
   const { name } = newcomer;
   refuseKnown(newcomer, host.state());
   refuseChangedFiles(host.state());
-  const editions = host.editions();
-  const [current] = editions;
+  const revisions = host.revisions();
+  const [current] = revisions;
   if (!current) throw new NyxError('NYX_CLUSTER_NOT_READY', 'this node does not have the cluster state yet');
-  const documents = editions.map(({ document }) => document);
+  const documents = revisions.map(({ document }) => document);
   const document = await host.queryWorker.ask(requester.by, 'withJoiningNode', () => [documents, newcomer]);
   if (document !== current.document) {
-    const { version: base } = current.edition;
+    const { version: base } = current.documentRevision;
     await host.service.submit({ type: 'configure', document, origin: `the join of ${name}`, base }, requester);
   }
   await host.followed();
@@ -77,7 +76,7 @@ export async function admitNode(host: AdmissionHost, newcomer: JoiningNode, requ
   if (!configuration?.nodes.some((node) => node.name === name)) {
     throw new NyxError('NYX_CLUSTER_OVERTAKEN', `${name} was removed from the configuration while it was joining`);
   }
-  const now = host.editions()[0]?.document ?? document;
+  const now = host.revisions()[0]?.document ?? document;
   const secrets = await host.queryWorker.ask(requester.by, 'secretsNamed', () => [now]);
   return {
     cluster: configuration.cluster,

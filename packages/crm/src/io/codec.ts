@@ -7,10 +7,10 @@ import { Compile, type Validator } from 'typebox/compile';
 import { MESSAGE_SCHEMAS, type MessageBody, type MessageType } from '../controller/messages.ts';
 
 /**
- * The message format version that this release writes, and the only one that it reads. Builds without feature levels
- * use format 1. Releases that can share a cluster keep the format and raise the feature level instead.
+ * The message format version that this release writes, and the only one that it reads. Releases that can share a
+ * cluster keep the format and raise the feature level instead. The package has a file that is named after the format.
  */
-export const MESSAGE_FORMAT = 2;
+export const MESSAGE_FORMAT = 3;
 
 /** The frame defined in `proto/manager.proto`, where its fields are documented. */
 export const ManagerFrame = message({ format: [1, uint32], kind: [2, string], epochMs: [3, double], body: [4, bytes] });

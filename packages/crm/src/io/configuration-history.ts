@@ -5,15 +5,15 @@ import type { KeptDocument } from '../controller/state/document-revisions.ts';
 
 /** Returns a submitted document's basis: itself if it is in the history, else the current configuration. */
 export function basisOf(history: readonly KeptDocument[], document: string): string {
-  const stored = history.map((edition) => edition.document);
+  const stored = history.map((documentRevision) => documentRevision.document);
   return stored.includes(document) ? document : (stored[0] ?? '');
 }
 
 /** Returns the configuration that was current at `version`. Throws `NYX_CLUSTER_UNKNOWN_VERSION`. */
 export function revisionAt(history: readonly KeptDocument[], version: number, current: number): RevisionWithDocument {
-  const found = history.find(({ edition }) => edition.version <= version);
-  if (found && version <= current) return { ...found.edition, document: found.document };
-  const versions = history.map(({ edition }) => edition.version).toReversed();
+  const found = history.find(({ documentRevision }) => documentRevision.version <= version);
+  if (found && version <= current) return { ...found.documentRevision, document: found.document };
+  const versions = history.map(({ documentRevision }) => documentRevision.version).toReversed();
   throw new NyxError(
     'NYX_CLUSTER_UNKNOWN_VERSION',
     `version ${version} is not in the configuration history; available versions: ${versions.join(', ')}`,

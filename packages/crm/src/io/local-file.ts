@@ -83,16 +83,16 @@ export class LocalFile {
     if (text === null || current === undefined) return 'stays';
     const { document, version } = splitVersionComment(text);
     if (await this.#isEquivalent(document, current)) return 'up-to-date';
-    const isEdition = earlier.some((edition) => edition.document === document);
-    if (!isEdition && !(await this.#isEquivalent(document, earlier[0]))) return 'stays';
+    const isEarlierRevision = earlier.some((documentRevision) => documentRevision.document === document);
+    if (!isEarlierRevision && !(await this.#isEquivalent(document, earlier[0]))) return 'stays';
     if (!(await mayFollow(document, current.document))) return 'stays';
-    const next = { document: current.document, version: current.edition.version };
+    const next = { document: current.document, version: current.documentRevision.version };
     // The path may be a symbolic link. Replace its target, not the link.
     const target = await realpath(path);
     const mode = (await stat(target)).mode & PERMISSION_BITS;
     // If the operator changed only comments or layout in the local file, save a backup before overwriting it, so that
     // those edits can be recovered.
-    if (!isEdition) await replaceFile(`${target}.before`, text, mode);
+    if (!isEarlierRevision) await replaceFile(`${target}.before`, text, mode);
     await replaceFile(target, version === null ? next.document : withVersion(next), mode);
     log.log('info', 'updated the local configuration file to the current version', { path, version: next.version });
     await this.#read();
@@ -100,10 +100,10 @@ export class LocalFile {
   }
 
   /** True if the two configurations differ at most in comments and layout. */
-  async #isEquivalent(document: string, edition: KeptDocument | undefined): Promise<boolean> {
-    if (edition === undefined || document === edition.document) return edition !== undefined;
+  async #isEquivalent(document: string, documentRevision: KeptDocument | undefined): Promise<boolean> {
+    if (documentRevision === undefined || document === documentRevision.document) return documentRevision !== undefined;
     const { digestOf } = this.#options;
-    return (await digestOf(document)) === (await digestOf(edition.document));
+    return (await digestOf(document)) === (await digestOf(documentRevision.document));
   }
 
   close(): void {

@@ -35,15 +35,15 @@ export class LocalSync {
     this.#options = options;
   }
 
-  /** Applies a new current configuration. `editions` returns the configuration history, newest first. */
-  apply(configuration: ClusterConfiguration | null, editions: () => readonly KeptDocument[]): void {
+  /** Applies a new current configuration. `revisions` returns the configuration history, newest first. */
+  apply(configuration: ClusterConfiguration | null, revisions: () => readonly KeptDocument[]): void {
     const before = this.#configuration;
     if (configuration === null || configuration === before) return;
     this.#configuration = configuration;
     this.#watchNetworks(configuration);
     this.#options.clients.watch(configuration.clients);
     this.#options.replication.watch(replicatedDisks(configuration).map(({ name }) => name));
-    this.#followWithRetry(before, configuration, editions());
+    this.#followWithRetry(before, configuration, revisions());
   }
 
   close(): void {
@@ -54,12 +54,12 @@ export class LocalSync {
   #followWithRetry(
     before: ClusterConfiguration | null,
     configuration: ClusterConfiguration,
-    editions: readonly KeptDocument[],
+    revisions: readonly KeptDocument[],
   ): void {
-    this.#followed = this.#followed.catch(() => {}).then(() => this.#follow(before, configuration, editions));
+    this.#followed = this.#followed.catch(() => {}).then(() => this.#follow(before, configuration, revisions));
     this.#followed.catch((error: unknown) => {
       setTimeout(() => {
-        if (this.#configuration === configuration) this.#followWithRetry(before, configuration, editions);
+        if (this.#configuration === configuration) this.#followWithRetry(before, configuration, revisions);
       }, RETRY_MS).unref();
       this.#options.log.log(
         'warn',
@@ -89,10 +89,10 @@ export class LocalSync {
   async #follow(
     before: ClusterConfiguration | null,
     configuration: ClusterConfiguration,
-    editions: readonly KeptDocument[],
+    revisions: readonly KeptDocument[],
   ): Promise<void> {
     const { file, ring } = this.#options;
-    const outcome = await file.follow(editions);
+    const outcome = await file.follow(revisions);
     if (outcome === 'stays') return;
     // The ring may need a reload even if the local file was already up to date: the operator may have edited that file
     // and then applied it.

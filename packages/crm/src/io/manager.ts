@@ -149,7 +149,7 @@ class Manager implements RunningManager {
       recovered,
       divergedDirectory: join(options.stateDirectory, 'diverged'),
     });
-    this.users = new ClusterUsers(this.#core.state.users);
+    this.users = new ClusterUsers(this.#core.state.committed.users);
     const feed = (input: InputBody): void => this.#feed(input);
     this.#session = new RingSession(
       options.ring,
@@ -157,7 +157,7 @@ class Manager implements RunningManager {
       (id) => nameOfId(id, this.#core.configuration, roster),
       () => options.wallClock.epochMs(),
       options.log,
-      async () => feed({ type: 'impairment', failure: await options.network.impairment() }),
+      async () => feed({ type: 'network-failure', failure: await options.network.impairment() }),
     );
     this.#disk = new DiskWriter(store, feed, options.log);
     const heardMsAgo = (name: string): Promise<number | null> => this.#session.heardMsAgo(name);
@@ -187,13 +187,13 @@ class Manager implements RunningManager {
       resolveSecret: options.resolveSecret,
       configured: () => this.#core.configuration?.alerts ?? null,
       onDelivered: (alert, seq) => feed({ type: 'alert-delivered', alert, seq }),
-      onDeliveryError: (reason) => feed({ type: 'alert-trouble', reason }),
+      onDeliveryError: (reason) => feed({ type: 'alert-error', reason }),
       wallClock: options.wallClock,
       log: options.log,
     });
     this.#coolDown = keepWarm(() => this.#core.warmUpPlanner());
     this.#timers = new Timers((id) => this.#feed({ type: 'timer', id }));
-    options.network.onImpairment((failure) => feed({ type: 'impairment', failure: failure }));
+    options.network.onImpairment((failure) => feed({ type: 'network-failure', failure: failure }));
     options.replication.onChange((copies) => feed({ type: 'copies', copies }));
     options.clients.onSilence((service, silentMs) => feed({ type: 'clients-answered', service, silentMs }));
   }
@@ -232,12 +232,12 @@ class Manager implements RunningManager {
     for (const { id, incarnation } of effects.fenced) void this.#session.reportFenced(id, incarnation);
     for (const { id, incarnation } of effects.evicted) void this.#session.giveUp(id, incarnation);
     if (effects.endWaitForAll) void this.#session.endWaitForAll();
-    this.users.take(this.#core.state.users);
+    this.users.take(this.#core.state.committed.users);
     for (const reply of effects.replies) this.#reply(reply);
     this.#programs.take(effects.attributesWritten);
     if (effects.alerts !== null) this.#alerts.setPending(effects.alerts);
     for (const entry of effects.journal) this.#publish(entry);
-    this.#localSync.apply(this.#core.configuration, () => this.#editions());
+    this.#localSync.apply(this.#core.configuration, () => this.#revisions());
     if (effects.planWanted) void this.#queuePlan();
     if (effects.statusChanged) this.#queueStatus();
     if (effects.leave) void this.#leave();
@@ -356,16 +356,16 @@ class Manager implements RunningManager {
     return this.#core.configurationDocument();
   }
 
-  #editions(): readonly KeptDocument[] {
-    return [...documentRevisions(this.#core.state)];
+  #revisions(): readonly KeptDocument[] {
+    return [...documentRevisions(this.#core.state.committed)];
   }
 
   configurationHistory(): readonly ConfigurationRevision[] {
-    return this.#editions().map(({ edition }) => edition);
+    return this.#revisions().map(({ documentRevision }) => documentRevision);
   }
 
   configurationAt(version: number): RevisionWithDocument {
-    return revisionAt(this.#editions(), version, this.configurationDocument().version);
+    return revisionAt(this.#revisions(), version, this.configurationDocument().version);
   }
 
   async checkConfiguration(
@@ -380,14 +380,14 @@ class Manager implements RunningManager {
       origin,
       agents,
       sight,
-      basisOf(this.#editions(), document),
+      basisOf(this.#revisions(), document),
     ]);
   }
 
   async planConfiguration(change: ConfigurationChange, caller: string, sight?: FileAccess): Promise<ConfigurationPlan> {
     const [agents, stored] = [
       await this.#agentsNamed(change.document, caller),
-      basisOf(this.#editions(), change.document),
+      basisOf(this.#revisions(), change.document),
     ];
     return this.#queryWorker.ask(caller, 'plan', () => [this.#core.dryRunBasis(), change, agents, sight, stored]);
   }
@@ -443,7 +443,7 @@ class Manager implements RunningManager {
         requester.by,
         command,
         check,
-        basisOf(this.#editions(), command.document),
+        basisOf(this.#revisions(), command.document),
       );
     }
     if (command.type === 'recover') {
@@ -462,7 +462,7 @@ class Manager implements RunningManager {
         resolveSecret: this.#options.resolveSecret,
         log: this.#options.log,
         configuration: () => this.#core.configuration,
-        editions: () => this.#editions(),
+        revisions: () => this.#revisions(),
         state: () => this.#core.state,
         followed: () => this.#localSync.followed(),
       },

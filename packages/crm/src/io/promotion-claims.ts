@@ -90,14 +90,14 @@ export class PromotionClaims {
   async #reviewDisk({ name, resource }: ReplicatedDisk): Promise<void> {
     const { self, core, replication, submit } = this.#parts;
     const copy = this.#copies.find((each) => each.name === name);
-    const isClaimed = core.state.holds.some(
+    const isClaimed = core.state.committed.overrides.some(
       (hold) => hold.kind === 'promotion' && hold.resource === resource && hold.node === self,
     );
     const isStuck = copy?.frozen === true && this.#frozenBefore.includes(name);
     // Check for a lost disk here, because DRBD calls no fence-peer handler if the peer loses its disk but stays
     // connected.
-    const isDiskLost = Object.values(core.state.copies)
-      .flat()
+    const isDiskLost = core.state.nodes
+      .flatMap(({ replicas }) => replicas)
       .some((each) => each.name === name && hasLostDisk(each));
     if (!isStuck && !(copy?.connection === 'Connected' && (isClaimed || isDiskLost))) return;
     // Query DRBD for its current state, because the last event that it reported may predate the promotion claim.

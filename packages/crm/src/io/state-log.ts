@@ -14,9 +14,9 @@ import { readDocument } from './environment.ts';
 import { readStoredState } from './state-reader.ts';
 
 const MAGIC = 'nyxstate';
-export const STATE_FORMAT = 2;
-/** The format of builds without feature levels. Its records look the same, but those builds must not read a newer state. */
-const PREVIOUS_FORMAT = 1;
+export const STATE_FORMAT = 3;
+/** The records of these formats look the same, but the builds that wrote them must not read a newer state. */
+const PREVIOUS_FORMATS = [1, 2];
 const HEADER_BYTES = MAGIC.length + 1;
 const RECORD_HEADER_BYTES = 8;
 /** The log is compacted once it exceeds this size. */
@@ -76,7 +76,7 @@ export class StateLog {
     if (bytes.length < HEADER_BYTES) return null;
     const format = bytes[MAGIC.length];
     if (bytes.toString('latin1', 0, MAGIC.length) !== MAGIC) throw unreadable(`${name} is not a Nyx state log`);
-    this.#hasPreviousFormat = format === PREVIOUS_FORMAT;
+    this.#hasPreviousFormat = PREVIOUS_FORMATS.includes(format ?? 0);
     if (format !== STATE_FORMAT && !this.#hasPreviousFormat) {
       throw unreadable(`${name} has the unsupported format ${format}; this release supports format ${STATE_FORMAT}`);
     }

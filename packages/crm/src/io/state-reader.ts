@@ -5,6 +5,7 @@ import type { Environment } from '../controller/replica/context.ts';
 import type { ClusterState } from '../controller/state/cluster-state.ts';
 import { salvageState } from '../controller/state/salvage.ts';
 import { ClusterStateSchema } from '../controller/state/state-schema.ts';
+import { withCurrentLayout } from './older-state.ts';
 
 let validator: Validator | null = null;
 
@@ -34,7 +35,7 @@ export function readStoredState(
 ): { readonly state: ClusterState; readonly convertedBecause: string | null } {
   const convertedBecause = schemaProblem(value) ?? invariantViolation(value as ClusterState);
   if (convertedBecause === null) return { state: value as ClusterState, convertedBecause };
-  const state = salvageState(value, readDocument);
+  const state = salvageState(withCurrentLayout(value), readDocument);
   const problem = schemaProblem(state);
   if (problem !== null) throw new Error(problem);
   return { state, convertedBecause };

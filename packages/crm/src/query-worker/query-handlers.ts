@@ -28,7 +28,7 @@ import { withJoiningNode } from '../joining/index.ts';
 
 /** Predicts the effects of a configuration change. `check` is the validation result of the new configuration. */
 function planOf(basis: DryRunBasis, change: ConfigurationChange, check: ConfigurationCheck): ConfigurationPlan {
-  const answer = { version: basis.state.version?.sequence ?? 0, check, refusal: null, consequences: null };
+  const answer = { version: basis.state.committed.version?.sequence ?? 0, check, refusal: null, consequences: null };
   if (!check.valid) return answer;
   const requester = { by: basis.sender, reason: '' };
   const command = { type: 'configure', ...change } as const;
@@ -46,7 +46,7 @@ function planCommand(basis: DryRunBasis, command: PlannedCommand, by: string): C
 
 /** Describes the actions of the next plan that the DC would hold back. `base` is the model without the assumptions. */
 function heldActions(base: ClusterModel, { at, changes }: SimulationRequest, basis: DryRunBasis): readonly string[] {
-  const reading = readDocument(basis.state.document, '');
+  const reading = readDocument(basis.state.committed.document, '');
   if (!reading.ok) return [];
   const model = inject(base, changes);
   const current = { ...basis, configuration: reading.configuration, model, plan: schedule(model), schedule };

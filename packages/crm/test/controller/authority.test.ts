@@ -16,7 +16,7 @@ const { configuration } = reading;
 /** Returns a state in which every resource is stopped on both nodes. */
 function probedState() {
   const state = settledState();
-  state.document = document();
+  state.committed.document = document();
   for (const resource of GROUP)
     for (const node of ['alpha', 'beta']) applyRuns(state, { resource, node }, [['monitor', 0, 7]]);
   return state;
@@ -33,7 +33,7 @@ describe('the authority of a partition', () => {
       true,
       { start: 'peer-not-fenced', fence: null, unfence: 'peer-not-fenced', commit: 'peer-not-fenced' },
     ],
-    ['apart', true, { start: 'no-quorum', fence: 'no-quorum', unfence: 'no-quorum', commit: 'no-quorum' }],
+    ['non-primary', true, { start: 'no-quorum', fence: 'no-quorum', unfence: 'no-quorum', commit: 'no-quorum' }],
   ] as const)('follows from the role %s and quorate=%s', (partitionRole, quorate, expected) => {
     const partition = { state: probedState(), configuration, partitionRole, quorate };
     const intents: readonly PartitionIntent[] = [START, { kind: 'fence' }, { kind: 'unfence' }, { kind: 'commit' }];
@@ -64,7 +64,7 @@ describe('a simulation', () => {
   function runningOnBeta(diskError: string | null) {
     const state = probedState();
     for (const resource of GROUP) applyRuns(state, { resource, node: 'beta' }, [['start', 0, 0]]);
-    state.soleOnDisk = 'beta';
+    state.primary.survivorOnDisk = 'beta';
     nodeRecord(state, 'beta', 2).diskError = diskError;
     return state;
   }
@@ -74,7 +74,7 @@ describe('a simulation', () => {
 
   it('names the gate that holds back an action now', () => {
     const state = probedState();
-    state.soleOnDisk = 'beta';
+    state.primary.survivorOnDisk = 'beta';
     expect(remarksOf(state)).toEqual([heldStart('disk')]);
   });
 

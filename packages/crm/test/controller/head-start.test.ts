@@ -24,7 +24,7 @@ function startingGroup() {
   const view: ControllerView = {
     ...shared,
     ...{ self: { name: 'alpha', id: 1 }, idPrefix: 'alpha', nowMs: 0, epochMs: 0, quorate: true, schedule },
-    ...{ detectionSkewMs: 100, silentMs: () => 0, selfImpaired: null, agreedHolder: null, isFrozen: false },
+    ...{ detectionSkewMs: 100, silentMs: () => 0, ownNetworkFailure: null, agreedHolder: null, isFrozen: false },
   };
   const context = {
     ...shared,

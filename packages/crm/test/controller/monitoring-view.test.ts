@@ -2,6 +2,7 @@
 import { assert } from '@nyx/foundation';
 import { expect, test } from 'vitest';
 import { withChange } from '../../src/controller/state/agent-attributes.ts';
+import { withCommitted } from '../../src/controller/state/cluster-state.ts';
 import { monitoringView } from '../../src/controller/status/monitoring-view.ts';
 import type { StatusInput } from '../../src/controller/status/view-input.ts';
 import { cachingEnvironment } from '../../src/io/environment.ts';
@@ -66,5 +67,7 @@ test('reports a stopped service as down, unless this node is out of date or an o
   expect(servicesOf({})).toEqual([{ id: 'service', isAway: true }]);
   expect(servicesOf({ isCurrent: false })).toEqual([{ id: 'service', isAway: false }]);
   const stop = { kind: 'stop', node: null, resource: 'service', by: 'root', reason: '', at: '' } as const;
-  expect(servicesOf({ state: { ...state, holds: [stop] } })).toEqual([{ id: 'service', isAway: false }]);
+  expect(servicesOf({ state: withCommitted(state, { overrides: [stop] }) })).toEqual([
+    { id: 'service', isAway: false },
+  ]);
 });

@@ -34,8 +34,8 @@ function clusterAfter(...commands: readonly ClusterCommand[]): Pick<ModelInput, 
     assert(isOverrideCommand(command), 'the command sets an override');
     const asked = { by: 'ada', reason: 'new disk', at: '2026-12-21T12:00:00.000Z' };
     const held = overridesAfter(configuration, state, command, asked);
-    assert('holds' in held, `the command is accepted: ${JSON.stringify(held)}`);
-    state.holds = held.holds;
+    assert('overrides' in held, `the command is accepted: ${JSON.stringify(held)}`);
+    state.committed.overrides = held.overrides;
   }
   return { state, configuration };
 }

@@ -27,7 +27,9 @@ it.each([
   replica.configuration = reading.configuration;
   const requester = { by: 'ada', reason: '' };
   nodeRecord(replica.state, 'beta', 2).condition = 'fenced';
-  replica.state.holds = [{ kind: 'promotion', node, resource: 'data', ...requester, at: '2026-01-01T00:00:00.000Z' }];
+  replica.state.committed.overrides = [
+    { kind: 'promotion', node, resource: 'data', ...requester, at: '2026-01-01T00:00:00.000Z' },
+  ];
   const context = {
     ...replica.context({ name: 'alpha', epochMs: 0 }),
     members: ['alpha'],

@@ -27,7 +27,7 @@ function clusterWith(disks: { readonly alpha: string; readonly beta: string }) {
     const operation = node === 'alpha' ? 'promote' : 'start';
     applyRuns(state, { resource: 'data', node }, [[operation, 0, 0]]);
     const copy = { name: 'r0', disk, connection: 'Connected', donePercent: null, differingKib: 0 };
-    state.copies = { ...state.copies, [node]: [copy] };
+    for (const each of state.nodes) if (each.name === node) each.replicas = [copy];
   }
   const view = {
     state,

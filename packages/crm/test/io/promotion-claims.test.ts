@@ -20,10 +20,12 @@ function nodeWith(copy: ReplicatedCopy, peerDisk: string | null, claimant: strin
   assert(reading.ok, 'the test configuration is valid');
   const state = settledState();
   const claim = (node: string | null): void => {
-    state.holds = node === null ? [] : [{ kind: 'promotion', resource: 'data', node, by: node, reason: '', at: '' }];
+    state.committed.overrides =
+      node === null ? [] : [{ kind: 'promotion', resource: 'data', node, by: node, reason: '', at: '' }];
   };
   claim(claimant);
-  state.copies = { beta: [{ ...WHOLE, disk: peerDisk ?? 'UpToDate' }] };
+  for (const each of state.nodes)
+    if (each.name === 'beta') each.replicas = [{ ...WHOLE, disk: peerDisk ?? 'UpToDate' }];
   const node = { done: [] as string[], mayDecide: true, answer: Promise.resolve() };
   const submit = async (command: ClusterCommand): Promise<void> => {
     if (!node.mayDecide) throw new Error('beta is not fenced');

@@ -17,7 +17,7 @@ import { STATE_FORMAT, StateLog } from '../../src/io/state-log.ts';
 import { StateStore } from '../../src/io/state-store.ts';
 
 /** Written by the last build without feature levels: three nodes in maintenance mode, of which node-3 has left. */
-const OLD: ClusterState = JSON.parse(
+const OLD: Pick<ClusterState, 'journal' | 'nodes'> & Record<string, unknown> = JSON.parse(
   readFileSync(new URL('state-without-feature-levels.json', import.meta.url), 'utf8'),
 );
 
@@ -39,10 +39,18 @@ const { state: converted } = recover(logOf(OLD, 1));
 
 it('keeps the configuration, its history, users, overrides, attributes and events of an older build', () => {
   const { document, version, lineage, earlier, users, holds, attributes, agentAttributes, component, journal } = OLD;
-  expect([earlier, users, holds, agentAttributes, journal].every(({ length }) => length > 0)).toBe(true);
-  expect(converted).toMatchObject({ document, version, lineage, earlier, users, holds, attributes });
-  expect(converted).toMatchObject({ agentAttributes, component, journal });
-  expect(readDocument(document, '')).toMatchObject({ digest: converted.documentDigest });
+  expect(
+    [earlier, users, holds, agentAttributes, journal].every((list) => Array.isArray(list) && list.length > 0),
+  ).toBe(true);
+  expect(converted.committed).toMatchObject({ document, version, lineage, users, attributes, overrides: holds });
+  expect(converted.committed).toMatchObject({
+    earlierRevisions: earlier,
+    documentRevision: OLD.edition,
+    bootstrap: OLD.founding,
+  });
+  expect(converted).toMatchObject({ agentAttributes, primary: { component, lastRevision: OLD.heard }, journal });
+  expect(recover(logOf({ ...OLD, soleOnDisk: 'node-2' }, 2)).state.primary.survivorOnDisk).toBe('node-2');
+  expect(readDocument(String(document), '')).toMatchObject({ digest: converted.committed.documentDigest });
   expect(invariantViolation(converted)).toBeNull();
 });
 
@@ -59,7 +67,7 @@ it('shows the text of the events and of a pending change that an older build sto
 });
 
 it('assumes that every node may run resources until it is probed, even a node that leaves gracefully', () => {
-  const reading = readDocument(converted.document, '');
+  const reading = readDocument(converted.committed.document, '');
   assert(reading.ok, 'the configuration is valid');
   expect(converted.nodes.map(({ condition }) => condition)).toEqual(['joining', 'joining', 'pending']);
   for (const node of converted.nodes) {
@@ -70,12 +78,12 @@ it('assumes that every node may run resources until it is probed, even a node th
 
 it('converts a state only if it is malformed or breaks an invariant, and rejects one with unusable users', () => {
   expect(recover(logOf(converted))).toEqual({ state: converted, convertedBecause: null });
-  expect(recover(logOf({ ...converted, moves: [{}] })).convertedBecause).toContain('/moves/0');
+  expect(recover(logOf({ ...converted, instances: [{}] })).convertedBecause).toContain('/instances/0');
   expect(recover(logOf({ ...converted, dc: 'node-9' }))).toEqual({
     state: converted,
     convertedBecause: expect.stringContaining('DC'),
   });
-  expect(() => recover(logOf({ ...converted, users: [{ name: 'alice' }] }))).toThrow('/users/0');
+  expect(() => recover(logOf({ ...OLD, users: [{ name: 'alice' }] }))).toThrow('/users/0');
 });
 
 it('rewrites the log in the new format at the first write, so that an older build rejects it', async () => {

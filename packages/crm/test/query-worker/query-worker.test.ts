@@ -54,7 +54,7 @@ describe('the query worker', () => {
       refusal: null,
       consequences: { changes: [], blocked: [] },
     });
-    expect(state.version).toBe(version);
+    expect(state.committed.version).toBe(version);
     expect(await plan('colour: blue')).toMatchObject({ check: { valid: false }, refusal: null, consequences: null });
   });
 

@@ -52,7 +52,9 @@ describe('a newly created two-node cluster', () => {
       expect(status.dc).toMatch(/^node-/);
       expect(status.dc).toBe(cluster.core('node-1').status().dc);
     }
-    expect(cluster.core('node-1').state.version?.digest).toBe(cluster.core('node-2').state.version?.digest);
+    expect(cluster.core('node-1').state.committed.version?.digest).toBe(
+      cluster.core('node-2').state.committed.version?.digest,
+    );
   });
 
   it('probes each resource on every node before starting it, and starts the group in order on one node', () => {

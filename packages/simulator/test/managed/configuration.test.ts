@@ -43,7 +43,7 @@ describe('the configuration', () => {
         )
         .toSorted();
     expect(differing()).toEqual(['node-1', 'node-2']);
-    const digest = cluster.core('node-1').state.documentDigest;
+    const digest = cluster.core('node-1').state.committed.documentDigest;
     cluster.writeFile('node-1', digest);
     cluster.runFor(1000);
     expect(differing()).toEqual(['node-2']);
@@ -149,8 +149,10 @@ describe('the configuration', () => {
     cluster.ask('node-1', configure);
     cluster.boot('node-2');
     cluster.settle();
-    const kept = [...documentRevisions(cluster.core('node-2').state)];
-    expect(kept.map(({ edition }) => [edition.version, edition.by, edition.origin])).toEqual([
+    const kept = [...documentRevisions(cluster.core('node-2').state.committed)];
+    expect(
+      kept.map(({ documentRevision }) => [documentRevision.version, documentRevision.by, documentRevision.origin]),
+    ).toEqual([
       [2, 'node-1', 'new.yaml'],
       [1, 'node-2', 'the initial configuration file'],
     ]);

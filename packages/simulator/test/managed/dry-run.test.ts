@@ -66,7 +66,7 @@ describe('the dry run of a configuration change', () => {
         .core('node-2')
         .dryRunBasis(),
     );
-    basis.state.soleOnDisk = 'node-1';
+    basis.state.primary.survivorOnDisk = 'node-1';
     for (const node of basis.state.nodes) {
       if (node.name === 'node-1') node.diskError = 'the disk is full';
       else node.isOnRecord = false;

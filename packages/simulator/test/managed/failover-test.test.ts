@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { document } from './documents.ts';
 import { Scene } from './scene.ts';
 
-const failoverTest = { type: 'rehearse', node: 'node-1' } as const;
+const failoverTest = { type: 'test-failover', node: 'node-1' } as const;
 
 describe('a failover test', () => {
   it('fails over to the other node, powers the tested node back on, and is recorded', () => {
@@ -18,7 +18,7 @@ describe('a failover test', () => {
     cluster.runUntil(() => cluster.host('node-1').isPowered, 30_000, 'the node powered on again');
     cluster.settle();
     cluster.expectService('node-2');
-    cluster.ask('node-2', { type: 'report-rehearsal', node: 'node-1', awayMs: 1200, slowest: '', isBack: true });
+    cluster.ask('node-2', { type: 'report-failover-test', node: 'node-1', awayMs: 1200, slowest: '', isBack: true });
     expect(cluster.core('node-1').status().lastFailoverTest).toMatchObject({
       node: 'node-1',
       downtimeMs: 1200,
@@ -77,7 +77,7 @@ describe('a failover test', () => {
     const cluster = Scene.started({ nodeCount: 3 });
     cluster.lose('node-3');
     cluster.runFor(5000);
-    expect(cluster.ask('node-1', { type: 'rehearse', node: 'node-2' }).refusal?.message).toContain(
+    expect(cluster.ask('node-1', { type: 'test-failover', node: 'node-2' }).refusal?.message).toContain(
       'would not have quorum',
     );
   });

@@ -58,7 +58,7 @@ describe('a node whose replica breaks an invariant', () => {
     expect(cluster.log).toEqual(before);
     expect(cluster.alerts.join()).toContain('on node-1 is inconsistent');
     expect(cluster.core('node-2').status().takeoverGaps).toBeNull();
-    expect(cluster.onDisk('node-1')?.lineage).toHaveLength(1);
+    expect(cluster.onDisk('node-1')?.committed.lineage).toHaveLength(1);
     expect(withFaultOn('node-2').core('node-2').mayRunSomething()).toBe(true);
   });
 
@@ -94,7 +94,7 @@ it.each<[string, (environment: Environment) => Partial<Environment>]>([
   ],
   [
     'is malformed at',
-    ({ readSnapshot }) => ({ readSnapshot: (text) => readSnapshot(text.replace('"holds":[]', '"holds":1')) }),
+    ({ readSnapshot }) => ({ readSnapshot: (text) => readSnapshot(text.replace('"overrides":[]', '"overrides":1')) }),
   ],
 ])('a joining node reports on every member: %s', (words, bug) => {
   const cluster = Scene.started();

@@ -23,7 +23,7 @@ describe('a configuration change that adds a secret', () => {
       code: 'NYX_HOST_SECRET_MISSING',
       message: expect.stringContaining('node-2 cannot read the secret team of chat'),
     });
-    expect(cluster.core('node-1').state.document).not.toContain('secret');
+    expect(cluster.core('node-1').state.committed.document).not.toContain('secret');
     cluster.host('node-2').missingSecrets.clear();
     expect(cluster.ask('node-1', configure(CHAT)).refusal).toBeUndefined();
     cluster.host('node-2').missingSecrets.add('team');

@@ -142,7 +142,7 @@ describe('the survivor of two nodes, with all resources unmanaged', () => {
     cluster.heal();
     cluster.settle();
     expect(request.answer).toHaveProperty('acceptance');
-    expect(cluster.core('node-1').state.holds).toEqual([]);
-    expect(cluster.core('node-2').state.holds).toEqual([]);
+    expect(cluster.core('node-1').state.committed.overrides).toEqual([]);
+    expect(cluster.core('node-2').state.committed.overrides).toEqual([]);
   });
 });

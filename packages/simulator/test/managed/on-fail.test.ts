@@ -113,7 +113,7 @@ it.each(['stop', 'standby'])('on-fail %s applies and expires on a node with disc
 it('removing a resource clears its failure, even while the manager of the affected node is down', () => {
   const { cluster, node } = failed('monitor', 'stop');
   const other = node === 'node-1' ? 'node-2' : 'node-1';
-  const { document: text } = cluster.core(other).state;
+  const { document: text } = cluster.core(other).state.committed;
   for (const { name } of cluster.cluster.hosts) cluster.restartManager(name, name === node ? 3000 : 200);
   cluster.runFor(1500);
   cluster.ask(other, { type: 'configure', document: document('', 3), origin: 'nyx.yaml' });

@@ -114,7 +114,7 @@ describe('commands', () => {
     cluster.ask('node-1', { type: 'move', resource: 'service', node: 'node-2' });
     cluster.settle();
     cluster.expectService('node-2');
-    expect(cluster.core('node-1').state.moves).toEqual([]);
+    expect(cluster.core('node-1').state.transition.moves).toEqual([]);
   });
 
   it('an unmanaged resource cannot be moved, and standby reports that it stays', () => {

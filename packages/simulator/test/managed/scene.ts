@@ -217,7 +217,7 @@ export class Scene {
   /** Reports a local network failure on the node, or its end if `reason` is `null`. */
   impair(name: string, reason: string | null): void {
     const failure = reason === null ? null : { reason, affectsClients: true };
-    this.host(name).manager?.take({ type: 'impairment', failure: failure });
+    this.host(name).manager?.take({ type: 'network-failure', failure: failure });
   }
 
   /** Partitions the named nodes from all other nodes. */

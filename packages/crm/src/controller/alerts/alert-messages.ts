@@ -9,20 +9,20 @@ const Subject = Nullable(Name);
 
 /** Updates the incidents and logs their events. Ignored unless `epoch` is current and the sender is the DC. */
 export const IncidentUpdate = Type.Object({
-  type: Type.Literal('news'),
+  type: Type.Literal('incidents'),
   epoch: Epoch,
   /** New and changed incidents. */
-  troubles: Type.Array(
+  incidents: Type.Array(
     Type.Object({
       subject: Subject,
-      wellMs: Nullable(Type.Number()),
+      lastHealthyMs: Nullable(Type.Number()),
       notedMs: Type.Number(),
       node: Nullable(Name),
       causeSeq: Nullable(Count),
       isSudden: Type.Boolean(),
       isUncertain: Type.Boolean(),
-      isTold: Type.Boolean(),
-      overMs: Nullable(Type.Number()),
+      isAlerted: Type.Boolean(),
+      endedMs: Nullable(Type.Number()),
     }),
   ),
   ended: Type.Array(Subject),

@@ -37,7 +37,7 @@ export class Alerting {
     if (effects.alerts !== null) this.#handedOver = null;
     if (!inSync) return;
     if (this.#reportedInEpoch !== epoch) this.#reportDeliveries(state, epoch, effects);
-    const pending = isDc ? state.owedAlerts : NOTHING;
+    const pending = isDc ? state.alerting.pendingAlerts : NOTHING;
     if (pending === this.#handedOver || configuration === null) return;
     this.#handedOver = pending;
     effects.alerts = pending
@@ -51,8 +51,8 @@ export class Alerting {
   /**
    * Reports the deliveries again in each epoch, because the previous epoch may have ended before the report arrived.
    */
-  #reportDeliveries({ owedAlerts }: ClusterState, epoch: string, effects: Effects): void {
-    this.#delivered = this.#delivered.filter((each) => owedAlerts.some(isSame(each)));
+  #reportDeliveries({ alerting: { pendingAlerts } }: ClusterState, epoch: string, effects: Effects): void {
+    this.#delivered = this.#delivered.filter((each) => pendingAlerts.some(isSame(each)));
     this.#reportedInEpoch = epoch;
     if (this.#delivered.length === 0) return;
     const deliveries = this.#delivered.map(({ alert, seq }) => ({ alert, seq }));

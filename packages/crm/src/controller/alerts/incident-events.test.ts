@@ -4,12 +4,12 @@ import type { ServiceIncident } from '../state/incidents.ts';
 import { backEntry } from './incident-events.ts';
 
 const incident = (subject: string): ServiceIncident => ({
-  ...{ subject, wellMs: 1000, notedMs: 3000, overMs: 8000, node: 'alpha', causeSeq: null },
-  ...{ isSudden: true, isUncertain: false, isTold: true, isToldApart: false },
+  ...{ subject, lastHealthyMs: 1000, notedMs: 3000, endedMs: 8000, node: 'alpha', causeSeq: null },
+  ...{ isSudden: true, isUncertain: false, isAlerted: true, isAlertedOutsidePrimary: false },
 });
 const there = new Map([
-  ['web', { is: 'there', node: 'beta' } as const],
-  ['mail', { is: 'there', node: 'beta' } as const],
+  ['web', { is: 'up', node: 'beta' } as const],
+  ['mail', { is: 'up', node: 'beta' } as const],
 ]);
 
 function back(...input: Parameters<typeof backEntry>) {
@@ -30,7 +30,7 @@ test('reports measured downtime if available, and otherwise labels it as an esti
 });
 
 test('does not round a fraction of a second up to a whole second', () => {
-  const short = [{ ...incident('web'), overMs: 1340 }];
+  const short = [{ ...incident('web'), endedMs: 1340 }];
   expect(back(short, there, () => null).message).toContain('Estimated downtime: less than a second.');
   expect(back(short, there, () => 340).message).toContain('no response for less than a second.');
 });

@@ -16,7 +16,7 @@ export function downEntry(
   const names = subjectsOf(incidents);
   const absences = names.flatMap((name) => {
     const health = healthBySubject.get(name);
-    return health?.is === 'away' ? [health] : [];
+    return health?.is === 'down' ? [health] : [];
   });
   const isSure = absences.some(({ isUncertain }) => !isUncertain);
   const all = absences.flatMap(({ cause }) => cause ?? []);
@@ -44,13 +44,13 @@ export function backEntry(
   const nodes = new Set(
     names.flatMap((name) => {
       const health = healthBySubject.get(name);
-      return health?.is === 'there' ? (health.node ?? []) : [];
+      return health?.is === 'up' ? (health.node ?? []) : [];
     }),
   );
   const isEstimated = incidents.some((incident) => measured(incident) === null);
   const times = incidents.flatMap((incident) => {
-    const { wellMs, overMs } = incident;
-    return measured(incident) ?? (wellMs === null || overMs === null ? [] : [overMs - wellMs]);
+    const { lastHealthyMs, endedMs } = incident;
+    return measured(incident) ?? (lastHealthyMs === null || endedMs === null ? [] : [endedMs - lastHealthyMs]);
   });
   const awayMs = times.length < incidents.length ? null : Math.max(0, ...times);
   const [to = null] = nodes;

@@ -20,8 +20,8 @@ import { assessServices, type ServiceHealth, type ServiceView } from './services
 import { areAllMembersLeaving, SHUTDOWN_ALERT_TIMER } from './shutdown-alert.ts';
 import { holdersIn, takeoverGap } from './takeover.ts';
 
-const REVIEW_TIMER = 'news/review';
-const TAKEOVER_TIMER = 'news/takeover';
+const REVIEW_TIMER = 'alerts/review';
+const TAKEOVER_TIMER = 'alerts/takeover';
 /**
  * The pause before each simulation of a node failure, one node at a time. With many resources, it is
  * `PAUSE_PER_RESOURCE_MS` per resource.
@@ -109,20 +109,26 @@ export class IncidentReconciler {
     this.#isReviewPending = this.#isInTransit;
     if (this.#isInTransit) return;
     const found = this.#checkTakeover(view, model, plan, effects);
-    const takeoverGaps = found === undefined ? state.takeoverGaps : found;
+    const takeoverGaps = found === undefined ? state.alerting.takeoverGaps : found;
     const healthBySubject = new Map<Subject, ServiceHealth>([
       ...assessServices(view, model),
       [null, redundancyOf(takeoverGaps)],
     ]);
-    this.#forgetAllBut(state.troubles);
-    const review = reviewIncidents(state.troubles, healthBySubject, epochMs, (notedMs) => this.#ageOf(notedMs, view), {
-      membershipAgeMs: view.nowMs - this.#firstReviewMs,
-      isBusy: !state.settled,
-      isFinalReview: areAllMembersLeaving(state) && !hasStopsLeft(state, plan),
-    });
+    this.#forgetAllBut(state.alerting.incidents);
+    const review = reviewIncidents(
+      state.alerting.incidents,
+      healthBySubject,
+      epochMs,
+      (notedMs) => this.#ageOf(notedMs, view),
+      {
+        membershipAgeMs: view.nowMs - this.#firstReviewMs,
+        isBusy: !state.settled,
+        isFinalReview: areAllMembersLeaving(state) && !hasStopsLeft(state, plan),
+      },
+    );
     if (review.nextReviewMs === null) effects.timers.push({ type: 'cancel', id: REVIEW_TIMER });
     else effects.timers.push({ type: 'arm', id: REVIEW_TIMER, delayMs: review.nextReviewMs });
-    const haveGapsChanged = JSON.stringify(takeoverGaps) !== JSON.stringify(state.takeoverGaps);
+    const haveGapsChanged = JSON.stringify(takeoverGaps) !== JSON.stringify(state.alerting.takeoverGaps);
     const { incidents, ended, outagesToReport, recoveriesToReport } = review;
     if (incidents.length + ended.length === 0 && !haveGapsChanged) return;
     const isService = ({ subject }: { readonly subject: Subject }): boolean => subject !== null;
@@ -136,17 +142,17 @@ export class IncidentReconciler {
     if (!recoveriesToReport.every(isService)) entries.push(redundancyBackEntry());
     this.#isInTransit = true;
     effects.send.push({
-      type: 'news',
+      type: 'incidents',
       epoch,
-      troubles: incidents.map(({ isToldApart: _, ...incident }) => incident),
+      incidents: incidents.map(({ isAlertedOutsidePrimary: _, ...incident }) => incident),
       ended: [...ended],
       ...(haveGapsChanged ? { takeoverGaps: copied(takeoverGaps) } : {}),
       entries,
     });
   }
 
-  #forgetAllBut(troubles: readonly ServiceIncident[]): void {
-    const known = new Set(troubles.flatMap((incident) => [incident.notedMs, incident.overMs]));
+  #forgetAllBut(incidents: readonly ServiceIncident[]): void {
+    const known = new Set(incidents.flatMap((incident) => [incident.notedMs, incident.endedMs]));
     for (const each of this.#seen.keys()) if (!known.has(each)) this.#seen.delete(each);
   }
 
@@ -197,9 +203,9 @@ const copied = (gaps: readonly RecordedGap[] | null) =>
 const redundancyOf = (gaps: readonly RecordedGap[] | null): ServiceHealth => {
   if (gaps === null) return { is: 'unknown' };
   const [first] = gaps;
-  if (!first) return { is: 'there', node: null };
+  if (!first) return { is: 'up', node: null };
   return {
-    is: 'away',
+    is: 'down',
     node: first.node,
     causeSeq: null,
     isSudden: true,

@@ -4,9 +4,9 @@ import type { ServiceIncident, Subject } from '../state/incidents.ts';
 import { reviewIncidents } from './incidents.ts';
 import type { ServiceHealth } from './services.ts';
 
-const there: ServiceHealth = { is: 'there', node: 'alpha' };
-const away = (change: Partial<Extract<ServiceHealth, { is: 'away' }>> = {}): ServiceHealth => ({
-  is: 'away',
+const there: ServiceHealth = { is: 'up', node: 'alpha' };
+const away = (change: Partial<Extract<ServiceHealth, { is: 'down' }>> = {}): ServiceHealth => ({
+  is: 'down',
   node: 'alpha',
   causeSeq: null,
   isSudden: true,
@@ -39,9 +39,9 @@ class Watch {
     const changed = new Set([...review.ended, ...review.incidents.map(({ subject }) => subject)]);
     this.#incidents = [...this.#incidents.filter(({ subject }) => !changed.has(subject)), ...review.incidents];
     this.#againMs = review.nextReviewMs;
-    const note = (troubles: readonly ServiceIncident[], word: string): void => {
-      if (troubles.length > 0)
-        this.alerts.push(`+${this.nowMs / 1000} ${troubles.map(({ subject }) => subject).join(' ')} ${word}`);
+    const note = (incidents: readonly ServiceIncident[], word: string): void => {
+      if (incidents.length > 0)
+        this.alerts.push(`+${this.nowMs / 1000} ${incidents.map(({ subject }) => subject).join(' ')} ${word}`);
     };
     note(review.outagesToReport, 'down');
     note(review.recoveriesToReport, 'back');
@@ -113,7 +113,7 @@ test.each<readonly [string, (watch: Watch) => void, readonly string[]]>([
     'reports the recovery of a service that an operator stopped during the outage once it runs again',
     (watch) => {
       watch.see({ web: away() }, HOUR_MS);
-      watch.see({ web: { is: 'resting' } }, HOUR_MS);
+      watch.see({ web: { is: 'stopped' } }, HOUR_MS);
       watch.see({ web: there }, HOUR_MS);
     },
     ['+10 web down', '+7210 web back'],
@@ -131,7 +131,7 @@ test('never reports an outage twice in a row, and the last alert matches the fin
     away({ isSudden: false }),
     away({ isUncertain: true }),
     { is: 'unknown' },
-    { is: 'resting' },
+    { is: 'stopped' },
   );
   const step = fc.tuple(health, health, fc.integer({ min: 1, max: 70_000 }));
   fc.assert(
@@ -151,8 +151,8 @@ test('never reports an outage twice in a row, and the last alert matches the fin
 });
 
 test('adopts a cause that is logged after the outage was detected', () => {
-  const reviewOnce = (troubles: readonly ServiceIncident[], causeSeq: number | null): readonly ServiceIncident[] =>
-    reviewIncidents(troubles, new Map([['web', away({ causeSeq })]]), 0, () => 0).incidents;
+  const reviewOnce = (incidents: readonly ServiceIncident[], causeSeq: number | null): readonly ServiceIncident[] =>
+    reviewIncidents(incidents, new Map([['web', away({ causeSeq })]]), 0, () => 0).incidents;
   const [seen] = reviewOnce([], null);
   const [known] = reviewOnce(seen ? [seen] : [], 7);
   expect([seen?.causeSeq, known?.causeSeq]).toEqual([null, 7]);
@@ -161,19 +161,19 @@ test('adopts a cause that is logged after the outage was detected', () => {
 
 test('gives an outage shortly after a planned move its own start time', () => {
   const reviewOnce = (
-    troubles: readonly ServiceIncident[],
+    incidents: readonly ServiceIncident[],
     health: ServiceHealth,
     epochMs: number,
   ): readonly ServiceIncident[] => {
     const { incidents: changed } = reviewIncidents(
-      troubles,
+      incidents,
       new Map([['web', health]]),
       epochMs,
       (notedMs) => epochMs - notedMs,
     );
-    return changed.length > 0 ? changed : troubles;
+    return changed.length > 0 ? changed : incidents;
   };
   const moved = reviewOnce(reviewOnce([], away({ isSudden: false }), 0), there, 1000);
   const [outage] = reviewOnce(moved, away({ lastUpAgoMs: 200 }), 5000);
-  expect(outage).toMatchObject({ wellMs: 4800, notedMs: 5000, isSudden: true });
+  expect(outage).toMatchObject({ lastHealthyMs: 4800, notedMs: 5000, isSudden: true });
 });

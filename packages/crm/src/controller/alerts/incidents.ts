@@ -74,7 +74,7 @@ export function reviewIncidents(
     else if (before) ended.push(subject);
   }
   const isDue = ({ dueMs }: OpenIncident): boolean => dueMs !== null && dueMs <= 0;
-  const isFirst = ({ incident, isOver }: OpenIncident): boolean => !isOver && !incident.isTold;
+  const isFirst = ({ incident, isOver }: OpenIncident): boolean => !isOver && !incident.isAlerted;
   // Services that went down together are reported in one alert.
   const begins = open.some((each) => isFirst(each) && isDue(each) && each.incident.subject !== null);
   const begun = open.filter(
@@ -86,13 +86,13 @@ export function reviewIncidents(
   // In a dependency chain, such as a disk and the service that uses it, the last may recover long after the first.
   const awaitsChain =
     members.isBusy &&
-    open.some(({ incident, isOver }) => incident.subject !== null && incident.isTold && !isOver) &&
+    open.some(({ incident, isOver }) => incident.subject !== null && incident.isAlerted && !isOver) &&
     over.some(({ incident }) => incident.subject !== null) &&
     over.every(({ dueMs }) => (dueMs ?? 0) > -CHAIN_MS);
   const awaitsOthers = awaitsChain || open.some(isNearEnd);
   const settled = over.filter(({ incident }) => incident.subject === null || !awaitsOthers);
   const markReported = (each: OpenIncident): ServiceIncident =>
-    begun.includes(each) ? { ...each.incident, isTold: true } : each.incident;
+    begun.includes(each) ? { ...each.incident, isAlerted: true } : each.incident;
   const rest = open.filter((each) => !settled.includes(each));
   const waits = rest.flatMap(({ dueMs }) => (dueMs === null || dueMs <= 0 ? [] : [dueMs]));
   if (awaitsChain) waits.push(STEADY_MS);
@@ -106,8 +106,8 @@ export function reviewIncidents(
 }
 
 /** A short unplanned outage is reported only when it has ended. */
-const needsRecoveryAlert = ({ subject, isSudden, isTold }: ServiceIncident): boolean =>
-  isTold || (isSudden && subject !== null);
+const needsRecoveryAlert = ({ subject, isSudden, isAlerted }: ServiceIncident): boolean =>
+  isAlerted || (isSudden && subject !== null);
 
 /**
  * Returns the incident updated for the current health, or `null` if there is none. Returns `before` itself if
@@ -122,44 +122,44 @@ function updatedIncident(
   switch (health.is) {
     case 'unknown':
       return before ?? null;
-    case 'resting':
-      return before?.isTold ? before : null;
-    case 'there':
-      if (before === undefined || before.overMs !== null) return before ?? null;
+    case 'stopped':
+      return before?.isAlerted ? before : null;
+    case 'up':
+      if (before === undefined || before.endedMs !== null) return before ?? null;
       // If the service is up on the same node, that node was only unreachable and there was no outage.
       return before.isUncertain && before.node === health.node
-        ? { ...before, wellMs: epochMs, overMs: epochMs, isSudden: false }
-        : { ...before, overMs: epochMs };
-    case 'away': {
+        ? { ...before, lastHealthyMs: epochMs, endedMs: epochMs, isSudden: false }
+        : { ...before, endedMs: epochMs };
+    case 'down': {
       // An unplanned outage shortly after a planned move is a new incident.
-      const wasPlanned = before !== undefined && before.overMs !== null && !before.isSudden && !before.isTold;
+      const wasPlanned = before !== undefined && before.endedMs !== null && !before.isSudden && !before.isAlerted;
       if (wasPlanned && health.isSudden) return updatedIncident(undefined, subject, health, epochMs);
       const isSudden = health.isSudden || (before?.isSudden ?? false);
       const isUncertain = health.isUncertain && (before?.isUncertain ?? true);
       if (before) {
         // The loss of a node is detected shortly before its event is logged.
         const causeSeq = before.causeSeq ?? health.causeSeq;
-        const now = { ...before, overMs: null, isSudden, isUncertain, causeSeq };
+        const now = { ...before, endedMs: null, isSudden, isUncertain, causeSeq };
         const isKnown =
-          before.overMs === null &&
+          before.endedMs === null &&
           before.isSudden === isSudden &&
           before.isUncertain === isUncertain &&
           before.causeSeq === causeSeq;
         return isKnown ? before : now;
       }
-      const wellMs = health.lastUpAgoMs === null ? null : epochMs - health.lastUpAgoMs;
+      const lastHealthyMs = health.lastUpAgoMs === null ? null : epochMs - health.lastUpAgoMs;
       const { node, causeSeq } = health;
       return {
         subject,
-        wellMs,
+        lastHealthyMs,
         notedMs: epochMs,
         node,
         causeSeq,
         isSudden,
         isUncertain,
-        isTold: false,
-        isToldApart: false,
-        overMs: null,
+        isAlerted: false,
+        isAlertedOutsidePrimary: false,
+        endedMs: null,
       };
     }
   }
@@ -171,9 +171,9 @@ function dueOf(
   ageOf: (notedMs: number) => number,
   { membershipAgeMs, isFinalReview }: Members,
 ): Pick<OpenIncident, 'dueMs' | 'isOver'> {
-  const { overMs } = incident;
-  if (overMs !== null && health.is === 'there') return { isOver: true, dueMs: STEADY_MS - ageOf(overMs) };
-  if (incident.isTold || health.is !== 'away') return { isOver: false, dueMs: null };
+  const { endedMs } = incident;
+  if (endedMs !== null && health.is === 'up') return { isOver: true, dueMs: STEADY_MS - ageOf(endedMs) };
+  if (incident.isAlerted || health.is !== 'down') return { isOver: false, dueMs: null };
   const { isSudden, subject } = incident;
   if (isFinalReview && subject !== null && !health.isUncertain) return { isOver: false, dueMs: 0 };
   const kind = subject === null ? 'redundancy' : health.isUncertain ? 'uncertain' : isSudden ? 'sudden' : 'planned';

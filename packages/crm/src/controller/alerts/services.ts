@@ -28,13 +28,13 @@ import { isoTime } from '../state/journal.ts';
 import { effectiveOverrides, isKeptStopped, maintenanceOf } from '../state/overrides.ts';
 import { unavailability, unavailableNodes } from './unavailable-nodes.ts';
 
-/** The health of a service: `there` means up, and `away` means down. */
+/** The health of a service: `up` means up, and `down` means down. */
 export type ServiceHealth =
-  | { readonly is: 'there'; readonly node: string | null }
-  /** `resting`: the service need not run. `unknown`: it is in maintenance mode, or its state cannot be checked now. */
-  | { readonly is: 'resting' | 'unknown' }
+  | { readonly is: 'up'; readonly node: string | null }
+  /** `stopped`: the service need not run. `unknown`: it is in maintenance mode, or its state cannot be checked now. */
+  | { readonly is: 'stopped' | 'unknown' }
   | {
-      readonly is: 'away';
+      readonly is: 'down';
       /** The node on which the service last ran. */
       readonly node: string | null;
       /** The sequence number of the event that caused the outage. */
@@ -70,15 +70,15 @@ function assessService(
   members: readonly PlacedPrimitive[],
   activities: ReadonlyMap<string, PrimitiveActivity>,
 ): ServiceHealth {
-  if (members.some((member) => isKeptStopped(view.state, member))) return { is: 'resting' };
+  if (members.some((member) => isKeptStopped(view.state, member))) return { is: 'stopped' };
   // Non-critical members may be stopped in favor of other resources, so they cause no outage. A service that was
   // reported down while it was critical still gets its recovery alert.
   const critical = members.filter(({ meta }) => meta.critical);
   const memberHealth = (critical.length > 0 ? critical : members).map((member) =>
     assessMember(view, member, activities.get(member.primitive.id)),
   );
-  const health = memberHealth.find(({ is }) => is !== 'there') ?? memberHealth.at(-1) ?? { is: 'unknown' };
-  return health.is === 'away' && critical.length === 0 ? { is: 'resting' } : health;
+  const health = memberHealth.find(({ is }) => is !== 'up') ?? memberHealth.at(-1) ?? { is: 'unknown' };
+  return health.is === 'down' && critical.length === 0 ? { is: 'stopped' } : health;
 }
 
 function assessMember(
@@ -102,7 +102,7 @@ function assessMember(
   // one.
   if (frozen)
     return {
-      is: 'away',
+      is: 'down',
       node: frozen.node,
       causeSeq: null,
       isSudden: false,
@@ -112,7 +112,7 @@ function assessMember(
     };
   if (maintenanceOf(overrides, placed, place)) return { is: 'unknown' };
   const node = instance?.activeOn.find(isNodeOnline);
-  if (node !== undefined) return unreachableAddressOutage(view, placed, node) ?? { is: 'there', node };
+  if (node !== undefined) return unreachableAddressOutage(view, placed, node) ?? { is: 'up', node };
   return assessDownMember(view, placed, activity, mustBePromoted);
 }
 
@@ -128,7 +128,7 @@ function unreachableAddressOutage(
   const causeSeq = state.journal.findLast((entry) => entry.kind === 'network' && entry.node === node)?.seq ?? null;
   const cause: OutageCause = { type: 'unreachable', node, reason: networkFailure.reason };
   return {
-    is: 'away',
+    is: 'down',
     node,
     causeSeq,
     isSudden: true,
@@ -161,10 +161,10 @@ function assessDownMember(
   const node = lost?.name ?? names.map((name) => places[name]).find((name) => name !== undefined) ?? null;
   const record = node === null ? undefined : findNode(state, node);
   const isLostOrFenced = record?.condition === 'lost' || record?.condition === 'fenced';
-  const ranBefore = names.some((name) => state.ranBefore.includes(name));
+  const ranBefore = names.some((name) => state.transition.ranBefore.includes(name));
   const failure = isFailed ? lastFailure(state, names) : undefined;
   return {
-    is: 'away',
+    is: 'down',
     node,
     causeSeq: isLostOrFenced ? record.conditionSeq : (failure?.seq ?? null),
     isSudden: isFailed || isLostOrFenced || ranBefore,

@@ -8,7 +8,7 @@ import { isLeaving, isOnline } from '../nodes/node-machine.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import { assessServices, type ServiceView } from './services.ts';
 
-export const SHUTDOWN_ALERT_TIMER = 'news/last-word';
+export const SHUTDOWN_ALERT_TIMER = 'alerts/shutdown';
 const DELAY_MAX_MS = 10_000;
 /** The time for a delivery to be recorded on disk, so that the alert is not repeated after a restart. */
 const WRITTEN_MS = 1000;
@@ -29,12 +29,12 @@ export class ShutdownAlert {
     if (configuration.alerts.length === 0 || !areAllMembersLeaving(state)) return false;
     const hasUnreportedOutage = [...assessServices(view, model)].some(
       ([id, health]) =>
-        health.is === 'away' &&
+        health.is === 'down' &&
         !health.isUncertain &&
-        !state.troubles.some(({ subject, isTold }) => subject === id && isTold),
+        !state.alerting.incidents.some(({ subject, isAlerted }) => subject === id && isAlerted),
     );
     this.#delay ??= { sinceMs: nowMs, pendingMs: nowMs };
-    if (hasUnreportedOutage || state.owedAlerts.length > 0) this.#delay.pendingMs = nowMs;
+    if (hasUnreportedOutage || state.alerting.pendingAlerts.length > 0) this.#delay.pendingMs = nowMs;
     if (nowMs >= Math.min(this.#delay.sinceMs + DELAY_MAX_MS, this.#delay.pendingMs + WRITTEN_MS)) return false;
     effects.timers.push({ type: 'arm', id: SHUTDOWN_ALERT_TIMER, delayMs: CHECK_INTERVAL_MS });
     return true;

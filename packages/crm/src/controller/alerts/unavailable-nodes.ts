@@ -18,7 +18,7 @@ export function unavailability(state: ClusterState, node: NodeRecord): Unavailab
   if (isOnline(node) && isNodeFabricFenced(state, name)) return 'fabric-fenced';
   switch (condition) {
     case 'online':
-      return state.attributes[name]?.standby === true ? 'standby' : null;
+      return state.committed.attributes[name]?.standby === true ? 'standby' : null;
     case 'joining':
     case 'manager-gone':
       return 'starting';

@@ -12,7 +12,7 @@ import { isoTime } from '../state/journal.ts';
 import { isKeptStopped } from '../state/overrides.ts';
 import { serviceOf } from './services.ts';
 
-const TIMER = 'news/waiting';
+const TIMER = 'alerts/waiting';
 /** After a power failure, the boot times of the hosts can differ by more than half a minute. */
 const GRACE_PERIOD_MS = 60_000;
 
@@ -23,7 +23,8 @@ export class WaitingAlert {
   /** Call after each step. `epochMs` is wall-clock time. */
   follow(replica: Replica, epochMs: number, effects: Effects): void {
     const { state, configuration, round } = replica;
-    const isWaiting = round?.agreement?.kind === 'waiting' && state.founding !== null && configuration !== null;
+    const isWaiting =
+      round?.agreement?.kind === 'waiting' && state.committed.bootstrap !== null && configuration !== null;
     if (!isWaiting) {
       this.#sinceMs = null;
       return;
@@ -40,9 +41,9 @@ export class WaitingAlert {
     const services = [...new Set(wanted.map(serviceOf))];
     if (!replica.isLowestMember || services.length === 0 || absent.length === 0) return;
     // Record the incidents, so that the cluster sends a recovery alert after this node has rejoined.
-    state.troubles = services.map((subject): ServiceIncident => {
-      const rest = { wellMs: null, notedMs: epochMs, node: null, causeSeq: null, isSudden: true, overMs: null };
-      return { subject, ...rest, isUncertain: false, isTold: true, isToldApart: true };
+    state.alerting.incidents = services.map((subject): ServiceIncident => {
+      const rest = { lastHealthyMs: null, notedMs: epochMs, node: null, causeSeq: null, isSudden: true, endedMs: null };
+      return { subject, ...rest, isUncertain: false, isAlerted: true, isAlertedOutsidePrimary: true };
     });
     const [is, are] = [absent.length === 1 ? 'is' : 'are', present.length === 1 ? 'is' : 'are'];
     const text = `${listed(services)} may be down. ${listed(present)} ${are} waiting for ${listed(absent)}. If ${listed(absent)} ${is} powered off, run: nyxctl recover.`;

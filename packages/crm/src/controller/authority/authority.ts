@@ -49,7 +49,7 @@ export function denialOf(partition: Partition, intent: PartitionIntent): Denial 
       return startDenial(partition, intent);
     case 'fence':
       // A contender has to fence its peer in order to become the primary partition.
-      return quorate && partitionRole !== 'apart' ? null : 'no-quorum';
+      return quorate && partitionRole !== 'non-primary' ? null : 'no-quorum';
     case 'unfence':
     case 'commit':
       return quorate ? PARTITION_ROLE_DENIALS[partitionRole] : 'no-quorum';
@@ -64,7 +64,7 @@ export const may = (partition: Partition, kind: 'fence' | 'unfence' | 'commit'):
 const PARTITION_ROLE_DENIALS: Readonly<Record<PartitionRole, Denial | null>> = {
   primary: null,
   contender: 'peer-not-fenced',
-  apart: 'no-quorum',
+  'non-primary': 'no-quorum',
 };
 
 function startDenial(partition: Partition, intent: Extract<PartitionIntent, { readonly node: string }>): Denial | null {
@@ -72,7 +72,7 @@ function startDenial(partition: Partition, intent: Extract<PartitionIntent, { re
   if (configuration === null) return 'membership-not-durable';
   // An inquorate node keeps feeding its watchdog while it runs nothing, yet the majority counts it as fenced once the
   // timeout has passed. So it must start nothing, not even a resource that it owns.
-  if (partitionRole === 'apart' && configuration.watchdog?.selfFencing) return 'no-quorum';
+  if (partitionRole === 'non-primary' && configuration.watchdog?.selfFencing) return 'no-quorum';
   if (isOwner(state, intent)) return null;
   const denial =
     weakRequirementOf(configuration, intent.resource) === 'nothing' ? null : PARTITION_ROLE_DENIALS[partitionRole];

@@ -25,8 +25,8 @@ export function isDurable(configuration: ClusterConfiguration | null, isRecovere
  * its own disk calls it the last survivor, so no disk may say that any longer.
  */
 export function isMembershipDurable(state: ClusterState, configuration: ClusterConfiguration): boolean {
-  const { component, recordedOn, soleOnDisk } = state;
-  if (configuration.quorum.twoNode) return soleOnDisk === null || component.members.length === 1;
+  const { component, recordedOn, survivorOnDisk } = state.primary;
+  if (configuration.quorum.twoNode) return survivorOnDisk === null || component.members.length === 1;
   // A minority is primary only after `nyxctl recover`.
   return (
     isDurable(configuration, false, { disks: recordedOn }) || !isMajority(votersOf(configuration), component.members)
@@ -39,4 +39,6 @@ export const isMembershipDurableFor = (
   configuration: ClusterConfiguration,
   node: string,
 ): boolean =>
-  state.soleOnDisk === node || findNode(state, node)?.isOnRecord === true || isMembershipDurable(state, configuration);
+  state.primary.survivorOnDisk === node ||
+  findNode(state, node)?.isOnRecord === true ||
+  isMembershipDurable(state, configuration);

@@ -39,7 +39,7 @@ export interface TieBreak {
   /**
    * This node's network failure, or `null`. A node with a network failure takes a later turn even if it is the holder.
    */
-  readonly selfImpaired: string | null;
+  readonly ownNetworkFailure: string | null;
   /** True if the peer may have a different holder: see `holder-watch.ts`. The last two turns then go by node ID. */
   readonly isHolderInDoubt?: boolean;
 }
@@ -82,7 +82,7 @@ function turnOf(tie: TieBreak): 0 | 1 | 2 | 3 {
   if (!tie.twoNode) return 0;
   if (tie.isHolderInDoubt) return tie.selfId < tie.peerId ? 2 : 3;
   const isHolder = holdsMore(tie);
-  if (tie.selfImpaired === null) return isHolder ? 0 : 1;
+  if (tie.ownNetworkFailure === null) return isHolder ? 0 : 1;
   return isHolder ? 2 : 3;
 }
 
@@ -218,7 +218,7 @@ export function fencingDelay(tie: TieBreak, { ofSelf, ofPeer }: FencingTimes): F
     ms,
     origin: tie.isHolderInDoubt
       ? phrase('yields-in-doubt', { ms, basis })
-      : phrase('yields-impaired', { ms, basis, failure: tie.selfImpaired }),
+      : phrase('yields-impaired', { ms, basis, failure: tie.ownNetworkFailure }),
   });
   switch (turnOf(tie)) {
     case 0:
@@ -245,7 +245,7 @@ export interface DelayView {
   /** How long ago a lost node last responded, or 0 if that is unknown. */
   readonly silentMs: (name: string) => number;
   readonly agreedHolder: string | null;
-  readonly selfImpaired: string | null;
+  readonly ownNetworkFailure: string | null;
 }
 
 /**
@@ -263,7 +263,13 @@ export function firstAttempt(
   const times = fencingTimesOf(state, configuration, { self: self.name, peer: target }, view.detectionSkewMs);
   // Without a usable device this node cannot race, and the operator should learn that without waiting for a turn.
   const twoNode = configuration.quorum.twoNode && times.ofPeer.ms > 0;
-  const tie = { twoNode, selfId: self.id, peerId: node.id, selfImpaired: view.selfImpaired, ...node.heldAtLoss };
+  const tie = {
+    twoNode,
+    selfId: self.id,
+    peerId: node.id,
+    ownNetworkFailure: view.ownNetworkFailure,
+    ...node.heldAtLoss,
+  };
   const isHolderInDoubt = view.agreedHolder !== (holdsMore(tie) ? self.name : target);
   const ofTurn = withDelayOfDevice(fencingDelay({ ...tie, isHolderInDoubt }, times), configuration, target);
   const silentMs = view.silentMs(target);

@@ -54,7 +54,7 @@ function plannedTargets({ state, configuration }: TargetView, plan: Schedule): r
   return plan.graph.actions.flatMap(({ kind, operation, node, reason }) =>
     kind !== 'fence' || operation === 'on' || node === null || isExpected(node)
       ? []
-      : [{ target: node, reason: reason ?? phrase('target-planned'), causeSeq: state.triggerSeq }],
+      : [{ target: node, reason: reason ?? phrase('target-planned'), causeSeq: state.transition.triggerSeq }],
   );
 }
 

@@ -12,7 +12,7 @@ import {
 import { operationModels } from '../planning/operation-settings.ts';
 import type { Refusal } from '../replica/context.ts';
 import { refusalFor } from '../reporting/refusals.ts';
-import type { ClusterState } from '../state/cluster-state.ts';
+import type { ClusterState, CommittedState } from '../state/cluster-state.ts';
 import { effectiveOverrides, maintenanceOf } from '../state/overrides.ts';
 import { cleanUpInstance } from './failures.ts';
 import { clearFailures, type InstanceKey, sendEvent } from './instance.ts';
@@ -27,7 +27,7 @@ export function applyToInstances(
   state: ClusterState,
   before: ClusterConfiguration,
   after: ClusterConfiguration,
-  overridesBefore: ClusterState['holds'],
+  overridesBefore: CommittedState['overrides'],
 ): void {
   noteRemovals(state, before, after);
   for (const instance of state.instances.filter(losesNumber(after))) {
@@ -78,7 +78,7 @@ function retryCorrected(state: ClusterState, before: ClusterConfiguration, after
 function probeAfterMaintenance(
   state: ClusterState,
   configuration: ClusterConfiguration,
-  before: ClusterState['holds'],
+  before: CommittedState['overrides'],
 ): void {
   if (!before.some(({ kind }) => kind === 'maintenance')) return;
   const now = effectiveOverrides(state, configuration);

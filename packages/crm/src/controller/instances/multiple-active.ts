@@ -87,6 +87,9 @@ export function reportMultipleActive(
   });
   const placed = configuration && primitiveOf(configuration, resource);
   if (!placed || !isManagedOn(node) || !restartsIfTwice(configuration, placed)) return;
-  if (state.restarts.some((restart) => restart.resource === resource)) return;
-  state.restarts = [...state.restarts, { resource, top: placed.group ?? resource, from: null, seq }];
+  if (state.transition.restarts.some((restart) => restart.resource === resource)) return;
+  state.transition.restarts = [
+    ...state.transition.restarts,
+    { resource, top: placed.group ?? resource, from: null, seq },
+  ];
 }

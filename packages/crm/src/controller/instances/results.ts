@@ -67,7 +67,7 @@ export function applyResult(context: ApplyContext, result: Result): void {
   beginFollowUps(context, operation.operationId);
   const reception = receptionOf(context, operation);
   if (reception && isManaged(context, reception)) {
-    beginOperation(context, reception, state.transitionSeq ?? state.triggerSeq);
+    beginOperation(context, reception, state.transition.transitionSeq ?? state.transition.triggerSeq);
   }
 }
 
@@ -140,7 +140,7 @@ function beginFollowUps(context: ApplyContext, operationId: string): void {
     const { kind, resource: recordedAs, node } = operation;
     const action = { kind, recordedAs, node, migrateSource: null, migrateTarget: null };
     if (!maySafelyBegin(context, action)) return abortPlan(state);
-    beginOperation(context, operation, state.transitionSeq ?? state.triggerSeq);
+    beginOperation(context, operation, state.transition.transitionSeq ?? state.transition.triggerSeq);
   }
 }
 

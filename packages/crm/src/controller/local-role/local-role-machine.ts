@@ -30,7 +30,7 @@ export const localRoleMachine = setup({
   },
   delays: { peerWait: PEER_WAIT_MS },
 }).createMachine({
-  id: 'life',
+  id: 'local-role',
   initial: 'joining',
   on: {
     WAITING: '.joining',

@@ -9,11 +9,11 @@ import { type ClusterState, findNode } from '../state/cluster-state.ts';
 import type { Agreement } from '../sync/primary-component.ts';
 import { type LocalRoleEvent, type LocalRoleState, localRoleMachine } from './local-role-machine.ts';
 
-const TIMER_PREFIX = 'life/';
+const TIMER_PREFIX = 'local-role/';
 
-/** Sends `go-on` only if the members have agreed to wait. A round without an agreement yet may include the peer. */
+/** Sends `continue` only if the members have agreed to wait. A round without an agreement yet may include the peer. */
 function proposeToContinue({ epoch, round }: Replica, effects: Effects): void {
-  if (round?.agreement?.kind === 'waiting') effects.send.push({ type: 'go-on', epoch, recovery: null });
+  if (round?.agreement?.kind === 'waiting') effects.send.push({ type: 'continue', epoch, recovery: null });
 }
 
 export class LocalRole {

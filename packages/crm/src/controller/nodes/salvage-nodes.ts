@@ -1,7 +1,7 @@
-/** Converts the node and fence device records of a stored state. See `state/salvage.ts`. */
+/** Converts the node records of a stored state. See `state/salvage.ts`. */
 
 import { nodeRecord } from '../replica/presence.ts';
-import type { ClusterState, DeviceRecord, NodeRecord } from '../state/cluster-state.ts';
+import type { ClusterState, NodeRecord } from '../state/cluster-state.ts';
 import { type AccessRecord, NO_ACCESS } from './access-region.ts';
 import { isMember } from './node-machine.ts';
 
@@ -44,19 +44,4 @@ export function salvageNodes(state: ClusterState, { nodes = [], unfencing = [] }
 function salvageAccess({ phase, incarnation, unfencedMs }: StoredAccess): AccessRecord {
   if (phase === 'fabric-fenced' || phase === 'cut-off') return { ...NO_ACCESS, phase: 'fabric-fenced' };
   return unfencedMs === null ? NO_ACCESS : { ...NO_ACCESS, phase: 'unknown', incarnation, unfencedMs };
-}
-
-const RENAMED_DEVICE_FIELDS: Readonly<Record<string, keyof DeviceRecord>> = {
-  trouble: 'failure',
-  disproof: 'distrustReason',
-  callsOff: 'misreportedNodes',
-};
-
-/** Renames the fields that older builds wrote, so that a distrusted device stays distrusted. */
-export function salvageDevices({ devices }: ClusterState): void {
-  for (const [id, old] of Object.entries(devices)) {
-    devices[id] = Object.fromEntries(
-      Object.entries(old).map(([key, value]) => [RENAMED_DEVICE_FIELDS[key] ?? key, value]),
-    ) as unknown as DeviceRecord;
-  }
 }

@@ -39,8 +39,7 @@ function enter(state: ClusterState, node: NodeRecord): void {
       return endFencingOfMember(state, name);
     case 'online':
       update(node, { uncertain: false, hasMissedDeadline: false, lateFencingMs: 0 });
-      state.lastRank += 1;
-      node.memberSince = state.lastRank;
+      node.memberSince = 1 + Math.max(...state.nodes.map(({ memberSince }) => memberSince));
       reprobeNode(state, name);
       return endFencingOfMember(state, name);
     case 'pending':

@@ -63,7 +63,7 @@ export function wholeModel(input: ModelInput): ClusterModel {
   const { state, epochMs, quorate } = input;
   const configuration = withHonoredRequirements(input.configuration);
   const { defaults, fencing, placement } = configuration;
-  const holds = effectiveOverrides(state, configuration);
+  const overrides = effectiveOverrides(state, configuration);
   return {
     nowMs: epochMs,
     quorate,
@@ -83,7 +83,7 @@ export function wholeModel(input: ModelInput): ClusterModel {
       nodeHealthYellow: placement.health.yellow,
       nodeHealthRed: placement.health.red,
       defaultOperationTimeoutMs: defaults.operationTimeoutMs,
-      maintenanceMode: holds.some((hold) => hold.kind === 'maintenance' && isOfCluster(hold)),
+      maintenanceMode: overrides.some((hold) => hold.kind === 'maintenance' && isOfCluster(hold)),
     },
     nodes: knownNodes(state, configuration).map((node) => nodeModel(state, configuration, node)),
     clusterName: configuration.cluster,
@@ -104,8 +104,8 @@ export function wholeModel(input: ModelInput): ClusterModel {
     ...(defaults.when ? { conditionalDefaults: conditionalMeta(defaults.when) } : {}),
     constraints: constraintModels(state, configuration),
     startsDespiteLostNodes: true,
-    overrides: state.holds,
-    restarting: state.restarts.map(({ resource }) => resource),
+    overrides: state.committed.overrides,
+    restarting: state.transition.restarts.map(({ resource }) => resource),
     tickets: ticketModels(state.agentAttributes),
     ...instanceModels(state, configuration),
     inFlight: inFlight(state),
@@ -149,7 +149,7 @@ function nodeModel(
     id: String(id),
     name,
     presence: node ? presenceOf(state, node) : 'left',
-    standby: !isConfigured || (state.attributes[name]?.standby ?? false),
+    standby: !isConfigured || (state.committed.attributes[name]?.standby ?? false),
     ...(node?.condition === 'left' && { runsNothingElse: true }),
     shutdownRequested: isLeaving(node),
     ...(request ? { fenceRequested: renderPhrase(request.reason) } : {}),
@@ -313,7 +313,7 @@ function inFlight(state: ClusterState): readonly InFlightAction[] {
 
 /** Reports finished operations as in flight until their post-notifications end, so that later actions wait too. */
 const awaitingPostNotification = (state: ClusterState): readonly InFlightAction[] =>
-  state.notifications.flatMap(({ round }) =>
+  state.transition.notifications.flatMap(({ round }) =>
     round === null || round.phase === 'before'
       ? []
       : round.instances

@@ -46,7 +46,7 @@ function locations(state: ClusterState, configuration: ClusterConfiguration): re
     const condition = typeof nodes === 'string' ? isNode(nodes) : nodes;
     return [{ ...shared, rules: [{ id, score, ...(scoreAttribute === null ? {} : { scoreAttribute }), condition }] }];
   });
-  const moves = state.moves.map((move) => ({
+  const moves = state.transition.moves.map((move) => ({
     id: phraseText('move-constraint', { resource: move.resource }),
     resource: move.resource,
     // For a promotable resource, a move applies to the promoted role.
@@ -122,8 +122,8 @@ export const isNode = (name: string): Condition => ({
 });
 
 /** Restricts promotion to one node when the data on the other nodes may be outdated. */
-const promotionRestrictions = ({ holds }: ClusterState): readonly LocationConstraint[] =>
-  holds.flatMap(({ kind, node, resource }) => {
+const promotionRestrictions = ({ committed }: ClusterState): readonly LocationConstraint[] =>
+  committed.overrides.flatMap(({ kind, node, resource }) => {
     if (kind !== 'promotion' || node === null || resource === null) return [];
     const condition = { kind: 'attribute', attribute: '#uname', comparison: 'ne', value: node } as const;
     const id = promotionRestrictionId(resource);

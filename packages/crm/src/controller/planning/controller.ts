@@ -101,7 +101,7 @@ export class Controller {
   /** Handles the delivery of a message that this DC sent. */
   noteDelivery(body: MessageBody, effects: Effects): void {
     // Plans do not wait for alert messages. The next plan picks up the changes since this one was sent.
-    if (body.type === 'news' && this.#alerts.noteDelivery()) this.#take('CHANGED', effects);
+    if (body.type === 'incidents' && this.#alerts.noteDelivery()) this.#take('CHANGED', effects);
     if (!isDecision(body) || this.#inTransit === 0) return;
     this.#inTransit -= 1;
     if (this.#inTransit === 0) this.#take('DELIVERED', effects);
@@ -247,7 +247,7 @@ export class Controller {
   /** Dispatches `ready` without notifications or follow-ups. */
   #dispatchOnly(view: ControllerView, plan: Schedule, ready: readonly GraphAction[], effects: Effects): void {
     const { state, configuration, epoch } = view;
-    const step = { ready, notifications: state.notifications, toSend: [] };
+    const step = { ready, notifications: state.transition.notifications, toSend: [] };
     const nextOperationId = (): string => this.#nextOperationId(view);
     const isFollowed = null;
     const dispatch = dispatchOf({
@@ -337,7 +337,7 @@ export class Controller {
 const mayBeginWhileFenced = ({ state, configuration }: ControllerView, node: string, action: GraphAction): boolean =>
   action.kind === 'shutdown'
     ? isProbed(state, configuration, node)
-    : maySafelyBegin({ state, configuration, partitionRole: 'apart' }, action);
+    : maySafelyBegin({ state, configuration, partitionRole: 'non-primary' }, action);
 
 /** Whether the message is sent only by the DC and changes the input of the next plan. */
 const isDecision = (body: MessageBody): boolean =>
@@ -353,7 +353,9 @@ const agentsAreDescribed = (state: ClusterState, configuration: ClusterConfigura
 /** Whether starts are waiting for writable disks to record the current membership. */
 const isBeingRecorded = (state: ClusterState, configuration: ClusterConfiguration): boolean =>
   state.nodes.some((node) => isOnline(node) && !isMembershipDurableFor(state, configuration, node.name)) &&
-  state.nodes.some((node) => isOnline(node) && node.diskError === null && !state.recordedOn.includes(node.name));
+  state.nodes.some(
+    (node) => isOnline(node) && node.diskError === null && !state.primary.recordedOn.includes(node.name),
+  );
 
 /** Whether no work is in flight, and no pending fencing can proceed automatically. */
 function isQuiet(state: ClusterState): boolean {
@@ -363,7 +365,7 @@ function isQuiet(state: ClusterState): boolean {
   });
   return (
     !busy &&
-    state.notifications.every(({ round }) => round === null) &&
+    state.transition.notifications.every(({ round }) => round === null) &&
     !state.nodes.some(({ name }) => isBeingUnfenced(state, name)) &&
     !state.nodes.some(isCatchingUpUncertain) &&
     pendingFencing(state).every((operation) => operation.phase === 'no-device')

@@ -84,11 +84,12 @@ export function dispatchOf(input: DispatchInput): Dispatch | null {
   };
   const { cancels, clearFailCounts, reprobes, shutdowns } = dispatch;
   const parts: readonly (readonly unknown[])[] = [operations, cancels, clearFailCounts, reprobes, shutdowns];
-  const notificationsChanged = JSON.stringify(notifications) !== JSON.stringify(state.notifications);
+  const notificationsChanged = JSON.stringify(notifications) !== JSON.stringify(state.transition.notifications);
   if (parts.every((part) => part.length === 0) && !notificationsChanged && followUps === null) return null;
   const announce = announcement(input, operations);
   // If another event triggered this plan, that event is a better cause to show than the attribute changes.
-  const isTriggered = state.triggerSeq !== null && state.triggerSeq !== state.announcedTriggerSeq;
+  const isTriggered =
+    state.transition.triggerSeq !== null && state.transition.triggerSeq !== state.transition.announcedTriggerSeq;
   return { ...dispatch, announce, because: announce === null || isTriggered ? null : input.attributeChanges };
 }
 
@@ -98,7 +99,9 @@ function announcement(
   operations: readonly DispatchedOperation[],
 ): PlanAnnouncement | null {
   const isNew =
-    attributeChanges !== null || state.announcedTriggerSeq === null || state.announcedTriggerSeq !== state.triggerSeq;
+    attributeChanges !== null ||
+    state.transition.announcedTriggerSeq === null ||
+    state.transition.announcedTriggerSeq !== state.transition.triggerSeq;
   const changes = operations.some(({ kind }) => kind !== 'probe' && kind !== 'monitor');
   if (!isNew || !changes) return null;
   return announcementOf(plan, configuration);
@@ -130,14 +133,14 @@ function followUpsOf(input: DispatchInput, begun: readonly Begun[]): FollowUp[] 
     const isBegun = action.inFlight || action.inFlightOnly || ids.has(action.id);
     // Later operations on an instance need its start parameters, which are recorded only once the start begins.
     if (isBegun || awaited.length < after.length || !isStep(action) || starts.has(placeOf(action))) continue;
-    const known = state.followUps.find(({ operation }) => isOf(operation, action))?.operation.operationId;
+    const known = state.transition.followUps.find(({ operation }) => isOf(operation, action))?.operation.operationId;
     const operation = operationOf(input, action, known ?? input.nextOperationId());
     if (operation === null) continue;
     if (action.kind === 'start') starts.add(placeOf(action));
     ids.set(action.id, operation.operationId);
     followUps.push({ after: awaited, operation });
   }
-  return JSON.stringify(followUps) === JSON.stringify(state.followUps) ? null : followUps;
+  return JSON.stringify(followUps) === JSON.stringify(state.transition.followUps) ? null : followUps;
 }
 
 /**

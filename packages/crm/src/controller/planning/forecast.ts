@@ -41,7 +41,7 @@ function assumePartition(input: GateInput, assumptions: readonly Injection[]): G
   const quorate =
     assumptions.findLast((each) => each.kind === 'quorum')?.quorate ??
     (voters.join() === before.join() ? may(input, 'fence') : wouldHaveQuorum(configuration, { voters }));
-  if (!quorate) return { ...input, quorate, partitionRole: 'apart' };
+  if (!quorate) return { ...input, quorate, partitionRole: 'non-primary' };
   for (const { kind, operation, node } of plan.graph.actions)
     if (kind === 'fence' && operation !== 'on' && node !== null) assumeNode(state, node, 'down');
   const isContested = input.partitionRole === 'contender' && state.nodes.some(({ condition }) => condition === 'lost');
@@ -51,9 +51,10 @@ function assumePartition(input: GateInput, assumptions: readonly Injection[]): G
 /** Each member records the membership if its disk works, and probes and stops the resources whose agents it can launch. */
 function assumeMembersSucceed({ state, plan }: GateInput): void {
   const members = state.nodes.filter(isOnline);
-  state.component = { ...state.component, members: members.map(({ name }) => name) };
-  state.recordedOn = members.filter(({ diskError }) => diskError === null).map(({ name }) => name);
-  if (state.soleOnDisk !== null && state.recordedOn.includes(state.soleOnDisk)) state.soleOnDisk = null;
+  state.primary.component = { ...state.primary.component, members: members.map(({ name }) => name) };
+  state.primary.recordedOn = members.filter(({ diskError }) => diskError === null).map(({ name }) => name);
+  if (state.primary.survivorOnDisk !== null && state.primary.recordedOn.includes(state.primary.survivorOnDisk))
+    state.primary.survivorOnDisk = null;
   for (const resource of new Set(plan.graph.actions.flatMap(({ recordedAs }) => recordedAs ?? []))) {
     for (const { name: node } of members) {
       const instance = instanceRecord(state, { resource, node });

@@ -110,7 +110,7 @@ type Place = Round['instances'][number];
 
 function stepClone(work: Work, clone: CloneConfiguration, names: ReadonlySet<string>): CloneStep {
   const { state, ready } = work;
-  const known = state.notifications.find((notice) => notice.clone === clone.id) ?? null;
+  const known = state.transition.notifications.find((notice) => notice.clone === clone.id) ?? null;
   const wanted = ready.filter(
     ({ kind, recordedAs }) => isNotifiedOperation(kind) && recordedAs !== null && names.has(recordedAs),
   );
@@ -162,7 +162,7 @@ function advanceRound(part: CloneWork, known: NotificationProgress, round: Round
 
 function beginNext(part: CloneWork, known: NotificationProgress | null): CloneStep {
   const { state, configuration, plan, clone, names, wanted, recipients } = part;
-  const { triggerSeq } = state;
+  const { triggerSeq } = state.transition;
   const before = known?.triggerSeq === triggerSeq ? known : null;
   const fenced = recipients.length === 0 ? [] : instancesWhere(state, names, (each) => each.needsStopNotification);
   const operation = NOTIFIED_OPERATIONS.find((kind) => wanted.some((action) => action.kind === kind));

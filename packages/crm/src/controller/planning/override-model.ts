@@ -7,14 +7,15 @@ import type { ClusterState } from '../state/cluster-state.ts';
  * their configuration says.
  */
 export function withResourceOverrides<Model extends ResourceModel>(
-  state: Pick<ClusterState, 'holds' | 'restarts'>,
+  state: ClusterState,
   resource: Model,
   outer: MetaAttributes = {},
 ): Model {
-  const { holds, restarts } = state;
-  if (holds.length + restarts.length === 0) return resource;
+  const { overrides } = state.committed;
+  const { restarts } = state.transition;
+  if (overrides.length + restarts.length === 0) return resource;
   const hasOverride = (wanted: 'maintenance' | 'stop'): boolean =>
-    holds.some((override) => override.kind === wanted && override.resource === resource.id);
+    overrides.some((override) => override.kind === wanted && override.resource === resource.id);
   const isStopped = hasOverride('stop') || restarts.some((restart) => restart.resource === resource.id);
   const overrideMeta = {
     ...outer,

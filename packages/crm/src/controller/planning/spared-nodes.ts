@@ -69,7 +69,7 @@ function isWorthFencing({ state, configuration, blocking }: SparingView, node: s
     .filter(isOnline)
     .filter(({ name, condition }) => name !== node && condition !== 'leaving' && !isBeingFenced(name))
     .map(({ name }) => name);
-  const successors = others.filter((name) => !state.attributes[name]?.standby);
+  const successors = others.filter((name) => !state.committed.attributes[name]?.standby);
   if (successors.length === 0 || !wouldHaveQuorum(configuration, { voters: others })) return false;
   // An agent that is broken everywhere fails its probe on every node, so the decision waits for the other nodes' probes.
   const canManage = (other: string, resource: string): boolean => {

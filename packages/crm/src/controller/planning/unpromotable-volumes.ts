@@ -9,7 +9,7 @@ import { type ClusterConfiguration, replicatedDisks } from '../../configuration/
 import { isPromoted, stateOf } from '../instances/queries.ts';
 import { isOnline } from '../nodes/node-machine.ts';
 import { type Phrase, phrase } from '../reporting/phrases.ts';
-import type { ClusterState } from '../state/cluster-state.ts';
+import { type ClusterState, findNode } from '../state/cluster-state.ts';
 
 const UNFIT_DISK_STATES = ['Inconsistent', 'Outdated', 'Failed', 'Diskless'] as const;
 
@@ -25,7 +25,7 @@ export const unpromotableVolumes = (
   configuration: ClusterConfiguration,
 ): readonly UnpromotableVolume[] =>
   state.nodes.filter(isOnline).flatMap(({ name: node }) =>
-    (state.copies[node] ?? []).flatMap(({ name, disk }) => {
+    (findNode(state, node)?.replicas ?? []).flatMap(({ name, disk }) => {
       const flaw = UNFIT_DISK_STATES.find((each) => each === disk);
       if (flaw === undefined) return [];
       return replicatedDisks(configuration)
@@ -46,7 +46,7 @@ export function suspendedVolume(
   resource: string,
 ): { readonly node: string; readonly why: Phrase; readonly remedy: Phrase } | null {
   for (const { name: node } of state.nodes.filter(isOnline)) {
-    const volume = state.copies[node]?.find(
+    const volume = findNode(state, node)?.replicas.find(
       ({ name, frozen }) =>
         frozen && replicatedDisks(configuration).some((disk) => disk.name === name && disk.resource === resource),
     );

@@ -21,14 +21,14 @@ const fromDcInThisEpoch: Rule<{ readonly epoch: string }> = (context, body) =>
   inThisEpoch(context, body) && context.sender === context.state.dc;
 
 /** The messages that form the agreement. They arrive before any epoch is agreed, so the round checks them (`sync/round.ts`). */
-type SyncType = 'summary' | 'snapshot' | 'go-on';
+type SyncType = 'summary' | 'snapshot' | 'continue';
 
 const RULES: { readonly [Type in Exclude<MessageType, SyncType>]: Rule<MessageOf<Type>> } = {
   dispatch: fromDcInThisEpoch,
   settled: fromDcInThisEpoch,
   overdue: fromDcInThisEpoch,
   dampened: fromDcInThisEpoch,
-  news: fromDcInThisEpoch,
+  incidents: fromDcInThisEpoch,
   'caught-up': inThisEpoch,
   recorded: inThisEpoch,
   // Replicas that differ may also disagree about the DC.
@@ -49,7 +49,7 @@ const RULES: { readonly [Type in Exclude<MessageType, SyncType>]: Rule<MessageOf
     !operationsInFlight(state).some((each) => each.operationId === operationId && each.node !== sender),
   report: always,
   command: always,
-  found: always,
+  bootstrap: always,
   durable: always,
   'not-durable': always,
   'secret-unreadable': always,

@@ -46,9 +46,9 @@ export function applyMessage(context: ApplyContext, body: MessageBody): void {
 }
 
 function apply(context: ApplyContext, body: MessageBody): void {
-  if (body.type === 'summary' || body.type === 'snapshot' || body.type === 'go-on') return;
+  if (body.type === 'summary' || body.type === 'snapshot' || body.type === 'continue') return;
   if (body.type === 'digest' || body.type === 'resync') return;
-  if (body.type === 'news') context.state.alertRevisions += 1;
+  if (body.type === 'incidents') context.state.minorRevisions.alerts += 1;
   if (!isAdmitted(context, body)) {
     // The message still counts as a revision, so that the DC plans again instead of waiting for its effect.
     context.state.revision += 1;
@@ -63,7 +63,7 @@ function apply(context: ApplyContext, body: MessageBody): void {
 
 type Applied = Exclude<
   MessageBody,
-  { readonly type: 'summary' | 'snapshot' | 'go-on' | 'digest' | 'resync' | 'attributes' }
+  { readonly type: 'summary' | 'snapshot' | 'continue' | 'digest' | 'resync' | 'attributes' }
 >;
 
 function applyByType(context: ApplyContext, body: Applied): void {
@@ -83,7 +83,7 @@ function applyByType(context: ApplyContext, body: Applied): void {
       return applyOverdue(context, body);
     case 'command':
       return isVersioned(body.command.type) ? applyChange(context, body) : applyRequest(context, body);
-    case 'found':
+    case 'bootstrap':
       return applyBootstrap(context, body);
     case 'durable':
       return applyDurable(context, body);
@@ -120,7 +120,7 @@ function applyByType(context: ApplyContext, body: Applied): void {
       return applyFault(context, body);
     case 'dampened':
       return applyDampened(context, body);
-    case 'news':
+    case 'incidents':
       return applyIncidentUpdate(context, body);
     case 'alerts-delivered':
       return applyAlertsDelivered(context, body);

@@ -17,8 +17,8 @@ export function applyAttributes(context: ApplyContext, { writeId, changes }: Mes
   if (scopes.size > 0) {
     state.revision += 1;
     const all = [...scopes];
-    if (all.every((scope) => scope === 'private')) state.lightRevisions.private += 1;
-    else if (all.every((scope) => scope === 'private' || scope === 'transient')) state.lightRevisions.transient += 1;
+    if (all.every((scope) => scope === 'private')) state.minorRevisions.private += 1;
+    else if (all.every((scope) => scope === 'private' || scope === 'transient')) state.minorRevisions.transient += 1;
   }
   const { sender: node, consequences } = context;
   // Booth may grant a ticket to another site as soon as it gets the reply, so the write must be as durable as an

@@ -73,7 +73,7 @@ export interface Acceptance {
  * Why a resource is not running or not promoted: an operator stopped it, it is unmanaged or in maintenance mode, it may
  * be running on an unreachable node, or it cannot run.
  */
-export type IdleReason = 'stopped' | 'left-alone' | 'out-of-reach' | 'blocked';
+export type IdleReason = 'stopped' | 'unmanaged' | 'unreachable' | 'blocked';
 
 export interface ResourceLocation {
   /** The online nodes on which the resource is running. */
@@ -125,7 +125,7 @@ export type Consequence =
   /** This member has configuration versions that are missing from the state that it is about to adopt. */
   | { readonly type: 'diverged'; readonly versions: Phrase; readonly state: ClusterState }
   /** This member is in sync in the current epoch, and must report that once the state is on disk. */
-  | { readonly type: 'in-step' }
+  | { readonly type: 'in-sync' }
   /** The primary partition record has changed and should be written to disk soon. */
   | { readonly type: 'component-changed' }
   /** This member no longer waits for its peers, so its ring can stop waiting too. */
@@ -188,10 +188,10 @@ export type Consequence =
       readonly incarnation: number | null;
     }
   /** The fencing level of `device` reports `node` as off. If `node` receives this, it replies that it is running. */
-  | { readonly type: 'called-off'; readonly node: string; readonly device: string }
+  | { readonly type: 'reported-off'; readonly node: string; readonly device: string }
   /** A node has requested a graceful shutdown. */
   | { readonly type: 'leave-begun'; readonly node: string }
-  | { readonly type: 'take-leave'; readonly node: string }
+  | { readonly type: 'shut-down'; readonly node: string }
   | {
       readonly type: 'restart-announced';
       readonly node: string;

@@ -80,7 +80,7 @@ export function applyPowerChecked(context: ApplyContext, check: MessageOf<'power
   if (!asked) return;
   if (check.powerStatus === 'on') for (const { id } of asked.level) noteReportedOn(context, id, target);
   if (check.powerStatus === 'off')
-    context.consequences.push({ type: 'called-off', node: target, device: check.device });
+    context.consequences.push({ type: 'reported-off', node: target, device: check.device });
   if (check.powerStatus !== 'runs') return;
   const device = deviceRecord(state, check.device);
   const misreportedNodes = device.misreportedNodes ?? [];

@@ -6,7 +6,7 @@ import { beginOperation, cancelMonitor } from '../instances/operations.ts';
 import { operationsInFlight } from '../instances/queries.ts';
 import type { Dispatch, MessageOf } from '../messages.ts';
 import { isOnline } from '../nodes/node-machine.ts';
-import { plannedRevision } from '../state/cluster-state.ts';
+import { noTransition, plannedRevision } from '../state/cluster-state.ts';
 import { isAbortedSince, replaceFollowUps } from '../state/follow-ups.ts';
 import { trigger, writeEntry } from '../state/journal.ts';
 import type { ApplyContext } from './context.ts';
@@ -22,35 +22,39 @@ export function applyDispatch(context: ApplyContext, dispatch: Dispatch): void {
   for (const key of dispatch.clearFailCounts) clearFailures(instanceRecord(state, key));
   for (const key of dispatch.reprobes) sendEvent(instanceRecord(state, key), 'REPROBE');
   for (const cancel of dispatch.cancels) cancelMonitor(context, cancel);
-  state.notifications = dispatch.notifications;
-  for (const key of state.notifications.flatMap(({ round }) => round?.instances ?? [])) {
+  state.transition.notifications = dispatch.notifications;
+  for (const key of state.transition.notifications.flatMap(({ round }) => round?.instances ?? [])) {
     instanceRecord(state, key).needsStopNotification = false;
   }
   for (const operation of dispatch.operations) beginOperation(context, operation, cause);
   if (followUps !== null && isCurrent) replaceFollowUps(state, followUps);
   for (const node of dispatch.shutdowns) {
     suspectUnprobed(context, node);
-    context.consequences.push({ type: 'take-leave', node });
+    context.consequences.push({ type: 'shut-down', node });
   }
 }
 
 /** Writes the `transition-started` event, if there is a new one. Returns the event that causes the operations. */
 function announce(context: ApplyContext, { announce: plan, because }: Dispatch): number | null {
   const { state, writer } = context;
-  if (plan === null) return state.transitionSeq ?? state.triggerSeq;
+  if (plan === null) return state.transition.transitionSeq ?? state.transition.triggerSeq;
   if (because !== null) {
     trigger(
       state,
-      writeEntry(state, writer, { code: 'attributes-changed', parameters: because, cause: state.triggerSeq }),
+      writeEntry(state, writer, {
+        code: 'attributes-changed',
+        parameters: because,
+        cause: state.transition.triggerSeq,
+      }),
     );
   }
-  state.announcedTriggerSeq = state.triggerSeq;
-  state.transitionSeq = writeEntry(state, writer, {
+  state.transition.announcedTriggerSeq = state.transition.triggerSeq;
+  state.transition.transitionSeq = writeEntry(state, writer, {
     code: 'transition-started',
     parameters: plan,
-    cause: state.triggerSeq,
+    cause: state.transition.triggerSeq,
   });
-  return state.transitionSeq;
+  return state.transition.transitionSeq;
 }
 
 /** Ends the transition: the DC has no more actions that can run. Moves end too, even if they did not complete. */
@@ -60,22 +64,17 @@ export function applySettled(context: ApplyContext, settled: MessageOf<'settled'
   const online = state.nodes.filter(isOnline).map(({ name }) => name);
   if (operationsInFlight(state).some(({ node }) => online.includes(node))) return;
   // A restart whose stop is blocked must not leave the resource stopped later: the operator wants it to run.
-  if (state.restarts.length > 0) return startAgain(context, state.restarts);
-  const cause = state.triggerSeq;
+  if (state.transition.restarts.length > 0) return startAgain(context, state.transition.restarts);
+  const cause = state.transition.triggerSeq;
   state.settled = true;
   state.blocked = settled.blocked.map((entry) => ({ ...entry }));
-  state.moves = [];
-  state.notifications = [];
+  state.transition = noTransition();
   for (const instance of state.instances) instance.needsStopNotification = false;
   if (context.configuration) dropRemovedResources(state, context.configuration);
-  state.triggerSeq = null;
-  state.announcedTriggerSeq = null;
-  state.transitionSeq = null;
-  state.ranBefore = [];
   writeEntry(state, context.writer, {
     code: 'cluster-settled',
     parameters: { blocked: settled.blocked.map(({ resource }) => resource) },
     cause,
-    data: { version: state.version?.sequence ?? 0, blocked: settled.blocked.length },
+    data: { version: state.committed.version?.sequence ?? 0, blocked: settled.blocked.length },
   });
 }

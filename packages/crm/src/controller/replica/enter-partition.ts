@@ -48,7 +48,7 @@ export function enterPartition(context: ApplyContext, entry: PartitionEntry): vo
   const sole = summaries.find(
     ({ cameFrom, name, component: { members } }) => cameFrom === null && members.length === 1 && members[0] === name,
   );
-  if (sole) state.soleOnDisk = sole.name;
+  if (sole) state.primary.survivorOnDisk = sole.name;
   // Never reuse an event number that a member has seen, on either side of a partition.
   state.lastSeq = Math.max(...summaries.map((summary) => summary.lastSeq));
   markDivergedUncertain(context, agreement);
@@ -58,7 +58,7 @@ export function enterPartition(context: ApplyContext, entry: PartitionEntry): vo
   }
   const names = present.map((member) => member.name);
   if (!agreement.live) logClusterRestart(context, entry);
-  noteBoots(state, entry);
+  noteHosts(state, entry);
   // This peer may have run the cluster while the source's host was down. Although it is a member now, treat its
   // resources as unknown until it has caught up and been probed.
   for (const node of state.nodes)
@@ -82,7 +82,6 @@ export function enterPartition(context: ApplyContext, entry: PartitionEntry): vo
   state.revision += 1;
   abortPlan(state);
   state.settled = false;
-  noteFiles(state, summaries);
   determineDc(state, writer);
   decideProposals(context);
 }
@@ -92,7 +91,7 @@ export function enterPartition(context: ApplyContext, entry: PartitionEntry): vo
  * arrived here, and its own records of them are about to be replaced.
  */
 function markDivergedUncertain({ state, ringSeq }: ApplyContext, { inSync }: Agreed): void {
-  if (ringSeq === state.component.ringSeq) return;
+  if (ringSeq === state.primary.component.ringSeq) return;
   for (const node of state.nodes) if (isOnline(node) && !inSync.includes(node.name)) node.uncertain = true;
 }
 
@@ -104,7 +103,7 @@ function logClusterRestart(
   { state, writer }: ApplyContext,
   { present, summaries, areOthersOff }: PartitionEntry,
 ): void {
-  if (state.founding === null) return;
+  if (state.committed.bootstrap === null) return;
   const members = present.map(({ name, id }) => nodeRecord(state, name, id));
   const booted = members
     .filter(
@@ -119,11 +118,12 @@ function logClusterRestart(
   for (const member of members) member.conditionSeq = seq;
 }
 
-function noteBoots(state: ClusterState, { present, summaries }: PartitionEntry): void {
+function noteHosts(state: ClusterState, { present, summaries }: PartitionEntry): void {
   for (const { name, id, incarnation } of present) {
     const node = nodeRecord(state, name, id);
-    const { boot = null, featureLevel = null } = summaries.find((summary) => summary.name === name) ?? {};
+    const { boot = null, featureLevel = null, file } = summaries.find((summary) => summary.name === name) ?? {};
     node.featureLevel = featureLevel;
+    node.file = file?.digest ? { path: file.path, digest: file.digest } : null;
     carryOverUnknownAccess(node, incarnation, node.boot !== boot);
     if (node.boot !== boot) noteReboot(state, name);
     node.boot = boot;
@@ -182,8 +182,12 @@ export function becomePrimary(context: ApplyContext, members: readonly string[],
   // wins.
   const isOfMajority =
     configuration !== null && !configuration.quorum.twoNode && isMajority(votersOf(configuration), members);
-  state.component = nextComponent(state.component, { recoveries, ringSeq, change, members }, isOfMajority);
-  state.recordedOn = [];
+  state.primary.component = nextComponent(
+    state.primary.component,
+    { recoveries, ringSeq, change, members },
+    isOfMajority,
+  );
+  state.primary.recordedOn = [];
   markAlertsShared(state);
   // Pending proposals must be written again, together with the new record. After a crash, a disk without that record
   // would still count toward the previous primary partition.
@@ -201,17 +205,9 @@ export function becomePrimary(context: ApplyContext, members: readonly string[],
 
 /** Notes that the sender has written the primary partition record to disk. */
 export function noteRecorded({ state, sender, configuration }: ApplyContext): void {
-  if (!state.recordedOn.includes(sender)) state.recordedOn.push(sender);
-  if (state.component.members.length === 1) state.soleOnDisk = sender;
-  else if (state.soleOnDisk === sender) state.soleOnDisk = null;
+  if (!state.primary.recordedOn.includes(sender)) state.primary.recordedOn.push(sender);
+  if (state.primary.component.members.length === 1) state.primary.survivorOnDisk = sender;
+  else if (state.primary.survivorOnDisk === sender) state.primary.survivorOnDisk = null;
   if (configuration === null || !isMembershipDurable(state, configuration)) return;
   for (const node of state.nodes) if (isMember(node)) node.isOnRecord = true;
-}
-
-/** Records each node's configuration file. The status compares it on demand, because the configuration may change. */
-function noteFiles(state: ClusterState, summaries: readonly Summary[]): void {
-  state.files = [
-    ...state.files.filter((file) => !summaries.some((summary) => summary.name === file.node)),
-    ...summaries.flatMap(({ name, file: { path, digest } }) => (digest === null ? [] : [{ node: name, path, digest }])),
-  ];
 }

@@ -13,7 +13,7 @@ import { isoTime } from '../state/journal.ts';
 import type { ApplyContext, RequestOutcome } from './context.ts';
 import { decideFence } from './fence-requests.ts';
 
-type Report = Extract<ClusterCommand, { type: 'report-rehearsal' }>;
+type Report = Extract<ClusterCommand, { type: 'report-failover-test' }>;
 
 /**
  * Validates a failover test. It is refused if a resource could not fail over, or if it was submitted on the target,
@@ -32,9 +32,9 @@ export function decideFailoverTest(
     return refusalFor('test-from-target', { name, other: other?.name ?? null });
   }
   if (!state.settled) return refusalFor('test-unsettled', {});
-  const gap = state.takeoverGaps?.find(({ node }) => node === name);
+  const gap = state.alerting.takeoverGaps?.find(({ node }) => node === name);
   if (gap) return refusalFor('test-without-takeover', gap);
-  if (state.takeoverGaps === null) return refusalFor('test-takeover-unknown', {});
+  if (state.alerting.takeoverGaps === null) return refusalFor('test-takeover-unknown', {});
   return {
     ...fencing,
     summary: { code: 'failover-test-started', parameters: { node: name } },
@@ -53,7 +53,7 @@ export function recordFailoverTest({ state, writer }: ApplyContext, report: Repo
     node,
     durable: true,
     then() {
-      state.lastRehearsal = { node, at: isoTime(writer.epochMs), awayMs, isBack, ...(failure ? { failure } : {}) };
+      state.lastFailoverTest = { node, at: isoTime(writer.epochMs), awayMs, isBack, ...(failure ? { failure } : {}) };
     },
   };
 }

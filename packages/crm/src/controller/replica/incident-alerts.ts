@@ -13,24 +13,27 @@ import {
 import { entriesAfter, writeEntry } from '../state/journal.ts';
 import type { ApplyContext } from './context.ts';
 
-export function applyIncidentUpdate(context: ApplyContext, update: MessageOf<'news'>): void {
+export function applyIncidentUpdate(context: ApplyContext, update: MessageOf<'incidents'>): void {
   const { state, partitionRole, writer } = context;
-  const changed = update.troubles.map((incident): ServiceIncident => {
-    const before = state.troubles.find(({ subject }) => subject === incident.subject);
-    const isFirstAlert = incident.isTold && before?.isTold !== true;
-    return { ...incident, isToldApart: isFirstAlert ? partitionRole !== 'primary' : (before?.isToldApart ?? false) };
+  const changed = update.incidents.map((incident): ServiceIncident => {
+    const before = state.alerting.incidents.find(({ subject }) => subject === incident.subject);
+    const isFirstAlert = incident.isAlerted && before?.isAlerted !== true;
+    return {
+      ...incident,
+      isAlertedOutsidePrimary: isFirstAlert ? partitionRole !== 'primary' : (before?.isAlertedOutsidePrimary ?? false),
+    };
   });
   const gone = new Set<Subject>([...update.ended, ...changed.map(({ subject }) => subject)]);
-  state.troubles = [...state.troubles.filter(({ subject }) => !gone.has(subject)), ...changed];
-  if (update.takeoverGaps !== undefined) state.takeoverGaps = update.takeoverGaps;
+  state.alerting.incidents = [...state.alerting.incidents.filter(({ subject }) => !gone.has(subject)), ...changed];
+  if (update.takeoverGaps !== undefined) state.alerting.takeoverGaps = update.takeoverGaps;
   for (const { event, ...about } of update.entries) writeEntry(state, writer, { ...about, ...event });
 }
 
 export function applyAlertsDelivered({ state }: ApplyContext, { deliveries }: MessageOf<'alerts-delivered'>): void {
-  state.alertRevisions += 1;
+  state.minorRevisions.alerts += 1;
   const isDelivered = (pending: PendingAlert): boolean =>
     deliveries.some(({ alert, seq }) => alert === pending.alert && seq === pending.seq);
-  state.owedAlerts = state.owedAlerts.filter((pending) => !isDelivered(pending));
+  state.alerting.pendingAlerts = state.alerting.pendingAlerts.filter((pending) => !isDelivered(pending));
 }
 
 /**
@@ -41,22 +44,22 @@ export function applyAlertsDelivered({ state }: ApplyContext, { deliveries }: Me
 export function mergeAlertedIncidents(context: ApplyContext, summaries: readonly Summary[], isLive: boolean): void {
   const { state, writer } = context;
   for (const subject of new Set(summaries.flatMap(({ alertedOutsidePrimary }) => alertedOutsidePrimary))) {
-    const known = state.troubles.find((incident) => incident.subject === subject);
-    if (known?.isTold) continue;
+    const known = state.alerting.incidents.find((incident) => incident.subject === subject);
+    if (known?.isAlerted) continue;
     const { epochMs } = writer;
     const unknown = {
       subject,
-      wellMs: isLive ? epochMs : null,
+      lastHealthyMs: isLive ? epochMs : null,
       notedMs: epochMs,
       node: null,
       causeSeq: null,
       isSudden: true,
       isUncertain: false,
-      overMs: isLive ? epochMs : null,
+      endedMs: isLive ? epochMs : null,
     };
-    state.troubles = [
-      ...state.troubles.filter((incident) => incident !== known),
-      { ...unknown, ...known, isTold: true, isToldApart: true },
+    state.alerting.incidents = [
+      ...state.alerting.incidents.filter((incident) => incident !== known),
+      { ...unknown, ...known, isAlerted: true, isAlertedOutsidePrimary: true },
     ];
   }
 }
@@ -65,26 +68,29 @@ export function mergeAlertedIncidents(context: ApplyContext, summaries: readonly
  * Marks all alerted incidents as known to the primary partition. Members that join later receive them with the state.
  */
 export function markAlertsShared(state: ClusterState): void {
-  if (!state.troubles.some(({ isToldApart }) => isToldApart)) return;
-  state.troubles = state.troubles.map((incident) => ({ ...incident, isToldApart: false }));
+  if (!state.alerting.incidents.some(({ isAlertedOutsidePrimary }) => isAlertedOutsidePrimary)) return;
+  state.alerting.incidents = state.alerting.incidents.map((incident) => ({
+    ...incident,
+    isAlertedOutsidePrimary: false,
+  }));
 }
 
 /** Queues the alerts for the events that were logged since the last call, and drops expired and excess alerts. */
 export function queueAlerts({ state, configuration, writer }: ApplyContext): void {
-  if (state.lastSeq === state.alertedSeq) return;
-  const since = state.alertedSeq;
-  state.alertedSeq = state.lastSeq;
+  if (state.lastSeq === state.alerting.alertedSeq) return;
+  const since = state.alerting.alertedSeq;
+  state.alerting.alertedSeq = state.lastSeq;
   const alerts = configuration?.alerts ?? [];
-  if (alerts.length === 0 && state.owedAlerts.length === 0) return;
+  if (alerts.length === 0 && state.alerting.pendingAlerts.length === 0) return;
   const fresh = entriesAfter(state, since)
     .flatMap((entry) => alerts.flatMap((alert) => alertsCausedBy(state.journal, alert, entry)))
     .map(({ alert, seq }): PendingAlert => ({ alert, seq, atMs: writer.epochMs }));
   const isConfigured = ({ alert }: PendingAlert): boolean => alerts.some(({ id }) => id === alert);
-  const known = state.owedAlerts.filter(
+  const known = state.alerting.pendingAlerts.filter(
     (pending) => isConfigured(pending) && writer.epochMs - pending.atMs <= ALERT_MAX_AGE_MS,
   );
-  if (fresh.length === 0 && known.length === state.owedAlerts.length) return;
+  if (fresh.length === 0 && known.length === state.alerting.pendingAlerts.length) return;
   const counted = Map.groupBy([...known, ...fresh], ({ alert }) => alert);
   const kept = new Set([...counted.values()].flatMap((pending) => pending.slice(-PENDING_ALERTS_MAX)));
-  state.owedAlerts = [...known, ...fresh].filter((pending) => kept.has(pending));
+  state.alerting.pendingAlerts = [...known, ...fresh].filter((pending) => kept.has(pending));
 }

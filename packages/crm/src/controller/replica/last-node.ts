@@ -22,7 +22,7 @@ export function lastNodeRefusal(
   command: 'standby' | 'leave',
 ): Refusal | null {
   const { state } = context;
-  const { attributes } = state.proposals.at(-1) ?? state;
+  const { attributes } = state.proposals.at(-1) ?? state.committed;
   const isAnyLeft = state.nodes.some(
     ({ name, condition }) =>
       (condition === 'online' || condition === 'joining') && !attributes[name]?.standby && !names.includes(name),

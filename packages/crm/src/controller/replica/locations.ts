@@ -60,7 +60,7 @@ function resourceLocationOf(
     running,
     promoted,
     unreachableOn,
-    idle: isUp ? null : unreachableOn.length > 0 ? 'out-of-reach' : idleReasonOf(state, configuration, placed),
+    idle: isUp ? null : unreachableOn.length > 0 ? 'unreachable' : idleReasonOf(state, configuration, placed),
     isBlocked: state.blocked.some(({ resource }) => resource === placed.primitive.id),
     hasFailed: hasFailed(state, names),
   };
@@ -68,7 +68,7 @@ function resourceLocationOf(
 
 function idleReasonOf(state: ClusterState, configuration: ClusterConfiguration, placed: PlacedPrimitive): IdleReason {
   if (isKeptStopped(state, placed)) return 'stopped';
-  return unmanagedBy(state, configuration, placed, null) === null ? 'blocked' : 'left-alone';
+  return unmanagedBy(state, configuration, placed, null) === null ? 'blocked' : 'unmanaged';
 }
 
 const hasFailed = ({ instances }: ClusterState, names: readonly string[]): boolean =>

@@ -11,7 +11,7 @@ import { mayRun } from '../instances/queries.ts';
 import { sendNodeEvent } from '../nodes/transitions.ts';
 import { withoutTransientOf } from '../state/agent-attributes.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
-import { findNode, isIncarnationFenced } from '../state/cluster-state.ts';
+import { findNode, isIncarnationFenced, noTransition } from '../state/cluster-state.ts';
 import { endFencing } from '../state/fencing-operation.ts';
 import { trigger, type Writer, writeEntry } from '../state/journal.ts';
 import { disproveFencing } from './fencing.ts';
@@ -30,7 +30,7 @@ export function applyArrival(state: ClusterState, arrival: Presence): void {
     // Fencing requests were aimed at the previous incarnation.
     node.fenceRequests = [];
     // The node's replicated volumes are starting again, so their first reported state must not be logged as a change.
-    state.copies = { ...state.copies, [node.name]: [] };
+    node.replicas = [];
   }
   node.incarnation = arrival.incarnation;
   node.conditionSeq = 0;
@@ -66,16 +66,11 @@ export function applyCaughtUp(state: ClusterState, name: string, writer: Writer)
  * started since, because the disk is written shortly after the action.
  */
 export function beginFromDisk(state: ClusterState): void {
-  state.moves = [];
-  state.restarts = [];
-  state.notifications = [];
+  state.transition = noTransition();
   state.blocked = [];
-  state.takeoverGaps = null;
-  state.triggerSeq = null;
-  state.announcedTriggerSeq = null;
-  state.transitionSeq = null;
+  state.alerting.takeoverGaps = null;
   state.dc = null;
-  state.ranBefore = [...new Set(state.instances.filter(mayRun).map(({ resource }) => resource))];
+  state.transition.ranBefore = [...new Set(state.instances.filter(mayRun).map(({ resource }) => resource))];
   noteStateFromDisk(state);
   for (const node of state.nodes) {
     node.uncertain = node.condition !== 'fenced' && node.condition !== 'left';

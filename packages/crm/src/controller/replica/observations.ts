@@ -40,10 +40,9 @@ export function applyObserved(context: ApplyContext, observed: Observed): void {
   if (node && observed.disk !== undefined) node.diskError = observed.disk;
   if (node && observed.networkFailure !== undefined) noteNetworkState(context, node, observed.networkFailure);
   if (node && observed.alertError !== undefined) node.alertError = observed.alertError;
-  if (observed.copies !== undefined) applyVolumeStates(context, observed.copies);
+  if (node && observed.copies !== undefined) applyVolumeStates(context, node, observed.copies);
   const { fileDigest } = observed;
-  if (fileDigest !== undefined)
-    state.files = state.files.map((file) => (file.node === sender ? { ...file, digest: fileDigest } : file));
+  if (node?.file && fileDigest !== undefined) node.file = { ...node.file, digest: fileDigest };
   if (applyAbsence(state, observed.absent, context.members)) announceConditions(state, writer, observed.silentMs);
 }
 
@@ -66,9 +65,13 @@ function noteNetworkState({ state, writer }: ApplyContext, node: NodeRecord, fai
 }
 
 /** Stores the state of the sender's replicated volumes for the status, and logs the significant changes. */
-function applyVolumeStates({ state, writer, sender }: ApplyContext, copies: readonly ReplicatedCopy[]): void {
-  const before = state.copies[sender] ?? [];
-  state.copies = { ...state.copies, [sender]: copies };
+function applyVolumeStates(
+  { state, writer, sender }: ApplyContext,
+  node: NodeRecord,
+  copies: readonly ReplicatedCopy[],
+): void {
+  const before = node.replicas;
+  node.replicas = copies;
   for (const copy of copies) {
     const known = before.find(({ name }) => name === copy.name);
     const code = known === undefined ? null : replicaEventCode(known, copy);

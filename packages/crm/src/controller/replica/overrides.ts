@@ -14,13 +14,13 @@ import type { Override } from '../../contract/overrides.ts';
 import { mayRunAt } from '../instances/queries.ts';
 import type { CommandSummary } from '../reporting/command-events.ts';
 import { refusalFor } from '../reporting/refusals.ts';
-import type { ClusterState } from '../state/cluster-state.ts';
+import type { ClusterState, CommittedState } from '../state/cluster-state.ts';
 import { BY_CONFIGURATION, isOfCluster, stopOf, unmanagedBy } from '../state/overrides.ts';
 import type { Refusal } from './context.ts';
 import { primitivesNamed, unknownNode, unknownResource } from './names.ts';
 
-type OverrideList = ClusterState['holds'];
-type OverrideResult = { readonly holds: OverrideList; readonly summary: CommandSummary } | Refusal;
+type OverrideList = CommittedState['overrides'];
+type OverrideResult = { readonly overrides: OverrideList; readonly summary: CommandSummary } | Refusal;
 const OVERRIDE_COMMANDS = ['maintenance', 'stop', 'start', 'claim-promotion', 'release-promotion'] as const;
 type OverrideCommand = Extract<ClusterCommand, { type: (typeof OVERRIDE_COMMANDS)[number] }>;
 
@@ -34,22 +34,22 @@ export function overridesAfter(
   command: OverrideCommand,
   request: Requester & Pick<Override, 'at'>,
 ): OverrideResult {
-  const { holds } = state;
-  if (command.type === 'maintenance') return maintenance(configuration, holds, command, request);
-  if (command.type === 'claim-promotion') return claimPromotion(configuration, holds, command, request);
+  const { overrides } = state.committed;
+  if (command.type === 'maintenance') return maintenance(configuration, overrides, command, request);
+  if (command.type === 'claim-promotion') return claimPromotion(configuration, overrides, command, request);
   const { resource } = command;
   if (command.type === 'release-promotion') {
-    const others = holds.filter((override) => override.kind !== 'promotion' || override.resource !== resource);
-    return { holds: others, summary: { code: 'promotion-released', parameters: { resource } } };
+    const others = overrides.filter((override) => override.kind !== 'promotion' || override.resource !== resource);
+    return { overrides: others, summary: { code: 'promotion-released', parameters: { resource } } };
   }
   const placed = primitivesNamed(configuration, resource);
   if (placed.length === 0) return unknownResource(configuration, resource);
   const refusal = unmanagedRefusal(state, configuration, resource);
-  if (command.type === 'start') return start(holds, resource, placed, refusal === null);
+  if (command.type === 'start') return start(overrides, resource, placed, refusal === null);
   if (refusal) return refusal;
-  const others = holds.filter((override) => override.kind !== 'stop' || override.resource !== resource);
+  const others = overrides.filter((override) => override.kind !== 'stop' || override.resource !== resource);
   return {
-    holds: [...others, { kind: 'stop', node: null, resource, ...request }],
+    overrides: [...others, { kind: 'stop', node: null, resource, ...request }],
     summary: { code: 'stop-requested', parameters: { resource } },
   };
 }
@@ -57,7 +57,7 @@ export function overridesAfter(
 /** The first claim wins, because after a partition both nodes may consider their own data the latest. */
 function claimPromotion(
   configuration: ClusterConfiguration,
-  holds: OverrideList,
+  overrides: OverrideList,
   { resource, node }: Extract<ClusterCommand, { type: 'claim-promotion' }>,
   request: Requester & Pick<Override, 'at'>,
 ): OverrideResult {
@@ -65,9 +65,10 @@ function claimPromotion(
   const known = configuration.nodes.map(({ name }) => name as string);
   if (!known.includes(node)) return unknownNode(node, known);
   const summary: CommandSummary = { code: 'promotion-claimed', parameters: { resource, node } };
-  const claim = holds.find((override) => override.kind === 'promotion' && override.resource === resource);
-  if (claim === undefined) return { holds: [...holds, { kind: 'promotion', node, resource, ...request }], summary };
-  if (claim.node === node) return { holds, summary };
+  const claim = overrides.find((override) => override.kind === 'promotion' && override.resource === resource);
+  if (claim === undefined)
+    return { overrides: [...overrides, { kind: 'promotion', node, resource, ...request }], summary };
+  if (claim.node === node) return { overrides, summary };
   return refusalFor('promotion-claimed', { resource, node: claim.node });
 }
 
@@ -96,13 +97,13 @@ export function unmanagedRefusal(
 
 /** Starting a group starts all of its members, so it also clears the stop overrides of individual members. */
 function start(
-  holds: OverrideList,
+  overrides: OverrideList,
   resource: string,
   placed: readonly PlacedPrimitive[],
   isManaged: boolean,
 ): OverrideResult {
   const within = placed.map(({ primitive }) => primitive.id as string);
-  const left = holds.filter(
+  const left = overrides.filter(
     (override) =>
       override.kind !== 'stop' || (override.resource !== resource && !within.includes(override.resource ?? '')),
   );
@@ -112,12 +113,12 @@ function start(
     if (each.meta.targetRole !== 'Stopped') continue;
     return refusalFor('target-role-stopped', { resource: each.primitive.id });
   }
-  return { holds: left, summary: { code: 'start-requested', parameters: { resource, isManaged } } };
+  return { overrides: left, summary: { code: 'start-requested', parameters: { resource, isManaged } } };
 }
 
 function maintenance(
   configuration: ClusterConfiguration,
-  holds: OverrideList,
+  overrides: OverrideList,
   { begins, nodes, resources }: Extract<ClusterCommand, { type: 'maintenance' }>,
   request: Requester & Pick<Override, 'at'>,
 ): OverrideResult {
@@ -137,20 +138,20 @@ function maintenance(
       ...nodes.map((node) => ({ node, resource: null })),
       ...resources.map((resource) => ({ node: null, resource })),
     ];
-    const others = holds.filter(
+    const others = overrides.filter(
       (override) => override.kind !== 'maintenance' || !(isWhole ? isOfCluster(override) : isNamed(override)),
     );
     const begun = scopes.map((scope): Override => ({ kind: 'maintenance', ...scope, ...request }));
-    return { holds: [...others, ...begun], summary: { code: 'maintenance-started', parameters: { targets } } };
+    return { overrides: [...others, ...begun], summary: { code: 'maintenance-started', parameters: { targets } } };
   }
-  const left = holds.filter((override) => override.kind !== 'maintenance' || !(isWhole || isNamed(override)));
+  const left = overrides.filter((override) => override.kind !== 'maintenance' || !(isWhole || isNamed(override)));
   const remaining = left.filter(({ kind }) => kind === 'maintenance').map(({ node, resource }) => node ?? resource);
-  return { holds: left, summary: { code: 'maintenance-ended', parameters: { targets, remaining } } };
+  return { overrides: left, summary: { code: 'maintenance-ended', parameters: { targets, remaining } } };
 }
 
 /** Returns the overrides whose nodes and resources are still configured. */
-export const configuredOverrides = (configuration: ClusterConfiguration, holds: OverrideList): OverrideList =>
-  holds.filter(
+export const configuredOverrides = (configuration: ClusterConfiguration, overrides: OverrideList): OverrideList =>
+  overrides.filter(
     ({ node, resource }) =>
       (node === null || configuration.nodes.some(({ name }) => name === node)) &&
       (resource === null || primitivesNamed(configuration, resource).length > 0),
@@ -160,8 +161,8 @@ export const configuredOverrides = (configuration: ClusterConfiguration, holds: 
  * Refuses to remove or rename a node or resource that has a promotion claim, or returns `null`. The claim would be
  * lost, and a node with stale data could be promoted without an operator's consent.
  */
-export function lostClaimRefusal(after: ClusterConfiguration, holds: OverrideList): Refusal | null {
-  for (const { kind, node, resource } of holds) {
+export function lostClaimRefusal(after: ClusterConfiguration, overrides: OverrideList): Refusal | null {
+  for (const { kind, node, resource } of overrides) {
     if (kind !== 'promotion' || resource === null) continue;
     const isKept = isPromotable(after, resource);
     if (isKept && after.nodes.some(({ name }) => name === node)) continue;

@@ -40,6 +40,8 @@ export function nodeRecord(state: ClusterState, name: string, id: number): NodeR
     diskError: null,
     networkFailure: null,
     alertError: null,
+    replicas: [],
+    file: null,
     boot: null,
     featureLevel: null,
     isOnRecord: false,
@@ -119,7 +121,7 @@ export function markConfirmedOff(state: ClusterState, off: readonly string[]): v
 
 /**
  * Returns the absent nodes that the cluster waits for until they return, are fenced, or are confirmed off by an
- * operator. Members whose partition role is `apart` wait for all absent nodes, whatever their recorded condition,
+ * operator. Members whose partition role is `non-primary` wait for all absent nodes, whatever their recorded condition,
  * because those nodes may have formed a primary partition since.
  */
 export const pendingAbsentNodes = ({
@@ -130,7 +132,7 @@ export const pendingAbsentNodes = ({
   state.nodes.filter(
     ({ name, condition }) =>
       !members.includes(name) &&
-      (partitionRole === 'apart' ||
+      (partitionRole === 'non-primary' ||
         ['lost', 'pending', 'manager-gone'].includes(condition) ||
         (condition === 'left' && mayRunOn(state, name).length > 0)),
   );
@@ -206,5 +208,5 @@ export function determineDc(state: ClusterState, writer: Writer): void {
   const cause = previous ? (findNode(state, previous)?.conditionSeq ?? null) : null;
   const seq = writeEntry(state, writer, { code: 'dc-changed', parameters: { node: dc, previous }, node: dc, cause });
   state.settled = false;
-  state.triggerSeq ??= seq;
+  state.transition.triggerSeq ??= seq;
 }

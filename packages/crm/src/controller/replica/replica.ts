@@ -56,7 +56,7 @@ export type LocalRingView = Pick<Summary, 'incarnation' | 'absent' | 'silentMs'>
 type StartupBlockers = Pick<Summary, 'isListening' | 'nodeListConflict'>;
 
 /** The decision by which the members of an epoch stopped waiting for the absent nodes. */
-interface ContinueDecision extends Pick<MessageOf<'go-on'>, 'recovery'> {
+interface ContinueDecision extends Pick<MessageOf<'continue'>, 'recovery'> {
   readonly areOthersOff: boolean;
   readonly writer: Writer;
   readonly priorLocations: ResourceLocations | null;
@@ -72,8 +72,8 @@ export class Replica {
   configuration: ClusterConfiguration | null = null;
   epoch = '';
   members: readonly GroupMember[] = [];
-  /** The role of this partition. Valid only while this member is in sync; until then it acts as `apart`. */
-  partitionRole: PartitionRole = 'apart';
+  /** The role of this partition. Valid only while this member is in sync; until then it acts as `non-primary`. */
+  partitionRole: PartitionRole = 'non-primary';
   /** Whether an operator's confirmation made this partition primary in the current epoch, regardless of its votes. */
   isRecovered = false;
   round: SyncRound | null = null;
@@ -116,7 +116,7 @@ export class Replica {
   #adoptState(activity: string): void {
     this.configuration = null;
     const context = this.context({ name: this.#self.name, epochMs: 0 });
-    if (this.state.version) this.#change(activity, () => adoptConfiguration(context));
+    if (this.state.committed.version) this.#change(activity, () => adoptConfiguration(context));
   }
 
   /** Runs `work`, which changes the state. An exception or a violated invariant becomes a fault. */
@@ -167,7 +167,7 @@ export class Replica {
       set configuration(configuration) {
         replica.configuration = configuration;
       },
-      partitionRole: this.inSync ? this.partitionRole : 'apart',
+      partitionRole: this.inSync ? this.partitionRole : 'non-primary',
       // The decisions of an epoch take effect only after its members have agreed, and only while each sees the same messages.
       epoch: this.inSync && !this.#isTransitional ? this.epoch : '',
       ring: this.#ring,
@@ -235,11 +235,11 @@ export class Replica {
   #summarize(ringView: LocalRingView): Summary {
     const { name, boot, file, shared } = this.#self;
     const { state, configuration } = this;
-    const digest = (state.founding && this.fileDigest) ?? file.digest;
+    const digest = (state.committed.bootstrap && this.fileDigest) ?? file.digest;
     const fencing = configuration?.fencing.enabled ?? true;
     const isOnRecord = configuration === null || isMembershipDurable(state, configuration);
     const canBeOverruled =
-      this.#historyId !== null && !(isOnRecord && isMajority(this.roster, state.component.members));
+      this.#historyId !== null && !(isOnRecord && isMajority(this.roster, state.primary.component.members));
     return {
       type: 'summary',
       epoch: this.epoch,
@@ -247,18 +247,18 @@ export class Replica {
       ...ringView,
       cameFrom: this.#historyId,
       component: {
-        ...state.component,
-        majority: { ...state.component.majority },
-        members: [...state.component.members],
+        ...state.primary.component,
+        majority: { ...state.primary.component.majority },
+        members: [...state.primary.component.members],
       },
-      soleOnDisk: state.soleOnDisk,
+      survivorOnDisk: state.primary.survivorOnDisk,
       revision: state.revision,
-      heard: state.heard,
+      primaryRevision: state.primary.lastRevision,
       lastSeq: state.lastSeq,
       lastEventAt: state.journal.at(-1)?.at ?? null,
       proposals: state.proposals.map((proposal) => proposal.commandId),
-      founding: state.founding,
-      lineage: state.lineage,
+      bootstrap: state.committed.bootstrap,
+      lineage: state.committed.lineage,
       file: { ...file, digest, document: null },
       shared: { ...shared },
       nodes: this.roster,
@@ -272,8 +272,8 @@ export class Replica {
       featureLevel: this.#environment.featureLevel,
       hasFault: this.integrity.fault !== null,
       requiredLevel: requiredFeatureLevel(state, this.#environment),
-      alertedOutsidePrimary: state.troubles
-        .filter(({ isTold, isToldApart }) => isToldApart || (isTold && canBeOverruled))
+      alertedOutsidePrimary: state.alerting.incidents
+        .filter(({ isAlerted, isAlertedOutsidePrimary }) => isAlertedOutsidePrimary || (isAlerted && canBeOverruled))
         .map(({ subject }) => subject),
     };
   }
@@ -292,7 +292,7 @@ export class Replica {
     const { body, sender } = envelope;
     if (body.type === 'summary') this.#takeSummaryOf(sender.node, envelope.epochMs, body);
     else if (body.type === 'snapshot') this.#takeSnapshotPart(body);
-    else if (body.type === 'go-on') this.#stopWaiting(body, envelope);
+    else if (body.type === 'continue') this.#stopWaiting(body, envelope);
     else if (this.inSync) this.#apply(envelope);
     else if (this.round?.agreement?.kind !== 'waiting') this.round?.held.push(envelope);
   }
@@ -316,10 +316,10 @@ export class Replica {
     probeAfterSenders(context, senders);
     followRestarts(context);
     queueAlerts(context);
-    if (this.inSync && this.partitionRole === 'primary') this.state.heard = this.state.revision;
+    if (this.inSync && this.partitionRole === 'primary') this.state.primary.lastRevision = this.state.revision;
     if (!this.inSync || this.partitionRole === 'primary') return;
     // Become primary if the peer can no longer act, or if an operator has confirmed that all other nodes are off.
-    if ((this.partitionRole === 'apart' && recoveries === 0) || !isAlone(this.state, context.members)) return;
+    if ((this.partitionRole === 'non-primary' && recoveries === 0) || !isAlone(this.state, context.members)) return;
     if (recoveries === 0 && this.#mayBeFabricFenced) return;
     this.partitionRole = 'primary';
     this.isRecovered ||= recoveries > 0;
@@ -359,7 +359,7 @@ export class Replica {
     this.#agreedIn = this.epoch;
     this.#historyId = this.epoch;
     this.partitionRole = agreement.partitionRole;
-    const wasLastSurvivor = source.twoNode && this.state.component.members.length === 1;
+    const wasLastSurvivor = source.twoNode && this.state.primary.component.members.length === 1;
     const context = this.context({ name: agreement.source, epochMs: this.#summaryTimes.get(sourceId) ?? 0 });
     this.#change('applying a membership change', () => {
       const senders = sendersIn(this.state);
@@ -392,7 +392,7 @@ export class Replica {
 
   #fallBehind(round: SyncRound, agreement: Agreed): void {
     const source = [...round.summaries.values()].find((summary) => summary.name === agreement.source);
-    const own = this.state.component;
+    const own = this.state.primary.component;
     // Unless the source has a later record, keep this replica live in case the source fails before sending its state.
     const isOutdated =
       source?.component.ringSeq !== own.ringSeq ||
@@ -425,8 +425,8 @@ export class Replica {
     this.#finishSync(round);
   }
 
-  /** Applies a `go-on` message: the members stop waiting for the absent nodes. */
-  #stopWaiting(message: MessageOf<'go-on'>, { sender, epochMs }: Envelope): void {
+  /** Applies a `continue` message: the members stop waiting for the absent nodes. */
+  #stopWaiting(message: MessageOf<'continue'>, { sender, epochMs }: Envelope): void {
     const { round } = this;
     if (!round || message.epoch !== this.epoch || round.agreement?.kind !== 'waiting') {
       if (message.recovery)
@@ -455,7 +455,7 @@ export class Replica {
   #finishSync(round: SyncRound): void {
     this.#departures.clear();
     this.integrity.noteSyncPoint();
-    this.consequences.push({ type: 'in-step' });
+    this.consequences.push({ type: 'in-sync' });
     if (this.#continueDecision !== null && this.isPrimary) this.#endWait(this.#continueDecision);
     for (const held of round.held.splice(0)) this.#apply(held);
   }
@@ -467,7 +467,7 @@ export class Replica {
     const { state } = this;
     const summary = { code: 'recovery-confirmed', parameters: {} } as const;
     const seq = writeEntry(state, writer, { ...summary, data: { command: 'recover' } });
-    const acceptance = { seq, version: state.version?.sequence ?? 0, summary };
+    const acceptance = { seq, version: state.committed.version?.sequence ?? 0, summary };
     const { commandId } = recovery;
     this.consequences.push(
       { type: 'accepted', commandId, acceptance, priorLocations, answer: 'written' },

@@ -61,7 +61,12 @@ export function applyRequest(context: ApplyContext, message: CommandMessage): vo
   outcome.then(seq);
   // Members write nothing to disk until they may commit.
   const durable = outcome.durable && may(context, 'commit');
-  const acceptance = { seq, version: state.version?.sequence ?? 0, summary: outcome.summary, ...outcome.details };
+  const acceptance = {
+    seq,
+    version: state.committed.version?.sequence ?? 0,
+    summary: outcome.summary,
+    ...outcome.details,
+  };
   const { commandId } = message;
   consequences.push({ type: 'accepted', commandId, acceptance, priorLocations, answer: durable ? 'written' : 'now' });
   if (durable) consequences.push({ type: 'write', commandId });
@@ -84,9 +89,9 @@ function decide(context: ApplyContext, { command }: CommandMessage): RequestOutc
       return decideCleanup(context.state, configuration, command.resource, command.node);
     case 'fence':
       return decideFence(context.state, configuration, command.node, command.confirm);
-    case 'rehearse':
+    case 'test-failover':
       return decideFailoverTest(context, configuration, command.node);
-    case 'report-rehearsal':
+    case 'report-failover-test':
       return recordFailoverTest(context, command);
     case 'recover':
       return decideRecover(context, command.confirm);
@@ -99,7 +104,7 @@ function decide(context: ApplyContext, { command }: CommandMessage): RequestOutc
   }
 }
 
-/** Validates a move against the state alone, without a plan. The move's only effect is to replace `state.moves`. */
+/** Validates a move against the state alone, without a plan. The move's only effect is to replace `state.transition.moves`. */
 export function decideMove(
   state: ClusterState,
   epochMs: number,
@@ -125,7 +130,7 @@ export function decideMove(
   if (to !== null && places.includes(to)) return refusalFor('move-already-there', { resource, role, to });
   const isFree = ({ name }: NodeRecord): boolean => !places.includes(name);
   const usable = state.nodes.filter(
-    (node) => isOnline(node) && isFree(node) && state.attributes[node.name]?.standby !== true,
+    (node) => isOnline(node) && isFree(node) && state.committed.attributes[node.name]?.standby !== true,
   );
   if (!usable.some((node) => to === null || node.name === to)) {
     return moveRefusal(state, resource, places, to);
@@ -137,7 +142,10 @@ export function decideMove(
     resource: moved,
     durable: true,
     then(seq) {
-      state.moves = [...state.moves.filter((move) => move.resource !== moved), { resource: moved, to, from, seq }];
+      state.transition.moves = [
+        ...state.transition.moves.filter((move) => move.resource !== moved),
+        { resource: moved, to, from, seq },
+      ];
     },
   };
 }
@@ -148,7 +156,7 @@ function moveRefusal(state: ClusterState, resource: string, places: readonly str
       isOnline(node) &&
       !places.includes(node.name) &&
       (to === null || node.name === to) &&
-      state.attributes[node.name]?.standby,
+      state.committed.attributes[node.name]?.standby,
   );
   if (standbyNode) return refusalFor('move-to-standby', { resource, node: standbyNode.name });
   if (to !== null) return refusalFor('move-to-offline', { resource, node: to });

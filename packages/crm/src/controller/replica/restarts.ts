@@ -34,8 +34,8 @@ export function decideRestart(
     resource,
     durable: true,
     then(seq) {
-      const others = state.restarts.filter((restart) => restart.resource !== resource);
-      state.restarts = [...others, { resource, top, from: places?.[0] ?? null, seq }];
+      const others = state.transition.restarts.filter((restart) => restart.resource !== resource);
+      state.transition.restarts = [...others, { resource, top, from: places?.[0] ?? null, seq }];
     },
   };
 }
@@ -43,7 +43,7 @@ export function decideRestart(
 /** Continues the restarts whose resources have stopped. */
 export function followRestarts(context: ApplyContext): void {
   const { state, configuration } = context;
-  if (state.restarts.length === 0 || !configuration) return;
+  if (state.transition.restarts.length === 0 || !configuration) return;
   const hasStopped = ({ resource }: RestartRequest): boolean => {
     const names = primitivesNamed(configuration, resource).flatMap((placed) => namesInState(configuration, placed));
     return (
@@ -52,16 +52,19 @@ export function followRestarts(context: ApplyContext): void {
       ) && !state.nodes.some((node) => names.some((name) => mayRunAt(state, name, node.name)))
     );
   };
-  startAgain(context, state.restarts.filter(hasStopped));
+  startAgain(context, state.transition.restarts.filter(hasStopped));
 }
 
 /** Ends the stop phase of `restarts`, so that the next plan starts their resources. */
 export function startAgain({ state, writer }: ApplyContext, restarts: readonly RestartRequest[]): void {
   for (const restart of restarts) {
     const { resource, top, from, seq } = restart;
-    state.restarts = state.restarts.filter((other) => other !== restart);
+    state.transition.restarts = state.transition.restarts.filter((other) => other !== restart);
     if (from !== null) {
-      state.moves = [...state.moves.filter((move) => move.resource !== top), { resource: top, to: from, from, seq }];
+      state.transition.moves = [
+        ...state.transition.moves.filter((move) => move.resource !== top),
+        { resource: top, to: from, from, seq },
+      ];
     }
     trigger(
       state,

@@ -8,7 +8,7 @@ const put = (name: string) => ({ type: 'put-user', user: user(name), replaces: n
 
 it('a user change builds on earlier pending user changes, even with other proposals in between', () => {
   const state = emptyState();
-  state.users = [user('alice')];
+  state.committed.users = [user('alice')];
   const others = { users: [user('alice'), user('bob')] } as unknown as Proposal;
   state.proposals = [others, { kind: 'attributes' } as Proposal];
   expect(usersAfter(state, put('carol'))).toMatchObject({ users: ['alice', 'bob', 'carol'].map(user) });
@@ -17,7 +17,7 @@ it('a user change builds on earlier pending user changes, even with other propos
 
 it('rejects a new user at the user limit but still allows password changes', () => {
   const state = emptyState();
-  state.users = Array.from({ length: 256 }, (_, index) => user(`user${index}`));
+  state.committed.users = Array.from({ length: 256 }, (_, index) => user(`user${index}`));
   expect(usersAfter(state, put('alice'))).toMatchObject({ code: 'NYX_CLUSTER_TOO_MANY_USERS' });
-  expect(usersAfter(state, put('user7'))).toMatchObject({ users: state.users });
+  expect(usersAfter(state, put('user7'))).toMatchObject({ users: state.committed.users });
 });

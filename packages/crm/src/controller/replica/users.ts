@@ -18,8 +18,8 @@ export const isUserCommand = (command: ClusterCommand): command is UserCommand =
 type Changed = Required<Pick<Proposal, 'users' | 'summary'>> | Refusal;
 
 /** Returns the users after the command and all earlier proposals are committed, or a refusal. */
-export function usersAfter({ users: committed, proposals }: ClusterState, command: UserCommand): Changed {
-  const users = proposals.findLast((proposal) => proposal.users !== undefined)?.users ?? committed;
+export function usersAfter({ committed, proposals }: ClusterState, command: UserCommand): Changed {
+  const users = proposals.findLast((proposal) => proposal.users !== undefined)?.users ?? committed.users;
   if (command.type === 'put-user') return put(users, command);
   const { name } = command;
   const user = users.find((each) => each.name === name);

@@ -80,24 +80,24 @@ export type AttributesByNode = Record<string, NodeAttributes>;
 export interface Proposal {
   readonly commandId: string;
   readonly author: string;
-  readonly asker: Requester;
+  readonly requester: Requester;
   readonly at: string;
   readonly ring: string;
-  readonly kind: 'founding' | 'configuration' | 'attributes';
+  readonly kind: 'bootstrap' | 'configuration' | 'attributes';
   readonly summary: CommandSummary;
   /** The name of the document's source, such as a file. Null if the document is unchanged. */
   readonly origin: string | null;
   readonly document: string;
   readonly documentDigest: string;
   readonly attributes: AttributesByNode;
-  readonly holds: readonly Readonly<Override>[];
+  readonly overrides: readonly Readonly<Override>[];
   /** Absent if the change leaves the users as they are. */
   readonly users?: readonly UserCredentials[];
   /**
    * The change ends cluster-wide maintenance mode while a lost node may also be making decisions. That node is fenced
    * before the change is committed.
    */
-  readonly isolatesFirst: boolean;
+  readonly fencesFirst: boolean;
   /** The state's revision that includes this proposal. A disk with that revision has the proposal. */
   readonly revision: number;
   /** Members that have it on disk. */
@@ -120,6 +120,10 @@ export interface NodeRecord {
   networkFailure: { readonly reason: string; readonly sinceMs: number } | null;
   /** The alerts that the node could not deliver, as it reported. */
   alertError: string | null;
+  /** The last reported state of its replicated volumes. */
+  replicas: readonly ReplicatedCopy[];
+  /** Its own configuration file, with the digest of the content. */
+  file: { readonly path: string; readonly digest: string } | null;
   /** The boot of its host during which it was last a member, or null if it never was. */
   boot: string | null;
   /** The highest feature level that it supported when it last took part; null if that is unknown. */
@@ -210,109 +214,115 @@ export interface DivergenceRecord {
   readonly seq: number;
 }
 
-/** A node's own configuration file, with the digest of its content. */
-export interface NodeFile {
-  readonly node: string;
-  readonly path: string;
-  readonly digest: string;
-}
-
-export interface ClusterState {
-  /** Increases with each applied message. Members that have stayed together have the same revision. */
-  revision: number;
-  /** The last primary partition that this replica belonged to. */
-  component: ComponentRecord;
-  founding: BootstrapRecord | null;
+/** The versioned state. It changes only when a proposal is committed (`lineage.ts`). */
+export interface CommittedState {
+  bootstrap: BootstrapRecord | null;
   version: ConfigurationVersion | null;
   /** Oldest first, the head last; at most {@link LINEAGE_MAX}. */
   lineage: LineageEntry[];
   document: string;
   documentDigest: string;
   /** When, why and by whom the current document was applied. Null before bootstrap. */
-  edition: DocumentRevision | null;
+  documentRevision: DocumentRevision | null;
   /** Earlier documents, oldest first, within the limits in `document-revisions.ts`. Each change replaces the whole array. */
-  earlier: readonly EarlierRevision[];
+  earlierRevisions: readonly EarlierRevision[];
   attributes: AttributesByNode;
-  /** The maintenance and stop overrides that operators have set. Part of each version, like `attributes`. */
-  holds: readonly Readonly<Override>[];
-  /** The users who may sign in. Also part of each version. Each change replaces the whole array. */
+  /** The maintenance and stop overrides that operators have set. */
+  overrides: readonly Readonly<Override>[];
+  /** The users who may sign in. Each change replaces the whole array. */
   users: readonly UserCredentials[];
-  /** The attributes that agents have written. Each change replaces the whole array. */
-  agentAttributes: AttributeTable;
-  /**
-   * The number of revisions that changed only private attributes, which plans ignore, or only transient ones, which
-   * need not be written to disk immediately.
-   */
-  lightRevisions: { private: number; transient: number };
+}
+
+/** The last primary partition. It decides whose state wins in a merge, and whether a node may continue alone. */
+interface PrimaryRecord {
+  /** The last primary partition that this replica belonged to. */
+  component: ComponentRecord;
   /** The revision after the last message that was applied in the primary partition. */
-  heard: number;
+  lastRevision: number;
   /** The members that have the primary partition record on disk. */
   recordedOn: string[];
   /** The node whose disk records it as the last survivor. It may continue alone when it returns. */
-  soleOnDisk: string | null;
-  /** Oldest first. They are committed in order. */
-  proposals: Proposal[];
-  divergences: DivergenceRecord[];
-  files: NodeFile[];
-  nodes: NodeRecord[];
-  /**
-   * Former members that were removed from the configuration. One may return with its old files and act as the last
-   * survivor. A node that was fabric-fenced when it was removed is still fabric-fenced if it is added again.
-   */
-  formerNodes: { readonly name: string; readonly id: number; readonly isFabricFenced: boolean }[];
-  /** The last rank that was assigned; see {@link NodeRecord.memberSince}. */
-  lastRank: number;
-  /** One record for each resource instance on each node. See `instances/instance.ts`. */
-  instances: Instance[];
-  /** Increases with each recorded result, and orders the history records. */
-  callId: number;
-  /** The operations that start once operations in flight have succeeded; see `follow-ups.ts`. */
-  followUps: readonly FollowUp[];
-  /** The `plannedRevision` at which a plan was last aborted. */
-  abortedAt: number;
-  /** The progress of clone notifications. */
-  notifications: NotificationProgress[];
-  /** The node on which each resource last ran, by the resource name in `instances`. */
-  lastNode: Record<string, string>;
-  /** Where each promotable resource was last promoted. */
-  lastPromoted: Record<string, string>;
-  devices: Record<string, DeviceRecord>;
-  /** The last reported state of each node's replicated disks. */
-  copies: Record<string, readonly ReplicatedCopy[]>;
-  moves: MoveRequest[];
-  restarts: readonly RestartRequest[];
-  agents: Record<string, AgentRecommendations | null>;
-  settled: boolean;
-  /** The resources that were blocked when the cluster last settled, with the reasons. */
-  blocked: { readonly resource: string; readonly why: Phrase }[];
+  survivorOnDisk: string | null;
+}
+
+/** The work in progress. All of it ends together, when the cluster settles or all managers restart. */
+interface Transition {
   /** The event log entry that triggered the current work. */
   triggerSeq: number | null;
   /** The trigger of the transition that was announced last. */
   announcedTriggerSeq: number | null;
   /** The event log entry of the last announced plan, while its work is in progress. */
   transitionSeq: number | null;
-  /** The service incidents for which alerts have been or will be sent; see `alerts/`. */
-  troubles: readonly ServiceIncident[];
+  /** The operations that start once operations in flight have succeeded; see `follow-ups.ts`. */
+  followUps: readonly FollowUp[];
+  /** The progress of clone notifications. */
+  notifications: NotificationProgress[];
+  moves: MoveRequest[];
+  restarts: readonly RestartRequest[];
   /**
    * The resources that were recorded as running when all members restarted from disk. If one is stopped now, the stop
    * was unplanned.
    */
   ranBefore: readonly string[];
+}
+
+/** The incidents and alerts, which a new DC continues with. Plans ignore them. */
+interface AlertingState {
+  /** The service incidents for which alerts have been or will be sent; see `alerts/`. */
+  incidents: readonly ServiceIncident[];
   /** The nodes whose loss would leave a resource with no node to run on. `null` until first computed. */
   takeoverGaps: readonly RecordedGap[] | null;
-  lastRehearsal: Readonly<{
+  /** The alerts that are still to be delivered, in event log order. */
+  pendingAlerts: readonly PendingAlert[];
+  /** The last event log entry that has been checked for alerts. */
+  alertedSeq: number;
+}
+
+export interface ClusterState {
+  /** Increases with each applied message. Members that have stayed together have the same revision. */
+  revision: number;
+  /**
+   * The number of revisions that changed only alerts or private attributes, which plans ignore, or only transient
+   * attributes, which need not be written to disk immediately.
+   */
+  minorRevisions: { private: number; transient: number; alerts: number };
+  committed: CommittedState;
+  primary: PrimaryRecord;
+  transition: Transition;
+  alerting: AlertingState;
+  /** The attributes that agents have written. Each change replaces the whole array. */
+  agentAttributes: AttributeTable;
+  /** Oldest first. They are committed in order. */
+  proposals: Proposal[];
+  divergences: DivergenceRecord[];
+  nodes: NodeRecord[];
+  /**
+   * Former members that were removed from the configuration. One may return with its old files and act as the last
+   * survivor. A node that was fabric-fenced when it was removed is still fabric-fenced if it is added again.
+   */
+  formerNodes: { readonly name: string; readonly id: number; readonly isFabricFenced: boolean }[];
+  /** One record for each resource instance on each node. See `instances/instance.ts`. */
+  instances: Instance[];
+  /** Increases with each recorded result, and orders the history records. */
+  callId: number;
+  /** The `plannedRevision` at which a plan was last aborted. */
+  abortedAt: number;
+  /** The node on which each resource last ran, by the resource name in `instances`. */
+  lastNode: Record<string, string>;
+  /** Where each promotable resource was last promoted. */
+  lastPromoted: Record<string, string>;
+  devices: Record<string, DeviceRecord>;
+  agents: Record<string, AgentRecommendations | null>;
+  settled: boolean;
+  /** The resources that were blocked when the cluster last settled, with the reasons. */
+  blocked: { readonly resource: string; readonly why: Phrase }[];
+  lastFailoverTest: Readonly<{
     node: string;
     at: string;
     awayMs: number | null;
     isBack: boolean;
     failure?: Phrase;
   }> | null;
-  /** The alerts that are still to be delivered, in event log order. */
-  owedAlerts: readonly PendingAlert[];
-  /** The last event log entry that has been checked for alerts. */
-  alertedSeq: number;
-  /** The number of revisions that concerned only alerts, which plans ignore. */
-  alertRevisions: number;
   dc: string | null;
   journal: StoredEntry[];
   lastSeq: number;
@@ -321,56 +331,58 @@ export interface ClusterState {
 export const LINEAGE_MAX = 256;
 export const JOURNAL_MAX = 2000;
 
+/** The transition of a cluster that has no work in progress. */
+export const noTransition = (): Transition => ({
+  triggerSeq: null,
+  announcedTriggerSeq: null,
+  transitionSeq: null,
+  followUps: [],
+  notifications: [],
+  moves: [],
+  restarts: [],
+  ranBefore: [],
+});
+
 /** The state of a cluster before bootstrap. */
 export function emptyState(): ClusterState {
   return {
     revision: 0,
-    component: { recoveries: 0, ringSeq: 0, change: 0, majority: { ringSeq: 0, change: 0 }, members: [] },
-    founding: null,
-    version: null,
-    lineage: [],
-    document: '',
-    documentDigest: '',
-    edition: null,
-    earlier: [],
-    attributes: {},
-    holds: [],
-    users: [],
+    minorRevisions: { private: 0, transient: 0, alerts: 0 },
+    committed: {
+      bootstrap: null,
+      version: null,
+      lineage: [],
+      document: '',
+      documentDigest: '',
+      documentRevision: null,
+      earlierRevisions: [],
+      attributes: {},
+      overrides: [],
+      users: [],
+    },
+    primary: {
+      component: { recoveries: 0, ringSeq: 0, change: 0, majority: { ringSeq: 0, change: 0 }, members: [] },
+      lastRevision: 0,
+      recordedOn: [],
+      survivorOnDisk: null,
+    },
+    transition: noTransition(),
+    alerting: { incidents: [], takeoverGaps: null, pendingAlerts: [], alertedSeq: 0 },
     agentAttributes: [],
-    lightRevisions: { private: 0, transient: 0 },
-    heard: 0,
-    recordedOn: [],
-    soleOnDisk: null,
     proposals: [],
     divergences: [],
-    files: [],
     nodes: [],
     formerNodes: [],
-    lastRank: 0,
     instances: [],
     callId: 0,
-    followUps: [],
     abortedAt: 0,
-    notifications: [],
     lastNode: {},
     lastPromoted: {},
     devices: {},
-    copies: {},
-    moves: [],
-    restarts: [],
     agents: {},
     settled: false,
     blocked: [],
-    triggerSeq: null,
-    announcedTriggerSeq: null,
-    transitionSeq: null,
-    troubles: [],
-    ranBefore: [],
-    takeoverGaps: null,
-    lastRehearsal: null,
-    owedAlerts: [],
-    alertedSeq: 0,
-    alertRevisions: 0,
+    lastFailoverTest: null,
     dc: null,
     journal: [],
     lastSeq: 0,
@@ -378,8 +390,14 @@ export function emptyState(): ClusterState {
 }
 
 /** A revision counter that increases only with changes that can affect a plan. */
-export const plannedRevision = ({ revision, lightRevisions, alertRevisions }: ClusterState): number =>
-  revision - lightRevisions.private - alertRevisions;
+export const plannedRevision = ({ revision, minorRevisions }: ClusterState): number =>
+  revision - minorRevisions.private - minorRevisions.alerts;
+
+/** Returns a view of the state as if `changes` were committed. It shares its other records with `state`. */
+export const withCommitted = (state: ClusterState, changes: Partial<CommittedState>): ClusterState => ({
+  ...state,
+  committed: { ...state.committed, ...changes },
+});
 
 export const findNode = (state: ClusterState, name: string): NodeRecord | undefined =>
   state.nodes.find((node) => node.name === name);

@@ -4,7 +4,7 @@ import { emptyState } from './cluster-state.ts';
 import { documentRevisions, replaceDocument } from './document-revisions.ts';
 
 function stateAfter(documents: readonly string[]) {
-  const state = emptyState();
+  const state = emptyState().committed;
   for (const [index, document] of documents.entries()) {
     replaceDocument(state, document, {
       version: index + 1,
@@ -25,7 +25,9 @@ describe('earlier configurations', () => {
         const stored = JSON.parse(JSON.stringify(stateAfter(documents)));
         const kept = [...documentRevisions(stored)];
         expect(kept.map(({ document }) => document)).toEqual(documents.toReversed());
-        expect(kept.map(({ edition }) => edition.version)).toEqual(documents.map((_, index) => index + 1).toReversed());
+        expect(kept.map(({ documentRevision }) => documentRevision.version)).toEqual(
+          documents.map((_, index) => index + 1).toReversed(),
+        );
       }),
     );
   });
@@ -35,7 +37,7 @@ describe('earlier configurations', () => {
     const documents = Array.from({ length: 120 }, (_, index) => `${body}\nstickiness: ${index}\n${body}`);
     const state = stateAfter(documents);
     expect([...documentRevisions(state)].map(({ document }) => document)).toEqual(documents.slice(-101).toReversed());
-    expect(JSON.stringify(state.earlier).length).toBeLessThan(20_000);
+    expect(JSON.stringify(state.earlierRevisions).length).toBeLessThan(20_000);
   });
 
   it('are kept up to a size limit if they share no text, and the most recent is always kept', () => {

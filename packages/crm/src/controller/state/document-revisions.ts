@@ -20,8 +20,8 @@ export interface EarlierRevision extends DocumentRevision {
 /** The part of the state that holds the documents. */
 interface Documents {
   document: string;
-  edition: DocumentRevision | null;
-  earlier: readonly EarlierRevision[];
+  documentRevision: DocumentRevision | null;
+  earlierRevisions: readonly EarlierRevision[];
 }
 
 const EARLIER_MAX = 100;
@@ -31,11 +31,14 @@ const EARLIER_MAX = 100;
 const EARLIER_CHARACTERS_MAX = 128 * 1024;
 
 /** Makes `document` the current document, and adds the previous one to the earlier documents. */
-export function replaceDocument(state: Documents, document: string, edition: DocumentRevision): void {
-  if (state.edition !== null) {
-    state.earlier = withinLimits([...state.earlier, { ...state.edition, ...difference(state.document, document) }]);
+export function replaceDocument(state: Documents, document: string, documentRevision: DocumentRevision): void {
+  if (state.documentRevision !== null) {
+    state.earlierRevisions = withinLimits([
+      ...state.earlierRevisions,
+      { ...state.documentRevision, ...difference(state.document, document) },
+    ]);
   }
-  state.edition = edition;
+  state.documentRevision = documentRevision;
   state.document = document;
 }
 
@@ -73,16 +76,16 @@ function largestFitting(limit: number, fits: (length: number) => boolean): numbe
 }
 
 export interface KeptDocument {
-  readonly edition: DocumentRevision;
+  readonly documentRevision: DocumentRevision;
   readonly document: string;
 }
 
 /** Yields every stored document, newest first. */
 export function* documentRevisions(state: Documents): Generator<KeptDocument> {
   let { document } = state;
-  if (state.edition !== null) yield { edition: state.edition, document };
-  for (const { start, end, text, ...edition } of state.earlier.toReversed()) {
+  if (state.documentRevision !== null) yield { documentRevision: state.documentRevision, document };
+  for (const { start, end, text, ...documentRevision } of state.earlierRevisions.toReversed()) {
     document = document.slice(0, start) + text + document.slice(document.length - end);
-    yield { edition, document };
+    yield { documentRevision, document };
   }
 }

@@ -23,13 +23,13 @@ describe('a follow-up operation', () => {
     expect(idsOf(takeFollowing(state, 'disk'))).toEqual(['web']);
     expect(idsOf(takeFollowing(state, 'disk'))).toEqual([]);
     expect(idsOf(takeFollowing(state, 'web'))).toEqual(['mail']);
-    expect(state.followUps).toEqual([]);
+    expect(state.transition.followUps).toEqual([]);
   });
 
   it('is left to the next plan if it started, or its predecessor ended, before the dispatch was delivered', () => {
     const state = busyWith('address');
     replaceFollowUps(state, [followUp('address', 'disk'), followUp('web', 'address'), followUp('mail', 'disk')]);
-    expect(state.followUps).toEqual([followUp('web', 'address')]);
+    expect(state.transition.followUps).toEqual([followUp('web', 'address')]);
   });
 
   it('is dropped when the transition is aborted, even if its dispatch is delivered after the abort', () => {

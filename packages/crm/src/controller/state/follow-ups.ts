@@ -17,7 +17,7 @@ export const goesAsPlanned = ({ type }: MessageBody): boolean => AS_PLANNED.incl
 
 /** Aborts the plan. Drops its follow-ups, and invalidates those of dispatches that are not delivered yet. */
 export function abortPlan(state: ClusterState): void {
-  state.followUps = [];
+  state.transition.followUps = [];
   state.abortedAt = plannedRevision(state);
 }
 
@@ -31,7 +31,7 @@ export const isAbortedSince = ({ abortedAt }: ClusterState, { revision }: Dispat
 export function replaceFollowUps(state: ClusterState, followUps: NonNullable<Dispatch['followUps']>): void {
   const begun = new Set(operationsInFlight(state).map(({ operationId }) => operationId));
   const awaited = new Set(begun);
-  state.followUps = followUps.filter(({ after, operation: { operationId } }) => {
+  state.transition.followUps = followUps.filter(({ after, operation: { operationId } }) => {
     if (begun.has(operationId) || !after.every((id) => awaited.has(id))) return false;
     awaited.add(operationId);
     return true;
@@ -40,10 +40,10 @@ export function replaceFollowUps(state: ClusterState, followUps: NonNullable<Dis
 
 /** Records the success of an operation. Removes and returns the follow-ups that waited only for it. */
 export function takeFollowing(state: ClusterState, operationId: string): readonly DispatchedOperation[] {
-  const left = state.followUps.map(({ after, operation }) => ({
+  const left = state.transition.followUps.map(({ after, operation }) => ({
     after: after.filter((id) => id !== operationId),
     operation,
   }));
-  state.followUps = left.filter(({ after }) => after.length > 0);
+  state.transition.followUps = left.filter(({ after }) => after.length > 0);
   return left.filter(({ after }) => after.length === 0).map(({ operation }) => operation);
 }

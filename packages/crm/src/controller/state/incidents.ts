@@ -14,7 +14,7 @@ export interface ServiceIncident {
    * When the subject was last known to be healthy, by the wall clock of the node that recorded the incident. `null` if
    * unknown.
    */
-  readonly wellMs: number | null;
+  readonly lastHealthyMs: number | null;
   /** When the incident was recorded, by the same clock. */
   readonly notedMs: number;
   /** Where the service ran. */
@@ -25,11 +25,11 @@ export interface ServiceIncident {
   readonly isSudden: boolean;
   /** The only evidence is that the service's node is unreachable. The service may still be running there. */
   readonly isUncertain: boolean;
-  readonly isTold: boolean;
+  readonly isAlerted: boolean;
   /** The alert was sent outside the primary partition, so other members may not know of it. */
-  readonly isToldApart: boolean;
+  readonly isAlertedOutsidePrimary: boolean;
   /** When the incident ended, or `null` while it lasts. */
-  readonly overMs: number | null;
+  readonly endedMs: number | null;
 }
 
 /** An event log entry for which an alert still has to be delivered. */

@@ -77,6 +77,6 @@ export const entriesAfter = ({ journal }: ClusterState, seq: number): StoredEntr
  */
 export function trigger(state: ClusterState, seq: number): void {
   abortPlan(state);
-  state.triggerSeq = seq;
+  state.transition.triggerSeq = seq;
   state.settled = false;
 }

@@ -37,7 +37,7 @@ describe('configuration histories', () => {
     const proposal = (text: string): Proposal => ({
       commandId: 'c',
       author: 'alpha',
-      asker: { by: 'alice', reason: '' },
+      requester: { by: 'alice', reason: '' },
       at: '',
       ring: '1.1',
       kind: 'configuration',
@@ -46,8 +46,8 @@ describe('configuration histories', () => {
       document: text,
       documentDigest: '',
       attributes: {},
-      holds: [],
-      isolatesFirst: false,
+      overrides: [],
+      fencesFirst: false,
       revision: 1,
       durableOn: [],
     });
@@ -55,8 +55,8 @@ describe('configuration histories', () => {
     for (const state of [first, second]) commitVersion(state, proposal('one'), digest);
     commitVersion(third, proposal('other'), digest);
     for (const state of [first, second, third]) commitVersion(state, proposal('two'), digest);
-    expect(first.version).toEqual(second.version);
-    expect(first.version?.digest).not.toBe(third.version?.digest);
-    expect(first.version?.predecessor).toBe(first.founding?.digest);
+    expect(first.committed.version).toEqual(second.committed.version);
+    expect(first.committed.version?.digest).not.toBe(third.committed.version?.digest);
+    expect(first.committed.version?.predecessor).toBe(first.committed.bootstrap?.digest);
   });
 });

@@ -12,15 +12,15 @@ export type Digest = (text: string) => string;
  * The digest of a document and the data versioned with it. Showing it reveals no passwords, because the user records
  * contain random secrets.
  */
-function contentDigest(digest: Digest, { document, attributes, holds, users }: Proposal): string {
+function contentDigest(digest: Digest, { document, attributes, overrides, users }: Proposal): string {
   const sorted = Object.entries(attributes).sort(([left], [right]) => (left < right ? -1 : 1));
-  return digest(JSON.stringify([document, sorted, holds, ...(users === undefined ? [] : [users])]));
+  return digest(JSON.stringify([document, sorted, overrides, ...(users === undefined ? [] : [users])]));
 }
 
 /** Commits a proposal, which becomes the head of the lineage. */
 export function commitVersion(state: ClusterState, proposal: Proposal, digest: Digest): ConfigurationVersion {
-  const sequence = (state.version?.sequence ?? 0) + 1;
-  const predecessor = state.version?.digest ?? '';
+  const sequence = (state.committed.version?.sequence ?? 0) + 1;
+  const predecessor = state.committed.version?.digest ?? '';
   const content = contentDigest(digest, proposal);
   const version: ConfigurationVersion = {
     sequence,
@@ -28,22 +28,27 @@ export function commitVersion(state: ClusterState, proposal: Proposal, digest: D
     predecessor,
     ring: proposal.ring,
     author: proposal.author,
-    by: proposal.asker.by,
+    by: proposal.requester.by,
     at: proposal.at,
   };
-  state.version = version;
-  state.lineage.push({ sequence, digest: version.digest });
-  if (state.lineage.length > LINEAGE_MAX) state.lineage.splice(0, state.lineage.length - LINEAGE_MAX);
+  state.committed.version = version;
+  state.committed.lineage.push({ sequence, digest: version.digest });
+  if (state.committed.lineage.length > LINEAGE_MAX)
+    state.committed.lineage.splice(0, state.committed.lineage.length - LINEAGE_MAX);
   if (proposal.origin !== null) {
-    const { at, origin, asker } = proposal;
-    replaceDocument(state, proposal.document, { version: sequence, at, origin, ...asker });
-    state.documentDigest = proposal.documentDigest;
+    const { at, origin, requester } = proposal;
+    replaceDocument(state.committed, proposal.document, { version: sequence, at, origin, ...requester });
+    state.committed.documentDigest = proposal.documentDigest;
   }
-  state.attributes = proposal.attributes;
-  state.holds = proposal.holds;
-  state.users = proposal.users ?? state.users;
-  if (!state.founding) {
-    state.founding = { digest: version.digest, author: proposal.author, documentDigest: proposal.documentDigest };
+  state.committed.attributes = proposal.attributes;
+  state.committed.overrides = proposal.overrides;
+  state.committed.users = proposal.users ?? state.committed.users;
+  if (!state.committed.bootstrap) {
+    state.committed.bootstrap = {
+      digest: version.digest,
+      author: proposal.author,
+      documentDigest: proposal.documentDigest,
+    };
   }
   return version;
 }

@@ -19,7 +19,7 @@ export const BY_CONFIGURATION = 'the configuration';
 
 /** The overrides that operators have set, plus the maintenance modes that the configuration sets. */
 export function effectiveOverrides(
-  { holds, edition }: Pick<ClusterState, 'holds' | 'edition'>,
+  { committed: { overrides, documentRevision } }: ClusterState,
   configuration: ClusterConfiguration,
 ): OverrideList {
   const written = (node: string | null, resource: string | null): Override => ({
@@ -28,10 +28,10 @@ export function effectiveOverrides(
     resource,
     by: BY_CONFIGURATION,
     reason: '',
-    at: edition?.at ?? '',
+    at: documentRevision?.at ?? '',
   });
   return [
-    ...holds,
+    ...overrides,
     ...(configuration.maintenance ? [written(null, null)] : []),
     ...configuration.nodes.flatMap(({ name, maintenance }) => (maintenance ? [written(name, null)] : [])),
     ...placedPrimitives(configuration).flatMap(({ primitive, meta }) =>
@@ -45,9 +45,9 @@ export function effectiveOverrides(
  * resources are unmanaged, there is nothing to take over.
  */
 export function mayTakeOver(state: ClusterState, configuration: ClusterConfiguration): boolean {
-  if (state.proposals.some(({ isolatesFirst }) => isolatesFirst)) return true;
-  const holds = effectiveOverrides(state, configuration);
-  if (holds.some((override) => override.kind === 'maintenance' && isOfCluster(override))) return false;
+  if (state.proposals.some(({ fencesFirst }) => fencesFirst)) return true;
+  const overrides = effectiveOverrides(state, configuration);
+  if (overrides.some((override) => override.kind === 'maintenance' && isOfCluster(override))) return false;
   const all = placedPrimitives(configuration);
   return all.length === 0 || all.some((placed) => unmanagedBy(state, configuration, placed, null) === null);
 }
@@ -58,7 +58,7 @@ export function mayTakeOver(state: ClusterState, configuration: ClusterConfigura
  * set to `null`, the maintenance mode of single nodes is ignored.
  */
 export function unmanagedBy(
-  state: Pick<ClusterState, 'holds' | 'edition'>,
+  state: ClusterState,
   configuration: ClusterConfiguration,
   placed: PlacedPrimitive,
   node: string | null,
@@ -70,20 +70,20 @@ export function unmanagedBy(
 export const isOfCluster = ({ node, resource }: Readonly<Override>): boolean => node === null && resource === null;
 
 /** The override that keeps the resource stopped, if any. */
-export const stopOf = (holds: OverrideList, placed: PlacedPrimitive): Readonly<Override> | undefined =>
-  holds.find(({ kind, resource }) => kind === 'stop' && namesOf(placed).includes(resource));
+export const stopOf = (overrides: OverrideList, placed: PlacedPrimitive): Readonly<Override> | undefined =>
+  overrides.find(({ kind, resource }) => kind === 'stop' && namesOf(placed).includes(resource));
 
 /** Whether the configuration or an override requires the resource to be stopped. */
-export const isKeptStopped = ({ holds }: Pick<ClusterState, 'holds'>, placed: PlacedPrimitive): boolean =>
-  placed.meta.targetRole === 'Stopped' || stopOf(holds, placed) !== undefined;
+export const isKeptStopped = ({ committed: { overrides } }: ClusterState, placed: PlacedPrimitive): boolean =>
+  placed.meta.targetRole === 'Stopped' || stopOf(overrides, placed) !== undefined;
 
 /** The override that puts the resource in maintenance mode on the node, if any. With a null node, on all nodes. */
 export const maintenanceOf = (
-  holds: OverrideList,
+  overrides: OverrideList,
   placed: PlacedPrimitive,
   node: string | null,
 ): Readonly<Override> | undefined =>
-  holds.find(
+  overrides.find(
     (override) =>
       override.kind === 'maintenance' &&
       (isOfCluster(override) ||

@@ -5,22 +5,20 @@
  * operations, start empty, and every node is probed before resources start. So those fields can change their form freely.
  */
 
-import { salvageDevices, salvageNodes } from '../nodes/salvage-nodes.ts';
+import { salvageNodes } from '../nodes/salvage-nodes.ts';
 import type { Environment } from '../replica/context.ts';
 import { phraseText } from '../reporting/phrases.ts';
 import { type ClusterState, emptyState, type Proposal } from './cluster-state.ts';
 
 const KEPT_FIELDS: readonly (keyof ClusterState)[] = [
-  // The configuration, its history, and the changes that may have been acknowledged.
-  ...(['founding', 'version', 'lineage', 'document', 'edition', 'earlier', 'proposals', 'divergences'] as const),
-  // Decisions of operators, and tickets, bans and permanent attributes.
-  ...(['attributes', 'holds', 'users', 'agentAttributes'] as const),
+  // The configuration, the changes that may have been acknowledged, and tickets, bans and permanent attributes.
+  ...(['committed', 'proposals', 'divergences', 'agentAttributes'] as const),
   // These fields decide whose state wins, and whether a node may continue alone.
-  ...(['revision', 'heard', 'component', 'recordedOn', 'soleOnDisk', 'formerNodes'] as const),
+  ...(['revision', 'primary', 'formerNodes'] as const),
   // A fence device that has lied stays untrusted.
   'devices',
   // The event log, and the alerts that are still to be sent.
-  ...(['journal', 'lastSeq', 'troubles', 'owedAlerts', 'alertedSeq', 'lastRehearsal'] as const),
+  ...(['journal', 'lastSeq', 'alerting', 'lastFailoverTest'] as const),
 ];
 
 const pick = <Whole extends object>(whole: Partial<Whole>, keys: readonly (keyof Whole)[]): Partial<Whole> =>
@@ -30,13 +28,13 @@ const pick = <Whole extends object>(whole: Partial<Whole>, keys: readonly (keyof
 export function salvageState(stored: Partial<ClusterState>, readDocument: Environment['readDocument']): ClusterState {
   const state = { ...emptyState(), ...pick(stored, KEPT_FIELDS) };
   salvageNodes(state, stored);
-  salvageDevices(state);
+  state.alerting.takeoverGaps = null;
   // Older builds computed the digest of a document differently.
   const digestOf = (document: string): string => {
     const reading = readDocument(document, phraseText('stored-document'));
     return reading.ok ? reading.digest : '';
   };
-  state.documentDigest = digestOf(state.document);
+  state.committed.documentDigest = digestOf(state.committed.document);
   state.proposals = state.proposals.map((proposal) => ({
     ...proposal,
     summary: summaryOf(proposal),

@@ -65,7 +65,7 @@ function currentDelay(input: StatusInput): FencingStatus['delay'] {
       peerId: peer.id,
       selfHeld: held.get(self.name) ?? 0,
       peerHeld: held.get(peer.name) ?? 0,
-      selfImpaired: input.selfImpaired,
+      ownNetworkFailure: input.ownNetworkFailure,
     },
     fencingTimesOf(state, configuration, { self: self.name, peer: peer.name }, input.detectionSkewMs),
   );

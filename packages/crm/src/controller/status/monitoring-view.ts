@@ -11,7 +11,7 @@ export function monitoringView(input: StatusInput): MonitoringView {
   const { state, configuration, membership } = input;
   const ring = membership?.configuration.ring;
   return {
-    configuredAt: state.edition?.at ?? null,
+    configuredAt: state.committed.documentRevision?.at ?? null,
     ring: ring ? `${ring.representative}/${ring.seq}` : null,
     nodes: configuration ? configuration.nodes.map((node) => monitoredNode(input, node)) : [],
     services: configuration ? services(input, configuration) : [],
@@ -48,7 +48,7 @@ function services(input: StatusInput, configuration: ClusterConfiguration): Moni
   // A node whose state is out of date cannot know whether a service is down.
   return [...assessServices({ state, configuration, epochMs }, model)].map(([id, health]) => ({
     id,
-    isAway: isCurrent && health.is === 'away',
+    isAway: isCurrent && health.is === 'down',
   }));
 }
 

@@ -23,7 +23,8 @@ import { describeClusterWait, describeRecoveryRisk, resourcesAtRiskOn } from './
 export function recoveryView(input: StatusInput, summaries: readonly Summary[]): Recovery {
   const { state, configuration, self } = input;
   // A confirmation does not help before bootstrap, or on a member whose state is newer than that of the other members.
-  const acceptsConfirmation = input.isCurrent || (input.agreement?.kind === 'waiting' && state.founding !== null);
+  const acceptsConfirmation =
+    input.isCurrent || (input.agreement?.kind === 'waiting' && state.committed.bootstrap !== null);
   const absent = acceptsConfirmation ? pendingAbsentNodes(input) : [];
   return {
     seenBy: self.name,
@@ -98,8 +99,8 @@ function diskOf(
   if (name === self.name || !summary || (isCurrent && record && isOnline(record))) {
     return {
       node: name,
-      version: state.version?.sequence ?? 0,
-      decidedWith: [...state.component.members],
+      version: state.committed.version?.sequence ?? 0,
+      decidedWith: [...state.primary.component.members],
       lastEventAt: state.journal.at(-1)?.at ?? null,
     };
   }

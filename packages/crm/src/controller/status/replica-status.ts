@@ -11,10 +11,8 @@ import { warning } from './warning.ts';
 const replicasOf = ({ state }: StatusInput, { resource, name }: ReplicatedDisk): ReplicaStatus[] =>
   state.nodes
     .filter(isOnline)
-    .flatMap(({ name: node }) =>
-      (state.copies[node] ?? [])
-        .filter((copy) => copy.name === name)
-        .map(({ name: _, ...copy }) => ({ resource, node, ...copy })),
+    .flatMap(({ name: node, replicas }) =>
+      replicas.filter((copy) => copy.name === name).map(({ name: _, ...copy }) => ({ resource, node, ...copy })),
     );
 
 const disksOf = ({ configuration }: StatusInput): readonly ReplicatedDisk[] =>

@@ -56,13 +56,13 @@ export function resourceStatuses(input: StatusInput): ResourceStatus[] {
   if (!configuration) return [];
   const model = clusterModel({ state, configuration, epochMs, quorate: membership?.quorum.quorate ?? false });
   const activities = activityIn(model, configuration);
-  const holds = effectiveOverrides(state, configuration);
+  const overrides = effectiveOverrides(state, configuration);
   return placedPrimitives(configuration).map((placed) => {
     const id = placed.primitive.id as string;
     const names = namesInState(configuration, placed);
     const activity = activities.get(id);
     const { activeOn = [] } = activity ?? {};
-    const monitoredOn = activeOn.filter((node) => !maintenanceOf(holds, placed, node));
+    const monitoredOn = activeOn.filter((node) => !maintenanceOf(overrides, placed, node));
     const [place = null] = monitoredOn.length === 0 ? activeOn : [];
     const wait = describeResourceWait(state, configuration, id);
     const subject: Subject = {
@@ -71,8 +71,8 @@ export function resourceStatuses(input: StatusInput): ResourceStatus[] {
       isClone: placed.clone !== null,
       activity,
       monitoredOn,
-      maintenance: maintenanceOf(holds, placed, place),
-      stop: stopOf(state.holds, placed),
+      maintenance: maintenanceOf(overrides, placed, place),
+      stop: stopOf(state.committed.overrides, placed),
       awaited: wait && renderPhrase(wait),
       operation: operationsInFlight(state).find(
         ({ resource, intervalMs, kind }) => names.includes(resource) && intervalMs === 0 && kind !== 'notify',

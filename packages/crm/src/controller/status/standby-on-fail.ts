@@ -10,7 +10,7 @@ import { warning } from './warning.ts';
 /** Returns their names. Excludes joining and removed nodes, which the scheduler also treats as being in standby. */
 export const standingByOnFail = ({ state, configuration, plan }: StatusInput): readonly string[] =>
   (plan?.nodes ?? [])
-    .filter(({ node, standby, pending }) => standby && !pending && state.attributes[node]?.standby !== true)
+    .filter(({ node, standby, pending }) => standby && !pending && state.committed.attributes[node]?.standby !== true)
     .map(({ node }) => node)
     .filter((name) => {
       const record = findNode(state, name);

@@ -49,21 +49,26 @@ export function statusView(input: StatusInput): StatusView {
     dc: input.isCurrent ? state.dc : null,
     settled: input.isCurrent && state.settled,
     configuration: {
-      version: state.version?.sequence ?? 0,
-      digest: state.version?.digest ?? '',
-      author: state.version?.by ?? '',
+      version: state.committed.version?.sequence ?? 0,
+      digest: state.committed.version?.digest ?? '',
+      author: state.committed.version?.by ?? '',
     },
-    overrides: (input.configuration ? effectiveOverrides(state, input.configuration) : state.holds).map((override) => ({
-      ...override,
-    })),
+    overrides: (input.configuration ? effectiveOverrides(state, input.configuration) : state.committed.overrides).map(
+      (override) => ({
+        ...override,
+      }),
+    ),
     ...ticketStatuses(input),
     fencing: fencingStatus(input),
     nodes: nodeStatuses(input),
     resources,
     replicas: replicaStatuses(input),
     takeoverGaps: input.isCurrent
-      ? (state.takeoverGaps?.map((gap) => ({ ...gap, resources: [...gap.resources], why: renderPhrase(gap.why) })) ??
-        null)
+      ? (state.alerting.takeoverGaps?.map((gap) => ({
+          ...gap,
+          resources: [...gap.resources],
+          why: renderPhrase(gap.why),
+        })) ?? null)
       : null,
     lastFailoverTest: lastFailoverTest(input),
     failures: listFailures(state)
@@ -76,8 +81,8 @@ export function statusView(input: StatusInput): StatusView {
 
 /** The replicated state keeps the field names that are on disk; the API has its own. */
 function lastFailoverTest({ state }: StatusInput): StatusView['lastFailoverTest'] {
-  if (!state.lastRehearsal) return null;
-  const { awayMs, isBack, failure, ...rest } = state.lastRehearsal;
+  if (!state.lastFailoverTest) return null;
+  const { awayMs, isBack, failure, ...rest } = state.lastFailoverTest;
   return { ...rest, ...(failure ? { failure: renderPhrase(failure) } : {}), downtimeMs: awayMs, rejoined: isBack };
 }
 
@@ -108,7 +113,7 @@ function nodeStatuses(input: StatusInput): NodeStatus[] {
       name,
       id,
       state: nodeState(input, name, record),
-      standby: !isConfigured || (input.state.attributes[name]?.standby ?? false),
+      standby: !isConfigured || (input.state.committed.attributes[name]?.standby ?? false),
       dc: input.isCurrent && input.state.dc === name,
       links: input.links.filter((link) => link.peer === name).map((link) => ({ ...link, peer: link.peer as string })),
       pending: describeNodeWaitWithRemedy(input, name, record),
@@ -125,7 +130,7 @@ function nodeState(input: StatusInput, name: string, record: NodeRecord | undefi
   switch (record.condition) {
     case 'online':
     case 'leaving':
-      return input.state.attributes[name]?.standby === true || standingByOnFail(input).includes(name)
+      return input.state.committed.attributes[name]?.standby === true || standingByOnFail(input).includes(name)
         ? 'standby'
         : 'online';
     case 'joining':

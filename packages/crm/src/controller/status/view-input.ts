@@ -16,7 +16,7 @@ export interface StatusInput {
   /** True if `state` is the group's current state. Otherwise it is the last state that this node knew. */
   readonly isCurrent: boolean;
   readonly state: ClusterState;
-  /** The role of the partition. It is `apart` while this member is not in sync. */
+  /** The role of the partition. It is `non-primary` while this member is not in sync. */
   readonly partitionRole: PartitionRole;
   /** The agreement of the present members, or `null` until they have reached it. */
   readonly agreement: Agreement | null;
@@ -32,7 +32,7 @@ export interface StatusInput {
   readonly refusedPeers: RingStatus['refusedPeers'];
   readonly plan: Schedule | null;
   readonly detectionSkewMs: number;
-  readonly selfImpaired: string | null;
+  readonly ownNetworkFailure: string | null;
   /** The warnings that only this node knows about. */
   readonly localWarnings: readonly Warning[];
 }

@@ -108,7 +108,7 @@ export const resourcesAtRiskOn = (
     .map(({ primitive }) => primitive.id as string)
     .filter(
       (id) =>
-        partitionRole === 'apart' ||
+        partitionRole === 'non-primary' ||
         stateOf(state, id, name) !== 'stopped' ||
         operationsInFlight(state).some((operation) => operation.resource === id && operation.node === name),
     );
@@ -120,7 +120,8 @@ export function describeRecoveryRisk(input: StatusInput, absent: readonly NodeRe
   const names = namesOf(absent);
   const isSingle = absent.length === 1;
   const twice = describeMultipleActive(input, absent);
-  if (input.partitionRole !== 'apart') return `If ${isSingle ? names : `one of ${names}`} is still running, ${twice}.`;
+  if (input.partitionRole !== 'non-primary')
+    return `If ${isSingle ? names : `one of ${names}`} is still running, ${twice}.`;
   const changes = `${names} may have run the cluster without ${input.self.name}; any configuration changes made there will be overridden`;
   return `${changes}. If ${isSingle ? names : 'one of them'} is still running, ${twice}.`;
 }
@@ -150,7 +151,7 @@ export const recoveryRemedy = (input: StatusInput, absent: readonly NodeRecord[]
 export function describeClusterWait(input: StatusInput): string | null {
   const { self, members, state, partitionRole, configuration } = input;
   if (!input.isCurrent) return `${self.name} is waiting: ${input.localRoleReason}`;
-  if (partitionRole === 'apart') {
+  if (partitionRole === 'non-primary') {
     const isAre = members.length === 1 ? 'is' : 'are';
     const all = configuration?.nodes.length ?? state.nodes.length;
     return `no quorum: of ${all} nodes, only ${listed(members)} ${isAre} online, so no resources are started`;
@@ -171,12 +172,12 @@ export function waitWarnings(input: StatusInput): Warning[] {
     return agreement.heldBy === 'listening' ? [] : [warning('NYX_CLUSTER_FORMER_NODE', what)];
   if (input.localRole === 'lastSurvivor' && !('unobservedPeer' in agreement)) return [];
   const awaited = (remedy: string): Warning[] => [warning('NYX_CLUSTER_WAITING_FOR_PEERS', what, remedy)];
-  if (agreement.kind === 'waiting' && state.founding === null) {
+  if (agreement.kind === 'waiting' && state.committed.bootstrap === null) {
     const without =
       'If a node will never join, remove it from the configuration file on the other nodes and restart Nyx there';
     return awaited(`Start the missing nodes: systemctl start nyxd. ${without}.`);
   }
-  if (input.partitionRole !== 'apart') return [];
+  if (input.partitionRole !== 'non-primary') return [];
   if (agreement.kind === 'agreed' && agreement.behind.includes(self.name) && !input.isCurrent) return [];
   if (agreement.kind === 'agreed' && !input.isCurrent) {
     const others = listed(members.filter((name) => name !== self.name));

@@ -95,10 +95,10 @@ const diskWarnings = ({ state, self }: StatusInput): Warning[] =>
 /**
  * Warns about members with a network failure. For this node, uses the local observation instead of the replicated one.
  */
-const networkWarnings = ({ state, self, selfImpaired }: StatusInput): Warning[] =>
+const networkWarnings = ({ state, self, ownNetworkFailure }: StatusInput): Warning[] =>
   state.nodes.flatMap((node) => {
     const reason =
-      node.name === self.name ? selfImpaired : isOnline(node) ? (node.networkFailure?.reason ?? null) : null;
+      node.name === self.name ? ownNetworkFailure : isOnline(node) ? (node.networkFailure?.reason ?? null) : null;
     return reason ? [warning('NYX_CLUSTER_NETWORK_BROKEN', `${node.name} has a network failure: ${reason}`)] : [];
   });
 
@@ -238,9 +238,12 @@ function withoutFencing(input: StatusInput, target: string, remedy: string): str
 
 function configurationWarnings({ state, configuration }: StatusInput): Warning[] {
   const isNode = (name: string): boolean => configuration?.nodes.some((node) => node.name === name) ?? true;
-  const differing = state.files.filter(
-    ({ node, digest }) => state.documentDigest !== '' && digest !== state.documentDigest && isNode(node),
-  );
+  const differing = state.nodes
+    .flatMap(({ name, file }) => (file ? [{ node: name, ...file }] : []))
+    .filter(
+      ({ node, digest }) =>
+        state.committed.documentDigest !== '' && digest !== state.committed.documentDigest && isNode(node),
+    );
   const differences = differing.map((entry) =>
     warning(
       'NYX_CLUSTER_FILE_DIFFERS',

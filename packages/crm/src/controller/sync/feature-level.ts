@@ -27,10 +27,10 @@ export const COMMAND_LEVELS: Readonly<Record<ClusterCommand['type'], number>> = 
   move: 1,
   'put-user': 1,
   recover: 1,
-  rehearse: 1,
+  'test-failover': 1,
   'release-promotion': 1,
   'remove-user': 1,
-  'report-rehearsal': 1,
+  'report-failover-test': 1,
   restart: 1,
   standby: 1,
   start: 1,
@@ -53,7 +53,7 @@ export function featureLevelRefusal({ nodes }: ClusterState, level: number): Ref
 
 /** The feature level that a node needs in order to read the current and the proposed configurations of `state`. */
 export function requiredFeatureLevel(state: ClusterState, environment: Environment): number {
-  const documents = state.version === null ? state.proposals : [state, ...state.proposals];
+  const documents = state.committed.version === null ? state.proposals : [state.committed, ...state.proposals];
   const readings = documents.map(({ document }) => environment.readDocument(document, phraseText('current-document')));
   return Math.max(1, ...readings.flatMap((reading) => (reading.ok ? [reading.featureLevel] : [])));
 }

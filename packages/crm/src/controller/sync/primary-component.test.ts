@@ -20,13 +20,13 @@ const summary = (name: string, changes: Partial<Summary> = {}): Summary => ({
   incarnation: 1,
   cameFrom: null,
   component: component(1, 'alpha', 'beta'),
-  soleOnDisk: null,
+  survivorOnDisk: null,
   revision: 1,
-  heard: 1,
+  primaryRevision: 1,
   lastSeq: 1,
   lastEventAt: null,
   proposals: [],
-  founding: { digest: 'f', author: 'alpha', documentDigest: 'd' },
+  bootstrap: { digest: 'f', author: 'alpha', documentDigest: 'd' },
   lineage: [{ sequence: 1, digest: 'one' }],
   file: { path: '/etc/nyx/nyx.yaml', digest: 'd', document: null },
   shared: { cluster: 'nyx' },
@@ -106,7 +106,7 @@ describe('more than two nodes', () => {
 
   it('without a majority are inquorate if they were running, and wait if they have restarted', () => {
     expect(agree([summary('alpha', { ...three, ...LIVE })])).toMatchObject({
-      partitionRole: 'apart',
+      partitionRole: 'non-primary',
       inSync: ['alpha'],
     });
     expect(agree([summary('alpha', three)]).kind).toBe('waiting');
@@ -116,7 +116,7 @@ describe('more than two nodes', () => {
     const booted = summary('beta', { ...three, component: component(2, 'beta', 'gamma') });
     const five = { nodes: [...NODES, { name: 'delta', id: 4, votes: 1 }, { name: 'epsilon', id: 5, votes: 1 }] };
     const agreement = agree([summary('alpha', { ...three, ...five, ...LIVE }), { ...booted, ...five }]);
-    expect(agreement).toMatchObject({ partitionRole: 'apart', source: 'alpha', behind: [] });
+    expect(agreement).toMatchObject({ partitionRole: 'non-primary', source: 'alpha', behind: [] });
   });
 
   it('continue with the newest state after an operator confirms the recovery', () => {

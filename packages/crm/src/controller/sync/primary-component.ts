@@ -22,9 +22,9 @@ import { compareLineage, missingVersions } from '../state/lineage.ts';
  * - `primary`: make decisions for the cluster.
  * - `contender`: one of two nodes that lost contact. It may fence its peer, and becomes primary once that succeeds.
  *   Until then it acknowledges nothing.
- * - `apart`: only stop resources, and restart them in place.
+ * - `non-primary`: only stop resources, and restart them in place.
  */
-export type PartitionRole = 'primary' | 'contender' | 'apart';
+export type PartitionRole = 'primary' | 'contender' | 'non-primary';
 
 export interface RefusedMember {
   readonly name: string;
@@ -120,8 +120,8 @@ function agreeAmongThemselves(summaries: readonly Summary[]): Agreement {
   const refused = summaries.flatMap((summary) => refusalOf(summary, source) ?? []);
   const accepted = summaries.filter((summary) => !refused.some((entry) => entry.name === summary.name));
   const partitionRole =
-    source.founding === null ? bootstrapRole(accepted, source) : partitionRoleOf(accepted, refused, source);
-  if (partitionRole === 'apart') return agreeWithoutMajority(accepted, refused);
+    source.bootstrap === null ? bootstrapRole(accepted, source) : partitionRoleOf(accepted, refused, source);
+  if (partitionRole === 'non-primary') return agreeWithoutMajority(accepted, refused);
   if (typeof partitionRole !== 'string') return { ...partitionRole, refused: [...refused, ...partitionRole.refused] };
   return agreed(partitionRole, accepted, source, refused);
 }
@@ -132,7 +132,7 @@ function agreeAmongThemselves(summaries: readonly Summary[]): Agreement {
  */
 export function forceAgreement(summaries: readonly Summary[]): Agreement {
   const source = latestReplica(summaries);
-  if (!source || source.founding === null) return agree(summaries);
+  if (!source || source.bootstrap === null) return agree(summaries);
   const refused = summaries.flatMap((summary) => refusalOf(summary, source) ?? []);
   const accepted = summaries.filter((summary) => !refused.some((entry) => entry.name === summary.name));
   return agreed('primary', accepted, source, refused);
@@ -146,7 +146,7 @@ function agreeWithoutMajority(accepted: readonly Summary[], refused: readonly Re
     return { ...waiting(reason), refused };
   }
   const followers = accepted.filter((summary) => compareComponents(summary.component, source.component) <= 0);
-  return agreed('apart', followers, source, refused);
+  return agreed('non-primary', followers, source, refused);
 }
 
 function agreed(
@@ -176,11 +176,11 @@ function agreed(
 function latestReplica(summaries: readonly Summary[]): Summary | null {
   const ranked = [...summaries].sort(
     (left, right) =>
-      Number(right.founding !== null) - Number(left.founding !== null) ||
+      Number(right.bootstrap !== null) - Number(left.bootstrap !== null) ||
       compareComponents(right.component, left.component) ||
       Number(right.cameFrom !== null) - Number(left.cameFrom !== null) ||
       Number(left.hasFault) - Number(right.hasFault) ||
-      right.heard - left.heard ||
+      right.primaryRevision - left.primaryRevision ||
       right.revision - left.revision,
   );
   return ranked[0] ?? null;
@@ -228,7 +228,7 @@ function partitionRoleOf(
     if (live && refused.length > 0) return 'primary';
     return live ? loneNodeRole(source, peer) : waitAlone(source, peer);
   }
-  return 'apart';
+  return 'non-primary';
 }
 
 type AbsentNode = Summary['absent'][number];
@@ -236,7 +236,7 @@ type AbsentNode = Summary['absent'][number];
 /** The role of a lone node in a two-node cluster that has run without interruption since both nodes last agreed. */
 function loneNodeRole(source: Summary, peer: AbsentNode | undefined): PartitionRole {
   // The peer's disk still records it as the last survivor, so it may continue alone as soon as it returns.
-  if (peer !== undefined && source.soleOnDisk === peer.name) return 'apart';
+  if (peer !== undefined && source.survivorOnDisk === peer.name) return 'non-primary';
   // The peer's manager may have fabric-fenced this node and continued alone before it exited.
   if (peer?.state === 'without-manager' && source.mayBeFabricFenced) return 'contender';
   // A peer that has no manager, has left or was fenced cannot make decisions.
@@ -271,10 +271,10 @@ function bootstrapRole(accepted: readonly Summary[], source: Summary): Partition
 }
 
 function refusalOf(summary: Summary, source: Summary): RefusedMember | null {
-  if (summary.founding && source.founding && summary.founding.digest !== source.founding.digest) {
+  if (summary.bootstrap && source.bootstrap && summary.bootstrap.digest !== source.bootstrap.digest) {
     const members = [
-      { ...summary.founding, name: summary.name },
-      { ...source.founding, name: source.name },
+      { ...summary.bootstrap, name: summary.name },
+      { ...source.bootstrap, name: source.name },
     ];
     return {
       name: summary.name,

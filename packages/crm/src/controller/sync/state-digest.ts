@@ -23,4 +23,4 @@ function canonicalText(value: unknown): string {
  * are represented by `lastSeq` and `lineage`.
  */
 export const stateDigest = (state: ClusterState, digest: Digest): string =>
-  digest(canonicalText({ ...state, journal: [], earlier: [] }));
+  digest(canonicalText({ ...state, journal: [], committed: { ...state.committed, earlierRevisions: [] } }));

@@ -44,11 +44,11 @@ export class AcknowledgedChangesStay implements ManagedChecker {
         )
       )
         continue;
-      this.#judge(changes, `standby of ${name}`, String(state.attributes[name]?.standby ?? false), 'false');
+      this.#judge(changes, `standby of ${name}`, String(state.committed.attributes[name]?.standby ?? false), 'false');
     }
-    this.#judge(changes, DOCUMENT, state.document, this.#cluster.terms.document);
+    this.#judge(changes, DOCUMENT, state.committed.document, this.#cluster.terms.document);
     for (const name of this.#holdable) {
-      const isHeld = state.holds.some(
+      const isHeld = state.committed.overrides.some(
         (hold) => hold.kind === 'maintenance' && (hold.node ?? hold.resource ?? CLUSTER) === name,
       );
       this.#judge(changes, holdOf(name), String(isHeld), 'false');

@@ -20,8 +20,10 @@ const SETTLED_MS = 2000;
 const CARRIED_OUT = ['NYX_CLUSTER_OUTCOME_UNKNOWN', 'NYX_CLUSTER_NOT_DURABLE'];
 
 /** True if the operator's command explicitly fences a node. */
-const requestsFencing = (command: ClusterCommand): command is Extract<ClusterCommand, { type: 'fence' | 'rehearse' }> =>
-  command.type === 'fence' || command.type === 'rehearse';
+const requestsFencing = (
+  command: ClusterCommand,
+): command is Extract<ClusterCommand, { type: 'fence' | 'test-failover' }> =>
+  command.type === 'fence' || command.type === 'test-failover';
 
 export class NoNeedlessFencing implements ManagedChecker {
   readonly property = 'a reachable node without a failed stop is never fenced';

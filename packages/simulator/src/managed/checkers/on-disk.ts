@@ -66,7 +66,10 @@ export class AcknowledgedChangesAreOnDisk implements ManagedChecker {
   #hasChange(host: ManagedHost, id: string, { version }: Acceptance): boolean {
     const written = host.disk.read();
     if (written === null) return false;
-    return (written.version?.sequence ?? 0) >= version || written.proposals.some(({ commandId }) => commandId === id);
+    return (
+      (written.committed.version?.sequence ?? 0) >= version ||
+      written.proposals.some(({ commandId }) => commandId === id)
+    );
   }
 
   #nodeCount(name: string): number {

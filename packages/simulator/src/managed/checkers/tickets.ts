@@ -146,10 +146,10 @@ export class TicketsAreEnforced implements ManagedChecker {
     const { hosts } = this.#cluster;
     const isFree = ({ manager, answers }: ManagedHost): boolean => {
       if (manager === null || !answers || !manager.core.mayStartNewResources) return false;
-      const { settled, holds } = manager.core.state;
+      const { settled, committed } = manager.core.state;
       const fencing = pendingFencing(manager.core.state);
       // Also require that no fencing is pending. The cluster appears settled while it waits to retry failed fencing.
-      return settled && holds.length + listFailures(manager.core.state).length + fencing.length === 0;
+      return settled && committed.overrides.length + listFailures(manager.core.state).length + fencing.length === 0;
     };
     if (!hosts.every(isFree)) return null;
     for (const { name, manager, agents } of hosts) {

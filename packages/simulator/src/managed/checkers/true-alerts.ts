@@ -42,7 +42,7 @@ export class AlertsAreTrue implements ManagedChecker {
 
   onStep(host: ManagedHost, input: InputBody, effects: Effects): void {
     const committed = effects.journal.findLast(({ kind }) => kind === 'configuration');
-    if (committed && host.manager) this.#documents.set(committed.seq, host.manager.core.state.document);
+    if (committed && host.manager) this.#documents.set(committed.seq, host.manager.core.state.committed.document);
     if (input.type === 'group') this.#changedMs = this.#cluster.queue.nowMs;
     if (input.type !== 'operation-ended' && input.type !== 'recurring-report') return;
     for (const resource of host.agents?.active ?? []) {
@@ -61,7 +61,9 @@ export class AlertsAreTrue implements ManagedChecker {
     if (managers.length === 0) this.#last.clear();
     for (const [subject, { from }] of this.#last) {
       const isKnown = managers.some(({ core }) =>
-        core.state.troubles.some((incident) => incident.isTold && (incident.subject ?? 'redundancy') === subject),
+        core.state.alerting.incidents.some(
+          (incident) => incident.isAlerted && (incident.subject ?? 'redundancy') === subject,
+        ),
       );
       if (from === host && !isKnown) this.#last.delete(subject);
     }
@@ -91,10 +93,12 @@ export class AlertsAreTrue implements ManagedChecker {
     for (const [subject, { event, seq }] of this.#last) {
       // A resource that was removed from the configuration needs no recovery alert, even if it was added again later.
       const since = [...this.#documents].filter(([committed]) => committed > seq).map(([, document]) => document);
-      const wasRemoved = [...since, state?.document ?? ''].some((document) => !document.includes(`${subject}:`));
+      const wasRemoved = [...since, state?.committed.document ?? ''].some(
+        (document) => !document.includes(`${subject}:`),
+      );
       if (subject !== 'redundancy' && wasRemoved) continue;
       const hasOpenIncident =
-        state?.troubles.some((incident) => (incident.subject ?? 'redundancy') === subject) ?? false;
+        state?.alerting.incidents.some((incident) => (incident.subject ?? 'redundancy') === subject) ?? false;
       this.evaluations++;
       if ((event === 'service-down' || event === 'redundancy-lost') && !hasOpenIncident)
         throw new Violation(

@@ -83,14 +83,14 @@ export function describeIncompleteRecovery(
   const unsettled = describeUnsettled(cluster);
   if (unsettled !== null) return unsettled;
   const state = cluster.hosts[0]?.manager?.core.state;
-  const terms = state ? termsOf(state.document) : null;
-  const [hold] = state?.holds ?? [];
+  const terms = state ? termsOf(state.committed.document) : null;
+  const [hold] = state?.committed.overrides ?? [];
   if (hold) return `${hold.node ?? hold.resource ?? 'the cluster'} still has an override`;
   if (!state || !terms) return 'the current configuration was never submitted by an operator';
   if (terms.settings?.some(({ isTemporary }) => isTemporary)) return 'the configuration still has a temporary setting';
   const foreign = terms.unmanaged === 'all' ? null : findUnexpectedResource(cluster, terms);
   if (foreign !== null) return foreign;
-  const standby = (id: number): boolean => state.attributes[nameOfNode(id)]?.standby === true;
+  const standby = (id: number): boolean => state.committed.attributes[nameOfNode(id)]?.standby === true;
   if (terms.unmanaged === 'all' || terms.nodes.every(standby)) return null;
   const runs = (resource: string): boolean => cluster.hosts.some(({ agents }) => agents?.active.has(resource));
   const missing = terms.resources.find((resource) => !untouchable(terms).includes(resource) && !runs(resource));
@@ -110,7 +110,9 @@ export function describeIncompleteRecovery(
     subject === DATA
       ? cluster.hosts.some(({ agents }) => agents?.promoted.has(DATA))
       : (subject === SERVICE ? SERVICE_MEMBERS : [subject]).every(isFound);
-  const staleAlert = state.troubles.find(({ subject, isTold }) => subject !== null && isTold && isThere(subject));
+  const staleAlert = state.alerting.incidents.find(
+    ({ subject, isAlerted }) => subject !== null && isAlerted && isThere(subject),
+  );
   if (staleAlert) return `the last alert reported ${staleAlert.subject} as down, but it is running`;
   if (!terms.resources.includes(DATA) || terms.unmanaged.includes(DATA)) return null;
   const places = cluster.hosts.filter(({ id }) => terms.nodes.includes(id) && !standby(id));

@@ -48,7 +48,7 @@ export class MixedReleases implements ManagedChecker {
   /** A node that joins for the first time is refused if the configuration is too new for it. Its operator upgrades it. */
   onLook(): void {
     for (const host of this.#cluster.hosts) {
-      if (host.release === this.#next || host.manager?.core.state.version !== null) continue;
+      if (host.release === this.#next || host.manager?.core.state.committed.version !== null) continue;
       if (host.manager.core.status().manager.state !== 'refused') continue;
       this.#upgrade(host);
       this.#cluster.crashManager(host);

@@ -118,7 +118,7 @@ export class Operators {
   release(): void {
     const { hosts, queue } = this.#cluster;
     const host = hosts.find(({ answers }) => answers);
-    const { holds = [], document = '' } = host?.manager?.core.state ?? {};
+    const { overrides = [], document = '' } = host?.manager?.core.state.committed ?? {};
     const terms = this.termsOf(document);
     const hasTemporary = terms?.settings?.some(({ isTemporary }) => isTemporary) ?? false;
     if (!host || queue.nowMs < this.#releasedMs + RELEASE_INTERVAL_MS) return;
@@ -127,15 +127,15 @@ export class Operators {
       this.#releasedMs = queue.nowMs;
       this.#cluster.ask(host, { type: 'cleanup', resource: null, node: null });
     }
-    if (holds.length === 0 && !hasTemporary) return;
+    if (overrides.length === 0 && !hasTemporary) return;
     this.#releasedMs = queue.nowMs;
     if (terms?.settings && hasTemporary) {
       const settings = terms.settings.filter(({ isTemporary }) => !isTemporary);
       this.#cluster.ask(host, this.#configure({ ...terms, settings, stickiness: this.#latest.stickiness + 1 }));
     }
-    if (holds.length === 0) return;
+    if (overrides.length === 0) return;
     this.#cluster.ask(host, { type: 'maintenance', begins: false, nodes: [], resources: [] });
-    for (const { kind, resource } of holds) {
+    for (const { kind, resource } of overrides) {
       if (kind === 'stop' && resource !== null) this.#cluster.ask(host, { type: 'start', resource });
     }
   }

@@ -84,7 +84,7 @@ function answer(latest: OperatorRequest | null, expected: 'accepted' | 'refused'
 function standby({ hosts }: ManagedCluster, expected: readonly string[]): string | null {
   for (const { name, manager } of hosts) {
     if (!manager) continue;
-    const { attributes } = manager.core.state;
+    const { attributes } = manager.core.state.committed;
     const inStandby = Object.keys(attributes).filter((node) => attributes[node]?.standby);
     if (inStandby.join() !== expected.join())
       return `${name} sees these nodes in standby: ${inStandby.join(' ') || 'none'}`;

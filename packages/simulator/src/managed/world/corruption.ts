@@ -18,6 +18,6 @@ export function corrupt(cluster: ManagedCluster, { manager }: ManagedHost, part:
   assert(manager && (part === 'counter' || part === 'lineage'), 'a running manager and a known part are corrupted');
   tolerateFaults(cluster);
   const state = manager.core.state as ClusterState;
-  if (part === 'lineage') state.lineage = [];
-  else state.lastRank += 1;
+  if (part === 'lineage') state.committed.lineage = [];
+  else state.callId += 1;
 }
