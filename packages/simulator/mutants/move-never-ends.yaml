@@ -3,5 +3,6 @@ caught-by: --script packages/simulator/test/clusters/failback-after-move.txt
 edits:
   - file: packages/crm/src/controller/replica/dispatches.ts
     find: |
-      state.transition.moves = [];
-    replace: ''
+      state.transition = noTransition();
+    replace: |
+      state.transition = { ...noTransition(), moves: state.transition.moves };

@@ -1,4 +1,4 @@
-/** Determines from the configuration alone which secrets a node needs to run its resources. */
+/** Determines from the configuration alone which secrets a node needs for its resources and fence devices. */
 import { type Condition, holds } from '@nyx/scheduler';
 import { type ClusterConfiguration, SCORE_INFINITY } from './cluster-configuration.ts';
 import { type PlacedPrimitive, placedPrimitives } from './effective-meta.ts';
@@ -6,12 +6,26 @@ import { splitSecrets } from './fence-devices.ts';
 import { nodesNamed } from './text-forms.ts';
 
 export interface NeededSecret {
+  /** The resource or fence device that uses the secret. */
   readonly resource: string;
   readonly secret: string;
 }
 
-/** Returns the secrets in the parameters of all resources that the configuration could let `node` run. */
-export const neededSecrets = (configuration: ClusterConfiguration, node: string): readonly NeededSecret[] =>
+/** Returns the secrets in the parameters of all resources and fence devices that the configuration could let `node` run. */
+export const neededSecrets = (configuration: ClusterConfiguration, node: string): readonly NeededSecret[] => [
+  ...resourceSecrets(configuration, node),
+  ...deviceSecrets(configuration, node),
+];
+
+/** A node runs fence agents against other nodes, and unfences itself. */
+const deviceSecrets = ({ fencing }: ClusterConfiguration, node: string): readonly NeededSecret[] =>
+  fencing.devices
+    .filter(({ targets, unfence }) => unfence || targets.some((target) => target !== node))
+    .flatMap(({ id, parameters }) =>
+      Object.values(splitSecrets(parameters).secrets).map((secret) => ({ resource: id, secret })),
+    );
+
+const resourceSecrets = (configuration: ClusterConfiguration, node: string): readonly NeededSecret[] =>
   placedPrimitives(configuration).flatMap((placed) => {
     const { id: resource, parameters, parametersOn } = placed.primitive;
     const effective = { ...parameters };

@@ -101,6 +101,7 @@ export class ManagerCore {
     else if (state.revision !== revision) this.#disk.noteChange(state, this.#effects);
     this.#publishJournal();
     this.#alerting.follow(this.#replica, this.#isDc(), this.#epochMs, this.#effects);
+    this.#reports.reportRingVotes(this.#effects);
     this.#reports.failWithheldWrites(this.#effects);
   }
 

@@ -1,4 +1,5 @@
 /** What this member reports to the others about itself: that it has caught up, its own problems, and its view of the ring. */
+import { votesOf } from './authority/authority.ts';
 import type { DiskHandler } from './disk-handler.ts';
 import type { Effects } from './effects.ts';
 import { type ConditionReport, LocalConditions } from './local-conditions.ts';
@@ -6,6 +7,7 @@ import type { Observed } from './messages.ts';
 import type { Replica } from './replica/replica.ts';
 import type { RingWatch } from './ring-watch.ts';
 import { clientsReach } from './state/agent-attributes.ts';
+import { findNode } from './state/cluster-state.ts';
 
 export class MemberReports {
   readonly conditions = new LocalConditions();
@@ -15,6 +17,7 @@ export class MemberReports {
   readonly #disk: DiskHandler;
   /** The agents that a previous manager left running have ended. */
   #isSwept = false;
+  #sentVotes: { readonly epoch: string; readonly ringVotes: number | null } | null = null;
 
   constructor(self: string, replica: Replica, ring: RingWatch, disk: DiskHandler) {
     this.#self = self;
@@ -46,6 +49,18 @@ export class MemberReports {
     const present = members.map((member) => this.#replica.nameOf(member.node));
     const absent = this.#ring.absentChanges(state, epoch, present);
     if (absent.length > 0) this.observe({ absent }, effects);
+  }
+
+  /** Reports a ring that still counts the votes of removed nodes, and the end of that condition. */
+  reportRingVotes(effects: Effects): void {
+    const { state, configuration, epoch, inSync } = this.#replica;
+    const self = findNode(state, this.#self);
+    if (!inSync || !configuration || !self) return;
+    const expected = this.#ring.membership?.quorum.expectedVotes ?? 0;
+    const ringVotes = expected > votesOf(configuration) ? expected : null;
+    if (ringVotes === (this.#sentVotes?.epoch === epoch ? this.#sentVotes : self).ringVotes) return;
+    this.#sentVotes = { epoch, ringVotes };
+    this.observe({ ringVotes }, effects);
   }
 
   noteSwept(effects: Effects): void {

@@ -370,6 +370,8 @@ export const Observed = Type.Object({
       }),
     ),
   ),
+  /** The votes that the sender's ring expects, or null if the configuration has at least as many. */
+  ringVotes: Type.Optional(Nullable(Count)),
   /** The current digest of the sender's own configuration file. */
   fileDigest: Type.Optional(Type.String()),
 });

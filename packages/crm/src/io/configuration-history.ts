@@ -5,7 +5,7 @@ import type { KeptDocument } from '../controller/state/document-revisions.ts';
 
 /** Returns a submitted document's basis: itself if it is in the history, else the current configuration. */
 export function basisOf(history: readonly KeptDocument[], document: string): string {
-  const stored = history.map((documentRevision) => documentRevision.document);
+  const stored = history.map((kept) => kept.document);
   return stored.includes(document) ? document : (stored[0] ?? '');
 }
 

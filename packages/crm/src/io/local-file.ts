@@ -83,7 +83,7 @@ export class LocalFile {
     if (text === null || current === undefined) return 'stays';
     const { document, version } = splitVersionComment(text);
     if (await this.#isEquivalent(document, current)) return 'up-to-date';
-    const isEarlierRevision = earlier.some((documentRevision) => documentRevision.document === document);
+    const isEarlierRevision = earlier.some((kept) => kept.document === document);
     if (!isEarlierRevision && !(await this.#isEquivalent(document, earlier[0]))) return 'stays';
     if (!(await mayFollow(document, current.document))) return 'stays';
     const next = { document: current.document, version: current.documentRevision.version };
@@ -100,10 +100,10 @@ export class LocalFile {
   }
 
   /** True if the two configurations differ at most in comments and layout. */
-  async #isEquivalent(document: string, documentRevision: KeptDocument | undefined): Promise<boolean> {
-    if (documentRevision === undefined || document === documentRevision.document) return documentRevision !== undefined;
+  async #isEquivalent(document: string, kept: KeptDocument | undefined): Promise<boolean> {
+    if (kept === undefined || document === kept.document) return kept !== undefined;
     const { digestOf } = this.#options;
-    return (await digestOf(document)) === (await digestOf(documentRevision.document));
+    return (await digestOf(document)) === (await digestOf(kept.document));
   }
 
   close(): void {

@@ -140,3 +140,27 @@ it.each([2, 3])('the owner restarts a resource that another of %i nodes cannot p
   cluster.crash('web');
   cluster.runUntil(() => cluster.placeOf('web') === 'node-1');
 });
+
+describe('the secret of a fence device', () => {
+  const withSecret = (nodeCount: number): string =>
+    document('', nodeCount).replaceAll('power_timeout: 3', 'power_timeout: 3, password: { secret: bmc }');
+
+  it('must be readable on every node that may use the device', () => {
+    const cluster = Scene.started();
+    cluster.host('node-2').missingSecrets.add('bmc');
+    const { refusal } = cluster.ask('node-1', { type: 'configure', document: withSecret(2), origin: 'test' });
+    expect(refusal?.message).toContain('node-2 cannot read the secret bmc of power-1');
+  });
+});
+
+it('another node runs the fence agent after it has failed on the DC', () => {
+  const cluster = Scene.started({ nodeCount: 3, deviceWorks: () => false });
+  const runners = new Set<string>();
+  cluster.cluster.addChecker({
+    property: 'records the runners',
+    evaluations: 0,
+    onFencing: ({ name }) => runners.add(name),
+  });
+  cluster.cut('node-3');
+  cluster.runUntil(() => runners.has('node-1') && runners.has('node-2'));
+});

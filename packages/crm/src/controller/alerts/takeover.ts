@@ -14,7 +14,7 @@ import {
   levelDefect,
   primitiveOf,
 } from '../../configuration/index.ts';
-import { wouldHaveQuorum } from '../authority/authority.ts';
+import { votesOf, wouldHaveQuorum } from '../authority/authority.ts';
 import { isOnline } from '../nodes/node-machine.ts';
 import { endedResources } from '../planning/ended-resources.ts';
 import { unpromotableVolumes } from '../planning/unpromotable-volumes.ts';
@@ -96,6 +96,11 @@ function obstacleTo({ state, configuration }: TakeoverView, node: string): Phras
     return nodes.length === 0 ? phrase('no-other-node') : phrase('nodes-unavailable', { nodes });
   const present = others.filter(isOnline).map(({ name }) => name);
   if (!wouldHaveQuorum(configuration, { voters: present })) return phrase('successors-inquorate', { nodes: present });
+  if (configuration.quorum.twoNode && state.primary.survivorOnDisk === node)
+    return phrase('join-not-written', { node });
+  const votes = votesOf(configuration, present);
+  const outdated = others.filter(isOnline).find(({ ringVotes }) => ringVotes !== null && 2 * votes <= ringVotes);
+  if (outdated) return phrase('ring-outdated', { node: outdated.name });
   if (!configuration.fencing.enabled || configuration.watchdog?.selfFencing) return null;
   const devices = devicesFor(configuration, node).filter((device) => !levelDefect(configuration, device));
   if (devices.length === 0) return phrase('no-usable-device', { node });

@@ -85,7 +85,10 @@ export interface Voters {
 }
 
 /** Whether these voters would have quorum by themselves, for example after another node has left. */
-export function wouldHaveQuorum({ quorum, nodes }: ClusterConfiguration, { voters }: Voters): boolean {
-  const votesOf = (some: typeof nodes): number => some.reduce((sum, { votes }) => sum + votes, 0);
-  return quorum.twoNode || 2 * votesOf(nodes.filter(({ name }) => voters.includes(name))) > votesOf(nodes);
+export function wouldHaveQuorum(configuration: ClusterConfiguration, { voters }: Voters): boolean {
+  return configuration.quorum.twoNode || 2 * votesOf(configuration, voters) > votesOf(configuration);
 }
+
+/** The votes of the named nodes, or of all configured nodes. */
+export const votesOf = ({ nodes }: ClusterConfiguration, names?: readonly string[]): number =>
+  nodes.reduce((sum, { name, votes }) => ((names?.includes(name) ?? true) ? sum + votes : sum), 0);

@@ -280,7 +280,7 @@ export class FencingReconciler {
     const attempt = operation.attempt + 1;
     const device = chooseDevice(view, target, attempt);
     if (isPhrase(device)) return this.#send(view, target, { step: 'no-device', attempt, reason: device }, effects);
-    const by = chooseRunner(view, device, target);
+    const by = chooseRunner(view, device, target, attempt);
     if (by === null) return this.#take(view, target, { type: 'QUEUED' }, effects);
     const wait = waitFor(view, timing, 0);
     if (wait.waitMs > 0) return this.#take(view, target, { type: 'TURN_MISSED', ...wait }, effects);

@@ -105,14 +105,17 @@ const otherMembers = ({ self, state }: TargetView, target: string): readonly str
   [self, ...state.nodes.filter(isOnline)].map(({ name }) => name).filter((name) => name !== target);
 
 /**
- * The node that runs the agent, or `null` if the attempt must wait for another operation. This node is preferred. A
+ * The node that runs the agent, or `null` if the attempt must wait for another operation. This node tries every
+ * device first. Then the other members take turns, because a secret or a route may be missing only here. A
  * shared disk accepts the order only from a node that has access to it.
  */
-export function chooseRunner(view: TargetView, device: FenceDevice, target: string): string | null {
+export function chooseRunner(view: TargetView, device: FenceDevice, target: string, attempt: number): string | null {
   const { state, configuration } = view;
-  const runners = otherMembers(view, target).filter((name) => mayFenceNow(state, name, target));
+  const runners = [...new Set(otherMembers(view, target))].filter((name) => mayFenceNow(state, name, target));
   const needsAccess = fencingLevelOf(configuration, device).some(({ unfence }) => unfence);
-  return runners.find((name) => !needsAccess || hasAccess(state, name)) ?? runners[0] ?? null;
+  const able = runners.filter((name) => !needsAccess || hasAccess(state, name));
+  const round = Math.floor((attempt - 1) / devicesFor(configuration, target).length);
+  return able[round % able.length] ?? runners[0] ?? null;
 }
 
 /** Returns `reboot` if the target is to be powered on again afterward. A fabric-fenced node never is. */

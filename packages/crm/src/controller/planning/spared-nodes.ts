@@ -17,8 +17,10 @@ import {
 import { type ClusterConfiguration, primitiveOf } from '../../configuration/index.ts';
 import { wouldHaveQuorum } from '../authority/authority.ts';
 import { findInstance, type Instance } from '../instances/instance.ts';
+import { instanceHistory } from '../instances/queries.ts';
 import { isOnline } from '../nodes/node-machine.ts';
-import type { ClusterState } from '../state/cluster-state.ts';
+import { isOnProbationFor } from '../replica/power-on.ts';
+import { type ClusterState, findNode } from '../state/cluster-state.ts';
 import { fencingOf, isFencingRequested, isUnderFencingOrder } from '../state/fencing-operation.ts';
 import { endedResources } from './ended-resources.ts';
 
@@ -69,7 +71,14 @@ function isWorthFencing({ state, configuration, blocking }: SparingView, node: s
     .filter(isOnline)
     .filter(({ name, condition }) => name !== node && condition !== 'leaving' && !isBeingFenced(name))
     .map(({ name }) => name);
-  const successors = others.filter((name) => !state.committed.attributes[name]?.standby);
+  const failed = failedStopsOn(state, node);
+  // A reboot clears the failures of a node, but does not repair a stop that fails everywhere.
+  const hasFailedAlike = (other: string): boolean =>
+    failed.every((resource) => {
+      const stop = instanceHistory(state, resource, node).findLast(({ operation }) => operation === 'stop');
+      return isOnProbationFor(findNode(state, other), resource, stop?.lastChangeMs ?? 0);
+    });
+  const successors = others.filter((name) => !state.committed.attributes[name]?.standby && !hasFailedAlike(name));
   if (successors.length === 0 || !wouldHaveQuorum(configuration, { voters: others })) return false;
   // An agent that is broken everywhere fails its probe on every node, so the decision waits for the other nodes' probes.
   const canManage = (other: string, resource: string): boolean => {
@@ -80,7 +89,6 @@ function isWorthFencing({ state, configuration, blocking }: SparingView, node: s
   const idOf = (resource: string): string => primitiveOf(configuration, resource)?.primitive.id ?? resource;
   const placed = ({ assignment }: Schedule): readonly ResourceAssignment[] =>
     assignment.resources.filter(({ nextNode, nextRole }) => nextNode !== null && nextRole !== 'Stopped');
-  const failed = failedStopsOn(state, node);
   const manageable = failed.filter((resource) => successors.some((other) => canManage(other, resource))).map(idOf);
 
   // Other nodes that cannot stop the same resource would be fenced next, so they do not keep it blocked.

@@ -41,6 +41,7 @@ export function applyObserved(context: ApplyContext, observed: Observed): void {
   if (node && observed.networkFailure !== undefined) noteNetworkState(context, node, observed.networkFailure);
   if (node && observed.alertError !== undefined) node.alertError = observed.alertError;
   if (node && observed.copies !== undefined) applyVolumeStates(context, node, observed.copies);
+  if (node && observed.ringVotes !== undefined) node.ringVotes = observed.ringVotes;
   const { fileDigest } = observed;
   if (node?.file && fileDigest !== undefined) node.file = { ...node.file, digest: fileDigest };
   if (applyAbsence(state, observed.absent, context.members)) announceConditions(state, writer, observed.silentMs);

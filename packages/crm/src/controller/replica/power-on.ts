@@ -6,6 +6,7 @@
  */
 
 import type { Fencing } from '../fencing/fencing-messages.ts';
+import { instancesOn } from '../instances/instance.ts';
 import { hasPhraseCode, phrase } from '../reporting/phrases.ts';
 import type { NodeRecord } from '../state/cluster-state.ts';
 import { findNode } from '../state/cluster-state.ts';
@@ -19,14 +20,18 @@ const PROBATION_MS = 600_000;
 const isOnProbation = ({ probation }: NodeRecord, nowMs: number): boolean =>
   probation !== undefined && (probation.joinedMs === null || nowMs - probation.joinedMs < PROBATION_MS);
 
+/** Whether the node was on probation at `atMs`, after it was fenced with a failed stop of the resource. */
+export const isOnProbationFor = (node: NodeRecord | undefined, resource: string, atMs: number): boolean =>
+  node?.probation?.failedStops.includes(resource) === true && isOnProbation(node, atMs);
+
 /** The node has joined. If Nyx powered it on, its probation begins. Fencing the node restarts the probation. */
 export function beginProbation(node: NodeRecord, nowMs: number): void {
-  if (node.probation?.joinedMs === null) node.probation = { joinedMs: nowMs };
+  if (node.probation?.joinedMs === null) node.probation = { ...node.probation, joinedMs: nowMs };
 }
 
 /** The node was fenced, by any means. A probation that it had completed is over; any other begins again when it joins. */
 export function interruptProbation(node: NodeRecord, nowMs: number): void {
-  if (isOnProbation(node, nowMs)) node.probation = { joinedMs: null };
+  if (node.probation && isOnProbation(node, nowMs)) node.probation = { ...node.probation, joinedMs: null };
   else delete node.probation;
 }
 
@@ -62,7 +67,12 @@ export function applyPowerOnStarted(context: ApplyContext, step: Fencing, operat
   operation.action = 'on';
   operation.by = step.by;
   // A failover test is no sign of a faulty host, so it does not use up the host's one automatic power-on.
-  if (!hasPhraseCode(operation.reason, 'failover-test')) node.probation = { joinedMs: null };
+  if (!hasPhraseCode(operation.reason, 'failover-test')) {
+    const failed = instancesOn(state, node.name).filter(({ failures }) =>
+      failures.some(({ latest }) => latest.operation === 'stop'),
+    );
+    node.probation = { joinedMs: null, failedStops: failed.map(({ resource }) => resource) };
+  }
   context.consequences.push({ type: 'fence', node: step.by, order: step });
 }
 

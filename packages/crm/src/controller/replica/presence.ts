@@ -40,6 +40,7 @@ export function nodeRecord(state: ClusterState, name: string, id: number): NodeR
     diskError: null,
     networkFailure: null,
     alertError: null,
+    ringVotes: null,
     replicas: [],
     file: null,
     boot: null,

@@ -104,7 +104,7 @@ function decide(context: ApplyContext, { command }: CommandMessage): RequestOutc
   }
 }
 
-/** Validates a move against the state alone, without a plan. The move's only effect is to replace `state.transition.moves`. */
+/** Validates a move against the state alone, without a plan. The move's only effect is to replace `moves`. */
 export function decideMove(
   state: ClusterState,
   epochMs: number,

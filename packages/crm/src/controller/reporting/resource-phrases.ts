@@ -77,6 +77,10 @@ export const RESOURCE_PHRASES = {
   'successors-unreachable': ({ nodes }: { nodes: Names }) => `clients cannot reach ${listed(nodes)}`,
   'nodes-unavailable': ({ nodes }: { nodes: readonly UnavailableNode[] }) => nodes.map(describeUnavailable).join(', '),
   'successors-inquorate': ({ nodes }: { nodes: Names }) => `${nodes.join(' and ')} alone would not have quorum`,
+  'join-not-written': ({ node }: With<'node'>) =>
+    `${node} could not write to its state disk that its peer has rejoined, so a takeover would need nyxctl recover`,
+  'ring-outdated': ({ node }: With<'node'>) =>
+    `the ring on ${node} expects more votes than the configuration has, and would lose quorum. Update nyx.yaml there and run: nyxctl reload`,
   'devices-broken': ({ node, devices }: With<'node'> & { devices: Names }) =>
     `${devices.join(' and ')} currently cannot fence ${node}`,
 

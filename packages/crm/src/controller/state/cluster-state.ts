@@ -120,6 +120,8 @@ export interface NodeRecord {
   networkFailure: { readonly reason: string; readonly sinceMs: number } | null;
   /** The alerts that the node could not deliver, as it reported. */
   alertError: string | null;
+  /** The votes that its ring expects, if the configuration has fewer. The ring reads the nodes from the local file. */
+  ringVotes: number | null;
   /** The last reported state of its replicated volumes. */
   replicas: readonly ReplicatedCopy[];
   /** Its own configuration file, with the digest of the content. */
@@ -149,7 +151,7 @@ export interface NodeRecord {
    */
   lateFencingMs: number;
   /** Present once Nyx has powered the host on. `joinedMs`: when it joined after that. See `replica/power-on.ts`. */
-  probation?: { readonly joinedMs: number | null };
+  probation?: { readonly joinedMs: number | null; readonly failedStops: readonly string[] };
   /** The deadline of its announced restart, by the agreed clock. 0 if no restart is announced. */
   backByMs: number;
   /** It was unreachable and may be running unknown resources. Cleared when it has been probed or fenced. */
