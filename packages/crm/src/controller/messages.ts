@@ -36,6 +36,8 @@ const Component = Type.Object({
   members: Type.Array(Name),
 });
 
+const Voters = Type.Array(Type.Object({ name: Name, id: Count, votes: Count }));
+
 /**
  * Describes a member and its replica. Every member sends one after each group change, and again when its reason to wait
  * changes.
@@ -68,7 +70,9 @@ export const Summary = Type.Object({
   /** The settings that must be equal on all nodes, by name. */
   shared: Texts,
   /** The nodes and votes of the current configuration, or of the node's own file before bootstrap. */
-  nodes: Type.Array(Type.Object({ name: Name, id: Count, votes: Count })),
+  nodes: Voters,
+  /** The nodes and votes of uncommitted configurations; see `proposedVoters`. */
+  proposedNodes: Type.Array(Voters),
   twoNode: Type.Boolean(),
   waitForAll: Type.Boolean(),
   /** Whether lost nodes are fenced before their resources are taken over. */

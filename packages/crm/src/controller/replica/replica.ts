@@ -24,7 +24,7 @@ import { type SyncRound, splitSnapshot, startRound, takePart, takeSummary } from
 import { unobservedPeersOf } from '../sync/unobserved-peers.ts';
 import { isAdmitted } from './admission.ts';
 import { applyMessage } from './apply.ts';
-import { adoptConfiguration } from './changes.ts';
+import { adoptConfiguration, proposedVoters } from './changes.ts';
 import type { ApplyContext, Consequence, Environment, Refusal, ResourceLocations } from './context.ts';
 import { becomePrimary, enterPartition } from './enter-partition.ts';
 import { queueAlerts } from './incident-alerts.ts';
@@ -262,6 +262,7 @@ export class Replica {
       file: { ...file, digest, document: null },
       shared: { ...shared },
       nodes: this.roster,
+      proposedNodes: configuration ? proposedVoters(state, configuration, this.#environment) : [],
       twoNode: configuration?.quorum.twoNode ?? this.#self.twoNode,
       waitForAll: this.#self.waitForAll,
       fencing,

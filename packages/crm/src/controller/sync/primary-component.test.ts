@@ -31,6 +31,7 @@ const summary = (name: string, changes: Partial<Summary> = {}): Summary => ({
   file: { path: '/etc/nyx/nyx.yaml', digest: 'd', document: null },
   shared: { cluster: 'nyx' },
   nodes: NODES.slice(0, 2),
+  proposedNodes: [],
   twoNode: true,
   waitForAll: true,
   fencing: true,

@@ -24,7 +24,7 @@ function plainCommand(verb: string, [first = '', ...others]: readonly string[]):
     case 'unstandby':
       return { type: 'unstandby', nodes: 'all' };
     case 'move':
-      return { type: 'move', resource: first, node: null };
+      return { type: 'move', resource: first, node: others[0] ? nameOfNode(Number(others[0])) : null };
     case 'cleanup':
       return { type: 'cleanup', resource: null, node: null };
     case 'fence':
@@ -45,6 +45,7 @@ function changedTerms(terms: DocumentTerms, [key = '', ...values]: readonly stri
   // produced the current one.
   const changed = { ...terms, stickiness: terms.stickiness + 1 };
   if (key === 'nodes') return { ...changed, nodes: values.map(Number) };
+  if (key === 'votes') return { ...changed, votes: values.map(Number) };
   if (key === 'timing')
     return { ...changed, settings: [...(terms.settings ?? []), { document: `timing: ${values[0]}` }] };
   if (key === 'resources') return { ...changed, resources: values };

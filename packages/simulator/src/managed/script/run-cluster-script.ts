@@ -36,11 +36,11 @@
  *     release 1 current|next          sets the release of later managers; only `next` can read a changed configuration
  *     corrupt 1 counter|lineage       makes a replica differ from the others | makes it break an invariant
  *     kill web                        crashes a resource wherever it runs
- *     ask 1 standby 2                 sends a command to a manager: standby, unstandby, move RESOURCE, cleanup,
+ *     ask 1 standby 2                 sends a command to a manager: standby, unstandby, move RESOURCE [NODE], cleanup,
  *                                     fence, leave, announce-restart 60s, recover NODE...
  *     ask 1 configure KEY VALUE ...   submits a configuration: `unmanaged web`, `unmanaged all`, `unmanaged none`,
  *                                     `nodes 1 2`, `failure-timeout 30s`, `resources web backup`, `requires backup quorum`,
- *                                     `timing wide-area`
+ *                                     `timing wide-area`, `votes 3 1 1`
  *     run 5s                          advances virtual time
  *     until CONDITION [30s]           advances time until the condition holds, with a timeout (default: 60s)
  *     expect CONDITION                asserts that the condition holds now

@@ -9,6 +9,10 @@ import { type TicketTerms, ticketConstraint } from './tickets.ts';
 export interface DocumentTerms {
   /** The node IDs. */
   readonly nodes: readonly number[];
+  /** The quorum votes of each node, in order of node ID. By default, each node has one. */
+  readonly votes?: readonly number[];
+  /** The `events` of a second alert recipient. */
+  readonly alertEvents?: readonly string[];
   readonly resources: readonly string[];
   readonly stickiness: number;
   /** The value of each resource's `variant` parameter. A resource without an entry does not have the parameter. */
@@ -160,12 +164,21 @@ function nodeLine(terms: DocumentTerms, id: number): string {
     ...(id === 1 ? settingsAt(terms, 'attributes of the first node') : []),
   ];
   const settings = [
+    terms.votes ? `, votes: ${terms.votes[id - 1]}` : '',
     more(terms, 'nodes'),
     id === 1 ? more(terms, 'first node') : '',
     attributes.length > 0 ? `, attributes: { ${attributes.join(', ')} }` : '',
   ];
   return forNode(id, `  ${nameOfNode(id)}: { id: ${id}, links: [10.1.0.${id}]${settings.join('')} }`);
 }
+
+/** The alert recipient that has its own `events`. */
+export const PAGER = 'pager';
+
+const secondRecipient = ({ alertEvents }: DocumentTerms): string =>
+  alertEvents
+    ? `, ${PAGER}: { to: webhook, webhook: "http://10.1.0.100/pager", events: [${alertEvents.join(', ')}] }`
+    : '';
 
 /** Returns the YAML configuration for the given settings. */
 export function documentOf(terms: DocumentTerms): string {
@@ -192,7 +205,7 @@ export function documentOf(terms: DocumentTerms): string {
     ...nodes.map((id) => nodeLine(terms, id)),
     'key: /etc/nyx/cluster.key',
     ...(fencing === 'unfenced' ? ['fencing: unfenced'] : ['fencing:', ...devices]),
-    'alerts: { chat: { to: webhook, webhook: "http://10.1.0.100/chat" } }',
+    `alerts: { chat: { to: webhook, webhook: "http://10.1.0.100/chat" }${secondRecipient(terms)} }`,
     'resources:',
     ...(members.length > 0 ? [`  ${SERVICE}:`, '    group:'] : []),
     ...members.map((resource) => `      ${resourceLine(terms, resource)}`),
