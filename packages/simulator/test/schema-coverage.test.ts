@@ -12,7 +12,7 @@ const draw = (scenario: string, count: number): readonly string[] =>
     documentOf(makeManagedScenario(new SeededRandom(`schema ${seed}`), scenario).terms),
   );
 
-const documents = [...draw('settings', 300), ...draw('tickets', 40)];
+const documents = [...draw('votes', 5), ...draw('alerts', 5), ...draw('settings', 300), ...draw('tickets', 40)];
 const excused = Object.keys({ ...IRRELEVANT, ...NOT_SUPPORTED });
 const isWithin = (item: string, key: string): boolean =>
   item === key || [`${key}.`, `${key}=`].some((start) => item.startsWith(start));
@@ -31,7 +31,7 @@ test('every key and every enumerated value is drawn, unless it is listed with a 
 });
 
 test('the drawn configurations are valid', () => {
-  for (const document of documents.slice(0, 100)) {
+  for (const document of documents.slice(0, 110)) {
     const read = readNewConfiguration(document, 'drawn.yaml');
     expect(read.ok ? [] : read.errors.map(({ rendered }) => rendered), document).toEqual([]);
   }

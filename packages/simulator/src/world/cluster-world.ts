@@ -298,10 +298,11 @@ export class ClusterWorld implements WorldTruth {
     const { nextTimings, startedTimings } = this.settings;
     const timing = nextTimings.get(self) ?? { ring: scenario.timing, links: scenario.modeledLinks };
     startedTimings.set(self, timing);
+    const votes = this.settings.nextVotes.get(self) ?? scenario.votes;
     const options: MembershipOptions = {
       self,
       incarnation: started,
-      nodes: this.nodes.map((id) => ({ id, name: nodeName(`node-${id}`), votes: this.scenario.votes[id - 1] ?? 1 })),
+      nodes: this.nodes.map((id) => ({ id, name: nodeName(`node-${id}`), votes: votes[id - 1] ?? 1 })),
       quorum: this.scenario.quorum,
       timing: timing.ring,
       limits: this.scenario.limits,

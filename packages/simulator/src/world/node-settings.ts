@@ -20,6 +20,8 @@ export class NodeSettings {
   readonly nextTimings = new Map<NodeId, NodeTiming>();
   /** The timing with which each node last started. */
   readonly startedTimings = new Map<NodeId, NodeTiming>();
+  /** The votes of all nodes as each node reads them at its next start, where they differ from the scenario's. */
+  readonly nextVotes = new Map<NodeId, readonly number[]>();
   readonly #keys = new Map<NodeId, readonly string[]>();
   readonly #subnets = new Map<NodeId, readonly number[]>();
   readonly #staleStarts = new Set<NodeId>();

@@ -7,6 +7,7 @@ import { Violation } from '../../checkers/checker.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import type { ManagedChecker, OperatorRequest } from './checker.ts';
+import { hasMostVotes } from './votes.ts';
 
 /** Commands that are acknowledged once every current member has written them to disk. */
 const NEEDS_ALL_DISKS: readonly string[] = [
@@ -56,9 +57,12 @@ export class AcknowledgedChangesAreOnDisk implements ManagedChecker {
       const isWritten = ({ disk }: ManagedHost): boolean =>
         disk.read()?.journal.some((entry) => entry.seq === acceptance.seq && messageOf(entry) === acceptance.summary) ??
         false;
-      const count = hosts.filter(isWritten).length;
-      const isEnough = hosts.length === 2 ? count > 0 : 2 * count > this.#nodeCount(name);
-      if (!isEnough) this.#fail(name, id, `it is on only ${count} of ${hosts.length} disks`);
+      const disks = hosts.filter(isWritten);
+      const configuration = this.#cluster.host(name).manager?.core.configuration;
+      const isEnough = configuration?.quorum.twoNode
+        ? disks.length > 0
+        : hasMostVotes(configuration?.nodes ?? [], disks);
+      if (!isEnough) this.#fail(name, id, `it is on only ${disks.length} of ${hosts.length} disks`);
     }
   }
 
@@ -70,10 +74,6 @@ export class AcknowledgedChangesAreOnDisk implements ManagedChecker {
       (written.committed.version?.sequence ?? 0) >= version ||
       written.proposals.some(({ commandId }) => commandId === id)
     );
-  }
-
-  #nodeCount(name: string): number {
-    return this.#cluster.host(name).manager?.core.configuration?.nodes.length ?? 0;
   }
 
   #fail(host: string, id: string, words: string): never {

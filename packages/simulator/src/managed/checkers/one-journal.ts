@@ -1,5 +1,5 @@
 /**
- * Checks that the event log is append-only: an entry that a majority of nodes has on disk keeps its position and
+ * Checks that the event log is append-only: an entry that nodes with a majority of the votes have on disk keeps its position and
  * content.
  */
 import { messageOf, type StoredEntry, type Write } from '@nyx/crm/core';
@@ -7,6 +7,7 @@ import { entryOf, Violation } from '../../checkers/checker.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import type { ManagedChecker } from './checker.ts';
+import { hasMostVotes } from './votes.ts';
 
 export class TheJournalOnlyGrows implements ManagedChecker {
   readonly property = 'the event log is a single append-only sequence';
@@ -64,7 +65,13 @@ export class TheJournalOnlyGrows implements ManagedChecker {
 
   #isHeldByMajority(seq: number, text: string): boolean {
     const { hosts } = this.#cluster;
-    return hosts.filter((host) => this.#disks.get(host)?.get(seq) === text).length > hosts.length / 2;
+    const holders = hosts.filter((host) => this.#disks.get(host)?.get(seq) === text);
+    // While the votes change, the managers count differently. A host that is not configured counts with one vote.
+    return hosts.every(({ manager }) => {
+      const configured = manager?.core.configuration?.nodes ?? [];
+      const nodes = hosts.map(({ name }) => configured.find((node) => node.name === name) ?? { name, votes: 1 });
+      return hasMostVotes(nodes, holders);
+    });
   }
 }
 

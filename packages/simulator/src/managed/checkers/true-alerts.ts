@@ -5,7 +5,7 @@
 import type { AlertEffect, Effects, InputBody } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
 import { ON_ITS_WAY_MS } from '../world/alert-sender.ts';
-import { nodesAllowedFor } from '../world/documents.ts';
+import { nodesAllowedFor, PAGER } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import type { ManagedChecker } from './checker.ts';
@@ -69,9 +69,9 @@ export class AlertsAreTrue implements ManagedChecker {
     }
   }
 
-  onAlert(host: ManagedHost, { payload }: AlertEffect): void {
+  onAlert(host: ManagedHost, { alert, payload }: AlertEffect): void {
     const { nowMs } = this.#cluster.queue;
-    const name = `${payload.seq} ${payload.at}`;
+    const name = `${alert} ${payload.seq} ${payload.at}`;
     const before = this.#read.get(name);
     this.evaluations++;
     // Allow a duplicate alert from a node that is partitioned from the first sender, because that node cannot know that
@@ -83,7 +83,7 @@ export class AlertsAreTrue implements ManagedChecker {
     const isOfCopies = payload.event === 'multiply-active';
     if (isOfCopies && !this.#twice.has(payload.resource ?? ''))
       throw new Violation(this.property, `${host.name} sent a false alert: ${payload.text}`);
-    if (before || isOfCopies || payload.event.startsWith('launch-')) return;
+    if (before || alert === PAGER || isOfCopies || payload.event.startsWith('launch-')) return;
     const services = typeof payload.data.services === 'string' ? payload.data.services.split(', ') : ['redundancy'];
     for (const service of services) this.#last.set(service, { event: payload.event, seq: payload.seq, from: host });
   }

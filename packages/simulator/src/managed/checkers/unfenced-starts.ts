@@ -5,6 +5,7 @@
 import { isMember, type ManagerCore, type OperationInFlight, placedPrimitives } from '@nyx/crm/core';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
+import { hasMostVotes } from './votes.ts';
 
 /** True if the configuration that the host knows lets it start the resource now, without waiting for fencing. */
 function skipsFencing({ manager }: ManagedHost, resource: string): boolean {
@@ -16,7 +17,7 @@ function skipsFencing({ manager }: ManagedHost, resource: string): boolean {
   if (placed.clone?.promotion || placed.primitive.agent.endsWith(':Filesystem')) return false;
   if (placed.meta.requires !== 'quorum') return placed.meta.requires === 'nothing';
   const present = configuration.nodes.filter(({ id, name }) => manager.sees(id) || isInRing(manager.core, name));
-  return !configuration.quorum.twoNode && 2 * present.length > configuration.nodes.length;
+  return !configuration.quorum.twoNode && hasMostVotes(configuration.nodes, present);
 }
 
 /** Goes by the manager's state, which follows the ring's membership with a delay. */

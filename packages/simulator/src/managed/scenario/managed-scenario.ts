@@ -1,8 +1,10 @@
 /** Generates the cluster scenario for a seed: size, configuration, behavior of agents and fence devices, and faults. */
 import type { SeededRandom } from '../../world/seeded-random.ts';
+import { ALERT_EVENTS } from '../checkers/selected-alerts.ts';
 import { DATA, type DocumentTerms, MIGRATING, SERVICE, SERVICE_MEMBERS, SINGLE_RESOURCES } from '../world/documents.ts';
 import { drawSetting, RARE_SETTINGS } from '../world/rare-settings.ts';
 import type { TicketTerms } from '../world/tickets.ts';
+import { drawVotes } from './changing-votes.ts';
 
 /** The relative frequency of each fault. */
 export interface ManagedFaultWeights {
@@ -77,6 +79,8 @@ export interface ManagedScenario {
   readonly hasRecoveries: boolean;
   /** True if operations sometimes end before their agent runs. */
   readonly hasLaunchFaults?: boolean;
+  /** True if an operator performs documented procedures during the fault phase. `faults` then holds only commands. */
+  readonly hasProcedures?: boolean;
 }
 
 export const MANAGED_FAULTS = [
@@ -282,6 +286,23 @@ const NAMED: Readonly<Record<string, Narrowed>> = {
   }),
   'launch-failures': (drawn) => ({ ...drawn, hasLaunchFaults: true }),
   tickets: withTickets,
+  votes: (drawn, random) => ({
+    ...drawn,
+    terms: { ...drawn.terms, votes: drawVotes(drawn.nodeCount, random) },
+    faults: { ...drawn.faults, configure: 15, cutOff: 8, hangDisk: 6, losePower: 4, move: 4 },
+  }),
+  alerts: (drawn, random) => ({
+    ...drawn,
+    terms: { ...drawn.terms, alertEvents: random.shuffled(ALERT_EVENTS).slice(random.below(ALERT_EVENTS.length)) },
+  }),
+  procedures: (drawn, random) => ({
+    ...withFaults('move', 'cleanup', 'restart')(drawn),
+    terms: random.chance(0.3) ? { ...drawn.terms, votes: drawVotes(drawn.nodeCount, random) } : drawn.terms,
+    failProbability: 0,
+    hangProbability: 0,
+    faultPhaseMs: 60_000,
+    hasProcedures: true,
+  }),
   // A scenario in which two nodes and their slow fence devices share one switch.
   switch: (drawn, random) => ({
     ...withFaults('blackout', 'cutOff', 'breakDevice', 'move')(drawn),

@@ -6,6 +6,7 @@ import { type DocumentTerms, documentOf, SERVICE } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import { drawSetting, fencesOnFailure, RARE_SETTINGS, type RareSetting } from '../world/rare-settings.ts';
+import { drawVotes } from './changing-votes.ts';
 
 export type OperatorAct =
   | 'standby'
@@ -55,6 +56,11 @@ export class Operators {
     const command = this.#command(name, random);
     const words = `an operator sends ${name}${describe(command)} to ${host.name}`;
     return this.#cluster.ask(host, command) === null ? `${words}, which has no manager` : words;
+  }
+
+  /** Returns the command that makes `setting` the only rarely used setting of the configuration. */
+  withSetting(setting: RareSetting): ClusterCommand {
+    return this.#configure({ ...this.#latest, stickiness: this.#latest.stickiness + 1, settings: [setting] });
   }
 
   #command(name: OperatorAct, random: SeededRandom): ClusterCommand {
@@ -150,6 +156,7 @@ export class Operators {
     // Increment the stickiness to make every submitted configuration unique, so that a checker can tell which request
     // produced the current one.
     const stickiness = latest.stickiness + 1;
+    if (latest.votes) return { ...latest, stickiness, votes: drawVotes(latest.votes.length, random) };
     if (latest.settings && random.chance(0.7))
       return { ...latest, stickiness, settings: otherSettings(latest.settings, random) };
     // In scenarios with tickets, never remove a resource or make it unmanaged, because the cluster would then not stop

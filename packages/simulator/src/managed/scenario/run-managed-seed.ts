@@ -7,11 +7,14 @@ import { SeededRandom } from '../../world/seeded-random.ts';
 import { managedCheckers } from '../checkers/all-checkers.ts';
 import { BlockedResourcesAreNotTouched } from '../checkers/blocked.ts';
 import type { ManagedChecker } from '../checkers/checker.ts';
+import { ProceduresNeverFence } from '../checkers/procedures-never-fence.ts';
+import { RecipientsGetTheirEvents } from '../checkers/selected-alerts.ts';
 import { TicketsAreEnforced } from '../checkers/tickets.ts';
-import { drawDifferingSettings } from '../world/differing-settings.ts';
+import { drawDifferingSettings, shareStateDisks } from '../world/differing-settings.ts';
 import { type DocumentTerms, documentOf } from '../world/documents.ts';
 import { ManagedCluster } from '../world/managed-cluster.ts';
 import { fencesOnFailure } from '../world/rare-settings.ts';
+import { RingReloads } from './changing-votes.ts';
 import { describeIncompleteRecovery } from './full-recovery.ts';
 import { injectLaunchFaults } from './launch-faults.ts';
 import { ManagedCoverage } from './managed-coverage.ts';
@@ -19,6 +22,7 @@ import { type ManagedFault, ManagedNemesis } from './managed-nemesis.ts';
 import { type ManagedScenario, makeManagedScenario } from './managed-scenario.ts';
 import { MixedReleases } from './mixed-releases.ts';
 import { Operators } from './operators.ts';
+import { Procedures } from './procedures.ts';
 import { RandomBehavior } from './random-behavior.ts';
 import { DETECTION_SKEW_MS, ringScenario } from './ring-scenario.ts';
 import { TicketOperators } from './ticket-operators.ts';
@@ -63,14 +67,21 @@ export interface ManagedRunResult {
 const mayFenceReachableNodes = ({ settings, tickets = [] }: DocumentTerms): boolean =>
   fencesOnFailure(settings) || tickets.some(({ onLoss }) => onLoss === 'fence');
 
-/** Returns the checkers that apply only to configurations with tickets or `on-fail` policies. */
-const checkersOf = (cluster: ManagedCluster, { tickets, onFail }: DocumentTerms): readonly ManagedChecker[] => [
+/** Returns the checkers that apply only to some scenarios. */
+const checkersOf = (
+  cluster: ManagedCluster,
+  { terms: { tickets, onFail, alertEvents }, hasProcedures }: ManagedScenario,
+): readonly ManagedChecker[] => [
+  ...(hasProcedures ? [new ProceduresNeverFence()] : []),
+  ...(alertEvents ? [new RecipientsGetTheirEvents(cluster, alertEvents)] : []),
   ...(tickets ? [new TicketsAreEnforced(cluster, tickets)] : []),
   ...(onFail ? [new BlockedResourcesAreNotTouched(cluster, (operation) => onFail[operation] === 'block')] : []),
 ];
 
 function ringOf({ nodeCount, terms }: ManagedScenario): ReturnType<typeof ringScenario> {
   const ring = ringScenario(nodeCount);
+  if (terms.votes)
+    return { ...ring, votes: terms.votes, quorum: { ...ring.quorum, twoNode: false, waitForAll: false } };
   return { ...ring, quorum: { ...ring.quorum, ...terms.settings?.find(({ quorum }) => quorum)?.quorum } };
 }
 
@@ -95,16 +106,19 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
     random.stream('world'),
     say,
   );
-  drawDifferingSettings(cluster, random.stream('differing settings'));
+  if (scenario.hasProcedures) shareStateDisks(cluster);
+  else drawDifferingSettings(cluster, random.stream('differing settings'));
   const isWanted = ({ property, needsOneHistory, needsNoFencingOnFailure }: ManagedChecker): boolean =>
     !(needsOneHistory && scenario.hasRecoveries) &&
     !(needsNoFencingOnFailure && mayFenceReachableNodes(scenario.terms)) &&
     !except.some((word) => property.includes(word));
   const writers = new WritingAgents(cluster, random.stream('attributes'));
-  const checkers = [...managedCheckers(cluster), ...checkersOf(cluster, scenario.terms), writers].filter(isWanted);
+  const checkers = [...managedCheckers(cluster), ...checkersOf(cluster, scenario), writers].filter(isWanted);
   for (const checker of [coverage, ...checkers]) cluster.addChecker(checker);
+  if (scenario.terms.votes) cluster.addChecker(new RingReloads(cluster));
   const releases = random.stream('releases');
-  if (releases.chance(0.25)) cluster.addChecker(new MixedReleases(cluster, scenario.terms.stickiness, releases));
+  if (!scenario.hasProcedures && releases.chance(0.25))
+    cluster.addChecker(new MixedReleases(cluster, scenario.terms.stickiness, releases));
   const operators = new Operators(cluster, scenario.terms);
   const parts = { scenario, behavior, operators };
   const nemesis = new ManagedNemesis(cluster, parts, random.stream('nemesis'), skippedFaults ?? new Set(), (fault) => {
@@ -150,14 +164,16 @@ function runPhases(
   };
   for (const host of cluster.hosts) cluster.boot(host, random.unit() * scenario.firstBootsMs);
   runUntil(scenario.firstBootsMs);
-  nemesis.begin();
-  if (scenario.hasLaunchFaults)
-    injectLaunchFaults(cluster, random.stream('launch faults'), scenario.firstBootsMs + scenario.faultPhaseMs);
+  const faultsEndMs = scenario.firstBootsMs + scenario.faultPhaseMs;
+  if (scenario.hasProcedures)
+    new Procedures(cluster, operators, random.stream('procedures'), () => nemesis.strikeNow()).perform(faultsEndMs);
+  else nemesis.begin();
+  if (scenario.hasLaunchFaults) injectLaunchFaults(cluster, random.stream('launch faults'), faultsEndMs);
   const { tickets } = scenario.terms;
   const keepers = tickets && new TicketOperators(cluster, tickets, random.stream('tickets'));
   if (keepers) cluster.addChecker(keepers);
-  keepers?.begin(scenario.firstBootsMs + scenario.faultPhaseMs, () => nemesis.strikeNow());
-  runUntil(scenario.firstBootsMs + scenario.faultPhaseMs);
+  keepers?.begin(faultsEndMs, () => nemesis.strikeNow());
+  runUntil(faultsEndMs);
   nemesis.healAll();
   cluster.say('all faults are repaired');
   const missing = (): string | null =>

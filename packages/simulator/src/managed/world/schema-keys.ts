@@ -31,9 +31,7 @@ export const IRRELEVANT: Readonly<Record<string, string>> = {
 
 /** The keys that matter to the manager, but that the random clusters cannot use yet. */
 export const NOT_SUPPORTED: Readonly<Record<string, string>> = {
-  'nodes.*.votes': 'the checkers count disks and hosts, not votes',
   watchdog: 'a watchdog needs real links, and random clusters use modeled ones',
-  'alerts.*.events': 'the alert checker assumes one recipient with the default events',
 };
 
 /** One key. A key that the schema allows in several places, such as a meta attribute, is named by its shortest path. */

@@ -1,0 +1,55 @@
+/** Checks that a recipient with its own `events` gets the alerts that it selected, and no others. */
+import type { AlertEffect } from '@nyx/crm/core';
+import { Violation } from '../../checkers/checker.ts';
+import { PAGER } from '../world/documents.ts';
+import type { ManagedCluster } from '../world/managed-cluster.ts';
+import type { ManagedHost } from '../world/managed-host.ts';
+import type { ManagedChecker } from './checker.ts';
+
+/**
+ * For each value of `events`, kinds of log entries that each need an alert. Failovers are combined into one alert, so no
+ * single entry needs one.
+ */
+const REQUIRED_KINDS: Readonly<Record<string, readonly string[]>> = {
+  service: ['service-down', 'service-back'],
+  redundancy: ['redundancy-lost', 'redundancy-back'],
+  failover: [],
+  fencing: ['fencing-succeeded', 'fencing-failed'],
+  failure: ['failure'],
+  node: ['node-lost', 'node-left'],
+  operation: ['operation-failed'],
+};
+
+export const ALERT_EVENTS: readonly string[] = Object.keys(REQUIRED_KINDS);
+
+export class RecipientsGetTheirEvents implements ManagedChecker {
+  readonly property = 'a recipient gets the events that it selected, and no others';
+  evaluations = 0;
+  readonly #cluster: ManagedCluster;
+  readonly #events: readonly string[];
+  readonly #received = new Set<string>();
+
+  constructor(cluster: ManagedCluster, events: readonly string[]) {
+    this.#cluster = cluster;
+    this.#events = events;
+  }
+
+  onAlert(host: ManagedHost, { alert, payload: { kind, event, seq, text } }: AlertEffect): void {
+    if (alert !== PAGER) return;
+    this.evaluations++;
+    this.#received.add(`${seq} ${event}`);
+    if (!this.#events.includes(kind))
+      throw new Violation(this.property, `${host.name} sent an alert of the kind ${kind}: ${text}`);
+  }
+
+  atRest(): void {
+    const required = this.#events.flatMap((event) => REQUIRED_KINDS[event] ?? []);
+    const { journal = [] } = this.#cluster.hosts[0]?.manager?.core.state ?? {};
+    // No recipient exists before the first configuration is committed.
+    const configured = journal.findIndex((entry) => 'code' in entry && entry.code === 'cluster-created');
+    for (const { seq, kind } of journal.slice(configured + 1)) {
+      if (required.includes(kind) && !this.#received.has(`${seq} ${kind}`))
+        throw new Violation(this.property, `no alert was sent for event ${seq} (${kind})`);
+    }
+  }
+}
