@@ -1,0 +1,8 @@
+description: A start is dispatched although the resource may be running on another node.
+caught-by: --script packages/simulator/test/clusters/final-check-before-start.txt
+edits:
+  - file: packages/crm/src/controller/planning/gates.ts
+    find: |
+      isExclusive(input, action)
+    replace: |
+      true
