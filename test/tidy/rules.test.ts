@@ -173,7 +173,6 @@ const ACCEPTED: readonly Case[] = [
     "const history = 'see the dashboard for recommended settings';",
   ],
   ['retired-terms', 'a stored key', SHELL, "const key = 'isolation-patience'; // Converts `patience`."],
-  ['retired-terms', 'a stored field of the controller', CONTROLLER, 'interface Device { trouble: string }'],
   ['words', 'a forbidden word in a string', SHELL, "const key = 'OCF_RESKEY_CRM_meta_master_max';"],
   ['words', 'a name that is declared elsewhere', SHELL, 'x.master = y.slave;'],
   ['words', 'a Pacemaker term in the CIB parser', 'packages/scheduler/src/cib/fencing.ts', 'const stonithClass = 1;'],

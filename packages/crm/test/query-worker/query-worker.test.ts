@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import fc from 'fast-check';
 import { afterEach, describe, expect, it } from 'vitest';
-import { emptyState } from '../../src/controller/state/cluster-state.ts';
+import { emptyState, withCommitted } from '../../src/controller/state/cluster-state.ts';
 import { QueryWorker, type QueryWorkerLimits } from '../../src/query-worker/query-worker.ts';
 import { rejectIfInvalid } from '../../src/query-worker/reject-if-invalid.ts';
 import { RoundRobinQueue } from '../../src/query-worker/round-robin-queue.ts';
@@ -38,7 +38,7 @@ describe('the query worker', () => {
   it('plans a change on a copy of the state, and returns the errors of an invalid configuration', async () => {
     const queryWorker = queryWorkerWith();
     const version = { sequence: 1, digest: 'd', predecessor: '', ring: '1.1', author: 'a', by: 'a', at: '' };
-    const state = { ...emptyState(), document: document(), version };
+    const state = withCommitted(emptyState(), { document: document(), version });
     const basis = {
       state,
       partitionRole: 'primary',
