@@ -14,7 +14,7 @@ export interface NeededSecret {
 /** Returns the secrets in the parameters of all resources and fence devices that the configuration could let `node` run. */
 export const neededSecrets = (configuration: ClusterConfiguration, node: string): readonly NeededSecret[] => [
   ...resourceSecrets(configuration, node),
-  ...deviceSecrets(configuration, node),
+  ...(configuration.fencing.enabled ? deviceSecrets(configuration, node) : []),
 ];
 
 /** A node runs fence agents against other nodes, and unfences itself. */

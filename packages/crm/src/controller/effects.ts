@@ -72,8 +72,8 @@ export type InputBody =
       readonly succeeded: boolean;
       readonly reason: string;
       readonly durationMs: number;
-      /** The result of the status query before the order, if notable. After `late` and `failed`, no order was sent. */
-      readonly query?: 'off' | 'late' | 'failed';
+      /** The result of the status query before the order, if it had one. After `late` and `failed`, no order was sent. */
+      readonly query?: 'on' | 'off' | 'late' | 'failed';
       /** With a success: the part of `durationMs` that passed before the order, if a query preceded it. */
       readonly queryMs?: number;
     }

@@ -66,7 +66,7 @@ export class FenceRuns {
       durationMs += answer.durationMs;
       if (answer.reason !== '') return { succeeded: false, reason: answer.reason, durationMs, query: 'failed' };
     }
-    let wasOff = false;
+    let power: 'on' | 'off' | undefined;
     if (query) {
       const powerDevices = devices.filter(({ unfence }) => !unfence);
       const answers = await Promise.all(powerDevices.map((use) => this.#execute(run, use, target, query.action)));
@@ -76,7 +76,9 @@ export class FenceRuns {
         const failure = run.isCanceled ? CANCELED : answers.find(({ reason }) => reason !== '')?.reason;
         return { succeeded: false, reason: failure ?? '', durationMs, query: failure ? 'failed' : 'late' };
       }
-      wasOff = answers.every(({ result }) => result?.succeeded && result.power === 'off');
+      power = (['off', 'on'] as const).find((status) =>
+        answers.every(({ result }) => result?.succeeded && result.power === status),
+      );
     }
     const queried = query ? { queryMs: durationMs } : {};
     for (const use of devices) {
@@ -84,7 +86,7 @@ export class FenceRuns {
       durationMs += answer.durationMs;
       if (answer.reason !== '') return { succeeded: false, reason: answer.reason, durationMs };
     }
-    return { succeeded: true, reason: '', durationMs, ...queried, ...(wasOff ? { query: 'off' } : {}) };
+    return { succeeded: true, reason: '', durationMs, ...queried, ...(power ? { query: power } : {}) };
   }
 
   /**

@@ -36,8 +36,9 @@ export function withCurrentLayout(stored: object): object {
   state.proposals = records('proposals').map((each) =>
     each.kind === 'founding' ? { ...each, kind: 'bootstrap' } : each,
   );
+  // Those builds also measured the fencing of hosts that were already off, which is too fast.
   state.devices = Object.fromEntries(
-    Object.entries((state.devices ?? {}) as object).map(([id, each]) => [id, renamed(each)]),
+    Object.entries((state.devices ?? {}) as object).map(([id, each]) => [id, { ...renamed(each), offDurationsMs: [] }]),
   );
   for (const group of ['committed', 'primary', 'alerting'] as const) {
     const defaults = Object.entries(emptyState()[group]);

@@ -159,6 +159,7 @@ test.each([
   ['sends no order if the device responds too late', 6000, '', 'unknown', { succeeded: false, query: 'late' }],
   ['sends no order if the device fails too late', 6000, 'no route', 'unknown', { succeeded: false, query: 'failed' }],
   ['sends the order if the status query fails promptly', 8000, 'no such action', 'unknown', { succeeded: true }],
+  ['reports that the host was on', null, '', 'on', { succeeded: true, query: 'on' }],
   ['reports that the host was already off', null, '', 'off', { succeeded: true, query: 'off' }],
 ] as const)('a fencing run %s', async (_, respondWithinMs, failure, power, ending) => {
   const { runner, asked, fed } = slowDevices();

@@ -164,3 +164,14 @@ it('another node runs the fence agent after it has failed on the DC', () => {
   cluster.cut('node-3');
   cluster.runUntil(() => runners.has('node-1') && runners.has('node-2'));
 });
+
+it('a node does not own a resource that stopped during maintenance, because it may have been moved by hand', () => {
+  const cluster = Scene.started();
+  cluster.ask('node-1', { type: 'maintenance', begins: true, nodes: [], resources: [] });
+  cluster.settle();
+  cluster.crash('web');
+  cluster.host('node-2').unlaunchable.add('web');
+  cluster.ask('node-1', { type: 'maintenance', begins: false, nodes: [], resources: [] });
+  cluster.runFor(10_000);
+  expect(cluster.placeOf('web')).toBeNull();
+});

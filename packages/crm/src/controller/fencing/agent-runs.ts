@@ -22,6 +22,8 @@ interface AgentRun {
   /** The `started` step, with the incarnation that the agent acts on. */
   readonly order: Fencing;
   readonly switchesPower: boolean;
+  /** The target was a member when the run began, so it had power. */
+  readonly wasMember: boolean;
   /** The last epoch whose members know of the run. */
   knownIn: string;
   isCanceled: boolean;
@@ -49,13 +51,14 @@ export class FenceAgentRuns {
     if (!configuration || !device) return;
     const level = fencingLevelOf(configuration, device).map((each) => useOf(configuration, each, target));
     const switchesPower = level.some(({ unfence }) => !unfence);
-    this.#runs.set(run, { order, switchesPower, knownIn: epoch, isCanceled: false, hasEnded: false });
+    const wasMember = isMember(findNode(state, target));
+    this.#runs.set(run, { order, switchesPower, wasMember, knownIn: epoch, isCanceled: false, hasEnded: false });
     if (order.action === 'on') {
       effects.agents.push({ type: 'fence', run, target, action: 'on', devices: level.filter((use) => !use.unfence) });
       return;
     }
     // A host that was already off is not powered on again, so its power status is needed even without a fence race.
-    const needsStatus = order.action === 'reboot' && !isMember(findNode(state, target));
+    const needsStatus = order.action === 'reboot' && !wasMember;
     // `status` is the better proof that the device is reachable, because some agents answer `monitor` without asking it.
     const action = respondWithinMs !== null && this.#powerChecks.lacksStatus(device.id, target) ? 'monitor' : 'status';
     effects.agents.push({
@@ -103,7 +106,7 @@ export class FenceAgentRuns {
   }
 
   /** Reports the end of a run. `elapsedMs` is the age of the operation, if this node knows it. */
-  report(ending: Ending, { epoch, configuration }: Replica, elapsedMs: number | null, effects: Effects): void {
+  report(ending: Ending, { epoch, configuration, state }: Replica, elapsedMs: number | null, effects: Effects): void {
     const agent = this.#runs.get(ending.run);
     if (!agent || agent.hasEnded) return;
     const { order } = agent;
@@ -113,6 +116,11 @@ export class FenceAgentRuns {
       this.#powerChecks.noteStatusTimeout(device.id, order.target);
     const failure = agent.isCanceled ? 'aborted' : query === 'late' ? 'late' : 'failed';
     const mayTakeEffect = !succeeded && agent.switchesPower && query !== 'late' && query !== 'failed';
+    // An agent returns at once if the host is already off. A run that may have cut no power can only raise the estimate.
+    const offMs = durationMs - queryMs;
+    const measured = (device && state.devices[device.id]?.offDurationsMs) ?? [];
+    const isSlowest = measured.length > 0 && offMs > Math.max(...measured);
+    const isMeasurement = !agent.switchesPower || agent.wasMember || query === 'on' || isSlowest;
     effects.send.push(
       fencingStep({
         ...order,
@@ -122,7 +130,7 @@ export class FenceAgentRuns {
         reason: ending.reason,
         durationMs: elapsedMs ?? durationMs + order.delayMs,
         agentMs: durationMs,
-        offMs: query === 'off' ? null : durationMs - queryMs,
+        offMs: isMeasurement ? offMs : null,
         mayTakeEffect,
       }),
     );

@@ -45,7 +45,7 @@ export const Fencing = Type.Object({
   durationMs: Type.Number({ minimum: 0 }),
   /** The duration of the agent alone. */
   agentMs: Type.Number({ minimum: 0 }),
-  /** With `succeeded`: the duration of the `off` alone, or `null` if the host had no power to cut. */
+  /** With `succeeded`: the duration of the `off` alone, or `null` if the host may have had no power to cut. */
   offMs: Nullable(Type.Number({ minimum: 0 })),
   causeSeq: Nullable(Count),
   /**

@@ -12,8 +12,8 @@ import {
 import { operationModels } from '../planning/operation-settings.ts';
 import type { Refusal } from '../replica/context.ts';
 import { refusalFor } from '../reporting/refusals.ts';
-import type { ClusterState, CommittedState } from '../state/cluster-state.ts';
-import { effectiveOverrides, maintenanceOf } from '../state/overrides.ts';
+import { type ClusterState, type CommittedState, withCommitted } from '../state/cluster-state.ts';
+import { effectiveOverrides, maintenanceOf, unmanagedBy } from '../state/overrides.ts';
 import { cleanUpInstance } from './failures.ts';
 import { clearFailures, type InstanceKey, sendEvent } from './instance.ts';
 import { mayRun } from './queries.ts';
@@ -37,6 +37,17 @@ export function applyToInstances(
   }
   retryCorrected(state, before, after);
   probeAfterMaintenance(state, after, overridesBefore);
+  disownUnmanaged(withCommitted(state, { overrides: overridesBefore }), before);
+}
+
+/** An operator may have moved an unmanaged resource by hand, so only a node on which it is seen running still owns it. */
+function disownUnmanaged(state: ClusterState, configuration: ClusterConfiguration): void {
+  for (const { resource, node, state: current, ownership } of state.instances) {
+    const placed = primitiveOf(configuration, resource);
+    if (!placed || current === 'promoted' || unmanagedBy(state, configuration, placed, node) === null) continue;
+    ownership.promote = 'none';
+    if (current !== 'started') ownership.start = 'none';
+  }
 }
 
 /** Saves how to stop each removed resource, which the configuration no longer says, and clears its failures. */

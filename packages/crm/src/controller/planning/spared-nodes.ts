@@ -72,8 +72,10 @@ function isWorthFencing({ state, configuration, blocking }: SparingView, node: s
     .filter(({ name, condition }) => name !== node && condition !== 'leaving' && !isBeingFenced(name))
     .map(({ name }) => name);
   const failed = failedStopsOn(state, node);
+  const isTicketMissing = blocking.tickets.some(({ granted, standby }) => !granted || standby);
   // A reboot clears the failures of a node, but does not repair a stop that fails everywhere.
   const hasFailedAlike = (other: string): boolean =>
+    !isTicketMissing &&
     failed.every((resource) => {
       const stop = instanceHistory(state, resource, node).findLast(({ operation }) => operation === 'stop');
       return isOnProbationFor(findNode(state, other), resource, stop?.lastChangeMs ?? 0);
@@ -114,7 +116,6 @@ function isWorthFencing({ state, configuration, blocking }: SparingView, node: s
   const wanted = new Set(placed(schedule(unrestricted(fenced, node))).map(({ resource }) => idOf(resource)));
   if (manageable.every((id) => wanted.has(id))) return false;
   const { stopped, demoted } = endedResources(now, then, new Set([node]), configuration);
-  const isTicketMissing = blocking.tickets.some(({ granted, standby }) => !granted || standby);
   return isTicketMissing || [...stopped, ...demoted].every((id) => !wanted.has(id));
 }
 

@@ -3,7 +3,7 @@
  * same name does not inherit them.
  */
 
-import { type ClusterConfiguration, placedPrimitives, primitiveOf } from '../../configuration/index.ts';
+import { type ClusterConfiguration, fencingLevelOf, placedPrimitives, primitiveOf } from '../../configuration/index.ts';
 import { removeBlankInstances } from '../instances/instance.ts';
 import { withoutUnconfigured } from '../state/agent-attributes.ts';
 import { type ClusterState, isGone } from '../state/cluster-state.ts';
@@ -43,9 +43,13 @@ export function updateDeviceRecords(
   before: ClusterConfiguration,
   after: ClusterConfiguration,
 ): void {
-  const hardwareOf = ({ fencing }: ClusterConfiguration, id: string): string | undefined => {
-    const device = fencing.devices.find((each) => each.id === id);
-    return device && JSON.stringify([device.agent, device.parameters, device.plugs, device.with]);
+  const hardwareOf = (configuration: ClusterConfiguration, id: string): string | undefined => {
+    const device = configuration.fencing.devices.find((each) => each.id === id);
+    // The time of a whole fencing level is recorded for its first device.
+    const level = device && fencingLevelOf(configuration, device);
+    return (
+      level && JSON.stringify(level.map(({ agent, parameters, plugs, targets }) => [agent, parameters, plugs, targets]))
+    );
   };
   for (const [id, record] of Object.entries(state.devices)) {
     const hardware = hardwareOf(after, id);

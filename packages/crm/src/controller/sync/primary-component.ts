@@ -220,7 +220,8 @@ function partitionRoleOf(
 ): PartitionRole | Waiting {
   const present = accepted.map((summary) => summary.name);
   // An absent node may have committed a proposed configuration, and may count votes by it (joint consensus, as in Raft).
-  if (!source.proposedNodes.every((nodes) => isMajority(nodes, present))) return 'non-primary';
+  const wasAlone = source.component.members.every((name) => name === source.name);
+  if (!wasAlone && !source.proposedNodes.every((nodes) => isMajority(nodes, present))) return 'non-primary';
   if (isMajority(source.nodes, present)) return 'primary';
   const absent = source.nodes.map((node) => node.name).filter((name) => !present.includes(name));
   const live = source.cameFrom !== null;

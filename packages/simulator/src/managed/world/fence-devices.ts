@@ -128,7 +128,7 @@ export class FenceDevices {
     };
     this.#agents.add(agent);
     if (work.query) this.#query(agent, startedMs + (work.query.respondWithinMs ?? Number.POSITIVE_INFINITY));
-    else this.#order(agent, false);
+    else this.#order(agent, null);
   }
 
   /** Kills an agent. An order that has reached the device is executed regardless. */
@@ -146,8 +146,10 @@ export class FenceDevices {
     const { target } = agent.work;
     const startedMs = queue.nowMs;
     const answer = (hasAnswered: boolean, isOff: boolean): void => {
+      const hasStatus = hasAnswered && agent.work.query?.action === 'status';
+      const power = isOff ? 'off' : 'on';
       if (queue.nowMs > deadlineMs) agent.end({ succeeded: false, query: hasAnswered ? 'late' : 'failed' });
-      else if (agent.isAlive()) this.#order(agent, hasAnswered && isOff, queue.nowMs - startedMs);
+      else if (agent.isAlive()) this.#order(agent, hasStatus ? power : null, queue.nowMs - startedMs);
     };
     this.reach(agent.host, target, agent.timeoutMs, (isReached) => {
       if (!isReached) return answer(false, false);
@@ -158,7 +160,7 @@ export class FenceDevices {
     });
   }
 
-  #order(agent: Agent, wasOff: boolean, queryMs = 0): void {
+  #order(agent: Agent, power: 'on' | 'off' | null, queryMs = 0): void {
     const { queue, behavior } = this.#cluster;
     const { work, timeoutMs } = agent;
     agent.stage = 'ordering';
@@ -172,7 +174,7 @@ export class FenceDevices {
         if (cutMs !== null) queue.after(cutMs - HEARD_MS, () => this.#switchOff(agent, succeeds));
         const succeeded = succeeds && answerMs <= timeoutMs;
         queue.after(Math.min(answerMs, timeoutMs) - HEARD_MS, () =>
-          agent.end({ succeeded, queryMs, ...(succeeded && wasOff ? { query: 'off' } : {}) }),
+          agent.end({ succeeded, queryMs, ...(succeeded && power ? { query: power } : {}) }),
         );
       });
     });
