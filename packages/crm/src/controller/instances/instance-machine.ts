@@ -76,10 +76,14 @@ export const instanceMachine = createMachine({
         REPROBE: '#unknown',
       },
       states: {
-        unknown: { id: 'unknown', description: 'Needs a probe. May be running if Nyx had started or found it there.' },
+        unknown: {
+          id: 'unknown',
+          description:
+            'Needs a probe. May be running if Nyx had started or found it there and has not fenced the node since.',
+        },
         stopped: {
           id: 'stopped',
-          description: 'Confirmed by a stop or a probe. The only state that lets the resource start on another node.',
+          description: 'Confirmed by a stop or a probe. On an online node, no other state lets the resource move away.',
           on: { FOUND_NOT_RUNNING: '#stopped', RESULTS_MISSED: '#unknown' },
         },
         started: { id: 'started', description: 'Running, and confirmed not to be promoted.' },

@@ -54,5 +54,5 @@ it.each<[string, Phrase, string]>([
   ['an unknown phrase', { code: 'future', parameters: { ms: 1 } }, 'future {"ms":1}'],
 ])('renders an event with %s', (_, reason, text) => {
   const stored = JSON.stringify({ code: 'fencing-delayed', parameters: { target: 'beta', delayMs: 5, reason } });
-  expect(renderEvent(JSON.parse(stored))).toBe(`fencing of beta is delayed by 5 ms: ${text}`);
+  expect(renderEvent(JSON.parse(stored))).toBe(`the DC waits another 5 ms before it fences beta: ${text}`);
 });

@@ -6,10 +6,10 @@ import { event } from './template.ts';
 type Attempt = { target: string; device: string | null };
 
 export const FENCING_EVENTS = {
-  'fencing-delayed': event<{ target: string; delayMs: number; reason: Phrase }>(
+  'fencing-delayed': event<{ by?: string; target: string; delayMs: number; reason: Phrase }>(
     'fencing-delayed',
-    ({ target, delayMs, reason }) =>
-      `fencing of ${target} is delayed by ${Math.round(delayMs)} ms: ${renderPhrase(reason)}`,
+    ({ by = 'the DC', target, delayMs, reason }) =>
+      `${by} waits another ${Math.round(delayMs)} ms before it fences ${target}: ${renderPhrase(reason)}`,
   ),
   'fencing-started': event<Attempt & { by: string; agent: string | null; action: string; attempt: number }>(
     'fencing-started',
