@@ -193,7 +193,7 @@ class Manager implements RunningManager {
     });
     this.#coolDown = keepWarm(() => this.#core.warmUpPlanner());
     this.#timers = new Timers((id) => this.#feed({ type: 'timer', id }));
-    options.network.onImpairment((failure) => feed({ type: 'network-failure', failure: failure }));
+    options.network.onImpairment((failure) => feed({ type: 'network-failure', failure }));
     options.replication.onChange((copies) => feed({ type: 'copies', copies }));
     options.clients.onSilence((service, silentMs) => feed({ type: 'clients-answered', service, silentMs }));
   }

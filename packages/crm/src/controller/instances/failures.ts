@@ -19,6 +19,7 @@ export interface ListedFailure extends InstanceKey {
 /** Returns all failures that have not been cleared, oldest first. */
 export const listFailures = ({ instances }: ClusterState): readonly ListedFailure[] =>
   instances
+    .filter(({ failures }) => failures.length > 0)
     .flatMap(({ resource, node, failures }) => failures.map(({ latest }) => ({ resource, node, latest })))
     .sort((left, right) => left.latest.callId - right.latest.callId)
     .map(({ resource, node, latest }) => ({
