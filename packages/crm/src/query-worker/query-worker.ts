@@ -32,6 +32,8 @@ const LIMITS: QueryWorkerLimits = {
   idleMs: 10_000,
 };
 const LOOK_EVERY_MS = 500;
+/** A sleeping thread that has used less CPU time than this since the last check counts as blocked. */
+const PROGRESS_MS = 10;
 
 interface PendingQuery {
   readonly question: QueryName;
@@ -43,22 +45,21 @@ interface PendingQuery {
 /** A thread's CPU usage since it started. */
 interface ProcessorUse {
   readonly workedMs: number;
-  /** Time that the thread was runnable but waiting for a CPU. */
-  readonly queuedMs: number;
+  /** Whether the thread is running or waiting for a CPU now. */
+  readonly isRunnable: boolean;
 }
-const NO_USE: ProcessorUse = { workedMs: 0, queuedMs: 0 };
+const NO_USE: ProcessorUse = { workedMs: 0, isRunnable: false };
 
-/** Reads a thread's run time and wait time: the first two numbers in `schedstat`, in nanoseconds. */
+/** Reads a thread's state from `stat`, and its run time in nanoseconds from `schedstat`; see proc(5). */
 function useOf(thread: string): ProcessorUse {
-  let text: string;
   try {
-    text = readFileSync(`/proc/${thread}/schedstat`, 'utf8');
+    const [workedNs] = readFileSync(`/proc/${thread}/schedstat`, 'utf8').split(' ');
+    const stat = readFileSync(`/proc/${thread}/stat`, 'utf8');
+    return { workedMs: Number(workedNs) / 1e6, isRunnable: stat.startsWith(') R', stat.lastIndexOf(')')) };
   } catch {
     // The thread has exited. Its `exit` event handles that.
     return NO_USE;
   }
-  const [workedNs = 0, queuedNs = 0] = text.split(' ').map(Number);
-  return { workedMs: workedNs / 1e6, queuedMs: queuedNs / 1e6 };
 }
 
 const tooCostly = (what: string): NyxError =>
@@ -135,16 +136,21 @@ export class QueryWorker {
     const { hangMs, startMs, workMs } = this.#limits;
     const beganMs = performance.now();
     const before = this.#use?.() ?? NO_USE;
+    let lastWorkedMs = before.workedMs;
+    let blockedMs = 0;
     this.#timer = setInterval(() => {
       const tookMs = performance.now() - beganMs;
       if (this.#use === null) {
         if (tookMs > startMs) this.#end(tooCostly(`${startMs / 1000} s to start the worker`));
         return;
       }
-      const { workedMs, queuedMs } = this.#use();
+      const { workedMs, isRunnable } = this.#use();
+      // Elapsed time minus CPU time is no measure of blocking: it includes the time that a hypervisor takes from the host.
+      if (!isRunnable && workedMs - lastWorkedMs < PROGRESS_MS) blockedMs += LOOK_EVERY_MS;
+      lastWorkedMs = workedMs;
       const ownMs = workedMs - before.workedMs;
       if (ownMs > workMs) this.#end(tooCostly(`${workMs / 1000} s of CPU time`));
-      else if (tookMs - ownMs - (queuedMs - before.queuedMs) > hangMs) this.#end(tooCostly(`${hangMs / 1000} s`));
+      else if (blockedMs > hangMs) this.#end(tooCostly(`${hangMs / 1000} s`));
     }, LOOK_EVERY_MS);
   }
 
