@@ -136,7 +136,10 @@ export class SystemdHost {
   async run(commands: string): Promise<CommandResult> {
     const [first, ...outside] = this.#processes();
     if (!first || outside.length < DEPTH - 1) return { status: 255, stdout: '', stderr: `${this.name} is off` };
-    return runCommand('nsenter', ['--target', String(first.pid), '--all', ...ENVIRONMENT, 'sh', '-c', commands]);
+    // systemd briefly stops all processes during a shutdown. nsenter would stop with its child and never continue, which
+    // blocks the shutdown. So a shell creates the child and waits for it instead.
+    const shell = ['sh', '-c', 'sh -c "$0"; exit $?', commands];
+    return runCommand('nsenter', ['--target', String(first.pid), '--all', '--no-fork', ...ENVIRONMENT, ...shell]);
   }
 
   /** Runs a shell script on the host and returns its output. Throws if the script fails. */
