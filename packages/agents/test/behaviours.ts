@@ -479,6 +479,16 @@ const SERVER_ROWS: readonly Behaviour[] = [
     exitCodes: [0],
     look: 'pgrep -c -f "^nginx: master .* $BED/nginx.conf" || true',
   }),
+  // A master process changes its title only after it has written the pid file. A single process never changes it.
+  server('a server without a pid file that has not changed its process title', {
+    parameters: SITE,
+    steps: [
+      sh('/usr/sbin/nginx -c $BED/nginx.conf -g "master_process off;"; until rm $BED/nginx.pid; do sleep 0.02; done'),
+      'stop',
+    ],
+    exitCodes: [0],
+    look: 'pgrep -c -f "^/usr/sbin/nginx -c $BED/nginx.conf" || true',
+  }),
   server('a broken configuration', {
     parameters: { configfile: '$BED/broken.conf' },
     steps: FAILED_START,

@@ -88,15 +88,16 @@ async function runningAs(pidFile: string): Promise<number | null> {
 }
 
 /**
- * Returns the pid of the nginx master process whose command line names the configuration file, or `null`. Processes in
- * containers are skipped, because the same path is a different file there.
+ * Returns the pid of an nginx process whose command line names the configuration file, or `null`. The title "master
+ * process" is not required, because a starting nginx sets it last. Processes in containers are skipped, because the
+ * same path is a different file there.
  */
 async function startedWith(file: string): Promise<number | null> {
   const namespace = readKernelLink('/proc/self/ns/pid');
   for (const pid of processIds().filter(isNginx)) {
     if (readKernelLink(`/proc/${pid}/ns/pid`) !== namespace) continue;
     const words = (await readProcessStrings(pid, 'cmdline')).flatMap((each) => each.split(' '));
-    if (words.includes(PROGRAM) && words.includes(file) && words[1] === 'master') return pid;
+    if (words.includes(PROGRAM) && words.includes(file)) return pid;
   }
   return null;
 }
