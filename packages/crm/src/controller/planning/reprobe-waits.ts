@@ -1,5 +1,5 @@
 /**
- * Decides which stops and demotions wait for probes.
+ * Decides which stops, demotions and cancellations of monitors wait for probes.
  *
  * While a running instance is being probed again, after a manager restart or a cleanup, the plan does not know where it
  * runs, so the resources that depend on it seem to have no valid node. A stop waits if the plan would not contain it
@@ -10,7 +10,7 @@ import { mayRunAt } from '../instances/queries.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import { assumingUnchanged } from './instance-model.ts';
 
-/** Returns a test of whether an action of `plan`, which was made from `model`, waits for a probe on its node. */
+/** Returns a test of whether an action of `plan`, which was made from `model`, waits for a probe. */
 export function awaitsReprobe(
   state: ClusterState,
   model: ClusterModel,
@@ -25,7 +25,9 @@ export function awaitsReprobe(
   // The second plan is made only if it is needed.
   let unchanged: Schedule | null = null;
   return ({ kind, recordedAs, node }) => {
-    if ((kind !== 'stop' && kind !== 'demote') || !probed.some((key) => key.node === node)) return false;
+    const isStopOnProbedNode = (kind === 'stop' || kind === 'demote') && probed.some((key) => key.node === node);
+    // A cancellation prepares a change of role, which an unknown instance on any node can cause.
+    if (!isStopOnProbedNode && !(kind === 'cancel' && probed.length > 0)) return false;
     unchanged ??= schedule(assumingUnchanged(model, state, probed));
     return !unchanged.graph.actions.some(
       (other) => other.kind === kind && other.recordedAs === recordedAs && other.node === node,

@@ -52,6 +52,7 @@ function changedTerms(terms: DocumentTerms, [key = '', ...values]: readonly stri
   const [resource = '', variant = ''] = values;
   if (key === 'variant') return { ...changed, variants: { ...terms.variants, [resource]: Number(variant) } };
   if (key === 'requires') return { ...changed, requires: { ...terms.requires, [resource]: values[1] ?? '' } };
+  if (key === 'stickiness') return { ...changed, stickiness: Number(values[0]) };
   if (key === 'failure-timeout') return { ...changed, failureTimeout: values[0] ?? terms.failureTimeout };
   if (key !== 'unmanaged') return changed;
   return { ...changed, unmanaged: values[0] === 'all' ? 'all' : values.filter((value) => value !== 'none') };

@@ -40,7 +40,7 @@
  *                                     fence, leave, announce-restart 60s, recover NODE...
  *     ask 1 configure KEY VALUE ...   submits a configuration: `unmanaged web`, `unmanaged all`, `unmanaged none`,
  *                                     `nodes 1 2`, `failure-timeout 30s`, `resources web backup`, `requires backup quorum`,
- *                                     `timing wide-area`, `votes 3 1 1`
+ *                                     `timing wide-area`, `votes 3 1 1`, `stickiness 0`
  *     run 5s                          advances virtual time
  *     until CONDITION [30s]           advances time until the condition holds, with a timeout (default: 60s)
  *     expect CONDITION                asserts that the condition holds now
