@@ -144,4 +144,18 @@ describe.skipIf(!canMakeNodes)('a cluster whose processes are killed', () => {
     expect(await addresses.overlaps()).toEqual([]);
     await session.bringBack(active);
   });
+
+  it('completes a graceful shutdown during which the manager is killed', async () => {
+    const session = cluster();
+    const active = await cleanUp(session);
+    const peer = session.lab.api(otherThan(session, active));
+    await outputOf(session, active, 'pkill', '-STOP', '-f', 'nyx-manager');
+    await outputOf(session, active, 'pkill', '-TERM', '-P', '1', '-f', 'nyxd');
+    const before = (await peer.status()).lastEvent;
+    await outputOf(session, active, 'pkill', '-9', '-f', 'nyx-manager');
+    await waitFor('a graceful shutdown', DEADLINE_MS, async () =>
+      (await session.eventsAfter(before)).some(({ kind, node }) => kind === 'node-left' && node === active),
+    );
+    expect((await session.eventsAfter(before)).map(({ kind }) => kind)).not.toContain('fencing-started');
+  });
 });

@@ -30,7 +30,7 @@ import { ClientWatch } from './network/client-watch.ts';
 import { namesOfHost } from './network/names-of-host.ts';
 import { NetworkEvidence } from './network/network-evidence.ts';
 import { MANAGER_SUPERVISION_NAME } from './ring-process.ts';
-import { MANAGER_LEFT_STATUS } from './supervision/manager-child.ts';
+import { MANAGER_CANNOT_LEAVE_STATUS, MANAGER_LEFT_STATUS } from './supervision/manager-child.ts';
 
 /**
  * The manager counts as hung after this long without a heartbeat. A large transition or swapping can block the event
@@ -170,7 +170,7 @@ async function leave(manager: RunningManager, log: Log): Promise<void> {
   } catch (error) {
     const reason = isNyxError(error) ? `${error.message} (${error.code})` : String(error);
     log.log('error', 'this node cannot shut down gracefully', { reason });
-    process.exit(1);
+    process.exit(MANAGER_CANNOT_LEAVE_STATUS);
   }
 }
 

@@ -6,9 +6,6 @@ import type { RunningRing } from '@nyx/membership';
 import type { ServiceNotification } from './kernel/service-notification.ts';
 
 const READY_CHECK_MS = 50;
-/** A graceful shutdown takes as long as the slowest resource stop, so systemd's stop timeout is extended repeatedly. */
-const STOP_EXTENSION_MS = 30_000;
-const STOP_EXTENSION_EVERY_MS = 10_000;
 
 export class ServiceNotices {
   readonly #service: ServiceNotification | null;
@@ -39,11 +36,7 @@ export class ServiceNotices {
   }
 
   stopping(): void {
-    const service = this.#service;
-    if (service === null) return;
-    service.stopping('Moving resources away and leaving the cluster');
-    service.extendTimeout(STOP_EXTENSION_MS);
-    this.#every(STOP_EXTENSION_EVERY_MS, () => service.extendTimeout(STOP_EXTENSION_MS));
+    this.#service?.stopping('Moving resources away and leaving the cluster');
   }
 
   close(): void {

@@ -64,19 +64,12 @@ test.each([
   const port = await notification(environment);
   expect(environment).toEqual({ KEPT: '1' });
   expect(port.watchdogIntervalMs).toBe(3000);
-  const results = [
-    port.ready('quorate,\n2 nodes'),
-    port.alive(),
-    port.status('x'),
-    port.extendTimeout(1500),
-    port.stopping('moving'),
-  ];
-  expect(results).toEqual([true, true, true, true, true]);
-  expect(await received(5)).toEqual([
+  const results = [port.ready('quorate,\n2 nodes'), port.alive(), port.status('x'), port.stopping('moving')];
+  expect(results).toEqual([true, true, true, true]);
+  expect(await received(4)).toEqual([
     `READY=1|MAINPID=${process.pid}|STATUS=quorate, 2 nodes`,
     'WATCHDOG=1',
     'STATUS=x',
-    'EXTEND_TIMEOUT_USEC=1500000',
     'STOPPING=1|STATUS=moving',
   ]);
   port.close();

@@ -25,8 +25,6 @@ export interface ServiceNotification {
   status(text: string): boolean;
   /** Sends a watchdog keep-alive. Call it at least twice per {@link watchdogIntervalMs}. */
   alive(): boolean;
-  /** Asks systemd to extend the start or stop timeout. */
-  extendTimeout(durationMs: number): boolean;
   /** How long systemd waits for {@link alive} before it kills the process, or `null` if its watchdog is disabled. */
   readonly watchdogIntervalMs: number | null;
   close(): void;
@@ -79,10 +77,6 @@ class DatagramNotification implements ServiceNotification {
 
   alive(): boolean {
     return this.#send('WATCHDOG=1');
-  }
-
-  extendTimeout(durationMs: number): boolean {
-    return this.#send(`EXTEND_TIMEOUT_USEC=${Math.round(durationMs * 1000)}`);
   }
 
   close(): void {

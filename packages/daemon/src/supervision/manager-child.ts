@@ -26,12 +26,14 @@ export type ManagerExit = 'left' | 'died';
  * leaving.
  */
 export const MANAGER_LEFT_STATUS = 64;
+/** The manager's exit status when the cluster does not accept a graceful shutdown. A new manager would not help. */
+export const MANAGER_CANNOT_LEAVE_STATUS = 65;
 
 export interface ManagerChild {
   readonly view: RingStatus['manager'];
   /** Kills the manager because it missed its heartbeats. It is then restarted. */
   unresponsive(reason: string): void;
-  /** Asks the manager to move all resources away and leave the cluster. Resolves when the manager has exited. */
+  /** Asks the manager to move all resources away and leave the cluster. A manager that crashes meanwhile is restarted. */
   leave(): Promise<ManagerExit>;
   /**
    * Disables restarts and kills the manager after `graceMs`. The delay lets it reply to the client that requested the
@@ -53,23 +55,26 @@ export function superviseManager(commandLine: readonly string[], log: Log, onLef
    * SIGTERM would kill it.
    */
   let heedsSignal: Promise<void> = Promise.resolve();
-  let managerExit: ((how: ManagerExit) => void) | null = null;
+  const exit = Promise.withResolvers<ManagerExit>();
 
   const perform = (action: string) => {
+    const running = child;
     if (action === 'spawn') spawnManager();
-    else if (action === 'kill') child?.kill('SIGKILL');
+    else if (action === 'kill') running?.kill('SIGKILL');
+    else if (action === 'requestLeave') void heedsSignal.then(() => running?.kill('SIGTERM'));
   };
   const driver = driveMachine(managerLifecycle, perform);
 
-  const ended = (reason: string, left: boolean) => {
+  const ended = (reason: string, status: number | null) => {
     child = null;
-    if (left) driver.send({ type: 'stop' });
+    const { isLeaving } = driver.snapshot.context;
+    const hasLeft = status === MANAGER_LEFT_STATUS;
+    if (hasLeft || (isLeaving && status === MANAGER_CANNOT_LEAVE_STATUS)) driver.send({ type: 'stop' });
     driver.send({ type: 'exited', reason });
-    if (left) log.log('info', 'the manager has shut down gracefully');
-    else if (driver.snapshot.value !== 'stopped')
-      log.log('warn', 'the manager exited and will be restarted', { reason });
-    if (managerExit !== null) managerExit(left ? 'left' : 'died');
-    else if (left) onLeft();
+    if (hasLeft) log.log('info', 'the manager has shut down gracefully');
+    if (hasLeft || driver.snapshot.value === 'stopped') exit.resolve(hasLeft ? 'left' : 'died');
+    else log.log('warn', 'the manager exited and will be restarted', { reason });
+    if (hasLeft && !isLeaving) onLeft();
   };
 
   const spawnManager = () => {
@@ -80,10 +85,10 @@ export function superviseManager(commandLine: readonly string[], log: Log, onLef
     heedsSignal = new Promise((resolve) => process_.once('disconnect', resolve));
     process_.once('spawn', () => driver.send({ type: 'spawned' }));
     process_.once('error', (error) => {
-      if (process_.pid === undefined) ended(`failed to start: ${error.message}`, false);
+      if (process_.pid === undefined) ended(`failed to start: ${error.message}`, null);
     });
     process_.once('exit', (code, signal) => {
-      ended(signal === null ? `exit status ${code}` : `signal ${signal}`, code === MANAGER_LEFT_STATUS);
+      ended(signal === null ? `exit status ${code}` : `signal ${signal}`, code);
     });
   };
 
@@ -97,13 +102,9 @@ export function superviseManager(commandLine: readonly string[], log: Log, onLef
       driver.send({ type: 'unresponsive' });
     },
     leave() {
-      const running = child;
-      driver.send({ type: 'stop' });
-      if (running === null) return Promise.resolve('died');
-      return new Promise((resolve) => {
-        managerExit = resolve;
-        void heedsSignal.then(() => running.kill('SIGTERM'));
-      });
+      driver.send({ type: 'leave' });
+      if (driver.snapshot.value === 'stopped') exit.resolve('died');
+      return exit.promise;
     },
     async end(graceMs) {
       driver.send({ type: 'stop' });

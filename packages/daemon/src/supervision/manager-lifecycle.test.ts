@@ -57,6 +57,22 @@ describe('manager supervision', () => {
     expect(snapshot.value).toBe('starting');
   });
 
+  test('asks the next manager to leave if there is none, or if it crashes during the shutdown', () => {
+    const [leave, spawned] = [{ type: 'leave' }, { type: 'spawned' }] as const;
+    const requests = (...events: Parameters<typeof live>[0]) =>
+      live(events).performed.filter((action) => action === 'requestLeave');
+    expect(requests(spawned, leave, died, 'rest', spawned)).toHaveLength(2);
+    expect(requests(spawned, died, leave, 'rest', spawned)).toHaveLength(1);
+    expect(requests(leave, spawned)).toHaveLength(1);
+  });
+
+  test('gives up a shutdown if the manager keeps crashing', () => {
+    const crashes = [died, 'rest', died, 'rest', died, 'rest', died] as const;
+    expect(live(crashes).snapshot.value).toBe('resting');
+    expect(live([{ type: 'leave' }, ...crashes]).snapshot.value).toBe('stopped');
+    expect(live([...crashes, { type: 'leave' }]).snapshot.value).toBe('stopped');
+  });
+
   test('does not restart the manager after a stop', () => {
     expect(live([{ type: 'spawned' }, { type: 'stop' }, died]).snapshot.value).toBe('stopped');
     expect(live([{ type: 'spawned' }, died, { type: 'stop' }]).snapshot.value).toBe('stopped');

@@ -4,6 +4,9 @@
  * The first restart is immediate, because the cluster cannot act without the manager. Repeated crashes back off
  * exponentially, so that a broken installation does not take CPU time from the ring. Restarts never stop, because the
  * ring is still useful and the fault may be temporary.
+ *
+ * A graceful shutdown needs a manager too: without one, the peers would fence this node. So each new manager is asked to
+ * leave again, until one of them reports the result or too many have crashed.
  */
 import { assign, setup } from 'xstate';
 
@@ -12,18 +15,22 @@ interface LifecycleContext {
   readonly deaths: number;
   readonly restarts: number;
   readonly reason: string;
+  readonly isLeaving: boolean;
 }
 
 export type LifecycleEvent =
   | { readonly type: 'spawned' }
   | { readonly type: 'exited'; readonly reason: string }
   | { readonly type: 'unresponsive' }
+  | { readonly type: 'leave' }
   | { readonly type: 'stop' };
 
 /** Uptime after which the manager counts as stable and the restart backoff is reset. */
 export const STABLE_AFTER_MS = 30_000;
 const REST_FIRST_MS = 250;
 const REST_MAX_MS = 10_000;
+/** After this many consecutive crashes, a graceful shutdown is given up. */
+const LEAVE_DEATHS_MAX = 4;
 
 /** Returns the restart delay after this many consecutive crashes: 0, 250 ms, 500 ms, and so on up to 10 s. */
 export const restartDelayMs = (deaths: number): number =>
@@ -32,9 +39,15 @@ export const restartDelayMs = (deaths: number): number =>
 export const managerLifecycle = setup({
   types: { context: {} as LifecycleContext, events: {} as LifecycleEvent },
   delays: { rest: ({ context }) => restartDelayMs(context.deaths), stable: STABLE_AFTER_MS },
+  guards: {
+    isLeaving: ({ context }) => context.isLeaving,
+    givesUpLeaving: ({ context }) => context.isLeaving && context.deaths >= LEAVE_DEATHS_MAX,
+  },
   actions: {
     spawn: () => {},
     kill: () => {},
+    requestLeave: () => {},
+    noteLeave: assign({ isLeaving: true }),
     countDeath: assign({
       deaths: ({ context }) => context.deaths + 1,
       restarts: ({ context }) => context.restarts + 1,
@@ -44,13 +57,14 @@ export const managerLifecycle = setup({
   },
 }).createMachine({
   id: 'manager',
-  context: { deaths: 0, restarts: 0, reason: '' },
+  context: { deaths: 0, restarts: 0, reason: '', isLeaving: false },
   initial: 'starting',
+  on: { leave: { actions: 'noteLeave' } },
   states: {
     starting: {
       entry: 'spawn',
       on: {
-        spawned: 'up',
+        spawned: [{ guard: 'isLeaving', target: 'up', actions: 'requestLeave' }, { target: 'up' }],
         exited: { target: 'resting', actions: 'countDeath' },
         stop: 'stopping',
       },
@@ -64,10 +78,12 @@ export const managerLifecycle = setup({
       on: {
         exited: { target: 'resting', actions: 'countDeath' },
         unresponsive: { actions: 'kill' },
+        leave: { actions: ['noteLeave', 'requestLeave'] },
         stop: 'stopping',
       },
     },
     resting: {
+      always: { guard: 'givesUpLeaving', target: 'stopped' },
       after: { rest: 'starting' },
       on: { stop: 'stopped' },
     },
