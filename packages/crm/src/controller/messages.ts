@@ -12,9 +12,9 @@ import { Described, Launchable, SecretUnreadable } from './agent-messages.ts';
 import { AlertsDelivered, IncidentUpdate } from './alerts/alert-messages.ts';
 import { DeviceChecked, DeviceTested, PowerChecked } from './fencing/device-messages.ts';
 import { Fencing } from './fencing/fencing-messages.ts';
-import { Count, Epoch, Name, Nullable, OneOf, Texts } from './message-parts.ts';
 import { Phrase } from './reporting/phrases.ts';
 import { ChangedAttributes, PlanAnnouncement } from './reporting/plan-events.ts';
+import { Count, Epoch, Name, Nullable, OneOf, ReadonlyFields, ReadonlyList, Text, Texts } from './schema-parts.ts';
 import { DigestMessage, FaultMessage, ResyncMessage } from './sync/integrity-messages.ts';
 
 /**
@@ -28,13 +28,31 @@ const AbsentNode = Type.Object({
 });
 export type AbsentNode = Static<typeof AbsentNode>;
 
-const Component = Type.Object({
+/** One configuration version in the lineage. */
+export const LineageEntry = ReadonlyFields({ sequence: Count, digest: Text });
+export type LineageEntry = Static<typeof LineageEntry>;
+
+/** The first version's digest and author. Two clusters that were created separately never merge. */
+export const BootstrapRecord = ReadonlyFields({ digest: Text, author: Text, documentDigest: Text });
+
+/**
+ * Identifies a primary partition: the one set of members that may make decisions for the cluster at a time.
+ * `compareComponents` in `sync/primary-component.ts` defines the order of these records.
+ */
+export const ComponentRecord = ReadonlyFields({
+  /** How often an operator has forced the cluster to continue without nodes that may have a newer state. */
   recoveries: Count,
+  /** The ring in which the partition formed. A node never joins a ring with a lower number than its previous one. */
   ringSeq: Count,
+  /**
+   * The number of the group change in that ring. The ring supplies it, because a disk may have missed some partitions.
+   */
   change: Count,
-  majority: Type.Object({ ringSeq: Count, change: Count }),
-  members: Type.Array(Name),
+  /** The latest majority partition known to this one: itself, unless an operator forced it. Always 0 with two nodes. */
+  majority: ReadonlyFields({ ringSeq: Count, change: Count }),
+  members: ReadonlyList(Name),
 });
+export type ComponentRecord = Static<typeof ComponentRecord>;
 
 const Voters = Type.Array(Type.Object({ name: Name, id: Count, votes: Count }));
 
@@ -50,7 +68,7 @@ export const Summary = Type.Object({
   /** The epoch from which this member has live state, or null if it has only the state on its disk. */
   cameFrom: Nullable(Type.String()),
   /** The last primary partition that its replica belonged to. */
-  component: Component,
+  component: ComponentRecord,
   /** The node whose disk records it as the last survivor. It may continue alone when it returns. */
   survivorOnDisk: Nullable(Name),
   /** The number of messages applied to its replica. */
@@ -63,8 +81,8 @@ export const Summary = Type.Object({
   lastEventAt: Nullable(Type.String()),
   /** The command ids of the uncommitted changes in its replica. */
   proposals: Type.Array(Name),
-  bootstrap: Nullable(Type.Object({ digest: Type.String(), author: Type.String(), documentDigest: Type.String() })),
-  lineage: Type.Array(Type.Object({ sequence: Count, digest: Type.String() })),
+  bootstrap: Nullable(BootstrapRecord),
+  lineage: Type.Array(LineageEntry),
   /** The node's own configuration file. The digest covers the cluster-wide part. */
   file: Type.Object({ path: Type.String(), digest: Nullable(Type.String()), document: Nullable(Type.String()) }),
   /** The settings that must be equal on all nodes, by name. */
@@ -114,27 +132,19 @@ export const Snapshot = Type.Object({
 });
 export type Snapshot = Static<typeof Snapshot>;
 
+const STATE_WRITE = { epoch: Epoch, revision: Count, diskError: Nullable(Type.String()) };
+
 /**
  * The sender has the state as of `revision`, and the agents that a previous manager left running have ended. In the
  * primary partition the state is also on its disk, unless `diskError` reports a write error.
  */
-export const CaughtUp = Type.Object({
-  type: Type.Literal('caught-up'),
-  epoch: Epoch,
-  revision: Count,
-  diskError: Nullable(Type.String()),
-});
+export const CaughtUp = Type.Object({ type: Type.Literal('caught-up'), ...STATE_WRITE });
 
 /**
  * The sender has written the record of this epoch's primary partition to disk, with the state as of `revision`. If the
  * write failed, `diskError` is the error.
  */
-export const Recorded = Type.Object({
-  type: Type.Literal('recorded'),
-  epoch: Epoch,
-  revision: Count,
-  diskError: Nullable(Type.String()),
-});
+export const Recorded = Type.Object({ type: Type.Literal('recorded'), ...STATE_WRITE });
 
 /**
  * Ends the wait for absent nodes. The members continue from their disks, either because the sender is the last survivor
@@ -197,7 +207,7 @@ export type InstanceLists = Static<typeof InstanceLists>;
 const NotifiedOperation = OneOf('start', 'stop', 'promote', 'demote');
 
 /** The progress of a clone's notifications; see `planning/notifications.ts`. */
-const NotificationProgress = Type.Object({
+export const NotificationProgress = Type.Object({
   clone: Name,
   /** The event log entry that triggered the work. The lists are rebuilt when the trigger changes. */
   triggerSeq: Nullable(Count),
@@ -215,7 +225,7 @@ const NotificationProgress = Type.Object({
 export type NotificationProgress = Static<typeof NotificationProgress>;
 
 /** The clone settings that are passed to an instance's agent. */
-const CloneFacts = Type.Object({
+export const CloneFacts = Type.Object({
   instance: Count,
   max: Count,
   nodeMax: Count,
@@ -227,7 +237,7 @@ const CloneFacts = Type.Object({
 });
 export type CloneFacts = Static<typeof CloneFacts>;
 
-const Operation = Type.Object({
+export const Operation = Type.Object({
   operationId: Name,
   kind: OneOf('probe', 'start', 'stop', 'monitor', 'promote', 'demote', 'notify', 'migrateTo', 'migrateFrom', 'reload'),
   resource: Name,
@@ -258,10 +268,8 @@ const Operation = Type.Object({
 });
 
 /** An operation that starts without a new plan, once all operations in `after` have succeeded. */
-const FollowUp = Type.Object({ after: Type.Array(Name, { minItems: 1 }), operation: Operation });
+export const FollowUp = Type.Object({ after: Type.Array(Name, { minItems: 1 }), operation: Operation });
 export type FollowUp = Static<typeof FollowUp>;
-
-const ResourceOnNode = Type.Object({ resource: Name, node: Name });
 
 /** The DC's next actions. Ignored unless `epoch` is the current epoch and the sender is the DC. */
 export const Dispatch = Type.Object({
@@ -277,9 +285,9 @@ export const Dispatch = Type.Object({
   /** The `plannedRevision` of the state on which the plan was based. */
   revision: Count,
   cancels: Type.Array(Type.Object({ resource: Name, node: Name, operation: Name, intervalMs: Count })),
-  clearFailCounts: Type.Array(ResourceOnNode),
+  clearFailCounts: InstanceLocations,
   /** The instances whose state becomes `unknown`. */
-  reprobes: Type.Array(ResourceOnNode),
+  reprobes: InstanceLocations,
   /** The nodes that may complete their graceful shutdown now. */
   shutdowns: Type.Array(Name),
   /** The new progress of clone notifications. */
@@ -288,18 +296,21 @@ export const Dispatch = Type.Object({
 export type Dispatch = Static<typeof Dispatch>;
 export type DispatchedOperation = Dispatch['operations'][number];
 
-const ExecutionStatus = OneOf('done', 'timed-out', 'cancelled', 'not-installed', 'not-launched', 'error');
-
-/** The result of an operation. Sent by the node that ran it, or by the DC if that node never responded. */
-export const Result = Type.Object({
-  type: Type.Literal('result'),
-  operationId: Name,
-  status: ExecutionStatus,
+/** How an agent ended, and how its node runs and watches the resource. */
+const ENDING = {
+  status: OneOf('done', 'timed-out', 'cancelled', 'not-installed', 'not-launched', 'error'),
   exitCode: Count,
   exitReason: Type.String(),
   durationMs: Type.Number({ minimum: 0 }),
   detection: Nullable(Type.String()),
   implementation: Type.Optional(Type.String()),
+};
+
+/** The result of an operation. Sent by the node that ran it, or by the DC if that node never responded. */
+export const Result = Type.Object({
+  type: Type.Literal('result'),
+  operationId: Name,
+  ...ENDING,
   /** The resource and target of a live migration. The state may have dropped them since the migration began. */
   sent: Type.Optional(Type.Object({ resource: Name, target: Name })),
 });
@@ -313,13 +324,8 @@ export const Report = Type.Object({
   operation: Name,
   intervalMs: Count,
   expectedExitCode: Count,
-  status: ExecutionStatus,
-  exitCode: Count,
-  exitReason: Type.String(),
-  durationMs: Type.Number({ minimum: 0 }),
+  ...ENDING,
   trigger: OneOf('interval', 'kernel event'),
-  detection: Nullable(Type.String()),
-  implementation: Type.Optional(Type.String()),
   digest: Nullable(Type.String()),
 });
 export type Report = Static<typeof Report>;
@@ -390,7 +396,7 @@ const Settled = Type.Object({
 });
 
 /** One attribute that an agent writes, or deletes where the value is null; see `state/agent-attributes.ts`. */
-const AttributeChange = Type.Object({
+export const AttributeChange = Type.Object({
   scope: OneOf('permanent', 'transient', 'private', 'capacity', 'utilization', 'ban', 'cluster', 'ticket'),
   owner: Name,
   name: Name,

@@ -1,17 +1,17 @@
 /** Validates a replicated state that comes from outside the process: a snapshot, or the state on disk. */
+
 import { Compile, type Validator } from 'typebox/compile';
 import { invariantViolation } from '../controller/invariants.ts';
 import type { Environment } from '../controller/replica/context.ts';
-import type { ClusterState } from '../controller/state/cluster-state.ts';
+import { ClusterState } from '../controller/state/cluster-state.ts';
 import { salvageState } from '../controller/state/salvage.ts';
-import { ClusterStateSchema } from '../controller/state/state-schema.ts';
 import { withCurrentLayout } from './older-state.ts';
 
 let validator: Validator | null = null;
 
 /** Describes where `value` does not match the schema of the state. Returns `null` if it matches. */
 function schemaProblem(value: unknown): string | null {
-  validator ??= Compile(ClusterStateSchema) as unknown as Validator;
+  validator ??= Compile(ClusterState) as unknown as Validator;
   if (validator.Check(value)) return null;
   const [first] = validator.Errors(value);
   return `the state is malformed at ${first?.instancePath || 'its root'}: ${first?.message ?? 'no match'}`;

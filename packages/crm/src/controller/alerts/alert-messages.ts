@@ -1,31 +1,17 @@
 /** The group messages about incidents and alerts. */
 
 import { type Static, Type } from 'typebox';
-import { Count, Epoch, Name, Nullable, OneOf } from '../message-parts.ts';
-import type { ServiceEvent } from '../reporting/service-events.ts';
-import { RecordedGap } from '../reporting/service-events.ts';
-
-const Subject = Nullable(Name);
+import { RecordedGap, type ServiceEvent } from '../reporting/service-events.ts';
+import { Count, Epoch, Name, Nullable, OneOf } from '../schema-parts.ts';
+import { INCIDENT } from '../state/incidents.ts';
 
 /** Updates the incidents and logs their events. Ignored unless `epoch` is current and the sender is the DC. */
 export const IncidentUpdate = Type.Object({
   type: Type.Literal('incidents'),
   epoch: Epoch,
   /** New and changed incidents. */
-  incidents: Type.Array(
-    Type.Object({
-      subject: Subject,
-      lastHealthyMs: Nullable(Type.Number()),
-      notedMs: Type.Number(),
-      node: Nullable(Name),
-      causeSeq: Nullable(Count),
-      isSudden: Type.Boolean(),
-      isUncertain: Type.Boolean(),
-      isAlerted: Type.Boolean(),
-      endedMs: Nullable(Type.Number()),
-    }),
-  ),
-  ended: Type.Array(Subject),
+  incidents: Type.Array(Type.Object(INCIDENT)),
+  ended: Type.Array(INCIDENT.subject),
   /** The nodes whose failure would leave a resource with no node to run on. `null` if unknown, absent if unchanged. */
   takeoverGaps: Type.Optional(Nullable(Type.Array(RecordedGap))),
   /** The events to log, which cause the alerts. */

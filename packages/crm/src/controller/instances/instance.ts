@@ -2,9 +2,23 @@
  * The record of one resource instance on one node, and the only functions that change its state or clear it. A missing
  * record is the same as a blank one: the state is `unknown`, and Nyx has never started the resource there.
  */
+
 import { forgetFailures, judgeResult, type OperationRecord } from '@nyx/scheduler';
-import type { DispatchedOperation } from '../messages.ts';
-import { type InstanceEvent, type InstanceState, isBusy, nextState } from './instance-machine.ts';
+import Type, { type Static } from 'typebox';
+import { CloneFacts, type DispatchedOperation, Operation } from '../messages.ts';
+import {
+  Flag,
+  Nullable,
+  Num,
+  NumOrNull,
+  OneOf,
+  ReadonlyFields,
+  ReadonlyList,
+  Text,
+  TextOrNull,
+  Texts,
+} from '../schema-parts.ts';
+import { INSTANCE_STATES, type InstanceEvent, isBusy, nextState } from './instance-machine.ts';
 
 /** Identifies an instance. For a globally unique clone, `resource` includes the instance number (`web:1`). */
 export interface InstanceKey {
@@ -13,68 +27,111 @@ export interface InstanceKey {
 }
 
 /** An operation that was dispatched and has no result yet. `startedSeq` is its `operation-started` event. */
-export type OperationInFlight = DispatchedOperation & { readonly startedSeq: number };
+export const OperationInFlight = ReadonlyFields({ ...Operation.properties, startedSeq: Num });
+export type OperationInFlight = Static<typeof OperationInFlight>;
+
+/** The scheduler's `OperationRecord`. */
+const HistoryRecord = ReadonlyFields({
+  id: Text,
+  operation: Text,
+  intervalMs: Num,
+  callId: Num,
+  status: OneOf(
+    ...(['pending', 'done', 'cancelled', 'timed-out', 'not-supported', 'error', 'hard-error', 'fatal-error'] as const),
+    ...(['not-installed', 'not-connected', 'invalid'] as const),
+  ),
+  exitCode: Num,
+  expectedExitCode: Num,
+  exitReason: Type.Optional(Text),
+  lastChangeMs: Type.Optional(Num),
+  lastRunMs: Type.Optional(Num),
+  digests: Type.Optional(
+    ReadonlyFields({
+      all: Type.Optional(Text),
+      restart: Type.Optional(Text),
+      restartParameters: Type.Optional(ReadonlyList(Text)),
+      secure: Type.Optional(Text),
+      secureParameters: Type.Optional(ReadonlyList(Text)),
+    }),
+  ),
+  migrateSource: Type.Optional(Text),
+  migrateTarget: Type.Optional(Text),
+  transition: Type.Optional(ReadonlyFields({ uuid: Text, transition: Num, action: Num })),
+});
 
 /**
  * The agent and parameters that an instance was started with, or that the probe used that found it running. The instance
  * is stopped with the same ones, even if the configuration has changed: the node still has the old IP address.
  */
-export type StartParameters = Pick<
-  DispatchedOperation,
-  'agent' | 'parameters' | 'secrets' | 'meta' | 'digest' | 'clone'
-> & {
+export const StartParameters = ReadonlyFields({
+  agent: Text,
+  parameters: Texts,
+  secrets: Texts,
+  meta: Texts,
+  digest: TextOrNull,
+  clone: Nullable(CloneFacts),
   /**
    * True if nothing suggests that the instance runs: its host has rebooted, or its probe could not be launched before
    * its node shut down. It counts as possibly running only until the node is online again.
    */
-  readonly isAssumed: boolean;
+  isAssumed: Flag,
   /** Set when the resource is removed from the configuration, which then no longer says how to stop it. */
-  readonly removal: { readonly stopTimeoutMs: number | null; readonly stopsAfter: readonly string[] } | null;
-};
+  removal: Nullable(ReadonlyFields({ stopTimeoutMs: NumOrNull, stopsAfter: ReadonlyList(Text) })),
+});
+export type StartParameters = Static<typeof StartParameters>;
 
 /** The failures of one operation and interval since the last cleanup. */
-export interface InstanceFailure {
-  readonly latest: OperationRecord;
+const InstanceFailure = ReadonlyFields({
+  latest: HistoryRecord,
   /** The fail count. 0 if the failures did not count, for example because the resource was unmanaged. */
-  readonly count: number;
+  count: Num,
   /**
    * The failure was still in the history when the state became `unknown`. The scheduler then gets it separately, so that
    * an `on-fail` policy such as `block` stays in effect.
    */
-  readonly predatesProbe: boolean;
-}
+  predatesProbe: Flag,
+});
 
 /** Whether the node may restart (or promote) the instance while a peer is unreachable. See `ownership.ts`. */
-export type Ownership = 'none' | 'active' | 'released';
+const Ownership = OneOf('none', 'active', 'released');
 
 /** Why the node could not launch the instance's agent. See `launch-failures.ts`. */
-export interface LaunchFailure {
-  readonly reason: string;
+const LaunchFailure = ReadonlyFields({
+  reason: Text,
   /** The operation, if it was a probe. */
-  readonly probe: OperationInFlight | null;
-}
+  probe: Nullable(OperationInFlight),
+});
 
-export interface Instance extends InstanceKey {
-  state: InstanceState;
+export const Instance = Type.Object({
+  resource: Type.Readonly(Text),
+  node: Type.Readonly(Text),
+  state: OneOf(...INSTANCE_STATES),
   /** Set from `started` or `stopped` on, until anything happens that could promote the instance. */
-  isConfirmedUnpromoted: boolean;
+  isConfirmedUnpromoted: Flag,
   /** `null` once the instance is confirmed stopped, and if it has never run on the node. */
-  startedWith: StartParameters | null;
+  startedWith: Nullable(StartParameters),
   /** At most one operation that is not recurring, and the recurring monitors that await their first result. */
-  pending: readonly OperationInFlight[];
+  pending: ReadonlyList(OperationInFlight),
   /** The latest result of each operation since the state was last `unknown`. This is the scheduler's input. */
-  history: readonly OperationRecord[];
-  failures: readonly InstanceFailure[];
-  launchFailure: LaunchFailure | null;
+  history: ReadonlyList(HistoryRecord),
+  failures: ReadonlyList(InstanceFailure),
+  launchFailure: Nullable(LaunchFailure),
   /** While the instance is busy: what to restore if the operation never reaches its agent. */
-  beforeOperation: Pick<Instance, 'state' | 'isConfirmedUnpromoted' | 'startedWith'> | null;
-  ownership: { start: Ownership; promote: Ownership };
+  beforeOperation: Nullable(
+    ReadonlyFields({
+      state: OneOf(...INSTANCE_STATES),
+      isConfirmedUnpromoted: Flag,
+      startedWith: Nullable(StartParameters),
+    }),
+  ),
+  ownership: Type.Object({ start: Ownership, promote: Ownership }),
   /** The instance ended when its node was fenced, and the other instances of its clone have not been notified yet. */
-  needsStopNotification: boolean;
+  needsStopNotification: Flag,
   /** How the node detects a crash between monitors, and whether the OCF script or the built-in agent runs the resource. */
-  detection: string | null;
-  implementation: string | null;
-}
+  detection: TextOrNull,
+  implementation: TextOrNull,
+});
+export type Instance = Static<typeof Instance>;
 
 /** The part of the replicated state that holds the records. */
 interface WithInstances {

@@ -1,4 +1,6 @@
 /** The region of the node machine that tracks access to the disks and networks that fabric fence devices control. */
+import type { Static } from 'typebox';
+import { Num, NumOrNull, OneOf, ReadonlyFields, TextOrNull } from '../schema-parts.ts';
 
 export const ACCESS_PHASES = [
   'not-unfenced',
@@ -23,17 +25,18 @@ export type AccessEvent =
   | 'HAD_NO_ACCESS';
 
 /** Except in the phase `fabric-fenced`, this record applies only to `incarnation`. */
-export interface AccessRecord {
-  readonly phase: AccessPhase;
-  readonly incarnation: number | null;
-  readonly attempt: number;
+export const AccessRecord = ReadonlyFields({
+  phase: OneOf(...ACCESS_PHASES),
+  incarnation: NumOrNull,
+  attempt: Num,
   /** The devices' definition at the last attempt, from `accessDefinitionOf`. If it changes, the node is unfenced again. */
-  readonly definition: string | null;
+  definition: TextOrNull,
   /** The wall-clock time of the last unfencing, or null if the node has no access. */
-  readonly unfencedMs: number | null;
+  unfencedMs: NumOrNull,
   /** The agent's error message, if the last finished attempt failed. */
-  readonly failure: string | null;
-}
+  failure: TextOrNull,
+});
+export type AccessRecord = Static<typeof AccessRecord>;
 
 export const NO_ACCESS: AccessRecord = {
   phase: 'not-unfenced',

@@ -11,13 +11,11 @@ import type { ApplyContext } from './context.ts';
 type Metadata = Readonly<ClusterState['agents']>;
 
 /** Returns the entries of `read` that would change the replicated state. Sending the others would only abort a plan. */
-export function changedMetadata({ agents }: ClusterState, read: Metadata): MessageOf<'described'>['agents'] {
+export function changedMetadata({ agents }: ClusterState, read: Metadata): Metadata {
   const changed = Object.entries(read).filter(([agent, metadata]) =>
     metadata === null ? agents[agent] === undefined : JSON.stringify(metadata) !== JSON.stringify(agents[agent]),
   );
-  return Object.fromEntries(
-    changed.map(([agent, metadata]) => [agent, metadata && { ...metadata, operations: [...metadata.operations] }]),
-  );
+  return Object.fromEntries(changed);
 }
 
 export function applyDescribed({ state }: ApplyContext, described: MessageOf<'described'>): void {

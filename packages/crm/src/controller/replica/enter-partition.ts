@@ -191,7 +191,7 @@ export function becomePrimary(context: ApplyContext, members: readonly string[],
   markAlertsShared(state);
   // Pending proposals must be written again, together with the new record. After a crash, a disk without that record
   // would still count toward the previous primary partition.
-  for (const proposal of state.proposals) proposal.durableOn = [];
+  for (const proposal of state.proposals) proposal.durableOn.length = 0;
   context.consequences.push({ type: 'component-changed' });
   if (recoveries > 0) {
     // The nodes that are off now may have fabric-fenced these members earlier, and written to the shared disks since.

@@ -246,11 +246,7 @@ export class Replica {
       name,
       ...ringView,
       cameFrom: this.#historyId,
-      component: {
-        ...state.primary.component,
-        majority: { ...state.primary.component.majority },
-        members: [...state.primary.component.members],
-      },
+      component: state.primary.component,
       survivorOnDisk: state.primary.survivorOnDisk,
       revision: state.revision,
       primaryRevision: state.primary.lastRevision,

@@ -1,9 +1,8 @@
 /** The events of transitions. The DC sends the parameters of the first two in its `dispatch` message. */
-import { type Static, Type } from 'typebox';
-import { Count, Nullable } from '../message-parts.ts';
-import { event, type Names } from './template.ts';
 
-const Text = Type.String();
+import { type Static, Type } from 'typebox';
+import { Count, Nullable, Text } from '../schema-parts.ts';
+import { event, type Names } from './template.ts';
 
 /** One change of a plan. `action` is a scheduler verb in lower case, or `unfence`. A fenced node is in `to`. */
 const PlanStep = Type.Object({ action: Text, resource: Nullable(Text), from: Nullable(Text), to: Nullable(Text) });

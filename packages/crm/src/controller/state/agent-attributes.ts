@@ -4,7 +4,9 @@
  * They are replicated but not versioned: agents write them many times a minute without an operator, and they are never
  * rolled back. Operators' changes are versioned (`replica/changes.ts`).
  */
-import type { AttributeChange, MessageOf } from '../messages.ts';
+import type { Static } from 'typebox';
+import { AttributeChange, type MessageOf } from '../messages.ts';
+import { Num, ReadonlyFields, Text, TextOrNull } from '../schema-parts.ts';
 
 /**
  * The owner and lifetime of an attribute.
@@ -20,18 +22,19 @@ import type { AttributeChange, MessageOf } from '../messages.ts';
  */
 export type AttributeScope = AttributeChange['scope'];
 
-export interface AgentAttribute {
-  readonly scope: AttributeScope;
+export const AgentAttribute = ReadonlyFields({
+  scope: AttributeChange.properties.scope,
   /** A node, resource, attribute set or ticket, depending on the scope. */
-  readonly owner: string;
-  readonly name: string;
+  owner: Text,
+  name: Text,
   /** The latest value. Null if the attribute was deleted but plans still use its old value. */
-  readonly value: string | null;
+  value: TextOrNull,
   /** The value that plans use. It becomes `value` when the delay expires. */
-  readonly planned: string | null;
+  planned: TextOrNull,
   /** The dampening delay. It lets one plan see the new values of all nodes that observe the same event. */
-  readonly delayMs: number;
-}
+  delayMs: Num,
+});
+export type AgentAttribute = Static<typeof AgentAttribute>;
 
 export type AttributeTable = readonly AgentAttribute[];
 

@@ -5,17 +5,17 @@
  * each joining node and written often, so each document is stored as a difference from its successor, and their total
  * size is limited.
  */
-import type { ConfigurationRevision } from '../../contract/configuration-history.ts';
+import type { Static } from 'typebox';
+import { Num, ReadonlyFields, Text } from '../schema-parts.ts';
 
 /** When, why and by whom a document was applied. */
-export type DocumentRevision = Readonly<ConfigurationRevision>;
+const REVISION = { version: Num, at: Text, by: Text, reason: Text, origin: Text };
+export const DocumentRevision = ReadonlyFields(REVISION);
+export type DocumentRevision = Static<typeof DocumentRevision>;
 
 /** An earlier document: the first `start` and the last `end` characters of its successor, with `text` between them. */
-export interface EarlierRevision extends DocumentRevision {
-  readonly start: number;
-  readonly end: number;
-  readonly text: string;
-}
+export const EarlierRevision = ReadonlyFields({ ...REVISION, start: Num, end: Num, text: Text });
+export type EarlierRevision = Static<typeof EarlierRevision>;
 
 /** The part of the state that holds the documents. */
 interface Documents {

@@ -1,53 +1,59 @@
 /** The replicated record of a fencing operation. A node is the target of at most one. `replica/fencing.ts` changes it. */
-import { type FencingPhase, type FencingPhaseEvent, PENDING_PHASES } from '../nodes/fencing-region.ts';
+
+import Type, { type Static } from 'typebox';
+import { FENCING_PHASES, type FencingPhase, type FencingPhaseEvent, PENDING_PHASES } from '../nodes/fencing-region.ts';
 import { isMember, type NodeCondition, nextFencingPhase } from '../nodes/node-machine.ts';
-import type { Phrase } from '../reporting/phrases.ts';
+import { Phrase } from '../reporting/phrases.ts';
+import { Flag, Nullable, Num, NumOrNull, OneOf, ReadonlyFields, Text, TextOrNull } from '../schema-parts.ts';
 
 /** An order that may have reached the fence device, whose outcome is unknown. It can still switch the target's power. */
-export interface UnsettledOrder {
-  readonly action: 'off' | 'on';
-  readonly device: string | null;
+export const UnsettledOrder = ReadonlyFields({
+  action: OneOf('off', 'on'),
+  device: TextOrNull,
   /** False if the agent may still be running, and so may not even have sent the order yet. */
-  readonly hasAgentEnded: boolean;
+  hasAgentEnded: Flag,
   /** The state's revision at which the order became unsettled. It identifies the order. */
-  readonly revision: number;
-}
+  revision: Num,
+});
+export type UnsettledOrder = Static<typeof UnsettledOrder>;
 
-export interface FencingOperation {
+export const FencingOperation = Type.Object({
   /** The state's revision at which the operation began. It distinguishes successive operations on one target. */
-  readonly id: number;
+  id: Type.Readonly(Num),
   /** Rises with each step, including a step that was refused. The DC's state machine follows it. */
-  steps: number;
-  readonly target: string;
-  incarnation: number | null;
+  steps: Num,
+  target: Type.Readonly(Text),
+  incarnation: NumOrNull,
   /** Only {@link sendFencingEvent} changes it. */
-  readonly phase: FencingPhase;
-  attempt: number;
-  device: string | null;
-  agent: string | null;
-  action: string;
+  phase: Type.Readonly(OneOf(...FENCING_PHASES)),
+  attempt: Num,
+  device: TextOrNull,
+  agent: TextOrNull,
+  action: Text,
   /** False if the current attempt uses fabric fencing, which leaves the target running. */
-  switchesPower: boolean;
+  switchesPower: Flag,
   /** The node that runs the agent. */
-  by: string | null;
-  reason: Phrase;
-  readonly causeSeq: number | null;
+  by: TextOrNull,
+  reason: Phrase,
+  causeSeq: Type.Readonly(NumOrNull),
   /** When the operation began, by the DC's wall clock. */
-  readonly sinceMs: number;
-  delayMs: number;
-  lastError: Phrase | null;
-  startedSeq: number | null;
+  sinceMs: Type.Readonly(Num),
+  delayMs: Num,
+  lastError: Nullable(Phrase),
+  startedSeq: NumOrNull,
   /** How long the device took to respond when it last responded too late for this node's turn. Otherwise 0. */
-  lateResponseMs: number;
-  unsettled: UnsettledOrder | null;
-}
+  lateResponseMs: Num,
+  unsettled: Nullable(UnsettledOrder),
+});
+export type FencingOperation = Static<typeof FencingOperation>;
 
-export interface RequestedFencing {
-  readonly seq: number;
-  readonly reason: Phrase;
+export const RequestedFencing = ReadonlyFields({
+  seq: Num,
+  reason: Phrase,
   /** This is a failover test: the node is powered on again once other nodes may take over. */
-  readonly isFailoverTest: boolean;
-}
+  isFailoverTest: Flag,
+});
+export type RequestedFencing = Static<typeof RequestedFencing>;
 
 /** The part of the replicated state that these functions use. */
 interface FencingState {

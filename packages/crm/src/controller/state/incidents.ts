@@ -4,42 +4,51 @@
  * It is replicated, so that a new DC continues where the previous one stopped and does not repeat an alert.
  */
 
+import type { Static } from 'typebox';
+import { Count, Flag, Name, Nullable, Num, NumOrNull, ReadonlyFields, Text } from '../schema-parts.ts';
+
 /** The subject of an incident: the id of a top-level resource, or `null` for failover readiness. */
 export type Subject = string | null;
 
 /** An incident: a service that should run does not, or no node could take over. */
-export interface ServiceIncident {
-  readonly subject: Subject;
+export const INCIDENT = {
+  subject: Nullable(Name),
   /**
    * When the subject was last known to be healthy, by the wall clock of the node that recorded the incident. `null` if
    * unknown.
    */
-  readonly lastHealthyMs: number | null;
+  lastHealthyMs: NumOrNull,
   /** When the incident was recorded, by the same clock. */
-  readonly notedMs: number;
+  notedMs: Num,
   /** Where the service ran. */
-  readonly node: string | null;
+  node: Nullable(Name),
   /** The event log entry of the cause. */
-  readonly causeSeq: number | null;
+  causeSeq: Nullable(Count),
   /** The incident was unplanned: no operator requested it. */
-  readonly isSudden: boolean;
+  isSudden: Flag,
   /** The only evidence is that the service's node is unreachable. The service may still be running there. */
-  readonly isUncertain: boolean;
-  readonly isAlerted: boolean;
-  /** The alert was sent outside the primary partition, so other members may not know of it. */
-  readonly isAlertedOutsidePrimary: boolean;
+  isUncertain: Flag,
+  isAlerted: Flag,
   /** When the incident ended, or `null` while it lasts. */
-  readonly endedMs: number | null;
-}
+  endedMs: NumOrNull,
+};
+
+export const ServiceIncident = ReadonlyFields({
+  ...INCIDENT,
+  /** The alert was sent outside the primary partition, so other members may not know of it. */
+  isAlertedOutsidePrimary: Flag,
+});
+export type ServiceIncident = Static<typeof ServiceIncident>;
 
 /** An event log entry for which an alert still has to be delivered. */
-export interface PendingAlert {
+export const PendingAlert = ReadonlyFields({
   /** The id of the alert in the configuration. */
-  readonly alert: string;
-  readonly seq: number;
+  alert: Text,
+  seq: Num,
   /** When the entry was written, by its writer's wall clock. */
-  readonly atMs: number;
-}
+  atMs: Num,
+});
+export type PendingAlert = Static<typeof PendingAlert>;
 
 /** The maximum number of pending messages for each alert. Beyond it, the oldest are dropped. */
 export const PENDING_ALERTS_MAX = 100;

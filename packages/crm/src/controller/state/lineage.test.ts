@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { emptyState, type LineageEntry, type Proposal } from './cluster-state.ts';
+import type { LineageEntry } from '../messages.ts';
+import { emptyState, type Proposal } from './cluster-state.ts';
 import { commitVersion, compareLineage, missingVersions } from './lineage.ts';
 
 const entries = (names: string): LineageEntry[] =>

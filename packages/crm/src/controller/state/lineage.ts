@@ -1,8 +1,8 @@
 /**
  * The lineage of the configuration: what a version's digest covers, and how two lineages relate.
  */
-import type { ClusterState, ConfigurationVersion, LineageEntry, Proposal } from './cluster-state.ts';
-import { LINEAGE_MAX } from './cluster-state.ts';
+import type { LineageEntry } from '../messages.ts';
+import { type ClusterState, type ConfigurationVersion, LINEAGE_MAX, type Proposal } from './cluster-state.ts';
 import { replaceDocument } from './document-revisions.ts';
 
 /** A collision-resistant digest of a text. The shell supplies SHA-256 in hexadecimal. */

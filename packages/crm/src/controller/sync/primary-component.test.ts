@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it, test } from 'vitest';
-import type { Summary } from '../messages.ts';
-import type { ComponentRecord } from '../state/cluster-state.ts';
+import type { ComponentRecord, Summary } from '../messages.ts';
 import { agree, forceAgreement, nextComponent } from './primary-component.ts';
 
 const NODES = ['alpha', 'beta', 'gamma'].map((name, index) => ({ name, id: index + 1, votes: 1 }));

@@ -10,10 +10,10 @@
  *
  * The agreement is a pure function of the summaries, so all members reach the same result without further messages.
  */
+
 import type { ClusterConfiguration } from '../../configuration/index.ts';
-import type { Summary } from '../messages.ts';
+import type { ComponentRecord, Summary } from '../messages.ts';
 import { type Phrase, phrase, phraseText, renderPhrase } from '../reporting/phrases.ts';
-import type { ComponentRecord } from '../state/cluster-state.ts';
 import { compareLineage, missingVersions } from '../state/lineage.ts';
 
 /**
