@@ -3,6 +3,6 @@ caught-by: --cluster --seeds 2 --from 5
 edits:
   - file: packages/crm/src/controller/submissions.ts
     find: |
-      if (answer === 'now') effects.replies.push({ commandId, acceptance });
+      decision.answer === 'now'
     replace: |
-      if (answer !== null) effects.replies.push({ commandId, acceptance });
+      decision.answer === 'now' || 'acceptance' in answer

@@ -3,9 +3,9 @@ caught-by: --script packages/simulator/test/clusters/no-status-from-stale-disk.t
 edits:
   - file: packages/crm/src/controller/status/resource-status.ts
     find: |
-      !isCurrent || node === undefined || !isOnline(node)
+      !isCurrent || !isNodeOnline(state, name)
     replace: |
-      node === undefined
+      !state.nodes.some((node) => node.name === name)
   - file: packages/crm/src/controller/status/resource-status.ts
     find: |
       if (!isCurrent) return 'unknown';

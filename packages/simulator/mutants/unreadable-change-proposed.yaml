@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/new-value-during-upgrade.tx
 edits:
   - file: packages/crm/src/controller/replica/changes.ts
     find: |
-      if (tooNew) return tooNew;
+      featureLevelRefusal(state, reading.featureLevel) ?? nodeIdRefusal
     replace: |
-      void tooNew;
+      nodeIdRefusal

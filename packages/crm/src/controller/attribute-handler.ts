@@ -2,8 +2,9 @@
  * Handles attributes on this member. It multicasts the writes of local agents, restores this node's attributes after a
  * partition, and on the DC ends the delay of dampened attributes.
  */
-import type { Effects, InputBody } from './effects.ts';
-import type { Consequence, Refusal } from './replica/context.ts';
+
+import type { Effects, InputOf } from './effects.ts';
+import type { ConsequenceOf, Refusal } from './replica/context.ts';
 import type { Replica } from './replica/replica.ts';
 import { type AttributeTable, changesToRestore, isDampened, withChange } from './state/agent-attributes.ts';
 import { refusalByLimits } from './state/attribute-limits.ts';
@@ -32,7 +33,7 @@ export class AttributeHandler {
    * Multicasts an agent's write. The member need not be caught up: a restarted manager first waits for old agents,
    * which may be writing attributes.
    */
-  write(input: Extract<InputBody, { type: 'write-attributes' }>, replica: Replica, effects: Effects): void {
+  write(input: InputOf<'write-attributes'>, replica: Replica, effects: Effects): void {
     const { writeId, changes } = input;
     const refusal = replica.inSync ? refusalByLimits(replica.state.agentAttributes, changes) : NOT_IN_SYNC;
     if (refusal) effects.attributesWritten.push({ writeId, refusal });
@@ -40,11 +41,7 @@ export class AttributeHandler {
   }
 
   /** Handles a write that was applied to this replica, and acknowledges it if it came from a local agent. */
-  take(
-    { writeId, node, changes }: Extract<Consequence, { type: 'attributes-written' }>,
-    replica: Replica,
-    effects: Effects,
-  ): void {
+  take({ writeId, node, changes }: ConsequenceOf<'attributes-written'>, replica: Replica, effects: Effects): void {
     const { state } = replica;
     // A write that follows a newly adopted state is newer than this node's own values.
     this.#table = this.#state === state ? state.agentAttributes : changes.reduce(withChange, this.#table);
@@ -72,16 +69,14 @@ export class AttributeHandler {
     if (changes.length > 0) effects.send.push({ type: 'attributes', writeId: null, changes });
   }
 
-  /** Returns false if the timer belongs to another component. */
-  takeTimer(id: string, replica: Replica, effects: Effects): boolean {
-    if (!id.startsWith(TIMER)) return false;
+  takeTimer(id: string, replica: Replica, effects: Effects): void {
+    if (!id.startsWith(TIMER)) return;
     const name = id.slice(TIMER.length);
     this.#delayed.delete(name);
     const { epoch, inSync, state } = replica;
-    if (!inSync || state.dc !== this.#self) return true;
+    if (!inSync || state.dc !== this.#self) return;
     if (state.agentAttributes.some((attribute) => attribute.name === name && isDampened(attribute))) {
       effects.send.push({ type: 'dampened', epoch, name });
     }
-    return true;
   }
 }

@@ -4,12 +4,12 @@
  * Only the primary partition writes. So a disk never contains changes that a minority made alone, and its record of the
  * last primary partition is accurate.
  */
-import type { Effects, InputBody } from './effects.ts';
+import type { Effects, InputOf } from './effects.ts';
 import type { Snapshot } from './messages.ts';
-import type { Consequence } from './replica/context.ts';
+import type { ConsequenceOf } from './replica/context.ts';
 import type { Replica } from './replica/replica.ts';
 import type { Phrase } from './reporting/phrases.ts';
-import type { ClusterState } from './state/cluster-state.ts';
+import { type ClusterState, versionOf } from './state/cluster-state.ts';
 import { entriesAfter } from './state/journal.ts';
 
 const WRITE_TIMER = 'disk/write';
@@ -24,10 +24,7 @@ const LIGHT_WRITE_DELAY_MS = 60_000;
 /** How long the source delays a snapshot for a joining member while its own write is pending. */
 const SNAPSHOT_TIMEOUT_MS = 10_000;
 
-type DiskConsequence = Extract<
-  Consequence,
-  { type: 'write' | 'snapshot' | 'diverged' | 'component-changed' | 'configuration-changed' }
->;
+type DiskConsequence = ConsequenceOf<'write' | 'snapshot' | 'diverged' | 'component-changed' | 'configuration-changed'>;
 
 /** The reason for a write, which determines what happens when it finishes. */
 type Purpose =
@@ -80,7 +77,7 @@ export class DiskHandler {
       }
       case 'diverged': {
         const { state, versions } = consequence;
-        const file = `${state.committed.version?.sequence ?? 0}-${(state.committed.version?.digest ?? '').slice(0, 12)}.yaml`;
+        const file = `${versionOf(state)}-${(state.committed.version?.digest ?? '').slice(0, 12)}.yaml`;
         effects.writes.push({
           type: 'diverged',
           file,
@@ -94,11 +91,7 @@ export class DiskHandler {
   }
 
   /** Writes and acknowledges a proposal whose secrets are readable on this node, and refuses any other. */
-  takeSecretCheck(
-    { commandId, unreadable }: Extract<InputBody, { type: 'secrets-checked' }>,
-    replica: Replica,
-    effects: Effects,
-  ): void {
+  takeSecretCheck({ commandId, unreadable }: InputOf<'secrets-checked'>, replica: Replica, effects: Effects): void {
     if (unreadable === null) this.#write(replica, effects, { type: 'command', commandId });
     else effects.send.push({ type: 'secret-unreadable', commandId, ...unreadable });
   }
@@ -148,29 +141,16 @@ export class DiskHandler {
     effects.timers.push({ type: 'arm', id: WRITE_TIMER, delayMs });
   }
 
-  /** Returns false if the timer belongs to another component. */
-  takeTimer(id: string, replica: Replica, effects: Effects): boolean {
+  takeTimer(id: string, replica: Replica, effects: Effects): void {
     if (id === WRITE_TIMER) {
       this.#pending = null;
       this.#write(replica, effects, null);
-      return true;
     }
-    if (id === COMPONENT_TIMER) {
-      this.#record(replica, effects, true);
-      return true;
-    }
-    if (id !== SNAPSHOT_TIMER) return false;
+    if (id === COMPONENT_TIMER) this.#record(replica, effects, true);
+    if (id !== SNAPSHOT_TIMER) return;
     for (const [token, purpose] of this.#purposes) {
       if (purpose.type === 'snapshot') this.takeWritten(token, 'the write timed out', replica, effects);
     }
-    return true;
-  }
-
-  /** Records the result of a write. Returns true if the error has changed. */
-  note(diskError: string | null): boolean {
-    const hasChanged = diskError !== this.diskError;
-    this.diskError = diskError;
-    return hasChanged;
   }
 
   /** Handles a finished or failed write. Returns the revision to report as caught up, or `null` for other writes. */

@@ -21,19 +21,6 @@ export interface DryRunBasis extends Pick<ApplyContext, 'partitionRole' | 'membe
   readonly quorate: boolean;
 }
 
-/** Omits the event log, which is the largest part of the state and is not needed for a dry run. */
-export const dryRunBasisOf = (
-  { state, partitionRole, members, sender, writer }: ApplyContext,
-  quorate: boolean,
-): DryRunBasis => ({
-  state: { ...state, journal: [] },
-  partitionRole,
-  members,
-  sender,
-  epochMs: writer.epochMs,
-  quorate,
-});
-
 type DryRunResult =
   | { readonly refusal: Refusal; readonly consequences: null }
   | { readonly refusal: null; readonly consequences: Consequences };

@@ -16,8 +16,9 @@ import type { DeviceTest } from '../contract/equipment.ts';
 import type { JournalEntry } from '../contract/journal.ts';
 import type { AgentRecommendations, KernelAnswer, LocalNetworkFailure, ReplicatedCopy } from '../ports.ts';
 import type { OperationInFlight } from './instances/instance.ts';
-import type { AttributeChange, MessageBody } from './messages.ts';
-import type { Refusal } from './replica/context.ts';
+import type { TimerEffect } from './machine.ts';
+import type { AttributeChange, MessageBody, MessageOf } from './messages.ts';
+import type { ConsequenceOf, Refusal } from './replica/context.ts';
 import type { StoredEntry } from './reporting/catalog.ts';
 
 /** One event for the core. `nowMs` is monotonic time; `epochMs` is wall-clock time. */
@@ -55,16 +56,7 @@ export type InputBody =
       readonly requester: Requester;
     }
   | ({ readonly type: 'operation-ended'; readonly operationId: string; readonly detection: string | null } & Ending)
-  | ({
-      readonly type: 'recurring-report';
-      readonly operationId: string;
-      readonly resource: string;
-      readonly operation: string;
-      readonly intervalMs: number;
-      readonly expectedExitCode: number;
-      readonly trigger: 'interval' | 'kernel event';
-      readonly detection: string | null;
-    } & Ending)
+  | (Ending & { readonly type: 'recurring-report' } & Omit<MessageOf<'report'>, 'type' | 'digest' | keyof Ending>)
   | {
       readonly type: 'fence-ended';
       readonly run: number;
@@ -92,13 +84,7 @@ export type InputBody =
       readonly offBy: string | null;
       readonly aliveMsAgo: number | null;
     }
-  | {
-      readonly type: 'device-checked';
-      readonly device: string;
-      readonly working: boolean;
-      readonly reason: string;
-      readonly durationMs: number;
-    }
+  | MessageOf<'device-checked'>
   | ({ readonly type: 'device-tested' } & DeviceTest)
   /**
    * `off`: all devices of the level report the host as off. `on`: all replied, and at least one reports it as on.
@@ -141,6 +127,8 @@ export type InputBody =
    */
   | { readonly type: 'write-attributes'; readonly writeId: string; readonly changes: readonly AttributeChange[] };
 
+export type InputOf<Type extends InputBody['type']> = Extract<InputBody, { readonly type: Type }>;
+
 export interface Ending {
   readonly status: OperationStatus;
   readonly exitCode: number;
@@ -157,22 +145,13 @@ export type Write =
   /** Saves a diverged history, both its state and its document, in the directory for diverged histories. */
   | { readonly type: 'diverged'; readonly file: string; readonly text: string; readonly document: string };
 
-export type TimerEffect =
-  | { readonly type: 'arm'; readonly id: string; readonly delayMs: number }
-  | { readonly type: 'cancel'; readonly id: string };
-
 /** Work for the resource agents of this node. */
 export type ResourceAgentWork =
   | { readonly type: 'execute'; readonly operation: OperationInFlight }
   | { readonly type: 'schedule'; readonly operation: OperationInFlight }
   /** Cancels the operation. Its result is reported as usual, with the status `cancelled`. */
   | { readonly type: 'cancel'; readonly operationId: string }
-  | {
-      readonly type: 'cancel-recurring';
-      readonly resource: string;
-      readonly operation: string;
-      readonly intervalMs: number;
-    }
+  | Omit<ConsequenceOf<'cancel-recurring'>, 'node'>
   /** Cancels all recurring operations, because every resource on this node will be probed again. */
   | { readonly type: 'cancel-all-recurring' }
   /** Finds out whether the operation would reach its agent now, without running it. Answered by `launch-checked`. */
@@ -203,14 +182,7 @@ export type AgentWork =
     }
   /** Cancels the run if it is still in progress. It is then reported as failed. */
   | { readonly type: 'cancel-fence'; readonly run: number }
-  | {
-      readonly type: 'check-device';
-      readonly device: string;
-      readonly agent: string;
-      readonly parameters: Readonly<Record<string, string>>;
-      readonly secrets: Readonly<Record<string, string>>;
-      readonly timeoutMs: number;
-    }
+  | ({ readonly type: 'check-device' } & Pick<DeviceUse, 'device' | 'agent' | 'parameters' | 'secrets' | 'timeoutMs'>)
   /**
    * Queries the target's power status. Answered by `power-known` as soon as all devices of one level report *off*, or
    * when all queries have ended.

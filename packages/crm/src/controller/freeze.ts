@@ -6,19 +6,18 @@
  * replicated, because it must work when replication does not.
  */
 
-import type { ClusterConfiguration } from '../configuration/index.ts';
 import type { ClusterCommand } from '../contract/commands.ts';
 import type { Warning } from '../contract/status-view.ts';
+import type { Partition } from './authority/authority.ts';
 import type { AgentWork, Effects } from './effects.ts';
 import type { Envelope } from './messages.ts';
 import { isLeaving } from './nodes/node-machine.ts';
 import type { Replica } from './replica/replica.ts';
 import { renderEvent } from './reporting/catalog.ts';
-import { type ClusterState, findNode } from './state/cluster-state.ts';
+import { findNode } from './state/cluster-state.ts';
 import { isFencingRequested } from './state/fencing-operation.ts';
 import { ticketModels } from './state/tickets.ts';
 import { warning } from './status/warning.ts';
-import type { PartitionRole } from './sync/primary-component.ts';
 
 const DIGEST_TIMER = 'freeze/digest';
 /** Long enough to keep the cost of the digest out of a failover, and to cover a burst of messages with one comparison. */
@@ -31,12 +30,7 @@ const RESTART_DELAY_MS = 500;
 const isAllowed = (command: ClusterCommand): boolean =>
   command.type === 'leave' ? command.stopServices : ['announce-restart', 'fence', 'recover'].includes(command.type);
 
-interface FrozenView {
-  readonly state: ClusterState;
-  readonly configuration: ClusterConfiguration | null;
-  readonly partitionRole: PartitionRole;
-  readonly quorate: boolean;
-}
+type FrozenView = Partition & { readonly quorate: boolean };
 
 /**
  * Whether an action of this kind may run on `node` in a frozen cluster. A resource is stopped only if another node or
@@ -106,14 +100,12 @@ export class Freeze {
     return true;
   }
 
-  /** Takes a timer. Returns false if the timer belongs to another part. */
-  takeTimer(id: string, isDc: boolean, effects: Effects): boolean {
+  takeTimer(id: string, isDc: boolean, effects: Effects): void {
     const { integrity, state, epoch } = this.#replica;
     if (id === RESTART_TIMER) effects.restart = 'an operator asked to resynchronize the cluster state';
-    if (id !== DIGEST_TIMER) return id === RESTART_TIMER;
+    if (id !== DIGEST_TIMER) return;
     if (this.#wantsDigest(isDc)) effects.send.push(integrity.digestMessage(state, epoch));
     this.#isDigestDue = false;
-    return true;
   }
 
   #wantsDigest(isDc: boolean): boolean {

@@ -4,10 +4,11 @@
  *
  * They run hundreds of times during a takeover, so each must be cheap: no scheduling, parsing or pass over the journal.
  */
+
 import { changesResource } from '@nyx/scheduler';
 import { isBusy } from './instances/instance-machine.ts';
 import { isOnline } from './nodes/node-machine.ts';
-import { type ClusterState, findNode } from './state/cluster-state.ts';
+import { type ClusterState, isNodeOnline } from './state/cluster-state.ts';
 
 const areUnique = (values: readonly unknown[]): boolean => new Set(values).size === values.length;
 
@@ -15,7 +16,7 @@ const areUnique = (values: readonly unknown[]): boolean => new Set(values).size 
 const INVARIANTS: Readonly<Record<string, (state: ClusterState) => boolean>> = {
   'each node has one record': ({ nodes }) => areUnique(nodes.map(({ name }) => name)),
   'exactly the online nodes have a rank': ({ nodes }) => nodes.every((node) => isOnline(node) === node.memberSince > 0),
-  'the DC is online': (state) => state.dc === null || isOnline(findNode(state, state.dc)),
+  'the DC is online': (state) => state.dc === null || isNodeOnline(state, state.dc),
   'an instance is busy exactly while an operation that changes it is in flight': ({ instances }) =>
     instances.every(
       ({ state, pending }) => isBusy(state) === pending.some(({ operation }) => changesResource(operation)),

@@ -4,7 +4,7 @@
  * The DC cannot simply retry the operation: to retry a start, it would have to stop the resource on the node that has
  * taken over.
  */
-import type { Effects, InputBody } from './effects.ts';
+import type { Effects, InputOf } from './effects.ts';
 import { findInstance, type OperationInFlight } from './instances/instance.ts';
 import { isLaunchFailure } from './instances/launch-failures.ts';
 import { launchFailures } from './instances/queries.ts';
@@ -36,9 +36,8 @@ export class LaunchRetries {
     effects.timers.push({ type: 'arm', id: TIMER, delayMs: CHECK_EVERY_MS });
   }
 
-  /** Returns false if the timer belongs to another component. */
-  takeTimer(id: string, replica: Replica, effects: Effects): boolean {
-    if (id !== TIMER) return false;
+  takeTimer(id: string, replica: Replica, effects: Effects): void {
+    if (id !== TIMER) return;
     for (const { resource, node } of launchFailures(replica.state)) {
       const operation = this.#latest.get(resource);
       if (node !== this.#self || operation === undefined || this.#checking.has(resource)) continue;
@@ -47,14 +46,9 @@ export class LaunchRetries {
     }
     this.#isArmed = false;
     this.follow(replica, effects);
-    return true;
   }
 
-  takeCheck(
-    { resource, status }: Extract<InputBody, { type: 'launch-checked' }>,
-    replica: Replica,
-    effects: Effects,
-  ): void {
+  takeCheck({ resource, status }: InputOf<'launch-checked'>, replica: Replica, effects: Effects): void {
     this.#checking.delete(resource);
     const instance = findInstance(replica.state, resource, this.#self);
     const kind = this.#latest.get(resource)?.kind;

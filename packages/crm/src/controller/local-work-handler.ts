@@ -5,10 +5,16 @@
 
 import { assertNever } from '@nyx/foundation';
 import type { LinkView } from '@nyx/membership/client';
-import type { ClusterConfiguration, FenceDevice } from '../configuration/index.ts';
-import { placedPrimitives, splitSecrets, unfencingDevices, useOf } from '../configuration/index.ts';
+import {
+  type ClusterConfiguration,
+  type FenceDevice,
+  placedPrimitives,
+  splitSecrets,
+  unfencingDevices,
+  useOf,
+} from '../configuration/index.ts';
 import { AttributeHandler } from './attribute-handler.ts';
-import type { Effects, InputBody } from './effects.ts';
+import type { Effects, Input, InputOf } from './effects.ts';
 import { FenceAgentRuns } from './fencing/agent-runs.ts';
 import { HolderWatch } from './fencing/holder-watch.ts';
 import { PowerCheckHandler } from './fencing/power-check-handler.ts';
@@ -18,25 +24,22 @@ import type { Observed, Result, Unfencing } from './messages.ts';
 import { isLeaving, isOnline } from './nodes/node-machine.ts';
 import type { Controller } from './planning/controller.ts';
 import { changedMetadata } from './replica/agent-metadata.ts';
-import type { Consequence } from './replica/context.ts';
+import type { Consequence, ConsequenceOf } from './replica/context.ts';
 import type { Replica } from './replica/replica.ts';
 import { type ClusterState, findNode } from './state/cluster-state.ts';
 
-type LocalReport = Extract<
-  InputBody,
-  {
-    type:
-      | 'operation-ended'
-      | 'recurring-report'
-      | 'fence-ended'
-      | 'device-checked'
-      | 'device-tested'
-      | 'power-checked'
-      | 'described'
-      | 'launch-checked'
-      | 'write-attributes';
-  }
->;
+type LocalReport = Input &
+  InputOf<
+    | 'operation-ended'
+    | 'recurring-report'
+    | 'fence-ended'
+    | 'device-checked'
+    | 'device-tested'
+    | 'power-checked'
+    | 'described'
+    | 'launch-checked'
+    | 'write-attributes'
+  >;
 
 const CHECK_TIMER = 'local/check-devices';
 /** The first device check runs under startup load. The second one measures how long a check normally takes. */
@@ -49,7 +52,7 @@ const LEAVE_TIMER = 'local/leave';
  */
 const LEAVE_GRACE_MS = 10_000;
 
-type UnfencingOrder = Extract<Consequence, { type: 'unfence' }>;
+type UnfencingOrder = ConsequenceOf<'unfence'>;
 
 interface BegunUnfencing extends Pick<Unfencing, 'incarnation' | 'attempt' | 'definition'> {
   readonly run: number;
@@ -60,7 +63,7 @@ export class LocalWorkHandler {
   readonly #self: string;
   readonly #described = new Set<string>();
   #checkedDevices = '';
-  readonly #fenceAgents: FenceAgentRuns;
+  readonly fenceAgents: FenceAgentRuns;
   #fencingCount = 0;
   /** The live migrations that this node is sending, by operation id. */
   readonly #sending = new Map<string, NonNullable<Result['sent']>>();
@@ -79,14 +82,15 @@ export class LocalWorkHandler {
     this.#attributes = new AttributeHandler(self);
     this.#launchRetries = new LaunchRetries(self);
     this.#powerChecks = new PowerCheckHandler(self);
-    this.#fenceAgents = new FenceAgentRuns(self, this.#powerChecks);
+    this.fenceAgents = new FenceAgentRuns(self, this.#powerChecks);
   }
 
   /** Carries out this node's part of a consequence of an applied message. */
   take(consequence: Consequence, replica: Replica, nowMs: number, effects: Effects): void {
+    if (consequence.type === 'attributes-written') return this.#attributes.take(consequence, replica, effects);
+    if (!('node' in consequence) || this.#self !== consequence.node) return;
     switch (consequence.type) {
       case 'execute': {
-        if (consequence.node !== this.#self) return;
         const { operation } = consequence;
         if (operation.kind === 'migrateTo' && operation.migration !== null)
           this.#sending.set(operation.operationId, {
@@ -99,45 +103,30 @@ export class LocalWorkHandler {
         return;
       }
       case 'cancel-recurring': {
-        if (consequence.node !== this.#self) return;
         const { resource, operation, intervalMs } = consequence;
         effects.agents.push({ type: 'cancel-recurring', resource, operation, intervalMs });
         return;
       }
       case 'fence':
-        if (consequence.node === this.#self)
-          this.#fenceAgents.start(++this.#fencingCount, consequence.order, replica, nowMs, effects);
-        return;
+        return this.fenceAgents.start(++this.#fencingCount, consequence.order, replica, nowMs, effects);
       case 'unfence':
-        if (consequence.node === this.#self) this.#unfence(consequence, replica, effects);
-        return;
+        return this.#unfence(consequence, replica, effects);
       case 'fenced':
-        if (consequence.node !== this.#self || consequence.incarnation === null) return;
+        if (consequence.incarnation === null) return;
         effects.fenced.push({ id: consequence.id, incarnation: consequence.incarnation });
         return;
       case 'reported-off': {
         const { node: target, device } = consequence;
-        if (target !== this.#self) return;
         effects.send.push({ type: 'power-checked', epoch: replica.epoch, device, target, powerStatus: 'runs' });
         return;
       }
       case 'leave-begun':
-        if (consequence.node !== this.#self) return;
         effects.timers.push({ type: 'arm', id: LEAVE_TIMER, delayMs: LEAVE_GRACE_MS });
         return;
       case 'shut-down':
-        if (consequence.node === this.#self) effects.leave = true;
-        return;
-      case 'attributes-written':
-        return this.#attributes.take(consequence, replica, effects);
-      default:
+        effects.leave = true;
         return;
     }
-  }
-
-  /** A peer responds to heartbeats again. */
-  noteHeard(peer: string, effects: Effects): void {
-    this.#fenceAgents.noteHeard(peer, effects);
   }
 
   /**
@@ -160,7 +149,7 @@ export class LocalWorkHandler {
   }
 
   /** Reports a local event, such as an agent's result, to the other members. */
-  report(input: LocalReport, replica: Replica, controller: Controller, nowMs: number, effects: Effects): void {
+  report(input: LocalReport, replica: Replica, controller: Controller, effects: Effects): void {
     switch (input.type) {
       case 'operation-ended': {
         const { type: _, ...result } = input;
@@ -172,13 +161,16 @@ export class LocalWorkHandler {
         return;
       }
       case 'recurring-report': {
-        const { type: _, ...report } = input;
+        const { type: _, nowMs: _now, epochMs: _epoch, ...report } = input;
         const digest = this.#digestOf(replica, input.operationId, input.resource);
-        effects.send.push({ type: 'report', ...withoutTime(report), digest });
+        effects.send.push({ type: 'report', ...report, digest });
         return;
       }
-      case 'fence-ended':
-        return this.#reportFencing(input, replica, controller, nowMs, effects);
+      case 'fence-ended': {
+        if (input.run === this.#unfencing?.run) return this.#reportUnfencing(input, this.#unfencing, replica, effects);
+        const sinceMs = controller.fencing.sinceMs(input.target);
+        return this.fenceAgents.report(input, replica, sinceMs === null ? null : input.nowMs - sinceMs, effects);
+      }
       case 'write-attributes':
         return this.#attributes.write(input, replica, effects);
       case 'device-checked': {
@@ -216,20 +208,8 @@ export class LocalWorkHandler {
     return record?.digests ? JSON.stringify(record.digests) : null;
   }
 
-  #reportFencing(
-    input: Extract<InputBody, { type: 'fence-ended' }>,
-    replica: Replica,
-    controller: Controller,
-    nowMs: number,
-    effects: Effects,
-  ): void {
-    if (input.run === this.#unfencing?.run) return this.#reportUnfencing(input, this.#unfencing, replica, effects);
-    const sinceMs = controller.fencingSinceMs(input.target);
-    this.#fenceAgents.report(input, replica, sinceMs === null ? null : nowMs - sinceMs, effects);
-  }
-
   #reportUnfencing(
-    { succeeded, reason, durationMs }: Extract<InputBody, { type: 'fence-ended' }>,
+    { succeeded, reason, durationMs }: InputOf<'fence-ended'>,
     { run: _, ...unfencing }: BegunUnfencing,
     replica: Replica,
     effects: Effects,
@@ -251,7 +231,7 @@ export class LocalWorkHandler {
     this.#attributes.follow(replica, effects);
     if (!configuration || !replica.inSync) return;
     this.#launchRetries.follow(replica, effects);
-    this.#fenceAgents.follow(replica, effects);
+    this.fenceAgents.follow(replica, effects);
     this.holder.follow(replica, effects);
     this.#cancelMigrationsToFenced(state, effects);
     this.#powerChecks.follow(replica, effects);
@@ -285,18 +265,13 @@ export class LocalWorkHandler {
     }
   }
 
-  /** Returns false if the timer belongs to another component. */
-  takeTimer(id: string, replica: Replica, effects: Effects): boolean {
-    if (id === LEAVE_TIMER) {
-      this.#cancelStarts(replica, effects);
-      return true;
-    }
-    if (this.#launchRetries.takeTimer(id, replica, effects)) return true;
-    if (this.#fenceAgents.takeTimer(id) || this.#powerChecks.takeTimer(id, replica, effects)) return true;
-    if (id !== CHECK_TIMER) return this.#attributes.takeTimer(id, replica, effects);
+  takeTimer(id: string, replica: Replica, effects: Effects): void {
+    for (const part of [this.#launchRetries, this.fenceAgents, this.#powerChecks, this.#attributes])
+      part.takeTimer(id, replica, effects);
+    if (id === LEAVE_TIMER) this.#cancelStarts(replica, effects);
+    if (id !== CHECK_TIMER) return;
     if (replica.configuration && replica.inSync) this.#checkDevices(replica.configuration, effects);
     effects.timers.push({ type: 'arm', id: CHECK_TIMER, delayMs: CHECK_EVERY_MS });
-    return true;
   }
 
   /** Cancels the operations that would activate a resource on this node, so that the shutdown waits only for stops. */
@@ -321,11 +296,6 @@ export class LocalWorkHandler {
       return [{ peer, link: link.link, up: link.state === 'up', localAddress, peerAddress }];
     });
   }
-}
-
-function withoutTime<Report extends object>(report: Report): Omit<Report, 'nowMs' | 'epochMs'> {
-  const { nowMs: _now, epochMs: _epoch, ...rest } = report as Report & { nowMs?: number; epochMs?: number };
-  return rest as Omit<Report, 'nowMs' | 'epochMs'>;
 }
 
 const deviceCheck = (device: FenceDevice): Effects['agents'][number] => ({

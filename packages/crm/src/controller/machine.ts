@@ -12,15 +12,15 @@ import {
   transition,
 } from 'xstate';
 
-/** A request to arm or cancel the timer for one of a machine's delays. */
-export type MachineTimer =
+/** A request to arm or cancel a timer. */
+export type TimerEffect =
   | { readonly type: 'arm'; readonly id: string; readonly delayMs: number }
   | { readonly type: 'cancel'; readonly id: string };
 
 /** The result of a transition. `requests` are the names of the custom actions, in order. */
 export interface MachineStep<Machine extends AnyStateMachine> {
   readonly snapshot: SnapshotFrom<Machine>;
-  readonly timers: readonly MachineTimer[];
+  readonly timers: readonly TimerEffect[];
   readonly requests: readonly string[];
 }
 
@@ -33,7 +33,7 @@ function read<Machine extends AnyStateMachine>(
   snapshot: SnapshotFrom<Machine>,
   actions: readonly ExecutableAction[],
 ): MachineStep<Machine> {
-  const timers: MachineTimer[] = [];
+  const timers: TimerEffect[] = [];
   const requests: string[] = [];
   for (const { type, params } of actions) {
     const details = (params ?? {}) as { readonly id?: string; readonly delay?: number; readonly sendId?: string };

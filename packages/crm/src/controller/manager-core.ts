@@ -15,8 +15,8 @@ import { may } from './authority/authority.ts';
 import { isMembershipDurableFor } from './authority/durability.ts';
 import { Bootstrapper } from './bootstrapper.ts';
 import { DiskHandler } from './disk-handler.ts';
-import { type DryRunBasis, dryRunBasisOf } from './dry-run.ts';
-import { type Effects, type Input, type InputBody, noEffects } from './effects.ts';
+import type { DryRunBasis } from './dry-run.ts';
+import { type Effects, type Input, type InputOf, noEffects } from './effects.ts';
 import type { MissedHeartbeatView } from './fencing/missed-heartbeat-handler.ts';
 import { Freeze } from './freeze.ts';
 import { mayRunSomething } from './instances/queries.ts';
@@ -24,17 +24,16 @@ import { LocalRole } from './local-role/local-role.ts';
 import { LocalWorkHandler } from './local-work-handler.ts';
 import { MemberReports } from './member-reports.ts';
 import type { Envelope } from './messages.ts';
-import { isOnline } from './nodes/node-machine.ts';
 import { clusterModel } from './planning/cluster-model.ts';
 import { Controller, type ControllerView } from './planning/controller.ts';
 import { warmUpPlanner } from './planning/warm-up.ts';
-import type { Consequence, Environment } from './replica/context.ts';
+import type { ApplyContext, Consequence, ConsequenceOf, Environment } from './replica/context.ts';
 import { type Membership, Replica } from './replica/replica.ts';
 import { recoveryRefusal } from './replica/requests.ts';
 import { renderEntry } from './reporting/catalog.ts';
 import { RingWatch } from './ring-watch.ts';
 import { requestSecretCheck } from './secret-check.ts';
-import { type ClusterState, findNode, plannedRevision } from './state/cluster-state.ts';
+import { type ClusterState, isNodeOnline, plannedRevision } from './state/cluster-state.ts';
 import { entriesAfter } from './state/journal.ts';
 import { recoveryView } from './status/recovery-view.ts';
 import { statusView } from './status/status-view.ts';
@@ -105,7 +104,7 @@ export class ManagerCore {
     this.#reports.failWithheldWrites(this.#effects);
   }
 
-  #take(input: InputBody): void {
+  #take(input: Input): void {
     switch (input.type) {
       case 'membership':
         return this.#takeMembership(input);
@@ -131,13 +130,15 @@ export class ManagerCore {
         return this.#alerting.noteDelivered(input);
       case 'file-written':
         this.#replica.fileDigest = input.digest;
-        return this.#reports.takeCondition(input, this.#effects);
+        return this.#reports.noteConditions({ fileDigest: input.digest }, this.#effects);
       case 'network-failure':
+        return this.#reports.noteNetwork(input, this.#effects);
       case 'alert-error':
+        return this.#reports.noteConditions({ alertError: input.reason }, this.#effects);
       case 'copies':
-        return this.#reports.takeCondition(input, this.#effects);
+        return this.#reports.noteConditions({ copies: [...input.copies] }, this.#effects);
       case 'clients-answered':
-        return this.#controller.noteClients(input, this.#epochMs);
+        return this.#controller.alerts.noteClients(input, this.#epochMs);
       case 'swept':
         return this.#reports.noteSwept(this.#effects);
       case 'unreadable-message':
@@ -145,16 +146,16 @@ export class ManagerCore {
       case 'silence':
         return this.#takeSilence(input);
       case 'kernel-known':
-        return this.#controller.noteKernel(this.#silenceView(), input, this.#effects);
+        return this.#controller.silence.takeKernel(this.#silenceView(), input, this.#effects);
       case 'power-known':
         if (this.#localRole.takePower(input, this.#replica, this.#nowMs, this.#effects)) return;
         return this.#controller.notePower(this.#silenceView(), this.#controllerView(), input, this.#effects);
       default:
-        return this.#localWork.report(input, this.#replica, this.#controller, this.#nowMs, this.#effects);
+        return this.#localWork.report(input, this.#replica, this.#controller, this.#effects);
     }
   }
 
-  #takeMembership(input: Extract<InputBody, { type: 'membership' }>): void {
+  #takeMembership(input: InputOf<'membership'>): void {
     const quorum = this.#ring.takeView(input.view);
     this.#ring.noteSilence(input.silentMs, this.#nowMs);
     this.#effects.statusChanged = true;
@@ -162,11 +163,12 @@ export class ManagerCore {
     if (this.#isDc()) this.#reports.reportAbsent(this.#effects);
   }
 
-  #takeSilence(silence: Extract<InputBody, { type: 'silence' }>): void {
+  #takeSilence(silence: InputOf<'silence'>): void {
     const name = this.#replica.nameOf(silence.node);
     if (!silence.isSilent) this.#ring.noteHeard(name, this.#nowMs);
-    if (!silence.isSilent) this.#localWork.noteHeard(name, this.#effects);
-    this.#controller.noteSilence(this.#silenceView(), this.#controllerView(), name, silence, this.#effects);
+    if (!silence.isSilent) this.#localWork.fenceAgents.noteHeard(name, this.#effects);
+    this.#controller.silence.take(this.#silenceView(), name, silence, this.#effects);
+    if (!silence.isSilent) this.#controller.noteHeard(this.#controllerView(), name, this.#effects);
   }
 
   /** The view for checking unreachable peers, on any member. `null` unless it is in sync and may fence. */
@@ -177,7 +179,7 @@ export class ManagerCore {
     return { self: this.#options.self, state, configuration, nowMs: this.#nowMs };
   }
 
-  #takeGroup({ configuration, silentMs }: Extract<InputBody, { type: 'group' }>): void {
+  #takeGroup({ configuration, silentMs }: InputOf<'group'>): void {
     this.#ring.noteSilence(silentMs, this.#nowMs);
     this.#replica.noteConfiguration(configuration);
     if (configuration.left.length > 0) this.#submissions.noteMemberLost(this.#effects);
@@ -229,7 +231,7 @@ export class ManagerCore {
         this.#effects.endWaitForAll = true;
         return;
       case 'restart-announced':
-        return this.#controller.noteRestart(consequence, this.#nowMs);
+        return this.#controller.fencing.noteRestart(consequence, this.#nowMs);
       case 'refused':
         this.#bootstrapper.noteRefused(consequence.commandId, this.#effects);
         return this.#submissions.take(consequence, view, this.#effects);
@@ -244,7 +246,7 @@ export class ManagerCore {
         this.#submissions.take(consequence, view, this.#effects);
         return this.#disk.take(consequence, this.#replica, this.#effects);
       case 'write':
-        if (requestSecretCheck(this.#replica, this.#options, consequence.commandId, this.#effects)) return;
+        if (requestSecretCheck(this.#ownContext(), consequence.commandId, this.#effects)) return;
         return this.#disk.take(consequence, this.#replica, this.#effects);
       case 'snapshot':
       case 'diverged':
@@ -255,7 +257,7 @@ export class ManagerCore {
     }
   }
 
-  #takeAgreement({ agreement, commandId }: Extract<Consequence, { type: 'agreement' }>): void {
+  #takeAgreement({ agreement, commandId }: ConsequenceOf<'agreement'>): void {
     const { name } = this.#options.self;
     const isExcluded =
       agreement.kind !== 'waiting' && (agreement.partitionRole === 'non-primary' || !agreement.inSync.includes(name));
@@ -264,13 +266,14 @@ export class ManagerCore {
     this.#localRole.takeAgreement(agreement, this.#replica.state, name, this.#effects);
   }
 
+  /** Every component sees every timer, and ignores those that it has not armed. */
   #takeTimer(id: string): void {
-    if (this.#freeze.takeTimer(id, this.#isDc(), this.#effects)) return;
-    if (this.#localRole.takeTimer(id, this.#replica, this.#nowMs, this.#effects)) return;
-    if (this.#disk.takeTimer(id, this.#replica, this.#effects)) return;
-    if (this.#localWork.takeTimer(id, this.#replica, this.#effects)) return;
-    if (this.#submissions.takeTimer(id, this.#effects)) return;
-    if (this.#bootstrapper.takeTimer(id)) return this.#bootstrap();
+    this.#freeze.takeTimer(id, this.#isDc(), this.#effects);
+    this.#localRole.takeTimer(id, this.#replica, this.#nowMs, this.#effects);
+    this.#disk.takeTimer(id, this.#replica, this.#effects);
+    this.#localWork.takeTimer(id, this.#replica, this.#effects);
+    this.#submissions.takeTimer(id, this.#effects);
+    if (this.#bootstrapper.takeTimer(id)) this.#bootstrap();
     this.#controller.takeTimer(this.#controllerView(), id, this.#effects);
   }
 
@@ -280,7 +283,7 @@ export class ManagerCore {
     this.#disk.noteChange(this.#replica.state, this.#effects);
     if (this.#replica.inSync) this.#localRole.follow(this.#replica.state, this.#options.self.name, this.#effects);
     this.#localWork.follow(this.#replica, this.#effects);
-    this.#controller.noteState(this.#replica.state, this.#replica.configuration, this.#nowMs, this.#effects);
+    this.#controller.absences.reconcile(this.#replica.state, this.#replica.configuration, this.#nowMs, this.#effects);
     if (!this.#isDc()) return;
     this.#reports.reportAbsent(this.#effects);
     this.#bootstrap();
@@ -302,6 +305,11 @@ export class ManagerCore {
 
   get #isRecovered(): boolean {
     return this.#replica.isRecovered && this.#replica.isPrimary;
+  }
+
+  /** The context in which a message from this member would be applied now. */
+  #ownContext(): ApplyContext {
+    return this.#replica.context({ name: this.#options.self.name, epochMs: this.#epochMs });
   }
 
   #controllerView(): ControllerView | null {
@@ -345,20 +353,20 @@ export class ManagerCore {
       epochMs: this.#epochMs,
       quorate: this.#quorate,
       isRecovered: this.#isRecovered,
-      ready: inSync && isOnline(findNode(state, this.#options.self.name)),
+      ready: inSync && isNodeOnline(state, this.#options.self.name),
       reason: this.#localRole.reason,
       schedule: this.#options.environment.schedule,
     };
   }
 
-  #submit({ commandId, command, requester }: Extract<InputBody, { type: 'submit' }>): void {
+  #submit({ commandId, command, requester }: InputOf<'submit'>): void {
     if (this.#freeze.takeCommand(commandId, command, this.#effects)) return;
     const { epoch, round, state } = this.#replica;
     const isWaiting = round?.agreement?.kind === 'waiting' && state.committed.bootstrap !== null;
     // Waiting members apply no commands, so `recover` is sent as the message that ends the wait.
     const endsWait = command.type === 'recover' && isWaiting;
     const refusal = endsWait
-      ? recoveryRefusal(this.#replica.context({ name: this.#options.self.name, epochMs: 0 }), command.confirm)
+      ? recoveryRefusal(this.#ownContext(), command.confirm)
       : refusalBeforeSending(this.#submissionView(), command, this.#options.self.name);
     if (refusal) {
       this.#effects.replies.push({ commandId, refusal });
@@ -372,7 +380,7 @@ export class ManagerCore {
     );
   }
 
-  #takeLinks(input: Extract<InputBody, { type: 'links' }>): void {
+  #takeLinks(input: InputOf<'links'>): void {
     const changed = this.#localWork.linkChanges(this.#ring.links, input.links, this.#replica);
     const refusalsChanged = this.#ring.takeLinks(input);
     this.#ring.formerNodes.take(input.conflictingPeers, this.#replica, this.#effects);
@@ -412,7 +420,7 @@ export class ManagerCore {
   }
 
   #statusInputWithoutPlan(): StatusInput {
-    const { state, configuration, inSync, partitionRole, round, members } = this.#replica;
+    const { state, configuration, inSync, partitionRole, round, memberNames } = this.#replica;
     return {
       self: this.#options.self,
       cluster: this.#options.cluster,
@@ -424,7 +432,7 @@ export class ManagerCore {
       partitionRole: inSync ? partitionRole : 'non-primary',
       agreement: round?.agreement ?? null,
       isRecovered: this.#isRecovered,
-      members: members.map((member) => this.#replica.nameOf(member.node)),
+      members: memberNames,
       configuration,
       roster: this.#options.self.roster,
       membership: this.#ring.membership,
@@ -449,10 +457,10 @@ export class ManagerCore {
 
   /** The input for a dry run of a command. */
   dryRunBasis(): DryRunBasis {
-    return dryRunBasisOf(
-      this.#replica.context({ name: this.#options.self.name, epochMs: this.#epochMs }),
-      this.#quorate,
-    );
+    const { state, partitionRole, members, sender } = this.#ownContext();
+    // The event log is the largest part of the state, and a dry run does not need it.
+    const basis = { state: { ...state, journal: [] }, partitionRole, members, sender };
+    return { ...basis, epochMs: this.#epochMs, quorate: this.#quorate };
   }
 
   /** Whether a resource may be running on this node. True if this member cannot know. */
@@ -460,7 +468,7 @@ export class ManagerCore {
     const { state, configuration, inSync } = this.#replica;
     const { name } = this.#options.self;
     if (this.fault !== null) return true;
-    return !inSync || !isOnline(findNode(state, name)) || mayRunSomething(state, configuration, name);
+    return !inSync || !isNodeOnline(state, name) || mayRunSomething(state, configuration, name);
   }
 
   configurationDocument(): { readonly version: number; readonly digest: string; readonly document: string } {
@@ -482,7 +490,7 @@ export class ManagerCore {
   get mayStartNewResources(): boolean {
     const { isPrimary, state, configuration } = this.#replica;
     const { name } = this.#options.self;
-    const isCaughtUp = isOnline(findNode(state, name));
+    const isCaughtUp = isNodeOnline(state, name);
     return isPrimary && isCaughtUp && configuration !== null && isMembershipDurableFor(state, configuration, name);
   }
 

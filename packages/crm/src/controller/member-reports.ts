@@ -1,16 +1,21 @@
 /** What this member reports to the others about itself: that it has caught up, its own problems, and its view of the ring. */
+
 import { votesOf } from './authority/authority.ts';
 import type { DiskHandler } from './disk-handler.ts';
-import type { Effects } from './effects.ts';
-import { type ConditionReport, LocalConditions } from './local-conditions.ts';
+import type { Effects, InputOf } from './effects.ts';
 import type { Observed } from './messages.ts';
 import type { Replica } from './replica/replica.ts';
 import type { RingWatch } from './ring-watch.ts';
 import { clientsReach } from './state/agent-attributes.ts';
 import { findNode } from './state/cluster-state.ts';
 
+type Conditions = Required<Pick<Observed, 'networkFailure' | 'alertError' | 'copies'>> & Pick<Observed, 'fileDigest'>;
+
 export class MemberReports {
-  readonly conditions = new LocalConditions();
+  /** This node's own problems and files. `fileDigest` is present once the file was written since the manager started. */
+  readonly conditions: Conditions = { networkFailure: null, alertError: null, copies: [] };
+  /** Whether clients can reach services on this node. */
+  #isReached = true;
   readonly #self: string;
   readonly #replica: Replica;
   readonly #ring: RingWatch;
@@ -32,22 +37,24 @@ export class MemberReports {
   }
 
   /** A member that is not in sync reports its problems later, when it has caught up. */
-  takeCondition(input: Parameters<LocalConditions['take']>[0], effects: Effects): void {
-    const changes = this.conditions.take(input);
-    if (changes.observed !== null) effects.statusChanged = true;
-    if (this.#replica.inSync) this.#report(changes, effects);
+  noteConditions(changes: Partial<Conditions>, effects: Effects): void {
+    Object.assign(this.conditions, changes);
+    effects.statusChanged = true;
+    if (this.#replica.inSync) this.observe(changes, effects);
   }
 
-  #report({ observed, isReached }: ConditionReport, effects: Effects): void {
-    if (observed !== null) this.observe(observed, effects);
-    if (isReached !== null) effects.send.push(clientsReach(this.#self, isReached));
+  noteNetwork({ failure }: InputOf<'network-failure'>, effects: Effects): void {
+    const networkFailure = failure?.reason ?? null;
+    const isReached = !failure?.affectsClients;
+    if (networkFailure !== this.conditions.networkFailure) this.noteConditions({ networkFailure }, effects);
+    if (isReached !== this.#isReached && this.#replica.inSync) effects.send.push(clientsReach(this.#self, isReached));
+    this.#isReached = isReached;
   }
 
   /** Reports the absent nodes about which the ring knows more than the state. Only the DC does this. */
   reportAbsent(effects: Effects): void {
-    const { state, epoch, members } = this.#replica;
-    const present = members.map((member) => this.#replica.nameOf(member.node));
-    const absent = this.#ring.absentChanges(state, epoch, present);
+    const { state, epoch, memberNames } = this.#replica;
+    const absent = this.#ring.absentChanges(state, epoch, memberNames);
     if (absent.length > 0) this.observe({ absent }, effects);
   }
 
@@ -79,7 +86,10 @@ export class MemberReports {
   #reportCaughtUp(revision: number, diskError: string | null, effects: Effects): void {
     if (!this.#replica.mustCatchUp) return;
     effects.send.push({ type: 'caught-up', epoch: this.#replica.epoch, revision, diskError });
-    this.#report(this.conditions.all(this.#disk.diskError), effects);
+    const { copies, ...problems } = { disk: this.#disk.diskError, ...this.conditions };
+    if (copies.length > 0 || Object.values(problems).some((reason) => reason !== null))
+      this.observe({ ...problems, copies }, effects);
+    if (!this.#isReached) effects.send.push(clientsReach(this.#self, false));
     const { savedDivergence } = this.#disk;
     if (savedDivergence) effects.send.push({ type: 'diverged', ...savedDivergence });
     this.#disk.savedDivergence = null;
@@ -87,7 +97,8 @@ export class MemberReports {
 
   /** A member without a writable disk stays in the cluster, because its peers have the state. Changes are refused meanwhile. */
   takeWritten(token: string | null, diskError: string | null, effects: Effects): void {
-    if (this.#disk.note(diskError)) {
+    if (diskError !== this.#disk.diskError) {
+      this.#disk.diskError = diskError;
       effects.statusChanged = true;
       if (this.#replica.inSync) this.observe({ disk: diskError }, effects);
     }

@@ -460,13 +460,7 @@ export type MessageOf<Kind extends MessageType> = Extract<MessageBody, { readonl
 
 /** A delivered message with its sender, and the sender's wall-clock time when it was sent. */
 export interface Envelope {
-  readonly sender: SenderIdentity;
+  readonly sender: { readonly node: number; readonly incarnation: number; readonly client: number };
   readonly epochMs: number;
   readonly body: MessageBody;
-}
-
-export interface SenderIdentity {
-  readonly node: number;
-  readonly incarnation: number;
-  readonly client: number;
 }

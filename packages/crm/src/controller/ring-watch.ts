@@ -4,6 +4,7 @@
  * It decides which changes to report to the other members. Ring views and group events arrive separately and in either
  * order, so the ring's absent nodes are compared with the state after both kinds of event.
  */
+
 import type {
   GroupConfiguration,
   GroupLeaveReason,
@@ -11,10 +12,10 @@ import type {
   MembershipView,
   RingStatus,
 } from '@nyx/membership/client';
-import type { Effects } from './effects.ts';
+import type { Effects, InputOf } from './effects.ts';
 import type { AbsentNode, Observed } from './messages.ts';
 import { conditionAfter } from './replica/presence.ts';
-import { type ClusterState, findNode } from './state/cluster-state.ts';
+import type { ClusterState } from './state/cluster-state.ts';
 import { FormerNodeWatch } from './sync/former-nodes.ts';
 
 /** The default until the ring has reported its timing. */
@@ -45,11 +46,7 @@ export class RingWatch {
   #reportedAbsent = '';
 
   /** Stores the ring's link status. Returns true if the rejected peers have changed. */
-  takeLinks({
-    links,
-    refusedPeers,
-    detectionSkewMs,
-  }: Pick<RingWatch, 'links' | 'refusedPeers' | 'detectionSkewMs'>): boolean {
+  takeLinks({ links, refusedPeers, detectionSkewMs }: InputOf<'links'>): boolean {
     const hasChanged = JSON.stringify(refusedPeers) !== JSON.stringify(this.refusedPeers);
     this.links = links;
     this.refusedPeers = refusedPeers;
@@ -130,16 +127,12 @@ export class RingWatch {
   absentChanges(state: ClusterState, epoch: string, present: readonly string[]): Observed['absent'] {
     // The view is outdated if its ring is older than the group's.
     if ((this.membership?.configuration.ring.seq ?? 0) < this.#groupRingSeq) return [];
-    const changes = state.nodes
-      .filter((node) => !present.includes(node.name))
-      .map((node) => this.#ringViewOf(node.name))
-      .filter((ringView) => {
-        const node = findNode(state, ringView.name);
-        // `never-seen` adds no information: a restarted ring process also restarts the manager.
-        return (
-          node !== undefined && ringView.state !== 'never-seen' && conditionAfter(node, ringView) !== node.condition
-        );
-      });
+    const changes = state.nodes.flatMap((node) => {
+      if (present.includes(node.name)) return [];
+      const ringView = this.#ringViewOf(node.name);
+      // `never-seen` adds no information: a restarted ring process also restarts the manager.
+      return ringView.state !== 'never-seen' && conditionAfter(node, ringView) !== node.condition ? [ringView] : [];
+    });
     const reported = JSON.stringify([epoch, changes]);
     if (reported === this.#reportedAbsent) return [];
     this.#reportedAbsent = reported;

@@ -2,25 +2,18 @@
  * Checks a proposed configuration on this node before the node acknowledges it. A change is committed only after every
  * member has acknowledged it, so one member that cannot read a new secret refuses the change for the whole cluster.
  */
+
 import { neededSecrets } from '../configuration/needed-secrets.ts';
 import type { Effects } from './effects.ts';
-import type { Environment } from './replica/context.ts';
-import type { Replica } from './replica/replica.ts';
+import type { ApplyContext } from './replica/context.ts';
 import { phraseText } from './reporting/phrases.ts';
 
 /**
- * Requests the check if the proposal of `commandId` makes `node` need a secret that it did not need before, and returns
+ * Requests the check if the proposal of `commandId` makes this node need a secret that it did not need before, and returns
  * whether it did. Other secrets are not checked: a secret that is already missing must not block an unrelated change.
  */
-export function requestSecretCheck(
-  { state, configuration }: Replica,
-  {
-    self: { name: node },
-    environment,
-  }: { readonly self: { readonly name: string }; readonly environment: Environment },
-  commandId: string,
-  effects: Effects,
-): boolean {
+export function requestSecretCheck(context: ApplyContext, commandId: string, effects: Effects): boolean {
+  const { state, configuration, environment, sender: node } = context;
   const proposal = state.proposals.find((each) => each.commandId === commandId);
   if (proposal?.kind !== 'configuration' || configuration === null) return false;
   const reading = environment.readDocument(proposal.document, phraseText('proposed-document'));

@@ -5,33 +5,29 @@
 
 import { listed } from '@nyx/foundation';
 import { applyPlan, type ClusterModel, type Schedule } from '@nyx/scheduler';
-import { type ClusterConfiguration, primitiveOf } from '../configuration/index.ts';
+import { primitiveOf } from '../configuration/index.ts';
 import type { ClusterCommand, CommandAcceptance, CommandOutcome } from '../contract/commands.ts';
 import { takeoverGap } from './alerts/takeover.ts';
-import { wouldHaveQuorum } from './authority/authority.ts';
+import { type Partition, wouldHaveQuorum } from './authority/authority.ts';
 import { isDurable } from './authority/durability.ts';
 import type { Effects } from './effects.ts';
-import { isMember, isOnline } from './nodes/node-machine.ts';
+import { isMember } from './nodes/node-machine.ts';
 import { outcomeSince } from './outcome.ts';
 import { clusterModel } from './planning/cluster-model.ts';
 import { type EndedResources, endedResources } from './planning/ended-resources.ts';
 import { namedNodes } from './replica/changes.ts';
-import type { Consequence, Environment, Refusal, ResourceLocations } from './replica/context.ts';
+import type { Consequence, ConsequenceOf, Environment, Refusal, ResourceLocations } from './replica/context.ts';
 import { locationsIn, withoutRetried } from './replica/locations.ts';
 import { primitivesNamed } from './replica/names.ts';
 import { decideMove, peerRestartRefusal } from './replica/requests.ts';
 import { renderEvent } from './reporting/catalog.ts';
 import { renderPhrase } from './reporting/phrases.ts';
-import { type ClusterState, type NodeRecord, withCommitted } from './state/cluster-state.ts';
+import { type ConfiguredState, findNode, isNodeOnline, onlineNames, withCommitted } from './state/cluster-state.ts';
 import { commitRefusal } from './status/denials.ts';
 import { COMMAND_LEVELS, featureLevelRefusal } from './sync/feature-level.ts';
-import type { PartitionRole } from './sync/primary-component.ts';
 
-export interface SubmissionView {
-  readonly state: ClusterState;
-  readonly configuration: ClusterConfiguration | null;
+export interface SubmissionView extends Partition {
   readonly epochMs: number;
-  readonly partitionRole: PartitionRole;
   readonly quorate: boolean;
   /** An operator has forced the members to continue regardless of votes; see {@link Replica.isRecovered}. */
   readonly isRecovered: boolean;
@@ -40,6 +36,8 @@ export interface SubmissionView {
   readonly reason: string;
   readonly schedule: Environment['schedule'];
 }
+
+type ConfiguredView = SubmissionView & ConfiguredState;
 
 type Answer = { readonly acceptance: CommandAcceptance } | { readonly refusal: Refusal };
 /** The number of recent commands for which the prior resource locations are kept. */
@@ -64,32 +62,28 @@ export function refusalBeforeSending(view: SubmissionView, command: ClusterComma
   if (tooNew) return tooNew;
   // Quorum is local knowledge, so it is checked here. The partition's role is checked when the command is delivered.
   if (!view.quorate && command.type !== 'leave' && command.type !== 'recover') return commitRefusal(view);
+  const configured = { ...view, configuration };
   if (command.type === 'standby' && !command.stopServices) {
     const names = namedNodes(configuration, command.nodes);
     if ('code' in names) return names;
-    return serviceStop(view, configuration, names, `with ${names.join(' and ')} in standby`);
+    return serviceStop(configured, names, `with ${names.join(' and ')} in standby`);
   }
   if (command.type === 'leave' && !command.stopServices)
-    return peerRestartRefusal(view.state, self, view.epochMs) ?? leaveRefusal(view, configuration, self);
-  if (command.type === 'move') return moveRefusal(view, configuration, command.resource, command.node);
-  if (command.type === 'test-failover') return failoverTestRefusal(view, configuration, command.node);
+    return peerRestartRefusal(view.state, self, view.epochMs) ?? leaveRefusal(configured, self);
+  if (command.type === 'move') return moveRefusal(configured, command.resource, command.node);
+  if (command.type === 'test-failover') return failoverTestRefusal(configured, command.node);
   return null;
 }
 
 /** Refuses a move that would stop the resource, miss the named node, or be reverted immediately. */
-function moveRefusal(
-  view: SubmissionView,
-  configuration: ClusterConfiguration,
-  resource: string,
-  to: string | null,
-): Refusal | null {
-  const { epochMs, quorate } = view;
+function moveRefusal(view: ConfiguredView, resource: string, to: string | null): Refusal | null {
+  const { configuration, epochMs } = view;
   const assumed = { ...view.state, transition: { ...view.state.transition } };
   const outcome = decideMove(assumed, epochMs, configuration, resource, to);
   // This refusal is reported when the command is delivered.
   if ('code' in outcome) return null;
   outcome.then(assumed.lastSeq);
-  const model = clusterModel({ state: assumed, configuration, epochMs, quorate });
+  const model = clusterModel({ ...view, state: assumed });
   const plan = view.schedule(model);
   const [placed] = primitivesNamed(configuration, resource);
   const isPromotable = placed?.clone?.promotion != null;
@@ -107,7 +101,7 @@ function moveRefusal(
       remedy,
     };
   if (to !== null && !assignedNodes.includes(to)) return { code, message: `cannot move ${resource} to ${to}`, remedy };
-  const later = planAfterMove(view, configuration, model, plan);
+  const later = planAfterMove(view, model, plan);
   const [elsewhere] = later === null ? [] : assignedNodesIn(later).filter((node) => !assignedNodes.includes(node));
   if (elsewhere === undefined) return null;
   return {
@@ -121,34 +115,27 @@ function moveRefusal(
  * Predicts the plan that follows the move. Returns `null` if other work is in progress, or if the move includes a
  * promotion, after which agents set different scores.
  */
-function planAfterMove(
-  view: SubmissionView,
-  configuration: ClusterConfiguration,
-  model: ClusterModel,
-  plan: Schedule,
-): Schedule | null {
-  const { state, epochMs, quorate } = view;
-  if (!state.settled || plan.graph.actions.some(({ kind }) => kind === 'promote')) return null;
-  const { constraints } = clusterModel({ state, configuration, epochMs, quorate });
+function planAfterMove(view: ConfiguredView, model: ClusterModel, plan: Schedule): Schedule | null {
+  if (!view.state.settled || plan.graph.actions.some(({ kind }) => kind === 'promote')) return null;
+  const { constraints } = clusterModel(view);
   return view.schedule({ ...applyPlan(model, plan).model, constraints });
 }
 
 /** Unlike a node in standby, a node that leaves also removes its vote. */
-function leaveRefusal(view: SubmissionView, configuration: ClusterConfiguration, self: string): Refusal | null {
-  const refusal = serviceStop(view, configuration, [self], `without ${self}`);
+function leaveRefusal(view: ConfiguredView, self: string): Refusal | null {
+  const refusal = serviceStop(view, [self], `without ${self}`);
   const staying = view.state.nodes
     .filter((node) => node.condition === 'online' && node.name !== self)
     .map(({ name }) => name);
-  if (refusal || wouldHaveQuorum(configuration, { voters: staying })) return refusal;
-  return serviceStop({ ...view, quorate: false }, configuration, [self], `without the vote of ${self}`);
+  if (refusal || wouldHaveQuorum(view.configuration, { voters: staying })) return refusal;
+  return serviceStop({ ...view, quorate: false }, [self], `without the vote of ${self}`);
 }
 
 /** Computes the failover gap again: the gaps in the state lag, and omit nodes that are needed only for their vote. */
-function failoverTestRefusal(view: SubmissionView, configuration: ClusterConfiguration, node: string): Refusal | null {
-  if (!onlineNodeNames(view.state).has(node)) return null;
-  const known = { ...view, configuration };
-  const model = clusterModel(known);
-  const gap = takeoverGap(known, model, view.schedule(model), node);
+function failoverTestRefusal(view: ConfiguredView, node: string): Refusal | null {
+  if (!isNodeOnline(view.state, node)) return null;
+  const model = clusterModel(view);
+  const gap = takeoverGap(view, model, view.schedule(model), node);
   return (
     gap && {
       code: 'NYX_CLUSTER_FAILOVER_TEST_REFUSED',
@@ -158,20 +145,13 @@ function failoverTestRefusal(view: SubmissionView, configuration: ClusterConfigu
 }
 
 /** Refuses to evacuate the nodes if a service would have no node left. `how` names the cause in the message. */
-function serviceStop(
-  view: SubmissionView,
-  configuration: ClusterConfiguration,
-  names: readonly string[],
-  how: string,
-): Refusal | null {
-  const { state, epochMs, quorate } = view;
+function serviceStop(view: ConfiguredView, names: readonly string[], how: string): Refusal | null {
+  const { state, configuration, quorate } = view;
   const attributes = { ...state.committed.attributes };
   for (const name of names) attributes[name] = { standby: true };
-  const plan = view.schedule(
-    clusterModel({ state: withCommitted(state, { attributes }), configuration, epochMs, quorate }),
-  );
+  const plan = view.schedule(clusterModel({ ...view, state: withCommitted(state, { attributes }) }));
   const ended = describeStops(
-    endedResources(plan, quorate ? plan : withoutStarts(plan), onlineNodeNames(state), configuration),
+    endedResources(plan, quorate ? plan : withoutStarts(plan), new Set(onlineNames(state)), configuration),
   );
   if (ended.length === 0) return null;
   return {
@@ -197,12 +177,6 @@ const describeStops = ({ stopped, demoted }: EndedResources): readonly string[] 
   ...(stopped.length === 0 ? [] : [`${stopped.join(', ')} would have no node to run on`]),
   ...(demoted.length === 0 ? [] : [`${demoted.join(', ')} would have no node to be promoted on`]),
 ];
-
-const onlineNodeNames = (state: ClusterState): ReadonlySet<string> =>
-  new Set(state.nodes.filter(isOnline).map(({ name }) => name));
-
-/** Includes members that are catching up: they write the command's effect to disk before they are online. */
-const isPresent = (node: NodeRecord): boolean => isMember(node);
 
 /** A request whose effect or cancellation is not yet on every disk. */
 interface Unwritten {
@@ -241,7 +215,7 @@ export class Submissions {
   take(consequence: Consequence, view: SubmissionView, effects: Effects): void {
     switch (consequence.type) {
       case 'refused':
-        return this.#refuse(consequence, view, effects);
+        return this.#answer(consequence, { refusal: consequence.refusal }, view, effects);
       case 'written': {
         const { commandId, node, isDurable } = consequence;
         const request = this.#unwritten.get(commandId);
@@ -264,35 +238,24 @@ export class Submissions {
             this.#noteWritten(request, consequence.node, consequence.isDurable);
         }
         return;
-      case 'accepted':
-        return this.#accept(consequence, view, effects);
+      case 'accepted': {
+        const { acceptance: accepted, priorLocations } = consequence;
+        if (priorLocations) this.#remember(accepted.seq, withoutRetried(priorLocations, view.state));
+        const acceptance = { ...accepted, summary: renderEvent(accepted.summary) };
+        return this.#answer(consequence, { acceptance }, view, effects);
+      }
       default:
         return;
     }
   }
 
-  #accept(
-    { acceptance: accepted, commandId, answer, priorLocations }: Extract<Consequence, { type: 'accepted' }>,
-    view: SubmissionView,
-    effects: Effects,
-  ): void {
-    if (priorLocations) this.#remember(accepted.seq, withoutRetried(priorLocations, view.state));
+  #answer(decision: ConsequenceOf<'accepted' | 'refused'>, answer: Answer, view: SubmissionView, effects: Effects) {
+    const { commandId } = decision;
     if (!this.#open.delete(commandId)) return;
-    const acceptance = { ...accepted, summary: renderEvent(accepted.summary) };
-    if (answer === 'now') effects.replies.push({ commandId, acceptance });
-    else
-      this.#awaitDisks(commandId, { answer: { acceptance }, answerWithoutDisks: effectNotDurable(acceptance) }, view);
-  }
-
-  #refuse(
-    { refusal, commandId, answer }: Extract<Consequence, { type: 'refused' }>,
-    view: SubmissionView,
-    effects: Effects,
-  ): void {
-    if (!this.#open.delete(commandId)) return;
-    if (answer === 'now') effects.replies.push({ commandId, refusal });
-    else
-      this.#awaitDisks(commandId, { answer: { refusal }, answerWithoutDisks: cancellationNotDurable(refusal) }, view);
+    const answerWithoutDisks =
+      'refusal' in answer ? cancellationNotDurable(answer.refusal) : effectNotDurable(answer.acceptance);
+    if (decision.answer === 'now') effects.replies.push({ commandId, ...answer });
+    else this.#awaitDisks(commandId, { answer, answerWithoutDisks }, view);
   }
 
   #awaitDisks(
@@ -301,7 +264,8 @@ export class Submissions {
     { state }: SubmissionView,
     needsRecord = false,
   ): void {
-    const awaited = state.nodes.filter(isPresent).map((node) => node.name);
+    // Members that are catching up are included: they write the command's effect to disk before they are online.
+    const awaited = state.nodes.filter(isMember).map((node) => node.name);
     this.#unwritten.set(commandId, {
       ...answers,
       revision: state.revision,
@@ -322,12 +286,10 @@ export class Submissions {
    */
   review(view: SubmissionView, effects: Effects): void {
     for (const [commandId, request] of this.#unwritten) {
-      request.awaited = request.awaited.filter((name) =>
-        view.state.nodes.some((node) => node.name === name && isPresent(node)),
-      );
+      request.awaited = request.awaited.filter((name) => isMember(findNode(view.state, name)));
       if (request.awaited.length > 0) continue;
       this.#unwritten.delete(commandId);
-      const isKept = isOnEnoughDisks(view, [...request.durableOn]);
+      const isKept = isDurable(view.configuration, view.isRecovered, { disks: [...request.durableOn] });
       reply(commandId, request, isKept ? null : request.answerWithoutDisks, effects);
     }
   }
@@ -356,15 +318,14 @@ export class Submissions {
     }
   }
 
-  /** Answers a command whose deadline has passed. The command may still take effect. Returns false for any other timer. */
-  takeTimer(id: string, effects: Effects): boolean {
-    if (!id.startsWith(DEADLINE_TIMER)) return false;
+  /** Answers a command whose deadline has passed. The command may still take effect. */
+  takeTimer(id: string, effects: Effects): void {
+    if (!id.startsWith(DEADLINE_TIMER)) return;
     const commandId = id.slice(DEADLINE_TIMER.length);
     const request = this.#unwritten.get(commandId);
     if (request) reply(commandId, request, OUTCOME_UNKNOWN, effects);
     else if (this.#open.has(commandId)) effects.replies.push({ commandId, refusal: OUTCOME_UNKNOWN });
     for (const pending of [this.#deadlines, this.#open, this.#unwritten]) pending.delete(commandId);
-    return true;
   }
 
   #remember(seq: number, priorLocations: ResourceLocations): void {
@@ -383,9 +344,6 @@ export class Submissions {
     return { settled, ...outcome, blocked: settled ? outcome.blocked : [] };
   }
 }
-
-const isOnEnoughDisks = ({ configuration, isRecovered }: SubmissionView, disks: readonly string[]): boolean =>
-  isDurable(configuration, isRecovered, { disks });
 
 const OUTCOME_UNKNOWN: Refusal = {
   code: 'NYX_CLUSTER_OUTCOME_UNKNOWN',

@@ -72,7 +72,7 @@ it('reports a fencing result for the incarnation that the agent was run against'
   const reported = runs.map((run) => {
     const effects = noEffects();
     const answer = { type: 'fence-ended', run, target: 'beta', succeeded: true, reason: '', durationMs: 1 } as const;
-    localWork.report(answer, replica, new Controller(), 0, effects);
+    localWork.report({ ...answer, nowMs: 0, epochMs: 0 }, replica, new Controller(), effects);
     return effects.send.flatMap((body) => (body.type === 'fencing' ? [body.incarnation] : []));
   });
   expect(reported).toEqual([[FIRST_START], [SECOND_START]]);
@@ -110,7 +110,7 @@ it.each([
     reason: 'ended',
     durationMs: 1,
   } as const;
-  localWork.report(answer, replica, new Controller(), 0, effects);
+  localWork.report({ ...answer, nowMs: 0, epochMs: 0 }, replica, new Controller(), effects);
   const [reported] = effects.send;
   assert(reported?.type === 'fencing', 'the result is sent to the other nodes');
   Object.assign(findNode(replica.state, 'beta') ?? {}, {

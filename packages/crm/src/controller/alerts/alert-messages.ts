@@ -2,7 +2,7 @@
 
 import { type Static, Type } from 'typebox';
 import { RecordedGap, type ServiceEvent } from '../reporting/service-events.ts';
-import { Count, Epoch, Name, Nullable, OneOf } from '../schema-parts.ts';
+import { Count, Epoch, Name, Nullable, OneOf, ReadonlyList } from '../schema-parts.ts';
 import { INCIDENT } from '../state/incidents.ts';
 
 /** Updates the incidents and logs their events. Ignored unless `epoch` is current and the sender is the DC. */
@@ -11,9 +11,9 @@ export const IncidentUpdate = Type.Object({
   epoch: Epoch,
   /** New and changed incidents. */
   incidents: Type.Array(Type.Object(INCIDENT)),
-  ended: Type.Array(INCIDENT.subject),
+  ended: ReadonlyList(INCIDENT.subject),
   /** The nodes whose failure would leave a resource with no node to run on. `null` if unknown, absent if unchanged. */
-  takeoverGaps: Type.Optional(Nullable(Type.Array(RecordedGap))),
+  takeoverGaps: Type.Optional(Nullable(ReadonlyList(RecordedGap))),
   /** The events to log, which cause the alerts. */
   entries: Type.Array(
     Type.Object({

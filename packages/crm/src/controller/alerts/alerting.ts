@@ -4,26 +4,25 @@
  * Pending alerts are replicated (`replica/incident-alerts.ts`), so each is sent once even if the DC changes. An alert is sent
  * twice only if the DC fails between delivering it and reporting the delivery.
  */
+
 import type { Effects } from '../effects.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
-import { ALERT_MAX_AGE_MS, type PendingAlert } from '../state/incidents.ts';
+import { ALERT_MAX_AGE_MS, type AlertKey, hasAlert, type PendingAlert } from '../state/incidents.ts';
 import { alertPayloadOf } from './selection.ts';
 import { WaitingAlert } from './waiting-alert.ts';
-
-type Delivery = Pick<PendingAlert, 'alert' | 'seq'>;
 
 const NOTHING: readonly PendingAlert[] = [];
 
 export class Alerting {
   /** The alerts that this node has delivered, but that the replicated state still lists as pending. */
-  #delivered: readonly Delivery[] = [];
+  #delivered: readonly AlertKey[] = [];
   /** The epoch in which all of `#delivered` was reported to the other members. */
   #reportedInEpoch: string | null = null;
   readonly #waiting = new WaitingAlert();
   #handedOver: readonly PendingAlert[] | null = NOTHING;
 
-  noteDelivered(delivery: Delivery): void {
+  noteDelivered(delivery: AlertKey): void {
     this.#delivered = [...this.#delivered, delivery];
     this.#reportedInEpoch = null;
   }
@@ -41,7 +40,7 @@ export class Alerting {
     if (pending === this.#handedOver || configuration === null) return;
     this.#handedOver = pending;
     effects.alerts = pending
-      .filter((each) => epochMs - each.atMs <= ALERT_MAX_AGE_MS && !this.#delivered.some(isSame(each)))
+      .filter((each) => epochMs - each.atMs <= ALERT_MAX_AGE_MS && !hasAlert(this.#delivered, each))
       .flatMap(({ alert, seq, atMs }) => {
         const payload = alertPayloadOf(state, configuration, { seq });
         return payload === null ? [] : [{ alert, atMs, payload }];
@@ -52,15 +51,10 @@ export class Alerting {
    * Reports the deliveries again in each epoch, because the previous epoch may have ended before the report arrived.
    */
   #reportDeliveries({ alerting: { pendingAlerts } }: ClusterState, epoch: string, effects: Effects): void {
-    this.#delivered = this.#delivered.filter((each) => pendingAlerts.some(isSame(each)));
+    this.#delivered = this.#delivered.filter((each) => hasAlert(pendingAlerts, each));
     this.#reportedInEpoch = epoch;
     if (this.#delivered.length === 0) return;
     const deliveries = this.#delivered.map(({ alert, seq }) => ({ alert, seq }));
     effects.send.push({ type: 'alerts-delivered', deliveries });
   }
 }
-
-const isSame =
-  ({ alert, seq }: Delivery) =>
-  (other: Delivery): boolean =>
-    other.alert === alert && other.seq === seq;

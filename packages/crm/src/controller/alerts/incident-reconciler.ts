@@ -16,7 +16,7 @@ import type { ServiceIncident, Subject } from '../state/incidents.ts';
 import type { IncidentUpdate } from './alert-messages.ts';
 import { backEntry, downEntry, redundancyBackEntry, redundancyLostEntry } from './incident-events.ts';
 import { ALERT_GRACE_PERIOD_MS, reviewIncidents } from './incidents.ts';
-import { assessServices, type ServiceHealth, type ServiceView } from './services.ts';
+import { assessServices, OUTAGE, type ServiceHealth, type ServiceView } from './services.ts';
 import { areAllMembersLeaving, SHUTDOWN_ALERT_TIMER } from './shutdown-alert.ts';
 import { holdersIn, takeoverGap } from './takeover.ts';
 
@@ -115,17 +115,12 @@ export class IncidentReconciler {
       [null, redundancyOf(takeoverGaps)],
     ]);
     this.#forgetAllBut(state.alerting.incidents);
-    const review = reviewIncidents(
-      state.alerting.incidents,
-      healthBySubject,
-      epochMs,
-      (notedMs) => this.#ageOf(notedMs, view),
-      {
-        membershipAgeMs: view.nowMs - this.#firstReviewMs,
-        isBusy: !state.settled,
-        isFinalReview: areAllMembersLeaving(state) && !hasStopsLeft(state, plan),
-      },
-    );
+    const ageOf = (notedMs: number): number => this.#ageOf(notedMs, view);
+    const review = reviewIncidents(state.alerting.incidents, healthBySubject, epochMs, ageOf, {
+      membershipAgeMs: view.nowMs - this.#firstReviewMs,
+      isBusy: !state.settled,
+      isFinalReview: areAllMembersLeaving(state) && !hasStopsLeft(state, plan),
+    });
     if (review.nextReviewMs === null) effects.timers.push({ type: 'cancel', id: REVIEW_TIMER });
     else effects.timers.push({ type: 'arm', id: REVIEW_TIMER, delayMs: review.nextReviewMs });
     const haveGapsChanged = JSON.stringify(takeoverGaps) !== JSON.stringify(state.alerting.takeoverGaps);
@@ -145,8 +140,8 @@ export class IncidentReconciler {
       type: 'incidents',
       epoch,
       incidents: incidents.map(({ isAlertedOutsidePrimary: _, ...incident }) => incident),
-      ended: [...ended],
-      ...(haveGapsChanged ? { takeoverGaps: copied(takeoverGaps) } : {}),
+      ended,
+      ...(haveGapsChanged ? { takeoverGaps } : {}),
       entries,
     });
   }
@@ -197,20 +192,8 @@ export class IncidentReconciler {
 const hasStopsLeft = (state: IncidentView['state'], { graph }: Schedule): boolean =>
   [...operationsInFlight(state), ...graph.actions].some(({ kind }) => kind === 'stop');
 
-const copied = (gaps: readonly RecordedGap[] | null) =>
-  gaps?.map(({ node, resources, why }) => ({ node, resources: [...resources], why })) ?? null;
-
 const redundancyOf = (gaps: readonly RecordedGap[] | null): ServiceHealth => {
   if (gaps === null) return { is: 'unknown' };
   const [first] = gaps;
-  if (!first) return { is: 'up', node: null };
-  return {
-    is: 'down',
-    node: first.node,
-    causeSeq: null,
-    isSudden: true,
-    isUncertain: false,
-    lastUpAgoMs: 0,
-    cause: null,
-  };
+  return first ? { ...OUTAGE, node: first.node, cause: null } : { is: 'up', node: null };
 };

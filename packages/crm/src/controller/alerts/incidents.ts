@@ -56,7 +56,7 @@ interface Members {
 
 /**
  * Compares the known incidents with the current health of their subjects. `ageOf` returns the age of a wall-clock
- * timestamp. An incident whose subject is no longer in `sights` ends without an alert.
+ * timestamp. An incident whose subject is no longer in `healthBySubject` ends without an alert.
  */
 export function reviewIncidents(
   known: readonly ServiceIncident[],

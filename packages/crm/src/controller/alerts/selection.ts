@@ -9,14 +9,14 @@ import type { AlertPayload } from '@nyx/agents/contract';
 import type { AlertConfiguration, AlertEvent, ClusterConfiguration } from '../../configuration/index.ts';
 import { messageOf, type StoredEntry } from '../reporting/catalog.ts';
 import { type ClusterState, findNode } from '../state/cluster-state.ts';
-import type { PendingAlert } from '../state/incidents.ts';
+import type { AlertKey, PendingAlert } from '../state/incidents.ts';
 
 /** Returns the alerts that the new event `entry` causes for one recipient. */
 export function alertsCausedBy(
   journal: readonly StoredEntry[],
   alert: AlertConfiguration,
   entry: StoredEntry,
-): readonly Pick<PendingAlert, 'alert' | 'seq'>[] {
+): readonly AlertKey[] {
   if (selects(alert, entry)) return [{ alert: alert.id, seq: entry.seq }];
   if (entry.kind !== 'settled' || !alert.events.includes('failover')) return [];
   const last = journal.findLast(({ kind, seq }) => seq < entry.seq && (kind === 'settled' || kind === 'failover'));
@@ -54,38 +54,32 @@ export function alertPayloadOf(
  */
 const isProbe = ({ kind, data }: StoredEntry): boolean => kind === 'operation-finished' && data.operation === 'monitor';
 
+/** The subject under which recipients subscribe to each kind of event, apart from the `fencing-` kinds. */
+const ALERT_EVENTS: Readonly<Partial<Record<StoredEntry['kind'], AlertEvent>>> = {
+  'service-down': 'service',
+  'service-back': 'service',
+  'multiply-active': 'service',
+  'launch-failed': 'service',
+  'launch-recovered': 'service',
+  'redundancy-lost': 'redundancy',
+  'redundancy-back': 'redundancy',
+  failure: 'failure',
+  'node-joined': 'node',
+  'node-lost': 'node',
+  'node-left': 'node',
+  'operation-finished': 'operation',
+  'operation-failed': 'operation',
+  'unfencing-failed': 'fencing',
+  'powered-on': 'fencing',
+  'power-on-failed': 'fencing',
+};
+
 function eventOf(entry: StoredEntry): AlertEvent | null {
-  const { kind } = entry;
-  if (isProbe(entry) && !('alsoOn' in entry.data)) return null;
-  switch (kind) {
-    case 'service-down':
-    case 'service-back':
-    case 'multiply-active':
-    case 'launch-failed':
-    case 'launch-recovered':
-      return 'service';
-    case 'redundancy-lost':
-    case 'redundancy-back':
-      return 'redundancy';
-    // An inconsistent state suspends failover.
-    case 'divergence':
-      return entry.data.code === 'NYX_CLUSTER_STATE_INCONSISTENT' ? 'redundancy' : null;
-    case 'failure':
-      return 'failure';
-    case 'node-joined':
-    case 'node-lost':
-    case 'node-left':
-      return 'node';
-    case 'operation-finished':
-    case 'operation-failed':
-      return 'operation';
-    case 'unfencing-failed':
-    case 'powered-on':
-    case 'power-on-failed':
-      return 'fencing';
-    default:
-      return kind.startsWith('fencing-') ? 'fencing' : null;
-  }
+  const { kind, data } = entry;
+  if (isProbe(entry) && !('alsoOn' in data)) return null;
+  // An inconsistent state suspends failover.
+  if (kind === 'divergence' && data.code === 'NYX_CLUSTER_STATE_INCONSISTENT') return 'redundancy';
+  return kind.startsWith('fencing-') ? 'fencing' : (ALERT_EVENTS[kind] ?? null);
 }
 
 /** Returns whether the recipient gets a separate alert for this event. */

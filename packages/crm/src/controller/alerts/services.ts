@@ -7,12 +7,7 @@
 
 import type { ClusterModel } from '@nyx/scheduler';
 import { floatingAddresses } from '../../configuration/floating-addresses.ts';
-import {
-  type ClusterConfiguration,
-  namesInState,
-  type PlacedPrimitive,
-  placedPrimitives,
-} from '../../configuration/index.ts';
+import { namesInState, type PlacedPrimitive, placedPrimitives } from '../../configuration/index.ts';
 import { listFailures } from '../instances/failures.ts';
 import { makesRun, mayRunAt, operationsInFlight } from '../instances/queries.ts';
 import { isOnline } from '../nodes/node-machine.ts';
@@ -23,35 +18,35 @@ import { suspendedVolume } from '../planning/unpromotable-volumes.ts';
 import type { StoredEntry } from '../reporting/catalog.ts';
 import type { OutageCause } from '../reporting/service-events.ts';
 import { isUnreachableForClients } from '../state/agent-attributes.ts';
-import { type ClusterState, findNode, type NodeRecord } from '../state/cluster-state.ts';
+import {
+  type ClusterState,
+  type ConfiguredState,
+  findNode,
+  isNodeOnline,
+  type NodeRecord,
+} from '../state/cluster-state.ts';
+import type { ServiceIncident } from '../state/incidents.ts';
 import { isoTime } from '../state/journal.ts';
 import { effectiveOverrides, isKeptStopped, maintenanceOf } from '../state/overrides.ts';
 import { unavailability, unavailableNodes } from './unavailable-nodes.ts';
 
-/** The health of a service: `up` means up, and `down` means down. */
+/** The health of a service. */
 export type ServiceHealth =
   | { readonly is: 'up'; readonly node: string | null }
   /** `stopped`: the service need not run. `unknown`: it is in maintenance mode, or its state cannot be checked now. */
   | { readonly is: 'stopped' | 'unknown' }
-  | {
+  | (Pick<ServiceIncident, 'node' | 'causeSeq' | 'isSudden' | 'isUncertain'> & {
       readonly is: 'down';
-      /** The node on which the service last ran. */
-      readonly node: string | null;
-      /** The sequence number of the event that caused the outage. */
-      readonly causeSeq: number | null;
-      /** The outage was not planned. */
-      readonly isSudden: boolean;
-      /** The service may still be running on a lost node that has not been fenced. */
-      readonly isUncertain: boolean;
       /** How long ago the service was last known to be up, or `null` if that is unknown. */
       readonly lastUpAgoMs: number | null;
       /** `null` for lost redundancy, whose event lists the takeover gaps instead. */
       readonly cause: OutageCause | null;
-    };
+    });
 
-export interface ServiceView {
-  readonly state: ClusterState;
-  readonly configuration: ClusterConfiguration;
+/** An unplanned outage that is certain and began just now. Other outages override these fields. */
+export const OUTAGE = { is: 'down', causeSeq: null, isSudden: true, isUncertain: false, lastUpAgoMs: 0 } as const;
+
+export interface ServiceView extends ConfiguredState {
   readonly epochMs: number;
 }
 
@@ -88,30 +83,21 @@ function assessMember(
 ): ServiceHealth {
   const { state, configuration } = view;
   const mustBePromoted = placed.clone?.promotion != null && placed.meta.targetRole === 'Started';
-  const isNodeOnline = (name: string): boolean => {
-    const node = findNode(state, name);
-    return node !== undefined && isOnline(node);
-  };
+  const isUp = (name: string): boolean => isNodeOnline(state, name);
   const isHealthy = ({ role, failure }: PrimitiveActivity['instances'][number]): boolean =>
     (failure === null || failure.ignored) && (!mustBePromoted || role === 'Promoted');
-  const instance = activity?.instances.find((each) => isHealthy(each) && each.activeOn.some(isNodeOnline));
+  const instance = activity?.instances.find((each) => isHealthy(each) && each.activeOn.some(isUp));
   const overrides = effectiveOverrides(state, configuration);
   const [place = null] = activity?.activeOn ?? [];
   const frozen = suspendedVolume(state, configuration, serviceOf(placed));
   // Every loss of a peer briefly freezes the disk by design, so the outage gets the longer grace period of a planned
   // one.
-  if (frozen)
-    return {
-      is: 'down',
-      node: frozen.node,
-      causeSeq: null,
-      isSudden: false,
-      isUncertain: false,
-      lastUpAgoMs: 0,
-      cause: { type: 'replica-frozen', reason: frozen.why, remedy: frozen.remedy },
-    };
+  if (frozen) {
+    const cause: OutageCause = { type: 'replica-frozen', reason: frozen.why, remedy: frozen.remedy };
+    return { ...OUTAGE, node: frozen.node, isSudden: false, cause };
+  }
   if (maintenanceOf(overrides, placed, place)) return { is: 'unknown' };
-  const node = instance?.activeOn.find(isNodeOnline);
+  const node = instance?.activeOn.find(isUp);
   if (node !== undefined) return unreachableAddressOutage(view, placed, node) ?? { is: 'up', node };
   return assessDownMember(view, placed, activity, mustBePromoted);
 }
@@ -127,15 +113,7 @@ function unreachableAddressOutage(
   if (floatingAddresses(configuration, [primitive.id]).length === 0) return null;
   const causeSeq = state.journal.findLast((entry) => entry.kind === 'network' && entry.node === node)?.seq ?? null;
   const cause: OutageCause = { type: 'unreachable', node, reason: networkFailure.reason };
-  return {
-    is: 'down',
-    node,
-    causeSeq,
-    isSudden: true,
-    isUncertain: false,
-    lastUpAgoMs: epochMs - networkFailure.sinceMs,
-    cause,
-  };
+  return { ...OUTAGE, node, causeSeq, lastUpAgoMs: epochMs - networkFailure.sinceMs, cause };
 }
 
 /** Returns the health of a member that has failed or is not running on any online node. */
@@ -163,19 +141,14 @@ function assessDownMember(
   const isLostOrFenced = record?.condition === 'lost' || record?.condition === 'fenced';
   const ranBefore = names.some((name) => state.transition.ranBefore.includes(name));
   const failure = isFailed ? lastFailure(state, names) : undefined;
+  const sinceStopMs = ranBefore && !isFailed ? null : msSinceLastHealthy(failure);
   return {
     is: 'down',
     node,
     causeSeq: isLostOrFenced ? record.conditionSeq : (failure?.seq ?? null),
     isSudden: isFailed || isLostOrFenced || ranBefore,
     isUncertain: lost !== undefined && configuration.fencing.enabled,
-    lastUpAgoMs: isLostOrFenced
-      ? silenceOf(state, record)
-      : isFailed
-        ? msSinceLastHealthy(failure)
-        : ranBefore
-          ? null
-          : 0,
+    lastUpAgoMs: isLostOrFenced ? silenceOf(state, record) : sinceStopMs,
     cause: outageCause(view, { placed, names, lost, record }),
   };
 }

@@ -22,22 +22,17 @@ import type { Environment } from '../replica/context.ts';
 import { type Phrase, phrase } from '../reporting/phrases.ts';
 import type { RecordedGap } from '../reporting/service-events.ts';
 import { isUnreachableForClients } from '../state/agent-attributes.ts';
-import type { ClusterState } from '../state/cluster-state.ts';
+import { type ConfiguredState, onlineNames } from '../state/cluster-state.ts';
 import { serviceOf } from './services.ts';
 import { unavailableNodes } from './unavailable-nodes.ts';
 
-export interface TakeoverView {
-  readonly state: ClusterState;
-  readonly configuration: ClusterConfiguration;
+export interface TakeoverView extends ConfiguredState {
   readonly schedule: Environment['schedule'];
 }
 
 /** Returns the online nodes that are the only node to run a resource, or to have it promoted. */
 export const holdersIn = ({ state, configuration }: TakeoverView, plan: Schedule): readonly string[] =>
-  state.nodes
-    .filter(isOnline)
-    .map(({ name }) => name)
-    .filter((name) => heldBy(configuration, plan, name).length > 0);
+  onlineNames(state).filter((name) => heldBy(configuration, plan, name).length > 0);
 
 /**
  * Returns the services that no node would take over if `node` failed now, and the reason. Returns `null` if there are

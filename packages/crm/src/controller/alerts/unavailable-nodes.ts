@@ -3,7 +3,7 @@
 import { isOnline } from '../nodes/node-machine.ts';
 import { isNodeFabricFenced } from '../replica/unfencing.ts';
 import type { UnavailableNode } from '../reporting/resource-phrases.ts';
-import type { ClusterState, NodeRecord } from '../state/cluster-state.ts';
+import { type ClusterState, isInStandby, type NodeRecord } from '../state/cluster-state.ts';
 
 /** Returns the nodes among `nodes` that cannot run resources, each with the reason. */
 export const unavailableNodes = (state: ClusterState, nodes: readonly NodeRecord[]): readonly UnavailableNode[] =>
@@ -18,7 +18,7 @@ export function unavailability(state: ClusterState, node: NodeRecord): Unavailab
   if (isOnline(node) && isNodeFabricFenced(state, name)) return 'fabric-fenced';
   switch (condition) {
     case 'online':
-      return state.committed.attributes[name]?.standby === true ? 'standby' : null;
+      return isInStandby(state, name) ? 'standby' : null;
     case 'joining':
     case 'manager-gone':
       return 'starting';

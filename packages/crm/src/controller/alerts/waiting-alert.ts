@@ -3,10 +3,12 @@
  * only one host returns after a power failure, and all services stay down until an operator acts. The first member
  * sends the alert, once.
  */
+
 import { listed } from '@nyx/foundation';
 import { placedPrimitives } from '../../configuration/index.ts';
 import type { AlertEffect, Effects } from '../effects.ts';
 import type { Replica } from '../replica/replica.ts';
+import { isOrAre } from '../reporting/template.ts';
 import type { ServiceIncident } from '../state/incidents.ts';
 import { isoTime } from '../state/journal.ts';
 import { isKeptStopped } from '../state/overrides.ts';
@@ -35,7 +37,7 @@ export class WaitingAlert {
     }
     if (this.#isAlerted || epochMs - this.#sinceMs < GRACE_PERIOD_MS) return;
     this.#isAlerted = true;
-    const present = replica.members.map(({ node }) => replica.nameOf(node));
+    const present = replica.memberNames;
     const absent = configuration.nodes.map(({ name }) => name as string).filter((name) => !present.includes(name));
     const wanted = placedPrimitives(configuration).filter((placed) => !isKeptStopped(state, placed));
     const services = [...new Set(wanted.map(serviceOf))];
@@ -45,8 +47,7 @@ export class WaitingAlert {
       const rest = { lastHealthyMs: null, notedMs: epochMs, node: null, causeSeq: null, isSudden: true, endedMs: null };
       return { subject, ...rest, isUncertain: false, isAlerted: true, isAlertedOutsidePrimary: true };
     });
-    const [is, are] = [absent.length === 1 ? 'is' : 'are', present.length === 1 ? 'is' : 'are'];
-    const text = `${listed(services)} may be down. ${listed(present)} ${are} waiting for ${listed(absent)}. If ${listed(absent)} ${is} powered off, run: nyxctl recover.`;
+    const text = `${listed(services)} may be down. ${listed(present)} ${isOrAre(present)} waiting for ${listed(absent)}. If ${listed(absent)} ${isOrAre(absent)} powered off, run: nyxctl recover.`;
     effects.alerts = configuration.alerts
       .filter(({ events }) => events.includes('service'))
       .map(

@@ -4,7 +4,7 @@
  */
 
 import { type DeviceUse, fencingLevelOf, unfencingDevices, useOf } from '../../configuration/index.ts';
-import type { Effects, InputBody } from '../effects.ts';
+import type { Effects, InputOf } from '../effects.ts';
 import { isMember } from '../nodes/node-machine.ts';
 import type { Replica } from '../replica/replica.ts';
 import { canBeFabricFenced } from '../replica/unfencing.ts';
@@ -15,7 +15,7 @@ import { settlingMs } from './delay.ts';
 import { type Fencing, fencingStep } from './fencing-messages.ts';
 import type { PowerCheckHandler } from './power-check-handler.ts';
 
-type Ending = Extract<InputBody, { type: 'fence-ended' }>;
+type Ending = InputOf<'fence-ended'>;
 
 /** One run of the agent. It keeps its own copy of the order, because a merge can replace the replicated state. */
 interface AgentRun {
@@ -141,11 +141,8 @@ export class FenceAgentRuns {
     } else this.#runs.delete(ending.run);
   }
 
-  /** Handles a timer. Returns false if it belongs to something else. */
-  takeTimer(id: string): boolean {
-    if (!id.startsWith(TIMER_PREFIX)) return false;
-    this.#runs.delete(Number(id.slice(TIMER_PREFIX.length)));
-    return true;
+  takeTimer(id: string): void {
+    if (id.startsWith(TIMER_PREFIX)) this.#runs.delete(Number(id.slice(TIMER_PREFIX.length)));
   }
 }
 

@@ -13,6 +13,7 @@
  * Safety does not depend on these delays, because no resource is taken over until fencing has been verified. A delay
  * that is too short can power off the wrong node, or both nodes.
  */
+
 import {
   type ClusterConfiguration,
   devicesFor,
@@ -23,7 +24,7 @@ import {
 } from '../../configuration/index.ts';
 import { isFabricDevice } from '../replica/unfencing.ts';
 import { type Phrase, phrase } from '../reporting/phrases.ts';
-import { type ClusterState, findNode } from '../state/cluster-state.ts';
+import { type ClusterState, type ConfiguredState, findNode } from '../state/cluster-state.ts';
 import type { UnsettledOrder } from '../state/fencing-operation.ts';
 import { isFencedOnlyForLoss } from './targets.ts';
 import { nextAttemptMs, type Turns } from './turns.ts';
@@ -235,10 +236,8 @@ export function fencingDelay(tie: TieBreak, { ofSelf, ofPeer }: FencingTimes): F
 }
 
 /** What the delay of a fencing operation depends on. */
-export interface DelayView {
+export interface DelayView extends ConfiguredState {
   readonly self: { readonly name: string; readonly id: number };
-  readonly state: ClusterState;
-  readonly configuration: ClusterConfiguration;
   readonly nowMs: number;
   /** The maximum difference between the times at which two nodes detect that they lost each other. */
   readonly detectionSkewMs: number;

@@ -6,12 +6,12 @@
 import { assertNever } from '@nyx/foundation';
 import type { Schedule } from '@nyx/scheduler';
 import type { SnapshotFrom } from 'xstate';
-import type { ClusterConfiguration } from '../../configuration/index.ts';
 import type { Effects } from '../effects.ts';
 import { advance, begin } from '../machine.ts';
+import type { ConsequenceOf } from '../replica/context.ts';
 import { isFabricDevice } from '../replica/unfencing.ts';
 import { isPhrase } from '../reporting/phrases.ts';
-import { type ClusterState, findNode } from '../state/cluster-state.ts';
+import { findNode } from '../state/cluster-state.ts';
 import {
   type FencingOperation,
   fencingOf,
@@ -43,15 +43,6 @@ import { nextAttemptMs, windowEndMs } from './turns.ts';
 
 export interface FencingView extends DelayView {
   readonly epoch: string;
-  readonly state: ClusterState;
-  readonly configuration: ClusterConfiguration;
-}
-
-/** A node's announcement that it is back within `withinMs`, made in the given incarnation. */
-export interface RestartAnnouncement {
-  readonly node: string;
-  readonly incarnation: number | null;
-  readonly withinMs: number;
 }
 
 type Request = 'attempt' | 'queryPower' | 'powerOn' | 'settle';
@@ -70,7 +61,7 @@ export class FencingReconciler {
     this.#power = power;
   }
 
-  noteRestart({ node, incarnation, withinMs }: RestartAnnouncement, nowMs: number): void {
+  noteRestart({ node, incarnation, withinMs }: ConsequenceOf<'restart-announced'>, nowMs: number): void {
     const restart = { incarnation, untilMs: nowMs + withinMs };
     const event = { type: 'RESTART_ANNOUNCED', restart } as const;
     this.#machines.set(node, advance(fencingMachine, this.#machine(node), event).snapshot);
@@ -110,14 +101,12 @@ export class FencingReconciler {
     this.#take(view, target, { type: 'HEARD', timing: next, ...waitFor(view, next, 0) }, effects);
   }
 
-  /** Handles a timer. Returns false if it is not a fencing timer. */
-  takeTimer(view: FencingView | null, id: string, effects: Effects): boolean {
-    if (!id.startsWith(TIMER_PREFIX)) return false;
+  takeTimer(view: FencingView | null, id: string, effects: Effects): void {
+    if (!id.startsWith(TIMER_PREFIX)) return;
     const [, target = '', type] = id.split('/');
     // xstate names a delayed event after its timer.
     if (view) this.#take(view, target, { type } as unknown as FencingEvent, effects);
     else this.#take(null, target, { type: 'EPOCH' }, effects);
-    return true;
   }
 
   /** When this node first saw the target's current operation, on its monotonic clock. */

@@ -7,7 +7,7 @@
  */
 
 import type { PeerSilence } from '@nyx/membership/client';
-import type { Effects, InputBody } from '../effects.ts';
+import type { Effects, InputOf } from '../effects.ts';
 import { isMember } from '../nodes/node-machine.ts';
 import { membersByRank } from '../replica/presence.ts';
 import { mayTakeOver } from '../state/overrides.ts';
@@ -40,11 +40,7 @@ export class MissedHeartbeatHandler {
   }
 
   /** Handles the result of probing the kernel of an unresponsive member. */
-  takeKernel(
-    view: MissedHeartbeatView | null,
-    { target, kernel }: Extract<InputBody, { type: 'kernel-known' }>,
-    effects: Effects,
-  ): void {
+  takeKernel(view: MissedHeartbeatView | null, { target, kernel }: InputOf<'kernel-known'>, effects: Effects): void {
     const incarnation = this.#silent.get(target);
     if (!view || kernel !== 'silent' || incarnation === undefined) return;
     if (this.#isResponsibleFor(view, target, incarnation)) this.#power.ask(view, target, effects);

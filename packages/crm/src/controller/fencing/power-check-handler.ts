@@ -7,7 +7,7 @@
  */
 
 import { type ClusterConfiguration, type DeviceUse, powerLevels, useOf } from '../../configuration/index.ts';
-import type { Effects, InputBody } from '../effects.ts';
+import type { Effects, InputOf } from '../effects.ts';
 import { needsStatusCheck } from '../replica/device-checks.ts';
 import { membersByRank } from '../replica/presence.ts';
 import type { Replica } from '../replica/replica.ts';
@@ -77,16 +77,14 @@ export class PowerCheckHandler {
     if (!this.#pending && !this.#isPausing && this.#next(replica)) this.#pause(effects);
   }
 
-  /** Handles a timer. Returns false if it belongs to something else. */
-  takeTimer(id: string, replica: Replica, effects: Effects): boolean {
-    if (id !== TIMER) return false;
+  takeTimer(id: string, replica: Replica, effects: Effects): void {
+    if (id !== TIMER) return;
     this.#isPausing = false;
     this.#startQuery(replica, effects);
-    return true;
   }
 
   /** Handles the reply to the pending query. The result is multicast only if it would change the state. */
-  take({ powerStatus }: Extract<InputBody, { type: 'power-checked' }>, replica: Replica, effects: Effects): void {
+  take({ powerStatus }: InputOf<'power-checked'>, replica: Replica, effects: Effects): void {
     const pending = this.#pending;
     this.#pending = null;
     const { epoch, state } = replica;

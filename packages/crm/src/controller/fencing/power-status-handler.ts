@@ -12,9 +12,9 @@
  * A status of `on`, a missing reply and a late reply prove nothing.
  */
 
-import { type ClusterConfiguration, levelDefect, powerLevels, useOf } from '../../configuration/index.ts';
-import type { Effects, InputBody } from '../effects.ts';
-import { type ClusterState, findNode } from '../state/cluster-state.ts';
+import { levelDefect, powerLevels, useOf } from '../../configuration/index.ts';
+import type { Effects, InputOf } from '../effects.ts';
+import { type ClusterState, type ConfiguredState, findNode } from '../state/cluster-state.ts';
 import { fencingOf, mayBePoweringOn } from '../state/fencing-operation.ts';
 import { settlingMs } from './delay.ts';
 
@@ -22,13 +22,11 @@ import { settlingMs } from './delay.ts';
 const QUERY_TIMEOUT_MS = 10_000;
 
 /** The inputs of a power status query. */
-export interface PowerView {
-  readonly state: ClusterState;
-  readonly configuration: ClusterConfiguration;
+export interface PowerView extends ConfiguredState {
   readonly nowMs: number;
 }
 
-export type PowerStatusReply = Extract<InputBody, { readonly type: 'power-known' }>;
+export type PowerStatusReply = InputOf<'power-known'>;
 
 /** The incarnation that was found powered off, and the first device of the level that reported it. */
 export interface PowerProof {

@@ -2,12 +2,12 @@
 
 import type { Schedule } from '@nyx/scheduler';
 import { devicesFor, fencingLevelOf, isFabricLevel, levelDefect } from '../../configuration/fence-devices.ts';
-import type { ClusterConfiguration, FenceDevice } from '../../configuration/index.ts';
+import type { FenceDevice } from '../../configuration/index.ts';
 import { fenceRaceWeights, knownNodes } from '../instances/queries.ts';
 import { hasDeadline, isOnline } from '../nodes/node-machine.ts';
 import { isFabricDevice } from '../replica/unfencing.ts';
 import { type Phrase, phrase } from '../reporting/phrases.ts';
-import { type ClusterState, findNode } from '../state/cluster-state.ts';
+import { type ClusterState, type ConfiguredState, findNode } from '../state/cluster-state.ts';
 import { failoverTestOf, isFencingRequested, mayFenceNow } from '../state/fencing-operation.ts';
 import { mayTakeOver } from '../state/overrides.ts';
 import { hasAccess, mayUnfenceItself } from './access.ts';
@@ -19,10 +19,8 @@ export interface FencingNeed {
   readonly causeSeq: number | null;
 }
 
-interface TargetView {
+interface TargetView extends ConfiguredState {
   readonly self: { readonly name: string };
-  readonly state: ClusterState;
-  readonly configuration: ClusterConfiguration;
 }
 
 const requestedTargets = ({ nodes }: ClusterState): readonly FencingNeed[] =>

@@ -1,7 +1,7 @@
 /** Lists the failures of instances for the status and for alerts, and cleans them up. */
+
 import { resultWords } from '@nyx/scheduler';
-import { isOnline } from '../nodes/node-machine.ts';
-import { type ClusterState, findNode } from '../state/cluster-state.ts';
+import { type ClusterState, isNodeOnline } from '../state/cluster-state.ts';
 import { isoTime } from '../state/journal.ts';
 import { clearFailures, findInstance, type InstanceKey, sendEvent } from './instance.ts';
 
@@ -35,8 +35,7 @@ export const listFailures = ({ instances }: ClusterState): readonly ListedFailur
 /** Clears the failures of an instance. If its node is online, the instance is also probed again. */
 export function cleanUpInstance(state: ClusterState, resource: string, node: string): void {
   const instance = findInstance(state, resource, node);
-  const record = findNode(state, node);
   if (!instance) return;
   clearFailures(instance);
-  if (record && isOnline(record)) sendEvent(instance, 'REPROBE');
+  if (isNodeOnline(state, node)) sendEvent(instance, 'REPROBE');
 }

@@ -6,12 +6,13 @@
  * `on-fail` policy. The instance keeps its previous state, so a probe leaves it `unknown` and a stop leaves it running.
  * It gets no further operations until its node reports that the agent can be launched (`launch-retries.ts`).
  */
+
 import { judgeResult } from '@nyx/scheduler';
 import type { Result } from '../messages.ts';
 import { isDiscoveryDisabled } from '../planning/discovery.ts';
 import type { ApplyContext } from '../replica/context.ts';
 import { abortPlan } from '../state/follow-ups.ts';
-import { trigger, writeEntry } from '../state/journal.ts';
+import { writeTrigger } from '../state/journal.ts';
 import { launchFailureEvent } from '../status/launch-failures.ts';
 import {
   findInstance,
@@ -59,18 +60,14 @@ export function recordLaunchFailure(
   abortPlan(state);
   if (!isNew || (configuration && isDiscoveryDisabled(state, configuration, resource, node) && kind === 'probe'))
     return;
-  state.settled = false;
   const cause = operation?.startedSeq ?? null;
-  trigger(
-    state,
-    writeEntry(state, writer, {
-      ...launchFailureEvent(instance),
-      node,
-      resource,
-      cause,
-      data: { operation: kind, reason },
-    }),
-  );
+  writeTrigger(state, writer, {
+    ...launchFailureEvent(instance),
+    node,
+    resource,
+    cause,
+    data: { operation: kind, reason },
+  });
 }
 
 /** The sender can launch the resource's agent again, so the next plan can include the operations that were withheld. */
@@ -79,7 +76,7 @@ export function applyLaunchable({ state, writer, sender: node }: ApplyContext, r
   if (!instance?.launchFailure) return;
   instance.launchFailure = null;
   const parameters = { resource, node };
-  trigger(state, writeEntry(state, writer, { code: 'launch-recovered', parameters, node, resource }));
+  writeTrigger(state, writer, { code: 'launch-recovered', parameters, node, resource });
 }
 
 /**

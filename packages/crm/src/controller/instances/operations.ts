@@ -96,9 +96,7 @@ function expectMigration(context: ApplyContext, dispatched: DispatchedOperation)
 
 export function cancelMonitor(context: ApplyContext, cancel: Dispatch['cancels'][number]): void {
   const instance = instanceRecord(context.state, cancel);
-  instance.history = instance.history.filter(
-    ({ operation, intervalMs }) => operation !== cancel.operation || intervalMs !== cancel.intervalMs,
-  );
+  instance.history = instance.history.filter((record) => !isSameOperation(record, cancel));
   // The monitor's result was the only evidence, for example after a cleanup while its first result was pending.
   if (instance.history.length === 0) sendEvent(instance, 'REPROBE');
   context.consequences.push({ type: 'cancel-recurring', ...cancel });

@@ -11,8 +11,7 @@
  * That ends with the next membership change, because a member that saw the stop may then be unreachable.
  */
 
-import { isOnline } from '../nodes/node-machine.ts';
-import type { ClusterState } from '../state/cluster-state.ts';
+import { type ClusterState, onlineNames } from '../state/cluster-state.ts';
 import { findInstance, type Instance, type InstanceKey } from './instance.ts';
 
 type Subject = InstanceKey & { readonly kind: keyof Instance['ownership'] };
@@ -34,7 +33,7 @@ export function updateOwnership({ state, ownership, isConfirmedUnpromoted }: Ins
  * catch up owns nothing, since this state may lack its latest results.
  */
 export function expireOwnership(state: ClusterState): void {
-  const online = new Set(state.nodes.filter(isOnline).map(({ name }) => name));
+  const online = new Set(onlineNames(state));
   for (const { node, ownership } of state.instances) {
     for (const kind of ['start', 'promote'] as const) {
       if (ownership[kind] === 'released' || !online.has(node)) ownership[kind] = 'none';

@@ -2,10 +2,11 @@
  * Answers what may be running where, from the instance records alone. These answers are for safety checks. Status and
  * commands use the scheduler's view (`planning/activity.ts`).
  */
+
 import { type GraphAction, OCF, type OperationRecord } from '@nyx/scheduler';
 import { type ClusterConfiguration, namesInState, placedPrimitives, primitiveOf } from '../../configuration/index.ts';
 import { isMember } from '../nodes/node-machine.ts';
-import type { ClusterState } from '../state/cluster-state.ts';
+import { type ClusterState, isNodeOnline } from '../state/cluster-state.ts';
 import { findInstance, type Instance, instancesOn, type OperationInFlight, type StartParameters } from './instance.ts';
 import type { InstanceState } from './instance-machine.ts';
 
@@ -20,6 +21,14 @@ export function operationsInFlight({ instances }: ClusterState): readonly Operat
   for (const { pending } of instances) if (pending.length > 0) operations.push(...pending);
   return operations;
 }
+
+/** The operations whose results can be expected, because their nodes are online. */
+export const operationsOnOnlineNodes = (state: ClusterState): readonly OperationInFlight[] =>
+  operationsInFlight(state).filter(({ node }) => isNodeOnline(state, node));
+
+/** The names of all configured instances in the state. */
+export const instanceNames = (configuration: ClusterConfiguration): readonly string[] =>
+  placedPrimitives(configuration).flatMap((each) => namesInState(configuration, each));
 
 /** Returns the parameters that the instance may be running with, or `null` if it counts as not running. */
 export const startParametersOf = (instance: Instance | undefined): StartParameters | null =>
@@ -97,9 +106,7 @@ export function mayRunSomething(
   if (!configuration || instances.some((instance) => mayRun(instance) || instance.pending.length > 0)) return true;
   if (operationsInFlight(state).some(({ migration }) => migration?.target === node)) return true;
   const stopped = new Set(instances.filter((instance) => instance.state === 'stopped').map(({ resource }) => resource));
-  return placedPrimitives(configuration)
-    .flatMap((placed) => namesInState(configuration, placed))
-    .some((resource) => !stopped.has(resource));
+  return instanceNames(configuration).some((resource) => !stopped.has(resource));
 }
 
 /** A node that appears in plans and in the status. */

@@ -10,7 +10,7 @@ import type { ClusterEvent } from '../reporting/catalog.ts';
 import type { ResultParameters } from '../reporting/resource-events.ts';
 import { findNode } from '../state/cluster-state.ts';
 import { abortPlan, takeFollowing } from '../state/follow-ups.ts';
-import { trigger, writeEntry } from '../state/journal.ts';
+import { trigger, writeEntry, writeTrigger } from '../state/journal.ts';
 import { unmanagedBy } from '../state/overrides.ts';
 import {
   findInstance,
@@ -74,23 +74,15 @@ export function applyResult(context: ApplyContext, result: Result): void {
 /** Applies a result of a recurring monitor: its first one, or one that differs from the one before. */
 export function applyReport(context: ApplyContext, report: Report): void {
   const { state, sender: node } = context;
-  const { resource } = report;
+  const { resource, operation, intervalMs, status } = report;
   const instance = findInstance(state, resource, node);
   const inFlight = instance?.pending.find(({ operationId }) => operationId === report.operationId);
   const before = instance?.history.find(({ id }) => id === report.operationId);
   // The monitor has been canceled since, so its result is out of date.
   if (!instance || (!inFlight && !before)) return;
   instance.pending = instance.pending.filter((other) => other !== inFlight);
-  const { status } = report;
   if (status === 'not-launched' || status === 'not-installed') {
-    if (inFlight)
-      context.consequences.push({
-        type: 'cancel-recurring',
-        resource,
-        node,
-        operation: report.operation,
-        intervalMs: report.intervalMs,
-      });
+    if (inFlight) context.consequences.push({ type: 'cancel-recurring', resource, node, operation, intervalMs });
     return recordLaunchFailure(context, instance, inFlight ?? null, report.exitReason);
   }
   const ended = endedOperation(context, { ...report, node }, { ...report, status });
@@ -203,7 +195,7 @@ function writeFailure(
   const { state, writer } = context;
   const { resource, node, operation, intervalMs, exitCode, expectedExitCode } = ended;
   const failure = { resource, node, ...resultParameters(ended), isManaged: isManaged(context, ended) };
-  const seq = writeEntry(state, writer, {
+  writeTrigger(state, writer, {
     ...(detectedBy === null
       ? { code: 'resource-failed', parameters: { ...failure, operation } }
       : {
@@ -221,7 +213,6 @@ function writeFailure(
       ...(detectedBy === null ? {} : { trigger: detectedBy }),
     },
   });
-  trigger(state, seq);
 }
 
 const STARTING_KINDS: readonly OperationInFlight['kind'][] = ['start', 'migrateFrom'];

@@ -1,11 +1,12 @@
 /** Runs the state machine in `local-role-machine.ts` and its timer, and keeps the reason for the current state. */
+
 import type { SnapshotFrom } from 'xstate';
 import type { Effects } from '../effects.ts';
 import type { PowerStatusHandler, PowerStatusReply } from '../fencing/power-status-handler.ts';
 import { advance, begin } from '../machine.ts';
 import { isMember, isOnline } from '../nodes/node-machine.ts';
 import type { Replica } from '../replica/replica.ts';
-import { type ClusterState, findNode } from '../state/cluster-state.ts';
+import { type ClusterState, findNode, isNodeOnline } from '../state/cluster-state.ts';
 import type { Agreement } from '../sync/primary-component.ts';
 import { type LocalRoleEvent, type LocalRoleState, localRoleMachine } from './local-role-machine.ts';
 
@@ -52,7 +53,7 @@ export class LocalRole {
     } else if (!agreement.inSync.includes(name)) {
       const reason = 'this node has a newer cluster state than the other members and needs a majority to continue';
       this.take({ type: 'WAITING' }, reason, effects);
-    } else if (!isOnline(findNode(state, name))) {
+    } else if (!isNodeOnline(state, name)) {
       this.take({ type: 'BEHIND' }, 'this node is starting from the cluster state on its disk', effects);
     }
   }
@@ -76,16 +77,14 @@ export class LocalRole {
     }
   }
 
-  /** Handles a timer. Returns false if it belongs to something else. */
-  takeTimer(id: string, replica: Replica, nowMs: number, effects: Effects): boolean {
-    if (!id.startsWith(TIMER_PREFIX)) return false;
+  takeTimer(id: string, replica: Replica, nowMs: number, effects: Effects): void {
+    if (!id.startsWith(TIMER_PREFIX)) return;
     // xstate names a delayed event after its timer.
     const requests = this.#advance({ type: id.slice(TIMER_PREFIX.length) } as unknown as LocalRoleEvent, effects);
-    if (!requests.includes('continueAlone')) return true;
+    if (!requests.includes('continueAlone')) return;
     const { state, configuration } = replica;
     if (this.#unobservedPeer === null) proposeToContinue(replica, effects);
     else if (configuration) this.#power.ask({ state, configuration, nowMs }, this.#unobservedPeer, effects);
-    return true;
   }
 
   /** Handles a power status reply. Returns false if it is not about the peer that this node is waiting for. */

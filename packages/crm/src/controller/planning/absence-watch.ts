@@ -3,8 +3,10 @@
  * timeout, the node counts as lost if it may be running a resource. Otherwise an unresponsive node could block a
  * service forever.
  */
+
 import { type ClusterConfiguration, ringFormationExcessMs } from '../../configuration/index.ts';
 import type { Effects } from '../effects.ts';
+import type { FencingView } from '../fencing/fencing-reconciler.ts';
 import { mayRunSomething } from '../instances/queries.ts';
 import { hasDeadline } from '../nodes/node-machine.ts';
 import type { ClusterState, NodeRecord } from '../state/cluster-state.ts';
@@ -52,33 +54,20 @@ export class AbsenceWatch {
     }
   }
 
-  /**
-   * Handles a timer, or returns false if it is not an absence timer. `view` is `null` unless this member is the DC and
-   * may fence.
-   */
-  takeTimer(
-    id: string,
-    view: {
-      readonly epoch: string;
-      readonly state: ClusterState;
-      readonly configuration: ClusterConfiguration;
-      readonly nowMs: number;
-    } | null,
-    effects: Effects,
-  ): boolean {
-    if (!id.startsWith(TIMER_PREFIX)) return false;
+  /** `view` is `null` unless this member is the DC and may fence. */
+  takeTimer(id: string, view: FencingView | null, effects: Effects): void {
+    if (!id.startsWith(TIMER_PREFIX)) return;
     const name = id.slice(TIMER_PREFIX.length);
     const since = this.#since.get(name);
     const node = view?.state.nodes.find((candidate) => candidate.name === name);
-    if (!since) return true;
+    if (!since) return;
     // Check again later, because this member may be the DC by then.
     effects.timers.push({ type: 'arm', id, delayMs: RECHECK_MS });
-    if (!view || !node || timeoutFor(node, view.configuration) === null) return true;
-    if (!mayRunSomething(view.state, view.configuration, name)) return true;
+    if (!view || !node || timeoutFor(node, view.configuration) === null) return;
+    if (!mayRunSomething(view.state, view.configuration, name)) return;
     const { epoch, nowMs } = view;
     const waitedMs = Math.round(nowMs - since.sinceMs);
     effects.send.push({ type: 'overdue', epoch, node: name, incarnation: node.incarnation, waitedMs });
-    return true;
   }
 }
 

@@ -35,14 +35,24 @@ export function activityIn(
     ({ resource }) => primitiveOf(configuration, resource)?.primitive.id ?? resource,
   );
   return new Map(
-    [...instances].map(([id, all]) => [
-      id,
-      {
-        id,
-        instances: all,
-        activeOn: [...new Set(all.flatMap(({ activeOn }) => activeOn))],
-        promotedOn: all.flatMap(({ role, activeOn }) => (role === 'Promoted' ? activeOn : [])),
-      },
-    ]),
+    [...instances].map(([id, all]) => {
+      const activeOn = [...new Set(all.flatMap((each) => each.activeOn))];
+      const promotedOn = all.flatMap((each) => (each.role === 'Promoted' ? each.activeOn : []));
+      return [id, { id, instances: all, activeOn, promotedOn }];
+    }),
   );
 }
+
+/** Returns the ids of the managed, or the unmanaged, primitives that are active on any of `nodes`. */
+export const primitivesActiveOn = (
+  activities: ReadonlyMap<string, PrimitiveActivity>,
+  nodes: readonly string[],
+  kind: 'managed' | 'unmanaged',
+): readonly string[] =>
+  [...activities.values()]
+    .filter(({ instances }) =>
+      instances.some(
+        (each) => each.managed === (kind === 'managed') && each.activeOn.some((name) => nodes.includes(name)),
+      ),
+    )
+    .map(({ id }) => id);

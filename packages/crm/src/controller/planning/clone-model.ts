@@ -1,7 +1,8 @@
 /** Translates the settings of a clone into the scheduler's meta attributes. */
+
 import type { MetaAttributes } from '@nyx/scheduler';
-import { type CloneConfiguration, type ClusterConfiguration, instanceCount } from '../../configuration/index.ts';
-import type { ClusterState } from '../state/cluster-state.ts';
+import { type CloneConfiguration, instanceCount } from '../../configuration/index.ts';
+import type { ClusterState, ConfiguredState } from '../state/cluster-state.ts';
 
 /** Whether the clone gets notifications. Unless `notify` is set, it does if one of its agents advertises `notify`. */
 export function isNotified({ agents }: ClusterState, { notify, copied }: CloneConfiguration): boolean {
@@ -12,8 +13,7 @@ export function isNotified({ agents }: ClusterState, { notify, copied }: CloneCo
 
 /** Returns the clone-specific meta attributes, such as `clone-max`. */
 export const cloneAttributes = (
-  state: ClusterState,
-  configuration: ClusterConfiguration,
+  { state, configuration }: ConfiguredState,
   clone: CloneConfiguration,
 ): MetaAttributes => ({
   'clone-max': String(instanceCount(configuration, clone)),

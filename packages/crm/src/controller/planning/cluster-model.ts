@@ -27,14 +27,20 @@ import {
 } from '../../configuration/index.ts';
 import { nodesNamed } from '../../configuration/text-forms.ts';
 import { accessDefinitionOf, accessRecord, hasAccess, isBeingUnfenced, unfencingError } from '../fencing/access.ts';
-import type { OperationInFlight } from '../instances/instance.ts';
-import { type KnownNode, knownNodes, mayRunOn, operationsInFlight } from '../instances/queries.ts';
-import { isLeaving, isOnline } from '../nodes/node-machine.ts';
+import { findInstance, type OperationInFlight } from '../instances/instance.ts';
+import { type KnownNode, knownNodes, mayRunOn, operationsOnOnlineNodes } from '../instances/queries.ts';
+import { isLeaving } from '../nodes/node-machine.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
 import { plannedNumbers, plannedValues } from '../state/agent-attributes.ts';
-import { type ClusterState, findNode, type NodeRecord } from '../state/cluster-state.ts';
+import {
+  type ClusterState,
+  type ConfiguredState,
+  findNode,
+  isInStandby,
+  type NodeRecord,
+} from '../state/cluster-state.ts';
 import { fencingOperations } from '../state/fencing-operation.ts';
-import { effectiveOverrides, isOfCluster } from '../state/overrides.ts';
+import { effectiveOverrides, hasClusterMaintenance } from '../state/overrides.ts';
 import { ticketModels } from '../state/tickets.ts';
 import { cloneAttributes } from './clone-model.ts';
 import { constraintModels, isNode } from './constraint-models.ts';
@@ -44,9 +50,7 @@ import { operationModels } from './operation-settings.ts';
 import { withResourceOverrides } from './override-model.ts';
 import { withSparedNodes } from './spared-nodes.ts';
 
-export interface ModelInput {
-  readonly state: ClusterState;
-  readonly configuration: ClusterConfiguration;
+export interface ModelInput extends ConfiguredState {
   readonly epochMs: number;
   /** Whether this partition may act for the cluster. */
   readonly quorate: boolean;
@@ -62,6 +66,7 @@ export const clusterModel = (input: ModelInput): ClusterModel =>
 export function wholeModel(input: ModelInput): ClusterModel {
   const { state, epochMs, quorate } = input;
   const configuration = withHonoredRequirements(input.configuration);
+  const cluster = { state, configuration };
   const { defaults, fencing, placement } = configuration;
   const overrides = effectiveOverrides(state, configuration);
   return {
@@ -83,9 +88,9 @@ export function wholeModel(input: ModelInput): ClusterModel {
       nodeHealthYellow: placement.health.yellow,
       nodeHealthRed: placement.health.red,
       defaultOperationTimeoutMs: defaults.operationTimeoutMs,
-      maintenanceMode: overrides.some((hold) => hold.kind === 'maintenance' && isOfCluster(hold)),
+      maintenanceMode: hasClusterMaintenance(overrides),
     },
-    nodes: knownNodes(state, configuration).map((node) => nodeModel(state, configuration, node)),
+    nodes: knownNodes(state, configuration).map((node) => nodeModel(cluster, node)),
     clusterName: configuration.cluster,
     ...(state.dc === null ? {} : { dc: state.dc }),
     fenceDevices: [
@@ -98,7 +103,7 @@ export function wholeModel(input: ModelInput): ClusterModel {
       ...selfFencing(configuration),
     ],
     resources: configuration.resources.map((resource) =>
-      withResourceOverrides(state, resourceModel(state, configuration, resource)),
+      withResourceOverrides(state, resourceModel(cluster, resource)),
     ),
     resourceDefaults: metaAttributes(defaults),
     ...(defaults.when ? { conditionalDefaults: conditionalMeta(defaults.when) } : {}),
@@ -137,11 +142,7 @@ function presenceOf(state: ClusterState, node: NodeRecord): NodeModel['presence'
   }
 }
 
-function nodeModel(
-  state: ClusterState,
-  configuration: ClusterConfiguration,
-  { name, id, isConfigured }: KnownNode,
-): NodeModel {
+function nodeModel({ state, configuration }: ConfiguredState, { name, id, isConfigured }: KnownNode): NodeModel {
   const node = findNode(state, name);
   const configured = configuration.nodes.find((each) => each.name === name);
   const request = node?.fenceRequests[0];
@@ -149,7 +150,7 @@ function nodeModel(
     id: String(id),
     name,
     presence: node ? presenceOf(state, node) : 'left',
-    standby: !isConfigured || (state.committed.attributes[name]?.standby ?? false),
+    standby: !isConfigured || isInStandby(state, name),
     ...(node?.condition === 'left' && { runsNothingElse: true }),
     shutdownRequested: isLeaving(node),
     ...(request ? { fenceRequested: renderPhrase(request.reason) } : {}),
@@ -220,43 +221,32 @@ const conditionalMeta = (when: readonly SettingsWhile[]): NonNullable<PrimitiveM
 const conditionalPart = ({ when }: WrittenMeta): Pick<PrimitiveModel, 'conditionalMeta'> =>
   when ? { conditionalMeta: conditionalMeta(when) } : {};
 
-function resourceModel(
-  state: ClusterState,
-  configuration: ClusterConfiguration,
-  resource: ClusterConfiguration['resources'][number],
-): ResourceModel {
-  if (resource.kind !== 'clone') return singleModel(state, configuration, resource);
+function resourceModel(cluster: ConfiguredState, resource: ClusterConfiguration['resources'][number]): ResourceModel {
+  if (resource.kind !== 'clone') return singleModel(cluster, resource);
   return {
     kind: 'clone',
     id: resource.id,
-    meta: { ...metaAttributes(resource.meta), ...cloneAttributes(state, configuration, resource) },
+    meta: { ...metaAttributes(resource.meta), ...cloneAttributes(cluster, resource) },
     ...conditionalPart(resource.meta),
-    child: singleModel(state, configuration, resource.copied),
+    child: singleModel(cluster, resource.copied),
   };
 }
 
 /** Translates a primitive or a group, either at the top level or inside a clone. */
-function singleModel(
-  state: ClusterState,
-  configuration: ClusterConfiguration,
-  resource: CloneConfiguration['copied'],
-): CloneModel['child'] {
-  if (resource.kind === 'primitive') return primitiveModel(state, configuration, resource);
+function singleModel(cluster: ConfiguredState, resource: CloneConfiguration['copied']): CloneModel['child'] {
+  if (resource.kind === 'primitive') return primitiveModel(cluster, resource);
   return {
     kind: 'group',
     id: resource.id,
     // Set explicitly. Otherwise the members would inherit a clone's `ordered`, which is meant for its instances.
     meta: { ...metaAttributes(resource.meta), ordered: 'true', collocated: 'true' },
     ...conditionalPart(resource.meta),
-    members: resource.members.map((member) => primitiveModel(state, configuration, member)),
+    members: resource.members.map((member) => primitiveModel(cluster, member)),
   };
 }
 
-function primitiveModel(
-  state: ClusterState,
-  configuration: ClusterConfiguration,
-  primitive: PrimitiveConfiguration,
-): PrimitiveModel {
+function primitiveModel(cluster: ConfiguredState, primitive: PrimitiveConfiguration): PrimitiveModel {
+  const { state, configuration } = cluster;
   const placed = placedPrimitive(configuration, primitive.id);
   assert(placed, 'every configured primitive must be found by its ID');
   return {
@@ -293,15 +283,10 @@ const migrationEnds = ({ migration }: OperationInFlight) =>
   migration ? { migrateSource: migration.source, migrateTarget: migration.target } : {};
 
 function inFlight(state: ClusterState): readonly InFlightAction[] {
-  const operations = operationsInFlight(state)
-    .filter((operation) => {
-      const node = findNode(state, operation.node);
-      return node !== undefined && isOnline(node);
-    })
-    .map((operation): InFlightAction => {
-      const { kind, node, resource, intervalMs } = operation;
-      return { kind, node, resource, intervalMs, ...migrationEnds(operation) };
-    });
+  const operations = operationsOnOnlineNodes(state).map((operation): InFlightAction => {
+    const { kind, node, resource, intervalMs } = operation;
+    return { kind, node, resource, intervalMs, ...migrationEnds(operation) };
+  });
   const fencing = fencingOperations(state)
     .filter((operation) => operation.phase === 'running')
     .map((operation): InFlightAction => ({ kind: 'fence', node: operation.target, fenceOperation: operation.action }));
@@ -319,9 +304,7 @@ const awaitingPostNotification = (state: ClusterState): readonly InFlightAction[
       : round.instances
           .filter(
             ({ resource, node }) =>
-              !operationsInFlight(state).some(
-                (each) => each.resource === resource && each.node === node && each.kind === round.operation,
-              ),
+              !findInstance(state, resource, node)?.pending.some(({ kind }) => kind === round.operation),
           )
           .map(({ resource, node }): InFlightAction => ({ kind: round.operation, resource, node, hasEnded: true })),
   );

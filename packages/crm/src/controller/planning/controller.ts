@@ -5,33 +5,32 @@
  * including this one, when it is delivered. So if the DC fails, the next DC finds all unfinished work in the state.
  */
 
-import type { PeerSilence } from '@nyx/membership/client';
 import type { ClusterModel, GraphAction, Schedule } from '@nyx/scheduler';
 import { type ClusterConfiguration, placedPrimitives } from '../../configuration/index.ts';
 import { IncidentReconciler } from '../alerts/incident-reconciler.ts';
 import { ShutdownAlert } from '../alerts/shutdown-alert.ts';
 import { may } from '../authority/authority.ts';
 import { isMembershipDurableFor } from '../authority/durability.ts';
-import type { Effects, InputBody } from '../effects.ts';
+import type { Effects } from '../effects.ts';
 import { awaitsAccess, isBeingUnfenced } from '../fencing/access.ts';
 import { isFencingDecision } from '../fencing/fencing-messages.ts';
-import { FencingReconciler, type FencingView, type RestartAnnouncement } from '../fencing/fencing-reconciler.ts';
+import { FencingReconciler, type FencingView } from '../fencing/fencing-reconciler.ts';
 import { MissedHeartbeatHandler, type MissedHeartbeatView } from '../fencing/missed-heartbeat-handler.ts';
 import { PowerStatusHandler, type PowerStatusReply } from '../fencing/power-status-handler.ts';
 import { UnfencingReconciler } from '../fencing/unfencing-reconciler.ts';
 import { mayRunWhileFrozen } from '../freeze.ts';
-import { operationsInFlight } from '../instances/queries.ts';
-import type { MessageBody } from '../messages.ts';
+import { operationsInFlight, operationsOnOnlineNodes } from '../instances/queries.ts';
+import type { Dispatch, MessageBody } from '../messages.ts';
 import { isOnline } from '../nodes/node-machine.ts';
 import type { Environment } from '../replica/context.ts';
 import type { AttributeTable } from '../state/agent-attributes.ts';
-import { type ClusterState, findNode, plannedRevision } from '../state/cluster-state.ts';
+import { type ClusterState, plannedRevision } from '../state/cluster-state.ts';
 import { pendingFencing } from '../state/fencing-operation.ts';
 import type { PartitionRole } from '../sync/primary-component.ts';
 import { AbsenceWatch } from './absence-watch.ts';
 import { placementAttributeChanges } from './attribute-changes.ts';
 import { clusterModel, wholeModel } from './cluster-model.ts';
-import { dispatchOf } from './dispatch.ts';
+import { type DispatchInput, dispatchOf } from './dispatch.ts';
 import { drainingNodes, drainModel } from './draining.ts';
 import { hasStoppedAll, runGates } from './gates.ts';
 import { HeadStart } from './head-start.ts';
@@ -55,18 +54,21 @@ export interface ControllerView extends FencingView {
   readonly schedule: Environment['schedule'];
 }
 
+type DispatchWork = Omit<DispatchInput, keyof ControllerView | 'nextOperationId'>;
+
 const RECHECK_TIMER = 'controller/recheck';
 
 export class Controller {
   #planning: PlanningState = 'idle';
   /** One per manager, so that the numbers of its power status queries are unique. */
   readonly power = new PowerStatusHandler();
-  readonly #fencing = new FencingReconciler(this.power);
-  readonly #silence = new MissedHeartbeatHandler(this.power);
+  // Every member feeds these four, because any member may become the DC.
+  readonly absences = new AbsenceWatch();
+  readonly alerts = new IncidentReconciler();
+  readonly fencing = new FencingReconciler(this.power);
+  readonly silence = new MissedHeartbeatHandler(this.power);
   readonly #unfencing = new UnfencingReconciler();
   readonly #watch = new OperationWatch();
-  readonly #absences = new AbsenceWatch();
-  readonly #alerts = new IncidentReconciler();
   readonly #shutdownAlerts = new ShutdownAlert();
   readonly #headStart = new HeadStart();
   readonly #targetStops = new TargetStops();
@@ -80,13 +82,8 @@ export class Controller {
   noteChange(view: ControllerView | null, effects: Effects): void {
     this.#take('CHANGED', effects);
     const before = effects.send.length;
-    if (view && may(view, 'fence')) this.#fencing.follow(view, effects);
+    if (view && may(view, 'fence')) this.fencing.follow(view, effects);
     this.#noteSent(before, effects);
-  }
-
-  /** Tracks absent nodes. Called on every member, not only on the DC. */
-  noteState(state: ClusterState, configuration: ClusterConfiguration | null, nowMs: number, effects: Effects): void {
-    this.#absences.reconcile(state, configuration, nowMs, effects);
   }
 
   /** Counts decisions that were sent outside `plan`. The next plan waits until they are delivered. */
@@ -101,7 +98,7 @@ export class Controller {
   /** Handles the delivery of a message that this DC sent. */
   noteDelivery(body: MessageBody, effects: Effects): void {
     // Plans do not wait for alert messages. The next plan picks up the changes since this one was sent.
-    if (body.type === 'incidents' && this.#alerts.noteDelivery()) this.#take('CHANGED', effects);
+    if (body.type === 'incidents' && this.alerts.noteDelivery()) this.#take('CHANGED', effects);
     if (!isDecision(body) || this.#inTransit === 0) return;
     this.#inTransit -= 1;
     if (this.#inTransit === 0) this.#take('DELIVERED', effects);
@@ -111,22 +108,12 @@ export class Controller {
   noteEpoch(effects: Effects): void {
     this.#inTransit = 0;
     this.#shutdownsSent = [];
-    this.#fencing.reset(effects);
+    this.fencing.reset(effects);
     this.#unfencing.reset(effects);
     this.#watch.reset(effects);
-    this.#alerts.reset(effects);
+    this.alerts.reset(effects);
     this.#headStart.end(effects);
     this.#take('EPOCH', effects);
-  }
-
-  /** Records that a service answers its clients again. Every member does this because any may become the DC. */
-  noteClients(silence: { readonly service: string; readonly silentMs: number }, epochMs: number): void {
-    this.#alerts.noteClients(silence, epochMs);
-  }
-
-  /** Records that a node has announced a restart. Every member does this because any may become the DC. */
-  noteRestart(promise: RestartAnnouncement, nowMs: number): void {
-    this.#fencing.noteRestart(promise, nowMs);
   }
 
   #take(event: PlanningEvent, effects: Effects): void {
@@ -144,19 +131,15 @@ export class Controller {
     if (view.isFrozen) this.#decideWhileFrozen(view, effects);
     else if (!isPostponed && agentsAreDescribed(view.state, view.configuration)) this.#decide(view, effects);
     this.#watch.reconcile(view.state, effects);
-    this.#countDecisions(before, effects);
-  }
-
-  #countDecisions(before: number, effects: Effects): void {
     this.#inTransit = effects.send.slice(before).filter(isDecision).length;
     this.#take(this.#inTransit > 0 ? 'DISPATCHED' : 'NOTHING_READY', effects);
   }
 
   #decide(view: ControllerView, effects: Effects): void {
-    const { state, configuration, epochMs, quorate } = view;
-    const model = clusterModel({ state, configuration, epochMs, quorate });
+    const { state, configuration, epochMs } = view;
+    const model = clusterModel(view);
     const plan = view.schedule(model);
-    if (may(view, 'fence')) this.#fencing.reconcile(view, plan, effects);
+    if (may(view, 'fence')) this.fencing.reconcile(view, plan, effects);
     if (may(view, 'unfence')) this.#unfencing.reconcile(view, effects);
     for (const node of drainingNodes(state)) this.#drain(view, node, effects);
     const { passed, unconfirmed } = runGates({ ...view, model, plan });
@@ -167,10 +150,7 @@ export class Controller {
     // A probe's result may change the plan, so there are no follow-ups while the plan has probes.
     const hasProbes = plan.graph.actions.some(({ kind }) => kind === 'probe');
     const notified = new Set([...notifiedInstances(state, configuration).values()].flatMap((names) => [...names]));
-    const dispatch = dispatchOf({
-      epoch: view.epoch,
-      state,
-      configuration,
+    const dispatch = this.#dispatch(view, effects, {
       plan,
       step: stepNotifications({ state, configuration, plan, ready }),
       isFollowed: (action) =>
@@ -186,12 +166,9 @@ export class Controller {
           ),
       ),
       attributeChanges: placementAttributeChanges(this.#knownAttributes, state.agentAttributes, model),
-      nextOperationId: () => this.#nextOperationId(view),
     });
     if (dispatch ? dispatch.announce !== null : isQuiet(state)) this.#knownAttributes = state.agentAttributes;
     if (dispatch) {
-      this.#shutdownsSent = [...this.#shutdownsSent, ...dispatch.shutdowns];
-      effects.send.push(dispatch);
       this.#headStart.consider(plan, dispatch, effects);
     } else if (
       isQuiet(state) &&
@@ -200,21 +177,16 @@ export class Controller {
       effects.send.length === 0
     ) {
       const blocked = blockedResources(state, configuration, model, plan);
-      effects.send.push({
-        type: 'settled',
-        epoch: view.epoch,
-        revision: plannedRevision(state),
-        blocked: [...blocked],
-      });
+      effects.send.push({ type: 'settled', epoch: view.epoch, revision: plannedRevision(state), blocked });
     }
-    this.#alerts.reviewServices(view, model, plan, effects);
+    this.alerts.reviewServices(view, model, plan, effects);
     armRecheck(plan, epochMs, effects);
   }
 
   /** Dispatches only the part of the plan that a frozen cluster may carry out. */
   #decideWhileFrozen(view: ControllerView, effects: Effects): void {
     const plan = view.schedule(clusterModel(view));
-    if (may(view, 'fence')) this.#fencing.reconcile(view, plan, effects);
+    if (may(view, 'fence')) this.fencing.reconcile(view, plan, effects);
     const mayShutDown = (node: string | null): boolean =>
       node !== null && !this.#shutdownsSent.includes(node) && hasStoppedAll(view, node, []);
     const ready = readyActions(plan).filter(
@@ -229,15 +201,20 @@ export class Controller {
     return node !== null && !this.#shutdownsSent.includes(node);
   }
 
-  #nextOperationId({ idPrefix }: ControllerView): string {
-    this.#operationCount += 1;
-    return `${idPrefix}-${this.#operationCount}`;
+  /** Sends the dispatch for `work` and returns it, or returns `null` if there is nothing to send. */
+  #dispatch(view: ControllerView, effects: Effects, work: DispatchWork): Dispatch | null {
+    const { state, configuration, epoch, idPrefix } = view;
+    const nextOperationId = (): string => `${idPrefix}-${++this.#operationCount}`;
+    const dispatch = dispatchOf({ state, configuration, epoch, nextOperationId, ...work });
+    if (!dispatch) return null;
+    this.#shutdownsSent = [...this.#shutdownsSent, ...dispatch.shutdowns];
+    effects.send.push(dispatch);
+    return dispatch;
   }
 
   /** Dispatches the probes and stops that drain a fabric-fenced node. */
   #drain(view: ControllerView, node: string, effects: Effects): void {
-    const { state, configuration, epochMs, quorate } = view;
-    const plan = view.schedule(drainModel(wholeModel({ state, configuration, epochMs, quorate }), node));
+    const plan = view.schedule(drainModel(wholeModel(view), node));
     const ready = readyActions(plan).filter(
       (action) => action.node === node && mayBeginWhileFenced(view, node, action),
     );
@@ -246,71 +223,32 @@ export class Controller {
 
   /** Dispatches `ready` without notifications or follow-ups. */
   #dispatchOnly(view: ControllerView, plan: Schedule, ready: readonly GraphAction[], effects: Effects): void {
-    const { state, configuration, epoch } = view;
-    const step = { ready, notifications: state.transition.notifications, toSend: [] };
-    const nextOperationId = (): string => this.#nextOperationId(view);
-    const isFollowed = null;
-    const dispatch = dispatchOf({
-      ...{
-        epoch,
-        state,
-        configuration,
-        plan,
-        step,
-        isFollowed,
-        unconfirmed: [],
-        attributeChanges: null,
-        nextOperationId,
-      },
-    });
-    if (!dispatch) return;
-    this.#shutdownsSent = [...this.#shutdownsSent, ...dispatch.shutdowns];
-    effects.send.push(dispatch);
+    const step = { ready, notifications: view.state.transition.notifications, toSend: [] };
+    this.#dispatch(view, effects, { plan, step, isFollowed: null, unconfirmed: [], attributeChanges: null });
   }
 
-  /** Handles a timer, or returns false if it does not belong to the controller. */
-  takeTimer(view: ControllerView | null, id: string, effects: Effects): boolean {
-    const waiting = [this.#unfencing, this.#alerts, this.#headStart, this.#targetStops];
-    if (id === RECHECK_TIMER || waiting.some((each) => each.takeTimer(id))) {
-      this.noteChange(view, effects);
-      return true;
-    }
+  takeTimer(view: ControllerView | null, id: string, effects: Effects): void {
+    const waiting = [this.#unfencing, this.alerts, this.#headStart, this.#targetStops];
+    if (id === RECHECK_TIMER || waiting.some((each) => each.takeTimer(id))) return this.noteChange(view, effects);
     const before = effects.send.length;
-    const taken =
-      this.#fencing.takeTimer(view && may(view, 'fence') ? view : null, id, effects) ||
-      this.#watch.takeTimer(view?.isFrozen === false, id, effects) ||
-      this.#absences.takeTimer(id, view && may(view, 'fence') ? view : null, effects);
-    if (!taken) return false;
+    const fencingView = view && may(view, 'fence') ? view : null;
+    this.fencing.takeTimer(fencingView, id, effects);
+    this.#watch.takeTimer(view?.isFrozen === false, id, effects);
+    this.absences.takeTimer(id, fencingView, effects);
     this.#noteSent(before, effects);
-    return true;
+  }
+
+  /** A node responds to heartbeats again. `view` is `null` if this member is not the DC. */
+  noteHeard(view: ControllerView | null, name: string, effects: Effects): void {
+    const before = effects.send.length;
+    if (view && may(view, 'fence')) this.fencing.noteHeard(view, name, effects);
+    this.#noteSent(before, effects);
   }
 
   /**
-   * Handles a member that has missed a heartbeat or responds again. `member` is `null` if this member may not make
-   * decisions, and `view` is `null` if it is not the DC.
+   * Handles the power status that the fence devices report for an unreachable node. `member` is `null` if this
+   * member may not make decisions, and `view` is `null` if it is not the DC.
    */
-  noteSilence(
-    member: MissedHeartbeatView | null,
-    view: ControllerView | null,
-    name: string,
-    silence: PeerSilence,
-    effects: Effects,
-  ): void {
-    this.#silence.take(member, name, silence, effects);
-    const before = effects.send.length;
-    if (!silence.isSilent && view && may(view, 'fence')) this.#fencing.noteHeard(view, name, effects);
-    this.#noteSent(before, effects);
-  }
-
-  noteKernel(
-    member: MissedHeartbeatView | null,
-    answer: Extract<InputBody, { type: 'kernel-known' }>,
-    effects: Effects,
-  ): void {
-    this.#silence.takeKernel(member, answer, effects);
-  }
-
-  /** Handles the power status that the fence devices report for an unreachable node. */
   notePower(
     member: MissedHeartbeatView | null,
     view: ControllerView | null,
@@ -320,16 +258,11 @@ export class Controller {
     // The query has ended even if its answer cannot be used. Otherwise the target would never be queried again.
     if (!member) return this.power.forget(answer.target);
     if (!this.power.take(answer, member.nowMs)) return;
-    this.#silence.notePower(member, answer.target, effects);
+    this.silence.notePower(member, answer.target, effects);
     if (!view || !may(view, 'fence')) return;
     const before = effects.send.length;
-    this.#fencing.notePower(view, answer.target, effects);
+    this.fencing.notePower(view, answer.target, effects);
     this.#noteSent(before, effects);
-  }
-
-  /** When this DC first decided to fence the target, on its monotonic clock. */
-  fencingSinceMs(target: string): number | null {
-    return this.#fencing.sinceMs(target);
   }
 }
 
@@ -359,12 +292,8 @@ const isBeingRecorded = (state: ClusterState, configuration: ClusterConfiguratio
 
 /** Whether no work is in flight, and no pending fencing can proceed automatically. */
 function isQuiet(state: ClusterState): boolean {
-  const busy = operationsInFlight(state).some((operation) => {
-    const node = findNode(state, operation.node);
-    return node !== undefined && isOnline(node);
-  });
   return (
-    !busy &&
+    operationsOnOnlineNodes(state).length === 0 &&
     state.transition.notifications.every(({ round }) => round === null) &&
     !state.nodes.some(({ name }) => isBeingUnfenced(state, name)) &&
     !state.nodes.some(isCatchingUpUncertain) &&

@@ -1,17 +1,12 @@
 /** Builds the `dispatch` message that the DC multicasts for the ready actions of a plan. */
 
 import type { GraphAction, Schedule } from '@nyx/scheduler';
-import {
-  type CloneConfiguration,
-  type ClusterConfiguration,
-  type PrimitiveConfiguration,
-  primitiveOf,
-} from '../../configuration/index.ts';
-import { findInstance } from '../instances/instance.ts';
+import { type CloneConfiguration, type PrimitiveConfiguration, primitiveOf } from '../../configuration/index.ts';
+import { findInstance, type InstanceKey } from '../instances/instance.ts';
 import { operationsInFlight, startParametersOf } from '../instances/queries.ts';
 import type { Dispatch, DispatchedOperation, FollowUp } from '../messages.ts';
 import type { ChangedAttributes, PlanAnnouncement } from '../reporting/plan-events.ts';
-import { type ClusterState, plannedRevision } from '../state/cluster-state.ts';
+import { type ConfiguredState, plannedRevision } from '../state/cluster-state.ts';
 import { isNotified } from './clone-model.ts';
 import { SECRET_PREFIX } from './cluster-model.ts';
 import { cloneFacts } from './instance-lists.ts';
@@ -31,17 +26,15 @@ const OPERATION_KINDS: ReadonlySet<GraphAction['kind']> = new Set([
   'reload',
 ]);
 
-export interface DispatchInput {
+export interface DispatchInput extends ConfiguredState {
   readonly epoch: string;
-  readonly state: ClusterState;
-  readonly configuration: ClusterConfiguration;
   readonly plan: Schedule;
   /** The actions that may begin, and the clone notifications to send. */
   readonly step: NotificationStep;
   /** Whether an action may be or have a follow-up. If `null`, the existing follow-ups are kept. */
   readonly isFollowed: ((action: GraphAction) => boolean) | null;
   /** The instances to probe again. Their recorded results are discarded. */
-  readonly unconfirmed: readonly { readonly resource: string; readonly node: string }[];
+  readonly unconfirmed: readonly InstanceKey[];
   /** The attribute changes since the previous plan, for the event log. */
   readonly attributeChanges: ChangedAttributes | null;
   /** Returns a new operation id that is unique in the cluster. */
@@ -98,10 +91,8 @@ function announcement(
   { state, plan, configuration, attributeChanges }: DispatchInput,
   operations: readonly DispatchedOperation[],
 ): PlanAnnouncement | null {
-  const isNew =
-    attributeChanges !== null ||
-    state.transition.announcedTriggerSeq === null ||
-    state.transition.announcedTriggerSeq !== state.transition.triggerSeq;
+  const { triggerSeq, announcedTriggerSeq } = state.transition;
+  const isNew = attributeChanges !== null || announcedTriggerSeq === null || announcedTriggerSeq !== triggerSeq;
   const changes = operations.some(({ kind }) => kind !== 'probe' && kind !== 'monitor');
   if (!isNew || !changes) return null;
   return announcementOf(plan, configuration);
@@ -205,7 +196,7 @@ function operationOf(input: DispatchInput, action: GraphAction, operationId: str
 function cloneContext(
   { state, configuration, plan, step }: DispatchInput,
   clone: CloneConfiguration | null,
-  place: { readonly resource: string; readonly node: string },
+  place: InstanceKey,
   event: NonNullable<DispatchedOperation['notify']>['event'],
 ): Pick<DispatchedOperation, 'clone' | 'notify'> {
   if (clone === null) return { clone: null, notify: null };

@@ -2,10 +2,12 @@
  * Drains a node that was fabric-fenced while running and has rejoined. Other nodes have taken over its resources, so
  * the cluster plans as if it were still absent, and a separate plan stops all resources on it. Then it is unfenced.
  */
-import type { ClusterModel, MetaAttributes, ResourceModel } from '@nyx/scheduler';
+
+import type { ClusterModel, MetaAttributes } from '@nyx/scheduler';
 import { isOnline } from '../nodes/node-machine.ts';
 import { isNodeFabricFenced } from '../replica/unfencing.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
+import { withMeta } from './override-model.ts';
 
 /** Returns the online, fabric-fenced nodes, which must stop all their resources. */
 export const drainingNodes = (state: ClusterState): readonly string[] =>
@@ -31,15 +33,7 @@ export function withoutDrainingNodes(state: ClusterState, model: ClusterModel): 
 }
 
 /** Stops unmanaged resources too: they cannot write anyway, and they would keep the node from being unfenced. */
-const stopped = (meta: MetaAttributes): MetaAttributes => ({ ...meta, 'target-role': 'Stopped', 'is-managed': 'true' });
-
-function stoppedResource<Model extends ResourceModel>(resource: Model): Model {
-  const meta = stopped(resource.meta);
-  if (resource.kind === 'group') return { ...resource, meta, members: resource.members.map(stoppedResource) };
-  return resource.kind === 'clone'
-    ? { ...resource, meta, child: stoppedResource(resource.child) }
-    : { ...resource, meta };
-}
+const STOPPED: MetaAttributes = { 'target-role': 'Stopped', 'is-managed': 'true' };
 
 /**
  * Returns a model in which the node is alone and all its resources are probed and stopped. A failed stop does not cause
@@ -51,6 +45,6 @@ export const drainModel = (model: ClusterModel, name: string): ClusterModel => (
   options: { ...model.options, fencingEnabled: false },
   nodes: model.nodes.map((node) => (node.name === name ? node : { ...node, presence: 'left' })),
   dc: name,
-  resources: model.resources.map(stoppedResource),
+  resources: model.resources.map((resource) => withMeta(resource, () => STOPPED)),
   ...recordsOf(model, (node) => node === name),
 });

@@ -2,12 +2,14 @@
  * The gates between a plan and its dispatch. The scheduler says which actions are ready; each gate can hold some of them
  * back, for a reason that the scheduler's model does not contain. Gates are pure, so `nyxctl simulate` runs them too.
  */
+
 import type { ClusterModel, GraphAction, Schedule } from '@nyx/scheduler';
 import type { ClusterConfiguration } from '../../configuration/index.ts';
 import type { Partition } from '../authority/authority.ts';
 import { awaitsAccess } from '../fencing/access.ts';
 import type { InstanceKey } from '../instances/instance.ts';
 import { makesRun, mayRunAt, mayRunOn, stateOf } from '../instances/queries.ts';
+import type { ConfiguredState } from '../state/cluster-state.ts';
 import { drainingNodes } from './draining.ts';
 import { assumingUnchanged } from './instance-model.ts';
 import { sourcesFirst } from './migration-stops.ts';
@@ -64,7 +66,7 @@ export type GateName = keyof typeof GATES;
 
 /** Whether the plan's stops are all that the node needs before it shuts down. */
 export function hasStoppedAll(
-  { state, configuration }: Pick<GateInput, 'state' | 'configuration'>,
+  { state, configuration }: ConfiguredState,
   node: string,
   unconfirmed: readonly InstanceKey[],
 ): boolean {

@@ -4,8 +4,10 @@
  * Agents read the lists in notifications and in the operations themselves. The lists describe the cluster as it was
  * when the work on the clone began, so that an agent can see, for example, which instance a promotion replaces.
  */
+
 import type { GraphAction, ResourceAssignment, Schedule } from '@nyx/scheduler';
 import { type CloneConfiguration, type ClusterConfiguration, instanceCount } from '../../configuration/index.ts';
+import type { InstanceKey } from '../instances/instance.ts';
 import type { CloneFacts, InstanceLists } from '../messages.ts';
 
 /** The operations that cause clone notifications, in the order in which they run. */
@@ -20,7 +22,7 @@ export function cloneFacts(
   configuration: ClusterConfiguration,
   clone: CloneConfiguration,
   isNotified: boolean,
-  { resource, node }: { readonly resource: string; readonly node: string },
+  { resource, node }: InstanceKey,
   plan: Schedule,
 ): CloneFacts {
   const isOnNode = ({ currentNodes, nextNode }: ResourceAssignment): boolean =>
@@ -44,13 +46,13 @@ export function cloneFacts(
 export function listsOf(configuration: ClusterConfiguration, clone: CloneConfiguration, plan: Schedule): InstanceLists {
   const instances = plan.assignment.resources.filter(({ top }) => top === clone.id);
   const names = new Set(instances.map(({ resource }) => resource));
-  const planned = (kind: NotifiedOperation): InstanceLists['start'] =>
+  const planned = (kind: NotifiedOperation): InstanceKey[] =>
     plan.graph.actions.flatMap((action) =>
       action.kind === kind && action.resource !== null && names.has(action.resource) && action.node !== null
         ? [{ resource: action.resource, node: action.node }]
         : [],
     );
-  const present = (is: (role: ResourceAssignment['currentRole']) => boolean): InstanceLists['start'] =>
+  const present = (is: (role: ResourceAssignment['currentRole']) => boolean): InstanceKey[] =>
     instances.flatMap(({ resource, currentRole, currentNodes }) =>
       is(currentRole) ? currentNodes.map((node) => ({ resource, node })) : [],
     );
@@ -74,16 +76,16 @@ export function listsOf(configuration: ClusterConfiguration, clone: CloneConfigu
  * Abandoned actions are removed, because agents take the first entry of `promote` as the new promoted instance.
  */
 export function continueLists(before: InstanceLists, now: InstanceLists): InstanceLists {
-  const isIn = (list: InstanceLists['start'], { node }: { readonly node: string }): boolean =>
+  const isIn = (list: InstanceKey[], { node }: { readonly node: string }): boolean =>
     list.some((other) => other.node === node);
-  const wasDone: Readonly<Record<NotifiedOperation, (place: InstanceLists['start'][number]) => boolean>> = {
+  const wasDone: Readonly<Record<NotifiedOperation, (place: InstanceKey) => boolean>> = {
     start: (place) => isIn(now.active, place),
     // A stopped or demoted instance may have been started or promoted again since.
     stop: (place) => !isIn(now.active, place) || isIn(before.start, place),
     promote: (place) => isIn(now.promoted, place),
     demote: (place) => !isIn(now.promoted, place) || isIn(before.promote, place),
   };
-  const both = (kind: NotifiedOperation): InstanceLists['start'] => [
+  const both = (kind: NotifiedOperation): InstanceKey[] => [
     ...before[kind].filter((place) => isIn(now[kind], place) || wasDone[kind](place)),
     ...now[kind].filter((place) => !isIn(before[kind], place)),
   ];
@@ -94,7 +96,7 @@ export function continueLists(before: InstanceLists, now: InstanceLists): Instan
 }
 
 /** Each plan renumbers the instances of an anonymous clone, but an instance needs the same number in all lists. */
-function numberedAsIn(known: InstanceLists['start'], place: InstanceLists['start'][number]) {
+function numberedAsIn(known: InstanceKey[], place: InstanceKey) {
   const [primitive] = place.resource.split(':');
   const there = known.filter(({ resource, node }) => node === place.node && resource.startsWith(`${primitive}:`));
   return there.find(({ resource }) => resource === place.resource) ?? there[0] ?? place;

@@ -1,12 +1,12 @@
 /** Translates the instance records into the scheduler's model. See `docs/internals/scheduler/model.md`. */
+
 import { assert, isNyxError, parseAgentName } from '@nyx/foundation';
 import type { ClusterModel, FailCount, OperationRecord, ResourceAgent, ResourceHistory } from '@nyx/scheduler';
 import { type ClusterConfiguration, primitiveOf } from '../../configuration/index.ts';
 import type { Instance, InstanceKey, OperationInFlight } from '../instances/instance.ts';
 import { PENDING_EXIT_CODE, readDigests } from '../instances/operations.ts';
 import { isSuspected, makesRun } from '../instances/queries.ts';
-import { isOnline } from '../nodes/node-machine.ts';
-import type { ClusterState } from '../state/cluster-state.ts';
+import { type ClusterState, onlineNames } from '../state/cluster-state.ts';
 
 /** Parses the agent of a resource. Its name was validated when the configuration was read. */
 export function resourceAgent(name: string): ResourceAgent {
@@ -19,7 +19,7 @@ export function instanceModels(
   state: ClusterState,
   configuration: ClusterConfiguration,
 ): Pick<ClusterModel, 'history' | 'suspected' | 'failCounts'> {
-  const online = new Set(state.nodes.filter(isOnline).map(({ name }) => name));
+  const online = new Set(onlineNames(state));
   return {
     history: state.instances.flatMap((instance) => historyModel(configuration, instance, online) ?? []),
     suspected: state.instances.filter(isSuspected).map(({ resource, node }) => ({ resource, node })),

@@ -1,9 +1,9 @@
 /** Delays stops on the source and target of a live migration, although the plan has them ready. */
+
 import type { GraphAction } from '@nyx/scheduler';
 import type { Effects } from '../effects.ts';
 import { hasMigratedAway, instanceHistory, operationsInFlight } from '../instances/queries.ts';
-import { isOnline } from '../nodes/node-machine.ts';
-import type { ClusterState } from '../state/cluster-state.ts';
+import { type ClusterState, isNodeOnline } from '../state/cluster-state.ts';
 
 /**
  * Returns `ready` without the stops that must wait for the stop on a migration's source. That stop is ready or in
@@ -12,13 +12,12 @@ import type { ClusterState } from '../state/cluster-state.ts';
  */
 export function sourcesFirst(state: ClusterState, ready: readonly GraphAction[]): readonly GraphAction[] {
   const stops = [...operationsInFlight(state), ...ready.map((action) => ({ ...action, resource: action.recordedAs }))];
-  const present = state.nodes.filter(isOnline).map(({ name }) => name);
   const atSources = stops.filter(
     ({ kind, resource, node }) =>
       kind === 'stop' &&
       resource !== null &&
       node !== null &&
-      present.includes(node) &&
+      isNodeOnline(state, node) &&
       hasMigratedAway(instanceHistory(state, resource, node)),
   );
   return ready.filter(({ kind, recordedAs, node }) => {

@@ -34,23 +34,15 @@ const isPseudoAction = ({ kind }: GraphAction): boolean => kind === 'pseudo' || 
 
 /** Returns the ids of the actions that are ordered after unfinished work. */
 function waitingActions(plan: Schedule, isWork: (action: GraphAction) => boolean): ReadonlySet<string> {
-  const actions = new Map(plan.graph.actions.map((action) => [action.id, action]));
-  const successors = new Map<string, string[]>();
-  for (const edge of plan.graph.edges) {
-    const known = successors.get(edge.first);
-    if (known) known.push(edge.then);
-    else successors.set(edge.first, [edge.then]);
-  }
+  const pseudo = new Set(plan.graph.actions.filter(isPseudoAction).map(({ id }) => id));
+  const successors = Map.groupBy(plan.graph.edges, ({ first }) => first);
   const waits = new Set<string>();
-  const open = plan.graph.actions.filter(isWork).map((action) => action.id);
-  while (open.length > 0) {
-    const id = open.pop();
-    for (const next of (id === undefined ? undefined : successors.get(id)) ?? []) {
-      if (waits.has(next)) continue;
-      waits.add(next);
+  const open = plan.graph.actions.filter(isWork).map(({ id }) => id);
+  for (const id of open) {
+    for (const { then } of successors.get(id) ?? []) {
       // Propagate only through pseudo-actions. Real actions were in `open` from the beginning.
-      const successor = actions.get(next);
-      if (successor && isPseudoAction(successor)) open.push(next);
+      if (!waits.has(then) && pseudo.has(then)) open.push(then);
+      waits.add(then);
     }
   }
   return waits;

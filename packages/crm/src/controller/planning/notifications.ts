@@ -8,6 +8,7 @@
  * replicated state. A clone has one round at a time, and its other work waits. Later actions in the plan wait too,
  * because the round's operations count as in flight until it ends (`cluster-model.ts`).
  */
+
 import type { GraphAction, Schedule } from '@nyx/scheduler';
 import {
   type CloneConfiguration,
@@ -15,11 +16,10 @@ import {
   namesInState,
   placedPrimitives,
 } from '../../configuration/index.ts';
-import type { Instance } from '../instances/instance.ts';
+import type { Instance, InstanceKey } from '../instances/instance.ts';
 import { instanceHistory, mayRun, operationsInFlight } from '../instances/queries.ts';
 import type { NotificationProgress } from '../messages.ts';
-import { isOnline } from '../nodes/node-machine.ts';
-import { type ClusterState, findNode } from '../state/cluster-state.ts';
+import { type ClusterState, type ConfiguredState, isNodeOnline } from '../state/cluster-state.ts';
 import { isNotified } from './clone-model.ts';
 import {
   continueLists,
@@ -45,9 +45,7 @@ export interface NotificationStep {
   readonly ready: readonly GraphAction[];
 }
 
-interface Work {
-  readonly state: ClusterState;
-  readonly configuration: ClusterConfiguration;
+interface Work extends ConfiguredState {
   readonly plan: Schedule;
   readonly ready: readonly GraphAction[];
 }
@@ -102,11 +100,10 @@ interface CloneWork extends Work {
   readonly names: ReadonlySet<string>;
   /** Its actions that are ready in the plan. */
   readonly wanted: readonly GraphAction[];
-  readonly recipients: readonly Place[];
+  readonly recipients: readonly InstanceKey[];
 }
 
 type Round = NonNullable<NotificationProgress['round']>;
-type Place = Round['instances'][number];
 
 function stepClone(work: Work, clone: CloneConfiguration, names: ReadonlySet<string>): CloneStep {
   const { state, ready } = work;
@@ -182,25 +179,20 @@ function beginNext(part: CloneWork, known: NotificationProgress | null): CloneSt
   return { notice: { ...notice, round }, toSend: notifyAll(part, 'pre', operation), begun: [] };
 }
 
-const isNodeOnline = (state: ClusterState, name: string): boolean => {
-  const node = findNode(state, name);
-  return node !== undefined && isOnline(node);
-};
-
-const placesOfActions = (actions: readonly GraphAction[]): Place[] =>
+const placesOfActions = (actions: readonly GraphAction[]): InstanceKey[] =>
   actions.flatMap(({ recordedAs, node }) =>
     recordedAs === null || node === null ? [] : [{ resource: recordedAs, node }],
   );
 
 /** Whether the operation has succeeded on the instance. */
-const hasSucceeded = (state: ClusterState, operation: NotifiedOperation, { resource, node }: Place): boolean =>
+const hasSucceeded = (state: ClusterState, operation: NotifiedOperation, { resource, node }: InstanceKey): boolean =>
   instanceHistory(state, resource, node).some(
     (record) =>
       record.operation === operation && record.status === 'done' && record.exitCode === record.expectedExitCode,
   );
 
 /** The instances that can receive notifications. */
-const activeInstances = (state: ClusterState, names: ReadonlySet<string>): readonly Place[] =>
+const activeInstances = (state: ClusterState, names: ReadonlySet<string>): readonly InstanceKey[] =>
   instancesWhere(
     state,
     names,
@@ -211,7 +203,7 @@ const instancesWhere = (
   { instances }: ClusterState,
   names: ReadonlySet<string>,
   isSelected: (instance: Instance) => boolean,
-): Place[] =>
+): InstanceKey[] =>
   instances
     .filter((each) => names.has(each.resource) && isSelected(each))
     .map(({ resource, node }) => ({ resource, node }));

@@ -61,27 +61,12 @@ export function operationModels(
 /** Returns the agent's recommended monitors of depth 0. Deeper checks cost more, and run only if configured. */
 function recommendedMonitors(advertised: AgentRecommendations | null, hasRoles: boolean): readonly MonitorSettings[] {
   const plain = (advertised?.operations ?? []).filter(({ name, depth }) => name === 'monitor' && depth === 0);
-  const recommendedFor = (role: MonitorSettings['role']): MonitorSettings | null => {
-    const recommended = plain.find((operation) => (operation.role ?? 'Started') === role);
-    if (!recommended) return null;
-    return {
-      intervalMs: recommended.intervalMs || MONITOR_INTERVAL_MS,
-      timeoutMs: recommended.timeoutMs,
-      onFail: null,
-      role,
-      checkLevel: 0,
-    };
-  };
-  const any = recommendedFor('Started') ?? {
-    intervalMs: MONITOR_INTERVAL_MS,
-    timeoutMs: null,
-    onFail: null,
-    role: 'Started',
-    checkLevel: 0,
-  };
-  if (!hasRoles) return [any];
-  const inRole = (role: 'Promoted' | 'Unpromoted'): MonitorSettings => recommendedFor(role) ?? { ...any, role };
-  return [inRole('Promoted'), inRole('Unpromoted')];
+  const advertisedFor = (role: string) => plain.find((operation) => (operation.role ?? 'Started') === role);
+  const roles: readonly MonitorSettings['role'][] = hasRoles ? ['Promoted', 'Unpromoted'] : ['Started'];
+  return roles.map((role) => {
+    const { intervalMs = null, timeoutMs = null } = advertisedFor(role) ?? advertisedFor('Started') ?? {};
+    return { intervalMs: intervalMs || MONITOR_INTERVAL_MS, timeoutMs, onFail: null, role, checkLevel: 0 };
+  });
 }
 
 /**

@@ -30,12 +30,11 @@ export class OperationWatch {
     }
   }
 
-  /** Handles a timer, or returns false if it is not an operation timer. */
-  takeTimer(mayTimeOut: boolean, id: string, effects: Effects): boolean {
-    if (!id.startsWith(TIMER_PREFIX)) return false;
+  takeTimer(mayTimeOut: boolean, id: string, effects: Effects): void {
+    if (!id.startsWith(TIMER_PREFIX)) return;
     const operationId = id.slice(TIMER_PREFIX.length);
     const timeoutMs = this.#watched.get(operationId);
-    if (timeoutMs === undefined || !mayTimeOut) return true;
+    if (timeoutMs === undefined || !mayTimeOut) return;
     this.#watched.delete(operationId);
     effects.send.push({
       type: 'result',
@@ -46,7 +45,6 @@ export class OperationWatch {
       durationMs: timeoutMs,
       detection: null,
     });
-    return true;
   }
 
   reset(effects: Effects): void {

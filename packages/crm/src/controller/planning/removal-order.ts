@@ -5,12 +5,12 @@
  *
  * An action waits only for operations that are ready or in flight, so every wait ends.
  */
+
 import type { GraphAction } from '@nyx/scheduler';
 import { type ClusterConfiguration, primitiveOf, withoutNumber } from '../../configuration/index.ts';
 import { findInstance } from '../instances/instance.ts';
-import { mayBePromotedAt, operationsInFlight, removedInstances, startParametersOf } from '../instances/queries.ts';
-import { isOnline } from '../nodes/node-machine.ts';
-import { type ClusterState, findNode } from '../state/cluster-state.ts';
+import { mayBePromotedAt, operationsOnOnlineNodes, removedInstances, startParametersOf } from '../instances/queries.ts';
+import type { ClusterState } from '../state/cluster-state.ts';
 
 const isEnding = ({ kind }: Pick<GraphAction, 'kind'>): boolean => kind === 'stop' || kind === 'demote';
 
@@ -26,12 +26,8 @@ export function inOrderOfRemoval(
 ): readonly GraphAction[] {
   const removed = removedInstances(state, configuration);
   if (removed.length === 0) return ready;
-  const inFlight = operationsInFlight(state).filter(({ node }) => {
-    const record = findNode(state, node);
-    return record !== undefined && isOnline(record);
-  });
   const ending = [
-    ...inFlight.filter(isEnding),
+    ...operationsOnOnlineNodes(state).filter(isEnding),
     ...ready
       .filter(isEnding)
       .map(({ kind, recordedAs, node }) => ({ kind, resource: recordedAs ?? '', node: node ?? '' })),

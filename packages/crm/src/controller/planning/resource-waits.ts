@@ -16,11 +16,10 @@ import {
   withoutNumber,
 } from '../../configuration/index.ts';
 import { isMembershipDurableFor } from '../authority/durability.ts';
-import type { OperationInFlight } from '../instances/instance.ts';
 import { hasLaunchFailure, isConfirmedUnpromoted, operationsInFlight, stateOf } from '../instances/queries.ts';
 import { isOnline } from '../nodes/node-machine.ts';
 import { type Phrase, phrase } from '../reporting/phrases.ts';
-import type { ClusterState } from '../state/cluster-state.ts';
+import { type ClusterState, onlineNames } from '../state/cluster-state.ts';
 import { pendingFencing } from '../state/fencing-operation.ts';
 import { isKeptStopped } from '../state/overrides.ts';
 import { describeWaitForMember, launchFailureEvent, reportedLaunchFailures } from '../status/launch-failures.ts';
@@ -66,10 +65,8 @@ export function describeResourceWait(
   );
   if (unprobed.length === 0) return null;
   const nodes = unprobed.map((node) => node.name);
-  const isProbed = ({ kind, resource: name }: OperationInFlight): boolean => kind === 'probe' && names.includes(name);
-  const isMigrating = ({ kind, resource: name }: OperationInFlight): boolean =>
-    kind === 'migrateTo' && names.includes(name);
-  return operationsInFlight(state).some(isMigrating) && !operationsInFlight(state).some(isProbed)
+  const kinds = operationsInFlight(state).flatMap((each) => (names.includes(each.resource) ? each.kind : []));
+  return kinds.includes('migrateTo') && !kinds.includes('probe')
     ? phrase('probe-after-migration', { nodes })
     : phrase('being-probed', { nodes });
 }
@@ -100,8 +97,8 @@ export function blockedResources(
   configuration: ClusterConfiguration,
   model: ClusterModel,
   plan: Schedule,
-): readonly { readonly resource: string; readonly why: Phrase }[] {
-  const present = new Set<string>(state.nodes.filter(isOnline).map((node) => node.name));
+): ClusterState['blocked'] {
+  const present = new Set(onlineNames(state));
   return placedPrimitives(configuration).flatMap((placed) => {
     const { primitive, clone, meta } = placed;
     const { id } = primitive;
@@ -118,14 +115,10 @@ export function blockedResources(
         ? running.some(({ currentRole }) => currentRole === 'Promoted')
         : running.length > 0;
     if (isHealthy || isKeptStopped(state, placed)) return [];
-    return [
-      {
-        resource: id,
-        why:
-          describeResourceWait(state, configuration, id) ??
-          describeWaitForMember(state, configuration, id) ??
-          placementWords(model, plan, id),
-      },
-    ];
+    const why =
+      describeResourceWait(state, configuration, id) ??
+      describeWaitForMember(state, configuration, id) ??
+      placementWords(model, plan, id);
+    return [{ resource: id, why }];
   });
 }

@@ -20,13 +20,11 @@ import { findInstance, type Instance } from '../instances/instance.ts';
 import { instanceHistory } from '../instances/queries.ts';
 import { isOnline } from '../nodes/node-machine.ts';
 import { isOnProbationFor } from '../replica/power-on.ts';
-import { type ClusterState, findNode } from '../state/cluster-state.ts';
+import { type ClusterState, type ConfiguredState, findNode, isInStandby } from '../state/cluster-state.ts';
 import { fencingOf, isFencingRequested, isUnderFencingOrder } from '../state/fencing-operation.ts';
 import { endedResources } from './ended-resources.ts';
 
-interface SparingView {
-  readonly state: ClusterState;
-  readonly configuration: ClusterConfiguration;
+interface SparingView extends ConfiguredState {
   /** The model in which every failed stop blocks its resource. */
   readonly blocking: ClusterModel;
 }
@@ -80,7 +78,7 @@ function isWorthFencing({ state, configuration, blocking }: SparingView, node: s
       const stop = instanceHistory(state, resource, node).findLast(({ operation }) => operation === 'stop');
       return isOnProbationFor(findNode(state, other), resource, stop?.lastChangeMs ?? 0);
     });
-  const successors = others.filter((name) => !state.committed.attributes[name]?.standby && !hasFailedAlike(name));
+  const successors = others.filter((name) => !isInStandby(state, name) && !hasFailedAlike(name));
   if (successors.length === 0 || !wouldHaveQuorum(configuration, { voters: others })) return false;
   // An agent that is broken everywhere fails its probe on every node, so the decision waits for the other nodes' probes.
   const canManage = (other: string, resource: string): boolean => {

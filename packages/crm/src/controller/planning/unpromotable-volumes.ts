@@ -9,7 +9,7 @@ import { type ClusterConfiguration, replicatedDisks } from '../../configuration/
 import { isPromoted, stateOf } from '../instances/queries.ts';
 import { isOnline } from '../nodes/node-machine.ts';
 import { type Phrase, phrase } from '../reporting/phrases.ts';
-import { type ClusterState, findNode } from '../state/cluster-state.ts';
+import type { ClusterState } from '../state/cluster-state.ts';
 
 const UNFIT_DISK_STATES = ['Inconsistent', 'Outdated', 'Failed', 'Diskless'] as const;
 
@@ -24,8 +24,8 @@ export const unpromotableVolumes = (
   state: ClusterState,
   configuration: ClusterConfiguration,
 ): readonly UnpromotableVolume[] =>
-  state.nodes.filter(isOnline).flatMap(({ name: node }) =>
-    (findNode(state, node)?.replicas ?? []).flatMap(({ name, disk }) => {
+  state.nodes.filter(isOnline).flatMap(({ name: node, replicas }) =>
+    replicas.flatMap(({ name, disk }) => {
       const flaw = UNFIT_DISK_STATES.find((each) => each === disk);
       if (flaw === undefined) return [];
       return replicatedDisks(configuration)
@@ -45,8 +45,8 @@ export function suspendedVolume(
   configuration: ClusterConfiguration,
   resource: string,
 ): { readonly node: string; readonly why: Phrase; readonly remedy: Phrase } | null {
-  for (const { name: node } of state.nodes.filter(isOnline)) {
-    const volume = findNode(state, node)?.replicas.find(
+  for (const { name: node, replicas } of state.nodes.filter(isOnline)) {
+    const volume = replicas.find(
       ({ name, frozen }) =>
         frozen && replicatedDisks(configuration).some((disk) => disk.name === name && disk.resource === resource),
     );

@@ -4,11 +4,12 @@
  * This file only routes each message to its handler. Applying is deterministic: the same state and the same message
  * produce the same new state and the same consequences on every member.
  */
-import { assertNever } from '@nyx/foundation';
+
+import type { ClusterCommand } from '../../contract/commands.ts';
 import { applyLaunchable } from '../instances/launch-failures.ts';
 import { noteSent } from '../instances/migrations.ts';
 import { applyReport, applyResult } from '../instances/results.ts';
-import type { MessageBody } from '../messages.ts';
+import type { MessageBody, MessageOf, MessageType } from '../messages.ts';
 import { plannedRevision } from '../state/cluster-state.ts';
 import { abortPlan, goesAsPlanned } from '../state/follow-ups.ts';
 import { isAdmitted } from './admission.ts';
@@ -31,11 +32,11 @@ import { applyFencing } from './fencing.ts';
 import { applyAlertsDelivered, applyIncidentUpdate } from './incident-alerts.ts';
 import { applyCaughtUp } from './manager-restart.ts';
 import { applyDiverged, applyFault, applyObserved } from './observations.ts';
-import { isOverrideType } from './overrides.ts';
+import { isOverrideCommand } from './overrides.ts';
 import { applyOverdue } from './presence.ts';
 import { applyRequest } from './requests.ts';
 import { applyUnfencing } from './unfencing.ts';
-import { isUserCommandType } from './users.ts';
+import { isUserCommand } from './users.ts';
 
 /** Applies `body`. The messages that synchronize the members are handled in `sync/` and change nothing here. */
 export function applyMessage(context: ApplyContext, body: MessageBody): void {
@@ -58,78 +59,52 @@ function apply(context: ApplyContext, body: MessageBody): void {
   if (body.type === 'settled') applySettled(context, body);
   if (body.type === 'attributes') return applyAttributes(context, body);
   context.state.revision += 1;
-  applyByType(context, body);
+  if (body.type !== 'settled') HANDLERS[body.type](context, body as never);
 }
 
 type Applied = Exclude<
-  MessageBody,
-  { readonly type: 'summary' | 'snapshot' | 'continue' | 'digest' | 'resync' | 'attributes' }
+  MessageType,
+  'summary' | 'snapshot' | 'continue' | 'digest' | 'resync' | 'attributes' | 'settled'
 >;
 
-function applyByType(context: ApplyContext, body: Applied): void {
-  switch (body.type) {
-    case 'settled':
-      return;
-    case 'caught-up':
-      applyCaughtUp(context.state, context.sender, context.writer);
-      noteStateWritten(context, body.revision, body.diskError);
-      if (body.diskError === null && context.partitionRole === 'primary') noteRecorded(context);
-      return decideProposals(context);
-    case 'recorded':
-      noteStateWritten(context, body.revision, body.diskError);
-      if (body.diskError === null) noteRecorded(context);
-      return decideProposals(context);
-    case 'overdue':
-      return applyOverdue(context, body);
-    case 'command':
-      return isVersioned(body.command.type) ? applyChange(context, body) : applyRequest(context, body);
-    case 'bootstrap':
-      return applyBootstrap(context, body);
-    case 'durable':
-      return applyDurable(context, body);
-    case 'not-durable':
-      return applyNotDurable(context, body);
-    case 'secret-unreadable':
-      return applySecretUnreadable(context, body);
-    case 'dispatch':
-      return applyDispatch(context, body);
-    case 'result':
-      if (body.sent) noteSent(context, body.sent);
-      return applyResult(context, body);
-    case 'report':
-      return applyReport(context, body);
-    case 'launchable':
-      return applyLaunchable(context, body.resource);
-    case 'fencing':
-      return applyFencing(context, body);
-    case 'unfencing':
-      return applyUnfencing(context, body);
-    case 'device-checked':
-      return applyDeviceChecked(context, body);
-    case 'device-tested':
-      return applyDeviceTested(context, body);
-    case 'power-checked':
-      return applyPowerChecked(context, body);
-    case 'observed':
-      return applyObserved(context, body);
-    case 'described':
-      return applyDescribed(context, body);
-    case 'diverged':
-      return applyDiverged(context, body);
-    case 'fault':
-      return applyFault(context, body);
-    case 'dampened':
-      return applyDampened(context, body);
-    case 'incidents':
-      return applyIncidentUpdate(context, body);
-    case 'alerts-delivered':
-      return applyAlertsDelivered(context, body);
-    default:
-      return assertNever(body, 'unhandled message type');
-  }
-}
+const HANDLERS: { readonly [Type in Applied]: (context: ApplyContext, body: MessageOf<Type>) => void } = {
+  'caught-up': (context, body) => {
+    applyCaughtUp(context.state, context.sender, context.writer);
+    noteStateWritten(context, body.revision, body.diskError);
+    if (body.diskError === null && context.partitionRole === 'primary') noteRecorded(context);
+    decideProposals(context);
+  },
+  recorded: (context, body) => {
+    noteStateWritten(context, body.revision, body.diskError);
+    if (body.diskError === null) noteRecorded(context);
+    decideProposals(context);
+  },
+  overdue: applyOverdue,
+  command: (context, body) => (isVersioned(body.command) ? applyChange(context, body) : applyRequest(context, body)),
+  bootstrap: applyBootstrap,
+  durable: applyDurable,
+  'not-durable': applyNotDurable,
+  'secret-unreadable': applySecretUnreadable,
+  dispatch: applyDispatch,
+  result: (context, body) => {
+    if (body.sent) noteSent(context, body.sent);
+    applyResult(context, body);
+  },
+  report: applyReport,
+  launchable: (context, body) => applyLaunchable(context, body.resource),
+  fencing: applyFencing,
+  unfencing: applyUnfencing,
+  'device-checked': applyDeviceChecked,
+  'device-tested': applyDeviceTested,
+  'power-checked': applyPowerChecked,
+  observed: applyObserved,
+  described: applyDescribed,
+  diverged: applyDiverged,
+  fault: applyFault,
+  dampened: applyDampened,
+  incidents: applyIncidentUpdate,
+  'alerts-delivered': applyAlertsDelivered,
+};
 
-export const isVersioned = (type: string): boolean =>
-  VERSIONED.includes(type) || isOverrideType(type) || isUserCommandType(type);
-
-const VERSIONED: readonly string[] = ['configure', 'standby', 'unstandby'];
+const isVersioned = (command: ClusterCommand): boolean =>
+  ['configure', 'standby', 'unstandby'].includes(command.type) || isOverrideCommand(command) || isUserCommand(command);

@@ -8,7 +8,7 @@ import type { ClusterModel, Schedule } from '@nyx/scheduler';
 import type { ClusterConfiguration } from '../../configuration/index.ts';
 import type { Fencing } from '../fencing/fencing-messages.ts';
 import type { OperationInFlight } from '../instances/instance.ts';
-import type { AttributeChange, MessageBody, Snapshot } from '../messages.ts';
+import type { AttributeChange, Dispatch, MessageBody, Snapshot } from '../messages.ts';
 import type { CommandSummary } from '../reporting/command-events.ts';
 import type { Phrase } from '../reporting/phrases.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
@@ -110,8 +110,10 @@ export type AnswerTime = 'now' | 'written';
  */
 export type Consequence =
   | { readonly type: 'send'; readonly body: MessageBody }
-  /** The members of the current epoch have reached an agreement, or are waiting for other nodes. */
-  /** `commandId` identifies the operator's confirmation on which the agreement is based, if any. */
+  /**
+   * The members of the current epoch have reached an agreement, or are waiting for other nodes.
+   * `commandId` identifies the operator's confirmation on which the agreement is based, if any.
+   */
   | { readonly type: 'agreement'; readonly agreement: Agreement; readonly commandId: string | null }
   /** This member must send its state to other members. With `afterWrite`, it must first write that state to disk. */
   | {
@@ -131,13 +133,7 @@ export type Consequence =
   /** This member no longer waits for its peers, so its ring can stop waiting too. */
   | { readonly type: 'wait-ended' }
   | { readonly type: 'execute'; readonly node: string; readonly operation: OperationInFlight }
-  | {
-      readonly type: 'cancel-recurring';
-      readonly node: string;
-      readonly resource: string;
-      readonly operation: string;
-      readonly intervalMs: number;
-    }
+  | ({ readonly type: 'cancel-recurring' } & Dispatch['cancels'][number])
   /** This member must write the current state to disk and report the result to all members. */
   | { readonly type: 'write'; readonly commandId: string }
   /** A member has written a request's effect to disk, or has failed to. The reply no longer waits for that member. */
@@ -180,13 +176,7 @@ export type Consequence =
   | { readonly type: 'fence'; readonly node: string; readonly order: Fencing }
   /** `node` must run the agents that unfence it. */
   | { readonly type: 'unfence'; readonly node: string; readonly attempt: number; readonly definition: string }
-  | {
-      readonly type: 'fenced';
-      readonly node: string;
-      readonly target: string;
-      readonly id: number;
-      readonly incarnation: number | null;
-    }
+  | { readonly type: 'fenced'; readonly node: string; readonly id: number; readonly incarnation: number | null }
   /** The fencing level of `device` reports `node` as off. If `node` receives this, it replies that it is running. */
   | { readonly type: 'reported-off'; readonly node: string; readonly device: string }
   /** A node has requested a graceful shutdown. */
@@ -199,6 +189,8 @@ export type Consequence =
       readonly incarnation: number | null;
       readonly withinMs: number;
     };
+
+export type ConsequenceOf<Type extends Consequence['type']> = Extract<Consequence, { readonly type: Type }>;
 
 export interface ApplyContext {
   readonly state: ClusterState;
@@ -218,4 +210,9 @@ export interface ApplyContext {
   readonly sender: string;
   readonly writer: Writer;
   readonly consequences: Consequence[];
+}
+
+/** Refuses a command that has changed nothing, so the reply need not wait for a disk. */
+export function refuseCommand(context: Pick<ApplyContext, 'consequences'>, commandId: string, refusal: Refusal): void {
+  context.consequences.push({ type: 'refused', commandId, refusal, answer: 'now' });
 }

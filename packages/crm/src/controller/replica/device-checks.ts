@@ -2,26 +2,23 @@
  * Applies the results of fence device checks and tests: whether a device works, and whether it is trusted (decision
  * 0052).
  */
+
 import { type ClusterConfiguration, powerLevels } from '../../configuration/index.ts';
 import type { MessageOf } from '../messages.ts';
-import { isOnline } from '../nodes/node-machine.ts';
 import { type Phrase, phrase } from '../reporting/phrases.ts';
-import { CHECK_DURATIONS_MAX, type ClusterState, type DeviceRecord } from '../state/cluster-state.ts';
+import { CHECK_DURATIONS_MAX, type ClusterState, type DeviceRecord, onlineNames } from '../state/cluster-state.ts';
 import type { ApplyContext } from './context.ts';
 
 /** Returns the record of the device, and creates it if necessary. */
 export function deviceRecord(state: ClusterState, device: string): DeviceRecord {
-  const known = state.devices[device];
-  if (known) return known;
-  const made: DeviceRecord = {
+  state.devices[device] ??= {
     state: 'unknown',
     failure: null,
     offDurationsMs: [],
     checkDurationsMs: [],
     distrustReason: null,
   };
-  state.devices[device] = made;
-  return made;
+  return state.devices[device];
 }
 
 /** Whether the device is distrusted, or has failed a test, in a way that a correct status for `target` would clear. */
@@ -105,7 +102,7 @@ function noteReportedOn({ state, configuration }: ApplyContext, id: string, targ
  * an offline node no reply can show that, so trust is restored.
  */
 export function trustDevicesAgain(state: ClusterState, configuration: ClusterConfiguration): void {
-  const members = state.nodes.filter(isOnline).map(({ name }) => name);
+  const members = onlineNames(state);
   for (const [id, device] of Object.entries(state.devices)) {
     const isQueried = (target: string): boolean => members.includes(target) && isQueriedFor(configuration, id, target);
     setReportedOff(device, id, device.misreportedNodes?.filter(isQueried) ?? []);

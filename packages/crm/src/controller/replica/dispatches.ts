@@ -3,12 +3,11 @@
 import { clearFailures, instanceRecord, sendEvent } from '../instances/instance.ts';
 import { suspectUnprobed } from '../instances/launch-failures.ts';
 import { beginOperation, cancelMonitor } from '../instances/operations.ts';
-import { operationsInFlight } from '../instances/queries.ts';
+import { operationsOnOnlineNodes } from '../instances/queries.ts';
 import type { Dispatch, MessageOf } from '../messages.ts';
-import { isOnline } from '../nodes/node-machine.ts';
-import { noTransition, plannedRevision } from '../state/cluster-state.ts';
+import { noTransition, plannedRevision, versionOf } from '../state/cluster-state.ts';
 import { isAbortedSince, replaceFollowUps } from '../state/follow-ups.ts';
-import { trigger, writeEntry } from '../state/journal.ts';
+import { writeEntry, writeTrigger } from '../state/journal.ts';
 import type { ApplyContext } from './context.ts';
 import { dropRemovedResources } from './obsolete-records.ts';
 import { startAgain } from './restarts.ts';
@@ -35,39 +34,27 @@ export function applyDispatch(context: ApplyContext, dispatch: Dispatch): void {
 }
 
 /** Writes the `transition-started` event, if there is a new one. Returns the event that causes the operations. */
-function announce(context: ApplyContext, { announce: plan, because }: Dispatch): number | null {
-  const { state, writer } = context;
-  if (plan === null) return state.transition.transitionSeq ?? state.transition.triggerSeq;
-  if (because !== null) {
-    trigger(
-      state,
-      writeEntry(state, writer, {
-        code: 'attributes-changed',
-        parameters: because,
-        cause: state.transition.triggerSeq,
-      }),
-    );
-  }
-  state.transition.announcedTriggerSeq = state.transition.triggerSeq;
-  state.transition.transitionSeq = writeEntry(state, writer, {
-    code: 'transition-started',
-    parameters: plan,
-    cause: state.transition.triggerSeq,
-  });
-  return state.transition.transitionSeq;
+function announce({ state, writer }: ApplyContext, { announce: plan, because }: Dispatch): number | null {
+  const { transition } = state;
+  if (plan === null) return transition.transitionSeq ?? transition.triggerSeq;
+  if (because !== null)
+    writeTrigger(state, writer, { code: 'attributes-changed', parameters: because, cause: transition.triggerSeq });
+  const cause = transition.triggerSeq;
+  transition.announcedTriggerSeq = cause;
+  transition.transitionSeq = writeEntry(state, writer, { code: 'transition-started', parameters: plan, cause });
+  return transition.transitionSeq;
 }
 
 /** Ends the transition: the DC has no more actions that can run. Moves end too, even if they did not complete. */
 export function applySettled(context: ApplyContext, settled: MessageOf<'settled'>): void {
   const { state } = context;
   if (settled.revision !== plannedRevision(state)) return;
-  const online = state.nodes.filter(isOnline).map(({ name }) => name);
-  if (operationsInFlight(state).some(({ node }) => online.includes(node))) return;
+  if (operationsOnOnlineNodes(state).length > 0) return;
   // A restart whose stop is blocked must not leave the resource stopped later: the operator wants it to run.
   if (state.transition.restarts.length > 0) return startAgain(context, state.transition.restarts);
   const cause = state.transition.triggerSeq;
   state.settled = true;
-  state.blocked = settled.blocked.map((entry) => ({ ...entry }));
+  state.blocked = settled.blocked;
   state.transition = noTransition();
   for (const instance of state.instances) instance.needsStopNotification = false;
   if (context.configuration) dropRemovedResources(state, context.configuration);
@@ -75,6 +62,6 @@ export function applySettled(context: ApplyContext, settled: MessageOf<'settled'
     code: 'cluster-settled',
     parameters: { blocked: settled.blocked.map(({ resource }) => resource) },
     cause,
-    data: { version: state.committed.version?.sequence ?? 0, blocked: settled.blocked.length },
+    data: { version: versionOf(state), blocked: settled.blocked.length },
   });
 }

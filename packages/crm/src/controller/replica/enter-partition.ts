@@ -2,6 +2,7 @@
  * Updates the state when the members of a new epoch have agreed. Every member that is in sync records the same facts:
  * which nodes are present, the condition of the absent nodes, and the new primary partition, if there is one.
  */
+
 import { isMembershipDurable } from '../authority/durability.ts';
 import { endInstancesOn, noteReboot } from '../instances/node-events.ts';
 import { expireOwnership } from '../instances/ownership.ts';
@@ -9,7 +10,7 @@ import type { Summary } from '../messages.ts';
 import { isMember, isOnline } from '../nodes/node-machine.ts';
 import { type ClusterState, findNode } from '../state/cluster-state.ts';
 import { abortPlan } from '../state/follow-ups.ts';
-import { trigger, writeEntry } from '../state/journal.ts';
+import { writeEntry, writeTrigger } from '../state/journal.ts';
 import { type Agreed, isMajority, nextComponent, votersOf } from '../sync/primary-component.ts';
 import { commitProposals, decideProposals } from './changes.ts';
 import type { ApplyContext } from './context.ts';
@@ -66,11 +67,8 @@ export function enterPartition(context: ApplyContext, entry: PartitionEntry): vo
   // In a two-node cluster, a node gets here only after its unobserved peer was confirmed to be off.
   if (!source.twoNode && recoveries === 0) invalidateDepartures(state, source.unobservedPeers);
   applyAbsence(state, absentNodes(source, summaries, names), names);
-  if (entry.areOthersOff)
-    markConfirmedOff(
-      state,
-      namesOf(state).filter((name) => !names.includes(name)),
-    );
+  const others = state.nodes.map(({ name }) => name).filter((name) => !names.includes(name));
+  if (entry.areOthersOff) markConfirmedOff(state, others);
   dropStaleInstances(state, entry);
   expireOwnership(state);
   announceConditions(state, writer, source.silentMs);
@@ -146,8 +144,6 @@ function dropStaleInstances(state: ClusterState, { agreement, source, summaries 
   }
 }
 
-const namesOf = ({ nodes }: ClusterState): readonly string[] => nodes.map((node) => node.name);
-
 /**
  * Drops the stored proposals that cannot have been acknowledged. An acknowledgment requires that every member of that
  * time wrote the proposal to disk. If one disk lacks it, the requester may even have received a refusal.
@@ -176,8 +172,7 @@ function absentNodes(source: Summary, summaries: readonly Summary[], present: re
 
 /** Makes `members` the primary partition, with a record that is later than all previous records. */
 export function becomePrimary(context: ApplyContext, members: readonly string[], recoveries: number): void {
-  const { state, ringSeq, groupChange: change } = context;
-  const { configuration } = context;
+  const { state, ringSeq, configuration, groupChange: change } = context;
   // A two-node cluster has no real majority. There, operator recoveries are compared first, and then the latest record
   // wins.
   const isOfMajority =
@@ -198,7 +193,7 @@ export function becomePrimary(context: ApplyContext, members: readonly string[],
     for (const name of members)
       if (canBeFabricFenced(configuration, name)) sendAccessEvent(findNode(state, name), 'FABRIC_FENCED');
     const event = { code: 'partition-allowed', parameters: { nodes: [...members] } } as const;
-    trigger(state, writeEntry(state, context.writer, { ...event, data: { recovered: true } }));
+    writeTrigger(state, context.writer, { ...event, data: { recovered: true } });
   }
   decideProposals(context);
 }

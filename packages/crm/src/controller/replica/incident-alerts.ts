@@ -5,6 +5,7 @@ import type { MessageOf, Summary } from '../messages.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import {
   ALERT_MAX_AGE_MS,
+  hasAlert,
   PENDING_ALERTS_MAX,
   type PendingAlert,
   type ServiceIncident,
@@ -31,9 +32,7 @@ export function applyIncidentUpdate(context: ApplyContext, update: MessageOf<'in
 
 export function applyAlertsDelivered({ state }: ApplyContext, { deliveries }: MessageOf<'alerts-delivered'>): void {
   state.minorRevisions.alerts += 1;
-  const isDelivered = (pending: PendingAlert): boolean =>
-    deliveries.some(({ alert, seq }) => alert === pending.alert && seq === pending.seq);
-  state.alerting.pendingAlerts = state.alerting.pendingAlerts.filter((pending) => !isDelivered(pending));
+  state.alerting.pendingAlerts = state.alerting.pendingAlerts.filter((pending) => !hasAlert(deliveries, pending));
 }
 
 /**

@@ -7,8 +7,9 @@
 import type { ClusterConfiguration } from '../../configuration/index.ts';
 import { wouldHaveQuorum } from '../authority/authority.ts';
 import { isLeaving, isOnline } from '../nodes/node-machine.ts';
-import { activityOf } from '../planning/activity.ts';
+import { activityOf, primitivesActiveOn } from '../planning/activity.ts';
 import { refusalFor } from '../reporting/refusals.ts';
+import { onlineNames } from '../state/cluster-state.ts';
 import type { ApplyContext, Refusal } from './context.ts';
 
 /**
@@ -48,12 +49,7 @@ function serviceStopRefusal(
   nodes: readonly string[],
 ): Refusal | null {
   if (partitionRole !== 'primary') return null;
-  const present = state.nodes.filter(isOnline).map(({ name }) => name);
-  const ended = [...activityOf(state, configuration, writer.epochMs).values()]
-    .filter(({ instances }) =>
-      instances.some(({ managed, activeOn }) => managed && activeOn.some((name) => present.includes(name))),
-    )
-    .map(({ id }) => id);
+  const ended = primitivesActiveOn(activityOf(state, configuration, writer.epochMs), onlineNames(state), 'managed');
   if (ended.length === 0) return null;
   return refusalFor(code, { resources: ended, nodes });
 }

@@ -5,6 +5,7 @@
  * A resource's state may be reset to unknown so that it is probed again. Until the probe finishes, the resource counts
  * as running where it was started, because it has not been stopped.
  */
+
 import {
   type ClusterConfiguration,
   namesInState,
@@ -12,9 +13,8 @@ import {
   placedPrimitives,
 } from '../../configuration/index.ts';
 import { mayRunAt, stateOf } from '../instances/queries.ts';
-import { isOnline } from '../nodes/node-machine.ts';
 import { activityOf, type PrimitiveActivity } from '../planning/activity.ts';
-import type { ClusterState } from '../state/cluster-state.ts';
+import { type ClusterState, onlineNames } from '../state/cluster-state.ts';
 import { isKeptStopped, unmanagedBy } from '../state/overrides.ts';
 import type { ApplyContext, IdleReason, ResourceLocation, ResourceLocations } from './context.ts';
 
@@ -47,7 +47,7 @@ function resourceLocationOf(
   const names = namesInState(configuration, placed);
   const isForgotten = (name: string, node: string): boolean =>
     stateOf(state, name, node) === 'unknown' && mayRunAt(state, name, node);
-  const present = presentNodes(state);
+  const present = onlineNames(state);
   const running = present.filter((node) => activeOn.includes(node) || names.some((name) => isForgotten(name, node)));
   const promoted = present.filter(
     (node) =>
@@ -74,15 +74,13 @@ function idleReasonOf(state: ClusterState, configuration: ClusterConfiguration, 
 const hasFailed = ({ instances }: ClusterState, names: readonly string[]): boolean =>
   instances.some(({ resource, failures }) => failures.length > 0 && names.includes(resource));
 
-const presentNodes = (state: ClusterState): readonly string[] => state.nodes.filter(isOnline).map(({ name }) => name);
-
 /** Returns the online nodes on which a resource that was removed from the configuration may still be running. */
 export const nodesStillRunning = (
   state: ClusterState,
   before: ClusterConfiguration,
   placed: PlacedPrimitive,
 ): readonly string[] =>
-  presentNodes(state).filter((node) => namesInState(before, placed).some((name) => mayRunAt(state, name, node)));
+  onlineNames(state).filter((node) => namesInState(before, placed).some((name) => mayRunAt(state, name, node)));
 
 /**
  * Adjusts the locations from before a command: resources whose failures the command cleared no longer count as idle or

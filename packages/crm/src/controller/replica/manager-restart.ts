@@ -10,10 +10,9 @@ import { noteStateFromDisk } from '../instances/node-events.ts';
 import { mayRun } from '../instances/queries.ts';
 import { sendNodeEvent } from '../nodes/transitions.ts';
 import { withoutTransientOf } from '../state/agent-attributes.ts';
-import type { ClusterState } from '../state/cluster-state.ts';
-import { findNode, isIncarnationFenced, noTransition } from '../state/cluster-state.ts';
+import { type ClusterState, findNode, isIncarnationFenced, noTransition } from '../state/cluster-state.ts';
 import { endFencing } from '../state/fencing-operation.ts';
-import { trigger, type Writer, writeEntry } from '../state/journal.ts';
+import { type Writer, writeTrigger } from '../state/journal.ts';
 import { disproveFencing } from './fencing.ts';
 import { beginProbation } from './power-on.ts';
 import { determineDc, nodeRecord, type Presence } from './presence.ts';
@@ -50,13 +49,12 @@ export function applyCaughtUp(state: ClusterState, name: string, writer: Writer)
   sendNodeEvent(state, node, 'CAUGHT_UP');
   beginProbation(node, writer.epochMs);
   const cause = node.conditionSeq || null;
-  node.conditionSeq = writeEntry(state, writer, {
+  node.conditionSeq = writeTrigger(state, writer, {
     code: 'node-joined',
     parameters: { node: name },
     node: name,
     cause,
   });
-  trigger(state, node.conditionSeq);
   determineDc(state, writer);
 }
 

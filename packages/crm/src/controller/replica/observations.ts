@@ -7,34 +7,27 @@ import type { MessageOf, Observed } from '../messages.ts';
 import type { ClusterEvent } from '../reporting/catalog.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
 import { findNode, type NodeRecord } from '../state/cluster-state.ts';
-import { isoTime, trigger, writeEntry } from '../state/journal.ts';
+import { isoTime, writeEntry, writeTrigger } from '../state/journal.ts';
 import type { ApplyContext } from './context.ts';
 import { announceConditions, applyAbsence } from './presence.ts';
 
 export function applyObserved(context: ApplyContext, observed: Observed): void {
   const { state, writer, sender } = context;
-  for (const link of observed.links) {
+  for (const { link, up, peer, localAddress: address, peerAddress } of observed.links) {
     writeEntry(state, writer, {
-      code: link.up ? 'link-up' : 'link-down',
-      parameters: {
-        link: link.link,
-        node: sender,
-        address: link.localAddress,
-        peer: link.peer,
-        peerAddress: link.peerAddress,
-      },
-      node: link.peer,
-      data: { link: link.link, from: sender },
+      code: up ? 'link-up' : 'link-down',
+      parameters: { link, node: sender, address, peer, peerAddress },
+      node: peer,
+      data: { link, from: sender },
     });
   }
   if (observed.quorum) {
-    const seq = writeEntry(state, writer, {
+    writeTrigger(state, writer, {
       code: 'quorum-changed',
       parameters: observed.quorum,
       node: sender,
       data: { quorate: observed.quorum.quorate },
     });
-    trigger(state, seq);
   }
   const node = findNode(state, sender);
   if (node && observed.disk !== undefined) node.diskError = observed.disk;
@@ -56,7 +49,9 @@ function noteNetworkState({ state, writer }: ApplyContext, node: NodeRecord, fai
   const wasBroken = node.networkFailure !== null;
   node.networkFailure = failure === null ? null : { reason: failure, sinceMs };
   if (wasBroken === (failure !== null)) return;
-  const log = (event: ClusterEvent): void => trigger(state, writeEntry(state, writer, { ...event, node: node.name }));
+  const log = (event: ClusterEvent): void => {
+    writeTrigger(state, writer, { ...event, node: node.name });
+  };
   if (failure !== null) return log({ code: 'network-failed', parameters: { node: node.name, reason: failure } });
   const since = isoTime(sinceMs - FAILED_BEFORE_MS);
   const failed = listFailures(state).filter((failure) => failure.node === node.name && failure.at >= since);
@@ -93,19 +88,10 @@ function replicaEventCode(before: ReplicatedCopy, copy: ReplicatedCopy) {
   const { disk, connection } = copy;
   if (connection === 'StandAlone' && before.connection !== connection) return 'replica-disconnected';
   if (disk === before.disk) return null;
-  switch (disk) {
-    case 'UpToDate':
-      return 'replica-up-to-date';
-    case 'Inconsistent':
-      return 'replica-synchronizing';
-    case 'Outdated':
-      return 'replica-outdated';
-    case 'Diskless':
-    case 'Failed':
-      return before.disk === 'UpToDate' && hasLostDisk(copy) ? 'replica-diskless' : null;
-    default:
-      return null;
-  }
+  if (disk === 'UpToDate') return 'replica-up-to-date';
+  if (disk === 'Inconsistent') return 'replica-synchronizing';
+  if (disk === 'Outdated') return 'replica-outdated';
+  return before.disk === 'UpToDate' && hasLostDisk(copy) ? 'replica-diskless' : null;
 }
 
 /** Records that a member has saved a diverged history. All members warn about it until a configuration is applied. */
@@ -123,8 +109,5 @@ export function applyDiverged(context: ApplyContext, diverged: MessageOf<'diverg
 /** Logs the fault of a member. `freeze.ts` acts on it, outside the replicated state. */
 export function applyFault({ state, sender, writer }: ApplyContext, { reason, stack }: MessageOf<'fault'>): void {
   const data = { code: 'NYX_CLUSTER_STATE_INCONSISTENT', stack };
-  trigger(
-    state,
-    writeEntry(state, writer, { code: 'state-inconsistent', parameters: { node: sender, reason }, node: sender, data }),
-  );
+  writeTrigger(state, writer, { code: 'state-inconsistent', parameters: { node: sender, reason }, node: sender, data });
 }

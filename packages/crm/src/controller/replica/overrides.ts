@@ -24,8 +24,8 @@ type OverrideResult = { readonly overrides: OverrideList; readonly summary: Comm
 const OVERRIDE_COMMANDS = ['maintenance', 'stop', 'start', 'claim-promotion', 'release-promotion'] as const;
 type OverrideCommand = Extract<ClusterCommand, { type: (typeof OVERRIDE_COMMANDS)[number] }>;
 
-export const isOverrideType = (type: string): boolean => (OVERRIDE_COMMANDS as readonly string[]).includes(type);
-export const isOverrideCommand = (command: ClusterCommand): command is OverrideCommand => isOverrideType(command.type);
+export const isOverrideCommand = (command: ClusterCommand): command is OverrideCommand =>
+  OVERRIDE_COMMANDS.some((type) => type === command.type);
 
 /** Returns the overrides after the command is committed, or a refusal. `at` is the current time. */
 export function overridesAfter(

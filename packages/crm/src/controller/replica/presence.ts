@@ -16,7 +16,7 @@ import {
 } from '../nodes/node-machine.ts';
 import { sendNodeEvent } from '../nodes/transitions.ts';
 import { type ClusterState, findNode, type NodeRecord } from '../state/cluster-state.ts';
-import { type EntryDraft, trigger, type Writer, writeEntry } from '../state/journal.ts';
+import { type EntryDraft, type Writer, writeEntry, writeTrigger } from '../state/journal.ts';
 import type { ApplyContext } from './context.ts';
 import { sendAccessEvent } from './unfencing.ts';
 
@@ -153,13 +153,12 @@ export function applyOverdue(context: ApplyContext, overdue: MessageOf<'overdue'
   const code = node.condition === 'pending' ? 'node-overdue' : 'manager-overdue';
   node.hasMissedDeadline = true;
   sendNodeEvent(state, node, 'DEADLINE_MISSED');
-  node.conditionSeq = writeEntry(state, writer, {
+  node.conditionSeq = writeTrigger(state, writer, {
     code,
     parameters: { node: node.name, waitedMs: overdue.waitedMs },
     node: node.name,
     data: { waitedMs: overdue.waitedMs },
   });
-  trigger(state, node.conditionSeq);
 }
 
 /** Logs the changes of node conditions that have not been logged yet. */
@@ -168,8 +167,7 @@ export function announceConditions(state: ClusterState, writer: Writer, silentMs
     if (node.conditionSeq !== null) continue;
     const draft = conditionEntry(state, node, silentMs[node.name]);
     if (!draft) continue;
-    node.conditionSeq = writeEntry(state, writer, draft);
-    trigger(state, node.conditionSeq);
+    node.conditionSeq = writeTrigger(state, writer, draft);
   }
 }
 

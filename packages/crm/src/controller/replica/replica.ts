@@ -12,20 +12,25 @@ import type { ClusterConfiguration } from '../../configuration/index.ts';
 import { isMembershipDurable } from '../authority/durability.ts';
 import { probeAfterSenders, sendersIn } from '../instances/migrations.ts';
 import type { Envelope, MessageOf, Snapshot, Summary } from '../messages.ts';
-import { isOnline } from '../nodes/node-machine.ts';
 import { refusalFor } from '../reporting/refusals.ts';
-import { type ClusterState, emptyState, findNode } from '../state/cluster-state.ts';
+import { type ClusterState, emptyState, isNodeOnline, versionOf } from '../state/cluster-state.ts';
 import { type Writer, writeEntry } from '../state/journal.ts';
 import { epochOf, ringText } from '../sync/epoch.ts';
 import { requiredFeatureLevel } from '../sync/feature-level.ts';
 import { Integrity } from '../sync/integrity.ts';
 import { type Agreed, forceAgreement, isMajority, type PartitionRole } from '../sync/primary-component.ts';
-import { type SyncRound, splitSnapshot, startRound, takePart, takeSummary } from '../sync/round.ts';
+import { orderedSummaries, type SyncRound, splitSnapshot, startRound, takePart, takeSummary } from '../sync/round.ts';
 import { unobservedPeersOf } from '../sync/unobserved-peers.ts';
 import { isAdmitted } from './admission.ts';
 import { applyMessage } from './apply.ts';
 import { adoptConfiguration, proposedVoters } from './changes.ts';
-import type { ApplyContext, Consequence, Environment, Refusal, ResourceLocations } from './context.ts';
+import {
+  type ApplyContext,
+  type Consequence,
+  type Environment,
+  type ResourceLocations,
+  refuseCommand,
+} from './context.ts';
 import { becomePrimary, enterPartition } from './enter-partition.ts';
 import { queueAlerts } from './incident-alerts.ts';
 import { locationsBeforeCommand } from './locations.ts';
@@ -62,8 +67,6 @@ interface ContinueDecision extends Pick<MessageOf<'continue'>, 'recovery'> {
   readonly priorLocations: ResourceLocations | null;
 }
 
-const CONFIRMATION_OUTDATED: Refusal = refusalFor('confirmation-outdated', {});
-
 const isAcceptedRecovery = (context: ApplyContext, body: Envelope['body']): boolean =>
   body.type === 'command' && body.command.type === 'recover' && recoveryRefusal(context, body.command.confirm) === null;
 
@@ -98,7 +101,8 @@ export class Replica {
   #ring = '';
   #ringSeq = 0;
   #groupChange = 0;
-  readonly #departures = new Map<string, GroupLeaveReason>();
+  /** The reason why each member has left the group since the last agreement, by node name. */
+  readonly departures = new Map<string, GroupLeaveReason>();
   readonly #summaryTimes = new Map<number, number>();
   readonly #self: Membership;
   readonly #environment: Environment;
@@ -156,6 +160,10 @@ export class Replica {
     return nameOfId(id, this.configuration, this.#self.roster);
   }
 
+  get memberNames(): string[] {
+    return this.members.map(({ node }) => this.nameOf(node));
+  }
+
   context(sender: { readonly name: string; readonly epochMs: number }): ApplyContext {
     const replica = this;
     return {
@@ -173,23 +181,18 @@ export class Replica {
       ring: this.#ring,
       ringSeq: this.#ringSeq,
       groupChange: this.#groupChange,
-      members: this.members.map((member) => this.nameOf(member.node)),
+      members: this.memberNames,
       sender: sender.name,
       writer: { by: sender.name, epochMs: sender.epochMs },
       consequences: this.consequences,
     };
   }
 
-  /** The reason why each member has left the group since the last agreement, by node name. */
-  get departures(): ReadonlyMap<string, GroupLeaveReason> {
-    return this.#departures;
-  }
-
   /** Takes every configuration of the group, transitional or regular. */
   noteConfiguration(configuration: GroupConfiguration): void {
     this.#isTransitional = configuration.kind === 'transitional';
-    for (const departed of configuration.left) this.#departures.set(this.nameOf(departed.node), departed.reason);
-    for (const member of configuration.members) this.#departures.delete(this.nameOf(member.node));
+    for (const departed of configuration.left) this.departures.set(this.nameOf(departed.node), departed.reason);
+    for (const member of configuration.members) this.departures.delete(this.nameOf(member.node));
   }
 
   /** Begins a new epoch after a membership change, and sends this member's summary. */
@@ -426,14 +429,12 @@ export class Replica {
   #stopWaiting(message: MessageOf<'continue'>, { sender, epochMs }: Envelope): void {
     const { round } = this;
     if (!round || message.epoch !== this.epoch || round.agreement?.kind !== 'waiting') {
-      if (message.recovery)
-        this.consequences.push({ type: 'refused', ...message.recovery, refusal: CONFIRMATION_OUTDATED, answer: 'now' });
+      if (message.recovery) refuseCommand(this, message.recovery.commandId, refusalFor('confirmation-outdated', {}));
       return;
     }
     if (message.recovery === null && round.agreement.lastSurvivor !== this.nameOf(sender.node)) return;
-    const ordered = [...round.summaries.entries()].sort(([left], [right]) => left - right).map(([, entry]) => entry);
     const areOthersOff = message.recovery !== null || round.agreement.unobservedPeer !== undefined;
-    round.agreement = forceAgreement(ordered);
+    round.agreement = forceAgreement(orderedSummaries(round));
     this.#summaryTimes.set(sender.node, epochMs);
     const context = this.context({ name: this.nameOf(sender.node), epochMs });
     this.#continueDecision = {
@@ -450,7 +451,7 @@ export class Replica {
    * members apply the same messages, whether they had the state or copied it.
    */
   #finishSync(round: SyncRound): void {
-    this.#departures.clear();
+    this.departures.clear();
     this.integrity.noteSyncPoint();
     this.consequences.push({ type: 'in-sync' });
     if (this.#continueDecision !== null && this.isPrimary) this.#endWait(this.#continueDecision);
@@ -464,7 +465,7 @@ export class Replica {
     const { state } = this;
     const summary = { code: 'recovery-confirmed', parameters: {} } as const;
     const seq = writeEntry(state, writer, { ...summary, data: { command: 'recover' } });
-    const acceptance = { seq, version: state.committed.version?.sequence ?? 0, summary };
+    const acceptance = { seq, version: versionOf(state), summary };
     const { commandId } = recovery;
     this.consequences.push(
       { type: 'accepted', commandId, acceptance, priorLocations, answer: 'written' },
@@ -474,6 +475,6 @@ export class Replica {
 
   /** Whether this member still has to send `caught-up`. */
   get mustCatchUp(): boolean {
-    return this.inSync && !isOnline(findNode(this.state, this.#self.name));
+    return this.inSync && !isNodeOnline(this.state, this.#self.name);
   }
 }

@@ -10,16 +10,23 @@ import { cleanUpInstance } from '../instances/failures.ts';
 import type { MessageOf } from '../messages.ts';
 import { isLeaving, isOnline } from '../nodes/node-machine.ts';
 import { sendNodeEvent } from '../nodes/transitions.ts';
-import { activityOf } from '../planning/activity.ts';
+import { activityOf, primitivesActiveOn } from '../planning/activity.ts';
 import { attributed } from '../reporting/command-events.ts';
 import { refusalFor } from '../reporting/refusals.ts';
 import { withChange, withoutBan } from '../state/agent-attributes.ts';
-import { type ClusterState, findNode, type NodeRecord } from '../state/cluster-state.ts';
-import { trigger, writeEntry } from '../state/journal.ts';
+import {
+  type ClusterState,
+  findNode,
+  isInStandby,
+  type NodeRecord,
+  onlineNames,
+  versionOf,
+} from '../state/cluster-state.ts';
+import { writeTrigger } from '../state/journal.ts';
 import { ticketChanges } from '../state/tickets.ts';
 import { commitRefusal } from '../status/denials.ts';
 import { NOT_BOOTSTRAPPED } from './changes.ts';
-import type { ApplyContext, Refusal, RequestOutcome } from './context.ts';
+import { type ApplyContext, type Refusal, type RequestOutcome, refuseCommand } from './context.ts';
 import { trustDevicesAgain } from './device-checks.ts';
 import { decideFailoverTest, recordFailoverTest } from './failover-tests.ts';
 import { decideFence } from './fence-requests.ts';
@@ -27,7 +34,7 @@ import { lastNodeRefusal, lastVoteRefusal } from './last-node.ts';
 import { locationsBeforeCommand } from './locations.ts';
 import { primitivesNamed, unknownNode, unknownResource, unknownTicket } from './names.ts';
 import { markConfirmedOff, pendingAbsentNodes } from './presence.ts';
-import { decideRestart } from './restarts.ts';
+import { decideRestart, setMove } from './restarts.ts';
 
 type CommandMessage = MessageOf<'command'>;
 
@@ -43,12 +50,9 @@ function permission(context: ApplyContext, type: CommandMessage['command']['type
 export function applyRequest(context: ApplyContext, message: CommandMessage): void {
   const { state, writer, consequences } = context;
   const outcome = permission(context, message.command.type) ?? decide(context, message);
-  if ('code' in outcome) {
-    consequences.push({ type: 'refused', commandId: message.commandId, refusal: outcome, answer: 'now' });
-    return;
-  }
+  if ('code' in outcome) return refuseCommand(context, message.commandId, outcome);
   const priorLocations = locationsBeforeCommand(context);
-  const seq = writeEntry(state, writer, {
+  const seq = writeTrigger(state, writer, {
     ...attributed(
       outcome.summary,
       isSelfRequested(message.requester, context.sender) ? {} : { requester: message.requester },
@@ -57,16 +61,10 @@ export function applyRequest(context: ApplyContext, message: CommandMessage): vo
     resource: outcome.resource ?? null,
     data: { command: message.command.type, ...message.requester },
   });
-  trigger(state, seq);
   outcome.then(seq);
   // Members write nothing to disk until they may commit.
   const durable = outcome.durable && may(context, 'commit');
-  const acceptance = {
-    seq,
-    version: state.committed.version?.sequence ?? 0,
-    summary: outcome.summary,
-    ...outcome.details,
-  };
+  const acceptance = { seq, version: versionOf(state), summary: outcome.summary, ...outcome.details };
   const { commandId } = message;
   consequences.push({ type: 'accepted', commandId, acceptance, priorLocations, answer: durable ? 'written' : 'now' });
   if (durable) consequences.push({ type: 'write', commandId });
@@ -128,12 +126,11 @@ export function decideMove(
   if (activity?.instances.some(({ managed, activeOn }) => !managed && activeOn.includes(from)))
     return refusalFor('move-unmanaged', { resource });
   if (to !== null && places.includes(to)) return refusalFor('move-already-there', { resource, role, to });
-  const isFree = ({ name }: NodeRecord): boolean => !places.includes(name);
-  const usable = state.nodes.filter(
-    (node) => isOnline(node) && isFree(node) && state.committed.attributes[node.name]?.standby !== true,
-  );
-  if (!usable.some((node) => to === null || node.name === to)) {
-    return moveRefusal(state, resource, places, to);
+  const targets = onlineNames(state).filter((name) => !places.includes(name) && (to === null || name === to));
+  if (targets.every((name) => isInStandby(state, name))) {
+    if (targets[0] !== undefined) return refusalFor('move-to-standby', { resource, node: targets[0] });
+    if (to !== null) return refusalFor('move-to-offline', { resource, node: to });
+    return refusalFor(places.length > 1 ? 'move-runs-everywhere' : 'move-no-other-node', { resource });
   }
   // Moving one member of a group moves the whole group.
   const moved = placed.group ?? first;
@@ -141,26 +138,8 @@ export function decideMove(
     summary: { code: 'move-requested', parameters: { resource: moved, from, to } },
     resource: moved,
     durable: true,
-    then(seq) {
-      state.transition.moves = [
-        ...state.transition.moves.filter((move) => move.resource !== moved),
-        { resource: moved, to, from, seq },
-      ];
-    },
+    then: (seq) => setMove(state, { resource: moved, to, from, seq }),
   };
-}
-
-function moveRefusal(state: ClusterState, resource: string, places: readonly string[], to: string | null): Refusal {
-  const standbyNode = state.nodes.find(
-    (node) =>
-      isOnline(node) &&
-      !places.includes(node.name) &&
-      (to === null || node.name === to) &&
-      state.committed.attributes[node.name]?.standby,
-  );
-  if (standbyNode) return refusalFor('move-to-standby', { resource, node: standbyNode.name });
-  if (to !== null) return refusalFor('move-to-offline', { resource, node: to });
-  return refusalFor(places.length > 1 ? 'move-runs-everywhere' : 'move-no-other-node', { resource });
 }
 
 function decideTicket(
@@ -285,11 +264,7 @@ function interruptedWithoutVote(
   const others = state.nodes.filter((node) => isOnline(node) && node.name !== sender).map(({ name }) => name);
   if (wouldHaveQuorum(configuration, { voters: others })) return [];
   if (defaults.withoutQuorum === 'ignore' || defaults.withoutQuorum === 'freeze') return [];
-  return [...activityOf(state, configuration, writer.epochMs).values()]
-    .filter(({ instances }) =>
-      instances.some(({ managed, activeOn }) => managed && activeOn.some((name) => others.includes(name))),
-    )
-    .map(({ id }) => id);
+  return primitivesActiveOn(activityOf(state, configuration, writer.epochMs), others, 'managed');
 }
 
 /**

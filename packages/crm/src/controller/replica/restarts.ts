@@ -7,8 +7,8 @@ import { type ClusterConfiguration, isPromotable, namesInState } from '../../con
 import { mayRunAt, operationsInFlight } from '../instances/queries.ts';
 import { activityOf } from '../planning/activity.ts';
 import { refusalFor } from '../reporting/refusals.ts';
-import type { RestartRequest } from '../state/cluster-state.ts';
-import { trigger, writeEntry } from '../state/journal.ts';
+import type { ClusterState, RestartRequest } from '../state/cluster-state.ts';
+import { writeTrigger } from '../state/journal.ts';
 import type { ApplyContext, RequestOutcome } from './context.ts';
 import { primitivesNamed, unknownResource } from './names.ts';
 import { unmanagedRefusal } from './overrides.ts';
@@ -60,15 +60,12 @@ export function startAgain({ state, writer }: ApplyContext, restarts: readonly R
   for (const restart of restarts) {
     const { resource, top, from, seq } = restart;
     state.transition.restarts = state.transition.restarts.filter((other) => other !== restart);
-    if (from !== null) {
-      state.transition.moves = [
-        ...state.transition.moves.filter((move) => move.resource !== top),
-        { resource: top, to: from, from, seq },
-      ];
-    }
-    trigger(
-      state,
-      writeEntry(state, writer, { code: 'restart-continued', parameters: { resource }, resource, cause: seq }),
-    );
+    if (from !== null) setMove(state, { resource: top, to: from, from, seq });
+    writeTrigger(state, writer, { code: 'restart-continued', parameters: { resource }, resource, cause: seq });
   }
+}
+
+/** Adds a move, in place of any earlier move of the resource. */
+export function setMove({ transition }: ClusterState, move: ClusterState['transition']['moves'][number]): void {
+  transition.moves = [...transition.moves.filter(({ resource }) => resource !== move.resource), move];
 }

@@ -9,7 +9,7 @@ import type { Unfencing } from '../messages.ts';
 import { type AccessEvent, type AccessRecord, isUnfencing, NO_ACCESS } from '../nodes/access-region.ts';
 import { isOnline, nextAccessPhase } from '../nodes/node-machine.ts';
 import { type ClusterState, findNode, type NodeRecord } from '../state/cluster-state.ts';
-import { trigger, writeEntry } from '../state/journal.ts';
+import { writeTrigger } from '../state/journal.ts';
 import type { ApplyContext } from './context.ts';
 
 /** Applies an event to the access region of the node's machine. `details` are recorded only if the phase changes. */
@@ -58,14 +58,13 @@ function applyEnd(
   const failed = { failure: reason, attempt: record.access.phase === 'contested' ? 0 : attempt };
   if (succeeded) sendAccessEvent(record, 'UNFENCING_SUCCEEDED', { unfencedMs: writer.epochMs, failure: null });
   else sendAccessEvent(record, 'UNFENCING_FAILED', failed);
-  const seq = writeEntry(state, writer, {
+  writeTrigger(state, writer, {
     ...(succeeded
       ? { code: 'unfencing-succeeded', parameters: { node } }
       : { code: 'unfencing-failed', parameters: { node, reason } }),
     node,
     data: { attempt, durationMs },
   });
-  trigger(state, seq);
 }
 
 /** Whether the device's fencing level only revokes access, so that its targets keep running. */

@@ -12,8 +12,8 @@ type UserCommand = Extract<ClusterCommand, { type: (typeof USER_COMMANDS)[number
 /** The number is limited because all users are in every state snapshot and in the memory of every proxy. */
 const USERS_MAX = 256;
 
-export const isUserCommandType = (type: string): boolean => (USER_COMMANDS as readonly string[]).includes(type);
-export const isUserCommand = (command: ClusterCommand): command is UserCommand => isUserCommandType(command.type);
+export const isUserCommand = (command: ClusterCommand): command is UserCommand =>
+  USER_COMMANDS.some((type) => type === command.type);
 
 type Changed = Required<Pick<Proposal, 'users' | 'summary'>> | Refusal;
 
@@ -23,7 +23,7 @@ export function usersAfter({ committed, proposals }: ClusterState, command: User
   if (command.type === 'put-user') return put(users, command);
   const { name } = command;
   const user = users.find((each) => each.name === name);
-  if (!user) return unknownUser(name, users);
+  if (!user) return refusalFor('unknown-user', { name, known: users.map((each) => each.name) });
   if (command.type === 'remove-user') {
     return { users: users.filter((each) => each !== user), summary: { code: 'user-deleted', parameters: { name } } };
   }
@@ -47,6 +47,3 @@ function put(
     summary: { code: known ? 'user-updated' : 'user-created', parameters: { name, scope } },
   };
 }
-
-const unknownUser = (name: string, users: readonly UserCredentials[]): Refusal =>
-  refusalFor('unknown-user', { name, known: users.map((user) => user.name) });

@@ -7,21 +7,21 @@
 import { listed } from '@nyx/foundation';
 import type { Refusal } from '../replica/context.ts';
 import { type Phrase, renderPhrase } from './phrases.ts';
-import type { Names } from './template.ts';
+import type { Names, With } from './template.ts';
 
 const shortened = (name: string): string => (name.length > 40 ? `${name.slice(0, 40)}...` : name);
 
 const REFUSALS = {
   // Unknown names
-  'unknown-node': ({ name, known }: { name: string; known: Names }) => ({
+  'unknown-node': ({ name, known }: With<'name'> & { known: Names }) => ({
     code: 'NYX_CLUSTER_UNKNOWN_NODE',
     message: `unknown node "${name}"; the nodes are ${known.join(', ')}`,
   }),
-  'unknown-resource': ({ name, near }: { name: string; near: string | null }) => ({
+  'unknown-resource': ({ name, near }: With<'name'> & { near: string | null }) => ({
     code: 'NYX_CLUSTER_UNKNOWN_RESOURCE',
     message: `unknown resource "${name}"${near ? `; did you mean ${near}?` : ''}`,
   }),
-  'unknown-ticket': ({ name, near }: { name: string; near: string | null }) => ({
+  'unknown-ticket': ({ name, near }: With<'name'> & { near: string | null }) => ({
     code: 'NYX_CLUSTER_UNKNOWN_TICKET',
     message: `no constraint uses the ticket "${name}"${near ? `; did you mean ${near}?` : ''}`,
   }),
@@ -44,21 +44,21 @@ const REFUSALS = {
     code: 'NYX_CLUSTER_ATTRIBUTE_UNFIT',
     message: 'the name of an attribute and the name of its owner must not be empty',
   }),
-  'attribute-name-too-long': ({ name, length, max }: { name: string; length: number; max: number }) => ({
+  'attribute-name-too-long': ({ name, length, max }: With<'name'> & { length: number; max: number }) => ({
     code: 'NYX_CLUSTER_ATTRIBUTE_UNFIT',
     message: `the name of attribute ${shortened(name)} or of its owner has ${length} characters; the limit is ${max}`,
   }),
-  'attribute-value-too-long': ({ name, length, max }: { name: string; length: number; max: number }) => ({
+  'attribute-value-too-long': ({ name, length, max }: With<'name'> & { length: number; max: number }) => ({
     code: 'NYX_CLUSTER_ATTRIBUTE_UNFIT',
     message: `the value of attribute ${shortened(name)} has ${length} characters; the limit is ${max}`,
   }),
 
   // Users
-  'unknown-user': ({ name, known }: { name: string; known: Names }) => ({
+  'unknown-user': ({ name, known }: With<'name'> & { known: Names }) => ({
     code: 'NYX_CLUSTER_UNKNOWN_USER',
     message: `unknown user "${name}"; existing users: ${known.join(', ') || 'none'}`,
   }),
-  'user-changed': ({ name }: { name: string }) => ({
+  'user-changed': ({ name }: With<'name'>) => ({
     code: 'NYX_CLUSTER_USER_CHANGED',
     message: `user ${name} was changed by another request at the same time`,
   }),
@@ -78,26 +78,16 @@ const REFUSALS = {
     message: 'another configuration change is in progress',
     remedy: 'Wait a moment and try again.',
   }),
-  'change-overtaken': ({
-    base,
-    version,
-    by,
-    reason,
-  }: {
-    base: number;
-    version: number;
-    by: string;
-    reason: string;
-  }) => ({
+  'change-overtaken': ({ base, version, by, reason }: With<'by' | 'reason'> & { base: number; version: number }) => ({
     code: 'NYX_CLUSTER_OVERTAKEN',
     message: `your change is based on version ${base}, but ${by} has since changed the configuration to version ${version}${reason === '' ? '' : ` (${reason})`}`,
     remedy: `See what changed with: nyxctl config diff ${base}. Then redo your change on the current configuration.`,
   }),
-  'node-id-changed': ({ name, from, to }: { name: string; from: number; to: number }) => ({
+  'node-id-changed': ({ name, from, to }: With<'name'> & { from: number; to: number }) => ({
     code: 'NYX_CLUSTER_NODE_ID_CHANGED',
     message: `cannot change the ID of ${name} from ${from} to ${to}: a node keeps its ID until it is removed`,
   }),
-  'node-in-use': ({ node, mayRun }: { node: string; mayRun: Names }) => ({
+  'node-in-use': ({ node, mayRun }: With<'node'> & { mayRun: Names }) => ({
     code: 'NYX_CLUSTER_NODE_IN_USE',
     message:
       mayRun.length === 0
@@ -110,38 +100,28 @@ const REFUSALS = {
     message: `${present.join(', ')} would not have a majority of the votes after this change`,
     remedy: 'Start the missing nodes first. Add nodes and votes one at a time.',
   }),
-  'unmanaged-resource-in-use': ({ resource, node }: { resource: string; node: string }) => ({
+  'unmanaged-resource-in-use': ({ resource, node }: With<'resource' | 'node'>) => ({
     code: 'NYX_CLUSTER_RESOURCE_IN_USE',
     message: `cannot remove ${resource} from the configuration: it is unmanaged and may be running on ${node}, so Nyx would not stop it`,
     remedy: `Stop it manually, then run: nyxctl cleanup ${resource}. Or make it managed (is-managed: true, or nyxctl maintenance off ${resource}), so that Nyx stops it on removal.`,
   }),
-  'change-not-written': ({ node, reason }: { node: string; reason: string }) => ({
+  'change-not-written': ({ node, reason }: With<'node' | 'reason'>) => ({
     code: 'NYX_CLUSTER_NOT_DURABLE',
     message: `${node} could not write the change to its disk: ${reason}`,
   }),
-  'secret-unreadable': ({
-    node,
-    resource,
-    secret,
-    reason,
-  }: {
-    node: string;
-    resource: string;
-    secret: string;
-    reason: string;
-  }) => ({
+  'secret-unreadable': ({ node, resource, secret, reason }: With<'node' | 'resource' | 'secret' | 'reason'>) => ({
     code: 'NYX_HOST_SECRET_MISSING',
     message: `the change was not applied, because ${node} cannot read the secret ${secret} of ${resource}: ${reason}`,
     remedy: `On ${node}, write the secret to /etc/nyx/secrets/${secret} with mode 0600. Then repeat the change.`,
   }),
-  'unique-clone-in-use': ({ id, instance, node }: { id: string; instance: string; node: string }) => ({
+  'unique-clone-in-use': ({ id, instance, node }: With<'id' | 'instance' | 'node'>) => ({
     code: 'NYX_CLUSTER_RESOURCE_IN_USE',
     message: `${id} must remain a unique clone while ${instance} may be running on ${node}: Nyx could not stop that instance after the change`,
     remedy: `First run: nyxctl stop ${id}. After the change, run: nyxctl start ${id}`,
   }),
 
   // Starting, stopping and moving resources
-  'promotion-claimed': ({ resource, node }: { resource: string; node: string | null }) => ({
+  'promotion-claimed': ({ resource, node }: With<'resource'> & { node: string | null }) => ({
     code: 'NYX_CLUSTER_PROMOTION_CLAIMED',
     message: `${resource} can be promoted only on ${node}, which has the up-to-date data`,
   }),
@@ -149,16 +129,12 @@ const REFUSALS = {
     removed,
     resource,
     node,
-  }: {
-    removed: string | null;
-    resource: string;
-    node: string | null;
-  }) => ({
+  }: With<'resource'> & { removed: string | null; node: string | null }) => ({
     code: 'NYX_CLUSTER_PROMOTION_CLAIMED',
     message: `cannot remove ${removed} from the configuration: only ${node} has the up-to-date data of ${resource}`,
     remedy: `Let the other nodes synchronize with ${node} first. To discard that data instead, run: /run/nyx/programs/drbd-unfence-peer ${resource}`,
   }),
-  'resource-unmanaged': ({ resource }: { resource: string }) => ({
+  'resource-unmanaged': ({ resource }: With<'resource'>) => ({
     code: 'NYX_CLUSTER_NOT_MANAGED',
     message: `cannot start or stop ${resource}: the configuration sets is-managed: false`,
   }),
@@ -167,65 +143,61 @@ const REFUSALS = {
     resource,
     target,
     isConfigured,
-  }: {
-    resource: string;
-    target: string | null;
-    isConfigured: boolean;
-  }) => ({
+  }: With<'resource'> & { target: string | null; isConfigured: boolean }) => ({
     code: 'NYX_CLUSTER_NOT_MANAGED',
     message: `cannot start or stop ${resource} while ${target ?? 'the cluster'} is in maintenance mode`,
     remedy: isConfigured
       ? 'Remove maintenance: true from the configuration first: nyxctl edit'
       : `End maintenance mode first: nyxctl maintenance off${target === null ? '' : ` ${target}`}`,
   }),
-  'parent-stopped': ({ resource, parent, by }: { resource: string; parent: string | null; by: string }) => ({
+  'parent-stopped': ({ resource, parent, by }: With<'resource' | 'by'> & { parent: string | null }) => ({
     code: 'NYX_CLUSTER_START_REFUSED',
     message: `${resource} is part of ${parent}, which was stopped by ${by}`,
     remedy: `Start ${parent} instead: nyxctl start ${parent}`,
   }),
-  'target-role-stopped': ({ resource }: { resource: string }) => ({
+  'target-role-stopped': ({ resource }: With<'resource'>) => ({
     code: 'NYX_CLUSTER_START_REFUSED',
     message: `cannot start ${resource}: the configuration sets target-role: Stopped`,
   }),
-  'restart-not-running': ({ resource }: { resource: string }) => ({
+  'restart-not-running': ({ resource }: With<'resource'>) => ({
     code: 'NYX_CLUSTER_START_REFUSED',
     message: `cannot restart ${resource}: it is not running on any node`,
     remedy: `To see why, run: nyxctl why ${resource}`,
   }),
-  'move-not-running': ({ resource, role }: { resource: string; role: 'running' | 'promoted' }) => ({
+  'move-not-running': ({ resource, role }: With<'resource'> & { role: 'running' | 'promoted' }) => ({
     code: 'NYX_CLUSTER_MOVE_REFUSED',
     message: `cannot move ${resource}: it is not ${role} on any node`,
     remedy: 'To see why, run: nyxctl status',
   }),
-  'move-unmanaged': ({ resource }: { resource: string }) => ({
+  'move-unmanaged': ({ resource }: With<'resource'>) => ({
     code: 'NYX_CLUSTER_MOVE_REFUSED',
     message: `cannot move ${resource}: it is unmanaged`,
     remedy: `To see why it is unmanaged, run: nyxctl why ${resource}`,
   }),
-  'move-already-there': ({ resource, role, to }: { resource: string; role: 'running' | 'promoted'; to: string }) => ({
+  'move-already-there': ({ resource, role, to }: With<'resource' | 'to'> & { role: 'running' | 'promoted' }) => ({
     code: 'NYX_CLUSTER_MOVE_REFUSED',
     message: `${resource} is already ${role} on ${to}`,
   }),
-  'move-to-standby': ({ resource, node }: { resource: string; node: string }) => ({
+  'move-to-standby': ({ resource, node }: With<'resource' | 'node'>) => ({
     code: 'NYX_CLUSTER_MOVE_REFUSED',
     message: `cannot move ${resource}: ${node} is in standby`,
     remedy: `To take it out of standby, run: nyxctl unstandby ${node}`,
   }),
-  'move-to-offline': ({ resource, node }: { resource: string; node: string }) => ({
+  'move-to-offline': ({ resource, node }: With<'resource' | 'node'>) => ({
     code: 'NYX_CLUSTER_MOVE_REFUSED',
     message: `cannot move ${resource}: ${node} is not online`,
   }),
-  'move-runs-everywhere': ({ resource }: { resource: string }) => ({
+  'move-runs-everywhere': ({ resource }: With<'resource'>) => ({
     code: 'NYX_CLUSTER_MOVE_REFUSED',
     message: `cannot move ${resource}: it is already on every online node`,
   }),
-  'move-no-other-node': ({ resource }: { resource: string }) => ({
+  'move-no-other-node': ({ resource }: With<'resource'>) => ({
     code: 'NYX_CLUSTER_MOVE_REFUSED',
     message: `cannot move ${resource}: no other node is online`,
   }),
 
   // Recovery, standby, shutdown and restart of nodes
-  'node-is-member': ({ node }: { node: string }) => ({
+  'node-is-member': ({ node }: With<'node'>) => ({
     code: 'NYX_CLUSTER_PEER_ANSWERS',
     message: `${node} is not powered off: it is a current member of the cluster`,
   }),
@@ -244,17 +216,17 @@ const REFUSALS = {
       'the confirmation that the missing nodes are powered off is out of date: the membership has changed, or the cluster has already resumed',
     remedy: 'To see which nodes the cluster is waiting for now, run: nyxctl recover',
   }),
-  'peer-restarting': ({ node }: { node: string }) => ({
+  'peer-restarting': ({ node }: With<'node'>) => ({
     code: 'NYX_CLUSTER_OTHER_RESTARTS',
     message: `${node} is restarting and has not rejoined yet`,
     remedy: `Wait until ${node} is online again: nyxctl status --watch`,
   }),
-  'peer-leaving': ({ node }: { node: string }) => ({
+  'peer-leaving': ({ node }: With<'node'>) => ({
     code: 'NYX_CLUSTER_OTHER_RESTARTS',
     message: `${node} is leaving the cluster and is still handing over its resources`,
     remedy: `Wait until ${node} has left: nyxctl status --watch`,
   }),
-  'restart-without-fencing': ({ node }: { node: string }) => ({
+  'restart-without-fencing': ({ node }: With<'node'>) => ({
     code: 'NYX_CLUSTER_RESTART_REFUSED',
     message: `fencing is disabled, so the other nodes would take over the resources of ${node} as soon as it stops responding`,
     remedy: 'Move the resources away instead: nyxctl leave',
@@ -273,21 +245,21 @@ const REFUSALS = {
   }),
 
   // Fencing and failover tests
-  'fencing-unconfirmed': ({ name, confirm }: { name: string; confirm: string }) => ({
+  'fencing-unconfirmed': ({ name, confirm }: With<'name' | 'confirm'>) => ({
     code: 'NYX_CLUSTER_CONFIRMATION',
     message: `fencing powers off ${name} and must be confirmed with that name${confirm ? `, not with ${confirm}` : ''}`,
     remedy: `Confirm it with: nyxctl fence ${name} --confirm=${name}`,
   }),
-  'no-fence-device': ({ name }: { name: string }) => ({
+  'no-fence-device': ({ name }: With<'name'>) => ({
     code: 'NYX_CLUSTER_NO_FENCE_DEVICE',
     message: `no fence device is configured for ${name}`,
   }),
-  'no-node-to-fence-from': ({ name }: { name: string }) => ({
+  'no-node-to-fence-from': ({ name }: With<'name'>) => ({
     code: 'NYX_CLUSTER_NO_FENCE_DEVICE',
     message: `no other node is online to fence ${name}`,
     remedy: 'A node cannot fence itself.',
   }),
-  'test-from-target': ({ name, other }: { name: string; other: string | null }) => ({
+  'test-from-target': ({ name, other }: With<'name'> & { other: string | null }) => ({
     code: 'NYX_CLUSTER_FAILOVER_TEST_REFUSED',
     message: `cannot run this test from ${name}: it would power off the node that runs the command`,
     remedy: `On ${other ?? 'another node'}, run: nyxctl failover test ${name}`,

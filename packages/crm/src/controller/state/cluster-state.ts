@@ -7,6 +7,7 @@
  */
 
 import Type, { type Static } from 'typebox';
+import type { ClusterConfiguration } from '../../configuration/index.ts';
 import { JournalKind } from '../../contract/journal.ts';
 import { Override } from '../../contract/overrides.ts';
 import { UserCredentials } from '../../contract/users.ts';
@@ -21,7 +22,7 @@ import {
   Observed,
 } from '../messages.ts';
 import { AccessRecord } from '../nodes/access-region.ts';
-import { NODE_CONDITIONS } from '../nodes/node-machine.ts';
+import { isOnline, NODE_CONDITIONS } from '../nodes/node-machine.ts';
 import type { StoredEntry } from '../reporting/catalog.ts';
 import type { CommandSummary } from '../reporting/command-events.ts';
 import { Phrase } from '../reporting/phrases.ts';
@@ -410,3 +411,19 @@ export const isGone = ({ condition }: NodeRecord): boolean => ['fenced', 'left',
 
 export const isIncarnationFenced = (node: NodeRecord | undefined, incarnation: number | null): boolean =>
   incarnation !== null && node?.lastFenced?.incarnation === incarnation;
+
+export const isNodeOnline = (state: ClusterState, name: string): boolean => isOnline(findNode(state, name));
+
+export const onlineNames = ({ nodes }: ClusterState): string[] => nodes.filter(isOnline).map(({ name }) => name);
+
+export const isInStandby = (state: ClusterState, name: string): boolean =>
+  state.committed.attributes[name]?.standby ?? false;
+
+/** The number of the committed configuration version. 0 before bootstrap. */
+export const versionOf = ({ committed }: ClusterState): number => committed.version?.sequence ?? 0;
+
+/** A state together with its parsed configuration. */
+export interface ConfiguredState {
+  readonly state: ClusterState;
+  readonly configuration: ClusterConfiguration;
+}

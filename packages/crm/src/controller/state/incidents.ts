@@ -50,6 +50,11 @@ export const PendingAlert = ReadonlyFields({
 });
 export type PendingAlert = Static<typeof PendingAlert>;
 
+export type AlertKey = Pick<PendingAlert, 'alert' | 'seq'>;
+
+export const hasAlert = (list: readonly AlertKey[], { alert, seq }: AlertKey): boolean =>
+  list.some((each) => each.alert === alert && each.seq === seq);
+
 /** The maximum number of pending messages for each alert. Beyond it, the oldest are dropped. */
 export const PENDING_ALERTS_MAX = 100;
 /** Events older than this are no longer alerted. */

@@ -1,8 +1,15 @@
 /**
  * The lineage of the configuration: what a version's digest covers, and how two lineages relate.
  */
+
 import type { LineageEntry } from '../messages.ts';
-import { type ClusterState, type ConfigurationVersion, LINEAGE_MAX, type Proposal } from './cluster-state.ts';
+import {
+  type ClusterState,
+  type ConfigurationVersion,
+  LINEAGE_MAX,
+  type Proposal,
+  versionOf,
+} from './cluster-state.ts';
 import { replaceDocument } from './document-revisions.ts';
 
 /** A collision-resistant digest of a text. The shell supplies SHA-256 in hexadecimal. */
@@ -19,8 +26,9 @@ function contentDigest(digest: Digest, { document, attributes, overrides, users 
 
 /** Commits a proposal, which becomes the head of the lineage. */
 export function commitVersion(state: ClusterState, proposal: Proposal, digest: Digest): ConfigurationVersion {
-  const sequence = (state.committed.version?.sequence ?? 0) + 1;
-  const predecessor = state.committed.version?.digest ?? '';
+  const { committed } = state;
+  const sequence = versionOf(state) + 1;
+  const predecessor = committed.version?.digest ?? '';
   const content = contentDigest(digest, proposal);
   const version: ConfigurationVersion = {
     sequence,
@@ -31,25 +39,18 @@ export function commitVersion(state: ClusterState, proposal: Proposal, digest: D
     by: proposal.requester.by,
     at: proposal.at,
   };
-  state.committed.version = version;
-  state.committed.lineage.push({ sequence, digest: version.digest });
-  if (state.committed.lineage.length > LINEAGE_MAX)
-    state.committed.lineage.splice(0, state.committed.lineage.length - LINEAGE_MAX);
+  committed.version = version;
+  committed.lineage.push({ sequence, digest: version.digest });
+  if (committed.lineage.length > LINEAGE_MAX) committed.lineage.splice(0, committed.lineage.length - LINEAGE_MAX);
   if (proposal.origin !== null) {
     const { at, origin, requester } = proposal;
-    replaceDocument(state.committed, proposal.document, { version: sequence, at, origin, ...requester });
-    state.committed.documentDigest = proposal.documentDigest;
+    replaceDocument(committed, proposal.document, { version: sequence, at, origin, ...requester });
+    committed.documentDigest = proposal.documentDigest;
   }
-  state.committed.attributes = proposal.attributes;
-  state.committed.overrides = proposal.overrides;
-  state.committed.users = proposal.users ?? state.committed.users;
-  if (!state.committed.bootstrap) {
-    state.committed.bootstrap = {
-      digest: version.digest,
-      author: proposal.author,
-      documentDigest: proposal.documentDigest,
-    };
-  }
+  committed.attributes = proposal.attributes;
+  committed.overrides = proposal.overrides;
+  committed.users = proposal.users ?? committed.users;
+  committed.bootstrap ??= { digest: version.digest, author: proposal.author, documentDigest: proposal.documentDigest };
   return version;
 }
 

@@ -47,7 +47,7 @@ export function effectiveOverrides(
 export function mayTakeOver(state: ClusterState, configuration: ClusterConfiguration): boolean {
   if (state.proposals.some(({ fencesFirst }) => fencesFirst)) return true;
   const overrides = effectiveOverrides(state, configuration);
-  if (overrides.some((override) => override.kind === 'maintenance' && isOfCluster(override))) return false;
+  if (hasClusterMaintenance(overrides)) return false;
   const all = placedPrimitives(configuration);
   return all.length === 0 || all.some((placed) => unmanagedBy(state, configuration, placed, null) === null);
 }
@@ -68,6 +68,9 @@ export function unmanagedBy(
 }
 
 export const isOfCluster = ({ node, resource }: Readonly<Override>): boolean => node === null && resource === null;
+
+export const hasClusterMaintenance = (overrides: OverrideList): boolean =>
+  overrides.some((override) => override.kind === 'maintenance' && isOfCluster(override));
 
 /** The override that keeps the resource stopped, if any. */
 export const stopOf = (overrides: OverrideList, placed: PlacedPrimitive): Readonly<Override> | undefined =>

@@ -3,9 +3,11 @@
  *
  * They can differ, because a node reads its links from its own file, at startup and on a reload.
  */
+
 import { type NodeConfiguration, parseAddress } from '../../configuration/index.ts';
 import type { Warning } from '../../contract/status-view.ts';
 import type { StatusInput } from './view-input.ts';
+import { warning } from './warning.ts';
 
 type Path = readonly [link: number, localAddress: string, peerAddress: string];
 
@@ -39,8 +41,9 @@ export function peersOnOtherLinks({
     .map((peer) => peer.name);
 }
 
-export function linkWarnings(input: StatusInput, warning: (message: string) => Warning): readonly Warning[] {
+export function linkWarnings(input: StatusInput): readonly Warning[] {
   const peers = peersOnOtherLinks(input);
   if (peers.length === 0) return [];
-  return [warning(`the links from ${input.self.name} to ${peers.join(', ')} differ from the current configuration`)];
+  const message = `the links from ${input.self.name} to ${peers.join(', ')} differ from the current configuration`;
+  return [warning('NYX_CLUSTER_LINKS_DIFFER', message)];
 }

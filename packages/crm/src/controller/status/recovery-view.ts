@@ -14,7 +14,7 @@ import type { Summary } from '../messages.ts';
 import { isOnline } from '../nodes/node-machine.ts';
 import { pendingAbsentNodes } from '../replica/presence.ts';
 import { messageOf } from '../reporting/catalog.ts';
-import { findNode, type NodeRecord } from '../state/cluster-state.ts';
+import { isNodeOnline, type NodeRecord, versionOf } from '../state/cluster-state.ts';
 import { isoTime } from '../state/journal.ts';
 import type { StatusInput } from './view-input.ts';
 import { describeClusterWait, describeRecoveryRisk, resourcesAtRiskOn } from './waits.ts';
@@ -94,12 +94,11 @@ function diskOf(
   summaries: readonly Summary[],
 ): Recovery['disks'][number] {
   const summary = summaries.find((entry) => entry.name === name);
-  const record = findNode(state, name);
   // Members that are in sync have the same state.
-  if (name === self.name || !summary || (isCurrent && record && isOnline(record))) {
+  if (name === self.name || !summary || (isCurrent && isNodeOnline(state, name))) {
     return {
       node: name,
-      version: state.committed.version?.sequence ?? 0,
+      version: versionOf(state),
       decidedWith: [...state.primary.component.members],
       lastEventAt: state.journal.at(-1)?.at ?? null,
     };

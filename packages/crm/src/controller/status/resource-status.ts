@@ -21,13 +21,12 @@ import type { Override } from '../../contract/overrides.ts';
 import type { InstanceStatus, ResourceState, ResourceStatus } from '../../contract/status-view.ts';
 import type { Instance, OperationInFlight } from '../instances/instance.ts';
 import { hasLaunchFailure, instanceHistory, operationsInFlight } from '../instances/queries.ts';
-import { isOnline } from '../nodes/node-machine.ts';
 import { activityIn, type PrimitiveActivity } from '../planning/activity.ts';
 import { clusterModel } from '../planning/cluster-model.ts';
 import { describeResourceWait } from '../planning/resource-waits.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
 import { describeRequester } from '../reporting/template.ts';
-import { findNode } from '../state/cluster-state.ts';
+import { isNodeOnline } from '../state/cluster-state.ts';
 import { pendingFencing } from '../state/fencing-operation.ts';
 import { isoTime } from '../state/journal.ts';
 import { effectiveOverrides, maintenanceOf, stopOf } from '../state/overrides.ts';
@@ -174,8 +173,7 @@ const instanceStatuses = (
  * fenced, so such a node counts only if a monitor has already run there.
  */
 function isRecordCurrent({ isCurrent, state }: StatusInput, { names }: Subject, name: string): boolean {
-  const node = findNode(state, name);
-  if (!isCurrent || node === undefined || !isOnline(node)) return false;
+  if (!isCurrent || !isNodeOnline(state, name)) return false;
   const isMonitored = (resource: string): boolean =>
     instanceHistory(state, resource, name).some(({ intervalMs }) => intervalMs > 0);
   return pendingFencing(state).every(({ target }) => target !== name) || names.some(isMonitored);
@@ -202,11 +200,9 @@ function reasonOf(input: StatusInput, model: ClusterModel, subject: Subject): st
   if (!isCurrent) {
     // A converted state has no resource records.
     if (input.state.instances.length === 0) return 'its current state is unknown';
-    const seen =
-      unverified.length === 0
-        ? 'its current state is unknown; when this node was last a cluster member, it was stopped'
-        : `its current state is unknown; when this node was last a cluster member, it was running on ${listed(unverified)}`;
-    return seen;
+    return unverified.length === 0
+      ? 'its current state is unknown; when this node was last a cluster member, it was stopped'
+      : `its current state is unknown; when this node was last a cluster member, it was running on ${listed(unverified)}`;
   }
   if (unverified.length > 0 && waitReason === null) {
     return `it was last seen on ${listed(unverified)}, where its state cannot be checked now`;
@@ -237,8 +233,7 @@ function resourceState(input: StatusInput, configuration: ClusterConfiguration, 
   const { state, isCurrent } = input;
   const { id, activity, awaited: waitReason, operation } = subject;
   if (!isCurrent) return 'unknown';
-  const node = operation && findNode(state, operation.node);
-  if (operation && node && isOnline(node)) {
+  if (operation && isNodeOnline(state, operation.node)) {
     if (operation.operation === 'start') return 'starting';
     if (operation.operation === 'stop') return 'stopping';
   }

@@ -1,21 +1,18 @@
 /**
  * Finds the members that the scheduler has put in standby because an operation with `on-fail: standby` failed there.
  */
+
 import type { Warning } from '../../contract/status-view.ts';
-import { isOnline } from '../nodes/node-machine.ts';
-import { findNode } from '../state/cluster-state.ts';
+import { isInStandby, isNodeOnline } from '../state/cluster-state.ts';
 import type { StatusInput } from './view-input.ts';
 import { warning } from './warning.ts';
 
 /** Returns their names. Excludes joining and removed nodes, which the scheduler also treats as being in standby. */
 export const standingByOnFail = ({ state, configuration, plan }: StatusInput): readonly string[] =>
   (plan?.nodes ?? [])
-    .filter(({ node, standby, pending }) => standby && !pending && state.committed.attributes[node]?.standby !== true)
+    .filter(({ node, standby, pending }) => standby && !pending && !isInStandby(state, node))
     .map(({ node }) => node)
-    .filter((name) => {
-      const record = findNode(state, name);
-      return record !== undefined && isOnline(record) && configuration?.nodes.some((node) => node.name === name);
-    });
+    .filter((name) => isNodeOnline(state, name) && configuration?.nodes.some((node) => node.name === name));
 
 export const standbyWarnings = (input: StatusInput): Warning[] =>
   standingByOnFail(input).map((name) =>

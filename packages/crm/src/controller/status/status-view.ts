@@ -2,11 +2,12 @@
  * Builds the status from the replicated state, the ring's view and the plan's reasons. This is a pure function, so
  * nodes with the same state differ only in their local observations.
  */
+
 import type { NodeState, NodeStatus, StatusView } from '../../contract/status-view.ts';
 import { listFailures } from '../instances/failures.ts';
 import { knownNodes } from '../instances/queries.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
-import { findNode, type NodeRecord } from '../state/cluster-state.ts';
+import { findNode, isInStandby, type NodeRecord, versionOf } from '../state/cluster-state.ts';
 import { isoTime } from '../state/journal.ts';
 import { effectiveOverrides } from '../state/overrides.ts';
 import { ticketModels } from '../state/tickets.ts';
@@ -49,26 +50,18 @@ export function statusView(input: StatusInput): StatusView {
     dc: input.isCurrent ? state.dc : null,
     settled: input.isCurrent && state.settled,
     configuration: {
-      version: state.committed.version?.sequence ?? 0,
+      version: versionOf(state),
       digest: state.committed.version?.digest ?? '',
       author: state.committed.version?.by ?? '',
     },
-    overrides: (input.configuration ? effectiveOverrides(state, input.configuration) : state.committed.overrides).map(
-      (override) => ({
-        ...override,
-      }),
-    ),
+    overrides: [...(input.configuration ? effectiveOverrides(state, input.configuration) : state.committed.overrides)],
     ...ticketStatuses(input),
     fencing: fencingStatus(input),
     nodes: nodeStatuses(input),
     resources,
     replicas: replicaStatuses(input),
     takeoverGaps: input.isCurrent
-      ? (state.alerting.takeoverGaps?.map((gap) => ({
-          ...gap,
-          resources: [...gap.resources],
-          why: renderPhrase(gap.why),
-        })) ?? null)
+      ? (state.alerting.takeoverGaps?.map((gap) => ({ ...gap, why: renderPhrase(gap.why) })) ?? null)
       : null,
     lastFailoverTest: lastFailoverTest(input),
     failures: listFailures(state)
@@ -113,7 +106,7 @@ function nodeStatuses(input: StatusInput): NodeStatus[] {
       name,
       id,
       state: nodeState(input, name, record),
-      standby: !isConfigured || (input.state.committed.attributes[name]?.standby ?? false),
+      standby: !isConfigured || isInStandby(input.state, name),
       dc: input.isCurrent && input.state.dc === name,
       links: input.links.filter((link) => link.peer === name).map((link) => ({ ...link, peer: link.peer as string })),
       pending: describeNodeWaitWithRemedy(input, name, record),
@@ -130,9 +123,7 @@ function nodeState(input: StatusInput, name: string, record: NodeRecord | undefi
   switch (record.condition) {
     case 'online':
     case 'leaving':
-      return input.state.committed.attributes[name]?.standby === true || standingByOnFail(input).includes(name)
-        ? 'standby'
-        : 'online';
+      return isInStandby(input.state, name) || standingByOnFail(input).includes(name) ? 'standby' : 'online';
     case 'joining':
     case 'manager-gone':
       return 'joining';

@@ -6,7 +6,7 @@
  * all.
  */
 
-import { formatDuration } from '@nyx/foundation';
+import { formatDuration, listed } from '@nyx/foundation';
 import { placedPrimitives } from '../../configuration/index.ts';
 import type { Warning } from '../../contract/status-view.ts';
 import { describeAccessWait } from '../fencing/access.ts';
@@ -15,14 +15,12 @@ import { isLeaving, isMember } from '../nodes/node-machine.ts';
 import { absenceTimeoutMs } from '../planning/absence-watch.ts';
 import { pendingAbsentNodes } from '../replica/presence.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
+import { isOrAre } from '../reporting/template.ts';
 import type { NodeRecord } from '../state/cluster-state.ts';
 import { type FencingOperation, fencingOf, pendingFencing } from '../state/fencing-operation.ts';
 import { mayTakeOver } from '../state/overrides.ts';
 import type { StatusInput } from './view-input.ts';
 import { warning } from './warning.ts';
-
-const listed = (names: readonly string[]): string =>
-  names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
 
 /**
  * Describes the progress of fencing that has not failed. The reason for a delay would obscure that, so only the fencing
@@ -46,10 +44,7 @@ export function describeNodeWait(input: StatusInput, name: string, record: NodeR
       ? describeFencingProgress(fencing)
       : `failover is blocked: ${name} could not be fenced (${renderPhrase(fencing.lastError)})`;
   }
-  if (
-    name === input.self.name &&
-    (input.localRole === 'joining' || input.localRole === 'lastSurvivor' || input.localRole === 'refused')
-  )
+  if (name === input.self.name && ['joining', 'lastSurvivor', 'refused'].includes(input.localRole))
     return input.localRoleReason;
   if (!record) return null;
   const ended = fencingOf(input.state, name);
@@ -145,16 +140,15 @@ function describeMultipleActive(input: StatusInput, absent: readonly NodeRecord[
 
 /** Describes how an operator can end the wait for absent nodes, and the risk of doing so. */
 export const recoveryRemedy = (input: StatusInput, absent: readonly NodeRecord[]): string =>
-  `If you have verified that ${namesOf(absent)} ${absent.length === 1 ? 'is' : 'are'} powered off, run: nyxctl recover. ${describeRecoveryRisk(input, absent)}`;
+  `If you have verified that ${namesOf(absent)} ${isOrAre(absent)} powered off, run: nyxctl recover. ${describeRecoveryRisk(input, absent)}`;
 
 /** Describes in one sentence what blocks the members. Returns `null` if they are not blocked. */
 export function describeClusterWait(input: StatusInput): string | null {
   const { self, members, state, partitionRole, configuration } = input;
   if (!input.isCurrent) return `${self.name} is waiting: ${input.localRoleReason}`;
   if (partitionRole === 'non-primary') {
-    const isAre = members.length === 1 ? 'is' : 'are';
     const all = configuration?.nodes.length ?? state.nodes.length;
-    return `no quorum: of ${all} nodes, only ${listed(members)} ${isAre} online, so no resources are started`;
+    return `no quorum: of ${all} nodes, only ${listed(members)} ${isOrAre(members)} online, so no resources are started`;
   }
   const reasons = pendingAbsentNodes(input).flatMap((node) => {
     const awaited = describeNodeWait(input, node.name, node);

@@ -39,7 +39,7 @@ export function warningsOf(input: StatusInput, resources: readonly ResourceStatu
     ...unfencingWarnings(input),
     ...configurationWarnings(input),
     ...requirementWarnings(input),
-    ...linkWarnings(input, (message) => warning('NYX_CLUSTER_LINKS_DIFFER', message)),
+    ...linkWarnings(input),
     ...replicaWarnings(input),
     ...activityWarnings(resources),
     ...launchWarnings(input),
@@ -171,23 +171,15 @@ function fencingWarnings(input: StatusInput): Warning[] {
     if (!record || !deviceError) continue;
     warnings.push(warning('NYX_CLUSTER_FENCING_FAILS', deviceError, deviceRemedy(device.id, record)));
   }
-  for (const operation of pendingFencing(state)) {
-    if (operation.phase === 'no-device') {
-      warnings.push(
-        warning(
-          'NYX_CLUSTER_NO_FENCE_DEVICE',
-          `${operation.target} must be fenced, but ${renderPhrase(operation.lastError ?? 'no device can fence it')}`,
-          withoutFencing(input, operation.target, `Configure a fence device for ${operation.target}.`),
-        ),
-      );
-    } else if (operation.lastError !== null) {
-      warnings.push(
-        warning(
-          'NYX_CLUSTER_FENCING_FAILS',
-          `fencing of ${operation.target} failed (attempt ${operation.attempt}): ${renderPhrase(operation.lastError)}`,
-          withoutFencing(input, operation.target, 'Repair the fence device. Nyx retries automatically.'),
-        ),
-      );
+  for (const { target, phase, attempt, lastError } of pendingFencing(state)) {
+    const error = renderPhrase(lastError ?? 'no device can fence it');
+    if (phase === 'no-device') {
+      const remedy = withoutFencing(input, target, `Configure a fence device for ${target}.`);
+      warnings.push(warning('NYX_CLUSTER_NO_FENCE_DEVICE', `${target} must be fenced, but ${error}`, remedy));
+    } else if (lastError !== null) {
+      const remedy = withoutFencing(input, target, 'Repair the fence device. Nyx retries automatically.');
+      const message = `fencing of ${target} failed (attempt ${attempt}): ${error}`;
+      warnings.push(warning('NYX_CLUSTER_FENCING_FAILS', message, remedy));
     }
   }
   return warnings;

@@ -12,7 +12,7 @@
  */
 
 import type { ClusterConfiguration } from '../../configuration/index.ts';
-import type { ComponentRecord, Summary } from '../messages.ts';
+import type { AbsentNode, ComponentRecord, Summary } from '../messages.ts';
 import { type Phrase, phrase, phraseText, renderPhrase } from '../reporting/phrases.ts';
 import { compareLineage, missingVersions } from '../state/lineage.ts';
 
@@ -114,11 +114,16 @@ export function agree(summaries: readonly Summary[]): Agreement {
   return { ...waiting(reason), refused, heldBy: 'listening' };
 }
 
+/** Divides the members into those that can continue with the source's replica and those that are refused. */
+function admit(summaries: readonly Summary[], source: Summary) {
+  const refused = summaries.flatMap((summary) => refusalOf(summary, source) ?? []);
+  return { refused, accepted: summaries.filter(({ name }) => !refused.some((entry) => entry.name === name)) };
+}
+
 function agreeAmongThemselves(summaries: readonly Summary[]): Agreement {
   const source = latestReplica(summaries);
-  if (!source) return { kind: 'waiting', reason: phraseText('no-member'), refused: [], lastSurvivor: null };
-  const refused = summaries.flatMap((summary) => refusalOf(summary, source) ?? []);
-  const accepted = summaries.filter((summary) => !refused.some((entry) => entry.name === summary.name));
+  if (!source) return waiting(phraseText('no-member'));
+  const { accepted, refused } = admit(summaries, source);
   const partitionRole =
     source.bootstrap === null ? bootstrapRole(accepted, source) : partitionRoleOf(accepted, refused, source);
   if (partitionRole === 'non-primary') return agreeWithoutMajority(accepted, refused);
@@ -133,18 +138,14 @@ function agreeAmongThemselves(summaries: readonly Summary[]): Agreement {
 export function forceAgreement(summaries: readonly Summary[]): Agreement {
   const source = latestReplica(summaries);
   if (!source || source.bootstrap === null) return agree(summaries);
-  const refused = summaries.flatMap((summary) => refusalOf(summary, source) ?? []);
-  const accepted = summaries.filter((summary) => !refused.some((entry) => entry.name === summary.name));
+  const { accepted, refused } = admit(summaries, source);
   return agreed('primary', accepted, source, refused);
 }
 
 /** Without a majority, only live replicas continue, with the members whose record is not newer. The others wait. */
 function agreeWithoutMajority(accepted: readonly Summary[], refused: readonly RefusedMember[]): Agreement {
   const source = latestReplica(accepted.filter((summary) => summary.cameFrom !== null));
-  if (!source) {
-    const reason = phraseText('needs-majority');
-    return { ...waiting(reason), refused };
-  }
+  if (!source) return { ...waiting(phraseText('needs-majority')), refused };
   const followers = accepted.filter((summary) => compareComponents(summary.component, source.component) <= 0);
   return agreed('non-primary', followers, source, refused);
 }
@@ -234,8 +235,6 @@ function partitionRoleOf(
   return 'non-primary';
 }
 
-type AbsentNode = Summary['absent'][number];
-
 /** The role of a lone node in a two-node cluster that has run without interruption since both nodes last agreed. */
 function loneNodeRole(source: Summary, peer: AbsentNode | undefined): PartitionRole {
   // The peer's disk still records it as the last survivor, so it may continue alone as soon as it returns.
@@ -274,30 +273,23 @@ function bootstrapRole(accepted: readonly Summary[], source: Summary): Partition
 }
 
 function refusalOf(summary: Summary, source: Summary): RefusedMember | null {
+  const refuse = (code: RefusedMember['code'], reason: string) => ({ name: summary.name, code, reason });
   if (summary.bootstrap && source.bootstrap && summary.bootstrap.digest !== source.bootstrap.digest) {
     const members = [
       { ...summary.bootstrap, name: summary.name },
       { ...source.bootstrap, name: source.name },
     ];
-    return {
-      name: summary.name,
-      code: 'NYX_CLUSTER_CREATED_SEPARATELY',
-      reason: phraseText('created-separately', { members }),
-    };
+    return refuse('NYX_CLUSTER_CREATED_SEPARATELY', phraseText('created-separately', { members }));
   }
   if (summary.featureLevel < source.requiredLevel) {
     const reason = phraseText('level-unsupported', { level: source.requiredLevel, node: summary.name });
-    return { name: summary.name, code: 'NYX_CLUSTER_OLDER_MEMBER', reason };
+    return refuse('NYX_CLUSTER_OLDER_MEMBER', reason);
   }
   const names = [...new Set([...Object.keys(source.shared), ...Object.keys(summary.shared)])];
   const differing = names.find((name) => source.shared[name] !== summary.shared[name]);
   if (differing === undefined) return null;
   const members = [summary, source].map(({ name, shared }) => ({ name, value: shared[differing] ?? null }));
-  return {
-    name: summary.name,
-    code: 'NYX_CLUSTER_SETTINGS_DIFFER',
-    reason: phraseText('setting-differs', { setting: differing, members }),
-  };
+  return refuse('NYX_CLUSTER_SETTINGS_DIFFER', phraseText('setting-differs', { setting: differing, members }));
 }
 
 function fileDisagreement(accepted: readonly Summary[]): Waiting | null {
@@ -313,10 +305,7 @@ function fileDisagreement(accepted: readonly Summary[]): Waiting | null {
   return { kind: 'waiting', reason, refused, lastSurvivor: null };
 }
 
-function divergenceOf(
-  summary: Summary,
-  source: Summary,
-): readonly { readonly name: string; readonly versions: Phrase }[] {
+function divergenceOf(summary: Summary, source: Summary): Agreed['diverged'] {
   const relation = compareLineage(source.lineage, summary.lineage);
   // Within one primary partition, one member may have seen a change committed just before another did.
   const isAhead = relation === 'descendant' && compareComponents(summary.component, source.component) !== 0;
@@ -325,10 +314,5 @@ function divergenceOf(
   const first = apart[0];
   const last = apart.at(-1);
   if (!first || !last) return [];
-  return [
-    {
-      name: summary.name,
-      versions: phrase('versions', { first: first.sequence, last: last.sequence }),
-    },
-  ];
+  return [{ name: summary.name, versions: phrase('versions', { first: first.sequence, last: last.sequence }) }];
 }

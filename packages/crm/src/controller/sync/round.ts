@@ -29,6 +29,10 @@ export const startRound = (epoch: string, members: readonly number[]): SyncRound
   snapshot: null,
 });
 
+/** The summaries in ascending order of node id. */
+export const orderedSummaries = ({ summaries }: SyncRound): readonly Summary[] =>
+  [...summaries].sort(([left], [right]) => left - right).map(([, summary]) => summary);
+
 /**
  * Records a summary. Returns true if it is the last missing one, or if it changes the agreement of waiting members. Its
  * position in the order is then the sync point.
@@ -38,8 +42,7 @@ export function takeSummary(round: SyncRound, node: number, summary: Summary): b
   if (summary.epoch !== round.epoch || before?.kind === 'agreed' || !round.members.includes(node)) return false;
   round.summaries.set(node, summary);
   if (round.summaries.size < round.members.length) return false;
-  const ordered = [...round.summaries.entries()].sort(([left], [right]) => left - right).map(([, entry]) => entry);
-  round.agreement = agree(ordered);
+  round.agreement = agree(orderedSummaries(round));
   return JSON.stringify(round.agreement) !== JSON.stringify(before);
 }
 
