@@ -48,6 +48,8 @@ const CAUGHT: readonly Case[] = [
     'packages/crm/src/a.ts',
     "import { x } from '../../agents/src/x.ts';",
   ],
+  ['import-table', 'a status view in the state machine', REPLICA, "import { x } from '../../status/a.ts';"],
+  ['import-table', 'the state in the catalog', 'packages/crm/src/reporting/a.ts', "import '../controller/a.ts';"],
   ['import-table', 'a dynamic import', 'packages/crm/src/a.ts', "\nconst x = import('@nyx/agents');", 2],
   ['import-table', 'an import() type', 'packages/crm/src/a.ts', "type X = import('@nyx/agents').X;"],
   ['core-rule', 'a Node.js module', CORE, "import { readFileSync } from 'node:fs';"],

@@ -77,9 +77,7 @@ export const isCore = (path: string): boolean =>
   !path.endsWith('.test.ts') &&
   (/^packages\/[^/]+\/src\/(.*\/)?(core|protobuf|protocol)\//.test(path) ||
     path.startsWith('packages/scheduler/src/') ||
-    path.startsWith('packages/crm/src/controller/') ||
-    path.startsWith('packages/crm/src/configuration/') ||
-    path.startsWith('packages/crm/src/joining/'));
+    /^packages\/crm\/src\/((controller|reporting|status|configuration|joining)\/|schema-parts\.ts)/.test(path));
 
 /** A reference to a module in an import statement, a re-export or an `import()`. */
 export interface ModuleReference {

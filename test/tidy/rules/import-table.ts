@@ -64,6 +64,20 @@ const TYPES_TOO: Readonly<Record<string, readonly string[]>> = {
   console: ['@nyx/crm/contract', '@nyx/api/client'],
 };
 
+/** Imports that are forbidden within a package. */
+const LAYERS = [
+  {
+    files: /^packages\/crm\/src\/reporting\//,
+    forbidden: /\/src\/(controller|status)\//,
+    remedy: 'The message catalog does not read the state. Pass the value as a parameter.',
+  },
+  {
+    files: /^packages\/crm\/src\/controller\/(?!manager-core\.ts)/,
+    forbidden: /\/src\/status\//,
+    remedy: 'No decision may depend on a status view. Move the shared code into the controller.',
+  },
+] as const;
+
 const matches = (specifier: string, patterns: readonly string[]): boolean =>
   patterns.some((pattern) =>
     pattern.endsWith('*') ? specifier.startsWith(pattern.slice(0, -1)) : specifier === pattern,
@@ -103,5 +117,6 @@ function relativeProblem(path: string, from: string, { specifier }: ModuleRefere
       remedy: 'Import the other package by its name.',
     };
   }
-  return null;
+  const layer = LAYERS.find(({ files, forbidden }) => files.test(path) && forbidden.test(target));
+  return layer ? { message: `this file may not import ${specifier}`, remedy: layer.remedy } : null;
 }

@@ -32,7 +32,7 @@ export function messageCatalog({ path, source }: RepositoryFile): readonly Viola
       line: source.lineAt(node.start),
       rule: 'message-catalog',
       message: `"${textOf(node)}" is English text in code that decides`,
-      remedy: 'Use a code with parameters, and put its text in controller/reporting.',
+      remedy: 'Use a code with parameters, and put its text in packages/crm/src/reporting.',
     });
   });
   return violations;

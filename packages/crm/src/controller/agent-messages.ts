@@ -1,7 +1,7 @@
 /** The messages in which a node reports on its resource agents and their secrets. `messages.ts` lists all messages. */
 
 import { Type } from 'typebox';
-import { Count, Name, Nullable, ReadonlyList, Table, TextOrNull } from './schema-parts.ts';
+import { Count, Name, Nullable, ReadonlyList, Table, TextOrNull } from '../schema-parts.ts';
 
 /** The sender refuses the proposal, because it cannot read a secret that the resource needs there. */
 export const SecretUnreadable = Type.Object({

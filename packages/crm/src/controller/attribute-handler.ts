@@ -3,8 +3,9 @@
  * partition, and on the DC ends the delay of dampened attributes.
  */
 
+import type { Refusal } from '../reporting/refusals.ts';
 import type { Effects, InputOf } from './effects.ts';
-import type { ConsequenceOf, Refusal } from './replica/context.ts';
+import type { ConsequenceOf } from './replica/context.ts';
 import type { Replica } from './replica/replica.ts';
 import { type AttributeTable, changesToRestore, isDampened, withChange } from './state/agent-attributes.ts';
 import { refusalByLimits } from './state/attribute-limits.ts';

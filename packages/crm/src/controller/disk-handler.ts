@@ -4,11 +4,12 @@
  * Only the primary partition writes. So a disk never contains changes that a minority made alone, and its record of the
  * last primary partition is accurate.
  */
+
+import type { Phrase } from '../reporting/phrases.ts';
 import type { Effects, InputOf } from './effects.ts';
 import type { Snapshot } from './messages.ts';
 import type { ConsequenceOf } from './replica/context.ts';
 import type { Replica } from './replica/replica.ts';
-import type { Phrase } from './reporting/phrases.ts';
 import { type ClusterState, versionOf } from './state/cluster-state.ts';
 import { entriesAfter } from './state/journal.ts';
 

@@ -3,16 +3,18 @@
  * results before and after are compared. So a command that the replica would refuse is refused here with the same
  * message.
  */
+
 import { type ClusterModel, type Consequences, consequences, type GraphAction, schedule } from '@nyx/scheduler';
 import type { ClusterCommand, Requester } from '../contract/commands.ts';
+import type { Refusal } from '../reporting/refusals.ts';
+import { gateReason } from './held-actions.ts';
 import { clusterModel } from './planning/cluster-model.ts';
 import { forecastGates } from './planning/forecast.ts';
 import type { GateInput } from './planning/gates.ts';
 import { applyMessage } from './replica/apply.ts';
 import { adoptConfiguration, commitProposals } from './replica/changes.ts';
-import type { ApplyContext, Environment, Refusal } from './replica/context.ts';
+import type { ApplyContext, Environment } from './replica/context.ts';
 import type { ClusterState } from './state/cluster-state.ts';
-import { gateReason } from './status/held-actions.ts';
 
 /** One member's view of the cluster, as plain data. */
 export interface DryRunBasis extends Pick<ApplyContext, 'partitionRole' | 'members' | 'sender'> {

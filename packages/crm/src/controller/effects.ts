@@ -15,11 +15,12 @@ import type { ClusterCommand, CommandAcceptance, Requester } from '../contract/c
 import type { DeviceTest } from '../contract/equipment.ts';
 import type { JournalEntry } from '../contract/journal.ts';
 import type { AgentRecommendations, KernelAnswer, LocalNetworkFailure, ReplicatedCopy } from '../ports.ts';
+import type { StoredEntry } from '../reporting/catalog.ts';
+import type { Refusal } from '../reporting/refusals.ts';
 import type { OperationInFlight } from './instances/instance.ts';
 import type { TimerEffect } from './machine.ts';
 import type { AttributeChange, MessageBody, MessageOf } from './messages.ts';
-import type { ConsequenceOf, Refusal } from './replica/context.ts';
-import type { StoredEntry } from './reporting/catalog.ts';
+import type { ConsequenceOf } from './replica/context.ts';
 
 /** One event for the core. `nowMs` is monotonic time; `epochMs` is wall-clock time. */
 export type Input = { readonly nowMs: number; readonly epochMs: number } & InputBody;

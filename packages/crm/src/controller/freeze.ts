@@ -8,16 +8,16 @@
 
 import type { ClusterCommand } from '../contract/commands.ts';
 import type { Warning } from '../contract/status-view.ts';
+import { renderEvent } from '../reporting/catalog.ts';
+import { warning } from '../reporting/warning.ts';
 import type { Partition } from './authority/authority.ts';
 import type { AgentWork, Effects } from './effects.ts';
 import type { Envelope } from './messages.ts';
 import { isLeaving } from './nodes/node-machine.ts';
 import type { Replica } from './replica/replica.ts';
-import { renderEvent } from './reporting/catalog.ts';
 import { findNode } from './state/cluster-state.ts';
 import { isFencingRequested } from './state/fencing-operation.ts';
 import { ticketModels } from './state/tickets.ts';
-import { warning } from './status/warning.ts';
 
 const DIGEST_TIMER = 'freeze/digest';
 /** Long enough to keep the cost of the digest out of a failover, and to cover a burst of messages with one comparison. */

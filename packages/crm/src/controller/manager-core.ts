@@ -10,6 +10,11 @@ import type { ClusterConfiguration } from '../configuration/index.ts';
 import type { CommandOutcome } from '../contract/commands.ts';
 import type { Recovery } from '../contract/recovery.ts';
 import type { StatusView } from '../contract/status-view.ts';
+import { renderEntry } from '../reporting/catalog.ts';
+import { recoveryView } from '../status/recovery-view.ts';
+import { statusView } from '../status/status-view.ts';
+import type { StatusInput } from '../status/view-input.ts';
+import { localWarnings } from '../status/warnings.ts';
 import { Alerting } from './alerts/alerting.ts';
 import { may } from './authority/authority.ts';
 import { isMembershipDurableFor } from './authority/durability.ts';
@@ -30,15 +35,10 @@ import { warmUpPlanner } from './planning/warm-up.ts';
 import type { ApplyContext, Consequence, ConsequenceOf, Environment } from './replica/context.ts';
 import { type Membership, Replica } from './replica/replica.ts';
 import { recoveryRefusal } from './replica/requests.ts';
-import { renderEntry } from './reporting/catalog.ts';
 import { RingWatch } from './ring-watch.ts';
 import { requestSecretCheck } from './secret-check.ts';
 import { type ClusterState, isNodeOnline, plannedRevision } from './state/cluster-state.ts';
 import { entriesAfter } from './state/journal.ts';
-import { recoveryView } from './status/recovery-view.ts';
-import { statusView } from './status/status-view.ts';
-import type { StatusInput } from './status/view-input.ts';
-import { localWarnings } from './status/warnings.ts';
 import { refusalBeforeSending, Submissions, type SubmissionView } from './submissions.ts';
 
 export interface ManagerCoreOptions {

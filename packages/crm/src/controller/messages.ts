@@ -8,13 +8,13 @@
 
 import { type Static, Type } from 'typebox';
 import { ClusterCommand, Requester } from '../contract/commands.ts';
+import { Phrase } from '../reporting/phrases.ts';
+import { ChangedAttributes, PlanAnnouncement } from '../reporting/plan-events.ts';
+import { Count, Epoch, Name, Nullable, OneOf, ReadonlyFields, ReadonlyList, Text, Texts } from '../schema-parts.ts';
 import { Described, Launchable, SecretUnreadable } from './agent-messages.ts';
 import { AlertsDelivered, IncidentUpdate } from './alerts/alert-messages.ts';
 import { DeviceChecked, DeviceTested, PowerChecked } from './fencing/device-messages.ts';
 import { Fencing } from './fencing/fencing-messages.ts';
-import { Phrase } from './reporting/phrases.ts';
-import { ChangedAttributes, PlanAnnouncement } from './reporting/plan-events.ts';
-import { Count, Epoch, Name, Nullable, OneOf, ReadonlyFields, ReadonlyList, Text, Texts } from './schema-parts.ts';
 import { DigestMessage, FaultMessage, ResyncMessage } from './sync/integrity-messages.ts';
 
 /**

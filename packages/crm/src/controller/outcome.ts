@@ -6,11 +6,11 @@
 import { listed } from '@nyx/foundation';
 import { placedPrimitives, primitiveOf, withoutNumber } from '../configuration/index.ts';
 import type { CommandOutcome } from '../contract/commands.ts';
+import { messageOf } from '../reporting/catalog.ts';
+import { renderPhrase } from '../reporting/phrases.ts';
 import { removedFrom } from './instances/configuration-changes.ts';
 import type { ResourceLocation, ResourceLocations } from './replica/context.ts';
 import { nodesStillRunning } from './replica/locations.ts';
-import { messageOf } from './reporting/catalog.ts';
-import { renderPhrase } from './reporting/phrases.ts';
 import type { ClusterState } from './state/cluster-state.ts';
 
 type Move = CommandOutcome['moved'][number];

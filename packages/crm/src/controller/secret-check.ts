@@ -4,9 +4,9 @@
  */
 
 import { neededSecrets } from '../configuration/needed-secrets.ts';
+import { phraseText } from '../reporting/phrases.ts';
 import type { Effects } from './effects.ts';
 import type { ApplyContext } from './replica/context.ts';
-import { phraseText } from './reporting/phrases.ts';
 
 /**
  * Requests the check if the proposal of `commandId` makes this node need a secret that it did not need before, and returns

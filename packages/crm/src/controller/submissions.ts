@@ -7,23 +7,24 @@ import { listed } from '@nyx/foundation';
 import { applyPlan, type ClusterModel, type Schedule } from '@nyx/scheduler';
 import { primitiveOf } from '../configuration/index.ts';
 import type { ClusterCommand, CommandAcceptance, CommandOutcome } from '../contract/commands.ts';
+import { renderEvent } from '../reporting/catalog.ts';
+import { renderPhrase } from '../reporting/phrases.ts';
+import type { Refusal } from '../reporting/refusals.ts';
 import { takeoverGap } from './alerts/takeover.ts';
 import { type Partition, wouldHaveQuorum } from './authority/authority.ts';
 import { isDurable } from './authority/durability.ts';
+import { commitRefusal } from './denials.ts';
 import type { Effects } from './effects.ts';
 import { isMember } from './nodes/node-machine.ts';
 import { outcomeSince } from './outcome.ts';
 import { clusterModel } from './planning/cluster-model.ts';
 import { type EndedResources, endedResources } from './planning/ended-resources.ts';
 import { namedNodes } from './replica/changes.ts';
-import type { Consequence, ConsequenceOf, Environment, Refusal, ResourceLocations } from './replica/context.ts';
+import type { Consequence, ConsequenceOf, Environment, ResourceLocations } from './replica/context.ts';
 import { locationsIn, withoutRetried } from './replica/locations.ts';
 import { primitivesNamed } from './replica/names.ts';
 import { decideMove, peerRestartRefusal } from './replica/requests.ts';
-import { renderEvent } from './reporting/catalog.ts';
-import { renderPhrase } from './reporting/phrases.ts';
 import { type ConfiguredState, findNode, isNodeOnline, onlineNames, withCommitted } from './state/cluster-state.ts';
-import { commitRefusal } from './status/denials.ts';
 import { COMMAND_LEVELS, featureLevelRefusal } from './sync/feature-level.ts';
 
 export interface SubmissionView extends Partition {

@@ -8,8 +8,8 @@
 
 import { crc32 } from 'node:zlib';
 import { NyxError } from '@nyx/foundation';
-import type { StoredEntry } from '../controller/reporting/catalog.ts';
 import { type ClusterState, JOURNAL_MAX } from '../controller/state/cluster-state.ts';
+import type { StoredEntry } from '../reporting/catalog.ts';
 import { readDocument } from './environment.ts';
 import { readStoredState } from './state-reader.ts';
 

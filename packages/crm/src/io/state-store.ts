@@ -6,7 +6,7 @@
 
 import { type FileHandle, mkdir, open, readFile, rename, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import type { StoredEntry } from '../controller/reporting/catalog.ts';
+import type { StoredEntry } from '../reporting/catalog.ts';
 import { type LogWrite, type Recovered, StateLog, unreadable } from './state-log.ts';
 
 export class StateStore {

@@ -20,9 +20,9 @@ import type { ConfigurationCheck } from '../contract/configuration-check.ts';
 import type { CommandPlan, ConfigurationPlan } from '../contract/configuration-plan.ts';
 import type { SimulationRequest } from '../contract/simulation.ts';
 import { type DryRunBasis, dryRunCommand } from '../controller/dry-run.ts';
+import { heldActionSentences } from '../controller/held-actions.ts';
 import { forecastGates } from '../controller/planning/forecast.ts';
 import { runGates } from '../controller/planning/gates.ts';
-import { heldActionSentences } from '../controller/status/held-actions.ts';
 import { cachingEnvironment, readDocument } from '../io/environment.ts';
 import { withJoiningNode } from '../joining/index.ts';
 

@@ -3,9 +3,9 @@ import { assert } from '@nyx/foundation';
 import { expect, test } from 'vitest';
 import { withChange } from '../../src/controller/state/agent-attributes.ts';
 import { withCommitted } from '../../src/controller/state/cluster-state.ts';
-import { monitoringView } from '../../src/controller/status/monitoring-view.ts';
-import type { StatusInput } from '../../src/controller/status/view-input.ts';
 import { cachingEnvironment } from '../../src/io/environment.ts';
+import { monitoringView } from '../../src/status/monitoring-view.ts';
+import type { StatusInput } from '../../src/status/view-input.ts';
 import { applyRuns, document, GROUP, settledState } from './two-nodes.ts';
 
 const CONSTRAINTS = `constraints:

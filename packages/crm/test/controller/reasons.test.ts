@@ -9,8 +9,8 @@ import { placedPrimitives } from '../../src/configuration/index.ts';
 import type { ClusterCommand } from '../../src/contract/commands.ts';
 import { clusterModel, type ModelInput } from '../../src/controller/planning/cluster-model.ts';
 import { isOverrideCommand, overridesAfter } from '../../src/controller/replica/overrides.ts';
-import { resourceStatuses } from '../../src/controller/status/resource-status.ts';
 import { cachingEnvironment } from '../../src/io/environment.ts';
+import { resourceStatuses } from '../../src/status/resource-status.ts';
 import { applyRuns, document, settledState } from './two-nodes.ts';
 
 const CONSTRAINTS = `

@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 import type { ApplyContext } from '../../src/controller/replica/context.ts';
 import { applyArrival } from '../../src/controller/replica/manager-restart.ts';
 import { applyObserved } from '../../src/controller/replica/observations.ts';
-import { messageOf } from '../../src/controller/reporting/catalog.ts';
 import type { ReplicatedCopy } from '../../src/ports.ts';
+import { messageOf } from '../../src/reporting/catalog.ts';
 import { settledState } from './two-nodes.ts';
 
 const copy = (disk: string, connection = 'Connected'): ReplicatedCopy => ({

@@ -3,8 +3,8 @@ import { assert } from '@nyx/foundation';
 import { expect, test } from 'vitest';
 import { takeoverGap } from '../../src/controller/alerts/takeover.ts';
 import { clusterModel } from '../../src/controller/planning/cluster-model.ts';
-import { renderPhrase } from '../../src/controller/reporting/phrases.ts';
 import { cachingEnvironment } from '../../src/io/environment.ts';
+import { renderPhrase } from '../../src/reporting/phrases.ts';
 import { document, settledState } from './two-nodes.ts';
 
 test.each([

@@ -3,9 +3,9 @@ import { assert } from '@nyx/foundation';
 import { expect, test } from 'vitest';
 import { takeoverGap } from '../../src/controller/alerts/takeover.ts';
 import { clusterModel } from '../../src/controller/planning/cluster-model.ts';
-import { renderPhrase } from '../../src/controller/reporting/phrases.ts';
 import { refusalBeforeSending } from '../../src/controller/submissions.ts';
 import { cachingEnvironment } from '../../src/io/environment.ts';
+import { renderPhrase } from '../../src/reporting/phrases.ts';
 import { applyRuns, document, settledState } from './two-nodes.ts';
 
 const DISK = '  data: { promotable: {}, primitive: { agent: ocf:linbit:drbd, parameters: { drbd_resource: r0 } } }\n';

@@ -3,8 +3,8 @@
 import { expect, it } from 'vitest';
 import { nodeRecord } from '../../src/controller/replica/presence.ts';
 import type { FencingOperation } from '../../src/controller/state/fencing-operation.ts';
-import type { StatusInput } from '../../src/controller/status/view-input.ts';
-import { describeNodeWait } from '../../src/controller/status/waits.ts';
+import type { StatusInput } from '../../src/status/view-input.ts';
+import { describeNodeWait } from '../../src/status/waits.ts';
 import { settledState } from './two-nodes.ts';
 
 const REASON = 'the peer holds the service, so it may go first';

@@ -6,8 +6,8 @@ import { describeStatus, hasSurelyStopped, schedule } from '@nyx/scheduler';
 import { describe, expect, it } from 'vitest';
 import { clusterModel } from '../../src/controller/planning/cluster-model.ts';
 import type { ClusterState } from '../../src/controller/state/cluster-state.ts';
-import { resourceStatuses } from '../../src/controller/status/resource-status.ts';
 import { cachingEnvironment } from '../../src/io/environment.ts';
+import { resourceStatuses } from '../../src/status/resource-status.ts';
 import { applyRuns, document, type Run, settledState } from './two-nodes.ts';
 
 const NOW_MS = 1_700_000_000_000;

@@ -8,13 +8,13 @@ import { expect, it, onTestFinished } from 'vitest';
 import { mayRunSomething } from '../../src/controller/instances/queries.ts';
 import { invariantViolation } from '../../src/controller/invariants.ts';
 import { conditionAfter } from '../../src/controller/replica/presence.ts';
-import { renderEntry, renderEvent } from '../../src/controller/reporting/catalog.ts';
 import type { ClusterState } from '../../src/controller/state/cluster-state.ts';
 import type { RequestedFencing } from '../../src/controller/state/fencing-operation.ts';
 import { stateDigest } from '../../src/controller/sync/state-digest.ts';
 import { readDocument, sha256 } from '../../src/io/environment.ts';
 import { STATE_FORMAT, StateLog } from '../../src/io/state-log.ts';
 import { StateStore } from '../../src/io/state-store.ts';
+import { renderEntry, renderEvent } from '../../src/reporting/catalog.ts';
 
 /** Written by the last build without feature levels: three nodes in maintenance mode, of which node-3 has left. */
 const OLD: Pick<ClusterState, 'journal' | 'nodes'> & Record<string, unknown> = JSON.parse(

@@ -1,8 +1,8 @@
 /** The group messages about incidents and alerts. */
 
 import { type Static, Type } from 'typebox';
-import { RecordedGap, type ServiceEvent } from '../reporting/service-events.ts';
-import { Count, Epoch, Name, Nullable, OneOf, ReadonlyList } from '../schema-parts.ts';
+import { RecordedGap, type ServiceEvent } from '../../reporting/service-events.ts';
+import { Count, Epoch, Name, Nullable, OneOf, ReadonlyList } from '../../schema-parts.ts';
 import { INCIDENT } from '../state/incidents.ts';
 
 /** Updates the incidents and logs their events. Ignored unless `epoch` is current and the sender is the DC. */

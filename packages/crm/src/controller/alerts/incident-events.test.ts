@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { renderEvent } from '../reporting/catalog.ts';
+import { renderEvent } from '../../reporting/catalog.ts';
 import type { ServiceIncident } from '../state/incidents.ts';
 import { backEntry } from './incident-events.ts';
 

@@ -1,5 +1,5 @@
 /** Builds the events about services and redundancy. Their texts are in `reporting/service-events.ts`. */
-import type { RecordedGap } from '../reporting/service-events.ts';
+import type { RecordedGap } from '../../reporting/service-events.ts';
 import type { ServiceIncident, Subject } from '../state/incidents.ts';
 import type { IncidentUpdate } from './alert-messages.ts';
 import type { ServiceHealth } from './services.ts';

@@ -7,10 +7,10 @@
 
 import type { ClusterModel, Schedule } from '@nyx/scheduler';
 import { placedPrimitives } from '../../configuration/index.ts';
+import type { RecordedGap } from '../../reporting/service-events.ts';
 import type { Effects } from '../effects.ts';
 import { operationsInFlight } from '../instances/queries.ts';
 import type { Environment } from '../replica/context.ts';
-import type { RecordedGap } from '../reporting/service-events.ts';
 import { plannedRevision } from '../state/cluster-state.ts';
 import type { ServiceIncident, Subject } from '../state/incidents.ts';
 import type { IncidentUpdate } from './alert-messages.ts';

@@ -7,7 +7,7 @@
 
 import type { AlertPayload } from '@nyx/agents/contract';
 import type { AlertConfiguration, AlertEvent, ClusterConfiguration } from '../../configuration/index.ts';
-import { messageOf, type StoredEntry } from '../reporting/catalog.ts';
+import { messageOf, type StoredEntry } from '../../reporting/catalog.ts';
 import { type ClusterState, findNode } from '../state/cluster-state.ts';
 import type { AlertKey, PendingAlert } from '../state/incidents.ts';
 

@@ -8,6 +8,8 @@
 import type { ClusterModel } from '@nyx/scheduler';
 import { floatingAddresses } from '../../configuration/floating-addresses.ts';
 import { namesInState, type PlacedPrimitive, placedPrimitives } from '../../configuration/index.ts';
+import type { StoredEntry } from '../../reporting/catalog.ts';
+import type { OutageCause } from '../../reporting/service-events.ts';
 import { listFailures } from '../instances/failures.ts';
 import { makesRun, mayRunAt, operationsInFlight } from '../instances/queries.ts';
 import { isOnline } from '../nodes/node-machine.ts';
@@ -15,8 +17,6 @@ import { activityIn, type PrimitiveActivity } from '../planning/activity.ts';
 import { awaitsProbe } from '../planning/discovery.ts';
 import { isCatchingUpUncertain } from '../planning/safety.ts';
 import { suspendedVolume } from '../planning/unpromotable-volumes.ts';
-import type { StoredEntry } from '../reporting/catalog.ts';
-import type { OutageCause } from '../reporting/service-events.ts';
 import { isUnreachableForClients } from '../state/agent-attributes.ts';
 import {
   type ClusterState,

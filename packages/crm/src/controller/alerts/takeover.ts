@@ -14,13 +14,13 @@ import {
   levelDefect,
   primitiveOf,
 } from '../../configuration/index.ts';
+import { type Phrase, phrase } from '../../reporting/phrases.ts';
+import type { RecordedGap } from '../../reporting/service-events.ts';
 import { votesOf, wouldHaveQuorum } from '../authority/authority.ts';
 import { isOnline } from '../nodes/node-machine.ts';
 import { endedResources } from '../planning/ended-resources.ts';
 import { unpromotableVolumes } from '../planning/unpromotable-volumes.ts';
 import type { Environment } from '../replica/context.ts';
-import { type Phrase, phrase } from '../reporting/phrases.ts';
-import type { RecordedGap } from '../reporting/service-events.ts';
 import { isUnreachableForClients } from '../state/agent-attributes.ts';
 import { type ConfiguredState, onlineNames } from '../state/cluster-state.ts';
 import { serviceOf } from './services.ts';

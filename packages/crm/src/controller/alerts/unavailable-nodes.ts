@@ -1,8 +1,8 @@
 /** Determines why a node cannot run resources now. */
 
+import type { UnavailableNode } from '../../reporting/resource-phrases.ts';
 import { isOnline } from '../nodes/node-machine.ts';
 import { isNodeFabricFenced } from '../replica/unfencing.ts';
-import type { UnavailableNode } from '../reporting/resource-phrases.ts';
 import { type ClusterState, isInStandby, type NodeRecord } from '../state/cluster-state.ts';
 
 /** Returns the nodes among `nodes` that cannot run resources, each with the reason. */

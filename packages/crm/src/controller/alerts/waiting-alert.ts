@@ -6,9 +6,9 @@
 
 import { listed } from '@nyx/foundation';
 import { placedPrimitives } from '../../configuration/index.ts';
+import { isOrAre } from '../../reporting/template.ts';
 import type { AlertEffect, Effects } from '../effects.ts';
 import type { Replica } from '../replica/replica.ts';
-import { isOrAre } from '../reporting/template.ts';
 import type { ServiceIncident } from '../state/incidents.ts';
 import { isoTime } from '../state/journal.ts';
 import { isKeptStopped } from '../state/overrides.ts';

@@ -28,7 +28,7 @@ export type PartitionIntent =
   /** `commit` is any change to the configuration or the overrides. */
   | { readonly kind: 'fence' | 'unfence' | 'commit' };
 
-/** Why an intent is denied. `status/denials.ts` has the text for operators. */
+/** Why an intent is denied. `../denials.ts` has the text for operators. */
 export type Denial =
   | 'no-quorum'
   | 'frozen'

@@ -14,13 +14,13 @@ import {
   unfencingDevices,
   withHonoredRequirements,
 } from '../../configuration/index.ts';
+import { phraseText } from '../../reporting/phrases.ts';
 import { listFailures } from '../instances/failures.ts';
 import { makesRun, mayRunAt, mayRunOn, operationsInFlight } from '../instances/queries.ts';
 import { type AccessRecord, isUnfencing, NO_ACCESS } from '../nodes/access-region.ts';
 import { isOnline } from '../nodes/node-machine.ts';
 import { isProbed } from '../planning/safety.ts';
 import { isBeingFenced, isNodeFabricFenced } from '../replica/unfencing.ts';
-import { phraseText } from '../reporting/phrases.ts';
 import { type ClusterState, findNode, type NodeRecord } from '../state/cluster-state.ts';
 
 /**

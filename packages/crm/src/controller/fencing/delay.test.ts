@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { renderPhrase } from '../reporting/phrases.ts';
+import { renderPhrase } from '../../reporting/phrases.ts';
 import { fencingDelay } from './delay.ts';
 
 describe('the fencing tie-break between two nodes', () => {

@@ -22,8 +22,8 @@ import {
   fencingLevelOf,
   levelDefect,
 } from '../../configuration/index.ts';
+import { type Phrase, phrase } from '../../reporting/phrases.ts';
 import { isFabricDevice } from '../replica/unfencing.ts';
-import { type Phrase, phrase } from '../reporting/phrases.ts';
 import { type ClusterState, type ConfiguredState, findNode } from '../state/cluster-state.ts';
 import type { UnsettledOrder } from '../state/fencing-operation.ts';
 import { isFencedOnlyForLoss } from './targets.ts';

@@ -1,6 +1,6 @@
 /** The messages that report checks and tests of fence devices, outside fencing operations. See `../messages.ts`. */
 import { Type } from 'typebox';
-import { Epoch, Name, OneOf } from '../schema-parts.ts';
+import { Epoch, Name, OneOf } from '../../schema-parts.ts';
 
 /** The result of a fence device check. */
 export const DeviceChecked = Type.Object({

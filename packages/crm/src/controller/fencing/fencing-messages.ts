@@ -1,7 +1,7 @@
 /** The message that carries the steps of a fencing operation. `replica/fencing.ts` applies it. */
 import { type Static, Type } from 'typebox';
-import { Phrase } from '../reporting/phrases.ts';
-import { Count, Epoch, Name, Nullable, OneOf } from '../schema-parts.ts';
+import { Phrase } from '../../reporting/phrases.ts';
+import { Count, Epoch, Name, Nullable, OneOf } from '../../schema-parts.ts';
 
 /**
  * Steps that the DC decides. They apply only in the epoch that they name.

@@ -6,11 +6,11 @@
 import { assertNever } from '@nyx/foundation';
 import type { Schedule } from '@nyx/scheduler';
 import type { SnapshotFrom } from 'xstate';
+import { isPhrase } from '../../reporting/phrases.ts';
 import type { Effects } from '../effects.ts';
 import { advance, begin } from '../machine.ts';
 import type { ConsequenceOf } from '../replica/context.ts';
 import { isFabricDevice } from '../replica/unfencing.ts';
-import { isPhrase } from '../reporting/phrases.ts';
 import { findNode } from '../state/cluster-state.ts';
 import {
   type FencingOperation,

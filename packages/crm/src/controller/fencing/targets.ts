@@ -3,10 +3,10 @@
 import type { Schedule } from '@nyx/scheduler';
 import { devicesFor, fencingLevelOf, isFabricLevel, levelDefect } from '../../configuration/fence-devices.ts';
 import type { FenceDevice } from '../../configuration/index.ts';
+import { type Phrase, phrase } from '../../reporting/phrases.ts';
 import { fenceRaceWeights, knownNodes } from '../instances/queries.ts';
 import { hasDeadline, isOnline } from '../nodes/node-machine.ts';
 import { isFabricDevice } from '../replica/unfencing.ts';
-import { type Phrase, phrase } from '../reporting/phrases.ts';
 import { type ClusterState, type ConfiguredState, findNode } from '../state/cluster-state.ts';
 import { failoverTestOf, isFencingRequested, mayFenceNow } from '../state/fencing-operation.ts';
 import { mayTakeOver } from '../state/overrides.ts';

@@ -9,9 +9,8 @@ import {
   stoppingBefore,
   withoutNumber,
 } from '../../configuration/index.ts';
+import { type Refusal, refusalFor } from '../../reporting/refusals.ts';
 import { operationModels } from '../planning/operation-settings.ts';
-import type { Refusal } from '../replica/context.ts';
-import { refusalFor } from '../reporting/refusals.ts';
 import { type ClusterState, type CommittedState, withCommitted } from '../state/cluster-state.ts';
 import { effectiveOverrides, maintenanceOf, unmanagedBy } from '../state/overrides.ts';
 import { cleanUpInstance } from './failures.ts';

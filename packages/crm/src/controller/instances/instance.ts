@@ -5,7 +5,6 @@
 
 import { forgetFailures, judgeResult, type OperationRecord } from '@nyx/scheduler';
 import Type, { type Static } from 'typebox';
-import { CloneFacts, type DispatchedOperation, Operation } from '../messages.ts';
 import {
   Flag,
   Nullable,
@@ -17,7 +16,8 @@ import {
   Text,
   TextOrNull,
   Texts,
-} from '../schema-parts.ts';
+} from '../../schema-parts.ts';
+import { CloneFacts, type DispatchedOperation, Operation } from '../messages.ts';
 import { INSTANCE_STATES, type InstanceEvent, isBusy, nextState } from './instance-machine.ts';
 
 /** Identifies an instance. For a globally unique clone, `resource` includes the instance number (`web:1`). */

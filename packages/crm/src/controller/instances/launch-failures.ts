@@ -13,7 +13,6 @@ import { isDiscoveryDisabled } from '../planning/discovery.ts';
 import type { ApplyContext } from '../replica/context.ts';
 import { abortPlan } from '../state/follow-ups.ts';
 import { writeTrigger } from '../state/journal.ts';
-import { launchFailureEvent } from '../status/launch-failures.ts';
 import {
   findInstance,
   type Instance,
@@ -24,6 +23,7 @@ import {
   sendEvent,
   setStartParameters,
 } from './instance.ts';
+import { launchFailureEvent } from './launch-reports.ts';
 import { cancelMonitor } from './operations.ts';
 
 /**

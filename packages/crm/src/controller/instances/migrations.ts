@@ -7,13 +7,13 @@
  */
 import { OCF } from '@nyx/scheduler';
 import { mayMigrate, namesInState, placedPrimitives, primitiveOf } from '../../configuration/index.ts';
+import { phraseText } from '../../reporting/phrases.ts';
 import type { DispatchedOperation, Result } from '../messages.ts';
 import { isOnline } from '../nodes/node-machine.ts';
 import { isDiscoveryDisabled } from '../planning/discovery.ts';
 import { operationModels } from '../planning/operation-settings.ts';
 import { maySafelyBegin } from '../planning/safety.ts';
 import type { ApplyContext } from '../replica/context.ts';
-import { phraseText } from '../reporting/phrases.ts';
 import { type ClusterState, findNode, isGone } from '../state/cluster-state.ts';
 import { abortPlan } from '../state/follow-ups.ts';
 import {

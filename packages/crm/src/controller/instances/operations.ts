@@ -10,11 +10,11 @@ import {
   recordResult,
 } from '@nyx/scheduler';
 import { primitiveOf } from '../../configuration/index.ts';
+import type { OperationParameters } from '../../reporting/resource-events.ts';
 import type { Dispatch, DispatchedOperation, Result } from '../messages.ts';
 import { isLeaving, isOnline } from '../nodes/node-machine.ts';
 import { operationModels } from '../planning/operation-settings.ts';
 import type { ApplyContext } from '../replica/context.ts';
-import type { OperationParameters } from '../reporting/resource-events.ts';
 import { type ClusterState, findNode } from '../state/cluster-state.ts';
 import { writeEntry } from '../state/journal.ts';
 import {

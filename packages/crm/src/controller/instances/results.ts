@@ -2,12 +2,12 @@
 
 import { isRepeated, judgeResult, OCF } from '@nyx/scheduler';
 import { placesOf, primitiveOf } from '../../configuration/index.ts';
+import type { ClusterEvent } from '../../reporting/catalog.ts';
+import type { ResultParameters } from '../../reporting/resource-events.ts';
 import type { Report, Result } from '../messages.ts';
 import { isLeaving } from '../nodes/node-machine.ts';
 import { maySafelyBegin } from '../planning/safety.ts';
 import type { ApplyContext } from '../replica/context.ts';
-import type { ClusterEvent } from '../reporting/catalog.ts';
-import type { ResultParameters } from '../reporting/resource-events.ts';
 import { findNode } from '../state/cluster-state.ts';
 import { abortPlan, takeFollowing } from '../state/follow-ups.ts';
 import { trigger, writeEntry, writeTrigger } from '../state/journal.ts';

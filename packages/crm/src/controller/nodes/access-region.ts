@@ -1,6 +1,6 @@
 /** The region of the node machine that tracks access to the disks and networks that fabric fence devices control. */
 import type { Static } from 'typebox';
-import { Num, NumOrNull, OneOf, ReadonlyFields, TextOrNull } from '../schema-parts.ts';
+import { Num, NumOrNull, OneOf, ReadonlyFields, TextOrNull } from '../../schema-parts.ts';
 
 export const ACCESS_PHASES = [
   'not-unfenced',

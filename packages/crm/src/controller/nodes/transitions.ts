@@ -1,10 +1,10 @@
 /** Changes the condition of a node, and updates everything that depends on it. No other code sets a condition. */
 
 import { assertNever } from '@nyx/foundation';
+import { phrase } from '../../reporting/phrases.ts';
 import { endInstancesOn, noteNodeLeft, reprobeNode } from '../instances/node-events.ts';
 import { fenceRaceWeights } from '../instances/queries.ts';
 import { isNodeFabricFenced, sendAccessEvent } from '../replica/unfencing.ts';
-import { phrase } from '../reporting/phrases.ts';
 import { withoutTransientOf } from '../state/agent-attributes.ts';
 import { type ClusterState, isIncarnationFenced, type NodeRecord } from '../state/cluster-state.ts';
 import { endFencing, endFencingOfMember, markUnsettled, sendFencingEvent } from '../state/fencing-operation.ts';

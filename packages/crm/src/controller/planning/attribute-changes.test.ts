@@ -1,7 +1,7 @@
 import { DEFAULT_OPTIONS } from '@nyx/scheduler';
 import { expect, it } from 'vitest';
+import { renderEvent } from '../../reporting/catalog.ts';
 import type { AttributeChange } from '../messages.ts';
-import { renderEvent } from '../reporting/catalog.ts';
 import { type AttributeTable, withChange } from '../state/agent-attributes.ts';
 import { placementAttributeChanges } from './attribute-changes.ts';
 

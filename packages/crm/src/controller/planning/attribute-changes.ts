@@ -1,7 +1,7 @@
 /** Finds the attribute changes since the previous plan, which the event log shows as the cause of the next one. */
 
 import type { ClusterModel } from '@nyx/scheduler';
-import type { ChangedAttributes } from '../reporting/plan-events.ts';
+import type { ChangedAttributes } from '../../reporting/plan-events.ts';
 import { type AgentAttribute, type AttributeTable, findAttribute } from '../state/agent-attributes.ts';
 
 /** The most changes that one event lists. The others are only counted. */

@@ -26,11 +26,11 @@ import {
   withHonoredRequirements,
 } from '../../configuration/index.ts';
 import { nodesNamed } from '../../configuration/text-forms.ts';
+import { renderPhrase } from '../../reporting/phrases.ts';
 import { accessDefinitionOf, accessRecord, hasAccess, isBeingUnfenced, unfencingError } from '../fencing/access.ts';
 import { findInstance, type OperationInFlight } from '../instances/instance.ts';
 import { type KnownNode, knownNodes, mayRunOn, operationsOnOnlineNodes } from '../instances/queries.ts';
 import { isLeaving } from '../nodes/node-machine.ts';
-import { renderPhrase } from '../reporting/phrases.ts';
 import { plannedNumbers, plannedValues } from '../state/agent-attributes.ts';
 import {
   type ClusterState,

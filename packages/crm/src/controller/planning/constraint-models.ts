@@ -19,10 +19,10 @@ import {
   placedPrimitives,
   primitiveOf,
 } from '../../configuration/index.ts';
+import { phraseText, renderPhrase } from '../../reporting/phrases.ts';
 import type { InstanceKey } from '../instances/instance.ts';
 import { isOwner } from '../instances/ownership.ts';
 import { launchFailures, mayRun, mayRunAt } from '../instances/queries.ts';
-import { phraseText, renderPhrase } from '../reporting/phrases.ts';
 import { bansIn, isUnreachableForClients } from '../state/agent-attributes.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import { isDiscoveryDisabled } from './discovery.ts';

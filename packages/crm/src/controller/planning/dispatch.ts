@@ -2,10 +2,10 @@
 
 import type { GraphAction, Schedule } from '@nyx/scheduler';
 import { type CloneConfiguration, type PrimitiveConfiguration, primitiveOf } from '../../configuration/index.ts';
+import type { ChangedAttributes, PlanAnnouncement } from '../../reporting/plan-events.ts';
 import { findInstance, type InstanceKey } from '../instances/instance.ts';
 import { operationsInFlight, startParametersOf } from '../instances/queries.ts';
 import type { Dispatch, DispatchedOperation, FollowUp } from '../messages.ts';
-import type { ChangedAttributes, PlanAnnouncement } from '../reporting/plan-events.ts';
 import { type ConfiguredState, plannedRevision } from '../state/cluster-state.ts';
 import { isNotified } from './clone-model.ts';
 import { SECRET_PREFIX } from './cluster-model.ts';

@@ -7,7 +7,7 @@
 
 import type { GraphAction, Schedule, SummaryEntry } from '@nyx/scheduler';
 import { type ClusterConfiguration, nameInState } from '../../configuration/index.ts';
-import type { PlanAnnouncement } from '../reporting/plan-events.ts';
+import type { PlanAnnouncement } from '../../reporting/plan-events.ts';
 
 /**
  * Returns the real actions that can begin now, in the plan's order. `needsNoFencing` selects the actions that may begin

@@ -4,9 +4,10 @@
  * The executor enforces the operation's own timeout. This timer covers an executor that does not respond at all, and
  * adds a grace period in which the executor can finish its earlier work.
  */
+
+import { phraseText } from '../../reporting/phrases.ts';
 import type { Effects } from '../effects.ts';
 import { operationsInFlight } from '../instances/queries.ts';
-import { phraseText } from '../reporting/phrases.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 
 const TIMER_PREFIX = 'operation/';

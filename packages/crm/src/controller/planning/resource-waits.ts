@@ -15,14 +15,14 @@ import {
   primitiveOf,
   withoutNumber,
 } from '../../configuration/index.ts';
+import { type Phrase, phrase } from '../../reporting/phrases.ts';
 import { isMembershipDurableFor } from '../authority/durability.ts';
+import { describeWaitForMember, launchFailureEvent, reportedLaunchFailures } from '../instances/launch-reports.ts';
 import { hasLaunchFailure, isConfirmedUnpromoted, operationsInFlight, stateOf } from '../instances/queries.ts';
 import { isOnline } from '../nodes/node-machine.ts';
-import { type Phrase, phrase } from '../reporting/phrases.ts';
 import { type ClusterState, onlineNames } from '../state/cluster-state.ts';
 import { pendingFencing } from '../state/fencing-operation.ts';
 import { isKeptStopped } from '../state/overrides.ts';
-import { describeWaitForMember, launchFailureEvent, reportedLaunchFailures } from '../status/launch-failures.ts';
 import { awaitsProbe, isDiscoveryDisabled } from './discovery.ts';
 import { isCatchingUpUncertain } from './safety.ts';
 

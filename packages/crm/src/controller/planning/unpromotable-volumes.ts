@@ -6,9 +6,9 @@
  * the agent's score: its service works, and may have no other node.
  */
 import { type ClusterConfiguration, replicatedDisks } from '../../configuration/index.ts';
+import { type Phrase, phrase } from '../../reporting/phrases.ts';
 import { isPromoted, stateOf } from '../instances/queries.ts';
 import { isOnline } from '../nodes/node-machine.ts';
-import { type Phrase, phrase } from '../reporting/phrases.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 
 const UNFIT_DISK_STATES = ['Inconsistent', 'Outdated', 'Failed', 'Diskless'] as const;

@@ -3,14 +3,14 @@
  * message.
  */
 
-import type { NyxErrorCode } from '@nyx/foundation';
 import type { ClusterModel, Schedule } from '@nyx/scheduler';
 import type { ClusterConfiguration } from '../../configuration/index.ts';
+import type { CommandSummary } from '../../reporting/command-events.ts';
+import type { Phrase } from '../../reporting/phrases.ts';
+import type { Refusal } from '../../reporting/refusals.ts';
 import type { Fencing } from '../fencing/fencing-messages.ts';
 import type { OperationInFlight } from '../instances/instance.ts';
 import type { AttributeChange, Dispatch, MessageBody, Snapshot } from '../messages.ts';
-import type { CommandSummary } from '../reporting/command-events.ts';
-import type { Phrase } from '../reporting/phrases.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import type { Writer } from '../state/journal.ts';
 import type { Digest } from '../state/lineage.ts';
@@ -41,13 +41,6 @@ export type DocumentReading =
       readonly featureLevel: number;
     }
   | { readonly ok: false; readonly refusal: Refusal };
-
-/** The reason why a command is rejected, as the fields of a `NyxError`. */
-export interface Refusal {
-  readonly code: NyxErrorCode;
-  readonly message: string;
-  readonly remedy?: string;
-}
 
 /** The result of validating a request: its summary for the event log and its effect (`then`), or a refusal. */
 export type RequestOutcome =

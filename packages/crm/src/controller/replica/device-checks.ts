@@ -4,8 +4,8 @@
  */
 
 import { type ClusterConfiguration, powerLevels } from '../../configuration/index.ts';
+import { type Phrase, phrase } from '../../reporting/phrases.ts';
 import type { MessageOf } from '../messages.ts';
-import { type Phrase, phrase } from '../reporting/phrases.ts';
 import { CHECK_DURATIONS_MAX, type ClusterState, type DeviceRecord, onlineNames } from '../state/cluster-state.ts';
 import type { ApplyContext } from './context.ts';
 

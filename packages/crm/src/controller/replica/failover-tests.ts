@@ -5,9 +5,9 @@
 
 import type { ClusterConfiguration } from '../../configuration/index.ts';
 import type { ClusterCommand } from '../../contract/commands.ts';
+import { phrase } from '../../reporting/phrases.ts';
+import { refusalFor } from '../../reporting/refusals.ts';
 import { isMember } from '../nodes/node-machine.ts';
-import { phrase } from '../reporting/phrases.ts';
-import { refusalFor } from '../reporting/refusals.ts';
 import { findNode } from '../state/cluster-state.ts';
 import { isoTime } from '../state/journal.ts';
 import type { ApplyContext, RequestOutcome } from './context.ts';

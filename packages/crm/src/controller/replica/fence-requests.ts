@@ -1,9 +1,9 @@
 /** Validates requests to fence a node, both from `nyxctl fence` and as the first step of a failover test. */
 
 import type { ClusterConfiguration } from '../../configuration/index.ts';
+import { phrase } from '../../reporting/phrases.ts';
+import { refusalFor } from '../../reporting/refusals.ts';
 import { isOnline } from '../nodes/node-machine.ts';
-import { phrase } from '../reporting/phrases.ts';
-import { refusalFor } from '../reporting/refusals.ts';
 import { type ClusterState, findNode } from '../state/cluster-state.ts';
 import type { RequestOutcome } from './context.ts';
 import { unknownNode } from './names.ts';

@@ -5,12 +5,12 @@
  */
 
 import type { ClusterConfiguration } from '../../configuration/index.ts';
+import { type Refusal, refusalFor } from '../../reporting/refusals.ts';
 import { wouldHaveQuorum } from '../authority/authority.ts';
 import { isLeaving, isOnline } from '../nodes/node-machine.ts';
 import { activityOf, primitivesActiveOn } from '../planning/activity.ts';
-import { refusalFor } from '../reporting/refusals.ts';
 import { onlineNames } from '../state/cluster-state.ts';
-import type { ApplyContext, Refusal } from './context.ts';
+import type { ApplyContext } from './context.ts';
 
 /**
  * Refuses a `standby` or `leave` of the nodes `names` if no node would remain to run the services, or returns `null`. A

@@ -2,8 +2,7 @@
 
 import { nearestWord } from '@nyx/foundation';
 import { type ClusterConfiguration, type PlacedPrimitive, placedPrimitives } from '../../configuration/index.ts';
-import { refusalFor } from '../reporting/refusals.ts';
-import type { Refusal } from './context.ts';
+import { type Refusal, refusalFor } from '../../reporting/refusals.ts';
 
 /** Returns the primitives that the name of a primitive, group or clone refers to. */
 export const primitivesNamed = (configuration: ClusterConfiguration, name: string): readonly PlacedPrimitive[] =>

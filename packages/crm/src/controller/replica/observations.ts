@@ -1,11 +1,11 @@
 /** Applies what nodes report about themselves and their ring, such as links, quorum, absent nodes and local errors. */
 
 import type { ReplicatedCopy } from '../../ports.ts';
+import type { ClusterEvent } from '../../reporting/catalog.ts';
+import { renderPhrase } from '../../reporting/phrases.ts';
 import { listFailures } from '../instances/failures.ts';
 import { clearFailures, instanceRecord } from '../instances/instance.ts';
 import type { MessageOf, Observed } from '../messages.ts';
-import type { ClusterEvent } from '../reporting/catalog.ts';
-import { renderPhrase } from '../reporting/phrases.ts';
 import { findNode, type NodeRecord } from '../state/cluster-state.ts';
 import { isoTime, writeEntry, writeTrigger } from '../state/journal.ts';
 import type { ApplyContext } from './context.ts';

@@ -11,12 +11,11 @@ import {
 } from '../../configuration/index.ts';
 import type { ClusterCommand, Requester } from '../../contract/commands.ts';
 import type { Override } from '../../contract/overrides.ts';
+import type { CommandSummary } from '../../reporting/command-events.ts';
+import { type Refusal, refusalFor } from '../../reporting/refusals.ts';
 import { mayRunAt } from '../instances/queries.ts';
-import type { CommandSummary } from '../reporting/command-events.ts';
-import { refusalFor } from '../reporting/refusals.ts';
 import type { ClusterState, CommittedState } from '../state/cluster-state.ts';
 import { BY_CONFIGURATION, isOfCluster, stopOf, unmanagedBy } from '../state/overrides.ts';
-import type { Refusal } from './context.ts';
 import { primitivesNamed, unknownNode, unknownResource } from './names.ts';
 
 type OverrideList = CommittedState['overrides'];

@@ -5,11 +5,10 @@
  * every boot would be power-cycled forever.
  */
 
+import { hasPhraseCode, phrase } from '../../reporting/phrases.ts';
 import type { Fencing } from '../fencing/fencing-messages.ts';
 import { instancesOn } from '../instances/instance.ts';
-import { hasPhraseCode, phrase } from '../reporting/phrases.ts';
-import type { NodeRecord } from '../state/cluster-state.ts';
-import { findNode } from '../state/cluster-state.ts';
+import { findNode, type NodeRecord } from '../state/cluster-state.ts';
 import { endFencing, type FencingOperation, markUnsettled, sendFencingEvent } from '../state/fencing-operation.ts';
 import { writeEntry } from '../state/journal.ts';
 import type { ApplyContext } from './context.ts';

@@ -9,10 +9,10 @@
 
 import type { GroupConfiguration, GroupLeaveReason, GroupMember } from '@nyx/membership/client';
 import type { ClusterConfiguration } from '../../configuration/index.ts';
+import { refusalFor } from '../../reporting/refusals.ts';
 import { isMembershipDurable } from '../authority/durability.ts';
 import { probeAfterSenders, sendersIn } from '../instances/migrations.ts';
 import type { Envelope, MessageOf, Snapshot, Summary } from '../messages.ts';
-import { refusalFor } from '../reporting/refusals.ts';
 import { type ClusterState, emptyState, isNodeOnline, versionOf } from '../state/cluster-state.ts';
 import { type Writer, writeEntry } from '../state/journal.ts';
 import { epochOf, ringText } from '../sync/epoch.ts';

@@ -5,14 +5,15 @@
 
 import { type ClusterConfiguration, namesInState, placedPrimitives } from '../../configuration/index.ts';
 import type { Requester, TicketState } from '../../contract/commands.ts';
+import { attributed } from '../../reporting/command-events.ts';
+import { type Refusal, refusalFor } from '../../reporting/refusals.ts';
 import { may, wouldHaveQuorum } from '../authority/authority.ts';
+import { commitRefusal } from '../denials.ts';
 import { cleanUpInstance } from '../instances/failures.ts';
 import type { MessageOf } from '../messages.ts';
 import { isLeaving, isOnline } from '../nodes/node-machine.ts';
 import { sendNodeEvent } from '../nodes/transitions.ts';
 import { activityOf, primitivesActiveOn } from '../planning/activity.ts';
-import { attributed } from '../reporting/command-events.ts';
-import { refusalFor } from '../reporting/refusals.ts';
 import { withChange, withoutBan } from '../state/agent-attributes.ts';
 import {
   type ClusterState,
@@ -24,9 +25,8 @@ import {
 } from '../state/cluster-state.ts';
 import { writeTrigger } from '../state/journal.ts';
 import { ticketChanges } from '../state/tickets.ts';
-import { commitRefusal } from '../status/denials.ts';
 import { NOT_BOOTSTRAPPED } from './changes.ts';
-import { type ApplyContext, type Refusal, type RequestOutcome, refuseCommand } from './context.ts';
+import { type ApplyContext, type RequestOutcome, refuseCommand } from './context.ts';
 import { trustDevicesAgain } from './device-checks.ts';
 import { decideFailoverTest, recordFailoverTest } from './failover-tests.ts';
 import { decideFence } from './fence-requests.ts';

@@ -4,9 +4,9 @@
  */
 
 import { type ClusterConfiguration, isPromotable, namesInState } from '../../configuration/index.ts';
+import { refusalFor } from '../../reporting/refusals.ts';
 import { mayRunAt, operationsInFlight } from '../instances/queries.ts';
 import { activityOf } from '../planning/activity.ts';
-import { refusalFor } from '../reporting/refusals.ts';
 import type { ClusterState, RestartRequest } from '../state/cluster-state.ts';
 import { writeTrigger } from '../state/journal.ts';
 import type { ApplyContext, RequestOutcome } from './context.ts';

@@ -2,9 +2,8 @@
 
 import type { ClusterCommand } from '../../contract/commands.ts';
 import type { UserCredentials } from '../../contract/users.ts';
-import { refusalFor } from '../reporting/refusals.ts';
+import { type Refusal, refusalFor } from '../../reporting/refusals.ts';
 import type { ClusterState, Proposal } from '../state/cluster-state.ts';
-import type { Refusal } from './context.ts';
 
 const USER_COMMANDS = ['put-user', 'remove-user', 'end-sessions'] as const;
 type UserCommand = Extract<ClusterCommand, { type: (typeof USER_COMMANDS)[number] }>;

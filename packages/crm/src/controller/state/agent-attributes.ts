@@ -5,8 +5,8 @@
  * rolled back. Operators' changes are versioned (`replica/changes.ts`).
  */
 import type { Static } from 'typebox';
+import { Num, ReadonlyFields, Text, TextOrNull } from '../../schema-parts.ts';
 import { AttributeChange, type MessageOf } from '../messages.ts';
-import { Num, ReadonlyFields, Text, TextOrNull } from '../schema-parts.ts';
 
 /**
  * The owner and lifetime of an attribute.

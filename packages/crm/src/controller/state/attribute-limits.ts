@@ -2,9 +2,8 @@
  * Limits on the attributes that agents write. Every member stores all attributes, plans with them and writes them to
  * disk, so one runaway agent could slow down the whole cluster.
  */
+import { type Refusal, refusalFor } from '../../reporting/refusals.ts';
 import type { AttributeChange } from '../messages.ts';
-import type { Refusal } from '../replica/context.ts';
-import { refusalFor } from '../reporting/refusals.ts';
 import { type AttributeTable, isOfNode, withChange } from './agent-attributes.ts';
 
 /** In characters. The most verbose agents write a few dozen attributes of a few hundred characters each. */

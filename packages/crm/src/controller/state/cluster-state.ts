@@ -11,6 +11,22 @@ import type { ClusterConfiguration } from '../../configuration/index.ts';
 import { JournalKind } from '../../contract/journal.ts';
 import { Override } from '../../contract/overrides.ts';
 import { UserCredentials } from '../../contract/users.ts';
+import type { StoredEntry } from '../../reporting/catalog.ts';
+import type { CommandSummary } from '../../reporting/command-events.ts';
+import { Phrase } from '../../reporting/phrases.ts';
+import { RecordedGap } from '../../reporting/service-events.ts';
+import {
+  Flag,
+  Nullable,
+  Num,
+  NumOrNull,
+  OneOf,
+  ReadonlyFields,
+  ReadonlyList,
+  Table,
+  Text,
+  TextOrNull,
+} from '../../schema-parts.ts';
 import { Described } from '../agent-messages.ts';
 import { Instance } from '../instances/instance.ts';
 import {
@@ -23,22 +39,6 @@ import {
 } from '../messages.ts';
 import { AccessRecord } from '../nodes/access-region.ts';
 import { isOnline, NODE_CONDITIONS } from '../nodes/node-machine.ts';
-import type { StoredEntry } from '../reporting/catalog.ts';
-import type { CommandSummary } from '../reporting/command-events.ts';
-import { Phrase } from '../reporting/phrases.ts';
-import { RecordedGap } from '../reporting/service-events.ts';
-import {
-  Flag,
-  Nullable,
-  Num,
-  NumOrNull,
-  OneOf,
-  ReadonlyFields,
-  ReadonlyList,
-  Table,
-  Text,
-  TextOrNull,
-} from '../schema-parts.ts';
 import { AgentAttribute } from './agent-attributes.ts';
 import { DocumentRevision, EarlierRevision } from './document-revisions.ts';
 import { FencingOperation, RequestedFencing } from './fencing-operation.ts';

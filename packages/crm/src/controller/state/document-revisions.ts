@@ -6,7 +6,7 @@
  * size is limited.
  */
 import type { Static } from 'typebox';
-import { Num, ReadonlyFields, Text } from '../schema-parts.ts';
+import { Num, ReadonlyFields, Text } from '../../schema-parts.ts';
 
 /** When, why and by whom a document was applied. */
 const REVISION = { version: Num, at: Text, by: Text, reason: Text, origin: Text };

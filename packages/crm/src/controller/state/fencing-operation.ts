@@ -1,10 +1,10 @@
 /** The replicated record of a fencing operation. A node is the target of at most one. `replica/fencing.ts` changes it. */
 
 import Type, { type Static } from 'typebox';
+import { Phrase } from '../../reporting/phrases.ts';
+import { Flag, Nullable, Num, NumOrNull, OneOf, ReadonlyFields, Text, TextOrNull } from '../../schema-parts.ts';
 import { FENCING_PHASES, type FencingPhase, type FencingPhaseEvent, PENDING_PHASES } from '../nodes/fencing-region.ts';
 import { isMember, type NodeCondition, nextFencingPhase } from '../nodes/node-machine.ts';
-import { Phrase } from '../reporting/phrases.ts';
-import { Flag, Nullable, Num, NumOrNull, OneOf, ReadonlyFields, Text, TextOrNull } from '../schema-parts.ts';
 
 /** An order that may have reached the fence device, whose outcome is unknown. It can still switch the target's power. */
 export const UnsettledOrder = ReadonlyFields({

@@ -5,7 +5,7 @@
  */
 
 import type { Static } from 'typebox';
-import { Count, Flag, Name, Nullable, Num, NumOrNull, ReadonlyFields, Text } from '../schema-parts.ts';
+import { Count, Flag, Name, Nullable, Num, NumOrNull, ReadonlyFields, Text } from '../../schema-parts.ts';
 
 /** The subject of an incident: the id of a top-level resource, or `null` for failover readiness. */
 export type Subject = string | null;

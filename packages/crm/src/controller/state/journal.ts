@@ -4,7 +4,7 @@
 
 import { calendarFields } from '@nyx/scheduler';
 import type { JournalEntry } from '../../contract/journal.ts';
-import { type ClusterEvent, kindOf, type StoredEntry } from '../reporting/catalog.ts';
+import { type ClusterEvent, kindOf, type StoredEntry } from '../../reporting/catalog.ts';
 import { type ClusterState, JOURNAL_MAX } from './cluster-state.ts';
 import { abortPlan } from './follow-ups.ts';
 

@@ -5,9 +5,9 @@
  * operations, start empty, and every node is probed before resources start. So those fields can change their form freely.
  */
 
+import { phraseText } from '../../reporting/phrases.ts';
 import { salvageNodes } from '../nodes/salvage-nodes.ts';
 import type { Environment } from '../replica/context.ts';
-import { phraseText } from '../reporting/phrases.ts';
 import { type ClusterState, emptyState, type Proposal } from './cluster-state.ts';
 
 const KEPT_FIELDS: readonly (keyof ClusterState)[] = [

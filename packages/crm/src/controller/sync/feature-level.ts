@@ -5,10 +5,11 @@
  * supports the levels up to {@link FEATURE_LEVEL}. The cluster works at the lowest level of its nodes, and refuses a
  * change that needs a higher one. See `docs/internals/crm/feature-levels.md`.
  */
+
 import type { ClusterCommand } from '../../contract/commands.ts';
-import type { Environment, Refusal } from '../replica/context.ts';
-import { phraseText } from '../reporting/phrases.ts';
-import { refusalFor } from '../reporting/refusals.ts';
+import { phraseText } from '../../reporting/phrases.ts';
+import { type Refusal, refusalFor } from '../../reporting/refusals.ts';
+import type { Environment } from '../replica/context.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 
 /** The highest feature level that this release supports. */

@@ -6,9 +6,9 @@
  * A conflict stops no resources. Members with live state continue, and show a warning.
  */
 import type { ConflictingPeer } from '@nyx/membership/client';
+import { type Phrase, phrase } from '../../reporting/phrases.ts';
 import type { Effects } from '../effects.ts';
 import type { Replica } from '../replica/replica.ts';
-import { type Phrase, phrase } from '../reporting/phrases.ts';
 
 /**
  * Ten polls of the ring take four seconds: twice the time that a former node needs to detect this node, or this node to

@@ -1,6 +1,6 @@
 /** The messages by which members compare their replicas, and report and repair faults. See `integrity.ts`. */
 import { Type } from 'typebox';
-import { Count, Epoch } from '../schema-parts.ts';
+import { Count, Epoch } from '../../schema-parts.ts';
 
 /** The digest of the DC's replica after `position` messages of the epoch. */
 export const DigestMessage = Type.Object({

@@ -12,8 +12,8 @@
  */
 
 import type { ClusterConfiguration } from '../../configuration/index.ts';
+import { type Phrase, phrase, phraseText, renderPhrase } from '../../reporting/phrases.ts';
 import type { AbsentNode, ComponentRecord, Summary } from '../messages.ts';
-import { type Phrase, phrase, phraseText, renderPhrase } from '../reporting/phrases.ts';
 import { compareLineage, missingVersions } from '../state/lineage.ts';
 
 /**

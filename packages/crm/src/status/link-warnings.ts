@@ -4,10 +4,10 @@
  * They can differ, because a node reads its links from its own file, at startup and on a reload.
  */
 
-import { type NodeConfiguration, parseAddress } from '../../configuration/index.ts';
-import type { Warning } from '../../contract/status-view.ts';
+import { type NodeConfiguration, parseAddress } from '../configuration/index.ts';
+import type { Warning } from '../contract/status-view.ts';
+import { warning } from '../reporting/warning.ts';
 import type { StatusInput } from './view-input.ts';
-import { warning } from './warning.ts';
 
 type Path = readonly [link: number, localAddress: string, peerAddress: string];
 

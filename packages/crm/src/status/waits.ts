@@ -7,20 +7,20 @@
  */
 
 import { formatDuration, listed } from '@nyx/foundation';
-import { placedPrimitives } from '../../configuration/index.ts';
-import type { Warning } from '../../contract/status-view.ts';
-import { describeAccessWait } from '../fencing/access.ts';
-import { mayRunOn, operationsInFlight, stateOf } from '../instances/queries.ts';
-import { isLeaving, isMember } from '../nodes/node-machine.ts';
-import { absenceTimeoutMs } from '../planning/absence-watch.ts';
-import { pendingAbsentNodes } from '../replica/presence.ts';
+import { placedPrimitives } from '../configuration/index.ts';
+import type { Warning } from '../contract/status-view.ts';
+import { describeAccessWait } from '../controller/fencing/access.ts';
+import { mayRunOn, operationsInFlight, stateOf } from '../controller/instances/queries.ts';
+import { isLeaving, isMember } from '../controller/nodes/node-machine.ts';
+import { absenceTimeoutMs } from '../controller/planning/absence-watch.ts';
+import { pendingAbsentNodes } from '../controller/replica/presence.ts';
+import type { NodeRecord } from '../controller/state/cluster-state.ts';
+import { type FencingOperation, fencingOf, pendingFencing } from '../controller/state/fencing-operation.ts';
+import { mayTakeOver } from '../controller/state/overrides.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
 import { isOrAre } from '../reporting/template.ts';
-import type { NodeRecord } from '../state/cluster-state.ts';
-import { type FencingOperation, fencingOf, pendingFencing } from '../state/fencing-operation.ts';
-import { mayTakeOver } from '../state/overrides.ts';
+import { warning } from '../reporting/warning.ts';
 import type { StatusInput } from './view-input.ts';
-import { warning } from './warning.ts';
 
 /**
  * Describes the progress of fencing that has not failed. The reason for a delay would obscure that, so only the fencing

@@ -3,14 +3,14 @@
  * nodes with the same state differ only in their local observations.
  */
 
-import type { NodeState, NodeStatus, StatusView } from '../../contract/status-view.ts';
-import { listFailures } from '../instances/failures.ts';
-import { knownNodes } from '../instances/queries.ts';
+import type { NodeState, NodeStatus, StatusView } from '../contract/status-view.ts';
+import { listFailures } from '../controller/instances/failures.ts';
+import { knownNodes } from '../controller/instances/queries.ts';
+import { findNode, isInStandby, type NodeRecord, versionOf } from '../controller/state/cluster-state.ts';
+import { isoTime } from '../controller/state/journal.ts';
+import { effectiveOverrides } from '../controller/state/overrides.ts';
+import { ticketModels } from '../controller/state/tickets.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
-import { findNode, isInStandby, type NodeRecord, versionOf } from '../state/cluster-state.ts';
-import { isoTime } from '../state/journal.ts';
-import { effectiveOverrides } from '../state/overrides.ts';
-import { ticketModels } from '../state/tickets.ts';
 import { fencingStatus } from './fencing-status.ts';
 import { replicaStatuses } from './replica-status.ts';
 import { resourceStatuses } from './resource-status.ts';

@@ -1,9 +1,10 @@
 /** Explains a denial of `authority/authority.ts`. The status and refused commands use the same text. */
+
 import { listed } from '@nyx/foundation';
-import { type Denial, denialOf, type Partition } from '../authority/authority.ts';
-import type { Refusal } from '../replica/context.ts';
 import { phraseText } from '../reporting/phrases.ts';
-import { mayTakeOver } from '../state/overrides.ts';
+import type { Refusal } from '../reporting/refusals.ts';
+import { type Denial, denialOf, type Partition } from './authority/authority.ts';
+import { mayTakeOver } from './state/overrides.ts';
 
 const lostNodes = ({ state }: Pick<Partition, 'state'>): string =>
   listed(state.nodes.filter(({ condition }) => condition === 'lost').map(({ name }) => name));

@@ -1,13 +1,13 @@
 /** The status of fencing: the devices, the delay that would apply now, and the pending operations. */
 
-import { deviceDefects, type FenceDevice } from '../../configuration/index.ts';
-import type { FencingStatus } from '../../contract/status-view.ts';
-import { fencingDelay, fencingTimesOf, withDelayOfDevice, withGracePeriod } from '../fencing/delay.ts';
-import { fenceRaceWeights } from '../instances/queries.ts';
-import { isOnline } from '../nodes/node-machine.ts';
+import { deviceDefects, type FenceDevice } from '../configuration/index.ts';
+import type { FencingStatus } from '../contract/status-view.ts';
+import { fencingDelay, fencingTimesOf, withDelayOfDevice, withGracePeriod } from '../controller/fencing/delay.ts';
+import { fenceRaceWeights } from '../controller/instances/queries.ts';
+import { isOnline } from '../controller/nodes/node-machine.ts';
+import type { ClusterState } from '../controller/state/cluster-state.ts';
+import { pendingFencing } from '../controller/state/fencing-operation.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
-import type { ClusterState } from '../state/cluster-state.ts';
-import { pendingFencing } from '../state/fencing-operation.ts';
 import type { StatusInput } from './view-input.ts';
 
 /**

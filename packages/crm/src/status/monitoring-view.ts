@@ -1,10 +1,10 @@
 /** Builds the data that monitoring gets in addition to the status. A pure function of the same input. */
-import { type ClusterConfiguration, placedPrimitives } from '../../configuration/index.ts';
-import type { MonitoredLocation, MonitoredNode, MonitoringView } from '../../contract/monitoring-view.ts';
-import { assessServices } from '../alerts/services.ts';
-import { isLeaving } from '../nodes/node-machine.ts';
-import { clusterModel } from '../planning/cluster-model.ts';
-import { findNode } from '../state/cluster-state.ts';
+import { type ClusterConfiguration, placedPrimitives } from '../configuration/index.ts';
+import type { MonitoredLocation, MonitoredNode, MonitoringView } from '../contract/monitoring-view.ts';
+import { assessServices } from '../controller/alerts/services.ts';
+import { isLeaving } from '../controller/nodes/node-machine.ts';
+import { clusterModel } from '../controller/planning/cluster-model.ts';
+import { findNode } from '../controller/state/cluster-state.ts';
 import type { StatusInput } from './view-input.ts';
 
 export function monitoringView(input: StatusInput): MonitoringView {

@@ -6,16 +6,16 @@
  * includes only the ring's view of a node. The shell checks whether the node responds on a network.
  */
 
-import { floatingAddresses } from '../../configuration/floating-addresses.ts';
-import { placedPrimitives } from '../../configuration/index.ts';
-import type { Recovery, UnconfirmedNode } from '../../contract/recovery.ts';
-import { mayRunAt } from '../instances/queries.ts';
-import type { Summary } from '../messages.ts';
-import { isOnline } from '../nodes/node-machine.ts';
-import { pendingAbsentNodes } from '../replica/presence.ts';
+import { floatingAddresses } from '../configuration/floating-addresses.ts';
+import { placedPrimitives } from '../configuration/index.ts';
+import type { Recovery, UnconfirmedNode } from '../contract/recovery.ts';
+import { mayRunAt } from '../controller/instances/queries.ts';
+import type { Summary } from '../controller/messages.ts';
+import { isOnline } from '../controller/nodes/node-machine.ts';
+import { pendingAbsentNodes } from '../controller/replica/presence.ts';
+import { isNodeOnline, type NodeRecord, versionOf } from '../controller/state/cluster-state.ts';
+import { isoTime } from '../controller/state/journal.ts';
 import { messageOf } from '../reporting/catalog.ts';
-import { isNodeOnline, type NodeRecord, versionOf } from '../state/cluster-state.ts';
-import { isoTime } from '../state/journal.ts';
 import type { StatusInput } from './view-input.ts';
 import { describeClusterWait, describeRecoveryRisk, resourcesAtRiskOn } from './waits.ts';
 

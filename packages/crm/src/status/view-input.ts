@@ -1,11 +1,11 @@
 /** The input from which the status is built. */
 import type { LinkView, MembershipView, RingStatus } from '@nyx/membership/client';
 import type { Schedule } from '@nyx/scheduler';
-import type { ClusterConfiguration } from '../../configuration/index.ts';
-import type { Warning } from '../../contract/status-view.ts';
-import type { LocalRoleState } from '../local-role/local-role-machine.ts';
-import type { ClusterState } from '../state/cluster-state.ts';
-import type { Agreement, PartitionRole } from '../sync/primary-component.ts';
+import type { ClusterConfiguration } from '../configuration/index.ts';
+import type { Warning } from '../contract/status-view.ts';
+import type { LocalRoleState } from '../controller/local-role/local-role-machine.ts';
+import type { ClusterState } from '../controller/state/cluster-state.ts';
+import type { Agreement, PartitionRole } from '../controller/sync/primary-component.ts';
 
 export interface StatusInput {
   readonly self: { readonly name: string; readonly id: number };

@@ -1,6 +1,6 @@
 import { expect, expectTypeOf, it } from 'vitest';
-import { emptyState } from '../state/cluster-state.ts';
-import { writeEntry } from '../state/journal.ts';
+import { emptyState } from '../controller/state/cluster-state.ts';
+import { writeEntry } from '../controller/state/journal.ts';
 import { CATALOG_PARTS, type ClusterEvent, renderEntry, renderEvent } from './catalog.ts';
 import { attributed } from './command-events.ts';
 import { type Phrase, phrase } from './phrases.ts';

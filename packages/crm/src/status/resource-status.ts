@@ -16,21 +16,21 @@ import {
   type PlacedPrimitive,
   placedPrimitives,
   weakRequirementOf,
-} from '../../configuration/index.ts';
-import type { Override } from '../../contract/overrides.ts';
-import type { InstanceStatus, ResourceState, ResourceStatus } from '../../contract/status-view.ts';
-import type { Instance, OperationInFlight } from '../instances/instance.ts';
-import { hasLaunchFailure, instanceHistory, operationsInFlight } from '../instances/queries.ts';
-import { activityIn, type PrimitiveActivity } from '../planning/activity.ts';
-import { clusterModel } from '../planning/cluster-model.ts';
-import { describeResourceWait } from '../planning/resource-waits.ts';
+} from '../configuration/index.ts';
+import type { Override } from '../contract/overrides.ts';
+import type { InstanceStatus, ResourceState, ResourceStatus } from '../contract/status-view.ts';
+import type { Instance, OperationInFlight } from '../controller/instances/instance.ts';
+import { describeWaitForMember } from '../controller/instances/launch-reports.ts';
+import { hasLaunchFailure, instanceHistory, operationsInFlight } from '../controller/instances/queries.ts';
+import { activityIn, type PrimitiveActivity } from '../controller/planning/activity.ts';
+import { clusterModel } from '../controller/planning/cluster-model.ts';
+import { describeResourceWait } from '../controller/planning/resource-waits.ts';
+import { isNodeOnline } from '../controller/state/cluster-state.ts';
+import { pendingFencing } from '../controller/state/fencing-operation.ts';
+import { isoTime } from '../controller/state/journal.ts';
+import { effectiveOverrides, maintenanceOf, stopOf } from '../controller/state/overrides.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
 import { describeRequester } from '../reporting/template.ts';
-import { isNodeOnline } from '../state/cluster-state.ts';
-import { pendingFencing } from '../state/fencing-operation.ts';
-import { isoTime } from '../state/journal.ts';
-import { effectiveOverrides, maintenanceOf, stopOf } from '../state/overrides.ts';
-import { describeWaitForMember } from './launch-failures.ts';
 import type { StatusInput } from './view-input.ts';
 
 interface Subject {

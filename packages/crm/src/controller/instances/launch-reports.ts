@@ -1,11 +1,11 @@
 /** Describes launch failures to the operator: in events, in warnings and as the reason for a resource's state. */
 import { type ClusterConfiguration, primitiveOf } from '../../configuration/index.ts';
-import type { Instance } from '../instances/instance.ts';
-import { launchFailures, mayRun } from '../instances/queries.ts';
+import { type ClusterEvent, renderEvent } from '../../reporting/catalog.ts';
+import { type Phrase, phrase } from '../../reporting/phrases.ts';
 import { isDiscoveryDisabled } from '../planning/discovery.ts';
-import { type ClusterEvent, renderEvent } from '../reporting/catalog.ts';
-import { type Phrase, phrase } from '../reporting/phrases.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
+import type { Instance } from './instance.ts';
+import { launchFailures, mayRun } from './queries.ts';
 
 /** Returns the cause of an instance's launch failure and its consequence, as an event. */
 export function launchFailureEvent(instance: Instance): ClusterEvent {

@@ -4,10 +4,16 @@
  * Unlike an event, a refusal is neither replicated nor stored, so it is rendered as soon as it is made.
  */
 
-import { listed } from '@nyx/foundation';
-import type { Refusal } from '../replica/context.ts';
+import { listed, type NyxErrorCode } from '@nyx/foundation';
 import { type Phrase, renderPhrase } from './phrases.ts';
 import type { Names, With } from './template.ts';
+
+/** The reason why a command is rejected, as the fields of a `NyxError`. */
+export interface Refusal {
+  readonly code: NyxErrorCode;
+  readonly message: string;
+  readonly remedy?: string;
+}
 
 const shortened = (name: string): string => (name.length > 40 ? `${name.slice(0, 40)}...` : name);
 

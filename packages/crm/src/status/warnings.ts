@@ -2,28 +2,28 @@
 
 import { listed } from '@nyx/foundation';
 import type { RingStatus } from '@nyx/membership/client';
-import { deviceDefects, devicesFor, unfencingDevices, unsafeRequirements } from '../../configuration/index.ts';
-import type { ResourceStatus, Warning } from '../../contract/status-view.ts';
-import { describeFailedStops, unfencingError } from '../fencing/access.ts';
-import { removedInstances } from '../instances/queries.ts';
-import { isOnline } from '../nodes/node-machine.ts';
-import { clusterModel } from '../planning/cluster-model.ts';
-import { failedStopsOn } from '../planning/spared-nodes.ts';
-import { pendingAbsentNodes } from '../replica/presence.ts';
+import { deviceDefects, devicesFor, unfencingDevices, unsafeRequirements } from '../configuration/index.ts';
+import type { ResourceStatus, Warning } from '../contract/status-view.ts';
+import { describeFailedStops, unfencingError } from '../controller/fencing/access.ts';
+import { describeLaunchFailure, reportedLaunchFailures } from '../controller/instances/launch-reports.ts';
+import { removedInstances } from '../controller/instances/queries.ts';
+import { isOnline } from '../controller/nodes/node-machine.ts';
+import { clusterModel } from '../controller/planning/cluster-model.ts';
+import { failedStopsOn } from '../controller/planning/spared-nodes.ts';
+import { pendingAbsentNodes } from '../controller/replica/presence.ts';
+import type { RingWatch } from '../controller/ring-watch.ts';
+import { bansIn } from '../controller/state/agent-attributes.ts';
+import type { DeviceRecord } from '../controller/state/cluster-state.ts';
+import { pendingFencing } from '../controller/state/fencing-operation.ts';
+import type { Agreement } from '../controller/sync/primary-component.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
-import type { RingWatch } from '../ring-watch.ts';
-import { bansIn } from '../state/agent-attributes.ts';
-import type { DeviceRecord } from '../state/cluster-state.ts';
-import { pendingFencing } from '../state/fencing-operation.ts';
-import type { Agreement } from '../sync/primary-component.ts';
+import { warning } from '../reporting/warning.ts';
 import { isChecked } from './fencing-status.ts';
-import { describeLaunchFailure, reportedLaunchFailures } from './launch-failures.ts';
 import { linkWarnings } from './link-warnings.ts';
 import { replicaWarnings } from './replica-status.ts';
 import { standbyWarnings } from './standby-on-fail.ts';
 import type { StatusInput } from './view-input.ts';
 import { recoveryRemedy, waitWarnings } from './waits.ts';
-import { warning } from './warning.ts';
 
 /** Returns all warnings. `resources` is the resource list of the same status. */
 export function warningsOf(input: StatusInput, resources: readonly ResourceStatus[]): Warning[] {

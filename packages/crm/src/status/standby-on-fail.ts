@@ -2,10 +2,10 @@
  * Finds the members that the scheduler has put in standby because an operation with `on-fail: standby` failed there.
  */
 
-import type { Warning } from '../../contract/status-view.ts';
-import { isInStandby, isNodeOnline } from '../state/cluster-state.ts';
+import type { Warning } from '../contract/status-view.ts';
+import { isInStandby, isNodeOnline } from '../controller/state/cluster-state.ts';
+import { warning } from '../reporting/warning.ts';
 import type { StatusInput } from './view-input.ts';
-import { warning } from './warning.ts';
 
 /** Returns their names. Excludes joining and removed nodes, which the scheduler also treats as being in standby. */
 export const standingByOnFail = ({ state, configuration, plan }: StatusInput): readonly string[] =>

@@ -1,8 +1,8 @@
 /** Explains which actions of a plan the DC holds back, and why. */
 import type { GraphAction } from '@nyx/scheduler';
-import type { GateInput, GateName, GateResult } from '../planning/gates.ts';
-import { startDenialOf } from '../planning/safety.ts';
 import { denialReason } from './denials.ts';
+import type { GateInput, GateName, GateResult } from './planning/gates.ts';
+import { startDenialOf } from './planning/safety.ts';
 
 const REASONS: Readonly<Record<Exclude<GateName, 'authority'>, string>> = {
   launch: 'the node cannot launch the agent',

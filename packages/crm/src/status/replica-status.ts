@@ -1,12 +1,12 @@
 /** The status of replicated disks: the state of each replica, and the problems that an operator must fix. */
-import { type ReplicatedDisk, replicatedDisks } from '../../configuration/replicated-disks.ts';
-import type { ReplicaStatus, Warning } from '../../contract/status-view.ts';
-import { isOnline } from '../nodes/node-machine.ts';
-import { suspendedVolume } from '../planning/unpromotable-volumes.ts';
-import { hasLostDisk } from '../replica/observations.ts';
+import { type ReplicatedDisk, replicatedDisks } from '../configuration/replicated-disks.ts';
+import type { ReplicaStatus, Warning } from '../contract/status-view.ts';
+import { isOnline } from '../controller/nodes/node-machine.ts';
+import { suspendedVolume } from '../controller/planning/unpromotable-volumes.ts';
+import { hasLostDisk } from '../controller/replica/observations.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
+import { warning } from '../reporting/warning.ts';
 import type { StatusInput } from './view-input.ts';
-import { warning } from './warning.ts';
 
 const replicasOf = ({ state }: StatusInput, { resource, name }: ReplicatedDisk): ReplicaStatus[] =>
   state.nodes
