@@ -23,6 +23,12 @@ export interface DryRunBasis extends Pick<ApplyContext, 'partitionRole' | 'membe
   readonly quorate: boolean;
 }
 
+/** Omits the event log, which is the largest part of the state and is not needed for a dry run. */
+export function dryRunBasisOf(context: ApplyContext, quorate: boolean): DryRunBasis {
+  const { state, partitionRole, members, sender, writer } = context;
+  return { state: { ...state, journal: [] }, partitionRole, members, sender, epochMs: writer.epochMs, quorate };
+}
+
 type DryRunResult =
   | { readonly refusal: Refusal; readonly consequences: null }
   | { readonly refusal: null; readonly consequences: Consequences };

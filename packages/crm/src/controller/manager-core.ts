@@ -20,7 +20,7 @@ import { may } from './authority/authority.ts';
 import { isMembershipDurableFor } from './authority/durability.ts';
 import { Bootstrapper } from './bootstrapper.ts';
 import { DiskHandler } from './disk-handler.ts';
-import type { DryRunBasis } from './dry-run.ts';
+import { type DryRunBasis, dryRunBasisOf } from './dry-run.ts';
 import { type Effects, type Input, type InputOf, noEffects } from './effects.ts';
 import type { MissedHeartbeatView } from './fencing/missed-heartbeat-handler.ts';
 import { Freeze } from './freeze.ts';
@@ -210,7 +210,7 @@ export class ManagerCore {
 
   /** Carries out the consequences of the applied messages, in order. */
   #followReplica(): void {
-    const view = this.#submissionView();
+    const view = this.#memberView();
     for (const consequence of this.#replica.consequences.splice(0)) this.#follow(consequence, view);
     if (this.#replica.isPrimary) this.#submissions.review(view, this.#effects);
   }
@@ -317,23 +317,19 @@ export class ManagerCore {
   }
 
   #planningView(): ControllerView | null {
-    const { configuration, state, epoch, partitionRole, inSync } = this.#replica;
+    const { configuration, epoch, inSync } = this.#replica;
     if (!inSync || !configuration) return null;
     return {
+      ...this.#memberView(),
       self: this.#options.self,
       epoch,
-      state,
       configuration,
-      partitionRole,
       nowMs: this.#nowMs,
-      epochMs: this.#epochMs,
-      quorate: this.#quorate,
       detectionSkewMs: this.#ring.detectionSkewMs,
       agreedHolder: this.#localWork.holder.agreed,
       silentMs: (name) => this.#ring.silentForMs(name, this.#nowMs),
       ownNetworkFailure: this.#reports.conditions.networkFailure,
       isFrozen: this.#freeze.isFrozen,
-      schedule: this.#options.environment.schedule,
       idPrefix: `${this.#options.self.name}-${this.#options.startId}`,
     };
   }
@@ -344,7 +340,7 @@ export class ManagerCore {
     if (view) warmUpPlanner(view);
   }
 
-  #submissionView(): SubmissionView {
+  #memberView(): SubmissionView {
     const { state, configuration, partitionRole, inSync } = this.#replica;
     return {
       state,
@@ -367,7 +363,7 @@ export class ManagerCore {
     const endsWait = command.type === 'recover' && isWaiting;
     const refusal = endsWait
       ? recoveryRefusal(this.#ownContext(), command.confirm)
-      : refusalBeforeSending(this.#submissionView(), command, this.#options.self.name);
+      : refusalBeforeSending(this.#memberView(), command, this.#options.self.name);
     if (refusal) {
       this.#effects.replies.push({ commandId, refusal });
       return;
@@ -457,10 +453,7 @@ export class ManagerCore {
 
   /** The input for a dry run of a command. */
   dryRunBasis(): DryRunBasis {
-    const { state, partitionRole, members, sender } = this.#ownContext();
-    // The event log is the largest part of the state, and a dry run does not need it.
-    const basis = { state: { ...state, journal: [] }, partitionRole, members, sender };
-    return { ...basis, epochMs: this.#epochMs, quorate: this.#quorate };
+    return dryRunBasisOf(this.#ownContext(), this.#quorate);
   }
 
   /** Whether a resource may be running on this node. True if this member cannot know. */
@@ -478,7 +471,7 @@ export class ManagerCore {
 
   /** The outcome of the command whose event log entry is `seq`. */
   outcomeOf(seq: number): CommandOutcome {
-    return this.#submissions.outcomeOf(seq, this.#submissionView());
+    return this.#submissions.outcomeOf(seq, this.#memberView());
   }
 
   /** The current configuration, or `null` while this member does not know it. */
