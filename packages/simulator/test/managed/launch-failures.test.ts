@@ -175,3 +175,22 @@ it('a node does not own a resource that stopped during maintenance, because it m
   cluster.runFor(10_000);
   expect(cluster.placeOf('web')).toBeNull();
 });
+
+it('the node that powered a host off also powers it on, because the DC may be unable to use the device', () => {
+  const runners: string[] = [];
+  const rebooting = document('', 3).replaceAll('action: off', 'action: reboot');
+  const cluster = Scene.started({ nodeCount: 3, document: rebooting, deviceWorks: () => new Set(runners).size > 1 });
+  let poweredOnBy: string | null = null;
+  cluster.cluster.addChecker({
+    property: 'records the runners',
+    evaluations: 0,
+    onFencing: ({ name }) => runners.push(name),
+    onPowerOn: ({ name }) => {
+      poweredOnBy = name;
+    },
+  });
+  cluster.cut('node-3');
+  cluster.runUntil(() => poweredOnBy !== null);
+  expect(poweredOnBy).not.toBe(runners[0]);
+  expect(poweredOnBy).toBe(runners.at(-1));
+});

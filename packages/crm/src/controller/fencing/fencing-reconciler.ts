@@ -286,7 +286,10 @@ export class FencingReconciler {
 
   #powerOn(view: FencingView, target: string, effects: Effects): void {
     const { device = null, agent = null, attempt = 0 } = fencingOf(view.state, target) ?? {};
-    this.#send(view, target, { step: 'started', action: 'on', by: view.self.name, device, agent, attempt }, effects);
+    // The runner of the successful attempt is known to have the device's secret and a route to it.
+    const used = view.configuration.fencing.devices.find(({ id }) => id === device);
+    const by = (used && chooseRunner(view, used, target, attempt)) ?? view.self.name;
+    this.#send(view, target, { step: 'started', action: 'on', by, device, agent, attempt }, effects);
   }
 }
 
