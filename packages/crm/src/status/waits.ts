@@ -65,7 +65,7 @@ export function describeNodeWait(input: StatusInput, name: string, record: NodeR
   }
   const left = record.condition === 'left' ? mayRunOn(input.state, name) : [];
   if (left.length > 0)
-    return `${name} left the cluster with ${listed(left)} still running, which blocks a start on any other node`;
+    return `${name} left the cluster and may still be running ${listed(left)}, which blocks a start on any other node`;
   if (record.condition === 'pending')
     return `${name} has ${formatDuration(absenceTimeoutMs('pending', input.configuration))} to join; ${then}`;
   if (record.condition === 'joining') return `${name} is synchronizing the cluster state`;
