@@ -115,6 +115,7 @@ export class ManagerProcess {
   end(): void {
     if (this.#isOver) return;
     this.#isOver = true;
+    this.#alertSender.owe([]);
     this.#ports.ring.send({ type: 'client-gone', client: this.client, reason: 'process-died' });
   }
 
