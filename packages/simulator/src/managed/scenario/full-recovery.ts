@@ -115,14 +115,10 @@ export function describeIncompleteRecovery(
   );
   if (staleAlert) return `the last alert reported ${staleAlert.subject} as down, but it is running`;
   if (!terms.resources.includes(DATA) || terms.unmanaged.includes(DATA)) return null;
-  // A node cannot finish its shutdown while an unmanaged group member keeps the members before it running there.
-  const isHeldUp = ({ name, agents }: ManagedCluster['hosts'][number]): boolean =>
-    state.nodes.some((node) => node.name === name && node.condition === 'leaving') &&
-    SERVICE_MEMBERS.some((member) => terms.unmanaged.includes(member) && agents?.active.has(member));
-  const places = cluster.hosts.filter((host) => terms.nodes.includes(host.id) && !standby(host.id) && !isHeldUp(host));
+  const places = cluster.hosts.filter(({ id }) => terms.nodes.includes(id) && !standby(id));
   const without = places.find(({ agents }) => !agents?.active.has(DATA));
   if (without) return `${DATA} does not run on ${without.name}: ${why(DATA)}`;
-  return places.length === 0 || places.some(({ agents }) => agents?.promoted.has(DATA))
+  return places.some(({ agents }) => agents?.promoted.has(DATA))
     ? null
     : `${DATA} is not promoted on any node: ${why(DATA)}`;
 }
