@@ -317,7 +317,8 @@ test('recurring monitors wait while another action on the resource is running', 
 });
 
 test('closing cancels running operations and leaves no records or pipes', async () => {
-  bed.ocfAgent('Sleep', `echo $$ > ${bed.path('pid')}; sleep 600 & wait`);
+  // The agent has no children: the record would be kept for a killed child that has not been scheduled to exit yet.
+  bed.ocfAgent('Sleep', `echo $$ > ${bed.path('pid')}; exec sleep 600`);
   const agents = bed.agents();
   const running = agents.executor.execute(bed.request('Sleep', 'start'));
   await until('it runs', () => bed.read('pid') !== '');
