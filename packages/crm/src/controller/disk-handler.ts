@@ -11,7 +11,7 @@ import type { Snapshot } from './messages.ts';
 import type { ConsequenceOf } from './replica/context.ts';
 import type { Replica } from './replica/replica.ts';
 import { type ClusterState, versionOf } from './state/cluster-state.ts';
-import { entriesAfter } from './state/journal.ts';
+import { entriesAfter, reusableSeq } from './state/journal.ts';
 
 const WRITE_TIMER = 'disk/write';
 const SNAPSHOT_TIMER = 'disk/snapshot';
@@ -124,7 +124,8 @@ export class DiskHandler {
 
   #writeJournal({ state }: Replica, effects: Effects): void {
     // After another member's state was adopted, the same numbers may refer to different entries.
-    if (this.#state !== state) this.#writtenSeq = Math.min(this.#writtenSeq, agreedSeq(this.#state, state));
+    if (this.#state !== state)
+      this.#writtenSeq = Math.min(this.#writtenSeq, reusableSeq(this.#state.journal, state.journal));
     const entries = entriesAfter(state, this.#writtenSeq);
     if (entries.length > 0) effects.writes.push({ type: 'journal', entries });
     this.#state = state;
@@ -183,16 +184,4 @@ export class DiskHandler {
         return purpose.revision;
     }
   }
-}
-
-/** Returns the sequence number up to which two event logs agree. */
-function agreedSeq(one: ClusterState, other: ClusterState): number {
-  const entries = new Map(other.journal.map((entry) => [entry.seq, entry]));
-  const differing = one.journal.find(({ seq, at, by, kind, node, resource, cause }) => {
-    const found = entries.get(seq);
-    // Messages are not compared: different versions of Nyx may word the same event differently.
-    if (found?.at !== at || found.by !== by || found.kind !== kind) return true;
-    return found.node !== node || found.resource !== resource || found.cause !== cause;
-  });
-  return differing ? differing.seq - 1 : Number.POSITIVE_INFINITY;
 }

@@ -39,7 +39,7 @@ export interface LogWrite {
 
 export interface Recovered {
   readonly state: ClusterState | null;
-  /** The size of an incomplete record at the end of the log, left by a crash during a write. */
+  /** The size of an incomplete update at the end of the log, left by a crash during a write. */
   readonly tornBytes: number;
   /** The size of corrupt data between valid records. Its content is lost unless a later record supersedes it. */
   readonly damagedBytes: number;
@@ -69,7 +69,7 @@ export class StateLog {
   }
 
   /**
-   * Parses a log, and positions further writes after its last complete record. Returns `null` if there is no complete
+   * Parses a log, and positions further writes after its last complete state. Returns `null` if there is no complete
    * header. Throws `NYX_CLUSTER_STATE_UNREADABLE` for an unknown format or an unusable state; `name` is the file name for that message.
    */
   recover(bytes: Buffer, name: string): Recovered | null {
@@ -180,8 +180,11 @@ function readRecord(bytes: Buffer, at: number): { readonly body: Buffer; readonl
 }
 
 /**
- * Returns the bodies of all valid records and the end of the last one. After a corrupt record, it searches for the next
- * valid one.
+ * Returns the bodies of the valid records up to the last state, and the end of that state. After a corrupt record, it
+ * searches for the next valid one.
+ *
+ * Later event log entries belong to a state that was never written. They may be from another member's history, and
+ * would then replace entries that the last state refers to.
  */
 function readRecords(bytes: Buffer): {
   readonly bodies: readonly Buffer[];
@@ -191,6 +194,7 @@ function readRecords(bytes: Buffer): {
   const bodies: Buffer[] = [];
   let end = HEADER_BYTES;
   let damagedBytes = 0;
+  let lastState = { count: 0, end };
   for (let at = end; at < bytes.length; ) {
     const found = readRecord(bytes, at);
     if (found) {
@@ -198,13 +202,14 @@ function readRecords(bytes: Buffer): {
       damagedBytes += at - end;
       end = found.end;
       at = end;
+      if (isStateRecord(found.body)) lastState = { count: bodies.length, end };
       continue;
     }
     const next = bytes.indexOf(RECORD_START, at + RECORD_HEADER_BYTES + 1);
     if (next < 0) break;
     at = next - RECORD_HEADER_BYTES;
   }
-  return { bodies, end, damagedBytes };
+  return { bodies: bodies.slice(0, lastState.count), end: lastState.end, damagedBytes };
 }
 
 export const unreadable = (message: string, cause?: unknown): NyxError =>

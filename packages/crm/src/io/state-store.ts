@@ -67,16 +67,17 @@ export class StateStore {
 
   /** Resolves once the state is flushed to disk. Calls must not overlap. */
   async writeState(text: string): Promise<void> {
-    await this.#append(this.#log.state(text));
+    const write = this.#log.state(text);
+    const compacted = this.#log.rewritten();
+    await (compacted ? this.#replaceBy(compacted) : this.#append(write));
   }
 
+  /** The entries are recovered only if a state is written after them. */
   async writeJournal(entries: readonly StoredEntry[]): Promise<void> {
     await this.#append(this.#log.journal(entries));
   }
 
   async #append(write: LogWrite): Promise<void> {
-    const compacted = this.#log.rewritten();
-    if (compacted) return this.#replaceBy(compacted);
     const file = await this.#writable();
     await writeAll(file, write);
     await file.datasync();

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { JournalEntry } from '../../src/contract/journal.ts';
 import { type ClusterState, emptyState } from '../../src/controller/state/cluster-state.ts';
+import { reusableSeq } from '../../src/controller/state/journal.ts';
 import { type Recovered, StateLog } from '../../src/io/state-log.ts';
 import { StateStore } from '../../src/io/state-store.ts';
 
@@ -46,6 +47,39 @@ describe('the state directory', () => {
     const { state } = await recovered();
     expect(state?.revision).toBe(2);
     expect(state?.journal.map(({ seq }) => seq)).toEqual([1, 2]);
+  });
+
+  it("ignores another member's entries for good if the state that they belong to was not written", async () => {
+    const own = [entry(1), entry(2), entry(3)];
+    const { store } = await StateStore.open(directory);
+    await store.writeJournal(own);
+    await store.writeState(textOf(3));
+    await store.writeJournal([{ ...entry(2), by: 'beta' }]);
+    await store.close();
+    const again = await StateStore.open(directory);
+    await again.store.writeState(textOf(3));
+    await again.store.close();
+    for (const { state } of [again.recovered, await recovered()])
+      expect(state?.journal.map(({ by }) => by)).toEqual(['alpha', 'alpha', 'alpha']);
+  });
+
+  it('recovers exactly the adopted event log, whichever numbers it or the previous log skips', () => {
+    const logs = Array.from({ length: 16 }, (_, bits) => [
+      1,
+      ...[2, 3, 4, 5].filter((seq) => (bits << 2) & (1 << seq)),
+    ]);
+    for (const written of logs) {
+      for (const adopted of logs) {
+        const kept = reusableSeq(written.map(entry), adopted.map(entry));
+        const records = [
+          new StateLog().journal(written.map(entry)),
+          new StateLog().journal(adopted.filter((seq) => seq > kept).map(entry)),
+          new StateLog().state(textOf(5)),
+        ];
+        const bytes = Buffer.concat([StateLog.header(), ...records.map((record) => record.bytes)]);
+        expect(new StateLog().recover(bytes, 'log')?.state?.journal.map(({ seq }) => seq)).toEqual(adopted);
+      }
+    }
   });
 
   it('keeps an acknowledged write if a crash truncates the next one at any point', async () => {

@@ -52,6 +52,18 @@ export const entriesAfter = ({ journal }: ClusterState, seq: number): StoredEntr
   journal.slice(journal.findLastIndex((entry) => entry.seq <= seq) + 1);
 
 /**
+ * Returns the number up to which the `written` log can be kept when it is replaced by the `adopted` one. Either log can
+ * skip numbers. A write discards entries only from its own first number on, so the last common entry before a difference
+ * is written again.
+ */
+export function reusableSeq(written: readonly StoredEntry[], adopted: readonly StoredEntry[]): number {
+  // Messages are not compared: different versions of Nyx may word the same event differently.
+  const fields = ['seq', 'at', 'by', 'kind', 'node', 'resource', 'cause'] as const;
+  const differing = written.findIndex((entry, index) => fields.some((key) => entry[key] !== adopted[index]?.[key]));
+  return differing < 0 ? (written.at(-1)?.seq ?? 0) : (written[differing - 1]?.seq ?? 1) - 1;
+}
+
+/**
  * Aborts the current plan, records the entry `seq` as the trigger of the next one, and marks the cluster as not
  * settled.
  */
