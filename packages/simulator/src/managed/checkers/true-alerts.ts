@@ -8,12 +8,15 @@ import { ON_ITS_WAY_MS } from '../world/alert-sender.ts';
 import { nodesAllowedFor, PAGER } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
+import type { ManagerProcess } from '../world/manager-process.ts';
 import type { ManagedChecker } from './checker.ts';
 
 interface Reading {
   readonly atMs: number;
-  readonly from: ManagedHost;
-  readonly text: string;
+  /** The sender, or `null` if it exited while the alert was on its way. */
+  readonly from: ManagerProcess | null;
+  readonly event: string;
+  readonly seq: number;
 }
 
 export class AlertsAreTrue implements ManagedChecker {
@@ -22,7 +25,7 @@ export class AlertsAreTrue implements ManagedChecker {
   readonly #cluster: ManagedCluster;
   readonly #read = new Map<string, Reading>();
   /** The last alert about each service, and about redundancy. */
-  readonly #last = new Map<string, { readonly event: string; readonly seq: number; readonly from: ManagedHost }>();
+  readonly #last = new Map<string, Reading>();
   /** The committed configurations, by the sequence number of their event. */
   readonly #documents = new Map<number, string>();
   /**
@@ -53,10 +56,10 @@ export class AlertsAreTrue implements ManagedChecker {
   }
 
   /**
-   * Forgets alerts that a partitioned manager sent but did not persist before it exited. Decision 0040 documents this
-   * limitation.
+   * Forgets an alert once all managers that knew of it have exited, possibly before they could persist it. Decision 0040
+   * documents this limitation.
    */
-  onRecovered(host: ManagedHost): void {
+  onRecovered(): void {
     const managers = this.#cluster.hosts.flatMap(({ manager }) => manager ?? []);
     if (managers.length === 0) this.#last.clear();
     for (const [subject, { from }] of this.#last) {
@@ -65,7 +68,7 @@ export class AlertsAreTrue implements ManagedChecker {
           (incident) => incident.isAlerted && (incident.subject ?? 'redundancy') === subject,
         ),
       );
-      if (from === host && !isKnown) this.#last.delete(subject);
+      if (from?.isOver !== false && !isKnown) this.#last.delete(subject);
     }
   }
 
@@ -74,18 +77,18 @@ export class AlertsAreTrue implements ManagedChecker {
     const name = `${alert} ${payload.seq} ${payload.at}`;
     const before = this.#read.get(name);
     this.evaluations++;
-    // Allow a duplicate alert from a node that is partitioned from the first sender, because that node cannot know that
-    // the alert was sent.
-    const isInTouch = before?.from === host || (before && host.manager?.sees(before.from.id)) === true;
+    // A node cannot know that the alert was sent if the first sender has exited or is in another partition.
+    const isInTouch = before?.from?.isOver === false && host.manager?.hasMember(before.from);
     if (before && isInTouch && before.atMs - ON_ITS_WAY_MS > this.#changedMs)
       throw new Violation(this.property, `${host.name} sent a duplicate alert: ${payload.text}`);
-    this.#read.set(name, { atMs: nowMs, from: host, text: payload.text });
+    const reading = { atMs: nowMs, from: host.manager, event: payload.event, seq: payload.seq };
+    this.#read.set(name, reading);
     const isOfCopies = payload.event === 'multiply-active';
     if (isOfCopies && !this.#twice.has(payload.resource ?? ''))
       throw new Violation(this.property, `${host.name} sent a false alert: ${payload.text}`);
     if (before || alert === PAGER || isOfCopies || payload.event.startsWith('launch-')) return;
     const services = typeof payload.data.services === 'string' ? payload.data.services.split(', ') : ['redundancy'];
-    for (const service of services) this.#last.set(service, { event: payload.event, seq: payload.seq, from: host });
+    for (const service of services) this.#last.set(service, reading);
   }
 
   atRest(): void {

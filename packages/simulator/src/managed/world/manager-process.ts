@@ -94,6 +94,11 @@ export class ManagerProcess {
     return this.#view?.configuration.members.some((member) => member.node === node) ?? false;
   }
 
+  /** True if the other manager is in this manager's process group. The group merges later than the ring. */
+  hasMember(other: ManagerProcess): boolean {
+    return this.#members.some(({ client }) => client === other.client);
+  }
+
   /** Passes the initial membership view to the manager and joins the managers' group. */
   join(view: MembershipView, detectionSkewMs: number): void {
     this.take(this.#membership(view));
