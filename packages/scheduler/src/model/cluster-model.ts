@@ -129,6 +129,11 @@ export interface ClusterModel {
    * node is unknown. Its history on a joining node does not make it multiple-active.
    */
   readonly startsDespiteLostNodes?: boolean;
+  /**
+   * Active instances that count as unmanaged while their node is online, because the unmanaged resource `dependent`
+   * needs them there. Each is named as in the operation history.
+   */
+  readonly pinned?: readonly { readonly resource: string; readonly node: string; readonly dependent: string }[];
   readonly failCounts: readonly FailCount[];
   readonly inFlight: readonly InFlightAction[];
 }

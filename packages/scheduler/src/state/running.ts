@@ -9,7 +9,7 @@ export function addRunning(cluster: Cluster, resource: Resource, node: Node): vo
   if (resource.kind === 'primitive') {
     node.running.push(resource);
     // Maintenance mode applies only to this node. Instances of the same clone on other nodes stay managed.
-    if (node.maintenance) resource.managed = false;
+    if (node.maintenance || isPinned(cluster, resource, node)) resource.managed = false;
   }
   if (!resource.managed) {
     scoreNode(resource, node, INFINITY, 'other', 'unmanaged');
@@ -23,6 +23,11 @@ export function addRunning(cluster: Cluster, resource: Resource, node: Node): vo
   if (resource.kind === 'primitive' && resource.runningOn.length > 1) recoverMultiplyActive(cluster, resource);
   if (resource.parent) addRunning(cluster, resource.parent, node);
 }
+
+const isPinned = ({ model: { pinned = [] } }: Cluster, { id, baseId }: Resource, node: Node): boolean =>
+  node.online &&
+  !node.unclean &&
+  pinned.some((each) => each.node === node.name && (each.resource === id || each.resource === baseId));
 
 function recoverMultiplyActive(cluster: Cluster, resource: Resource): void {
   // During a live migration the resource is legitimately active on both source and target.

@@ -325,3 +325,31 @@ it('an unmanaged clone whose parameters have changed is not probed in a loop', (
   cluster.settle();
   expect(nodesWith(cluster, 'active')).toEqual(['node-1', 'node-2']);
 });
+
+describe.each(['disk', 'web'])('while %s is in maintenance mode', (resource) => {
+  it.each<Parameters<Scene['ask']>[1]>([
+    { type: 'standby', nodes: ['node-1'], stopServices: true },
+    { type: 'leave', stopServices: true },
+    { type: 'stop', resource: DATA },
+    { type: 'restart', resource: DATA },
+  ])('$type does not demote the instance under the mounted disk', (command) => {
+    const cluster = started();
+    cluster.ask('node-1', { type: 'maintenance', begins: true, nodes: [], resources: [resource] });
+    cluster.settle();
+    const from = cluster.log.length;
+    cluster.ask('node-1', command);
+    cluster.settle();
+    expect(workSince(cluster, from)).not.toContain(`demote ${DATA} node-1`);
+    expect(nodesWith(cluster, 'promoted')).toEqual(['node-1']);
+  });
+
+  it('a standby moves the service when the maintenance ends', () => {
+    const cluster = started();
+    cluster.ask('node-1', { type: 'maintenance', begins: true, nodes: [], resources: [resource] });
+    cluster.ask('node-1', { type: 'standby', nodes: ['node-1'], stopServices: true });
+    cluster.settle();
+    cluster.ask('node-1', { type: 'maintenance', begins: false, nodes: [], resources: [resource] });
+    cluster.settle();
+    cluster.expectService('node-2');
+  });
+});

@@ -48,6 +48,7 @@ import { withoutDrainingNodes } from './draining.ts';
 import { instanceModels, resourceAgent } from './instance-model.ts';
 import { operationModels } from './operation-settings.ts';
 import { withResourceOverrides } from './override-model.ts';
+import { withPinnedInstances } from './pinned-instances.ts';
 import { withSparedNodes } from './spared-nodes.ts';
 
 export interface ModelInput extends ConfiguredState {
@@ -59,8 +60,10 @@ export interface ModelInput extends ConfiguredState {
 /** Marks a parameter value as the name of a secret. Plans and messages never contain the secret's value. */
 export const SECRET_PREFIX = 'secret:';
 
-export const clusterModel = (input: ModelInput): ClusterModel =>
-  withSparedNodes(input.state, input.configuration, withoutDrainingNodes(input.state, wholeModel(input)));
+export function clusterModel(input: ModelInput): ClusterModel {
+  const model = withoutDrainingNodes(input.state, wholeModel(input));
+  return withPinnedInstances(input, withSparedNodes(input.state, input.configuration, model));
+}
 
 /** Returns the full model, including the resources that fabric-fenced nodes still run. */
 export function wholeModel(input: ModelInput): ClusterModel {

@@ -94,6 +94,13 @@ export function whyUnmanaged(lookup: PlanIndex, member: ResourceAssignment): rea
     .flatMap((node) => nodeUnavailableCause(lookup, node) ?? []);
   const found = [...kept, ...unmanaged(lookup, resource)];
   if (found.length > 0) return found;
+  const pin = model.pinned?.find(
+    (each) => nodes.includes(each.node) && stripInstance(each.resource) === stripInstance(resource),
+  );
+  if (pin) {
+    const behind = unmanaged(lookup, pin.dependent);
+    return [plainCause(`${pin.dependent} needs it on ${pin.node} and cannot be stopped`, { behind })];
+  }
   if (!blocked) return [withoutFencing()];
   const twice = multipleActiveBlock(lookup, member);
   if (twice) return [twice];

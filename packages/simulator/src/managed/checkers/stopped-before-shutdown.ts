@@ -1,4 +1,5 @@
 /** Checks that a node has stopped all of its managed resources before it shuts down gracefully. */
+import { stoppingBefore } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import { type ManagedChecker, managedResources } from './checker.ts';
@@ -10,7 +11,12 @@ export class ResourcesStopBeforeShutdown implements ManagedChecker {
   onLeave({ name, agents, manager }: ManagedHost): void {
     if (!manager?.core.configuration || !agents) return;
     this.evaluations++;
-    const running = managedResources(manager.core, name).filter((resource) => agents.active.has(resource));
+    const managed = managedResources(manager.core, name);
+    const dependentsOf = stoppingBefore(manager.core.configuration);
+    // A resource cannot be stopped under an unmanaged one, which the node leaves running.
+    const isNeeded = (resource: string): boolean =>
+      dependentsOf(resource).some((dependent) => !managed.includes(dependent) && agents.active.has(dependent));
+    const running = managed.filter((resource) => agents.active.has(resource) && !isNeeded(resource));
     if (running.length > 0)
       throw new Violation(this.property, `${name} shut down while still running ${running.join(', ')}`);
   }

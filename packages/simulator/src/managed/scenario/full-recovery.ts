@@ -13,6 +13,7 @@ import {
 } from '../world/documents.ts';
 import { wayOf } from '../world/host-agents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
+import type { ManagedHost } from '../world/managed-host.ts';
 
 /**
  * Returns the resources that the recovery check skips because of unmanaged resources. One unmanaged group member or
@@ -24,6 +25,10 @@ const untouchable = ({ unmanaged }: DocumentTerms): readonly string[] =>
     : [...SERVICE_MEMBERS, DATA].some((member) => unmanaged.includes(member))
       ? [...unmanaged, ...SERVICE_MEMBERS]
       : unmanaged;
+
+/** On such a host the promoted instance is neither restarted nor moved, because the member depends on it. */
+const runsUnmanagedMember = ({ agents }: Pick<ManagedHost, 'agents'>, { unmanaged }: DocumentTerms): boolean =>
+  SERVICE_MEMBERS.some((member) => unmanaged.includes(member) && agents?.active.has(member));
 
 const wayIn = (terms: DocumentTerms, resource: string, node: string): string =>
   wayOf({ agent: agentOf(resource), parameters: expectedParameters(terms, resource, node) });
@@ -38,6 +43,7 @@ function findUnexpectedResource(cluster: ManagedCluster, terms: DocumentTerms): 
       if (![...terms.resources, ...addedResources(terms)].includes(resource))
         return `${resource} runs on ${name} but is not configured`;
       if (untouchable(terms).includes(resource)) continue;
+      if (agents?.promoted.has(resource) && runsUnmanagedMember({ agents }, terms)) continue;
       const wanted = wayIn(terms, resource, name);
       const other = agents?.waysOf(resource).find((way) => way !== wanted);
       if (other !== undefined) return `${resource} runs on ${name} as ${other} but is configured as ${wanted}`;
@@ -118,7 +124,8 @@ export function describeIncompleteRecovery(
   const places = cluster.hosts.filter(({ id }) => terms.nodes.includes(id) && !standby(id));
   const without = places.find(({ agents }) => !agents?.active.has(DATA));
   if (without) return `${DATA} does not run on ${without.name}: ${why(DATA)}`;
-  return places.some(({ agents }) => agents?.promoted.has(DATA))
+  const holders = cluster.hosts.filter((host) => places.includes(host) || runsUnmanagedMember(host, terms));
+  return holders.some(({ agents }) => agents?.promoted.has(DATA))
     ? null
     : `${DATA} is not promoted on any node: ${why(DATA)}`;
 }
