@@ -5,6 +5,7 @@ import type { Log } from '@nyx/foundation';
 import { type RingOptions, type SupervisionReport, startRing } from '@nyx/membership';
 import type { DaemonOptions } from './command-line.ts';
 import { leaveOnSignal, leaveRing } from './graceful-shutdown.ts';
+import { openInterfaceBinding } from './kernel/interface-binding.ts';
 import { setRealtime } from './kernel/realtime.ts';
 import { openServiceNotification } from './kernel/service-notification.ts';
 import { watchdogDevice } from './kernel/watchdog-device.ts';
@@ -43,6 +44,8 @@ const MANAGER_EXIT_GRACE_MS = 2000;
 export async function runRing(parts: RingProcessOptions): Promise<number> {
   const { log, commandLine } = parts;
   const service = await openServiceNotification(process.env);
+  const binding = await openInterfaceBinding();
+  if (!binding.isAvailable) log.log('warn', binding.reason);
   const realtime = await realtimeOf(log);
   let manager: ManagerChild | null = null;
   const onSupervision = (event: SupervisionReport) => {
@@ -51,6 +54,7 @@ export async function runRing(parts: RingProcessOptions): Promise<number> {
   const operator = new Operator({ files: parts, read: parts.read, log });
   const ring = await startRing({
     ...ringOptions(parts, realtime),
+    ...(binding.isAvailable && { bindToInterface: binding.port }),
     operator: operator.actions,
     manager: () =>
       manager?.view ?? { state: 'restarting', restarts: 0, reason: 'the manager has not been started yet' },

@@ -28,6 +28,7 @@ export interface CLibrary {
     addressByteCount: Uint32Array,
   ): number;
   getsockopt(fd: number, level: number, option: number, value: Uint8Array, byteCount: Uint32Array): number;
+  setsockopt(fd: number, level: number, option: number, value: Uint8Array, byteCount: number): number;
   ioctl(fd: number, request: number, value: Uint8Array): number;
   posix_spawnattr_init(attributes: Uint8Array): number;
   posix_spawnattr_setflags(attributes: Uint8Array, flags: number): number;
@@ -66,6 +67,7 @@ const PROTOTYPES = {
   recvfrom:
     'long recvfrom(int fd, _Out_ uint8_t *bytes, size_t count, int flags, _Out_ uint8_t *address, _Inout_ uint32_t *length)',
   getsockopt: 'int getsockopt(int fd, int level, int option, _Out_ uint8_t *value, _Inout_ uint32_t *length)',
+  setsockopt: 'int setsockopt(int fd, int level, int option, const uint8_t *value, uint32_t length)',
   ioctl: 'int ioctl(int fd, unsigned long request, _Inout_ uint8_t *value)',
   posix_spawnattr_init: 'int posix_spawnattr_init(_Inout_ uint8_t *attributes)',
   posix_spawnattr_setflags: 'int posix_spawnattr_setflags(_Inout_ uint8_t *attributes, short flags)',

@@ -1,6 +1,6 @@
-/** Normalizes IP addresses to the form that the kernel reports, so that they can be compared as strings. */
-import { isIPv4, isIPv6, SocketAddress } from 'node:net';
-import { networkInterfaces } from 'node:os';
+/** Normalizes IP addresses, so that they can be compared as strings, and finds their network interfaces. */
+import { BlockList, isIPv4, isIPv6, SocketAddress } from 'node:net';
+import { type NetworkInterfaceInfo, networkInterfaces } from 'node:os';
 import { NyxError } from '@nyx/foundation';
 import { LINKS_MAX, type LinkedNode } from '../core/links/links-io.ts';
 
@@ -49,4 +49,27 @@ export function isLocalAddress(address: string): boolean {
   return Object.values(networkInterfaces()).some((entries) =>
     entries?.some((entry) => canonicalAddress(entry.address) === address),
   );
+}
+
+/**
+ * Returns the interface on which datagrams from `peerAddress` to `localAddress` arrive: the only interface in the
+ * peer's subnet, if it has `localAddress`. Returns `null` if they may arrive on another one, as on a routed link.
+ */
+export function interfaceBetween(
+  localAddress: string,
+  peerAddress: string,
+  interfaces: NodeJS.Dict<readonly Pick<NetworkInterfaceInfo, 'address' | 'cidr'>[]>,
+): string | null {
+  const familyOf = (address: string) => (isIPv6(address) ? 'ipv6' : 'ipv4');
+  const attached = Object.entries(interfaces).flatMap(([label, entries = []]) =>
+    entries.flatMap(({ address, cidr }) => {
+      if (cidr === null) return [];
+      const subnet = new BlockList();
+      subnet.addSubnet(address, Number(cidr.split('/')[1]), familyOf(address));
+      // An address with a label is listed under that label, such as `eth0:1`.
+      return subnet.check(peerAddress, familyOf(peerAddress)) ? [{ name: label.replace(/:.*/, ''), address }] : [];
+    }),
+  );
+  const own = attached.find(({ address }) => canonicalAddress(address) === localAddress);
+  return own && attached.every(({ name }) => name === own.name) ? own.name : null;
 }

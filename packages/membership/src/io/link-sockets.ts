@@ -1,73 +1,81 @@
 /**
- * This node's UDP sockets: one per link, bound to the node's address on that link.
+ * This node's UDP sockets. All sockets of a link share the node's address and the link's port:
+ *
+ * - One peer socket per peer only receives. It is connected to the peer and bound to the link's interface, so the
+ *   kernel keeps the peer's datagrams in a queue that other senders cannot fill.
+ * - The link socket sends, and receives all other datagrams, such as those of a removed node. It also receives a peer's
+ *   datagrams if they do not match the peer socket, so an unexpected route never takes a link down.
  *
  * If an address is missing, for example because its interface is not up yet, that is reported and binding is retried
  * while the other links keep working. Send errors are counted, but never treated as a peer failure.
  */
-import { createSocket, type Socket } from 'node:dgram';
-import { isIPv6 } from 'node:net';
+import { networkInterfaces } from 'node:os';
 import type { Log } from '@nyx/foundation';
-import { isLocalAddress } from './addresses.ts';
+import type { LinkedNode } from '../core/links/links-io.ts';
+import { interfaceBetween, isLocalAddress } from './addresses.ts';
+import { type BudgetedSocket, BudgetedSockets, checkPortIsFree } from './budgeted-sockets.ts';
+import type { RingOptions } from './ring-options.ts';
 
 const RETRY_MS = 500;
-const BUFFER_BYTES = 8 * 1024 * 1024;
 
 export interface LinkSocketsOptions {
-  /** This node's addresses, by link. */
-  readonly addresses: readonly string[];
   /** The port of link 0. Link `n` uses this port plus `n`. */
   readonly port: number;
   readonly log: Log;
-  readonly onDatagram: (link: number, sourceAddress: string, bytes: Uint8Array) => void;
+  readonly bindToInterface: RingOptions['bindToInterface'];
+  /** Processes a datagram, and returns true if it was authenticated. */
+  readonly onDatagram: (link: number, sourceAddress: string, bytes: Uint8Array) => boolean;
   /** Called when a link's local address becomes unusable, or usable again (`problem` is `null`). */
   readonly onLocalAddress: (link: number, problem: string | null) => void;
 }
 
-interface LinkSocket {
-  /** True once this link's socket has been closed or replaced. A pending attempt to bind it is then abandoned. */
-  isGone: boolean;
-  readonly link: number;
+interface Link {
+  readonly number: number;
   readonly address: string;
-  socket: Socket | null;
+  readonly port: number;
+  peerAddresses: readonly string[];
+  socket: BudgetedSocket | null;
+  /** The peer sockets, by the peer's address. */
+  readonly peerSockets: Map<string, BudgetedSocket>;
   problem: string | null;
-  retry: NodeJS.Timeout | null;
+  /** The timer for the next update of this link's sockets. */
+  update: NodeJS.Timeout | null;
 }
 
 export class LinkSockets {
   readonly #options: LinkSocketsOptions;
-  #links: readonly LinkSocket[];
+  readonly #sockets: BudgetedSockets;
+  #links: readonly Link[] = [];
   readonly #sendErrors = new Map<string, number>();
 
   constructor(options: LinkSocketsOptions) {
     this.#options = options;
-    this.#links = options.addresses.map(newLinkSocket);
+    this.#sockets = new BudgetedSockets(options.log);
   }
 
-  /** Switches to new addresses, keeping the sockets of unchanged links. Resolves like {@link open}. */
-  async reconfigure(addresses: readonly string[]): Promise<void> {
+  /** Opens and closes sockets to match the node list, and keeps those whose addresses are unchanged. Never throws. */
+  configure(self: LinkedNode, nodes: readonly LinkedNode[]): void {
     const former = this.#links;
-    const kept = new Set<LinkSocket>();
-    this.#links = addresses.map((address, link) => {
-      const present = former[link];
-      if (present?.address !== address) return newLinkSocket(address, link);
-      kept.add(present);
-      return present;
+    this.#links = self.addresses.map((address, number) => {
+      const present = former[number];
+      return present?.address === address ? present : newLink(number, address, this.#options.port + number);
     });
-    for (const link of former) if (!kept.has(link)) closeLink(link);
-    const added = this.#links.filter((link) => !kept.has(link));
-    for (const { link } of added) this.#options.onLocalAddress(link, null);
-    await Promise.all(added.map((link) => this.#bind(link)));
-  }
-
-  /** Resolves when every socket is bound or has failed its first attempt. */
-  async open(): Promise<void> {
-    await Promise.all(this.#links.map((link) => this.#bind(link)));
+    for (const link of former) {
+      if (this.#links.includes(link)) continue;
+      closeSockets(link);
+      this.#setProblem(link, null);
+    }
+    const peers = nodes.filter(({ id }) => id !== self.id);
+    for (const link of this.#links) {
+      link.peerAddresses = peers.flatMap(({ addresses }) => addresses[link.number] ?? []);
+      this.#update(link);
+    }
   }
 
   /** Sends a datagram immediately, with no delivery guarantee. */
-  send(link: number, address: string, bytes: Uint8Array): void {
-    const { socket } = this.#links[link] ?? {};
-    socket?.send(bytes, 0, bytes.length, this.#options.port + link, address, (error) => {
+  send(linkNumber: number, address: string, bytes: Uint8Array): void {
+    const link = this.#links[linkNumber];
+    link?.socket?.udp.send(bytes, 0, bytes.length, link.port, address, (error) => {
       if (error) this.#onSendError(link, error);
     });
   }
@@ -78,89 +86,114 @@ export class LinkSockets {
   }
 
   close(): void {
-    for (const link of this.#links) closeLink(link);
+    for (const link of this.#links) closeSockets(link);
+    this.#links = [];
   }
 
-  async #bind(link: LinkSocket): Promise<void> {
+  #update(link: Link): void {
+    if (!link.socket) this.#setProblem(link, this.#openLinkSocket(link));
+    if (link.socket) this.#updatePeerSockets(link);
+    else this.#updateSoon(link);
+  }
+
+  #updateSoon(link: Link): void {
+    if (link.update || !this.#links.includes(link)) return;
+    link.update = setTimeout(() => {
+      link.update = null;
+      this.#update(link);
+    }, RETRY_MS);
+  }
+
+  /** Returns why the socket cannot be opened, or `null` on success. */
+  #openLinkSocket(link: Link): string | null {
     // With `ip_nonlocal_bind`, binding succeeds even for a missing address and only sending fails. So check the address
     // before retrying.
-    if (link.problem !== null && !isLocalAddress(link.address)) {
-      this.#onUnusable(link, bindingProblem('EADDRNOTAVAIL', link.address, this.#options.port + link.link));
-      return;
+    if (link.problem !== null && !isLocalAddress(link.address)) return bindingProblem('EADDRNOTAVAIL', link);
+    try {
+      checkPortIsFree(link.address, link.port);
+      link.socket = this.#open(link, null);
+      return null;
+    } catch (error) {
+      return bindingProblem((error as NodeJS.ErrnoException).code ?? String(error), link);
     }
-    const type = isIPv6(link.address) ? 'udp6' : 'udp4';
-    const socket = createSocket({
-      type,
-      // Bypass the resolver. The addresses are numeric, and Node.js would delay every datagram by one tick.
-      lookup: (hostname, _options, callback) => callback(null, hostname, type === 'udp6' ? 6 : 4),
-    });
-    const problem = await new Promise<string | null>((resolve) => {
-      socket.once('error', (error: NodeJS.ErrnoException) => resolve(error.code ?? error.message));
-      socket.bind({ address: link.address, port: this.#options.port + link.link, exclusive: true }, () =>
-        resolve(null),
-      );
-    });
-    if (problem !== null || link.isGone) {
-      socket.removeAllListeners().on('error', () => {});
-      socket.close();
-      if (!link.isGone)
-        this.#onUnusable(link, bindingProblem(problem ?? '', link.address, this.#options.port + link.link));
-      return;
-    }
-    this.#adopt(link, socket);
   }
 
-  #adopt(link: LinkSocket, socket: Socket): void {
-    socket.removeAllListeners('error');
-    socket.on('error', (error) => this.#onSendError(link.link, error));
-    socket.on('message', (bytes, source) => {
-      this.#options.onDatagram(link.link, source.address, bytes);
-    });
-    for (const widen of [() => socket.setRecvBufferSize(BUFFER_BYTES), () => socket.setSendBufferSize(BUFFER_BYTES)]) {
+  #updatePeerSockets(link: Link): void {
+    for (const [peerAddress, socket] of link.peerSockets) {
+      if (link.peerAddresses.includes(peerAddress)) continue;
+      socket.close();
+      link.peerSockets.delete(peerAddress);
+    }
+    const { bindToInterface, log } = this.#options;
+    let interfaces: ReturnType<typeof networkInterfaces> | undefined;
+    for (const peerAddress of link.peerAddresses) {
       try {
-        widen();
+        const socket = link.peerSockets.get(peerAddress) ?? this.#open(link, peerAddress);
+        link.peerSockets.set(peerAddress, socket);
+        interfaces ??= networkInterfaces();
+        // Bind again even if the name is unchanged: an interface that was deleted and created again has a new index.
+        bindToInterface?.(socket.fd, interfaceBetween(link.address, peerAddress, interfaces));
       } catch (error) {
-        this.#options.log.log('debug', 'cannot increase the socket buffer size', { link: link.link, error });
+        // Usually there is no route to the peer yet. The peer's first datagram on the link socket causes a retry.
+        log.log('debug', 'cannot set up the socket for a peer', { link: link.number, peerAddress, error });
       }
     }
-    link.socket = socket;
-    if (link.problem === null) return;
-    link.problem = null;
-    this.#options.onLocalAddress(link.link, null);
   }
 
-  #onUnusable(link: LinkSocket, problem: string): void {
-    if (link.problem !== problem) {
-      link.problem = problem;
-      this.#options.onLocalAddress(link.link, problem);
-    }
-    link.retry = setTimeout(() => void this.#bind(link), RETRY_MS);
+  #open(link: Link, peerAddress: string | null): BudgetedSocket {
+    return this.#sockets.open({
+      address: link.address,
+      port: link.port,
+      ...(peerAddress !== null && { peerAddress }),
+      onDatagram: (sourceAddress, bytes) => {
+        const isAuthenticated = this.#options.onDatagram(link.number, sourceAddress, bytes);
+        // A healthy link has only authenticated datagrams on peer sockets. Any other datagram may mean that interfaces
+        // or routes have changed, so an idle ring does not need to poll them.
+        if (!isAuthenticated || peerAddress === null) this.#updateSoon(link);
+        return isAuthenticated;
+      },
+    });
   }
 
-  #onSendError(linkNumber: number, error: NodeJS.ErrnoException): void {
+  #setProblem(link: Link, problem: string | null): void {
+    if (link.problem === problem) return;
+    link.problem = problem;
+    this.#options.onLocalAddress(link.number, problem);
+  }
+
+  #onSendError(link: Link, error: NodeJS.ErrnoException): void {
     const code = error.code ?? 'unknown';
     this.#sendErrors.set(code, (this.#sendErrors.get(code) ?? 0) + 1);
-    const link = this.#links[linkNumber];
-    if (!link?.socket || isLocalAddress(link.address)) return;
-    link.socket.removeAllListeners().on('error', () => {});
-    link.socket.close();
-    link.socket = null;
-    this.#onUnusable(link, bindingProblem('EADDRNOTAVAIL', link.address, this.#options.port + linkNumber));
+    if (!link.socket || isLocalAddress(link.address)) return;
+    closeSockets(link);
+    this.#setProblem(link, bindingProblem('EADDRNOTAVAIL', link));
+    this.#updateSoon(link);
   }
 }
 
-function newLinkSocket(address: string, link: number): LinkSocket {
-  return { isGone: false, link, address, socket: null, problem: null, retry: null };
+function newLink(number: number, address: string, port: number): Link {
+  return {
+    number,
+    address,
+    port,
+    peerAddresses: [],
+    socket: null,
+    peerSockets: new Map(),
+    problem: null,
+    update: null,
+  };
 }
 
-function closeLink(link: LinkSocket): void {
-  link.isGone = true;
-  if (link.retry) clearTimeout(link.retry);
+function closeSockets(link: Link): void {
+  if (link.update) clearTimeout(link.update);
+  link.update = null;
+  for (const socket of link.peerSockets.values()) socket.close();
+  link.peerSockets.clear();
   link.socket?.close();
   link.socket = null;
 }
 
-function bindingProblem(code: string, address: string, port: number): string {
+function bindingProblem(code: string, { address, port }: Link): string {
   switch (code) {
     case 'EADDRNOTAVAIL':
       return `no interface of this host has the address ${address}`;

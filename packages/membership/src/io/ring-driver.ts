@@ -61,12 +61,14 @@ export class RingDriver {
     return this.#datagramsSent;
   }
 
-  /** Processes a datagram received on a link socket. */
-  takeDatagram(link: number, sourceAddress: string, bytes: Uint8Array): void {
+  /** Processes a datagram received on a link. Returns false if the link layer could not authenticate it. */
+  takeDatagram(link: number, sourceAddress: string, bytes: Uint8Array): boolean {
     this.#datagramsTaken += 1;
-    const { passesDatagram } = this.#options;
-    if (passesDatagram && !passesDatagram({ direction: 'in', link, address: sourceAddress, bytes })) return;
+    const { passesDatagram, core } = this.#options;
+    if (passesDatagram && !passesDatagram({ direction: 'in', link, address: sourceAddress, bytes })) return true;
+    const before = core.links.authenticatedDatagrams;
     this.step({ type: 'datagram', link, sourceAddress, bytes });
+    return core.links.authenticatedDatagrams > before;
   }
 
   /** Applies the effects in order. */

@@ -51,6 +51,11 @@ export interface RingOptions {
   readonly log: Log;
   /** Whether the process has real-time priority. Only shown in the status. */
   readonly realtime: RingStatus['realtime'];
+  /**
+   * Restricts a socket to datagrams that arrive on the named interface, or lifts the restriction if `name` is `null`.
+   * Throws on failure. Without it, a host on any network can flood a link by forging the peer's address.
+   */
+  readonly bindToInterface?: (fd: number, name: string | null) => void;
   /** Returns the manager's state. Called for each status request. */
   readonly manager: () => RingStatus['manager'];
   /** The watchdog device, which resets this host unless it is fed. */

@@ -183,9 +183,9 @@ class Ring implements RunningRing {
     this.socketPath = options.socketPath ?? join(options.runDirectory, 'ring.sock');
     this.#core = buildCore(setup);
     this.#sockets = new LinkSockets({
-      addresses: self.addresses,
       port: setup.port,
       log: options.log,
+      bindToInterface: options.bindToInterface,
       onDatagram: (link, address, bytes) => this.#driver.takeDatagram(link, address, bytes),
       onLocalAddress: (link, problem) => this.#driver.step({ type: 'local-address', link, problem }),
     });
@@ -211,7 +211,7 @@ class Ring implements RunningRing {
 
   async open(): Promise<void> {
     await this.#server.listen();
-    await this.#sockets.open();
+    this.#sockets.configure(this.#setup.self, this.#setup.nodes);
     this.#driver.step({ type: 'start' });
     await this.#watchdog.start();
   }
@@ -287,7 +287,7 @@ class Ring implements RunningRing {
     const effects = this.#core.links.reconfigure(settled.nodes, localSettings(options, settled.nodes, port), nowMs);
     this.#driver.perform(this.#core.adopt(effects, nowMs));
     this.#driver.step({ type: 'nodes-changed', nodes: votersOf(options), quorum: quorumOptions(options) });
-    await this.#sockets.reconfigure(settled.self.addresses);
+    if (!this.#isEnded) this.#sockets.configure(settled.self, settled.nodes);
   }
 
   replaceKeys(keys: readonly Uint8Array[]): void {

@@ -40,6 +40,8 @@ const ASKS_IN_INTERVAL = 4;
 const ASK_INTERVAL_MIN_MS = 10;
 
 export class LinksCore {
+  /** Number of datagrams that were authentic and from a verified session, and so neither forged nor replayed. */
+  authenticatedDatagrams = 0;
   readonly #digest: (settings: LinksConfiguration['settings']) => Uint8Array;
   readonly #sender: LinkSender;
   readonly #ledger = new DropLedger();
@@ -211,6 +213,7 @@ export class LinksCore {
       return;
     }
     const { peer, header, message, isProven } = admission;
+    if (isProven) this.authenticatedDatagrams += 1;
     if (!isProven || message.type === 'heartbeat') this.#traceIfAny(this.#duplicates.note(peer, header, datagram));
     switch (message.type) {
       case 'hello':
