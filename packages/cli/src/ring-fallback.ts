@@ -51,11 +51,18 @@ function refusalWarning({ peer, reason, cause }: RingStatus['refusedPeers'][numb
       };
     case 'ring-state-unwritable':
       return { code: 'NYX_CLUSTER_STATE_UNWRITABLE', message, remedy: 'Repair the file system, or free space on it.' };
+    case 'unauthenticated':
+      return {
+        code: 'NYX_CLUSTER_DATAGRAMS_REJECTED',
+        message: `Unauthenticated datagrams that claim to be from ${peer} are dropped: ${reason}`,
+        remedy:
+          'If the sender is a node that cannot join, compare its cluster key and node list with those of this node. If it is not a node of this cluster, stop it or block it in the firewall.',
+      };
     default:
       return {
         code: 'NYX_CLUSTER_SETTINGS_DIFFER',
         message,
-        remedy: 'Use the same cluster key and settings on both nodes, then: systemctl restart nyxd',
+        remedy: 'Use the same settings on both nodes, then: systemctl restart nyxd',
       };
   }
 }

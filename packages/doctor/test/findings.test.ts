@@ -118,7 +118,9 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
   'drbd-calls-pacemaker': ({ beta }) => {
     beta.drbdHandlers = [{ path: '/etc/drbd.d/data.res', handler: 'crm-fence-peer.9.sh' }];
   },
-  'node-refused': ({ alpha }) => alpha.ring?.refused.push({ peer: 'beta', reason: 'its cluster key is different' }),
+  'node-refused': ({ alpha }) => alpha.ring?.refused.push({ peer: 'beta', reason: 'its quorum settings differ' }),
+  'datagrams-rejected': ({ alpha }) =>
+    alpha.ring?.refused.push({ peer: 'beta', reason: 'its cluster key is different', cause: 'unauthenticated' }),
   'host-half-seen': ({ beta }) => beta.missed.push('its services', 'its free disk space'),
   'other-manager-runs': ({ beta }) => beta.units?.push({ unit: 'pacemaker.service', isEnabled: true, isActive: true }),
   'other-manager-enabled': ({ beta }) =>

@@ -273,14 +273,15 @@ export interface ConflictingPeer {
 
 /** A host that the ring keeps out. */
 export interface RefusedPeer {
-  /** The node's name, or the host's address if no node has that address. */
+  /** The node's name, or the source address if the sender is unknown. */
   readonly peer: string;
   readonly reason: string;
   /**
-   * Set if the cause is not a differing key or setting. `duplicate-node`: two hosts run as this node.
+   * Set if the cause is not a differing setting. `duplicate-node`: two hosts run as this node.
    * `ring-state-unwritable`: the local node cannot reserve a ring sequence number for a ring with this peer.
+   * `unauthenticated`: the sender has not proved that it has the cluster key, so `peer` and `reason` may be forged.
    */
-  readonly cause?: 'duplicate-node' | 'ring-state-unwritable';
+  readonly cause?: 'duplicate-node' | 'ring-state-unwritable' | 'unauthenticated';
 }
 
 /** A peer's failure detection settings, in milliseconds. */

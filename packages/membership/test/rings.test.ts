@@ -190,6 +190,7 @@ describe('rings over UDP', () => {
     expect(one.ring.status().refusedPeers).toContainEqual({
       peer: '127.0.0.1',
       reason: "the sender's address is not in the node list",
+      cause: 'unauthenticated',
     });
     expect(membersOf(one)).toHaveLength(2);
   });

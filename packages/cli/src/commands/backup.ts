@@ -170,7 +170,11 @@ const isAlone = ({ nodes }: StatusView): boolean =>
  * warns the operator not to restore the outdated backup on that node too.
  */
 function refuseOutdated({ configuration, warnings }: StatusView): void {
-  const difference = warnings.find(({ code }) => code === ('NYX_CLUSTER_SETTINGS_DIFFER' satisfies NyxErrorCode));
+  const codes: readonly string[] = [
+    'NYX_CLUSTER_SETTINGS_DIFFER',
+    'NYX_CLUSTER_DATAGRAMS_REJECTED',
+  ] satisfies NyxErrorCode[];
+  const difference = warnings.find(({ code }) => codes.includes(code));
   if (configuration.version > 0 || !difference) return;
   throw new NyxError(
     'NYX_CLUSTER_SETTINGS_DIFFER',

@@ -152,7 +152,7 @@ export const RingView = Type.Object(
         {
           peer: Type.String(),
           reason: Type.String(),
-          cause: Type.Optional(OneOf('duplicate-node', 'ring-state-unwritable')),
+          cause: Type.Optional(OneOf('duplicate-node', 'ring-state-unwritable', 'unauthenticated')),
         },
         closed,
       ),

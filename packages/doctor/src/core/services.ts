@@ -134,15 +134,36 @@ const nodeRefused: FindingKind = {
   commands: 'none',
   look: ({ hosts }) =>
     hosts.flatMap(({ node, facts }) =>
-      (facts.ring?.refused ?? []).map(({ peer, reason, cause }) => ({
-        nodes: [node],
-        message:
-          cause === 'duplicate-node' ? `${node} reports that ${reason}` : `${node} rejects its peer ${peer}: ${reason}`,
-        remedy:
-          REFUSAL_REMEDIES[cause ?? ''] ??
-          'Use the same cluster key and settings on both nodes, then restart Nyx on the node that you changed.',
-        commands: [],
-      })),
+      (facts.ring?.refused ?? [])
+        .filter(({ cause }) => cause !== 'unauthenticated')
+        .map(({ peer, reason, cause }) => ({
+          nodes: [node],
+          message:
+            cause === 'duplicate-node'
+              ? `${node} reports that ${reason}`
+              : `${node} rejects its peer ${peer}: ${reason}`,
+          remedy:
+            REFUSAL_REMEDIES[cause ?? ''] ??
+            'Use the same settings on both nodes, then restart Nyx on the node that you changed.',
+          commands: [],
+        })),
+    ),
+};
+
+const datagramsRejected: FindingKind = {
+  severity: 'warning',
+  commands: 'none',
+  look: ({ hosts }) =>
+    hosts.flatMap(({ node, facts }) =>
+      (facts.ring?.refused ?? [])
+        .filter(({ cause }) => cause === 'unauthenticated')
+        .map(({ peer, reason }) => ({
+          nodes: [node],
+          message: `${node} drops unauthenticated datagrams that claim to be from ${peer}: ${reason}`,
+          remedy:
+            'If the sender is a node that cannot join, compare its cluster key and node list with those of this node. If it is not a node of this cluster, stop it or block it in the firewall.',
+          commands: [],
+        })),
     ),
 };
 
@@ -181,6 +202,7 @@ export const SERVICES = {
   'node-absent': nodeAbsent,
   'node-mute': nodeMute,
   'node-refused': nodeRefused,
+  'datagrams-rejected': datagramsRejected,
   'host-half-seen': hostHalfSeen,
   'other-manager-runs': conflictingUnitRuns,
   'other-manager-enabled': conflictingUnitEnabled,

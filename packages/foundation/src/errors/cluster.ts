@@ -77,6 +77,11 @@ export const CLUSTER_ERRORS = {
     meaning: 'That version of the configuration never existed or is no longer in the history.',
     remedy: 'List the available versions with: nyxctl config history',
   },
+  NYX_CLUSTER_DATAGRAMS_REJECTED: {
+    meaning: 'A ring port receives datagrams that cannot be authenticated. Their source address may be forged.',
+    remedy:
+      'If the sender is a node that cannot join, compare its cluster key and node list with those of this node. If it is not a node of this cluster, stop it or block it in the firewall.',
+  },
   NYX_CLUSTER_DIVERGED: {
     meaning:
       'Nodes had conflicting versions of the configuration. The cluster kept one version and saved the other to a file.',

@@ -78,6 +78,22 @@ describe('a lost node that cannot be fenced', () => {
     cluster.expectService('node-2');
   });
 
+  it.each([
+    ['an authenticated', {}, true],
+    ['a forged', { cause: 'unauthenticated' }, false],
+    ['a replayed', { cause: 'duplicate-node' }, false],
+  ] as const)('counts as responding only if that is certain, after %s datagram', (_, cause, isCertain) => {
+    const cluster = deadWithItsDevice();
+    const core = cluster.core('node-2');
+    const refusedPeers = [{ peer: 'node-1', reason: 'a reason', ...cause }];
+    const time = { nowMs: cluster.nowMs, epochMs: 1_700_000_000_000 + cluster.nowMs };
+    core.step({ type: 'links', links: [], refusedPeers, conflictingPeers: [], detectionSkewMs: 250, ...time });
+    const { absent, risk } = core.recovery();
+    expect(absent[0]?.answers !== null).toBe(isCertain);
+    expect(risk?.includes('Unless they are forged, node-1 was running')).toBe(!isCertain);
+    expect(core.status().warnings.some(({ remedy }) => remedy?.includes('restart nyxd'))).toBe(isCertain);
+  });
+
   it('must be the only node named in the confirmation', () => {
     const cluster = deadWithItsDevice();
     expect(refusalOf(cluster, 'node-2')).toBe('NYX_CLUSTER_CONFIRMATION');

@@ -36,7 +36,10 @@ export function recoveryView(input: StatusInput, summaries: readonly Summary[]):
       return node === undefined ? [] : [{ resource: primitive.id, node }];
     }),
     disks: input.members.map((name) => diskOf(input, name, summaries)),
-    risk: absent.length === 0 ? null : describeRecoveryRisk(input, absent),
+    risk:
+      absent.length === 0
+        ? null
+        : [describeRecoveryRisk(input, absent), ...unverifiedContacts(input, absent)].join(' '),
   };
 }
 
@@ -66,12 +69,25 @@ function departureOf(
   };
 }
 
-/** Describes any sign of life that the ring has from a node that is not in the group. */
+/** True if a host without the cluster key can cause the rejection, by forging or replaying datagrams. */
+const isForgeable = ({ cause }: StatusInput['refusedPeers'][number]): boolean =>
+  cause === 'unauthenticated' || cause === 'duplicate-node';
+
+/** Warns about signs of life that may be forged. If they blocked the confirmation, any host could prevent a recovery. */
+const unverifiedContacts = ({ refusedPeers }: StatusInput, absent: readonly NodeRecord[]): string[] =>
+  refusedPeers
+    .filter((refusal) => isForgeable(refusal) && absent.some(({ name }) => name === refusal.peer))
+    .map(
+      ({ peer, reason }) =>
+        `Datagrams that claim to be from ${peer} were rejected within the last minute (${reason}). Unless they are forged, ${peer} was running then.`,
+    );
+
+/** Describes any authenticated sign of life that the ring has from a node that is not in the group. */
 function describeRingContact({ membership, links, refusedPeers }: StatusInput, name: string): string | null {
   if (membership?.configuration.members.some((member) => member.name === name)) {
     return 'it responds on the cluster network; only its cluster manager is down';
   }
-  const refused = refusedPeers.find(({ peer }) => peer === name);
+  const refused = refusedPeers.find((refusal) => refusal.peer === name && !isForgeable(refusal));
   if (refused) return `it tried to join within the last minute and was rejected: ${refused.reason}`;
   const up = links.find((link) => link.peer === name && link.state === 'up');
   return up ? `link ${up.link} to it is up` : null;

@@ -52,6 +52,10 @@ export function warningsOf(input: StatusInput, resources: readonly ResourceStatu
 /** Converts the ring's rejection of a peer into a refusal. The manager gets no messages from such a peer. */
 function refusalByRing({ peer, reason, cause }: RingStatus['refusedPeers'][number]) {
   if (cause === 'duplicate-node') return { code: 'NYX_CLUSTER_DUPLICATE_NODE', reason } as const;
+  if (cause === 'unauthenticated') {
+    const message = `unauthenticated datagrams that claim to be from ${peer} are dropped: ${reason}`;
+    return { code: 'NYX_CLUSTER_DATAGRAMS_REJECTED', reason: message } as const;
+  }
   const code = cause === 'ring-state-unwritable' ? 'NYX_CLUSTER_STATE_UNWRITABLE' : 'NYX_CLUSTER_SETTINGS_DIFFER';
   return { code, reason: `${peer} is not allowed to join: ${reason}` } as const;
 }

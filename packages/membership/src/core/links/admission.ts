@@ -20,8 +20,6 @@ import type { PeerLinks } from './peer-links.ts';
 
 /** Size of the key cache for unverified sessions, which lets a handshake derive each key only once. */
 const UNVERIFIED_KEYS_MAX = 32;
-/** Maximum key derivations per heartbeat interval, so that a flood of forged sessions cannot exhaust the CPU. */
-export const DERIVATIONS_MAX = 64;
 
 export interface ArrivedDatagram {
   readonly link: number;
@@ -59,7 +57,6 @@ export class DatagramAdmission {
   readonly #options: AdmissionOptions;
   #keyring: Keyring;
   readonly #unverifiedKeys = new Map<string, SessionKey>();
-  #derivationsLeft = DERIVATIONS_MAX;
 
   constructor(options: AdmissionOptions) {
     this.#options = options;
@@ -71,54 +68,33 @@ export class DatagramAdmission {
     this.#unverifiedKeys.clear();
   }
 
-  /** Resets the limit on session key derivations at the start of a new heartbeat interval. */
-  renewAllowance(): void {
-    this.#derivationsLeft = DERIVATIONS_MAX;
-  }
-
   /** Decrypts and validates one datagram. Never throws. */
   admit(datagram: ArrivedDatagram): Admission {
     const { link, sourceAddress, bytes, nowMs } = datagram;
     const peer = this.#options.peerAt(link, sourceAddress);
     if (!peer) {
-      return this.#refuse('unlisted-address', sourceAddress, "the sender's address is not in the node list", nowMs);
+      const words = "the sender's address is not in the node list";
+      return rejection(this.#options.ledger.refuseAddress('unlisted-address', sourceAddress, words, nowMs));
     }
     const reading = decodeHeader(bytes);
-    if (!reading.ok) return this.#refuseUnreadable(peer, sourceAddress, reading, nowMs);
+    if (!reading.ok) return this.#refuse(reading.reason, peer, describeUnreadable(reading), datagram);
     const { header } = reading;
     if (!isSameTag(header.clusterTag, this.#keyring.clusterTag)) {
-      return this.#refuse(
-        'other-cluster',
-        peer.node.name,
-        'the peer belongs to a cluster with a different name',
-        nowMs,
-      );
+      return this.#refuse('other-cluster', peer, 'the peer belongs to a cluster with a different name', datagram);
     }
     if (header.sender !== peer.id) {
-      return this.#refuse(
-        'wrong-sender',
-        sourceAddress,
-        `the sender claims to be node ${header.sender}, but its address belongs to ${peer.node.name}`,
-        nowMs,
-      );
+      const words = `the sender claims to be node ${header.sender}, but its address belongs to ${peer.node.name}`;
+      return this.#refuse('wrong-sender', peer, words, datagram);
     }
     if (header.recipient !== this.#options.self) {
-      return this.#refuse(
-        'wrong-recipient',
-        peer.node.name,
-        `the peer's datagrams are addressed to node ${header.recipient}, but this is node ${this.#options.self}`,
-        nowMs,
-      );
+      const words = `the peer's datagrams are addressed to node ${header.recipient}, but this is node ${this.#options.self}`;
+      return this.#refuse('wrong-recipient', peer, words, datagram);
     }
     if (header.link !== link) {
-      return this.#refuse(
-        'wrong-link',
-        peer.node.name,
-        `the peer's datagrams for link ${header.link} arrive on link ${link}`,
-        nowMs,
-      );
+      const words = `the peer's datagrams for link ${header.link} arrive on link ${link}`;
+      return this.#refuse('wrong-link', peer, words, datagram);
     }
-    if (!this.#keyring.keyIds.includes(header.keyId)) return this.#refuseUnknownKey(peer, header, nowMs);
+    if (!this.#keyring.keyIds.includes(header.keyId)) return this.#refuseUnknownKey(peer, header, datagram);
     return this.#open(peer, header, datagram);
   }
 
@@ -129,13 +105,12 @@ export class DatagramAdmission {
     if (isProven && !window) return this.#drop('wrong-link');
     if (window && !window.isFresh(header.counter)) return this.#drop('replayed');
     const key = isProven ? this.#provenKey(peer, header, accepted.keys) : this.#unverifiedKey(peer, header);
-    if (!key) return this.#drop('session-flood');
     const { bytes } = datagram;
     const sealed = bytes.subarray(HEADER_BYTES);
     const opened = key.open(nonceOf(header.counter), bytes.subarray(0, HEADER_BYTES), sealed);
     if (!opened) {
       const words = "the peer's datagrams fail authentication, so they are corrupted or forged";
-      return this.#refuse('not-authentic', peer.node.name, words, datagram.nowMs);
+      return this.#refuse('not-authentic', peer, words, datagram);
     }
     window?.mark(header.counter);
     const message = decodeLinkMessage(opened);
@@ -156,13 +131,11 @@ export class DatagramAdmission {
     return key;
   }
 
-  #unverifiedKey(peer: PeerLinks, header: DatagramHeader): SessionKey | null {
+  #unverifiedKey(peer: PeerLinks, header: DatagramHeader): SessionKey {
     let name = `${peer.id} ${header.keyId}`;
     for (const byte of header.session) name += ` ${byte}`;
     const known = this.#unverifiedKeys.get(name);
     if (known) return known;
-    if (this.#derivationsLeft === 0) return null;
-    this.#derivationsLeft -= 1;
     const key = this.#keyring.derive(header.keyId, peer.id, header.session);
     this.#unverifiedKeys.set(name, key);
     const oldest = this.#unverifiedKeys.keys().next().value;
@@ -174,41 +147,36 @@ export class DatagramAdmission {
    * A peer with an accepted session uses a deleted key if it missed the hello that announced the deletion. It gets
    * another hello, because it would otherwise stay unreachable and be fenced.
    */
-  #refuseUnknownKey(peer: PeerLinks, header: DatagramHeader, nowMs: number): Admission {
+  #refuseUnknownKey(peer: PeerLinks, header: DatagramHeader, datagram: ArrivedDatagram): Rejection {
     const words = `the peer uses cluster key ${header.keyId}, but this node has ${this.#keyring.keyIds.join(' and ')}`;
-    const trace = this.#options.ledger.refuse('unknown-key', peer.node.name, words, nowMs);
     const { accepted } = peer.handshake;
     const isAccepted = accepted !== null && isSameSession(accepted.session, header.session);
-    return { admitted: false, trace, wantsHello: isAccepted ? peer : null };
+    return { ...this.#refuse('unknown-key', peer, words, datagram), wantsHello: isAccepted ? peer : null };
   }
 
-  #refuseUnreadable(
-    peer: PeerLinks,
-    sourceAddress: string,
-    reading: { readonly reason: DropReason; readonly format: number },
-    nowMs: number,
-  ): Admission {
-    if (reading.reason === 'unknown-format') {
-      const words = `the peer uses datagram format ${reading.format}, but this node supports format ${DATAGRAM_FORMAT}`;
-      return this.#refuse('unknown-format', peer.node.name, words, nowMs);
-    }
-    return this.#refuse(
-      reading.reason,
-      sourceAddress,
-      "the sender's datagrams are truncated or are not Nyx datagrams",
-      nowMs,
-    );
-  }
-
-  #drop(reason: DropReason): Admission {
+  #drop(reason: DropReason): Rejection {
     this.#options.ledger.count(reason);
-    return { admitted: false, trace: null, wantsHello: null };
+    return rejection(null);
   }
 
-  #refuse(reason: DropReason, peer: string, words: string, nowMs: number): Admission {
-    return { admitted: false, trace: this.#options.ledger.refuse(reason, peer, words, nowMs), wantsHello: null };
+  /** A reachable peer has proved that its key and settings are right, so it is not blamed for the datagram. */
+  #refuse(reason: DropReason, peer: PeerLinks, words: string, { sourceAddress, nowMs }: ArrivedDatagram): Rejection {
+    const { ledger } = this.#options;
+    const { name } = peer.node;
+    if (!peer.isReachable) return rejection(ledger.refuseClaimedPeer(reason, name, words, nowMs));
+    const forged = `${name} has this address and is connected, so the datagrams are probably forged or corrupted`;
+    return rejection(ledger.refuseAddress(reason, sourceAddress, forged, nowMs));
   }
 }
+
+type Rejection = Extract<Admission, { readonly admitted: false }>;
+
+const rejection = (trace: LinksTrace | null): Rejection => ({ admitted: false, trace, wantsHello: null });
+
+const describeUnreadable = ({ reason, format }: { readonly reason: DropReason; readonly format: number }): string =>
+  reason === 'unknown-format'
+    ? `the peer uses datagram format ${format}, but this node supports format ${DATAGRAM_FORMAT}`
+    : "the sender's datagrams are truncated or are not Nyx datagrams";
 
 export function isSameSession(a: Uint8Array, b: Uint8Array): boolean {
   for (let index = 0; index < a.length; index += 1) if (a[index] !== b[index]) return false;

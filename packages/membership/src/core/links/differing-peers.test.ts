@@ -52,7 +52,8 @@ describe('two hosts that run as one node', () => {
     clone.onSent = ({ from, link, bytes }) => from === 2 && world.inject(0, link, address, bytes);
     for (let elapsedMs = 0; elapsedMs < durationMs; elapsedMs += 10) for (const each of [world, clone]) each.run(10);
   }
-  const findings = (world: LinksWorld) => viewOf(world, 0).refusedPeers.filter(({ cause }) => cause !== undefined);
+  const findings = (world: LinksWorld) =>
+    viewOf(world, 0).refusedPeers.filter(({ cause }) => cause === 'duplicate-node');
 
   it.each([
     ['10.0.0.2', 'both with the address 10.0.0.2'],

@@ -1,10 +1,10 @@
 /**
  * Counts dropped datagrams by reason, and records the rejections that an operator must fix.
  *
- * Any host can send to the ring's ports, so all state here is bounded. A reason is logged when it first occurs and then
- * once per {@link REPEAT_MS}.
+ * Any host can send to the ring's ports, so all state here is bounded. Per {@link REPEAT_MS}, unauthenticated datagrams
+ * cause at most one log line for each listed peer and for each of {@link ADDRESSES_MAX} addresses.
  */
-import type { DropCounters } from '../../contract.ts';
+import type { DropCounters, RefusedPeer } from '../../contract.ts';
 import type { LinksTrace } from './links-io.ts';
 
 export type DropReason =
@@ -20,7 +20,6 @@ export type DropReason =
   | 'replayed'
   | 'not-authentic'
   | 'unproven-session'
-  | 'session-flood'
   | 'malformed-message'
   | 'settings-differ'
   | 'format-refused'
@@ -29,65 +28,77 @@ export type DropReason =
   | 'frame-too-long';
 
 export const REPEAT_MS = 60_000;
-const REFUSALS_MAX = 64;
+/** Further source addresses are only counted, until one of these has been silent for {@link REPEAT_MS}. */
+export const ADDRESSES_MAX = 3;
 
 interface Refusal {
-  readonly peer: string;
-  reason: string;
-  count: number;
-  lastMs: number;
-  tracedMs: number;
+  readonly reason: string;
+  readonly count: number;
+  readonly lastMs: number;
+  readonly tracedMs: number;
 }
 
+/** The latest rejection of each sender. */
+type Refusals = Map<string, Refusal>;
+
+/** The `refuse` methods count a datagram and record its rejection. They return an event to log, if one is due. */
 export class DropLedger {
   readonly #counters = new Map<string, number>();
-  /** Rejections keyed by drop reason and peer, oldest first. */
-  readonly #refusals = new Map<string, Refusal>();
+  // The three kinds are kept apart, so that a forged datagram cannot replace a more reliable entry.
+  readonly #authenticatedPeers: Refusals = new Map();
+  readonly #claimedPeers: Refusals = new Map();
+  readonly #addresses: Refusals = new Map();
 
   count(reason: DropReason): void {
     this.#counters.set(reason, (this.#counters.get(reason) ?? 0) + 1);
   }
 
-  /**
-   * Counts a dropped datagram and records the rejection for the operator. Returns an event to log, or `null` if the
-   * same rejection was logged recently.
-   */
+  /** Rejects a listed peer that has the cluster key. A changed reason is logged at once. */
   refuse(reason: DropReason, peer: string, words: string, nowMs: number): LinksTrace | null {
     this.count(reason);
-    const key = `${reason} ${peer}`;
-    const known = this.#refusals.get(key);
-    const isDue = !known || nowMs - known.tracedMs >= REPEAT_MS || known.reason !== words;
-    const refusal: Refusal = {
-      peer,
-      reason: words,
-      count: (known?.count ?? 0) + 1,
-      lastMs: nowMs,
-      tracedMs: isDue ? nowMs : (known?.tracedMs ?? nowMs),
-    };
-    this.#refusals.delete(key);
-    this.#refusals.set(key, refusal);
-    if (this.#refusals.size > REFUSALS_MAX) this.#forgetOldest();
-    return isDue ? { type: 'peer-refused', peer, reason: words, count: refusal.count } : null;
+    if (this.#authenticatedPeers.get(peer)?.reason !== words) this.#authenticatedPeers.delete(peer);
+    return record(this.#authenticatedPeers, peer, words, nowMs);
   }
 
-  /** Clears the rejections recorded for `peer`, because it has been accepted. */
+  /** Rejects an unauthenticated datagram that may be from the listed `peer`. */
+  refuseClaimedPeer(reason: DropReason, peer: string, words: string, nowMs: number): LinksTrace | null {
+    this.count(reason);
+    return record(this.#claimedPeers, peer, words, nowMs);
+  }
+
+  /** Rejects an unauthenticated datagram from an unknown sender. */
+  refuseAddress(reason: DropReason, address: string, words: string, nowMs: number): LinksTrace | null {
+    this.count(reason);
+    for (const [each, { lastMs }] of this.#addresses) if (nowMs - lastMs >= REPEAT_MS) this.#addresses.delete(each);
+    const hasRoom = this.#addresses.size < ADDRESSES_MAX || this.#addresses.has(address);
+    return hasRoom ? record(this.#addresses, address, words, nowMs) : null;
+  }
+
+  /** Clears the rejections recorded for a node name or an address, because the peer has been accepted. */
   clearRejections(peer: string): void {
-    for (const [key, refusal] of this.#refusals) if (refusal.peer === peer) this.#refusals.delete(key);
+    for (const refusals of [this.#authenticatedPeers, this.#claimedPeers, this.#addresses]) refusals.delete(peer);
   }
 
   counters(): DropCounters {
     return Object.fromEntries([...this.#counters].sort(([a], [b]) => (a < b ? -1 : 1)));
   }
 
-  /** Returns the peers rejected within the last {@link REPEAT_MS}. */
-  refusedPeers(nowMs: number): readonly { readonly peer: string; readonly reason: string }[] {
-    return [...this.#refusals.values()]
-      .filter((refusal) => nowMs - refusal.lastMs < REPEAT_MS)
-      .map(({ peer, reason }) => ({ peer, reason }));
+  /** Returns the senders rejected within the last {@link REPEAT_MS}. */
+  refusedPeers(nowMs: number): readonly RefusedPeer[] {
+    const recent = (refusals: Refusals): RefusedPeer[] =>
+      [...refusals].flatMap(([peer, { reason, lastMs }]) => (nowMs - lastMs < REPEAT_MS ? [{ peer, reason }] : []));
+    const unauthenticated = [...recent(this.#claimedPeers), ...recent(this.#addresses)];
+    return [
+      ...recent(this.#authenticatedPeers),
+      ...unauthenticated.map((each) => ({ ...each, cause: 'unauthenticated' as const })),
+    ];
   }
+}
 
-  #forgetOldest(): void {
-    const oldest = this.#refusals.keys().next().value;
-    if (oldest !== undefined) this.#refusals.delete(oldest);
-  }
+function record(refusals: Refusals, peer: string, reason: string, nowMs: number): LinksTrace | null {
+  const known = refusals.get(peer);
+  const isDue = !known || nowMs - known.tracedMs >= REPEAT_MS;
+  const count = (known?.count ?? 0) + 1;
+  refusals.set(peer, { reason, count, lastMs: nowMs, tracedMs: isDue ? nowMs : known.tracedMs });
+  return isDue ? { type: 'peer-refused', peer, reason, count } : null;
 }

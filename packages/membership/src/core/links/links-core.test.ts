@@ -314,7 +314,9 @@ describe('links that are reconfigured at runtime', () => {
     const refused = () => world.at(0).core.view(world.nowMs).refusedPeers;
     world.changeLinks(0, [0, 5]);
     world.inject(0, 1, '10.0.1.2', new Uint8Array(60));
-    expect(refused()).toEqual([{ peer: '10.0.1.2', reason: "the sender's address is not in the node list" }]);
+    expect(refused()).toEqual([
+      { peer: '10.0.1.2', reason: "the sender's address is not in the node list", cause: 'unauthenticated' },
+    ]);
     world.changeLinks(1, [0, 5]);
     world.run(1000);
     expect(world.states(0)).toEqual(['up', 'up']);
@@ -423,7 +425,11 @@ describe('datagram authentication', () => {
     ] as const) {
       const view = world.at(index).core.view(world.nowMs);
       expect(view.drops[reason]).toBeGreaterThan(5);
-      expect(view.refusedPeers).toContainEqual({ peer, reason: expect.stringMatching(words) });
+      expect(view.refusedPeers).toContainEqual({
+        peer,
+        reason: expect.stringMatching(words),
+        cause: 'unauthenticated',
+      });
       const said = world.at(index).traces.filter((trace) => trace.type === 'peer-refused' && trace.peer === peer);
       expect(said).toHaveLength(1);
     }

@@ -269,7 +269,7 @@ export class LinksCore {
 
   /** Accepts a peer's new session and discards all state of its previous one. */
   #admit(peer: PeerLinks, nowMs: number): void {
-    this.#ledger.clearRejections(peer.node.name);
+    for (const sender of [peer.node.name, ...peer.node.addresses]) this.#ledger.clearRejections(sender);
     if (peer.isReachable) this.#suspect(peer);
     peer.restart(nowMs);
     const incarnation = peer.handshake.accepted?.incarnation;
@@ -321,7 +321,6 @@ export class LinksCore {
   }
 
   #beat(nowMs: number): void {
-    this.#admission.renewAllowance();
     for (const peer of this.#peers) this.#sender.greetOrBeat(peer, nowMs);
     this.#putOffAsking(nowMs);
     this.#effects.hasBeaten = true;
@@ -337,6 +336,7 @@ export class LinksCore {
     const session = peer.handshake.accepted;
     if (peer.isReachable || !session) return;
     peer.isReachable = true;
+    this.#ledger.clearRejections(peer.node.name);
     const { incarnation, timing: intervals } = session;
     this.#effects.events.push({ type: 'peer-reachable', node: peer.id, incarnation, ...(intervals && { intervals }) });
   }
