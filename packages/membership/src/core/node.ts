@@ -54,6 +54,7 @@ export type NodeEvent =
   | { readonly type: 'datagram'; readonly link: number; readonly sourceAddress: string; readonly bytes: Uint8Array }
   | { readonly type: 'timer'; readonly timer: NodeTimer }
   | { readonly type: 'local-address'; readonly link: number; readonly problem: string | null }
+  | { readonly type: 'flooded'; readonly link: number; readonly peerAddress: string }
   | RingSeqReserved
   | ClientJoined
   | ClientLeft
@@ -135,6 +136,7 @@ export class NodeCore {
         this.#reportStall(nowMs - (this.#armedAtMs.get('links') ?? nowMs), nowMs);
         this.#take(this.links.step(input), nowMs);
         break;
+      case 'flooded':
       case 'local-address':
         this.#take(this.links.step(input), nowMs);
         break;

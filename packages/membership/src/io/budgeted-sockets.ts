@@ -25,6 +25,8 @@ export interface SocketRequest {
   readonly peerAddress?: string;
   /** Processes a datagram. Returns true if it was authenticated, and so does not count against the budget. */
   readonly onDatagram: (sourceAddress: string, bytes: Uint8Array) => boolean;
+  /** Called in each period in which the socket exceeds its budget, and so may lose authentic datagrams. */
+  readonly onFlooded?: () => void;
 }
 
 export interface BudgetedSocket {
@@ -96,6 +98,7 @@ export class BudgetedSockets {
     this.#flooded.set(receiver, periods);
     if (periods === 1) receiver.udp.setRecvBufferSize(FLOODED_BUFFER_BYTES);
     if (periods >= FLOOD_PERIODS) this.#logFlood(receiver.request);
+    receiver.request.onFlooded?.();
   }
 
   #startPeriod(): void {

@@ -27,6 +27,8 @@ export interface LinkSocketsOptions {
   readonly onDatagram: (link: number, sourceAddress: string, bytes: Uint8Array) => boolean;
   /** Called when a link's local address becomes unusable, or usable again (`problem` is `null`). */
   readonly onLocalAddress: (link: number, problem: string | null) => void;
+  /** Called repeatedly while a peer socket is over its budget. */
+  readonly onFlooded: (link: number, peerAddress: string) => void;
 }
 
 interface Link {
@@ -144,7 +146,7 @@ export class LinkSockets {
     return this.#sockets.open({
       address: link.address,
       port: link.port,
-      ...(peerAddress !== null && { peerAddress }),
+      ...(peerAddress !== null && { peerAddress, onFlooded: () => this.#options.onFlooded(link.number, peerAddress) }),
       onDatagram: (sourceAddress, bytes) => {
         const isAuthenticated = this.#options.onDatagram(link.number, sourceAddress, bytes);
         // A healthy link has only authenticated datagrams on peer sockets. Any other datagram may mean that interfaces

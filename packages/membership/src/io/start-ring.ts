@@ -188,6 +188,7 @@ class Ring implements RunningRing {
       bindToInterface: options.bindToInterface,
       onDatagram: (link, address, bytes) => this.#driver.takeDatagram(link, address, bytes),
       onLocalAddress: (link, problem) => this.#driver.step({ type: 'local-address', link, problem }),
+      onFlooded: (link, peerAddress) => this.#driver.step({ type: 'flooded', link, peerAddress }),
     });
     this.#driver = new RingDriver({
       core: this.#core,

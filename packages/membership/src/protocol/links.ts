@@ -29,6 +29,7 @@ const Heartbeat = message({
   longestArrived: [5, uint32],
   echoSession: [6, fixed32],
   asks: [7, bool],
+  flooded: [9, bool],
 });
 
 const Fragment = message({

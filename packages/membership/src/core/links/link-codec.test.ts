@@ -30,6 +30,7 @@ const messages: fc.Arbitrary<LinkMessage> = fc.oneof(
     echoSession: word,
     paddingBytes: fc.nat({ max: 3000 }),
     longestArrived: word,
+    flooded: fc.boolean(),
     asks: fc.boolean(),
   }),
   fc.record({

@@ -52,6 +52,8 @@ export interface Heartbeat {
   /** The number of padding bytes. */
   readonly paddingBytes: number;
   readonly longestArrived: number;
+  /** True if a flood makes the sender drop datagrams from the recipient on this link. */
+  readonly flooded: boolean;
   /** True if the sender has missed heartbeat replies and requests an immediate one. */
   readonly asks: boolean;
 }

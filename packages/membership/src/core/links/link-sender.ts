@@ -181,6 +181,7 @@ export class LinkSender {
       echoSession: sessionMark(session.session),
       paddingBytes: detector.state === 'up' ? probe.padding(nowMs) : 0,
       longestArrived: probe.longestArrived(nowMs),
+      flooded: peer.floods.isLocal(link, nowMs),
       asks: peer.isInDoubt(link, nowMs),
     });
   }

@@ -97,6 +97,9 @@ export class LinksCore {
         for (const frame of input.frames) this.#sender.sendFrame(frame, this.#table.recipients(frame), input.nowMs);
         this.#sender.flush();
         break;
+      case 'flooded':
+        this.#table.at(input.link, input.peerAddress)?.floods.noteLocal(input.link, input.nowMs);
+        break;
       case 'local-address':
         this.#sender.noteLocalAddress(input.link, input.problem);
         this.#trace({ type: 'local-address', link: input.link, problem: input.problem });
@@ -287,6 +290,9 @@ export class LinksCore {
     if (echoesUs) peer.handshake.confirmAcceptance();
     probe.onHeartbeat(heartbeat.paddingBytes, heartbeat.longestArrived, nowMs);
     peer.heardAtMs = nowMs;
+    peer.floods.noteRemote(link, heartbeat.flooded);
+    const isHeldDown = peer.isHeldDown(link, nowMs);
+    if (isHeldDown) detector.breakRow();
     const gapMs = peer.isInDoubt(link, nowMs) ? detector.silentMs(nowMs) : null;
     const finding = detector.onHeartbeat(heartbeat, echoesUs, nowMs);
     if (finding === 'proof' && gapMs !== null) this.#stallMeter.widen(gapMs, nowMs);
@@ -297,8 +303,9 @@ export class LinksCore {
     const wantsAnswer =
       heartbeat.asks ||
       peer.hasShorterInterval ||
-      (detector.state === 'down' && (finding === 'proof' || heartbeat.echoSeq === 0));
-    if (this.#mayFollow(nowMs)) this.#follow(nowMs);
+      (detector.state === 'down' && !isHeldDown && (finding === 'proof' || heartbeat.echoSeq === 0));
+    // Following the irregular heartbeats of a flooded link would leave gaps between the replies on the other links.
+    if (this.#mayFollow(nowMs) && !peer.floods.has(link, nowMs)) this.#follow(nowMs);
     else {
       if (wantsAnswer || finding === 'rise' || heartbeat.paddingBytes > 0) this.#sender.beatOn(peer, link, nowMs);
       // The timer may have been set early in order to report this peer as silent. The peer has now replied, so

@@ -62,6 +62,7 @@ export type LinksTimer = 'heartbeat';
  * - `timer`: a timer fired. `nowMs` shows how late it is.
  * - `send`: frames that the ring wants to send.
  * - `local-address`: a link's socket became usable or unusable.
+ * - `flooded`: the socket for a peer is over its budget for unauthenticated datagrams, and may drop the peer's too.
  */
 export type LinksInput =
   | {
@@ -72,6 +73,7 @@ export type LinksInput =
       readonly nowMs: number;
     }
   | { readonly type: 'timer'; readonly timer: LinksTimer; readonly nowMs: number }
+  | { readonly type: 'flooded'; readonly link: number; readonly peerAddress: string; readonly nowMs: number }
   | { readonly type: 'send'; readonly frames: readonly FrameToSend[]; readonly nowMs: number }
   | { readonly type: 'local-address'; readonly link: number; readonly problem: string | null; readonly nowMs: number };
 

@@ -9,7 +9,7 @@
 export const BUDGET_PERIOD_MS = 20;
 const BUDGET_MS = BUDGET_PERIOD_MS / 10;
 /** Estimated time for reading a datagram in the kernel and in Node.js, which the caller cannot measure. */
-const READ_COST_MS = 0.005;
+const READ_COST_MS = 0.01;
 /** A longer measurement means that the process was preempted or collected garbage, which is not the socket's fault. */
 const COST_MAX_MS = 0.25;
 
