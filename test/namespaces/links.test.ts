@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { AddressWatch } from '../../tools/lab/address-watch.ts';
 import { type ClusterSession, isServing } from '../../tools/lab/cluster-session.ts';
 import { waitFor } from '../../tools/lab/deadline.ts';
+import { ringOf, udpSocketsOf } from '../../tools/lab/flood.ts';
 import { cutLinksFor, DEADLINE_MS, otherThan, outputOf, repeats, useCluster } from './bed.ts';
 import { canMakeNodes } from './permission.ts';
 
@@ -34,6 +35,53 @@ describe.skipIf(!canMakeNodes)('a cluster whose links are cut', () => {
     const kinds = (await session.eventsAfter(before)).map(({ kind }) => kind);
     expect(kinds).not.toContain('node-lost');
     expect(kinds).not.toContain('operation-started');
+  });
+
+  it.each([
+    ['disappears with it', false],
+    ['stays on the host, so that the ring keeps its sockets', true],
+  ])('recovers a link whose interface is deleted and created again while its address %s', async (_, keepsAddress) => {
+    const session = cluster();
+    const { lab } = session;
+    const [node, name, address] = ['nyx-primary', 'enx00e04c680101', '10.77.1.1'];
+    const ip = (words: string) => outputOf(session, node, 'ip', ...words.split(' '));
+    const untilBound = () =>
+      waitFor(`a peer socket that is bound to ${name}`, DEADLINE_MS, async () =>
+        (await udpSocketsOf(session, node)).some(({ local }) => local === `${address}%${name}:5406`),
+      );
+    await untilBound();
+    const before = (await session.status())?.lastEvent ?? 0;
+    if (keepsAddress) await ip(`address add ${address}/32 dev lo`);
+    await ip(`link delete ${name}`);
+    await waitFor('link 1 down', DEADLINE_MS, async () => (await ringOf(session, node))?.links[1]?.state === 'down');
+    const { pid } = await lab.machine(node);
+    await lab.execOnSwitch(
+      ['ip', '-batch', '-'],
+      `link add n1-link-1 type veth peer name ${name} address 00:e0:4c:68:01:01 netns ${pid}
+      link set n1-link-1 master br-link-1 up\n`,
+    );
+    await ip(`address add ${address}/24 dev ${name}`);
+    await ip(`link set ${name} up`);
+    for (const each of session.nodes) await untilRingIsWhole(session, each);
+    await untilBound();
+    if (keepsAddress) await ip(`address delete ${address}/32 dev lo`);
+    expect((await session.eventsAfter(before)).map(({ kind }) => kind)).not.toContain('node-lost');
+  });
+
+  it('keeps a link up if its datagrams arrive on another interface', async () => {
+    const session = cluster();
+    const [node, peer] = ['nyx-primary', 'nyx-secondary'];
+    const route = async (verb: string): Promise<void> => {
+      await outputOf(session, node, 'ip', 'route', verb, '10.77.1.2', 'via', '192.168.2.122');
+      await outputOf(session, peer, 'ip', 'route', verb, '10.77.1.1', 'via', '192.168.2.121');
+    };
+    await session.lab.request({ command: 'fault', node, peer, networks: ['link-1'], percent: 100, oneWay: false });
+    await waitFor('link 1 down', DEADLINE_MS, async () => (await ringOf(session, node))?.links[1]?.state === 'down');
+    await route('add');
+    await untilRingIsWhole(session, node);
+    await session.lab.heal();
+    await route('delete');
+    await untilRingIsWhole(session, node);
   });
 
   it.each([360, 900])('for %i ms fences no node, and the service keeps running', async (cutMs) => {

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { DEFAULT_RING_PORT, formatKeyFile, generateKey } from '@nyx/membership';
 import { describe, expect, it } from 'vitest';
 import { waitFor } from '../../tools/lab/deadline.ts';
+import { logLinesOf, sendFlood, udpSocketsOf } from '../../tools/lab/flood.ts';
 import { DEADLINE_MS, otherThan, outputOf, useCluster } from './bed.ts';
 import { canMakeNodes } from './permission.ts';
 
@@ -35,6 +36,36 @@ describe.skipIf(!canMakeNodes)('a cluster that gets unauthenticated traffic', ()
     expect(await session.activeNode()).toBe(active);
     expect((await session.eventsAfter(before)).map(({ kind }) => kind)).not.toContain('node-lost');
   });
+
+  it.each([
+    ['70 addresses', 70],
+    ["the peer's forged addresses", 'peer'],
+  ] as const)(
+    "keeps a flood on the service network from %s out of the peer's sockets and the log",
+    async (_, sources) => {
+      const session = cluster();
+      const node = 'nyx-secondary';
+      const before = (await session.status())?.lastEvent ?? 0;
+      const drops = async (isConnected: boolean) =>
+        (await udpSocketsOf(session, node))
+          .filter((each) => each.isConnected === isConnected)
+          .map((each) => each.drops);
+      const dropsBefore = await drops(false);
+      const flood = { node, network: 'service', links: [0, 1], sources, payload: Buffer.from('x') } as const;
+      // The sender has normal priority so that it does not starve other tests. On a busy machine it may need another try.
+      await waitFor('a flood that exceeds the budget', DEADLINE_MS, async () => {
+        await sendFlood(session, { ...flood, seconds: 2, rate: 60_000 });
+        return (await drops(false)).every((count, index) => count > (dropsBefore[index] ?? 0));
+      });
+      expect(await drops(true)).toEqual([0, 0]);
+      const refused = logLinesOf(session, node).flatMap((line) => / refused (192\S+)/.exec(line)?.[1] ?? []);
+      expect(refused.length).toBeLessThan(20);
+      const codes = (await session.lab.api(node).status()).warnings.map(({ code }) => code);
+      expect(codes).toContain('NYX_CLUSTER_DATAGRAMS_REJECTED');
+      expect(codes).not.toContain('NYX_CLUSTER_SETTINGS_DIFFER');
+      expect((await session.eventsAfter(before)).map(({ kind }) => kind)).not.toContain('node-lost');
+    },
+  );
 
   it('accepts a remote nyxctl only with a valid token and fingerprint', async () => {
     const session = cluster();

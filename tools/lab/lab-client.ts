@@ -16,7 +16,7 @@ import { removeControlGroup } from './control-groups.ts';
 import { waitFor } from './deadline.ts';
 import type { LabDirectory, LabRecord } from './lab-directory.ts';
 import { childrenOf, isRunning, signalProcess } from './processes.ts';
-import type { CommandResult } from './system-command.ts';
+import { type CommandResult, requireCommand } from './system-command.ts';
 
 const API_PORT = 2224;
 
@@ -63,10 +63,7 @@ export class Lab {
   async spawnIn(machine: string, command: readonly string[], options: SpawnOptions = {}): Promise<ChildProcess> {
     const { pid } = await this.machine(machine);
     if (pid === null) throw new NyxError('NYX_LAB_NODE_OFF', `${machine} is powered off`);
-    const inside = childrenOf(this.#requireRecord().keeper.pid)[0];
-    if (!inside) throw this.#notUp();
-    const specification = JSON.parse(readFileSync(this.directory.specificationFile, 'utf8')) as LabSpecification;
-    const user = specification.mode === 'user' ? ['--user', '--preserve-credentials'] : [];
+    const specification = this.#specification();
     const group = specification.cgroupDirectory === null ? [] : ['--cgroup'];
     const joinGroup = 'echo 0 >"$1/cgroup.procs"; shift; exec "$@"';
     const joined = specification.cgroupMount === null ? [] : ['sh', '-c', joinGroup, 'sh', specification.cgroupMount];
@@ -74,7 +71,7 @@ export class Lab {
     // until all its processes are reaped. nsenter is unsuitable as the parent: it stops itself when its child is
     // paused.
     const parent = ['sh', '-c', '"$@"; exit "$?"', 'sh'];
-    const toLab = ['--no-fork', '--target', String(inside.pid), ...user, '--mount', '--net', '--pid'];
+    const toLab = ['--no-fork', ...this.#switchNamespaces()];
     const toMachine = [
       '--no-fork',
       '--target',
@@ -161,6 +158,23 @@ export class Lab {
     const record = this.directory.readRecord();
     if (record) await endLab(record);
     this.directory.remove();
+  }
+
+  /** Runs a command on the lab's switch and returns its output. Rejects if it fails. */
+  execOnSwitch(command: readonly string[], input = ''): Promise<string> {
+    return requireCommand('nsenter', [...this.#switchNamespaces(), '--', ...command], input);
+  }
+
+  /** Returns the `nsenter` options for the lab's outer namespaces, which contain the switch. */
+  #switchNamespaces(): readonly string[] {
+    const inside = childrenOf(this.#requireRecord().keeper.pid)[0];
+    if (!inside) throw this.#notUp();
+    const user = this.#specification().mode === 'user' ? ['--user', '--preserve-credentials'] : [];
+    return ['--target', String(inside.pid), ...user, '--mount', '--net', '--pid'];
+  }
+
+  #specification(): LabSpecification {
+    return JSON.parse(readFileSync(this.directory.specificationFile, 'utf8')) as LabSpecification;
   }
 
   #notUp(): NyxError {
