@@ -145,7 +145,18 @@ export interface LinkView {
    * node.
    */
   readonly heardMsAgo: number;
+  /** Present only if this node is configured for multicast. `group` is the IP address of the link's group. */
+  readonly multicast?: { readonly group: string; readonly state: MulticastState };
 }
+
+/**
+ * Whether this node's multicast reaches a peer on a link. In every state but `active`, the peer gets unicast.
+ * - `active`: the peer confirms this node's multicast probes.
+ * - `unverified`: there is no result yet, or the link is down.
+ * - `failed`: unicast reaches the peer, but the probes do not.
+ * - `disabled-on-peer`: the peer is configured for unicast, or its release has no multicast.
+ */
+export type MulticastState = 'active' | 'unverified' | 'failed' | 'disabled-on-peer';
 
 /**
  * Early warning that a member missed a heartbeat on every link, long before it is suspected. Also sent, with `isSilent`

@@ -13,7 +13,7 @@ import { minimize } from './command-line/minimize.ts';
 import { runMutants, runWithMutant } from './command-line/mutants.ts';
 import { type CommandOptions, readSimulationOptions, usage } from './command-line/options.ts';
 import { addTallies, runMany, type Tally } from './command-line/run-many.ts';
-import { RINGS, type WorldKind, type WorldResult } from './command-line/worlds.ts';
+import type { WorldKind, WorldResult } from './command-line/worlds.ts';
 import { missingCoverage } from './scenario/coverage.ts';
 
 /** Runs with at least this many seeds must reach all required coverage. */
@@ -22,6 +22,8 @@ const PROGRESS_INTERVAL = 100;
 const TRACE_LINES_MAX = 400;
 /** Trace events that rarely help to explain a violation and are left out of the report. `--seed` still shows them. */
 const ROUTINE = /"type":"(messages-retransmitted|token-retransmitted|link-up|link-down|session-accepted)"/;
+
+const argumentsOf = ({ option }: WorldKind): readonly string[] => option.split(' ').filter((word) => word !== '');
 
 function summary(tally: Tally): string {
   const coverage = Object.fromEntries([...tally.coverage].sort(([left], [right]) => (left < right ? -1 : 1)));
@@ -90,7 +92,7 @@ async function runInProcesses(options: CommandOptions): Promise<Tally> {
 function runInProcess(from: number, count: number, options: CommandOptions): Promise<Tally> {
   return new Promise((resolve, reject) => {
     const scenario = options.scenario === null ? [] : ['--scenario', options.scenario];
-    const kind = options.kind.option.split(' ').filter((word) => word !== '');
+    const kind = argumentsOf(options.kind);
     const args = [...kind, '--seeds', String(count), '--from', String(from), '--json', ...scenario];
     const child = fork(fileURLToPath(import.meta.url), args, { stdio: ['ignore', 'ignore', 'inherit', 'ipc'] });
     let tally: Tally | null = null;
@@ -148,5 +150,5 @@ else if (typeof options === 'string') {
   const others = args.filter((arg, at) => !/^--mutant(=|$)/.test(arg) && args[at - 1] !== '--mutant');
   process.exitCode = runWithMutant(options.mutant, others);
 } else if (options.script !== null) process.exitCode = (await runScriptFile(options.script)) ? 0 : 1;
-else if (options.mutants) process.exitCode = await runMutants(options.mutants, options.jobs, options.kind !== RINGS);
+else if (options.mutants) process.exitCode = await runMutants(options.mutants, options.jobs, argumentsOf(options.kind));
 else process.exitCode = await run(options);

@@ -16,7 +16,16 @@ const WAIT_MS = CAP_MS + 6 * WATCHDOG_MS + 1000;
 const MEMBER = { node: nodeId(1), incarnation: incarnation(11), name: '1/11' };
 const LOST = { node: nodeId(2), incarnation: incarnation(22) };
 
-const numbers = { seq: 9, echoSeq: 8, echoHeldUs: 0, echoSession: 7, paddingBytes: 0, longestArrived: 0, asks: false };
+const numbers = {
+  seq: 9,
+  echoSeq: 8,
+  echoHeldUs: 0,
+  echoSession: 7,
+  paddingBytes: 0,
+  longestArrived: 0,
+  asks: false,
+  multicast: null,
+};
 const HEARTBEAT: LinkMessage = { type: 'heartbeat', ...numbers };
 const FRAGMENT: LinkMessage = { type: 'fragment', frameSeq: 1, index: 0, count: 1, bytes: new Uint8Array(8) };
 

@@ -53,4 +53,9 @@ export type LinkEvent = PeerFrame | PeerSuspected | PeerReachable;
 export interface FrameToSend {
   readonly to: NodeId | 'all';
   readonly frame: Uint8Array;
+  /**
+   * Set on the first transmission of an ordered message, which may go to the multicast group and then reach other nodes
+   * too. Tokens, retransmissions and membership frames are always unicast, so no multicast failure can stop the ring.
+   */
+  readonly mayMulticast?: true;
 }

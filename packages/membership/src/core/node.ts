@@ -51,7 +51,13 @@ export type NodeDelivery = RingDelivery | SilenceDelivery;
 export type NodeEvent =
   /** Must be the first input, and is sent exactly once. */
   | { readonly type: 'start' }
-  | { readonly type: 'datagram'; readonly link: number; readonly sourceAddress: string; readonly bytes: Uint8Array }
+  | {
+      readonly type: 'datagram';
+      readonly link: number;
+      readonly sourceAddress: string;
+      readonly bytes: Uint8Array;
+      readonly isMulticast?: boolean;
+    }
   | { readonly type: 'timer'; readonly timer: NodeTimer }
   | { readonly type: 'local-address'; readonly link: number; readonly problem: string | null }
   | { readonly type: 'flooded'; readonly link: number; readonly peerAddress: string }

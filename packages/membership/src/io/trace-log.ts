@@ -7,6 +7,8 @@ import type { RingTrace } from '../core/ring/effects.ts';
 const SENTENCES: Readonly<Partial<Record<(LinksTrace | RingTrace)['type'], readonly [LogLevel, string]>>> = {
   'link-up': ['info', 'link is up'],
   'link-down': ['warn', 'link is down'],
+  'multicast-active': ['info', 'multicast reaches the peer'],
+  'multicast-failed': ['warn', 'multicast does not reach the peer, so this node sends it unicast'],
   'session-accepted': ['info', 'authenticated a new peer session'],
   stalled: ['warn', 'the ring process stalled'],
   installed: ['info', 'a new ring has formed'],

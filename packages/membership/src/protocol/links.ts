@@ -21,6 +21,10 @@ const Hello = message({
   timing: [8, Timing],
 });
 
+const MulticastProbe = message({ round: [1, uint64], padding: [2, bytes] });
+
+const MulticastReport = message({ round: [1, uint64], longestArrived: [2, uint32] });
+
 const Heartbeat = message({
   seq: [1, uint64],
   echoSeq: [2, uint64],
@@ -29,6 +33,7 @@ const Heartbeat = message({
   longestArrived: [5, uint32],
   echoSession: [6, fixed32],
   asks: [7, bool],
+  multicast: [8, MulticastReport],
   flooded: [9, bool],
 });
 
@@ -47,6 +52,11 @@ const SettingsReport = message({
 });
 
 export const LinkMessage = message({
-  body: oneOf({ hello: [1, Hello], heartbeat: [2, Heartbeat], 'settings-report': [4, SettingsReport] }),
+  body: oneOf({
+    hello: [1, Hello],
+    heartbeat: [2, Heartbeat],
+    'settings-report': [4, SettingsReport],
+    'multicast-probe': [5, MulticastProbe],
+  }),
   fragments: [3, list(Fragment)],
 });

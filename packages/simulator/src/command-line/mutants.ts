@@ -72,14 +72,22 @@ export async function runMutant({ name, caughtBy }: Mutant): Promise<MutantOutco
 const needsCluster = ({ caughtBy }: Mutant): boolean =>
   ['--cluster', '--systematic', '--script'].some((option) => caughtBy.includes(option));
 
+/** Returns the mutants for the simulation that the arguments `kind` select. Ring mutants run over its transport. */
+function selectMutants(mutants: readonly Mutant[], kind: readonly string[], areNamed: boolean): readonly Mutant[] {
+  if (!kind.includes('--transport')) return kind.length === 0 || areNamed ? mutants : mutants.filter(needsCluster);
+  return mutants
+    .filter((mutant) => areNamed || !needsCluster(mutant))
+    .map((mutant) => ({ ...mutant, caughtBy: [...kind, ...mutant.caughtBy] }));
+}
+
 /**
  * Runs the named mutants, or all if `names` is empty, `jobs` at a time, and prints each outcome.
  * Returns the exit status: 0 if all were caught, 1 if any survived, 2 if any does not apply.
  */
-export async function runMutants(names: readonly string[], jobs: number, clustersOnly: boolean): Promise<number> {
+export async function runMutants(names: readonly string[], jobs: number, kind: readonly string[]): Promise<number> {
   const applicable = readApplicable(names.length > 0 ? names : mutantNames());
   if (applicable === null) return 2;
-  const mutants = clustersOnly && names.length === 0 ? applicable.filter(needsCluster) : applicable;
+  const mutants = selectMutants(applicable, kind, names.length > 0);
   const waiting = [...mutants];
   const survivors: string[] = [];
   const work = async (): Promise<void> => {

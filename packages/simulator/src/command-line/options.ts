@@ -1,6 +1,6 @@
 /** The command-line options of `pnpm sim`. */
 import { parseArgs } from 'node:util';
-import { RINGS, type WorldKind } from './worlds.ts';
+import { RINGS, RINGS_BY_TRANSPORT, type WorldKind } from './worlds.ts';
 
 export interface CommandOptions {
   readonly kind: WorldKind;
@@ -27,11 +27,11 @@ const loadClusterWorlds = () => import('./cluster-worlds.ts');
 export async function usage(): Promise<string> {
   const { CLUSTERS, SYSTEMATIC } = await loadClusterWorlds();
   return `Usage: pnpm sim [--cluster] [--seeds N] [--from S] [--scenario NAME] [--json] [--jobs N] [--mutant NAME]
-                [--until-violation]
+                [--until-violation] [--transport NAME]
        pnpm sim [--cluster] --seed S [--scenario NAME]
        pnpm sim --systematic [--scenario NAME] [--seeds N] [--from S] [--seed S] [--jobs N]
        pnpm sim --script FILE
-       pnpm sim [--cluster] --mutants [NAME...] [--jobs N]
+       pnpm sim [--cluster | --transport NAME] --mutants [NAME...] [--jobs N]
 
   --cluster        Simulate whole clusters: managers, agents, fence devices and operators (default: rings only)
   --systematic     Interrupt transitions of whole clusters with every fault at every message boundary
@@ -41,6 +41,7 @@ export async function usage(): Promise<string> {
   --scenario NAME  ${RINGS.scenarioNames.join(', ')};
                    with --cluster: ${CLUSTERS.scenarioNames.join(', ')};
                    with --systematic: ${SYSTEMATIC.scenarioNames.join(', ')}
+  --transport NAME unicast (default), multicast, or both (multicast for even seeds); rings only
   --help           Print this text
   --json           Print only the JSON summary
   --jobs N         Use N processes (default: 1)
@@ -50,7 +51,17 @@ export async function usage(): Promise<string> {
   --mutants        Check that the named mutants (default: all) are caught; with --cluster: all that need a cluster`;
 }
 
-async function kindOf(flags: { readonly cluster?: boolean; readonly systematic?: boolean }): Promise<WorldKind> {
+/** Returns the selected simulation, or an error message. */
+async function kindOf(flags: {
+  readonly cluster?: boolean;
+  readonly systematic?: boolean;
+  readonly transport?: string;
+}): Promise<WorldKind | string> {
+  if (flags.transport !== undefined) {
+    if (flags.cluster || flags.systematic) return '--transport applies only to rings; omit --cluster and --systematic';
+    const names = [...RINGS_BY_TRANSPORT.keys()].join(', ');
+    return RINGS_BY_TRANSPORT.get(flags.transport) ?? `unknown transport ${flags.transport}; choose one of ${names}`;
+  }
   if (flags.systematic === true) return (await loadClusterWorlds()).SYSTEMATIC;
   return flags.cluster === true ? (await loadClusterWorlds()).CLUSTERS : RINGS;
 }
@@ -64,6 +75,7 @@ export async function readSimulationOptions(args: readonly string[]): Promise<Co
     from: { type: 'string' },
     seed: { type: 'string' },
     scenario: { type: 'string' },
+    transport: { type: 'string' },
     jobs: { type: 'string' },
     mutant: { type: 'string' },
     script: { type: 'string' },
@@ -93,6 +105,7 @@ export async function readSimulationOptions(args: readonly string[]): Promise<Co
   }
   const scenario = values.scenario ?? null;
   const kind = await kindOf(values);
+  if (typeof kind === 'string') return kind;
   if (scenario !== null && !kind.scenarioNames.includes(scenario)) {
     return `unknown scenario ${scenario}; choose one of ${kind.scenarioNames.join(', ')}`;
   }

@@ -1,5 +1,5 @@
 /** What a kind of simulation provides to the command line, and the simulation of the ring protocol alone. */
-import { REQUIRED_COVERAGE } from '../scenario/coverage.ts';
+import { MULTICAST_COVERAGE, REQUIRED_COVERAGE } from '../scenario/coverage.ts';
 import { runSeed } from '../scenario/run-seed.ts';
 import { SCENARIO_NAMES } from '../scenario/scenario.ts';
 
@@ -42,3 +42,17 @@ export const RINGS: WorldKind = {
   requiredCoverage: REQUIRED_COVERAGE,
   run: runSeed,
 };
+
+const ringsOver = (transport: string, isMulticast: (seed: number) => boolean): WorldKind => ({
+  option: ` --transport ${transport}`,
+  scenarioNames: SCENARIO_NAMES,
+  requiredCoverage: [...REQUIRED_COVERAGE, ...MULTICAST_COVERAGE],
+  run: (options) => runSeed({ ...options, isMulticast: isMulticast(options.seed) }),
+});
+
+/** The ring simulations, by the value of `--transport`. */
+export const RINGS_BY_TRANSPORT: ReadonlyMap<string, WorldKind> = new Map([
+  ['unicast', RINGS],
+  ['multicast', ringsOver('multicast', () => true)],
+  ['both', ringsOver('both', (seed) => seed % 2 === 0)],
+]);

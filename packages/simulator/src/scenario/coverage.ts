@@ -2,6 +2,7 @@
  * The coverage that a large run of ring simulations must reach: every state transition, every kind of fault, and a real
  * evaluation of every property.
  */
+import { MULTICAST_TRIALS } from './multicast-trials.ts';
 import { TRIAL_NAMES } from './trials.ts';
 
 /** Event counts by name. */
@@ -69,6 +70,12 @@ export const REQUIRED_COVERAGE: readonly string[] = [
   'fault: clockStep',
   'fault: endWaitForAll',
   ...TRIAL_NAMES.map((name) => `trial: ${name}`),
+];
+
+/** Further counters that must be nonzero if seeds use multicast. */
+export const MULTICAST_COVERAGE: readonly string[] = [
+  'fault: multicast',
+  ...MULTICAST_TRIALS.map(({ name }) => `trial: ${name}`),
 ];
 
 /** Returns the required counters that are zero, and the properties that were never evaluated. */

@@ -9,6 +9,7 @@ import { ClusterWorld } from '../world/cluster-world.ts';
 import { SeededRandom } from '../world/seeded-random.ts';
 import { describeRings, hasConverged, ringsOf, runFor } from './convergence.ts';
 import { CoverageRecorder } from './coverage-recorder.ts';
+import { useMulticast } from './multicast-faults.ts';
 import { type Fault, Nemesis } from './nemesis.ts';
 import { makeScenario, type Scenario } from './scenario.ts';
 import { runSupervision } from './supervision.ts';
@@ -50,6 +51,8 @@ export interface RunOptions {
   readonly seed: number;
   /** The name of a predefined scenario, or `null` for a fully random one. */
   readonly scenario?: string | null;
+  /** Use the multicast transport. It has no effect on a seed with modeled links. */
+  readonly isMulticast?: boolean;
   /** The indexes of faults to skip in this run. Used to minimize the fault list of a failing seed. */
   readonly skippedFaults?: ReadonlySet<number>;
   /** Called with each line of the trace. */
@@ -84,6 +87,12 @@ export function runSeed(options: RunOptions): RunResult {
     coverage.count(`fault: ${fault.name}`);
     line(`fault ${fault.index}: ${fault.words}`);
   });
+  if (options.isMulticast && scenario.linkCount > 0) {
+    useMulticast(world, random.stream('multicast'), (words) => {
+      coverage.count('fault: multicast');
+      line(`multicast fault: ${words}`);
+    });
+  }
   const { onReset } = world;
   world.onReset = (node) => {
     coverage.count('hosts reset by a watchdog');

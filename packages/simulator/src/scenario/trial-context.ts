@@ -47,6 +47,7 @@ export class TrialContext implements Checker {
   readonly world: ClusterWorld;
   readonly random: SeededRandom;
   tokens = 0;
+  retransmissions = 0;
   /**
    * The reasons why members started to form a new ring (entered the gather state), each prefixed with the previous
    * state, such as `operational: token-lost`.
@@ -83,6 +84,7 @@ export class TrialContext implements Checker {
 
   onTrace(_process: SimulatedProcess, trace: Trace): void {
     if (trace.type === 'gather') this.gathers.add(`${trace.from}: ${trace.reason}`);
+    if (trace.type === 'messages-retransmitted') this.retransmissions++;
     this.#hears(trace);
   }
 

@@ -55,6 +55,8 @@ export interface OutgoingPacket {
   /** The source address. */
   readonly sourceAddress: string;
   readonly bytes: Uint8Array;
+  /** True for one recipient's copy of a multicast datagram. Each copy is delayed or lost independently. */
+  readonly isMulticast?: boolean;
 }
 
 /** A packet in flight. */

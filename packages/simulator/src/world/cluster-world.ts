@@ -4,7 +4,7 @@
  */
 
 import { type Incarnation, type NodeId, nodeId, nodeName } from '@nyx/foundation';
-import type { RingId } from '@nyx/membership';
+import type { LinkView, RingId } from '@nyx/membership';
 import type { LinkedNode } from '@nyx/membership/core/links/links-io';
 import type { NodeDelivery } from '@nyx/membership/core/node';
 import type { SetVotes } from '@nyx/membership/core/quorum/expected-votes';
@@ -234,6 +234,18 @@ export class ClusterWorld implements WorldTruth {
     node.act((body, nowMs) => (body instanceof NodeBody ? body.relink(this.#linkedNodes(node.id), nowMs) : NO_EFFECTS));
   }
 
+  /** Switches a node's transport. The setting persists across restarts. */
+  setMulticast({ id, body }: SimulatedNode, isMulticast: boolean): void {
+    if (isMulticast) this.settings.multicasting.add(id);
+    else this.settings.multicasting.delete(id);
+    if (body instanceof NodeBody) body.setMulticast(isMulticast);
+  }
+
+  /** Returns the status of the node's links. Empty if the node is down or its links are modeled. */
+  linksOf({ body, clockMs }: SimulatedNode): readonly LinkView[] {
+    return body instanceof NodeBody ? body.links(clockMs) : [];
+  }
+
   votesHeld(node: NodeId): ReadonlySet<number> {
     return this.node(node).disk.votesHeld;
   }
@@ -326,6 +338,7 @@ export class ClusterWorld implements WorldTruth {
         nodes: this.#linkedNodes(self),
         selfFencing: scenario.watchdogTimeoutMs !== null,
         policy: scenario.policy,
+        isMulticast: this.settings.multicasting.has(self),
         openBytesMax: scenario.openBytesMax,
         heartbeatIntervalMs: scenario.heartbeatIntervalMs,
         suspicionTimeoutMs: scenario.suspicionTimeoutMs,

@@ -60,6 +60,8 @@ export class Network {
   character: NetworkCharacter = PERFECT_NETWORK;
   /** Packets for which this returns true are always dropped. */
   loses: (packet: Packet) => boolean = () => false;
+  /** A copy of a multicast datagram is dropped if any of these returns true for it. */
+  readonly multicastLosses = new Set<(packet: Packet) => boolean>();
 
   constructor(queue: EventQueue, random: SeededRandom, linkCount: number, arrive: (packet: Packet) => void) {
     this.#queue = queue;
@@ -129,7 +131,17 @@ export class Network {
     const link = random.chance(0.4) ? random.below(this.#linkCount) : packet.link;
     if (from === to || (from === packet.from && to === packet.to && link === packet.link)) return packet;
     const address = addressOf(to, link);
-    return { ...packet, from, to, link, address, sourceAddress: addressOf(from, link), isMisdirected: true };
+    const misdirected = {
+      ...packet,
+      from,
+      to,
+      link,
+      address,
+      sourceAddress: addressOf(from, link),
+      isMisdirected: true,
+    };
+    // Every member of a group is a valid recipient, so the attacker tries the node's unicast socket instead.
+    return from === packet.from && link === packet.link ? { ...misdirected, isMulticast: false } : misdirected;
   }
 
   healAll(): void {
@@ -154,6 +166,7 @@ export class Network {
     if (this.#cuts.size > 0 && this.#cuts.has(linkKey(from, to, link))) return;
     if (this.#severed.size > 0 && this.#severed.has(wayKey(from, to))) return;
     if (this.loses(packet)) return;
+    if (packet.isMulticast) for (const loses of this.multicastLosses) if (loses(packet)) return;
     if (bytes.length > (this.#bytesMax.get(to) ?? Number.POSITIVE_INFINITY)) return;
     if (this.#random.chance(dropProbability)) return;
     this.#deliverLater(packet);

@@ -3,6 +3,7 @@
  * top.
  */
 import { assert, type Incarnation, type NodeId, type Random } from '@nyx/foundation';
+import type { LinkView } from '@nyx/membership';
 import { LinksCore } from '@nyx/membership/core/links/links-core';
 import type { LinkedNode, LinkPolicy, OutgoingDatagram } from '@nyx/membership/core/links/links-io';
 import { NodeCore, type NodeEffects, type NodeEvent, type NodeTimer } from '@nyx/membership/core/node';
@@ -15,6 +16,7 @@ export interface NodeBodyOptions {
   readonly incarnation: Incarnation;
   readonly nodes: readonly LinkedNode[];
   readonly policy: LinkPolicy;
+  readonly isMulticast: boolean;
   readonly openBytesMax: number;
   readonly heartbeatIntervalMs: number;
   readonly suspicionTimeoutMs: number;
@@ -26,6 +28,7 @@ export interface NodeBodyOptions {
   readonly selfFencing: boolean;
 }
 
+const GROUP = '239.192.0.1';
 const NOTHING: BodyEffects = { persist: [], send: [], timers: [], deliver: [], trace: [] };
 
 export class NodeBody implements Body {
@@ -36,6 +39,7 @@ export class NodeBody implements Body {
   #ownAddresses: readonly string[] = [];
   /** For each link, a map from IP address to the node that has that address. */
   #byAddress: readonly ReadonlyMap<string, NodeId>[] = [];
+  #isMulticast = false;
 
   constructor(options: NodeBodyOptions, membership: MembershipStepper, nowMs: number) {
     this.membership = membership;
@@ -52,19 +56,21 @@ export class NodeBody implements Body {
     );
     this.#core = new NodeCore(links, membership, heartbeatIntervalMs, options.selfFencing);
     this.#listAddresses(nodes);
+    this.setMulticast(options.isMulticast);
   }
 
   start(nowMs: number): BodyEffects {
     return this.#step({ type: 'start' }, nowMs);
   }
 
-  listensFor({ link, address }: Packet): boolean {
+  listensFor({ link, address, isMulticast }: Packet): boolean {
+    if (isMulticast && !this.#isMulticast) return false;
     return this.#ownAddresses[link] === address;
   }
 
   receive(packet: Packet, nowMs: number): BodyEffects {
-    const { link, bytes, sourceAddress } = packet;
-    return this.#step({ type: 'datagram', link, sourceAddress, bytes }, nowMs);
+    const { link, bytes, sourceAddress, isMulticast = false } = packet;
+    return this.#step({ type: 'datagram', link, sourceAddress, bytes, isMulticast }, nowMs);
   }
 
   fire(timer: string, nowMs: number): BodyEffects {
@@ -94,7 +100,17 @@ export class NodeBody implements Body {
 
   /** True if every link to every peer is up. */
   areLinksUp(nowMs: number): boolean {
-    return this.#core.links.view(nowMs).links.every(({ state }) => state === 'up');
+    return this.links(nowMs).every(({ state }) => state === 'up');
+  }
+
+  links(nowMs: number): readonly LinkView[] {
+    return this.#core.links.view(nowMs).links;
+  }
+
+  /** Switches between the multicast and the unicast transport. */
+  setMulticast(isMulticast: boolean): void {
+    this.#isMulticast = isMulticast;
+    this.#core.links.setMulticastGroups(isMulticast ? this.#ownAddresses.map(() => GROUP) : []);
   }
 
   rekey(keys: readonly string[], nowMs: number): BodyEffects {
@@ -106,6 +122,7 @@ export class NodeBody implements Body {
   relink(nodes: readonly LinkedNode[], nowMs: number): BodyEffects {
     const effects = this.#core.links.reconfigure(nodes, this.#options.settings, nowMs);
     this.#listAddresses(nodes);
+    this.setMulticast(this.#isMulticast);
     return this.#translate(this.#core.adopt(effects, nowMs));
   }
 
@@ -127,8 +144,19 @@ export class NodeBody implements Body {
 
   #translate(effects: NodeEffects): BodyEffects {
     const { persist, timers, deliver, trace } = effects;
-    const send = effects.send.length === 0 ? NOTHING.send : effects.send.map((datagram) => this.#packet(datagram));
+    const send: OutgoingPacket[] = [];
+    for (const datagram of effects.send) {
+      if (datagram.address === GROUP) send.push(...this.#copies(datagram));
+      else send.push(this.#packet(datagram));
+    }
     return { persist, timers, deliver, trace, send };
+  }
+
+  /** Returns a copy of a multicast datagram for every other node in the link's subnet. */
+  #copies({ link, bytes }: OutgoingDatagram): readonly OutgoingPacket[] {
+    return [...(this.#byAddress[link]?.keys() ?? [])]
+      .filter((address) => address !== this.#ownAddresses[link])
+      .map((address) => ({ ...this.#packet({ link, address, bytes }), isMulticast: true }));
   }
 
   #packet({ link, address, bytes }: OutgoingDatagram): OutgoingPacket {

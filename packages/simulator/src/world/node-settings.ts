@@ -22,6 +22,8 @@ export class NodeSettings {
   readonly startedTimings = new Map<NodeId, NodeTiming>();
   /** The votes of all nodes as each node reads them at its next start, where they differ from the scenario's. */
   readonly nextVotes = new Map<NodeId, readonly number[]>();
+  /** The nodes that are configured for multicast. */
+  readonly multicasting = new Set<NodeId>();
   readonly #keys = new Map<NodeId, readonly string[]>();
   readonly #subnets = new Map<NodeId, readonly number[]>();
   readonly #staleStarts = new Set<NodeId>();

@@ -24,6 +24,7 @@ export type DropReason =
   | 'settings-differ'
   | 'format-refused'
   | 'peer-not-reachable'
+  | 'foreign-multicast'
   | 'frame-repeated'
   | 'frame-too-long';
 

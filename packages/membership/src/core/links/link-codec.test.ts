@@ -32,6 +32,7 @@ const messages: fc.Arbitrary<LinkMessage> = fc.oneof(
     longestArrived: word,
     flooded: fc.boolean(),
     asks: fc.boolean(),
+    multicast: fc.option(fc.record({ round: fc.nat(), longestArrived: fc.nat() })),
   }),
   fc.record({
     type: fc.constant('hello' as const),

@@ -56,6 +56,20 @@ export interface Heartbeat {
   readonly flooded: boolean;
   /** True if the sender has missed heartbeat replies and requests an immediate one. */
   readonly asks: boolean;
+  /** `null` unless the sender is configured for multicast. */
+  readonly multicast: MulticastReport | null;
+}
+
+/** The highest round and the largest recent datagram size of the probes that arrived from the report's recipient. */
+export interface MulticastReport {
+  readonly round: number;
+  readonly longestArrived: number;
+}
+
+interface MulticastProbe {
+  readonly type: 'multicast-probe';
+  readonly round: number;
+  readonly padding: Uint8Array;
 }
 
 export interface Fragment {
@@ -81,7 +95,7 @@ export interface Fragments {
   readonly fragments: readonly Fragment[];
 }
 
-export type LinkMessage = Hello | Heartbeat | Fragment | Fragments | SettingsReport;
+export type LinkMessage = Hello | Heartbeat | Fragment | Fragments | SettingsReport | MulticastProbe;
 
 type Wire = ValueOf<typeof protocol.LinkMessage>;
 type BodyOf<Type extends string> = Extract<Wire['body'], { readonly type: Type }>;
@@ -101,6 +115,9 @@ export function encodeLinkMessage(message: LinkMessage): readonly Uint8Array[] {
   return [new PayloadEncoding(empty).head(bytes.length), bytes];
 }
 
+/** Returns the size in bytes of an encoded message. */
+export const lengthOf = (parts: readonly Uint8Array[]): number => parts.reduce((sum, part) => sum + part.length, 0);
+
 const NO_BYTES = new Uint8Array(0);
 
 function wireMessage(message: LinkMessage): Wire {
@@ -111,6 +128,8 @@ function wireMessage(message: LinkMessage): Wire {
       return { body: null, fragments: message.fragments };
     case 'heartbeat':
       return { body: { ...message, padding: new Uint8Array(message.paddingBytes) }, fragments: [] };
+    case 'multicast-probe':
+      return { body: message, fragments: [] };
     case 'hello':
       return { body: { ...message, keyIds: message.keyIds.map(bytesOfHexadecimal) }, fragments: [] };
     case 'settings-report': {
@@ -137,6 +156,8 @@ export function decodeLinkMessage(bytes: Uint8Array): LinkMessage | null {
       return checkedHello(body);
     case 'settings-report':
       return checkedSettings(body);
+    case 'multicast-probe':
+      return body;
     default:
       return null;
   }

@@ -14,6 +14,7 @@ const answer = (seq: number, echoSeq: number): Heartbeat => ({
   paddingBytes: 0,
   longestArrived: 0,
   asks: false,
+  multicast: null,
 });
 
 test('ignores a reply to a heartbeat that is older than the suspicion timeout', () => {

@@ -5,11 +5,13 @@
  */
 import { assert, type NodeId, type Random } from '@nyx/foundation';
 import type { FrameToSend } from '../boundary.ts';
+import { GROUP_RECIPIENT } from '../protection/datagram-header.ts';
 import type { Keyring } from '../protection/keyring.ts';
 import { Sealer } from '../protection/sealer.ts';
 import type { DropLedger } from './drop-ledger.ts';
-import { encodeLinkMessage, type Hello, type LinkMessage, sessionMark } from './link-codec.ts';
+import { encodeLinkMessage, type Hello, type LinkMessage, lengthOf, sessionMark } from './link-codec.ts';
 import type { LinksConfiguration, OutgoingDatagram } from './links-io.ts';
+import { MulticastSender } from './multicast-sender.ts';
 import type { PeerLinks } from './peer-links.ts';
 import { fragmentsOf } from './reassembler.ts';
 
@@ -35,8 +37,6 @@ interface OpenDatagram {
   room: number;
 }
 
-const lengthOf = (parts: readonly Uint8Array[]): number => parts.reduce((sum, part) => sum + part.length, 0);
-
 function add(open: OpenDatagram, fragment: readonly Uint8Array[]): void {
   open.text.push(...fragment);
   open.room -= lengthOf(fragment);
@@ -56,6 +56,7 @@ export class LinkSender {
    * rejects.
    */
   quorate = false;
+  readonly multicast: MulticastSender = new MulticastSender(this);
   readonly #ledger: DropLedger;
   readonly #sealer: Sealer;
   readonly #allowances = new Map<NodeId, HelloAllowance>();
@@ -101,6 +102,20 @@ export class LinkSender {
   noteLocalAddress(link: number, problem: string | null): void {
     if (problem === null) this.#localProblems.delete(link);
     else this.#localProblems.set(link, problem);
+  }
+
+  canSendOn(link: number): boolean {
+    return !this.#localProblems.has(link);
+  }
+
+  /** Sends one datagram to the group of `link`, encrypted with the first of this node's keys that all `peers` have. */
+  sendToGroup(link: number, peers: readonly PeerLinks[], text: readonly Uint8Array[]): void {
+    const address = this.#configuration.multicastGroups?.[link];
+    const { keyIds } = this.#keyring;
+    const keyId = keyIds.find((id) => peers.every(({ handshake }) => handshake.peerKeyIds.includes(id))) ?? keyIds[0];
+    if (address === undefined || keyId === undefined || !this.canSendOn(link)) return;
+    const bytes = this.#sealer.seal({ recipient: GROUP_RECIPIENT, link, keyId, text });
+    this.#datagrams.push({ link, address, bytes });
   }
 
   /** Returns the datagrams queued since the last call, in order. */
@@ -183,15 +198,19 @@ export class LinkSender {
       longestArrived: probe.longestArrived(nowMs),
       flooded: peer.floods.isLocal(link, nowMs),
       asks: peer.isInDoubt(link, nowMs),
+      multicast: this.multicast.isEnabled ? peer.multicastOn(link).report(nowMs) : null,
     });
   }
 
   /**
-   * Sends a frame to the reachable `peers` according to the link policy. Small frames are batched into one datagram, so
-   * the caller must call {@link flush} afterwards.
+   * Sends a frame to the reachable `recipients` according to the link policy. Small frames are batched into one
+   * datagram, so the caller must call {@link flush} afterwards.
    */
-  sendFrame({ frame }: FrameToSend, peers: readonly PeerLinks[], nowMs: number): void {
+  sendFrame({ frame, mayMulticast }: FrameToSend, recipients: readonly PeerLinks[], nowMs: number): void {
     this.#frameSeq += 1;
+    const isMulticast = mayMulticast && this.multicast.isEnabled;
+    const peers = isMulticast ? this.multicast.send(frame, this.#frameSeq, recipients, nowMs) : recipients;
+    if (peers.length === 0) return;
     const whole = encodeLinkMessage({ type: 'fragment', frameSeq: this.#frameSeq, index: 0, count: 1, bytes: frame });
     for (const peer of peers) {
       if (!peer.isReachable) continue;
@@ -209,14 +228,15 @@ export class LinkSender {
     if (only && last && this.#open.delete(only)) this.#open.set(only, last);
   }
 
-  /** Sends all batched frames. */
+  /** Sends all batched frames. Multicast goes first, so that the token follows the messages. */
   flush(): void {
+    this.multicast.flush();
     for (const [peer, open] of this.#open) this.#close(peer, open);
   }
 
   /** Starts a new datagram with `frame`, or sends the frame in fragments if it is too large for one. */
   #begin(peer: PeerLinks, frame: Uint8Array, whole: readonly Uint8Array[], nowMs: number): void {
-    const links = peer.chooseLinks(this.#configuration.policy, (link) => !this.#localProblems.has(link), nowMs);
+    const links = peer.chooseLinks(this.#configuration.policy, (link) => this.canSendOn(link), nowMs);
     let textBytesMax = Number.POSITIVE_INFINITY;
     for (const link of links) {
       textBytesMax = Math.min(textBytesMax, peer.probes[link]?.textBytes(frame.length, nowMs) ?? 0);

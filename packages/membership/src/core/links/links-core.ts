@@ -12,7 +12,8 @@ import { type ArrivedDatagram, DatagramAdmission } from './admission.ts';
 import { ConflictingPeers } from './conflicting-peers.ts';
 import { DropLedger } from './drop-ledger.ts';
 import { DuplicateNodes } from './duplicate-nodes.ts';
-import { type Fragment, type Heartbeat, type Hello, type SettingsReport, sessionMark } from './link-codec.ts';
+import { FrameReceiver } from './frame-receiver.ts';
+import { type Heartbeat, type Hello, type SettingsReport, sessionMark } from './link-codec.ts';
 import { LinkSender } from './link-sender.ts';
 import {
   type LinkedNode,
@@ -45,6 +46,7 @@ export class LinksCore {
   readonly #digest: (settings: LinksConfiguration['settings']) => Uint8Array;
   readonly #sender: LinkSender;
   readonly #ledger = new DropLedger();
+  readonly #receiver = new FrameReceiver(this.#ledger, (frame) => this.#effects.events.push(frame));
   readonly #stallMeter: StallMeter;
   readonly #admission: DatagramAdmission;
   readonly #conflictingPeers: ConflictingPeers;
@@ -88,7 +90,8 @@ export class LinksCore {
   step(input: LinksInput): LinksEffects {
     switch (input.type) {
       case 'datagram':
-        this.#onDatagram(input);
+        if (!input.isMulticast) this.#onDatagram(input);
+        else this.#receiver.onMulticast(input, this.#table.at(input.link, input.sourceAddress), this.#sender.keyring);
         break;
       case 'timer':
         this.#onTimer(input.nowMs);
@@ -143,6 +146,15 @@ export class LinksCore {
     return this.#takeEffects();
   }
 
+  /** Sets each link's multicast group, or none for unicast. A new group is verified before it carries messages. */
+  setMulticastGroups(multicastGroups: readonly string[]): void {
+    this.#configuration.multicastGroups?.forEach((former, link) => {
+      if (former !== multicastGroups[link]) for (const peer of this.#peers) peer.resetMulticast(link);
+    });
+    this.#configuration = { ...this.#configuration, multicastGroups };
+    this.#sender.reconfigure(this.#configuration);
+  }
+
   /** Suspects this incarnation now, because a client knows it is dead. If the node responds, its links come up again. */
   giveUp(node: NodeId, incarnation: Incarnation, nowMs: number): LinksEffects {
     const peer = this.#peers.find(({ id }) => id === node);
@@ -166,7 +178,7 @@ export class LinksCore {
   view(nowMs: number): LinksView {
     const self = selfAmong(this.#configuration);
     return {
-      links: this.#peers.flatMap((peer) => peer.view(self.addresses, nowMs)),
+      links: this.#peers.flatMap((peer) => peer.view(self.addresses, this.#configuration.multicastGroups ?? [], nowMs)),
       drops: this.drops(),
       refusedPeers: [...this.#duplicates.view(nowMs), ...this.#ledger.refusedPeers(nowMs)],
       differingTimings: this.#table.differingTimings(this.#configuration.timing),
@@ -226,10 +238,11 @@ export class LinksCore {
         this.#onHeartbeat(peer, message, link, nowMs);
         break;
       case 'fragment':
-        this.#onFragment(peer, message, link);
-        break;
       case 'fragments':
-        for (const fragment of message.fragments) this.#onFragment(peer, fragment, link);
+        this.#receiver.onFragments(peer, message, link);
+        break;
+      case 'multicast-probe':
+        this.#ledger.count('malformed-message');
         break;
       case 'settings-report':
         this.#onSettingsReport(peer, message, link, nowMs);
@@ -298,6 +311,7 @@ export class LinksCore {
     if (finding === 'proof' && gapMs !== null) this.#stallMeter.widen(gapMs, nowMs);
     if (finding !== 'nothing' && peer.isReportedSilent) this.#reportSilence(peer, false);
     if (finding === 'rise') this.#onLinkUp(peer, link);
+    if (finding !== 'nothing') this.#traceIfAny(this.#sender.multicast.onReport(peer, link, heartbeat.multicast));
     // While a link is down, reply to heartbeats immediately, so that it comes up within a few round trips. Always reply
     // to a peer with a shorter heartbeat interval: this node's own heartbeats are too rare for that peer's timeouts.
     const wantsAnswer =
@@ -328,6 +342,7 @@ export class LinksCore {
   }
 
   #beat(nowMs: number): void {
+    this.#sender.multicast.probe(this.#peers, nowMs);
     for (const peer of this.#peers) this.#sender.greetOrBeat(peer, nowMs);
     this.#putOffAsking(nowMs);
     this.#effects.hasBeaten = true;
@@ -346,22 +361,6 @@ export class LinksCore {
     this.#ledger.clearRejections(peer.node.name);
     const { incarnation, timing: intervals } = session;
     this.#effects.events.push({ type: 'peer-reachable', node: peer.id, incarnation, ...(intervals && { intervals }) });
-  }
-
-  #onFragment(peer: PeerLinks, fragment: Fragment, link: number): void {
-    const session = peer.handshake.accepted;
-    if (!peer.isReachable || !session) {
-      this.#ledger.count('peer-not-reachable');
-      return;
-    }
-    if (!session.frames.isFresh(fragment.frameSeq)) {
-      this.#ledger.count('frame-repeated');
-      return;
-    }
-    const frame = peer.reassembler.add(fragment, link);
-    if (!frame) return;
-    session.frames.mark(fragment.frameSeq);
-    this.#effects.events.push({ type: 'peer-frame', from: peer.id, incarnation: session.incarnation, frame });
   }
 
   #onSettingsReport(peer: PeerLinks, report: SettingsReport, link: number, nowMs: number): void {
@@ -433,6 +432,7 @@ export class LinksCore {
     const silentMs = Math.round(detector.unprovenMs(nowMs));
     detector.fail(nowMs);
     peer.probes[link]?.restart();
+    peer.resetMulticast(link);
     this.#trace({ type: 'link-down', peer: peer.node.name, link, silentMs });
   }
 
@@ -447,19 +447,6 @@ export class LinksCore {
     this.#effects.events.push({ type: 'peer-suspected', node: peer.id });
   }
 
-  /** Returns the earliest time at which a link could time out or a peer could be reported as silent. */
-  #nextSuspicionMs(nowMs: number): number {
-    const timeoutMs = this.#stallMeter.timeoutMs(nowMs);
-    let earliestMs = Number.POSITIVE_INFINITY;
-    for (const peer of this.#peers) {
-      for (const detector of peer.detectors) {
-        if (detector.state === 'up') earliestMs = Math.min(earliestMs, detector.silentAtMs(timeoutMs));
-      }
-      if (peer.isReachable && !peer.isReportedSilent) earliestMs = Math.min(earliestMs, peer.silentAtMs);
-    }
-    return Math.max(nowMs + 1, earliestMs);
-  }
-
   /** Returns when to send extra heartbeats on links that have missed a reply, or infinity if there are none. */
   #nextAskMs(nowMs: number): number {
     const hasDoubt = this.#peers.some((peer) => peer.hasDoubt(nowMs));
@@ -467,7 +454,8 @@ export class LinksCore {
   }
 
   #armNext(nowMs: number): void {
-    this.#arm(Math.min(this.#heartbeatDueMs, this.#nextSuspicionMs(nowMs), this.#nextAskMs(nowMs)));
+    const suspicionMs = this.#table.nextSuspicionMs(this.#stallMeter.timeoutMs(nowMs), nowMs);
+    this.#arm(Math.min(this.#heartbeatDueMs, suspicionMs, this.#nextAskMs(nowMs)));
   }
 
   #arm(atMs: number): void {

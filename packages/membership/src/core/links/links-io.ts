@@ -41,6 +41,8 @@ export interface LinksConfiguration {
   /** The ring's intervals, which this node tells its peers together with `timing`. Without them it states no timing. */
   readonly ringIntervals?: RingIntervals;
   readonly policy: LinkPolicy;
+  /** The address of each link's multicast group. Absent or empty with the unicast transport. */
+  readonly multicastGroups?: readonly string[];
   /** Maximum bytes of incomplete frames buffered per peer. Defaults to 16 MiB. */
   readonly openBytesMax?: number;
   /** Local settings that must be identical on all nodes, with values formatted as shown in rejection messages. */
@@ -70,6 +72,8 @@ export type LinksInput =
       readonly link: number;
       readonly sourceAddress: string;
       readonly bytes: Uint8Array;
+      /** True if the datagram was sent to the link's multicast group. */
+      readonly isMulticast?: boolean;
       readonly nowMs: number;
     }
   | { readonly type: 'timer'; readonly timer: LinksTimer; readonly nowMs: number }
@@ -77,7 +81,7 @@ export type LinksInput =
   | { readonly type: 'send'; readonly frames: readonly FrameToSend[]; readonly nowMs: number }
   | { readonly type: 'local-address'; readonly link: number; readonly problem: string | null; readonly nowMs: number };
 
-/** A datagram to be sent from the local address of `link` to the link's port at `address`. */
+/** A datagram to be sent from the local address of `link` to the link's port at `address`, a peer or a group. */
 export interface OutgoingDatagram {
   readonly link: number;
   readonly address: string;
@@ -94,6 +98,7 @@ export interface LinksTimerRequest {
 export type LinksTrace =
   | { readonly type: 'link-up'; readonly peer: NodeName; readonly link: number; readonly roundTripUs: number | null }
   | { readonly type: 'link-down'; readonly peer: NodeName; readonly link: number; readonly silentMs: number }
+  | { readonly type: 'multicast-active' | 'multicast-failed'; readonly peer: NodeName; readonly link: number }
   | { readonly type: 'session-accepted'; readonly peer: NodeName; readonly incarnation: Incarnation }
   | { readonly type: 'peer-refused'; readonly peer: string; readonly reason: string; readonly count: number }
   | { readonly type: 'duplicate-node'; readonly peer: NodeName; readonly reason: string }

@@ -61,9 +61,10 @@ export class PathProbe {
   }
 
   /**
-   * Returns the padding for the next heartbeat: 0, or enough to make it a probe. The probe sizes are used in rotation.
+   * Returns the padding for the next message: 0, or enough to make it a probe. The probe sizes are used in rotation.
+   * `overheadBytes` is the size of the message without padding.
    */
-  padding(nowMs: number): number {
+  padding(nowMs: number, overheadBytes = HEARTBEAT_OVERHEAD_BYTES): number {
     if (nowMs - this.#demandedAtMs > DEMAND_LIFETIME_MS) return 0;
     if (this.#turn === 0) {
       if (nowMs - this.#probedAtMs < PROBE_INTERVAL_MS) return 0;
@@ -71,14 +72,22 @@ export class PathProbe {
     }
     const length = DATAGRAM_LENGTHS[DATAGRAM_LENGTHS.length - 1 - this.#turn] ?? 0;
     this.#turn = (this.#turn + 1) % DATAGRAM_LENGTHS.length;
-    return length - ENVELOPE_BYTES - HEARTBEAT_OVERHEAD_BYTES;
+    return length - ENVELOPE_BYTES - overheadBytes;
   }
 
   /** Processes a peer's heartbeat: its padding, and the largest probe that the peer reports receiving. */
   onHeartbeat(paddingBytes: number, longestArrived: number, nowMs: number): void {
+    this.onReport(longestArrived);
+    if (paddingBytes > 0) this.onProbe(paddingBytes + ENVELOPE_BYTES + HEARTBEAT_OVERHEAD_BYTES, nowMs);
+  }
+
+  /** Records the largest probe that the other side reports receiving. */
+  onReport(longestArrived: number): void {
     this.#reported = DATAGRAM_LENGTHS.includes(longestArrived) ? longestArrived : 0;
-    if (paddingBytes === 0) return;
-    const arrived = paddingBytes + ENVELOPE_BYTES + HEARTBEAT_OVERHEAD_BYTES;
+  }
+
+  /** Records that a probe of `arrived` bytes came from the peer. */
+  onProbe(arrived: number, nowMs: number): void {
     DATAGRAM_LENGTHS.forEach((length, index) => {
       if (arrived >= length) this.#arrivedAtMs[index] = nowMs;
     });

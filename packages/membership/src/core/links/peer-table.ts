@@ -53,6 +53,18 @@ export class PeerTable {
     return to === 'all' ? this.peers : this.peers.filter((peer) => peer.id === to);
   }
 
+  /** Returns the earliest time at which a link could time out or a peer could be reported as silent. */
+  nextSuspicionMs(timeoutMs: number, nowMs: number): number {
+    let earliestMs = Number.POSITIVE_INFINITY;
+    for (const peer of this.peers) {
+      for (const detector of peer.detectors) {
+        if (detector.state === 'up') earliestMs = Math.min(earliestMs, detector.silentAtMs(timeoutMs));
+      }
+      if (peer.isReachable && !peer.isReportedSilent) earliestMs = Math.min(earliestMs, peer.silentAtMs);
+    }
+    return Math.max(nowMs + 1, earliestMs);
+  }
+
   /** Returns the peers whose latest session stated a heartbeat interval or suspicion timeout other than `own`. */
   differingTimings(own: LinksConfiguration['timing']): readonly PeerTiming[] {
     return this.peers.flatMap(({ node, handshake }) => {

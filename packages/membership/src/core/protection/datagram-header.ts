@@ -17,6 +17,8 @@ export const HEADER_BYTES = 40;
 /** Bytes that the header and the authentication tag add to a message. */
 export const ENVELOPE_BYTES = HEADER_BYTES + TAG_BYTES;
 export const NONCE_BYTES = 12;
+/** The recipient of a multicast datagram. No node has this ID, so the datagram is invalid on a unicast socket. */
+export const GROUP_RECIPIENT = 0;
 
 const KEY_ID_OFFSET = 12;
 const SESSION_OFFSET = 16;
@@ -26,7 +28,7 @@ const COUNTER_HIGH_MAX = 0x1f_ffff;
 export interface DatagramHeader {
   readonly link: number;
   readonly sender: NodeId;
-  readonly recipient: NodeId;
+  readonly recipient: NodeId | typeof GROUP_RECIPIENT;
   /** Four bytes derived from the cluster name. */
   readonly clusterTag: Uint8Array;
   /** ID of the cluster key, in hexadecimal. */
@@ -98,8 +100,11 @@ export type HeaderReading =
       readonly format: number;
     };
 
-/** Parses the header of an untrusted datagram. Never throws. */
-export function decodeHeader(bytes: Uint8Array): HeaderReading {
+const isRecipient = (id: number, isMulticast: boolean): id is DatagramHeader['recipient'] =>
+  isMulticast ? id === GROUP_RECIPIENT : isNodeId(id);
+
+/** Parses the header of an untrusted datagram. `isMulticast` says whether it was sent to a group. Never throws. */
+export function decodeHeader(bytes: Uint8Array, isMulticast = false): HeaderReading {
   const format = bytes[0] ?? 0;
   if (bytes.length === 0) return { ok: false, reason: 'truncated', format };
   if (format !== DATAGRAM_FORMAT) return { ok: false, reason: 'unknown-format', format };
@@ -107,7 +112,12 @@ export function decodeHeader(bytes: Uint8Array): HeaderReading {
   const sender = uint16At(bytes, 2);
   const recipient = uint16At(bytes, 4);
   const counterHigh = uint32At(bytes, COUNTER_OFFSET);
-  if (!isNodeId(sender) || !isNodeId(recipient) || uint16At(bytes, 6) !== 0 || counterHigh > COUNTER_HIGH_MAX) {
+  if (
+    !isNodeId(sender) ||
+    !isRecipient(recipient, isMulticast) ||
+    uint16At(bytes, 6) !== 0 ||
+    counterHigh > COUNTER_HIGH_MAX
+  ) {
     return { ok: false, reason: 'malformed-header', format };
   }
   return {

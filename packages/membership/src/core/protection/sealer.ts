@@ -1,13 +1,13 @@
 /**
  * Encrypts outgoing datagrams. A random salt, generated once per process, identifies the session. One counter is shared
- * by all peers, links and cluster keys, so a nonce is never reused with any key.
+ * by all peers, groups, links and cluster keys, so a nonce is never reused with any key.
  */
 import type { NodeId, Random } from '@nyx/foundation';
-import { encodeHeader, nonceOf } from './datagram-header.ts';
+import { type DatagramHeader, encodeHeader, nonceOf } from './datagram-header.ts';
 import { type Keyring, SESSION_BYTES, type SessionKey } from './keyring.ts';
 
 export interface SealRequest {
-  readonly recipient: NodeId;
+  readonly recipient: DatagramHeader['recipient'];
   readonly link: number;
   readonly keyId: string;
   /** The plaintext, as a list of buffers to concatenate. */

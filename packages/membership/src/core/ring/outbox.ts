@@ -20,6 +20,11 @@ export class Outbox {
     this.#send.push({ to, frame });
   }
 
+  /** Sends a frame that the link layer may multicast. See {@link FrameToSend.mayMulticast}. */
+  multicast(to: NodeId | 'all', frame: Uint8Array): void {
+    this.#send.push({ to, frame, mayMulticast: true });
+  }
+
   deliver(delivery: RingDelivery): void {
     this.#deliver.push(delivery);
   }

@@ -1,0 +1,8 @@
+description: Multicast uses a datagram size that reaches only some peers.
+caught-by: --transport multicast --seeds 40 --from 1
+edits:
+  - file: packages/membership/src/core/links/multicast-sender.ts
+    find: |
+      Math.min(
+    replace: |
+      Math.max(
