@@ -109,6 +109,7 @@ function ringOptions(
     keys,
     timing: effectiveTiming(settings),
     linkPolicy: settings.linkPolicy,
+    multicast: settings.multicast,
     ...(settings.watchdog ? watchdogOf(settings.watchdog) : {}),
     stateDirectory: join(options.stateDirectory, 'ring'),
     runDirectory: options.runDirectory,

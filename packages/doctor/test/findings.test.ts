@@ -141,6 +141,9 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
     of(alpha.ring?.links ?? null, 1).isUp = false;
     for (const { peers } of [alpha, beta]) Object.assign(of(peers, 1), { answers: false, longestPacket: null });
   },
+  'multicast-unused': ({ alpha }) => {
+    of(alpha.ring?.links ?? null, 1).multicast = { group: '239.192.0.1', state: 'failed' };
+  },
   'long-packets-lost': ({ beta }) => {
     of(beta.peers, 1).longestPacket = 1400;
   },

@@ -4,6 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { connectRing } from '../src/client/index.ts';
 import type { TimingProfile } from '../src/index.ts';
 import type { BenchBed } from './bed.ts';
 import { LineProcess } from './line-process.ts';
@@ -65,6 +66,7 @@ abstract class NodesInNamespaces {
 
 export interface NyxOptions {
   readonly timing: TimingProfile;
+  readonly isMulticast: boolean;
   /** Use real-time scheduling, as nyxd does if the host allows it. */
   readonly isRealtime: boolean;
 }
@@ -81,7 +83,8 @@ export class NyxContender extends NodesInNamespaces implements Contender {
 
   async start(index: number): Promise<void> {
     const { addresses } = this.bed;
-    const words: RingNodeArguments = { index, addresses, directory: this.directory, timing: this.#options.timing };
+    const { timing, isMulticast } = this.#options;
+    const words: RingNodeArguments = { index, addresses, directory: this.directory, timing, isMulticast };
     const enter = ['ip', 'netns', 'exec', this.bed.namespace(index)];
     const node = new LineProcess<MembersLine>([...enter, ...this.#programs.ring, JSON.stringify(words)]);
     this.nodes.set(index, node);
@@ -99,8 +102,19 @@ export class NyxContender extends NodesInNamespaces implements Contender {
   }
 
   client<Line>(index: number, ...words: string[]): LineProcess<Line> {
-    const socket = join(this.directory, `run-${index}`, 'ring.sock');
-    return this.remember(index, new LineProcess<Line>([...this.#programs.client, socket, ...words]));
+    return this.remember(index, new LineProcess<Line>([...this.#programs.client, this.#socket(index), ...words]));
+  }
+
+  /** Returns the share of the first node's links on which it uses multicast, from 0 to 1. */
+  async multicastShare(): Promise<number> {
+    const client = await connectRing({ socketPath: this.#socket(0) });
+    const { links } = await client.status();
+    client.close();
+    return links.filter(({ multicast }) => multicast?.state === 'active').length / links.length;
+  }
+
+  #socket(index: number): string {
+    return join(this.directory, `run-${index}`, 'ring.sock');
   }
 }
 

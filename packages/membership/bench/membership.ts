@@ -7,6 +7,8 @@
  * - `--minutes M`: duration of the load test (10)
  * - `--seconds S`: duration of the idle test (60)
  * - `--duration MS`: duration of each throughput test (4000)
+ * - `--nodes N,N`: ring sizes of the throughput tests (2,3,5,16)
+ * - `--bytes B,B`: message sizes of the throughput tests (64,1024,8192,65536)
  * - `--only PART,PART`: run only these parts
  * - `--quick`: use 3 failures, 1 minute, 20 seconds and 1500 ms, which takes ten minutes instead of two hours
  *
@@ -20,7 +22,6 @@ import { BenchBed } from './bed.ts';
 import { type Contender, CorosyncContender, NyxContender } from './contenders.ts';
 import { detectionMs, falseAlarms, idleCost, median, roundTripUs, saturate, throughput } from './measurements.ts';
 
-const LENGTHS = [64, 1024, 8192, 65_536];
 const PARTS = ['detection', 'false-alarms', 'under-load', 'throughput', 'round-trip', 'idle'] as const;
 
 const { values } = parseArgs({
@@ -31,6 +32,8 @@ const { values } = parseArgs({
     minutes: { type: 'string' },
     seconds: { type: 'string' },
     duration: { type: 'string' },
+    nodes: { type: 'string', default: '2,3,5,16' },
+    bytes: { type: 'string', default: '64,1024,8192,65536' },
     only: { type: 'string', default: PARTS.join() },
     'without-corosync': { type: 'boolean', default: false },
   },
@@ -42,6 +45,12 @@ const deathCount = Number(values.deaths ?? amounts.deaths);
 const loadMinutes = Number(values.minutes ?? amounts.minutes);
 const idleSeconds = Number(values.seconds ?? amounts.seconds);
 const durationMs = Number(values.duration ?? amounts.durationMs);
+const nodeCounts = values.nodes.split(',').map(Number);
+const lengths = values.bytes.split(',').map(Number);
+if (![...nodeCounts, ...lengths].every((number) => Number.isInteger(number) && number > 1)) {
+  console.error('--nodes and --bytes take whole numbers above 1, separated by commas.');
+  process.exit(64);
+}
 const parts = new Set(values.only.split(','));
 const unknown = [...parts].filter((part) => !(PARTS as readonly string[]).includes(part));
 if (unknown.length > 0) {
@@ -87,11 +96,13 @@ const isRealtimeAllowed = ((): boolean => {
   }
 })();
 
-type Make = (bed: BenchBed) => Contender;
+type Make<Made = Contender> = (bed: BenchBed) => Made;
 const nyx =
   (timing: TimingProfile = 'default', isRealtime = isRealtimeAllowed): Make =>
   (bed) =>
-    new NyxContender(bed, { timing, isRealtime });
+    new NyxContender(bed, { timing, isRealtime, isMulticast: false });
+const nyxMulticast = (bed: BenchBed): NyxContender =>
+  new NyxContender(bed, { timing: 'default', isRealtime: isRealtimeAllowed, isMulticast: true });
 const corosync: Make | null = haveCorosync() ? (bed) => new CorosyncContender(bed) : null;
 
 /** The running system under test, to be cleaned up on a signal. */
@@ -107,12 +118,12 @@ for (const signal of ['SIGINT', 'SIGTERM'] as const) {
 /**
  * Runs one measurement on a fresh test bed. Returns `null` if the system is unavailable or the part was not selected.
  */
-async function measured<Result>(
+async function measured<Result, Made extends Contender>(
   name: string,
   part: (typeof PARTS)[number],
   nodeCount: number,
-  make: Make | null,
-  measure: (bed: BenchBed, contender: Contender) => Promise<Result>,
+  make: Make<Made> | null,
+  measure: (bed: BenchBed, contender: Made) => Promise<Result>,
 ): Promise<Result | null> {
   if (!parts.has(part) || make === null) return null;
   say(`${part}: ${name}, ${nodeCount} nodes`);
@@ -174,12 +185,23 @@ async function load(): Promise<{ falseAlarms: number | null; underLoad: object }
 
 async function rates(): Promise<readonly object[]> {
   const rows: object[] = [];
-  for (const nodes of [2, 3]) {
-    const ask = (bed: BenchBed, it: Contender) => throughput(bed, it, LENGTHS, durationMs);
+  for (const nodes of nodeCounts) {
+    const ask = (bed: BenchBed, it: Contender) => throughput(bed, it, lengths, durationMs);
     const own = await measured('Nyx', 'throughput', nodes, nyx(), ask);
+    const multicast = await measured('Nyx, multicast', 'throughput', nodes, nyxMulticast, async (bed, it) => ({
+      perSecond: Object.fromEntries(await ask(bed, it)),
+      share: await it.multicastShare(),
+    }));
     const other = await measured('Corosync', 'throughput', nodes, corosync, ask);
-    for (const bytes of LENGTHS) {
-      rows.push({ nodes, bytes, perSecond: own?.get(bytes) ?? null, corosyncPerSecond: other?.get(bytes) ?? null });
+    for (const bytes of lengths) {
+      rows.push({
+        nodes,
+        bytes,
+        perSecond: own?.get(bytes) ?? null,
+        multicastPerSecond: multicast?.perSecond[bytes] ?? null,
+        multicastShare: multicast?.share ?? null,
+        corosyncPerSecond: other?.get(bytes) ?? null,
+      });
     }
   }
   return rows;
@@ -197,6 +219,7 @@ const result = {
   throughput: await rates(),
   roundTripUs: {
     ...((await measured('Nyx', 'round-trip', 2, nyx(), trip)) ?? { p50: null, p99: null }),
+    multicastP50: (await measured('Nyx, multicast', 'round-trip', 2, nyxMulticast, trip))?.p50 ?? null,
     corosyncP50: (await measured('Corosync', 'round-trip', 2, corosync, trip))?.p50 ?? null,
   },
   idle: (await measured('Nyx', 'idle', 2, nyx(), (bed, it) => idleCost(bed, it, idleSeconds))) ?? {

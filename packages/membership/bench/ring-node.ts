@@ -12,9 +12,10 @@ export interface RingNodeArguments {
   readonly addresses: readonly (readonly string[])[];
   readonly directory: string;
   readonly timing: TimingProfile;
+  readonly isMulticast: boolean;
 }
 
-const { index, addresses, directory, timing } = JSON.parse(process.argv[2] ?? '{}') as RingNodeArguments;
+const { index, addresses, directory, timing, isMulticast } = JSON.parse(process.argv[2] ?? '{}') as RingNodeArguments;
 
 const ring = await startRing({
   cluster: 'bench',
@@ -26,6 +27,7 @@ const ring = await startRing({
   })),
   keys: [new Uint8Array(32).fill(1)],
   timing: TIMING_PROFILES[timing],
+  multicast: isMulticast ? { group: null, port: null, ttl: 1 } : null,
   quorum: { twoNode: addresses.length === 2, waitForAll: false },
   stateDirectory: `${directory}/state-${index}`,
   runDirectory: `${directory}/run-${index}`,

@@ -10,6 +10,7 @@ export { keyIdOf } from './io/node-keyring.ts';
 export {
   type DatagramInFlight,
   DEFAULT_RING_PORT,
+  type MulticastOptions,
   type OperatorActions,
   type RingOptions,
   type RingQuorumOptions,

@@ -16,14 +16,19 @@ afterEach(async () => {
 });
 
 describe.each([
-  ['real UDP', realCluster],
-  ['the simulated network', simulatedCluster],
-] as const)('over %s', (_, make) => {
+  ['real UDP', realCluster, false],
+  ['real UDP with multicast', realCluster, true],
+  ['the simulated network', simulatedCluster, false],
+  ['the simulated network with multicast', simulatedCluster, true],
+] as const)('over %s', (_, make, isMulticast) => {
   async function startedCluster(): Promise<NetworkedCluster> {
-    const cluster = make(NODES.length);
+    const cluster = make(NODES.length, isMulticast);
     open.push(cluster);
     for (const node of NODES) await cluster.start(node);
     await formed(cluster, NODES);
+    await cluster.until('both links to both peers use the configured transport', () =>
+      NODES.every((node) => cluster.multicastLinks(node) === (isMulticast ? 4 : 0)),
+    );
     return cluster;
   }
 

@@ -15,6 +15,8 @@ export interface NetworkedCluster {
   heal(from: number, to: number, link: number): void;
   /** Sends a message of about `bytes` bytes from the node's client. */
   send(node: number, bytes: number, guarantee: 'agreed' | 'safe'): Promise<void>;
+  /** Returns the number of links on which the node sends multicast to a peer. */
+  multicastLinks(node: number): number;
   /** True if the node is quorate. The cluster uses `wait-for-all`. */
   isQuorate(node: number): boolean;
   /** Ends `wait-for-all` on the node, as an operator would. */

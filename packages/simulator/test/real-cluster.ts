@@ -35,7 +35,7 @@ async function keepDeliveries({ events }: GroupHandle, delivered: string[]): Pro
   }
 }
 
-export function realCluster(nodeCount: number): NetworkedCluster {
+export function realCluster(nodeCount: number, isMulticast: boolean): NetworkedCluster {
   const directory = mkdtempSync(join(tmpdir(), 'nyx-conformance-'));
   const running = new Map<number, Running>();
   const cuts = new Set<string>();
@@ -59,13 +59,15 @@ export function realCluster(nodeCount: number): NetworkedCluster {
         port: 25_405,
         keys: [new Uint8Array(32).fill(1)],
         timing: TIMING,
+        multicast: isMulticast ? { group: null, port: null, ttl: 1 } : null,
         quorum: { twoNode: false, waitForAll: true },
         stateDirectory: join(directory, `state-${node}`),
         runDirectory: join(directory, `run-${node}`),
         log: silentLog,
         realtime: { active: false, reason: 'a test' },
         manager: () => ({ state: 'down', restarts: 0, reason: 'a test has none' }),
-        passesDatagram: ({ direction, link, address }) => direction === 'in' || !cuts.has(`${node} ${link} ${address}`),
+        passesDatagram: ({ direction, link, address }) =>
+          direction === 'out' || !cuts.has(`${node} ${link} ${address}`),
       });
       const client = await connectRing({ socketPath: ring.socketPath });
       const group = await client.join('conformance');
@@ -85,16 +87,20 @@ export function realCluster(nodeCount: number): NetworkedCluster {
       await at(node).ring.ended;
     },
     cut: (from, to, link) => {
-      cuts.add(`${from} ${link} ${addressOf(to, link)}`);
+      cuts.add(`${to} ${link} ${addressOf(from, link)}`);
     },
     heal: (from, to, link) => {
-      cuts.delete(`${from} ${link} ${addressOf(to, link)}`);
+      cuts.delete(`${to} ${link} ${addressOf(from, link)}`);
     },
     send: async (node, bytes, guarantee) => {
       const number = (sent.get(node) ?? 0) + 1;
       sent.set(node, number);
       await at(node).group.multicast(Buffer.from(`${node + 1}.${number}|`.padEnd(bytes, '.')), guarantee);
     },
+    multicastLinks: (node) =>
+      at(node)
+        .ring.status()
+        .links.filter(({ multicast }) => multicast?.state === 'active').length,
     isQuorate: (node) => at(node).ring.status().membership.quorum.quorate,
     endWaitForAll: async (node) => at(node).client.endWaitForAll('a test'),
     members: (node) => {

@@ -22,7 +22,7 @@ class Deliveries implements Checker {
   }
 }
 
-export function simulatedCluster(nodeCount: number): NetworkedCluster {
+export function simulatedCluster(nodeCount: number, isMulticast: boolean): NetworkedCluster {
   const random = new SeededRandom('conformance');
   const drawn = makeScenario(random, 'quiet');
   const votes = Array.from({ length: nodeCount }, () => 1);
@@ -32,6 +32,7 @@ export function simulatedCluster(nodeCount: number): NetworkedCluster {
     random,
     () => {},
   );
+  for (const host of world.hosts) world.setMulticast(host, isMulticast);
   const deliveries = new Deliveries();
   world.addChecker(deliveries);
   const idOf = (node: number): NodeId => nodeId(node + 1);
@@ -57,6 +58,7 @@ export function simulatedCluster(nodeCount: number): NetworkedCluster {
       while (world.clients.isHeldBack(at(node))) runFor(world, 1);
       world.clients.multicast(at(node), bytes, guarantee === 'safe');
     },
+    multicastLinks: (node) => world.linksOf(at(node)).filter(({ multicast }) => multicast?.state === 'active').length,
     isQuorate: (node) => at(node).body?.membership.view().quorum.quorate === true,
     endWaitForAll: async (node) => at(node).local({ type: 'end-wait-for-all', reason: 'a test' }),
     members: (node) => {

@@ -129,6 +129,13 @@ function ringLines(context: CommandContext, ring: RingStatus): string[] {
   ];
 }
 
+const TRANSPORTS = {
+  active: 'multicast',
+  unverified: 'unicast (multicast not verified)',
+  failed: 'unicast (multicast failed)',
+  'disabled-on-peer': 'unicast (peer has no multicast)',
+} as const;
+
 function linkLines(context: CommandContext, ring: RingStatus): string[] {
   const rows = ring.links.map((link) => [
     link.peer,
@@ -137,9 +144,18 @@ function linkLines(context: CommandContext, ring: RingStatus): string[] {
     spokenDuration(link.sinceMs),
     link.roundTripUs === null ? '-' : spokenRoundTrip(link.roundTripUs),
     String(link.flaps),
+    link.multicast ? TRANSPORTS[link.multicast.state] : 'unicast',
     `${link.localAddress} → ${link.peerAddress}`,
   ]);
-  return formatTable(['PEER', 'LINK', 'STATE', 'SINCE', 'ROUND TRIP', 'FLAPS', 'PATH'], rows, context.terminal);
+  const groups = [...new Set(ring.links.flatMap(({ multicast }) => multicast?.group ?? []))];
+  return [
+    ...formatTable(
+      ['PEER', 'LINK', 'STATE', 'SINCE', 'ROUND TRIP', 'FLAPS', 'TRANSPORT', 'PATH'],
+      rows,
+      context.terminal,
+    ),
+    ...(groups.length > 0 ? ['', ...fact(context, 'Multicast', listed(groups))] : []),
+  ];
 }
 
 function quorumLines(context: CommandContext, ring: RingStatus): string[] {

@@ -5,7 +5,7 @@
  * file, because that order breaks ties. Durations are in milliseconds. IDs and names are those in the file.
  */
 import type { NodeId, NodeName, ResourceId } from '@nyx/foundation';
-import type { LinkPolicy, TimingProfile } from '@nyx/membership';
+import type { LinkPolicy, MulticastOptions, TimingProfile } from '@nyx/membership';
 import type {
   Condition,
   NodeHealthStrategy,
@@ -414,6 +414,8 @@ export interface ClusterConfiguration {
   readonly keyFile: string;
   /** How cluster traffic uses the working links: only the first, all of them at once, or each in turn. */
   readonly linkPolicy: LinkPolicy;
+  /** The settings of the multicast transport, or `null` for unicast. */
+  readonly multicast: MulticastOptions | null;
   readonly ports: PortConfiguration;
   readonly timing: TimingConfiguration;
   readonly quorum: QuorumConfiguration;

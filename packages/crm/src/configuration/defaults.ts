@@ -60,6 +60,8 @@ export const FENCE_TIMEOUT_MS = 60_000;
 /** The default ports, the same as those of Corosync and pcsd. Nyx needs other ports to run alongside them. */
 export const PORTS: PortConfiguration = { ring: 5405, api: 2224 };
 
+export const MULTICAST_TTL = 1;
+
 export const WATCHDOG_DEVICE = '/dev/watchdog';
 /** The default watchdog timeout. It is long enough that a restart of the ring process does not reset the host. */
 export const WATCHDOG_TIMEOUT_MS = 10_000;

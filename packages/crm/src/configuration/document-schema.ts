@@ -10,13 +10,12 @@ import { LIMITS } from './limits.ts';
 import { meta } from './meta-schema.ts';
 import { Placement } from './placement-schema.ts';
 import { Duration, Entries, Mapping, OneOf, ParameterText, Text, VerbatimText } from './schema-vocabulary.ts';
+import { LINKS_MAX, Port, Transport } from './transport-schema.ts';
 
 const SECOND = 1000;
 const HOUR = 3_600_000;
 const DAY = 24 * HOUR;
 
-/** The maximum number of links per node. A host is unlikely to have more independent network interfaces. */
-const LINKS_MAX = 8;
 /** The maximum votes per node. A higher number is almost certainly a typo. */
 const VOTES_MAX = 255;
 
@@ -393,8 +392,6 @@ const Defaults = Mapping({
   ),
 });
 
-const Port = (description: string) => Type.Integer({ minimum: 1, maximum: 65_535 - LINKS_MAX, description });
-
 const Watchdog = Mapping({
   device: Type.Optional(Text('path', 'The watchdog device. Default: /dev/watchdog.')),
   timeout: Type.Optional(
@@ -419,6 +416,7 @@ export const DocumentSchema = Mapping({
       'Which working links carry cluster traffic: the first (`passive`, the default), all (`active`), or each in turn (`round-robin`).',
     ),
   ),
+  transport: Type.Optional(Transport),
   ports: Type.Optional(
     Mapping(
       {

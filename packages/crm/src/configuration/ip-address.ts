@@ -23,6 +23,13 @@ export function parseAddress(text: string): IpAddress | null {
   return { family: 'IPv6', canonical, usable: !unspecified && !multicast };
 }
 
+/** True for a multicast address. IPv6 groups with interface-local or link-local scope need a zone, so they are not. */
+export function isMulticastGroup(text: string): boolean {
+  const [ipv4 = 0] = parseIpv4(text) ?? [];
+  const [ipv6 = 0] = parseIpv6(text) ?? [];
+  return (ipv4 >= 224 && ipv4 <= 239) || (ipv6 >= 0xff00 && (ipv6 & 0xf) > 2);
+}
+
 const bitsOf = (numbers: readonly number[], width: number): string =>
   numbers.map((number) => number.toString(2).padStart(width, '0')).join('');
 

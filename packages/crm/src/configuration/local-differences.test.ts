@@ -32,6 +32,7 @@ describe('localDifferences classifies a change of', () => {
     ['a name', document('', NODES.replace('two', 'three')), true, []],
     ['timing and quorum', document('timing: fast\nquorum: { wait-for-all: false }\n'), true, ['timing']],
     ['votes', document('', NODES.replace('0.1]', '0.1], votes: 2')), true, []],
+    ['the transport', document('transport: multicast\n'), true, []],
     ['the link policy', document('link-policy: active\n'), false, ['link-policy']],
     ['the ports', document('ports: { api: 2225 }\n'), false, ['ports']],
     ['the key', document('key: /etc/other.key\n'), false, ['key']],

@@ -1,6 +1,6 @@
 /**
- * Compares the settings that each node reads from its local file. A running ring can reload nodes, links and quorum;
- * the other settings need a restart.
+ * Compares the settings that each node reads from its local file. A running ring can reload nodes, links, quorum and
+ * the transport; the other settings need a restart.
  *
  * It compares two configurations and does not inspect the running system.
  */
@@ -9,11 +9,11 @@ import type { ClusterConfiguration, NodeConfiguration } from './cluster-configur
 /** The settings that each node reads from its local configuration file. */
 export type LocalPart = Pick<
   ClusterConfiguration,
-  'cluster' | 'nodes' | 'keyFile' | 'linkPolicy' | 'ports' | 'timing' | 'quorum' | 'watchdog'
+  'cluster' | 'nodes' | 'keyFile' | 'linkPolicy' | 'multicast' | 'ports' | 'timing' | 'quorum' | 'watchdog'
 >;
 
 export interface LocalDifferences {
-  /** True if the nodes, their links or the quorum settings differ. A running ring can reload those. */
+  /** True if the nodes, their links, the quorum settings or the transport differ. A running ring can reload those. */
   readonly ring: boolean;
   /** The changed keys that need a restart, in schema order. */
   readonly restart: readonly string[];
@@ -28,7 +28,9 @@ export function localDifferences(before: LocalPart, after: LocalPart): LocalDiff
   const differs = (one: unknown, other: unknown): boolean => JSON.stringify(one) !== JSON.stringify(other);
   return {
     ring:
-      differs(byId(before.nodes).map(ofRing), byId(after.nodes).map(ofRing)) || differs(before.quorum, after.quorum),
+      differs(byId(before.nodes).map(ofRing), byId(after.nodes).map(ofRing)) ||
+      differs(before.quorum, after.quorum) ||
+      differs(before.multicast, after.multicast),
     restart: [
       ...(differs(before.cluster, after.cluster) ? ['cluster'] : []),
       ...(differs(before.keyFile, after.keyFile) ? ['key'] : []),

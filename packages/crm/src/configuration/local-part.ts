@@ -11,6 +11,7 @@ const LOCAL_KEYS: ReadonlySet<string> = new Set([
   'nodes',
   'key',
   'link-policy',
+  'transport',
   'ports',
   'timing',
   'quorum',

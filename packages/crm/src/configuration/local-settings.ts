@@ -1,6 +1,6 @@
 /** The settings that a node reads from its local file at every start, and those that must match on all nodes. */
 import type { NodeName } from '@nyx/foundation';
-import type { LinkPolicy } from '@nyx/membership';
+import type { LinkPolicy, MulticastOptions } from '@nyx/membership';
 import type {
   ClusterConfiguration,
   NodeConfiguration,
@@ -17,6 +17,7 @@ export interface LocalSettings {
   readonly nodes: readonly NodeConfiguration[];
   readonly keyFile: string;
   readonly linkPolicy: LinkPolicy;
+  readonly multicast: MulticastOptions | null;
   readonly ports: PortConfiguration;
   readonly timing: TimingConfiguration;
   readonly quorum: QuorumConfiguration;
@@ -44,9 +45,9 @@ export function nodeOfHost(nodes: readonly NodeConfiguration[], hostName: string
 export function settingsOfHost(configuration: ClusterConfiguration, hostName: string): LocalSettings | null {
   const self = nodeOfHost(configuration.nodes, hostName);
   if (!self) return null;
-  const { cluster, nodes, keyFile, linkPolicy, ports, timing, quorum, watchdog } = configuration;
+  const { cluster, nodes, keyFile, linkPolicy, multicast, ports, timing, quorum, watchdog } = configuration;
   const shared = sharedSettings(configuration);
-  return { cluster, self: self.name, nodes, keyFile, linkPolicy, ports, timing, quorum, watchdog, shared };
+  return { cluster, self: self.name, nodes, keyFile, linkPolicy, multicast, ports, timing, quorum, watchdog, shared };
 }
 
 function sharedSettings(configuration: ClusterConfiguration): Readonly<Record<string, string>> {

@@ -24,6 +24,7 @@ export type TextForm =
   | 'secret-name'
   | 'duration'
   | 'address'
+  | 'multicast-group'
   | 'path'
   | 'service-address'
   | 'agent'

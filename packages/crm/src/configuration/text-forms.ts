@@ -11,7 +11,7 @@ import {
 import { SERVICE_ADDRESS_WORDS, serviceAddress } from '@nyx/foundation/service';
 import { type Condition, readCondition } from '@nyx/scheduler';
 import type { InstanceRole } from './cluster-configuration.ts';
-import { parseAddress } from './ip-address.ts';
+import { isMulticastGroup, parseAddress } from './ip-address.ts';
 import type { DocumentProblem } from './problem.ts';
 import type { SchemaRule, TextForm } from './schema-vocabulary.ts';
 
@@ -36,6 +36,7 @@ export const FORM_WORDS: Readonly<Record<TextForm, string>> = {
   'secret-name': 'the name of a file in /etc/nyx/secrets: letters, digits, `_`, `.` and `-`',
   duration: 'a duration: a number and one of the units ms, s, min, h, d, such as `10s`',
   address: 'an IPv4 or IPv6 address, such as `12.0.1.1`',
+  'multicast-group': 'an IPv4 multicast address, or an IPv6 one with more than link-local scope',
   path: 'an absolute file path',
   'service-address': SERVICE_ADDRESS_WORDS,
   agent: '`ocf:PROVIDER:TYPE`, such as `ocf:heartbeat:IPaddr2`; `systemd:UNIT`, `lsb:SCRIPT` or `service:NAME`',
@@ -50,6 +51,8 @@ export function formProblem(text: string, rule: SchemaRule, name: string): Docum
       return durationProblem(text, rule, name);
     case 'address':
       return addressProblem(text, name);
+    case 'multicast-group':
+      return isMulticastGroup(text) ? null : groupProblem(text, name);
     case 'agent':
       return agentProblem(text, name);
     case 'cluster-name':
@@ -258,6 +261,13 @@ function malformedDuration(text: string, name: string): DocumentProblem {
     remedy: suggestions === '' ? 'Write a number and a unit without a space, such as `10s`.' : `Write ${suggestions}.`,
   };
 }
+
+const groupProblem = (text: string, name: string): DocumentProblem => ({
+  code: 'NYX_CONFIG_ADDRESS',
+  message: `${name} is ${quoted(text)}, which is not a usable multicast group`,
+  allowed: FORM_WORDS['multicast-group'],
+  remedy: 'Write an address such as `239.192.0.1` or `ff15::1`, or remove `group` to use the default.',
+});
 
 function addressProblem(text: string, name: string): DocumentProblem | null {
   const address = parseAddress(text);

@@ -29,6 +29,7 @@ import {
   DEFAULTS,
   FENCE_TIMEOUT_MS,
   isTwoEqualNodes,
+  MULTICAST_TTL,
   PLACEMENT,
   PORTS,
   WATCHDOG_DEVICE,
@@ -75,6 +76,7 @@ export function toConfiguration(document: DocumentValue): ClusterConfiguration {
     })),
     keyFile: document.key ?? DEFAULT_KEY_FILE,
     linkPolicy: document['link-policy'] ?? 'passive',
+    multicast: multicast(document.transport),
     ports: { ring: document.ports?.ring ?? PORTS.ring, api: document.ports?.api ?? PORTS.api },
     timing: timing(document.timing ?? 'default'),
     quorum: quorum(document),
@@ -297,4 +299,10 @@ function toReceiver(value: NonNullable<DocumentValue['alerts']>[string]): AlertR
   const { to, webhook = '', program = '', recipients = [], parameters = {}, user = null } = value;
   if (to === 'ocf') return { to, program, recipients, parameters, user };
   return to === 'mail' ? { to, recipients } : { to, webhook };
+}
+
+function multicast(transport: DocumentValue['transport'] = 'unicast'): ClusterConfiguration['multicast'] {
+  if (transport === 'unicast') return null;
+  const { group = null, port = null, ttl = MULTICAST_TTL } = transport === 'multicast' ? {} : transport.multicast;
+  return { group, port, ttl };
 }

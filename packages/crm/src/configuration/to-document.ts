@@ -29,6 +29,7 @@ import {
   alertEvents,
   DEFAULTS,
   FENCE_TIMEOUT_MS,
+  MULTICAST_TTL,
   PLACEMENT,
   PORTS,
   PREFERENCE_SCORE,
@@ -53,6 +54,7 @@ export function toDocument(configuration: ClusterConfiguration): DocumentMapping
     nodes: Object.fromEntries(nodes.map((node) => [node.name, nodeEntry(node)])),
     key: keyFile,
     'link-policy': unless('passive', linkPolicy),
+    transport: transportEntry(configuration.multicast),
     ports: filled(entries({ ring: unless(PORTS.ring, ports.ring), api: unless(PORTS.api, ports.api) })),
     timing: timingEntry(timing),
     quorum: { 'two-node': quorum.twoNode, 'wait-for-all': quorum.waitForAll },
@@ -92,6 +94,12 @@ const nodeEntry = ({ id, links, votes, attributes, capacity, maintenance }: Node
     capacity: filled(capacity),
     maintenance: maintenance || null,
   });
+
+function transportEntry(multicast: ClusterConfiguration['multicast']): DocumentPart | null {
+  if (multicast === null) return null;
+  const settings = filled(entries({ ...multicast, ttl: unless(MULTICAST_TTL, multicast.ttl) }));
+  return settings ? { multicast: settings } : 'multicast';
+}
 
 function timingEntry({ profile, values }: TimingConfiguration): DocumentPart {
   const single = TIMING_KEYS.flatMap(([key, name]) => {

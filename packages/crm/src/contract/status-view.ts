@@ -21,6 +21,20 @@ export const LinkStatus = Type.Object(
     roundTripUs: Nullable(Type.Number()),
     flaps: Type.Integer(),
     heardMsAgo: Type.Number(),
+    multicast: Type.Optional(
+      Type.Object(
+        {
+          group: Type.String(),
+          state: Type.Union([
+            Type.Literal('active'),
+            Type.Literal('unverified'),
+            Type.Literal('failed'),
+            Type.Literal('disabled-on-peer'),
+          ]),
+        },
+        { description: 'Present with the multicast transport. The peer gets unicast unless the state is `active`.' },
+      ),
+    ),
   },
   { $id: 'LinkStatus', additionalProperties: false },
 );

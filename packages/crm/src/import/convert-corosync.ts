@@ -6,6 +6,7 @@ import { formatDuration } from '@nyx/foundation';
 import type { ClusterModel, XmlElement } from '@nyx/scheduler';
 import { FENCING_GRACE_PERIOD_MS, WATCHDOG_DEVICE, WATCHDOG_TIMEOUT_MS } from '../configuration/defaults.ts';
 import type { ClusterConfiguration } from '../configuration/index.ts';
+import { convertTransport } from './convert-transport.ts';
 import { type CorosyncConf, type CorosyncNode, valueAt } from './corosync-conf.ts';
 import { blocking, changed, type Decisions, type Judgement } from './findings.ts';
 
@@ -21,7 +22,10 @@ export interface CorosyncConversion {
   readonly decisions: Decisions;
 }
 
-export type MembershipSettings = Pick<ClusterConfiguration, 'linkPolicy' | 'timing' | 'quorum' | 'watchdog'> & {
+export type MembershipSettings = Pick<
+  ClusterConfiguration,
+  'linkPolicy' | 'multicast' | 'timing' | 'quorum' | 'watchdog'
+> & {
   readonly fencingGracePeriodMs: number | null;
 };
 
@@ -56,6 +60,7 @@ export function convertCorosync(conversion: CorosyncConversion): MembershipSetti
   const timing = convertTiming(conversion);
   return {
     linkPolicy: mode === 'active' ? 'active' : mode === 'rr' ? 'round-robin' : 'passive',
+    multicast: convertTransport(conversion),
     ...timing,
     quorum: convertQuorum(conversion),
     watchdog: convertWatchdog(conversion, timing.timing),

@@ -388,6 +388,13 @@ export const arbitraryConfiguration: fc.Arbitrary<ClusterConfiguration> = skelet
       })),
     ),
     linkPolicy: fc.constantFrom('passive' as const, 'active' as const, 'round-robin' as const),
+    multicast: fc.option(
+      fc.record({
+        group: fc.constantFrom(null, '239.1.2.3', 'ff15::1'),
+        port: fc.constantFrom(null, 5600),
+        ttl: fc.constantFrom(1, 8),
+      }),
+    ),
     ports: fc.record({ ring: fc.constantFrom(5405, 5505), api: fc.constantFrom(2224, 2225) }),
     keyFile: fc.constantFrom('/etc/nyx/cluster.key', '/a b/c', '/ü/#'),
     timing,

@@ -121,6 +121,22 @@ it.each<readonly [string, OldCluster]>([
   expect(imported(cluster)).toMatchObject({ isComplete: true, blockers: '' });
 });
 
+const GROUP = 'interface {\nmcastaddr: 239.255.1.1\nmcastport: 5415\nttl: 2\n}';
+const CONVERTED = { group: '239.255.1.1', port: 5415, ttl: 2 };
+const DEFAULT_GROUP = { group: null, port: null, ttl: 1 };
+
+it.each([
+  [{ totem: 'transport: udp' }, DEFAULT_GROUP, ''],
+  [{ totem: `transport: udp\n${GROUP}` }, CONVERTED, ''],
+  [{ totem: `${GROUP}\ninterface {\nmcastaddr: 239.255.2.1\n}` }, CONVERTED, 'first multicast group'],
+  [{ totem: GROUP, beside: true }, { ...CONVERTED, port: null }, 'still uses this port'],
+  [{ totem: 'interface {\nmcastaddr: ff02::1\nttl: 0\n}' }, DEFAULT_GROUP, 'cannot use this value'],
+  [{ totem: `transport: udpu\n${GROUP}` }, null, 'own transport'],
+])('the transport of %j is converted', (cluster, multicast, change) => {
+  const { configuration, changes, blockers } = imported(cluster);
+  expect([configuration.multicast, changes, blockers]).toEqual([multicast, expect.stringContaining(change), '']);
+});
+
 it('the link mode is converted', () => {
   expect(imported({ totem: 'link_mode: rr' }).configuration.linkPolicy).toBe('round-robin');
 });

@@ -53,6 +53,7 @@ function settingsOf(index: number, links: readonly number[], keyFile: string): L
     nodes,
     keyFile,
     linkPolicy: 'passive',
+    multicast: null,
     ports: { ring: 5405, api: 2224 },
     timing: { profile: 'default', values: {} },
     quorum: { twoNode: false, waitForAll: false },

@@ -1,6 +1,6 @@
 /**
- * Applies changes in this node's files to the running ring. Keys, nodes, links and quorum settings can change without a
- * restart.
+ * Applies changes in this node's files to the running ring. Keys, nodes, links, quorum settings and the transport can
+ * change without a restart.
  *
  * If any other setting differs, the whole reload is rejected and the error names those settings. A file is never partly
  * applied.
@@ -34,11 +34,11 @@ export const sharesKey = ({ keys: [inUse] }: LocalFiles, after: LocalFiles): boo
 
 /**
  * Applies the changes and returns one sentence per change. Throws `NYX_HOST_RESTART_NEEDED`, without applying anything,
- * if settings other than keys, nodes, links and quorum differ. Throws `NYX_HOST_RELOAD_UNSAFE` if the changes would
+ * if a setting differs that needs a restart. Throws `NYX_HOST_RELOAD_UNSAFE` if the changes would
  * separate this node from the other members, which would then fence it.
  */
 export async function applyReload(
-  ring: Pick<RunningRing, 'changeNodes' | 'replaceKeys' | 'status'>,
+  ring: Pick<RunningRing, 'changeNodes' | 'changeTransport' | 'replaceKeys' | 'status'>,
   before: LocalFiles,
   after: LocalFiles,
 ): Promise<readonly string[]> {
@@ -59,6 +59,7 @@ export async function applyReload(
   if (isOtherRing) {
     const { nodes, quorum } = ringNodes(after.settings);
     await ring.changeNodes(nodes, quorum);
+    ring.changeTransport(after.settings.multicast);
     changes.push(...ringChanges(before.settings, after.settings));
   }
   if (!isDeepStrictEqual(before.keys.map(hex), after.keys.map(hex))) {
@@ -86,7 +87,7 @@ function refuseSeparation(before: LocalFiles, after: LocalFiles, members: readon
   }
 }
 
-/** Describes the changes to nodes, links or quorum, one sentence each. */
+/** Describes the changes to nodes, links, quorum or transport, one sentence each. */
 function ringChanges(before: LocalSettings, after: LocalSettings): readonly string[] {
   const namesOf = ({ nodes }: LocalSettings): string => nodes.map(({ name }) => name).join(', ');
   const linksOf = ({ nodes }: LocalSettings): unknown =>
@@ -97,6 +98,9 @@ function ringChanges(before: LocalSettings, after: LocalSettings): readonly stri
     ...(isDeepStrictEqual(linksOf(before), linksOf(after))
       ? []
       : [`The links have changed. This node now uses ${own?.links.join(' and ')}.`]),
+    ...(isDeepStrictEqual(before.multicast, after.multicast)
+      ? []
+      : [`The transport settings have changed. This node now uses ${after.multicast ? 'multicast' : 'unicast'}.`]),
   ];
   return changes.length > 0 ? changes : ['The quorum settings have changed.'];
 }

@@ -62,7 +62,14 @@ const DeviceAnswer = Type.Object({
 
 /** Facts reported by this host's ring process. */
 const Ring = Type.Object({
-  links: Type.Array(Type.Object({ peer: Type.String(), link: Type.Integer(), isUp: Type.Boolean() })),
+  links: Type.Array(
+    Type.Object({
+      peer: Type.String(),
+      link: Type.Integer(),
+      isUp: Type.Boolean(),
+      multicast: Type.Optional(Type.Object({ group: Type.String(), state: Type.String() })),
+    }),
+  ),
   refused: Type.Array(Type.Object({ peer: Type.String(), reason: Type.String(), cause: Type.Optional(Type.String()) })),
   /** Why the watchdog is unusable, or empty if it is usable. */
   watchdogTrouble: Type.String(),

@@ -45,6 +45,11 @@ function passedChecks(examined: Examined): readonly string[] {
     const what = `${up.length === 1 ? 'link' : 'links'} ${listed(up.map(({ link }) => String(link)))}`;
     return up.length === 0 ? [] : [`${one.node} and ${other.node} are connected on ${what}`];
   });
+  const multicast = hosts.flatMap(({ node, facts }) => {
+    const up = facts.ring?.links.filter(({ isUp }) => isUp) ?? [];
+    const isInUse = up.length > 0 && up.every((link) => link.multicast?.state === 'active');
+    return isInUse ? [`${node} uses multicast on every link that is up`] : [];
+  });
   const devices = hosts.flatMap(({ node, facts }) =>
     facts.devices
       .filter((answer) => answer.trouble === '' && !isFalselyOff(answer, hosts))
@@ -55,6 +60,7 @@ function passedChecks(examined: Examined): readonly string[] {
   );
   return [
     ...links,
+    ...multicast,
     ...devices,
     ...(lastFailoverTest && !lastFailoverTest.failure ? [describeFailoverTest(lastFailoverTest)] : []),
   ];

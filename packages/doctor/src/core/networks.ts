@@ -88,6 +88,34 @@ const linkDead: FindingKind = {
       })),
 };
 
+const multicastUnused: FindingKind = {
+  severity: 'warning',
+  commands: 'none',
+  look({ hosts, configuration }) {
+    const firstPort = configuration?.multicast?.port ?? configuration?.ports.ring ?? 0;
+    const paths = hosts.flatMap(({ node, facts }) =>
+      (facts.ring?.links ?? []).flatMap(({ peer, link, multicast }) =>
+        multicast?.state === 'failed' || multicast?.state === 'disabled-on-peer'
+          ? [{ node, peer, link, ...multicast }]
+          : [],
+      ),
+    );
+    // One finding per receiver and link: a switch that forgets a group member affects every sender.
+    return [...Map.groupBy(paths, ({ peer, link, state }) => `${peer} ${link} ${state}`).values()].flatMap((alike) => {
+      const senders = alike.map(({ node }) => node);
+      return alike.slice(0, 1).map(({ peer, link, group, state }) => ({
+        nodes: [peer, ...senders],
+        message: `multicast from ${listed(senders)} does not reach ${peer} on link ${link}, so unicast is in use`,
+        remedy:
+          state === 'failed'
+            ? `Allow UDP port ${firstPort + link} to ${group}, and IGMP or MLD, in the firewalls. If the switch uses IGMP or MLD snooping, enable a querier. On a routed link, raise \`transport.multicast.ttl\`.`
+            : `Check that the configuration file of ${peer} has the current \`transport\`, and restart nyxd there.`,
+        commands: [],
+      }));
+    });
+  },
+};
+
 const ways = ({ hosts }: Examined): readonly { readonly host: ExaminedHost; readonly peer: PeerAddress }[] =>
   hosts.flatMap((host) => host.facts.peers.map((peer) => ({ host, peer })));
 
@@ -231,6 +259,7 @@ export const NETWORKS = {
   'interface-down': interfaceDown,
   'heartbeats-filtered': heartbeatsFiltered,
   'link-dead': linkDead,
+  'multicast-unused': multicastUnused,
   'long-packets-lost': longPacketsLost,
   'api-unreachable': apiUnreachable,
   'links-share-port': linksSharePort,

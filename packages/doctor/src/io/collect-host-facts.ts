@@ -232,7 +232,12 @@ async function askDevice(
 
 function ringFacts({ links, refusedPeers, watchdog }: RingStatus): NonNullable<HostFacts['ring']> {
   return {
-    links: links.map(({ peer, link, state }) => ({ peer, link, isUp: state === 'up' })),
+    links: links.map(({ peer, link, state, multicast }) => ({
+      peer,
+      link,
+      isUp: state === 'up',
+      ...(multicast && { multicast }),
+    })),
     refused: [...refusedPeers],
     watchdogTrouble: watchdog.state === 'unusable' ? watchdog.reason : '',
   };

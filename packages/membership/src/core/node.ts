@@ -7,7 +7,7 @@
  */
 import { assertNever, type Incarnation, type NodeId } from '@nyx/foundation';
 import type { PeerSilence } from '../contract.ts';
-import type { LinkEvent } from './boundary.ts';
+import type { PeerFrame } from './boundary.ts';
 import { SelfFencing } from './guard/self-fencing.ts';
 import type { LinksCore } from './links/links-core.ts';
 import type { LinksEffects, LinksTrace, OutgoingDatagram } from './links/links-io.ts';
@@ -57,7 +57,14 @@ export type NodeEvent =
       readonly sourceAddress: string;
       readonly bytes: Uint8Array;
       readonly isMulticast?: boolean;
+      /**
+       * Set on a unicast datagram while earlier multicast datagrams may be unread. Its frames then wait for
+       * `multicast-drained`. A token that overtook its messages would cause needless retransmissions, and would let
+       * the sender outrun this node.
+       */
+      readonly defersFrames?: boolean;
     }
+  | { readonly type: 'multicast-drained' }
   | { readonly type: 'timer'; readonly timer: NodeTimer }
   | { readonly type: 'local-address'; readonly link: number; readonly problem: string | null }
   | { readonly type: 'flooded'; readonly link: number; readonly peerAddress: string }
@@ -115,6 +122,7 @@ export class NodeCore {
   #stallReportedMs = Number.NEGATIVE_INFINITY;
   readonly #selfFencing: SelfFencing | null;
   #isMembershipNew = false;
+  readonly #deferredFrames: PeerFrame[] = [];
   #effects: MutableNodeEffects = { persist: [], send: [], timers: [], deliver: [], trace: [] };
 
   /**
@@ -126,6 +134,11 @@ export class NodeCore {
     this.ring = ring;
     this.#stallMs = stallMs;
     this.#selfFencing = selfFencing ? new SelfFencing((node) => links.heardAtMs(node)) : null;
+  }
+
+  /** True if frames are waiting for the input `multicast-drained`. */
+  get hasDeferredFrames(): boolean {
+    return this.#deferredFrames.length > 0;
   }
 
   /** Processes one input and returns all of its effects. Never throws on data from peers or clients. */
@@ -140,7 +153,10 @@ export class NodeCore {
         // Check whether the event loop has stalled before processing the datagram. Processing may postpone the link
         // timer, whose lateness is the only evidence of a stall.
         this.#reportStall(nowMs - (this.#armedAtMs.get('links') ?? nowMs), nowMs);
-        this.#take(this.links.step(input), nowMs);
+        this.#take(this.links.step(input), nowMs, input.defersFrames);
+        break;
+      case 'multicast-drained':
+        for (const frame of this.#deferredFrames.splice(0)) this.#stepRing(frame, nowMs);
         break;
       case 'flooded':
       case 'local-address':
@@ -201,12 +217,15 @@ export class NodeCore {
     this.#takeRing(this.ring.step({ ...event, nowMs }), nowMs);
   }
 
-  #take(effects: LinksEffects, nowMs: number): void {
+  #take(effects: LinksEffects, nowMs: number, defersFrames = false): void {
     this.#effects.send.push(...effects.datagrams);
     for (const { atMs } of effects.timers) this.#setTimer('links', atMs);
     this.#effects.trace.push(...effects.traces);
     for (const silence of effects.silences) this.#effects.deliver.push({ type: 'silence', ...silence });
-    for (const event of effects.events) this.#onLinkEvent(event, nowMs);
+    for (const event of effects.events) {
+      if (defersFrames && event.type === 'peer-frame') this.#deferredFrames.push(event);
+      else this.#stepRing(event, nowMs);
+    }
     if (effects.hasBeaten) this.#letTokenGo(nowMs);
   }
 
@@ -219,10 +238,6 @@ export class NodeCore {
     if (atMs === undefined || atMs - nowMs > this.#stallMs * SOON_SHARE) return;
     this.#setTimer('token-hold', null);
     this.#stepRing({ type: 'timer-fired', timer: 'token-hold' }, nowMs);
-  }
-
-  #onLinkEvent(event: LinkEvent, nowMs: number): void {
-    this.#stepRing(event, nowMs);
   }
 
   #takeRing(effects: RingEffects, nowMs: number): void {

@@ -23,6 +23,8 @@ export interface SocketRequest {
   readonly port: number;
   /** If set, the socket is connected: it receives only datagrams from the same port at this address. */
   readonly peerAddress?: string;
+  /** The peer's port, if it is not the same. */
+  readonly peerPort?: number;
   /** Processes a datagram. Returns true if it was authenticated, and so does not count against the budget. */
   readonly onDatagram: (sourceAddress: string, bytes: Uint8Array) => boolean;
   /** Called in each period in which the socket exceeds its budget, and so may lose authentic datagrams. */
@@ -134,7 +136,10 @@ export function checkPortIsFree(address: string, port: number): void {
   bindSocket({ address, port }, false).close();
 }
 
-function bindSocket({ address, port, peerAddress }: Omit<SocketRequest, 'onDatagram'>, reusePort: boolean): Socket {
+function bindSocket(
+  { address, port, peerAddress, peerPort = port }: Omit<SocketRequest, 'onDatagram'>,
+  reusePort: boolean,
+): Socket {
   const family = isIPv6(address) ? 6 : 4;
   const udp = createSocket({
     type: `udp${family}`,
@@ -144,7 +149,7 @@ function bindSocket({ address, port, peerAddress }: Omit<SocketRequest, 'onDatag
   });
   try {
     udp.bindSync({ address, port });
-    if (peerAddress !== undefined) udp.connectSync(port, peerAddress);
+    if (peerAddress !== undefined) udp.connectSync(peerPort, peerAddress);
     return udp;
   } catch (error) {
     udp.close();

@@ -10,10 +10,12 @@
  * while the other links keep working. Send errors are counted, but never treated as a peer failure.
  */
 import { networkInterfaces } from 'node:os';
+import { isDeepStrictEqual } from 'node:util';
 import type { Log } from '@nyx/foundation';
 import type { LinkedNode } from '../core/links/links-io.ts';
 import { interfaceBetween, isLocalAddress } from './addresses.ts';
 import { type BudgetedSocket, BudgetedSockets, checkPortIsFree } from './budgeted-sockets.ts';
+import { GroupSockets, type LinkGroup } from './group-sockets.ts';
 import type { RingOptions } from './ring-options.ts';
 
 const RETRY_MS = 500;
@@ -24,7 +26,7 @@ export interface LinkSocketsOptions {
   readonly log: Log;
   readonly bindToInterface: RingOptions['bindToInterface'];
   /** Processes a datagram, and returns true if it was authenticated. */
-  readonly onDatagram: (link: number, sourceAddress: string, bytes: Uint8Array) => boolean;
+  readonly onDatagram: (link: number, sourceAddress: string, bytes: Uint8Array, isMulticast: boolean) => boolean;
   /** Called when a link's local address becomes unusable, or usable again (`problem` is `null`). */
   readonly onLocalAddress: (link: number, problem: string | null) => void;
   /** Called repeatedly while a peer socket is over its budget. */
@@ -39,6 +41,7 @@ interface Link {
   socket: BudgetedSocket | null;
   /** The peer sockets, by the peer's address. */
   readonly peerSockets: Map<string, BudgetedSocket>;
+  multicast: GroupSockets | null;
   problem: string | null;
   /** The timer for the next update of this link's sockets. */
   update: NodeJS.Timeout | null;
@@ -56,7 +59,7 @@ export class LinkSockets {
   }
 
   /** Opens and closes sockets to match the node list, and keeps those whose addresses are unchanged. Never throws. */
-  configure(self: LinkedNode, nodes: readonly LinkedNode[]): void {
+  configure(self: LinkedNode, nodes: readonly LinkedNode[], groups: readonly LinkGroup[] = []): void {
     const former = this.#links;
     this.#links = self.addresses.map((address, number) => {
       const present = former[number];
@@ -70,6 +73,7 @@ export class LinkSockets {
     const peers = nodes.filter(({ id }) => id !== self.id);
     for (const link of this.#links) {
       link.peerAddresses = peers.flatMap(({ addresses }) => addresses[link.number] ?? []);
+      this.#setGroup(link, groups[link.number]);
       this.#update(link);
     }
   }
@@ -77,9 +81,21 @@ export class LinkSockets {
   /** Sends a datagram immediately, with no delivery guarantee. */
   send(linkNumber: number, address: string, bytes: Uint8Array): void {
     const link = this.#links[linkNumber];
-    link?.socket?.udp.send(bytes, 0, bytes.length, link.port, address, (error) => {
-      if (error) this.#onSendError(link, error);
-    });
+    const group = link?.multicast?.group;
+    link?.socket?.udp.send(
+      bytes,
+      0,
+      bytes.length,
+      group?.address === address ? group.port : link.port,
+      address,
+      (error) => {
+        if (error) this.#onSendError(link, error);
+      },
+    );
+  }
+
+  get usesMulticast(): boolean {
+    return this.#links.some(({ multicast }) => multicast !== null);
   }
 
   /** Number of failed sends, by errno name. */
@@ -92,10 +108,21 @@ export class LinkSockets {
     this.#links = [];
   }
 
+  #setGroup(link: Link, group: LinkGroup | undefined): void {
+    if (isDeepStrictEqual(group, link.multicast?.group)) return;
+    link.multicast?.close();
+    const { log, bindToInterface } = this.#options;
+    const onDatagram = (sourceAddress: string, bytes: Uint8Array): boolean =>
+      this.#options.onDatagram(link.number, sourceAddress, bytes, true);
+    link.multicast = group
+      ? new GroupSockets({ group, link, sockets: this.#sockets, bindToInterface, onDatagram, log })
+      : null;
+  }
+
   #update(link: Link): void {
     if (!link.socket) this.#setProblem(link, this.#openLinkSocket(link));
     if (link.socket) this.#updatePeerSockets(link);
-    else this.#updateSoon(link);
+    if (!link.socket || link.multicast?.update(link.socket.udp, link.peerAddresses) === false) this.#updateSoon(link);
   }
 
   #updateSoon(link: Link): void {
@@ -148,7 +175,7 @@ export class LinkSockets {
       port: link.port,
       ...(peerAddress !== null && { peerAddress, onFlooded: () => this.#options.onFlooded(link.number, peerAddress) }),
       onDatagram: (sourceAddress, bytes) => {
-        const isAuthenticated = this.#options.onDatagram(link.number, sourceAddress, bytes);
+        const isAuthenticated = this.#options.onDatagram(link.number, sourceAddress, bytes, false);
         // A healthy link has only authenticated datagrams on peer sockets. Any other datagram may mean that interfaces
         // or routes have changed, so an idle ring does not need to poll them.
         if (!isAuthenticated || peerAddress === null) this.#updateSoon(link);
@@ -166,6 +193,8 @@ export class LinkSockets {
   #onSendError(link: Link, error: NodeJS.ErrnoException): void {
     const code = error.code ?? 'unknown';
     this.#sendErrors.set(code, (this.#sendErrors.get(code) ?? 0) + 1);
+    // Sending to the group fails if the link's interface was created again, because it has a new index.
+    if (link.multicast) this.#updateSoon(link);
     if (!link.socket || isLocalAddress(link.address)) return;
     closeSockets(link);
     this.#setProblem(link, bindingProblem('EADDRNOTAVAIL', link));
@@ -181,6 +210,7 @@ function newLink(number: number, address: string, port: number): Link {
     peerAddresses: [],
     socket: null,
     peerSockets: new Map(),
+    multicast: null,
     problem: null,
     update: null,
   };
@@ -191,6 +221,7 @@ function closeSockets(link: Link): void {
   link.update = null;
   for (const socket of link.peerSockets.values()) socket.close();
   link.peerSockets.clear();
+  link.multicast?.close();
   link.socket?.close();
   link.socket = null;
 }

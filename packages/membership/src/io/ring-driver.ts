@@ -10,7 +10,7 @@ import type { PersistRequest } from '../core/ring/effects.ts';
 import type { LinkSockets } from './link-sockets.ts';
 import type { DatagramInFlight } from './ring-options.ts';
 import type { RingStore } from './ring-store.ts';
-import { TimerQueue } from './timer-queue.ts';
+import { POLL_FULL, POLLS_MAX, TimerQueue } from './timer-queue.ts';
 import { logTrace } from './trace-log.ts';
 
 export interface RingDriverOptions {
@@ -31,6 +31,8 @@ export class RingDriver {
   #isPerforming = false;
   #datagramsTaken = 0;
   #datagramsSent = 0;
+  /** Multicast datagrams since the last check whether their sockets are drained. */
+  #recentMulticasts = 0;
   #isClosed = false;
 
   constructor(options: RingDriverOptions) {
@@ -62,13 +64,27 @@ export class RingDriver {
   }
 
   /** Processes a datagram received on a link. Returns false if the link layer could not authenticate it. */
-  takeDatagram(link: number, sourceAddress: string, bytes: Uint8Array): boolean {
+  takeDatagram(link: number, sourceAddress: string, bytes: Uint8Array, isMulticast: boolean): boolean {
+    if (isMulticast) this.#recentMulticasts += 1;
     this.#datagramsTaken += 1;
     const { passesDatagram, core } = this.#options;
     if (passesDatagram && !passesDatagram({ direction: 'in', link, address: sourceAddress, bytes })) return true;
     const before = core.links.authenticatedDatagrams;
-    this.step({ type: 'datagram', link, sourceAddress, bytes });
+    const isDraining = core.hasDeferredFrames;
+    const defersFrames = !isMulticast && this.#options.sockets.usesMulticast;
+    this.step({ type: 'datagram', link, sourceAddress, bytes, isMulticast, defersFrames });
+    if (core.hasDeferredFrames && !isDraining) this.#drainMulticast(POLLS_MAX);
     return core.links.authenticatedDatagrams > before;
+  }
+
+  /** Lets the event loop poll until the multicast sockets are empty, and then tells the core. */
+  #drainMulticast(pollsLeft: number): void {
+    setImmediate(() => {
+      const mayHaveMore = this.#recentMulticasts >= POLL_FULL;
+      this.#recentMulticasts = 0;
+      if (mayHaveMore && pollsLeft > 0) this.#drainMulticast(pollsLeft - 1);
+      else this.step({ type: 'multicast-drained' });
+    });
   }
 
   /** Applies the effects in order. */

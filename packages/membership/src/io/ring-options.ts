@@ -15,6 +15,16 @@ export interface RingQuorumOptions {
   readonly votes?: Readonly<Record<string, number>>;
 }
 
+/** Settings of the multicast transport. */
+export interface MulticastOptions {
+  /** The group for the links of its address family. Other links use a group that is derived from the cluster name. */
+  readonly group: string | null;
+  /** The group's port on link 0, or `null` for the ring's port. Link `n` uses this port plus `n`. */
+  readonly port: number | null;
+  /** The IP time to live, from 1 to 255. With 1, routers do not forward the datagrams. */
+  readonly ttl: number;
+}
+
 /**
  * Operator commands that the ring's host process implements. Each resolves to sentences that describe what was done.
  */
@@ -41,6 +51,8 @@ export interface RingOptions {
   readonly keys: readonly Uint8Array[];
   readonly timing: TimingView;
   readonly linkPolicy?: LinkPolicy;
+  /** Enables the multicast transport. */
+  readonly multicast?: MulticastOptions | null;
   readonly quorum: RingQuorumOptions;
   /** Directory for state that survives a reboot, normally `/var/lib/nyx/ring`. Created if missing. */
   readonly stateDirectory: string;
@@ -107,6 +119,11 @@ export interface RunningRing {
    * invalid.
    */
   changeNodes(nodes: readonly LinkedNode[], quorum: RingQuorumOptions): Promise<void>;
+  /**
+   * Switches to multicast, or to unicast with `null`, without a membership change. Nodes can switch one at a time. If
+   * the group cannot be used, the ring keeps using unicast, and the status of its links says so.
+   */
+  changeTransport(multicast: MulticastOptions | null): void;
   /** Switches to new cluster keys at runtime. See the procedure in docs/internals/membership/protection.md. */
   replaceKeys(keys: readonly Uint8Array[]): void;
 }

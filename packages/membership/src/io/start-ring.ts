@@ -29,12 +29,19 @@ import type { SupervisionReport } from '../core/supervision/terms.ts';
 import { withCanonicalAddresses } from './addresses.ts';
 import { ClientServer } from './client-server.ts';
 import { ClientService } from './client-service.ts';
+import { linkGroups } from './group-sockets.ts';
 import { LinkSockets } from './link-sockets.ts';
 import { localSettings } from './local-settings.ts';
 import { createNodeKeyring } from './node-keyring.ts';
 import { nodeRandom } from './node-random.ts';
 import { RingDriver } from './ring-driver.ts';
-import { DEFAULT_RING_PORT, type RingOptions, type RingQuorumOptions, type RunningRing } from './ring-options.ts';
+import {
+  DEFAULT_RING_PORT,
+  type MulticastOptions,
+  type RingOptions,
+  type RingQuorumOptions,
+  type RunningRing,
+} from './ring-options.ts';
 import { type RememberedState, RingStore } from './ring-store.ts';
 import { Supervision } from './supervision.ts';
 import { checkTiming, ringTimingOf } from './timing-profiles.ts';
@@ -186,7 +193,7 @@ class Ring implements RunningRing {
       port: setup.port,
       log: options.log,
       bindToInterface: options.bindToInterface,
-      onDatagram: (link, address, bytes) => this.#driver.takeDatagram(link, address, bytes),
+      onDatagram: (link, address, bytes, isMulticast) => this.#driver.takeDatagram(link, address, bytes, isMulticast),
       onLocalAddress: (link, problem) => this.#driver.step({ type: 'local-address', link, problem }),
       onFlooded: (link, peerAddress) => this.#driver.step({ type: 'flooded', link, peerAddress }),
     });
@@ -212,7 +219,7 @@ class Ring implements RunningRing {
 
   async open(): Promise<void> {
     await this.#server.listen();
-    this.#sockets.configure(this.#setup.self, this.#setup.nodes);
+    this.#configureSockets();
     this.#driver.step({ type: 'start' });
     await this.#watchdog.start();
   }
@@ -288,7 +295,20 @@ class Ring implements RunningRing {
     const effects = this.#core.links.reconfigure(settled.nodes, localSettings(options, settled.nodes, port), nowMs);
     this.#driver.perform(this.#core.adopt(effects, nowMs));
     this.#driver.step({ type: 'nodes-changed', nodes: votersOf(options), quorum: quorumOptions(options) });
-    if (!this.#isEnded) this.#sockets.configure(settled.self, settled.nodes);
+    this.#configureSockets();
+  }
+
+  changeTransport(multicast: MulticastOptions | null): void {
+    this.#setup = { ...this.#setup, options: { ...this.#setup.options, multicast } };
+    this.#configureSockets();
+  }
+
+  #configureSockets(): void {
+    if (this.#isEnded) return;
+    const { options, self, nodes, port } = this.#setup;
+    const groups = linkGroups(options, self.addresses, port);
+    this.#core.links.setMulticastGroups(groups.map(({ address }) => address));
+    this.#sockets.configure(self, nodes, groups);
   }
 
   replaceKeys(keys: readonly Uint8Array[]): void {

@@ -9,9 +9,9 @@ import type { MonotonicClock } from '@nyx/foundation';
 
 /** If a timer is later than this, queued datagrams are processed first. */
 const LATE_MS = 4;
-const POLLS_MAX = 64;
+export const POLLS_MAX = 64;
 /** Node.js reads up to 32 datagrams per socket and poll. If a poll yields fewer in total, all sockets are drained. */
-const POLL_FULL = 32;
+export const POLL_FULL = 32;
 /**
  * When the earliest deadline moves later, the Node.js timer is reset only if it would otherwise fire at least this much
  * too early. For smaller differences it fires, finds nothing due and is set again.

@@ -41,7 +41,7 @@ export async function usage(): Promise<string> {
   --scenario NAME  ${RINGS.scenarioNames.join(', ')};
                    with --cluster: ${CLUSTERS.scenarioNames.join(', ')};
                    with --systematic: ${SYSTEMATIC.scenarioNames.join(', ')}
-  --transport NAME unicast (default), multicast, or both (multicast for even seeds); rings only
+  --transport NAME unicast (default), multicast, or both (multicast for every fourth seed); rings only
   --help           Print this text
   --json           Print only the JSON summary
   --jobs N         Use N processes (default: 1)

@@ -54,5 +54,5 @@ const ringsOver = (transport: string, isMulticast: (seed: number) => boolean): W
 export const RINGS_BY_TRANSPORT: ReadonlyMap<string, WorldKind> = new Map([
   ['unicast', RINGS],
   ['multicast', ringsOver('multicast', () => true)],
-  ['both', ringsOver('both', (seed) => seed % 2 === 0)],
+  ['both', ringsOver('both', (seed) => seed % 4 === 0)],
 ]);

@@ -12,7 +12,7 @@ import { refusalFor } from '../reporting/refusals.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 
 /** The highest feature level that this release supports. */
-export const FEATURE_LEVEL = 1;
+export const FEATURE_LEVEL = 2;
 
 /** The feature level that introduced each command. */
 export const COMMAND_LEVELS: Readonly<Record<ClusterCommand['type'], number>> = {

@@ -17,11 +17,11 @@ export class FrameReceiver {
     this.#onFrame = onFrame;
   }
 
-  /** Processes an untrusted datagram from a multicast group. `peer` is the node that has its source address. */
-  onMulticast(datagram: ArrivedDatagram, peer: PeerLinks | undefined, keyring: Keyring): void {
+  /** Processes an untrusted multicast datagram from the address of `peer`. Returns true if it was authenticated. */
+  onMulticast(datagram: ArrivedDatagram, peer: PeerLinks | undefined, keyring: Keyring): boolean {
     if (!peer) {
       this.#ledger.count('foreign-multicast');
-      return;
+      return false;
     }
     const { link, bytes, nowMs } = datagram;
     const message = openMulticast(datagram, peer, keyring);
@@ -31,6 +31,7 @@ export class FrameReceiver {
       // A frame may arrive on one link by both transports, split at different sizes. So a group counts as another link.
       this.onFragments(peer, message, LINKS_MAX + link);
     } else this.#ledger.count('malformed-message');
+    return typeof message !== 'string';
   }
 
   /** Processes authenticated fragments. */

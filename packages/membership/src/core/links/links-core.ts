@@ -90,8 +90,8 @@ export class LinksCore {
   step(input: LinksInput): LinksEffects {
     switch (input.type) {
       case 'datagram':
-        if (!input.isMulticast) this.#onDatagram(input);
-        else this.#receiver.onMulticast(input, this.#table.at(input.link, input.sourceAddress), this.#sender.keyring);
+        if (input.isMulticast) this.#onMulticast(input);
+        else this.#onDatagram(input);
         break;
       case 'timer':
         this.#onTimer(input.nowMs);
@@ -215,6 +215,11 @@ export class LinksCore {
 
   get #peers(): readonly PeerLinks[] {
     return this.#table.peers;
+  }
+
+  #onMulticast(datagram: ArrivedDatagram): void {
+    const peer = this.#table.at(datagram.link, datagram.sourceAddress);
+    if (this.#receiver.onMulticast(datagram, peer, this.#sender.keyring)) this.authenticatedDatagrams += 1;
   }
 
   #onDatagram(datagram: ArrivedDatagram): void {

@@ -1,0 +1,39 @@
+/** The schema of the `transport` key, and the limits for links and ports that it shares with other keys. */
+import { Type } from 'typebox';
+import { Mapping, Text } from './schema-vocabulary.ts';
+
+/** The maximum number of links per node. A host is unlikely to have more independent network interfaces. */
+export const LINKS_MAX = 8;
+export const PORT_MAX = 65_535 - LINKS_MAX;
+export const TTL_MAX = 255;
+
+export const Port = (description: string) => Type.Integer({ minimum: 1, maximum: PORT_MAX, description });
+
+const nyx = { since: 2 };
+
+export const Transport = Type.Union(
+  [
+    Type.Literal('unicast', { nyx }),
+    Type.Literal('multicast', { nyx }),
+    Mapping(
+      {
+        multicast: Mapping(
+          {
+            group: Type.Optional(Text('multicast-group', 'The group address. Default: derived from the cluster name.')),
+            port: Type.Optional(Port("The group's UDP port on the first link. Default: `ports.ring`.")),
+            ttl: Type.Optional(
+              Type.Integer({
+                minimum: 1,
+                maximum: TTL_MAX,
+                description: 'The time to live. Default: 1, which crosses no router.',
+              }),
+            ),
+          },
+          { description: 'Use multicast with these settings.' },
+        ),
+      },
+      { nyx },
+    ),
+  ],
+  { description: 'How cluster messages reach the other nodes: `unicast` (the default) or `multicast`.' },
+);
