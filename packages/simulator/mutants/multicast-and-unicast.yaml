@@ -1,5 +1,5 @@
 description: A peer that multicast reaches also gets unicast.
-caught-by: --transport multicast --seeds 40 --from 1
+caught-by: --transport multicast --seeds 60 --from 76
 edits:
   - file: packages/membership/src/core/links/multicast-sender.ts
     find: |

@@ -1,5 +1,5 @@
 description: Multicast uses a key that only some peers have.
-caught-by: --transport multicast --seeds 40 --from 1
+caught-by: --transport multicast --seeds 60 --from 100
 edits:
   - file: packages/membership/src/core/links/link-sender.ts
     find: |

@@ -1,5 +1,5 @@
 description: A lost message is retransmitted by multicast.
-caught-by: --transport multicast --seeds 40 --from 1
+caught-by: --transport multicast --seeds 60 --from 76
 edits:
   - file: packages/membership/src/core/ordering/token-ring.ts
     find: |
