@@ -10,7 +10,7 @@ import { LIMITS } from './limits.ts';
 import { meta } from './meta-schema.ts';
 import { Placement } from './placement-schema.ts';
 import { Duration, Entries, Mapping, OneOf, ParameterText, Text, VerbatimText } from './schema-vocabulary.ts';
-import { LINKS_MAX, Port, Transport } from './transport-schema.ts';
+import { NODE_LINKS_MAX, Port, TransportSchema } from './transport-schema.ts';
 
 const SECOND = 1000;
 const HOUR = 3_600_000;
@@ -29,7 +29,7 @@ const Node = Mapping({
   }),
   links: Type.Array(Text('address', "The node's IP address on this link."), {
     minItems: 1,
-    maxItems: LINKS_MAX,
+    maxItems: NODE_LINKS_MAX,
     description: 'One IP address per link, in link order.',
   }),
   votes: Type.Optional(
@@ -416,7 +416,7 @@ export const DocumentSchema = Mapping({
       'Which working links carry cluster traffic: the first (`passive`, the default), all (`active`), or each in turn (`round-robin`).',
     ),
   ),
-  transport: Type.Optional(Transport),
+  transport: Type.Optional(TransportSchema),
   ports: Type.Optional(
     Mapping(
       {

@@ -3,15 +3,15 @@ import { Type } from 'typebox';
 import { Mapping, Text } from './schema-vocabulary.ts';
 
 /** The maximum number of links per node. A host is unlikely to have more independent network interfaces. */
-export const LINKS_MAX = 8;
-export const PORT_MAX = 65_535 - LINKS_MAX;
+export const NODE_LINKS_MAX = 8;
+export const PORT_MAX = 65_535 - NODE_LINKS_MAX;
 export const TTL_MAX = 255;
 
 export const Port = (description: string) => Type.Integer({ minimum: 1, maximum: PORT_MAX, description });
 
 const nyx = { since: 2 };
 
-export const Transport = Type.Union(
+export const TransportSchema = Type.Union(
   [
     Type.Literal('unicast', { nyx }),
     Type.Literal('multicast', { nyx }),
