@@ -25,6 +25,7 @@ const numbers = {
   longestArrived: 0,
   asks: false,
   multicast: null,
+  flooded: false,
 };
 const HEARTBEAT: LinkMessage = { type: 'heartbeat', ...numbers };
 const FRAGMENT: LinkMessage = { type: 'fragment', frameSeq: 1, index: 0, count: 1, bytes: new Uint8Array(8) };

@@ -15,6 +15,7 @@ const answer = (seq: number, echoSeq: number): Heartbeat => ({
   longestArrived: 0,
   asks: false,
   multicast: null,
+  flooded: false,
 });
 
 test('ignores a reply to a heartbeat that is older than the suspicion timeout', () => {
