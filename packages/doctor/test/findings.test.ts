@@ -118,7 +118,9 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
   'drbd-calls-pacemaker': ({ beta }) => {
     beta.drbdHandlers = [{ path: '/etc/drbd.d/data.res', handler: 'crm-fence-peer.9.sh' }];
   },
-  'node-refused': ({ alpha }) => alpha.ring?.refused.push({ peer: 'beta', reason: 'its cluster key is different' }),
+  'node-refused': ({ alpha }) => alpha.ring?.refused.push({ peer: 'beta', reason: 'its quorum settings differ' }),
+  'datagrams-rejected': ({ alpha }) =>
+    alpha.ring?.refused.push({ peer: 'beta', reason: 'its cluster key is different', cause: 'unauthenticated' }),
   'host-half-seen': ({ beta }) => beta.missed.push('its services', 'its free disk space'),
   'other-manager-runs': ({ beta }) => beta.units?.push({ unit: 'pacemaker.service', isEnabled: true, isActive: true }),
   'other-manager-enabled': ({ beta }) =>
@@ -138,6 +140,9 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
   'link-dead': ({ alpha, beta }) => {
     of(alpha.ring?.links ?? null, 1).isUp = false;
     for (const { peers } of [alpha, beta]) Object.assign(of(peers, 1), { answers: false, longestPacket: null });
+  },
+  'multicast-unused': ({ alpha }) => {
+    of(alpha.ring?.links ?? null, 1).multicast = { group: '239.192.0.1', state: 'failed' };
   },
   'long-packets-lost': ({ beta }) => {
     of(beta.peers, 1).longestPacket = 1400;

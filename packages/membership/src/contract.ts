@@ -145,7 +145,18 @@ export interface LinkView {
    * node.
    */
   readonly heardMsAgo: number;
+  /** Present only if this node is configured for multicast. `group` is the IP address of the link's group. */
+  readonly multicast?: { readonly group: string; readonly state: MulticastState };
 }
+
+/**
+ * Whether this node's multicast reaches a peer on a link. In every state but `active`, the peer gets unicast.
+ * - `active`: the peer confirms this node's multicast probes.
+ * - `unverified`: there is no result yet, or the link is down.
+ * - `failed`: unicast reaches the peer, but the probes do not.
+ * - `disabled-on-peer`: the peer is configured for unicast, or its release has no multicast.
+ */
+export type MulticastState = 'active' | 'unverified' | 'failed' | 'disabled-on-peer';
 
 /**
  * Early warning that a member missed a heartbeat on every link, long before it is suspected. Also sent, with `isSilent`
@@ -273,14 +284,15 @@ export interface ConflictingPeer {
 
 /** A host that the ring keeps out. */
 export interface RefusedPeer {
-  /** The node's name, or the host's address if no node has that address. */
+  /** The node's name, or the source address if the sender is unknown. */
   readonly peer: string;
   readonly reason: string;
   /**
-   * Set if the cause is not a differing key or setting. `duplicate-node`: two hosts run as this node.
+   * Set if the cause is not a differing setting. `duplicate-node`: two hosts run as this node.
    * `ring-state-unwritable`: the local node cannot reserve a ring sequence number for a ring with this peer.
+   * `unauthenticated`: the sender has not proved that it has the cluster key, so `peer` and `reason` may be forged.
    */
-  readonly cause?: 'duplicate-node' | 'ring-state-unwritable';
+  readonly cause?: 'duplicate-node' | 'ring-state-unwritable' | 'unauthenticated';
 }
 
 /** A peer's failure detection settings, in milliseconds. */

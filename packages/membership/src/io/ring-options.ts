@@ -15,6 +15,16 @@ export interface RingQuorumOptions {
   readonly votes?: Readonly<Record<string, number>>;
 }
 
+/** Settings of the multicast transport. */
+export interface MulticastOptions {
+  /** The group for the links of its address family. Other links use a group that is derived from the cluster name. */
+  readonly group: string | null;
+  /** The group's port on link 0, or `null` for the ring's port. Link `n` uses this port plus `n`. */
+  readonly port: number | null;
+  /** The IP time to live, from 1 to 255. With 1, routers do not forward the datagrams. */
+  readonly ttl: number;
+}
+
 /**
  * Operator commands that the ring's host process implements. Each resolves to sentences that describe what was done.
  */
@@ -41,6 +51,8 @@ export interface RingOptions {
   readonly keys: readonly Uint8Array[];
   readonly timing: TimingView;
   readonly linkPolicy?: LinkPolicy;
+  /** Enables the multicast transport. */
+  readonly multicast?: MulticastOptions | null;
   readonly quorum: RingQuorumOptions;
   /** Directory for state that survives a reboot, normally `/var/lib/nyx/ring`. Created if missing. */
   readonly stateDirectory: string;
@@ -51,6 +63,11 @@ export interface RingOptions {
   readonly log: Log;
   /** Whether the process has real-time priority. Only shown in the status. */
   readonly realtime: RingStatus['realtime'];
+  /**
+   * Restricts a socket to datagrams that arrive on the named interface, or lifts the restriction if `name` is `null`.
+   * Throws on failure. Without it, a host on any network can flood a link by forging the peer's address.
+   */
+  readonly bindToInterface?: (fd: number, name: string | null) => void;
   /** Returns the manager's state. Called for each status request. */
   readonly manager: () => RingStatus['manager'];
   /** The watchdog device, which resets this host unless it is fed. */
@@ -102,6 +119,11 @@ export interface RunningRing {
    * invalid.
    */
   changeNodes(nodes: readonly LinkedNode[], quorum: RingQuorumOptions): Promise<void>;
+  /**
+   * Switches to multicast, or to unicast with `null`, without a membership change. Nodes can switch one at a time. If
+   * the group cannot be used, the ring keeps using unicast, and the status of its links says so.
+   */
+  changeTransport(multicast: MulticastOptions | null): void;
   /** Switches to new cluster keys at runtime. See the procedure in docs/internals/membership/protection.md. */
   replaceKeys(keys: readonly Uint8Array[]): void;
 }

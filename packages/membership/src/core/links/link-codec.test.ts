@@ -30,7 +30,9 @@ const messages: fc.Arbitrary<LinkMessage> = fc.oneof(
     echoSession: word,
     paddingBytes: fc.nat({ max: 3000 }),
     longestArrived: word,
+    flooded: fc.boolean(),
     asks: fc.boolean(),
+    multicast: fc.option(fc.record({ round: fc.nat(), longestArrived: fc.nat() })),
   }),
   fc.record({
     type: fc.constant('hello' as const),
