@@ -86,6 +86,17 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     await says('nyxctl fence test DEVICE', /nyx-secondary.* on/, { DEVICE: 'power-nyx-secondary' });
   });
 
+  it('read, write and watch the registry', async () => {
+    await says('nyxctl registry list', 'config.cluster (str) = nyx-lab');
+    await says('nyxctl registry list runtime.members.', 'nyx-secondary.state (str) = joined');
+    await says('nyxctl registry get runtime.quorum.quorate', 'true');
+    await type('nyxctl registry set backup.runs u32 0');
+    await says('nyxctl registry inc backup.runs', '(u32) = 1');
+    expect(await api().registry.get('backup.runs')).toMatchObject({ value: 1 });
+    await says('nyxctl registry delete backup.runs', 'deleted');
+    await goesOn('nyxctl registry watch stats.links.', 'changed stats.links.nyx-secondary');
+  });
+
   it('explain placement and simulate changes', async () => {
     await says('nyxctl why nyx-service', /^nyx-service runs on nyx-primary/);
     await says('nyxctl why data', 'promoted on');

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { ReplicatedVolume } from '@nyx/crm/contract';
-import { type Random, silentLog } from '@nyx/foundation';
+import { NyxError, type Random, silentLog } from '@nyx/foundation';
 import { createApi, type StartApiOptions, type StartedApi, startApi, type TokenStore } from '../src/index.ts';
 import type { InvitationStore } from '../src/io/invitation-store.ts';
 import { Sessions } from '../src/io/sessions.ts';
@@ -60,13 +60,18 @@ const emptyInvitations = (): InvitationStore => ({
   onChange: () => {},
 });
 
+/** The registry option for tests that run no ring process. */
+export const noRegistry: StartApiOptions['registry'] = () =>
+  Promise.reject(new NyxError('NYX_RING_UNREACHABLE', 'This test has no ring process.'));
+
 /** Creates the API as served on the local socket, to be called through `inject()`. */
-export const localApi = (service: ScriptedCluster, volumes: readonly ReplicatedVolume[] = []) =>
+export const localApi = (service: ScriptedCluster, volumes: readonly ReplicatedVolume[] = [], registry = noRegistry) =>
   createApi({
     service,
     doctor: service,
     equipment: scriptedEquipment,
     volumes: async () => volumes,
+    registry,
     outages: () => [...service.eventsAfter(0)],
     tokens: emptyTokens(),
     invitations: emptyInvitations(),
@@ -105,6 +110,7 @@ export function apiBed(service = new ScriptedCluster()): ApiBed {
         doctor: service,
         equipment: scriptedEquipment,
         volumes: async () => [],
+        registry: noRegistry,
         certificateSource: async () => CERTIFICATE_SOURCE,
         log: silentLog,
         ...systemPorts,

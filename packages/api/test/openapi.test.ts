@@ -5,6 +5,7 @@ import { Ajv2020 } from 'ajv/dist/2020.js';
 import addFormats from 'ajv-formats';
 import type { FastifyInstance, InjectOptions, LightMyRequestResponse } from 'fastify';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { RingBed } from '../../membership/test/real-rings.ts';
 import { localApi } from './fixtures.ts';
 import * as recoveries from './recoveries.ts';
 import { ScriptedCluster } from './scripted-cluster.ts';
@@ -125,6 +126,11 @@ const GOOD: readonly (InjectOptions & { method: 'GET' | 'POST' | 'PUT' | 'DELETE
   { method: 'POST', url: '/api/v1/ring/rotate-key' },
   { method: 'POST', url: '/api/v1/ring/reload' },
   { method: 'PUT', url: '/api/v1/ring/expected-votes', payload: { votes: 3 } },
+  { method: 'PUT', url: '/api/v1/registry/app.runs', payload: { type: 'u64', value: '7' } },
+  { method: 'POST', url: '/api/v1/registry/app.runs/increment', payload: { by: 1 } },
+  { method: 'GET', url: '/api/v1/registry/app.runs' },
+  { method: 'GET', url: '/api/v1/registry' },
+  { method: 'DELETE', url: '/api/v1/registry/app.runs' },
   { method: 'GET', url: '/api/v1/certificate' },
   { method: 'GET', url: '/api/v1/tokens' },
   { method: 'POST', url: '/api/v1/tokens', payload: { name: 'monitoring', scope: 'read' } },
@@ -169,8 +175,10 @@ describe('the API reference page', () => {
 describe('responses', () => {
   let app: FastifyInstance;
   const service = new ScriptedCluster();
+  const rings = new RingBed(1);
   beforeAll(async () => {
-    app = await localApi(service);
+    const { registry } = await (await rings.start(0)).client();
+    app = await localApi(service, [], async () => registry);
     service.append('failover', 'res_ip runs on nyx-secondary now.', {
       resource: 'res_ip',
       data: { from: 'nyx-primary', to: 'nyx-secondary' },
@@ -182,7 +190,7 @@ describe('responses', () => {
       blocked: [{ resource: 'res_nginx', why: 'It needs a node.', wasBefore: false }],
     };
   });
-  afterAll(() => app.close());
+  afterAll(() => Promise.all([app.close(), rings.close()]));
 
   it.each(GOOD)('$method $url succeeds and matches the document', async (request) => {
     const response = await app.inject(request);

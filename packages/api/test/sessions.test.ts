@@ -10,7 +10,15 @@ import { document } from '../../crm/test/controller/two-nodes.ts';
 import { ManagerBed, reached } from '../../crm/test/io/managers-on-rings.ts';
 import { type ApiClient, createApiClient } from '../src/client/index.ts';
 import { type StartedApi, startApi } from '../src/index.ts';
-import { type ApiBed, apiBed, CERTIFICATE_SOURCE, ISSUER_PROGRAM, PROXY_PROGRAM, systemPorts } from './fixtures.ts';
+import {
+  type ApiBed,
+  apiBed,
+  CERTIFICATE_SOURCE,
+  ISSUER_PROGRAM,
+  noRegistry,
+  PROXY_PROGRAM,
+  systemPorts,
+} from './fixtures.ts';
 import { scriptedEquipment } from './scripted-equipment.ts';
 
 const PASSWORD = 'correct horse';
@@ -288,6 +296,7 @@ describe('on two nodes', () => {
         proxyProgram: PROXY_PROGRAM,
         issuerProgram: ISSUER_PROGRAM,
         volumes: async () => [],
+        registry: noRegistry,
       });
       closing.push(() => api.close());
       apis.set(name, api);

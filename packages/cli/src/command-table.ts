@@ -3,6 +3,7 @@
  * dependencies of the others.
  */
 import type { Command } from './command.ts';
+import { REGISTRY_SECTION } from './registry-command-table.ts';
 
 export interface TableEntry {
   readonly words: string;
@@ -476,6 +477,7 @@ export const COMMANDS: readonly { readonly heading: string; readonly entries: re
       },
     ],
   },
+  REGISTRY_SECTION,
 ];
 
 export const ENTRIES: readonly TableEntry[] = COMMANDS.flatMap((section) => section.entries);

@@ -12,6 +12,7 @@ import { type StartApiOptions, type StartedApi, startApi } from '@nyx/api';
 import {
   CERTIFICATE_SOURCE,
   ISSUER_PROGRAM,
+  noRegistry,
   PROXY_PROGRAM,
   ScriptedCluster,
   scriptedEquipment,
@@ -157,6 +158,7 @@ export function nyxctlBed(): NyxctlBed {
         doctor: service,
         equipment: scriptedEquipment,
         volumes: async () => [],
+        registry: noRegistry,
         certificateSource: async () => CERTIFICATE_SOURCE,
         log: silentLog,
         wallClock: { epochMs: () => Date.now() },

@@ -13,7 +13,7 @@ import { startApi } from '@nyx/api';
 import { listenForPrograms, type ManagerEnd, type RunningManager, startManager, type WatchedAddresses } from '@nyx/crm';
 import { agentsBy, secretsIn } from '@nyx/doctor';
 import { assert, isNyxError, type Log } from '@nyx/foundation';
-import { connectRing, type RingClient } from '@nyx/membership/client';
+import { connectRing, type Registry, type RingClient } from '@nyx/membership/client';
 import { readKeyFile } from '@nyx/membership/key-file';
 import { describeAgentBy } from './agent-ports.ts';
 import { checkBootstrapFile } from './bootstrap-file.ts';
@@ -93,6 +93,7 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
   const api = await startApi({
     service: manager,
     volumes: () => disks.volumes(),
+    registry: registryOnDemand(join(runDirectory, 'ring.sock')),
     doctor: examiner,
     equipment: equipmentOf({ manager, agents, examiner, resolveSecret: secretsIn(options.secretsDirectory) }),
     certificateSource: () => certificateSource(local, network),
@@ -125,6 +126,24 @@ function shutdownRequested(): Promise<unknown> {
   process.on('SIGINT', () => {});
   if (process.connected) process.disconnect?.();
   return asked;
+}
+
+/**
+ * Gives the API its own connection to the ring, opened on first use. On the manager's connection, registry requests would
+ * delay cluster messages, and a ring process from a release without a registry would disconnect the manager.
+ */
+function registryOnDemand(socketPath: string): () => Promise<Registry> {
+  let connection: Promise<RingClient> | null = null;
+  const forget = (): void => {
+    connection = null;
+  };
+  return async () => {
+    if (connection === null) {
+      connection = connectRing({ socketPath });
+      connection.then(({ closed }) => closed).then(forget, forget);
+    }
+    return (await connection).registry;
+  };
 }
 
 /** Returns the directory of the web console: the installed one, or else the build in the source tree. */

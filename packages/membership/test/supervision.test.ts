@@ -124,25 +124,3 @@ describe('a supervised program', () => {
     await expect(second.supervise({ name: 'a', intervalMs: 0, recovery: 'report' })).rejects.toMatchObject(refused);
   });
 });
-
-describe('the status of a ring', () => {
-  it('is streamed to a watcher until the connection closes', async () => {
-    const bed = newBed(1);
-    const one = await bed.start(0);
-    const client = await one.client();
-    let seen = 0;
-    for await (const status of client.watchStatus(50)) {
-      expect(status.cluster).toBe('test');
-      seen += 1;
-      if (seen === 3) break;
-    }
-    const rest = client.watchStatus(50)[Symbol.asyncIterator]();
-    await rest.next();
-    await one.ring.close();
-    await expect(
-      (async () => {
-        for (;;) if ((await rest.next()).done) return;
-      })(),
-    ).rejects.toMatchObject({ code: 'NYX_RING_CONNECTION_LOST' });
-  });
-});

@@ -17,7 +17,7 @@ import { CLIENT_FORMAT, encodePreamble, FRAME_BYTES_MAX, writeLength } from '../
 import { connectRing, type GroupHandle, type RingClient } from '../src/client/index.ts';
 import { startRing } from '../src/io/start-ring.ts';
 import { TIMING_PROFILES } from '../src/io/timing-profiles.ts';
-import { ClientFrame, type RequestBody } from '../src/protocol/client.ts';
+import { ClientFrame, type RegistryOperation, type RequestBody } from '../src/protocol/client.ts';
 import { type Chance, changed, otherBytes } from './mutation.ts';
 
 const SIDE_BY_SIDE = 8;
@@ -127,7 +127,7 @@ class Frames {
       () => ({ type: 'stop-checks' }),
       () => ({ type: 'store-state', state: chance.bytes(chance.below(3000)) }),
       () => ({ type: 'mark-failed', reason: 'so' }),
-      () => ({ type: 'watch-status', intervalMs: chance.below(2 ** 31) * 2 }),
+      () => ({ type: 'registry', operation: this.#registryOperation() }),
       () => ({ type: 'report-occupied', occupied: chance.isOneIn(2) }),
       () => ({ type: 'reload-files' }),
       () => ({ type: 'rotate-key' }),
@@ -135,6 +135,23 @@ class Frames {
       () => ({ type: 'end-wait-for-all', reason: 'so' }),
     ];
     return (ways[chance.below(ways.length)] ?? (() => ({ type: 'beat' })))();
+  }
+
+  #registryOperation(): RegistryOperation | null {
+    const chance = this.#chance;
+    const key = ['', 'app.a', 'app.b', 'stats.', 'config.cluster'][chance.below(5)] ?? '';
+    const id = chance.below(2);
+    const operations: readonly RegistryOperation[] = [
+      { type: 'get', key },
+      { type: 'set', key, value: { typeName: chance.isOneIn(2) ? 'u8' : 'str', text: String(chance.below(300)) } },
+      { type: 'increment', key, by: chance.below(100) / 2 },
+      { type: 'remove', key },
+      { type: 'list', prefix: key, after: '' },
+      { type: 'watch', id, prefix: key },
+      { type: 'poll', id },
+      { type: 'unwatch', id },
+    ];
+    return operations[chance.below(operations.length)] ?? null;
   }
 
   #supervise(): RequestBody {

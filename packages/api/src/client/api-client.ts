@@ -18,6 +18,7 @@ import type {
   NodeFiles,
   NodeStatus,
   Recovery,
+  Registry,
   ResourceStatus,
   RevisionWithDocument,
   RingOperations,
@@ -47,8 +48,9 @@ import type {
   TokenScope,
   TokenSummary,
 } from '../schemas.ts';
-import { followStream } from './event-stream.ts';
+import { messagesOfStream } from './event-stream.ts';
 import { withCurrentNames } from './older-status.ts';
+import { registryCalls } from './registry-calls.ts';
 import { createTransport, type Endpoint, type RequestOptions, type Transport } from './transport.ts';
 
 /** How long to wait for a change to complete. Passing `null` instead returns as soon as the change is accepted. */
@@ -128,6 +130,8 @@ export interface ApiClient {
   announceRestart(withinMs: number): Promise<CommandAnswer>;
   /** Returns the ring status of the node that serves the request. */
   ring(): ReturnType<RingOperations['status']>;
+  /** The registry of the node that serves the request. */
+  readonly registry: Registry;
   /** Replaces the cluster key on all nodes. May take up to a minute. */
   rotateKey(): Promise<RingReport>;
   /** Makes the node that serves the request reload keys, nodes and links from its files. */
@@ -288,9 +292,10 @@ export function createApiClient(endpoint: Endpoint, reason = ''): ApiClient {
   const question = <Answer>(method: string, path: string, body?: unknown): Promise<Answer> =>
     transport.request(method, path, { body, timeoutMs: QUESTION_TIMEOUT_MS }) as Promise<Answer>;
   const follow = (path: string, query: Record<string, string>, signal: AbortSignal | undefined) =>
-    followStream(transport, path, query, signal);
+    messagesOfStream(transport.stream(path, query, signal), signal);
   return {
     ...ringCalls(transport),
+    registry: registryCalls(transport),
     ...accessCalls(transport),
     ...userCalls(transport, change),
     status: () => ask<StatusView>('/api/v1/status', { timeoutMs: STATUS_TIMEOUT_MS }).then(withCurrentNames),

@@ -60,14 +60,12 @@ export function createStreamParser(): { feed(text: string): StreamMessage[] } {
  * Yields the messages of one stream. Returns when `signal` aborts; throws `NYX_API_UNREACHABLE` if the server closes
  * the stream.
  */
-export async function* followStream(
-  transport: Transport,
-  path: string,
-  query: Readonly<Record<string, string>>,
+export async function* messagesOfStream(
+  response: ReturnType<Transport['stream']>,
   signal: AbortSignal | undefined,
 ): AsyncGenerator<StreamMessage, void, undefined> {
   try {
-    const answer = await transport.stream(path, query, signal);
+    const answer = await response;
     answer.setEncoding('utf8');
     const parser = createStreamParser();
     for await (const text of answer as AsyncIterable<string>) yield* parser.feed(text);

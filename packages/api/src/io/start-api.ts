@@ -6,7 +6,7 @@
  */
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { ClusterService, Doctor, Equipment, ReplicatedVolume, Warning } from '@nyx/crm/contract';
+import type { ClusterService, Doctor, Equipment, Registry, ReplicatedVolume, Warning } from '@nyx/crm/contract';
 import { isNyxError, type Log, NyxError, type Random, type WallClock } from '@nyx/foundation';
 import type { CertificateView } from '../schemas.ts';
 import { createApi } from '../server/create-api.ts';
@@ -24,6 +24,8 @@ export interface StartApiOptions {
   readonly equipment: Equipment;
   /** Returns this host's replicated volumes, for the metrics. */
   readonly volumes: () => Promise<readonly ReplicatedVolume[]>;
+  /** Returns the registry of this node's ring process. Rejects with `NYX_RING_UNREACHABLE`. */
+  readonly registry: () => Promise<Registry>;
   /** Returns the current inputs for the TLS listener's certificate. */
   readonly certificateSource: () => Promise<CertificateSource>;
   readonly log: Log;

@@ -5,6 +5,13 @@
 import { printable } from '@nyx/foundation';
 import type { FastifyInstance } from 'fastify';
 
+declare module 'fastify' {
+  interface FastifyContextConfig {
+    /** True if the body is data that must be stored exactly. Programs that display the data sanitize it. */
+    keepsBody?: boolean;
+  }
+}
+
 /**
  * Fields that are not sanitized. The configuration parser rejects control characters itself, with their position, and
  * passwords are never displayed.
@@ -28,6 +35,6 @@ export function cleanCallerTexts(app: FastifyInstance): void {
   app.addHook('preHandler', async (request) => {
     request.params = cleaned(request.params);
     request.query = cleaned(request.query);
-    request.body = cleaned(request.body);
+    if (!request.routeOptions.config?.keepsBody) request.body = cleaned(request.body);
   });
 }

@@ -20,6 +20,7 @@ import { localNodeRoutes } from '../routes/local-node-routes.ts';
 import { maintenanceRoutes } from '../routes/maintenance-routes.ts';
 import { attributeRoutes, nodeRoutes } from '../routes/node-routes.ts';
 import { recoveryRoutes } from '../routes/recovery-routes.ts';
+import { RegistryEntrySchema, registryReadRoutes, registryWriteRoutes } from '../routes/registry-routes.ts';
 import { resourceRoutes } from '../routes/resource-routes.ts';
 import { ringRoutes } from '../routes/ring-routes.ts';
 import { rootRoutes } from '../routes/root-routes.ts';
@@ -45,6 +46,8 @@ export interface ApiOptions extends Omit<RouteOptions, 'streams'> {
 
 /** The maximum number of top-level keys in a body, far more than any route takes. */
 const BODY_KEYS_MAX = 32;
+/** The longest path parameter is a registry key of 255 characters, each of which may be percent-encoded. */
+const PARAMETER_LENGTH_MAX = 3 * 255;
 
 const SHARED_SCHEMAS = [
   contract.StatusView,
@@ -61,6 +64,7 @@ const SHARED_SCHEMAS = [
   contract.Override,
   contract.RingView,
   contract.RingReport,
+  RegistryEntrySchema,
   contract.ExpectedVotesReport,
   contract.JournalKind,
   contract.JournalEntry,
@@ -104,6 +108,35 @@ const SHARED_SCHEMAS = [
   schemas.NotedAttribute,
   schemas.Health,
   schemas.Problem,
+];
+
+const ROUTE_PLUGINS = [
+  statusRoutes,
+  viewRoutes,
+  nodeRoutes,
+  recoveryRoutes,
+  doctorRoutes,
+  agentRoutes,
+  testRoutes,
+  attributeRoutes,
+  outageRoutes,
+  failoverTestRoutes,
+  maintenanceRoutes,
+  resourceRoutes,
+  eventRoutes,
+  configurationRoutes,
+  ticketRoutes,
+  simulationRoutes,
+  explanationRoutes,
+  localNodeRoutes,
+  ringRoutes,
+  registryReadRoutes,
+  registryWriteRoutes,
+  trendRoutes,
+  tokenRoutes,
+  sessionRoutes,
+  userRoutes,
+  joiningRoutes,
 ];
 
 /** The HTTP methods of each route, keyed by path pattern, such as `/nodes/:name/standby`. */
@@ -177,7 +210,11 @@ function throttleRemoteRequests(app: FastifyInstance): void {
 /** Creates the API application, ready to handle requests. Closing it ends its event streams. */
 export async function createApi(options: ApiOptions): Promise<FastifyInstance> {
   const { log } = options;
-  const app = fastify({ bodyLimit: BODY_BYTES_MAX, exposeHeadRoutes: false }).withTypeProvider<TypeBoxTypeProvider>();
+  const app = fastify({
+    bodyLimit: BODY_BYTES_MAX,
+    exposeHeadRoutes: false,
+    routerOptions: { maxParamLength: PARAMETER_LENGTH_MAX },
+  }).withTypeProvider<TypeBoxTypeProvider>();
   const streams: RouteOptions['streams'] = new Set();
   const known = new Map<string, readonly string[]>();
   const routeOptions: RouteOptions = { ...options, streams };
@@ -215,33 +252,7 @@ export async function createApi(options: ApiOptions): Promise<FastifyInstance> {
     transformObject: (document) => completeDocument('openapiObject' in document ? document.openapiObject : {}),
   });
   await app.register(rootRoutes, routeOptions);
-  const plugins = [
-    statusRoutes,
-    viewRoutes,
-    nodeRoutes,
-    recoveryRoutes,
-    doctorRoutes,
-    agentRoutes,
-    testRoutes,
-    attributeRoutes,
-    outageRoutes,
-    failoverTestRoutes,
-    maintenanceRoutes,
-    resourceRoutes,
-    eventRoutes,
-    configurationRoutes,
-    ticketRoutes,
-    simulationRoutes,
-    explanationRoutes,
-    localNodeRoutes,
-    ringRoutes,
-    trendRoutes,
-    tokenRoutes,
-    sessionRoutes,
-    userRoutes,
-    joiningRoutes,
-  ];
-  for (const plugin of plugins) await app.register(plugin, { ...routeOptions, prefix: '/api/v1' });
+  for (const plugin of ROUTE_PLUGINS) await app.register(plugin, { ...routeOptions, prefix: '/api/v1' });
   await app.ready();
   return app;
 }

@@ -32,6 +32,7 @@ export const OPENAPI_BASE: NonNullable<FastifyDynamicSwaggerOptions['openapi']> 
       name: 'ring',
       description: 'The ring process (membership and messaging layer) of the node that serves the request.',
     },
+    { name: 'registry', description: 'The in-memory keys of the node that serves the request.' },
     { name: 'users', description: 'Cluster user accounts, which are valid on every node.' },
     { name: 'tokens', description: 'Tokens for remote access to the API of this node.' },
     { name: 'operation', description: 'Endpoints for monitoring tools and other programs.' },
@@ -60,6 +61,7 @@ const TEXT = { schema: { type: 'string' } };
 const OTHER_ANSWERS: Readonly<Record<string, { readonly types: readonly string[]; readonly json: boolean }>> = {
   getStatus: { types: ['text/event-stream'], json: true },
   listEvents: { types: ['text/event-stream'], json: true },
+  listRegistry: { types: ['text/event-stream'], json: true },
   getConfiguration: { types: ['application/yaml'], json: true },
   getMetrics: { types: ['text/plain'], json: false },
 };

@@ -5,6 +5,7 @@ import type {
   Doctor,
   Equipment,
   JournalEntry,
+  Registry,
   ReplicatedVolume,
   StatusView,
   Warning,
@@ -23,6 +24,8 @@ export interface RouteOptions {
   readonly outages: () => JournalEntry[];
   /** Returns the current state of this host's replicated volumes. Never rejects. */
   readonly volumes: () => Promise<readonly ReplicatedVolume[]>;
+  /** Returns the registry of this node's ring process. Rejects with `NYX_RING_UNREACHABLE`. */
+  readonly registry: () => Promise<Registry>;
   readonly tokens: TokenStore;
   readonly invitations: InvitationStore;
   readonly sessions: Sessions;

@@ -4,18 +4,17 @@
  * Locally, these commands use the ring socket, which works even if the manager is down. With `--url` they use the API.
  */
 
-import { setTimeout as delay } from 'node:timers/promises';
 import { listed, printable } from '@nyx/foundation';
-import type { RingStatus } from '@nyx/membership/client';
+import type { RingClient, RingStatus } from '@nyx/membership/client';
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
+import { watchUntilAborted } from '../registry-access.ts';
 import { quorumReason } from '../screens/facts.ts';
 import { onScreen, paint } from '../screens/repaint.ts';
 import { formatTable } from '../screens/table.ts';
 import { hangingText, spokenDuration, spokenRoundTrip } from '../screens/text.ts';
 
 const LABEL_WIDTH = 11;
-const WATCH_MS = 1000;
 
 const fact = (context: CommandContext, label: string, text: string): string[] =>
   hangingText(label.padEnd(LABEL_WIDTH), printable(text), context.terminal.columns);
@@ -199,18 +198,19 @@ function watchRing(
       }
       return EXIT.done;
     });
-  if (context.isRemote) return follow(statusesFromElsewhere(context));
-  return context.withRing((client) => {
-    signal.addEventListener('abort', () => client.close(), { once: true });
-    return follow(client.watchStatus());
-  });
+  if (!context.isRemote) return context.withRing((client) => follow(statusesOf(client, signal)));
+  const { registry, ring: status } = context.api();
+  return follow(statusesOf({ registry, status }, signal));
 }
 
-async function* statusesFromElsewhere({ api, signal }: CommandContext): AsyncIterable<RingStatus> {
-  while (!signal.aborted) {
-    yield await api().ring();
-    await delay(WATCH_MS, undefined, { signal });
-  }
+/** Yields the status now and after each sample of the statistics. The uptime is the key that changes in every sample. */
+async function* statusesOf(
+  node: Pick<RingClient, 'registry' | 'status'>,
+  signal: AbortSignal,
+): AsyncIterable<RingStatus> {
+  yield await node.status();
+  for await (const _update of await watchUntilAborted(node.registry, 'stats.uptime-ms', signal))
+    yield await node.status();
 }
 
 function ringCommand(

@@ -1,3 +1,4 @@
+export type { Registry, RegistryEntry, RegistryType, RegistryWatch } from '@nyx/membership/client';
 export type { ClusterCommands, ClusterQueries, ClusterService, FileAccess } from './cluster-service.ts';
 export {
   ClusterCommand,

@@ -20,6 +20,7 @@ import { UnreadEvents } from './event-queue.ts';
 import { CLIENT_FORMAT, decodePreamble, encodePreamble, FrameReader, PREAMBLE_BYTES } from './frame-stream.ts';
 import { FrameWriter } from './frame-writer.ts';
 import { parseRingStatus } from './parse-ring-status.ts';
+import { createRegistryClient } from './registry-client.ts';
 import type { GroupHandle, RingClient, RingClientOptions } from './ring-client.ts';
 import { type SupervisedProcess, type SupervisionOptions, superviseBy } from './supervised-process.ts';
 import {
@@ -36,7 +37,6 @@ export const DEFAULT_RING_SOCKET = '/run/nyx/ring.sock';
 export const MESSAGE_BYTES_MAX = 16 * 1024 * 1024;
 /** The socket is paused when more than this many events are unread. */
 const WAITING_EVENTS_MAX = 4096;
-const DEFAULT_STATUS_INTERVAL_MS = 1000;
 /** Default time to wait for all members to persist a change of expected votes. */
 const DURABLE_WITHIN_MS = 10_000;
 /** How long `close` waits for the ring to process the disconnect message. */
@@ -67,11 +67,12 @@ export async function connectRing(options: RingClientOptions = {}): Promise<Ring
 class RingConnection implements RingClient {
   readonly closed: Promise<Error>;
   readonly welcomed: Promise<void>;
+  readonly registry = createRegistryClient((operation, reply) => this.#ask({ type: 'registry', operation }, reply));
   readonly #path: string;
   readonly #socket: Socket;
   readonly #writer: FrameWriter;
   readonly #reader = new FrameReader();
-  readonly #requests = new Map<number, Pending<RingFrameBody>>();
+  readonly #requests = new Map<number, Pending<RingFrameBody> & { readonly isPoll: boolean }>();
   readonly #encodings = new SentEncodings<null>(multicastFrameEncoding);
   readonly #messages = new ReceivedEncodings<{ readonly group: string; readonly sender: GroupMember }>();
   /** Pending multicasts in send order. The ring acknowledges them with a cumulative count. */
@@ -81,8 +82,6 @@ class RingConnection implements RingClient {
   readonly #silences = new Set<UnreadEvents<PeerSilence>>();
   readonly #welcome = Promise.withResolvers<void>();
   readonly #closing = Promise.withResolvers<Error>();
-  readonly #statuses = new Set<UnreadEvents<RingStatus>>();
-  #statusIntervalMs = Number.POSITIVE_INFINITY;
   #onPing: () => void = () => this.#post({ type: 'beat' });
   #self: GroupMember | null = null;
   #latestView: MembershipView | null = null;
@@ -167,15 +166,6 @@ class RingConnection implements RingClient {
 
   async giveUp(node: NodeId, incarnation: Incarnation): Promise<void> {
     await this.#ask({ type: 'give-up', node, incarnation });
-  }
-
-  watchStatus(intervalMs = DEFAULT_STATUS_INTERVAL_MS): AsyncIterable<RingStatus> {
-    const queue = new UnreadEvents<RingStatus>(() => this.#balance());
-    if (this.#ended) queue.end(this.#ended);
-    this.#statuses.add(queue);
-    this.#statusIntervalMs = Math.min(this.#statusIntervalMs, Math.max(1, Math.ceil(intervalMs)));
-    this.#post({ type: 'watch-status', intervalMs: this.#statusIntervalMs });
-    return queue;
   }
 
   async supervise(options: SupervisionOptions): Promise<SupervisedProcess> {
@@ -310,7 +300,7 @@ class RingConnection implements RingClient {
     const request = this.#lastRequest;
     this.#writer.send(ClientFrame.encode({ request, body }));
     const { promise, resolve, reject } = Promise.withResolvers<RingFrameBody>();
-    this.#requests.set(request, { resolve, reject });
+    this.#requests.set(request, { resolve, reject, isPoll: type === 'registry-update' });
     this.#resumeIfDue();
     const answer = await promise;
     if (answer.type !== (type ?? 'done')) throw this.#lost(`unexpected reply ${answer.type} to ${body.type}`);
@@ -391,8 +381,7 @@ class RingConnection implements RingClient {
         this.#welcome.resolve();
         break;
       default:
-        if (body.type === 'status' && request === 0) this.#onStatus(body.json);
-        else this.#onAnswer(request, body);
+        this.#onAnswer(request, body);
     }
   }
 
@@ -400,18 +389,6 @@ class RingConnection implements RingClient {
     for (const queue of this.#silences) {
       if (queue.isEnded) this.#silences.delete(queue);
       else queue.push(silence);
-    }
-  }
-
-  /**
-   * Queues a ring status update for each subscriber that has read the previous one. Slow subscribers skip this update,
-   * so they build up no backlog.
-   */
-  #onStatus(json: string): void {
-    const status = parseRingStatus(json);
-    for (const queue of this.#statuses) {
-      if (queue.isEnded) this.#statuses.delete(queue);
-      else if (queue.length === 0) queue.push(status);
     }
   }
 
@@ -452,7 +429,8 @@ class RingConnection implements RingClient {
       if (queue.isEnded) this.#views.delete(queue);
       else waiting += queue.length;
     }
-    const isAwaited = this.#requests.size > 0 || this.#multicasts.length > 0;
+    // A registry watch always has a poll pending, which must not disable flow control.
+    const isAwaited = [...this.#requests.values()].some(({ isPoll }) => !isPoll) || this.#multicasts.length > 0;
     if (waiting > WAITING_EVENTS_MAX && !isAwaited) this.#socket.pause();
     else if (this.#socket.isPaused()) this.#socket.resume();
   }
@@ -489,7 +467,6 @@ class RingConnection implements RingClient {
     for (const queue of this.#groups.values()) queue.end(error);
     for (const queue of this.#views) queue.end(error);
     for (const queue of this.#silences) queue.end(error);
-    for (const queue of this.#statuses) queue.end(error);
     this.#requests.clear();
     this.#multicasts.length = 0;
   }

@@ -4,6 +4,7 @@
  */
 import type { Incarnation, NodeId } from '@nyx/foundation';
 import type { GroupEvent, GroupMember, MembershipView, PeerSilence, RingStatus } from '../contract.ts';
+import type { Registry } from '../registry-contract.ts';
 import type { SupervisedProcess, SupervisionOptions } from './supervised-process.ts';
 
 export interface RingClientOptions {
@@ -49,10 +50,10 @@ export interface RingClient {
    */
   giveUp(node: NodeId, incarnation: Incarnation): Promise<void>;
   /**
-   * Yields the status immediately and then every `intervalMs` (default 1000, minimum 50), until the connection closes.
-   * A slow reader skips updates.
+   * This node's registry. Its requests are rate-limited, and later requests on the same connection wait behind them. Use
+   * a separate connection for urgent group messages or heartbeats.
    */
-  watchStatus(intervalMs?: number): AsyncIterable<RingStatus>;
+  readonly registry: Registry;
   /**
    * Registers this process for supervision by the ring, at most once per connection. Health checks begin after `start`.
    */

@@ -46,6 +46,7 @@ export class ClientConnection {
   #sentDisconnect = false;
   #isThrottled = false;
   #isCongested = false;
+  #isSuspended = false;
 
   constructor(number: number, socket: Socket, owner: ConnectionOwner) {
     this.number = number;
@@ -83,13 +84,23 @@ export class ClientConnection {
 
   /** True if flow control is blocking input from the client. */
   get isHeldBack(): boolean {
-    return this.#isThrottled || this.#isCongested;
+    return this.#isThrottled || this.#isCongested || this.#isSuspended;
   }
 
   /** Pauses or resumes reading from the client. */
   throttle(throttled: boolean): void {
     this.#isThrottled = throttled;
     this.#applyThrottle();
+  }
+
+  /** Stops handling requests until the returned function is called, which handles the buffered ones at once. */
+  suspend(): () => void {
+    this.#isSuspended = true;
+    this.#applyThrottle();
+    return () => {
+      this.#isSuspended = false;
+      this.#resume();
+    };
   }
 
   /** Sends the client an error and closes the connection. */
@@ -109,7 +120,7 @@ export class ClientConnection {
 
   #read(): void {
     if (!this.#isGreeted && !this.#greet()) return;
-    while (!this.#isThrottled && !this.#isCongested && !this.#isGone) {
+    while (!this.isHeldBack && !this.#isGone) {
       const frame = this.#reader.next();
       if (frame === null) break;
       if (frame === 'too-long') {
@@ -195,13 +206,18 @@ export class ClientConnection {
 
   #applyThrottle(): void {
     if (this.#isGone) return;
-    if (this.#isThrottled || this.#isCongested) {
+    if (this.isHeldBack) {
       this.#socket.pause();
     } else if (this.#socket.isPaused()) {
-      this.#socket.resume();
       // Process already buffered frames in a later tick, to avoid re-entering the caller.
-      setImmediate(() => this.#read());
+      setImmediate(() => this.#resume());
     }
+  }
+
+  /** Reads the socket only after the buffered frames, or a client that is paused often would fill the ring's memory. */
+  #resume(): void {
+    this.#read();
+    if (!this.isHeldBack) this.#socket.resume();
   }
 
   #end(reason: GoneReason): void {

@@ -12,6 +12,8 @@ import { SentEncodings } from '../core/remembered-encodings.ts';
 import type { GroupDelivery } from '../core/ring/effects.ts';
 import type { GroupSubmission } from '../core/ring/inputs.ts';
 import type { ClientConnection, ConnectionOwner, GoneReason } from './client-connection.ts';
+import type { QueryBudget } from './query-budget.ts';
+import type { RegistryService } from './registry-service.ts';
 import { type ClientRequest, type NumberedRequest, ringFrames } from './request-codec.ts';
 import type { OperatorActions } from './ring-options.ts';
 import type { Supervision } from './supervision.ts';
@@ -22,6 +24,8 @@ export interface ClientServiceOptions {
   readonly membership: () => MembershipView;
   readonly status: () => RingStatus;
   readonly supervision: Supervision;
+  readonly registry: RegistryService;
+  readonly budget: QueryBudget;
   readonly messageBytesMax: number;
   /** Called when a client reports whether this node runs any resource that must be active on only one node. */
   readonly occupied: (occupied: boolean) => void;
@@ -46,7 +50,7 @@ interface ClientState {
    * quorum.
    */
   startRequest: number;
-  statusTimer: NodeJS.Timeout | null;
+  isSupervised: boolean;
 }
 
 /**
@@ -63,7 +67,7 @@ const WHILE_LEAVING: ReadonlySet<ClientRequest['type']> = new Set<ClientRequest[
   'store-state',
   'mark-failed',
   'get-status',
-  'watch-status',
+  'registry',
   'report-occupied',
   'leave-group',
   'leave-cluster',
@@ -98,12 +102,24 @@ export class ClientService implements ConnectionOwner {
       multicastsAcknowledged: 0,
       messages: [],
       startRequest: 0,
-      statusTimer: null,
+      isSupervised: false,
     });
     connection.send(ringFrames.welcome({ ...this.#options.self, client: connection.number }));
   }
 
-  onRequest(connection: ClientConnection, { number, request }: NumberedRequest): void {
+  onRequest(connection: ClientConnection, numbered: NumberedRequest): void {
+    const { type } = numbered.request;
+    // The manager, which is supervised, reads the status during a failover and must not wait behind other clients.
+    if (type === 'registry' || (type === 'get-status' && !this.#clients.get(connection.number)?.isSupervised)) {
+      const { budget } = this.#options;
+      const work = (): void => this.#handle(connection, numbered);
+      if (!budget.tryRun(work)) budget.enqueue(work, connection.suspend());
+    } else {
+      this.#handle(connection, numbered);
+    }
+  }
+
+  #handle(connection: ClientConnection, { number, request }: NumberedRequest): void {
     const client = this.#clients.get(connection.number);
     if (!client) return;
     try {
@@ -140,7 +156,7 @@ export class ClientService implements ConnectionOwner {
       const fields = { client: connection.number, groups: [...client.groups], code: TOO_SLOW };
       this.#options.log.log('warn', 'disconnected a client that was not reading its events', fields);
     }
-    if (client.statusTimer) clearInterval(client.statusTimer);
+    this.#options.registry.onGone(connection.number);
     this.#options.supervision.onClient({
       type: 'gone',
       client: connection.number,
@@ -254,8 +270,8 @@ export class ClientService implements ConnectionOwner {
       case 'mark-failed':
         this.#supervise(connection, client, number, request);
         break;
-      case 'watch-status':
-        this.#watchStatus(connection, client, request.intervalMs);
+      case 'registry':
+        this.#options.registry.serve(connection, number, request.operation);
         break;
       case 'report-occupied':
         this.#options.occupied(request.occupied);
@@ -317,6 +333,7 @@ export class ClientService implements ConnectionOwner {
     switch (request.type) {
       case 'supervise': {
         const registered = supervision.register(client, request.processId, request.terms);
+        state.isSupervised = true;
         connection.send(ringFrames.supervised(number, registered.instance, registered.state));
         return;
       }
@@ -340,16 +357,6 @@ export class ClientService implements ConnectionOwner {
         assertNever(request, 'unhandled request from a supervised process');
     }
     connection.send(ringFrames.done(number));
-  }
-
-  #watchStatus(connection: ClientConnection, client: ClientState, intervalMs: number): void {
-    if (client.statusTimer) clearInterval(client.statusTimer);
-    const tell = (): void => connection.send(ringFrames.status(0, this.#options.status()));
-    tell();
-    client.statusTimer = setInterval(() => {
-      // Skip this update if the client still has unread data. The next update supersedes it.
-      if (connection.unreadBytes === 0) tell();
-    }, intervalMs);
   }
 
   #multicast(connection: ClientConnection, client: ClientState, request: ClientRequest & { type: 'multicast' }): void {

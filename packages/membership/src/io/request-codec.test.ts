@@ -6,11 +6,13 @@ const decoded = (body: RequestBody) => decodeRequest(ClientFrame.encode({ reques
 
 // Node.js timers fire immediately if the delay exceeds 2^31 ms.
 test('limits intervals to what a timer supports', () => {
-  expect(decoded({ type: 'watch-status', intervalMs: 2 ** 32 - 1 })).toMatchObject({ intervalMs: 24 * 3600 * 1000 });
   const terms = { name: 'p', processId: 0, byPing: false, recovery: '', whileQuorate: false, expendable: false };
   expect(() => decoded({ type: 'supervise', intervalMs: 2 ** 31, ...terms })).toThrow('must be at most');
 });
 
-test('limits status updates to 20 per second', () => {
-  expect(decoded({ type: 'watch-status', intervalMs: 1 })).toMatchObject({ intervalMs: 50 });
+test('accepts the largest valid registry request, and rejects an oversized one', () => {
+  const set = (text: string) =>
+    decoded({ type: 'registry', operation: { type: 'set', key: 'k'.repeat(255), value: { typeName: 'str', text } } });
+  expect(set('€'.repeat(4096)).type).toBe('registry');
+  expect(() => set('x'.repeat(20_000))).toThrow('must be at most');
 });

@@ -5,17 +5,25 @@
  * MalformedFrame}.
  */
 import { type Incarnation, isIncarnation, isNodeId, type NodeId, type NyxError } from '@nyx/foundation';
+import { encodeRegistryValue } from '../client/registry-client.ts';
 import { encodeGroupConfiguration, encodeMembership, MalformedFrame } from '../client/view-codec.ts';
 import type { GroupConfiguration, GroupMember, MembershipView, PeerSilence, RingStatus } from '../contract.ts';
 import type { SupervisionTerms } from '../core/supervision/terms.ts';
-import { ClientFrame, type RequestBody, RingFrame, type RingFrameBody } from '../protocol/client.ts';
+import {
+  ClientFrame,
+  type RegistryOperation,
+  type RequestBody,
+  RingFrame,
+  type RingFrameBody,
+} from '../protocol/client.ts';
+import type { RegistryEntry, RegistryUpdate } from '../registry-contract.ts';
 
 const GROUP_NAME_BYTES_MAX = 128;
 const PROGRAM_NAME_MAX = 128;
 const STATE_BYTES_MAX = 1024 * 1024;
 const REASON_MAX = 500;
-/** Minimum interval between status updates. */
-const STATUS_INTERVAL_MS_MIN = 50;
+/** Enough for the longest key and value. Decoding is not charged to the query budget, so it must be cheap. */
+const REGISTRY_FRAME_BYTES_MAX = 16 * 1024;
 /** Maximum interval. Node.js timers support only about 24 days and fire immediately for longer delays. */
 const INTERVAL_MS_MAX = 24 * 3600 * 1000;
 
@@ -32,7 +40,7 @@ export type ClientRequest =
   | { readonly type: 'beat' }
   | { readonly type: 'store-state'; readonly state: Uint8Array }
   | { readonly type: 'mark-failed'; readonly reason: string }
-  | { readonly type: 'watch-status'; readonly intervalMs: number }
+  | { readonly type: 'registry'; readonly operation: RegistryOperation }
   | { readonly type: 'report-occupied'; readonly occupied: boolean }
   | { readonly type: 'get-status' }
   | { readonly type: 'expect-votes'; readonly votes: number }
@@ -58,6 +66,9 @@ export function decodeRequest(bytes: Uint8Array): NumberedRequest {
     throw new MalformedFrame('the frame cannot be decoded');
   }
   if (frame.body === null) throw new MalformedFrame('the request type is unknown to this release');
+  if (frame.body.type === 'registry' && bytes.length > REGISTRY_FRAME_BYTES_MAX) {
+    throw new MalformedFrame(`a registry request must be at most ${REGISTRY_FRAME_BYTES_MAX} bytes`);
+  }
   return { number: frame.request, request: checkedRequest(frame.body) };
 }
 
@@ -82,8 +93,9 @@ function checkedRequest(body: RequestBody): ClientRequest {
     case 'mark-failed':
     case 'end-wait-for-all':
       return { type: body.type, reason: body.reason.slice(0, REASON_MAX) };
-    case 'watch-status':
-      return { type: 'watch-status', intervalMs: statusInterval(body.intervalMs) };
+    case 'registry':
+      if (body.operation === null) throw new MalformedFrame('the registry operation is unknown to this release');
+      return { type: 'registry', operation: body.operation };
     default:
       return body;
   }
@@ -131,7 +143,7 @@ function superviseOf(body: Extract<RequestBody, { type: 'supervise' }>): ClientR
   return { type: 'supervise', processId: processId === 0 ? null : processId, terms };
 }
 
-const statusInterval = (asked: number): number => Math.min(INTERVAL_MS_MAX, Math.max(STATUS_INTERVAL_MS_MIN, asked));
+const encodeEntry = (entry: RegistryEntry) => ({ key: entry.key, value: encodeRegistryValue(entry) });
 
 /** Encodes a frame. `request` is the number of the request that it answers, or 0 for an event. */
 const encode = (body: RingFrameBody, request = 0): Uint8Array => RingFrame.encode({ request, body });
@@ -148,6 +160,18 @@ export const ringFrames = {
   supervised: (request: number, instance: number, state: Uint8Array | null) =>
     encode({ type: 'supervised', instance, hasState: state !== null, state: state ?? NO_STATE }, request),
   report: (request: number, sentences: readonly string[]) => encode({ type: 'report', sentences }, request),
+  registryEntry: (request: number, entry: RegistryEntry) =>
+    encode({ type: 'registry-entry', ...encodeEntry(entry) }, request),
+  registryPage: (request: number, entries: readonly RegistryEntry[], hasMore: boolean) =>
+    encode({ type: 'registry-page', entries: entries.map(encodeEntry), hasMore }, request),
+  registryUpdate(request: number, update: RegistryUpdate) {
+    const changes = update.changes.map((change) => ({
+      key: change.key,
+      before: encodeRegistryValue(change.old),
+      after: encodeRegistryValue(change.new),
+    }));
+    return encode({ type: 'registry-update', missed: update.missed, changes }, request);
+  },
   ping: () => encode({ type: 'ping' }),
   multicastsTaken: (count: number) => encode({ type: 'multicasts-taken', count }),
   membership: (view: MembershipView) => encode(encodeMembership(view)),

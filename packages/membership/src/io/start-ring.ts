@@ -33,6 +33,9 @@ import { LinkSockets } from './link-sockets.ts';
 import { localSettings } from './local-settings.ts';
 import { createNodeKeyring } from './node-keyring.ts';
 import { nodeRandom } from './node-random.ts';
+import { QueryBudget } from './query-budget.ts';
+import { RegistryService } from './registry-service.ts';
+import { registrySources } from './registry-sources.ts';
 import { RingDriver } from './ring-driver.ts';
 import { DEFAULT_RING_PORT, type RingOptions, type RingQuorumOptions, type RunningRing } from './ring-options.ts';
 import { type RememberedState, RingStore } from './ring-store.ts';
@@ -165,6 +168,8 @@ class Ring implements RunningRing {
   readonly #sockets: LinkSockets;
   readonly #server: ClientServer;
   readonly #service: ClientService;
+  readonly #queries = new QueryBudget(monotonicClock);
+  readonly #registry: RegistryService;
   readonly #supervision: Supervision;
   readonly #watchdog: Watchdog;
   /** True if this node may be running a resource that must be active on only one node. */
@@ -205,6 +210,11 @@ class Ring implements RunningRing {
       report: (report) => this.#reportSupervision(report),
     });
     this.#watchdog = this.#buildWatchdog();
+    const sources = registrySources(
+      () => this.#setup,
+      () => this.status(),
+    );
+    this.#registry = new RegistryService(sources, this.#queries);
     this.#service = this.#buildService(self.id);
     this.#server = new ClientServer(this.socketPath, this.#service);
   }
@@ -283,6 +293,7 @@ class Ring implements RunningRing {
     const options = { ...this.#setup.options, nodes, quorum };
     const settled = settleNodes(options);
     this.#setup = { ...this.#setup, ...settled, options };
+    this.#registry.onReconfigured();
     const nowMs = clock.nowMs();
     const effects = this.#core.links.reconfigure(settled.nodes, localSettings(options, settled.nodes, port), nowMs);
     this.#driver.perform(this.#core.adopt(effects, nowMs));
@@ -304,6 +315,8 @@ class Ring implements RunningRing {
       membership: () => this.#core.ring.view(),
       status: () => this.status(),
       supervision: this.#supervision,
+      registry: this.#registry,
+      budget: this.#queries,
       messageBytesMax: DEFAULT_RING_LIMITS.messageBytesMax,
       occupied: (occupied) => {
         this.#isOccupied = occupied;
@@ -370,6 +383,7 @@ class Ring implements RunningRing {
         this.#supervision.onQuorum(delivery.view.quorum.quorate);
         if (delivery.view.quorum.quorate) this.#watchdog.onQuorate();
         this.#service.deliverMembership(delivery.view);
+        this.#registry.onMembership(delivery.view);
         break;
       case 'silence':
         this.#service.deliverSilence(delivery);
@@ -402,6 +416,8 @@ class Ring implements RunningRing {
     this.#watchdog.end(how === 'left' || !this.#isOccupied);
     this.#driver.close();
     this.#supervision.close();
+    this.#registry.close();
+    this.#queries.close();
     this.#server.close();
     this.#end(how);
   }

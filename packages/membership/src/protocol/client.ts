@@ -2,6 +2,7 @@
 import {
   bool,
   bytes,
+  double,
   list,
   message,
   oneOf,
@@ -25,6 +26,27 @@ const Supervise = message({
   expendable: [7, bool],
 });
 
+const RegistryKey = message({ key: [1, string] });
+const RegistryValue = message({ typeName: [1, string], text: [2, string] });
+const RegistryEntry = message({ key: [1, string], value: [2, RegistryValue] });
+const RegistryChange = message({ key: [1, string], before: [2, RegistryValue], after: [3, RegistryValue] });
+const RegistryWatchId = message({ id: [1, uint32] });
+
+const RegistryRequest = message({
+  operation: oneOf({
+    get: [1, RegistryKey],
+    set: [2, RegistryEntry],
+    increment: [3, message({ key: [1, string], by: [2, double] })],
+    remove: [4, RegistryKey],
+    list: [5, message({ prefix: [1, string], after: [2, string] })],
+    watch: [6, message({ id: [1, uint32], prefix: [2, string] })],
+    poll: [7, RegistryWatchId],
+    unwatch: [8, RegistryWatchId],
+  }),
+});
+
+export type RegistryOperation = NonNullable<ValueOf<typeof RegistryRequest>['operation']>;
+
 export const ClientFrame = message({
   request: [1, uint32],
   body: oneOf({
@@ -42,7 +64,6 @@ export const ClientFrame = message({
     'stop-checks': [13, Nothing],
     'store-state': [14, message({ state: [1, bytes] })],
     'mark-failed': [15, message({ reason: [1, string] })],
-    'watch-status': [16, message({ intervalMs: [1, uint32] })],
     'report-occupied': [17, message({ occupied: [1, bool] })],
     'reload-files': [18, Nothing],
     'rotate-key': [19, Nothing],
@@ -50,6 +71,7 @@ export const ClientFrame = message({
     'end-wait-for-all': [21, message({ reason: [1, string] })],
     'give-up': [22, message({ node: [1, uint32], incarnation: [2, uint64] })],
     'check-restart': [23, Nothing],
+    registry: [30, RegistryRequest],
   }),
 });
 
@@ -114,6 +136,9 @@ export const RingFrame = message({
     ping: [11, Nothing],
     report: [12, message({ sentences: [1, list(string)] })],
     silence: [13, message({ node: [1, uint32], incarnation: [2, uint64], isSilent: [3, bool] })],
+    'registry-entry': [20, RegistryEntry],
+    'registry-page': [21, message({ entries: [1, list(RegistryEntry)], hasMore: [2, bool] })],
+    'registry-update': [22, message({ missed: [1, uint64], changes: [2, list(RegistryChange)] })],
   }),
 });
 
