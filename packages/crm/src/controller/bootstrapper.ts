@@ -9,6 +9,11 @@ import type { Membership, Replica } from './replica/replica.ts';
 
 const RETRY_TIMER = 'bootstrap/retry';
 const RETRY_MS = 5000;
+/**
+ * An epoch ends with a list of all members, which in a large cluster exceeds the 256 characters of a command id. Its start is
+ * still unique: it has the ring id, the change number and the first members, which differ between partitions.
+ */
+const EPOCH_PREFIX_LENGTH = 200;
 
 export class Bootstrapper {
   /** The id of the proposal that is pending or waiting for a retry. */
@@ -16,13 +21,18 @@ export class Bootstrapper {
   #attempts = 0;
 
   /** Proposes the first configuration, unless there is a configuration or a pending proposal. */
-  propose({ state, epoch }: Replica, { document, digest }: Membership['file'], effects: Effects): void {
+  propose(
+    { state, epoch }: Pick<Replica, 'state' | 'epoch'>,
+    { document, digest }: Membership['file'],
+    effects: Effects,
+  ): void {
     const allReady = state.nodes.every((node) => node.condition !== 'joining');
-    const isProposed = this.#commandId.startsWith(`bootstrap ${epoch} `);
+    const prefix = `bootstrap ${epoch.slice(0, EPOCH_PREFIX_LENGTH)} `;
+    const isProposed = this.#commandId.startsWith(prefix);
     if (state.committed.version || state.proposals.length > 0 || !allReady || isProposed) return;
     if (document === null || digest === null) return;
     this.#attempts += 1;
-    this.#commandId = `bootstrap ${epoch} ${this.#attempts}`;
+    this.#commandId = `${prefix}${this.#attempts}`;
     effects.send.push({ type: 'bootstrap', commandId: this.#commandId, document, documentDigest: digest });
   }
 
