@@ -10,12 +10,12 @@ exec pacemakerd >/var/log/pacemaker/output 2>&1
 `;
 
 /** True if the first node reports all nodes online and all resources started. */
-async function isServing({ lab, nodes }: Running): Promise<boolean> {
+async function isServing({ lab, nodes }: Running, resources: number): Promise<boolean> {
   const { status, stdout } = await lab.exec(nodes[0] ?? '', ['crm_mon', '--one-shot', '--output-as', 'xml']);
   if (status !== 0) return false;
   const online = stdout.match(/<node name="[^"]*" id="[^"]*" online="true"[^>]* pending="false"/g) ?? [];
   const started = stdout.match(/<resource id="[^"]*"[^>]* role="Started" active="true"[^>]* failed="false"/g) ?? [];
-  return online.length === nodes.length && started.length === nodes.length + GROUP_SIZE;
+  return online.length === nodes.length && started.length === nodes.length + resources;
 }
 /** The group has a file system, an address and nginx. Pacemaker also lists one fence device per node as a resource. */
 const GROUP_SIZE = 3;
@@ -27,7 +27,7 @@ const standby = (node: string, value: readonly string[]): readonly string[] => [
   ...value,
 ];
 
-const pacemakerWith = (name: string, options: Pick<PacemakerOptions, 'tokenMs'>): Contender => {
+export const pacemakerWith = (name: string, options: Pick<PacemakerOptions, 'tokenMs' | 'dummies'>): Contender => {
   const { corosync, cib } = pacemakerFiles({ nodes: 2, fencing: true, ...options });
   return {
     name,
@@ -35,7 +35,9 @@ const pacemakerWith = (name: string, options: Pick<PacemakerOptions, 'tokenMs'>)
     events: EVENTS,
     service: ['sh', '-c', SERVICE, 'sh', corosync, cib],
     async settle(running) {
-      await waitFor('both nodes online and the service running', SETTLE_DEADLINE_MS, () => isServing(running));
+      await waitFor('both nodes online and the service running', SETTLE_DEADLINE_MS, () =>
+        isServing(running, options.dummies?.length ?? GROUP_SIZE),
+      );
       await running.lab.exec(running.nodes[0] ?? '', ['crm_resource', '--wait']);
     },
     moveOff: async ({ lab }, node) => void (await lab.exec(node, standby(node, ['--update', 'on']))),

@@ -2,6 +2,7 @@
  * The files that the lab puts on its nodes: the cluster configuration, /etc/hosts, and the boot script that sets up the
  * web server.
  */
+import type { TimingProfile } from '@nyx/membership';
 import { machinesOf, SERVICE_ADDRESS } from './topology.ts';
 
 export interface ClusterOptions {
@@ -9,7 +10,7 @@ export interface ClusterOptions {
   /** Extra time that the fence agent waits after a power action, in whole seconds. */
   readonly fencingTakesSeconds: number;
   /** The ring's timing profile. Default: `default`. */
-  readonly timing?: 'default' | 'fast';
+  readonly timing?: TimingProfile;
   /** If true, the resources use the OCF scripts even where Nyx has a built-in agent. */
   readonly scripts?: boolean;
 }

@@ -9,6 +9,8 @@ export interface PacemakerOptions {
    * If true, lost nodes are fenced through the lab's power controller. Otherwise Pacemaker assumes that they are off.
    */
   readonly fencing: boolean;
+  /** Runs these `ocf:heartbeat:Dummy` resources on the first node instead of the lab's service. */
+  readonly dummies?: readonly string[];
 }
 
 interface PacemakerFiles {
@@ -46,8 +48,18 @@ const fenceDevice = (node: string): string => `
 const notOnItself = (node: string): string =>
   `<rsc_location id="power-${node}-elsewhere" rsc="power-${node}" node="${node}" score="-INFINITY"/>`;
 
-function cibOf({ nodes, fencing }: PacemakerOptions): string {
+const SERVICE_GROUP = `<group id="web">
+  ${primitive('page', 'Filesystem', '2s', { device: '/srv/nyx-lab/page', directory: '/srv/nyx', fstype: 'none', options: 'bind' })}
+  ${primitive('address', 'IPaddr2', '2s', { ip: SERVICE_ADDRESS, cidr_netmask: '24', nic: 'enp2s0' })}
+  ${primitive('server', 'nginx', '1s', { configfile: '/etc/nyx-lab/nginx.conf' })}
+</group>`;
+
+function cibOf({ nodes, fencing, dummies }: PacemakerOptions): string {
   const members = machinesOf(nodes).filter(({ kind }) => kind === 'node');
+  const resources = dummies?.map((id) => primitive(id, 'Dummy', '60s', {})).join('') ?? SERVICE_GROUP;
+  const locations = (dummies ?? []).map(
+    (id) => `<rsc_location id="${id}-place" rsc="${id}" node="${members[0]?.name}" score="1000"/>`,
+  );
   const properties = {
     'stonith-enabled': String(fencing),
     'stonith-action': 'off',
@@ -57,12 +69,8 @@ function cibOf({ nodes, fencing }: PacemakerOptions): string {
 <configuration>
 <crm_config><cluster_property_set id="properties">${parametersOf('property', properties)}</cluster_property_set></crm_config>
 <nodes/>
-<resources>${fencing ? members.map(({ name }) => fenceDevice(name)).join('') : ''}<group id="web">
-  ${primitive('page', 'Filesystem', '2s', { device: '/srv/nyx-lab/page', directory: '/srv/nyx', fstype: 'none', options: 'bind' })}
-  ${primitive('address', 'IPaddr2', '2s', { ip: SERVICE_ADDRESS, cidr_netmask: '24', nic: 'enp2s0' })}
-  ${primitive('server', 'nginx', '1s', { configfile: '/etc/nyx-lab/nginx.conf' })}
-</group></resources>
-<constraints>${fencing ? members.map(({ name }) => notOnItself(name)).join('') : ''}</constraints>
+<resources>${fencing ? members.map(({ name }) => fenceDevice(name)).join('') : ''}${resources}</resources>
+<constraints>${fencing ? members.map(({ name }) => notOnItself(name)).join('') : ''}${locations.join('')}</constraints>
 <rsc_defaults><meta_attributes id="defaults">${parametersOf('default', { 'resource-stickiness': '100' })}</meta_attributes></rsc_defaults>
 </configuration>
 <status/>
