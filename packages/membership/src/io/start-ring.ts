@@ -34,6 +34,9 @@ import { LinkSockets } from './link-sockets.ts';
 import { localSettings } from './local-settings.ts';
 import { createNodeKeyring } from './node-keyring.ts';
 import { nodeRandom } from './node-random.ts';
+import { QueryBudget } from './query-budget.ts';
+import { RegistryService } from './registry-service.ts';
+import { registrySources } from './registry-sources.ts';
 import { RingDriver } from './ring-driver.ts';
 import {
   DEFAULT_RING_PORT,
@@ -172,6 +175,8 @@ class Ring implements RunningRing {
   readonly #sockets: LinkSockets;
   readonly #server: ClientServer;
   readonly #service: ClientService;
+  readonly #queries = new QueryBudget(monotonicClock);
+  readonly #registry: RegistryService;
   readonly #supervision: Supervision;
   readonly #watchdog: Watchdog;
   /** True if this node may be running a resource that must be active on only one node. */
@@ -213,6 +218,11 @@ class Ring implements RunningRing {
       report: (report) => this.#reportSupervision(report),
     });
     this.#watchdog = this.#buildWatchdog();
+    const sources = registrySources(
+      () => this.#setup,
+      () => this.status(),
+    );
+    this.#registry = new RegistryService(sources, this.#queries);
     this.#service = this.#buildService(self.id);
     this.#server = new ClientServer(this.socketPath, this.#service);
   }
@@ -291,6 +301,7 @@ class Ring implements RunningRing {
     const options = { ...this.#setup.options, nodes, quorum };
     const settled = settleNodes(options);
     this.#setup = { ...this.#setup, ...settled, options };
+    this.#registry.onReconfigured();
     const nowMs = clock.nowMs();
     const effects = this.#core.links.reconfigure(settled.nodes, localSettings(options, settled.nodes, port), nowMs);
     this.#driver.perform(this.#core.adopt(effects, nowMs));
@@ -325,6 +336,8 @@ class Ring implements RunningRing {
       membership: () => this.#core.ring.view(),
       status: () => this.status(),
       supervision: this.#supervision,
+      registry: this.#registry,
+      budget: this.#queries,
       messageBytesMax: DEFAULT_RING_LIMITS.messageBytesMax,
       occupied: (occupied) => {
         this.#isOccupied = occupied;
@@ -391,6 +404,7 @@ class Ring implements RunningRing {
         this.#supervision.onQuorum(delivery.view.quorum.quorate);
         if (delivery.view.quorum.quorate) this.#watchdog.onQuorate();
         this.#service.deliverMembership(delivery.view);
+        this.#registry.onMembership(delivery.view);
         break;
       case 'silence':
         this.#service.deliverSilence(delivery);
@@ -423,6 +437,8 @@ class Ring implements RunningRing {
     this.#watchdog.end(how === 'left' || !this.#isOccupied);
     this.#driver.close();
     this.#supervision.close();
+    this.#registry.close();
+    this.#queries.close();
     this.#server.close();
     this.#end(how);
   }
