@@ -109,6 +109,9 @@ importers:
       '@nyx/membership':
         specifier: workspace:*
         version: link:../membership
+      '@nyx/report':
+        specifier: workspace:*
+        version: link:../report
       '@nyx/scheduler':
         specifier: workspace:*
         version: link:../scheduler
@@ -217,6 +220,9 @@ importers:
       '@nyx/membership':
         specifier: workspace:*
         version: link:../membership
+      '@nyx/report':
+        specifier: workspace:*
+        version: link:../report
       koffi:
         specifier: 3.3.4
         version: 3.3.4
@@ -256,6 +262,33 @@ importers:
       '@nyx/foundation':
         specifier: workspace:*
         version: link:../foundation
+
+  packages/report:
+    dependencies:
+      '@nyx/api':
+        specifier: workspace:*
+        version: link:../api
+      '@nyx/crm':
+        specifier: workspace:*
+        version: link:../crm
+      '@nyx/foundation':
+        specifier: workspace:*
+        version: link:../foundation
+      '@nyx/membership':
+        specifier: workspace:*
+        version: link:../membership
+      '@nyx/scheduler':
+        specifier: workspace:*
+        version: link:../scheduler
+      modern-tar:
+        specifier: 0.8.7
+        version: 0.8.7
+      typebox:
+        specifier: 1.4.3
+        version: 1.4.3
+      yaml:
+        specifier: 2.9.1
+        version: 2.9.1
 
   packages/scheduler:
     dependencies:
@@ -1795,6 +1828,10 @@ packages:
     resolution: {integrity: sha512-+NsyUUAZDmo6YVHzL/stxSu3t9YS1iljliy3BSDrXJ/dkn1KYdmtZODGGjLcc9XLgVVpH4KshHB8XmZgMhaBXg==}
     engines: {node: '>=10'}
     hasBin: true
+
+  modern-tar@0.8.7:
+    resolution: {integrity: sha512-q17gyzLiCw2wf/Rcl5c3EA5ynB2hOHb5+qMpbaILOQBaTiBx9bumfXC5sMk0wQrVoLtlBhW77dJTnLArlczsGg==}
+    engines: {node: '>=18.0.0'}
 
   ms@2.1.3:
     resolution: {integrity: sha512-6FlzubTLZG3J2a/NVCAleEhjzq5oxgHyaCU9yYXvcLsvoVaHJq/s5xXI6/XXP6tz7R9xAOtHnSO/tXtF3WRTlA==}
@@ -3607,6 +3644,8 @@ snapshots:
   mkdirp-classic@0.5.3: {}
 
   mkdirp@3.0.1: {}
+
+  modern-tar@0.8.7: {}
 
   ms@2.1.3: {}
 

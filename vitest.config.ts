@@ -17,6 +17,7 @@ const packages = [
   'crm',
   'doctor',
   'api',
+  'report',
   'console',
   'cli',
   'daemon',

@@ -19,6 +19,7 @@ const LONGEST = [
   'namespaces/doctor',
   'namespaces/adoption',
   'namespaces/clones',
+  'namespaces/report',
 ];
 
 function rankOf({ moduleId }: TestSpecification): number {

@@ -12,6 +12,7 @@ const SHARES = {
   joining: /^nyxctl (setup|join|remove|backup|restore)\b/,
   adoption: /^nyxctl (import|adopt)\b/,
   databases: /^nyxctl (cleanup postgresql|(un)?standby "\$\(hostname)/,
+  report: /^nyxctl (report\b|.* --report )/,
   tour: /./,
 } as const;
 

@@ -120,6 +120,15 @@ describe.skipIf(!canMakeNodes || reason !== null)('a systemd unit as a resource'
     expect(await host.must('nyxctl events')).toContain('a kernel event');
   });
 
+  it('appears in a report, whose logs come from journald', async () => {
+    await untilStarted();
+    await host.must('nyxctl report /run/report.tar.gz --timeout 10min');
+    const file = (name: string) => host.must(`tar -xOf /run/report.tar.gz --wildcards '*/${name}'`);
+    expect(await file('nyxd.log')).toContain('info  start of web: ok');
+    expect(await file('system.log')).toMatch(/systemd: Started .*web/);
+    await host.must('test ! -e /var/lib/nyx/log/nyxd.log');
+  });
+
   it('keeps running while nyxd restarts', async () => {
     // Wait until Nyx has recorded the unit's start, not just until its process exists. Restarting nyxd during the start
     // would make Nyx repeat it.

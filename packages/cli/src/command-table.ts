@@ -35,6 +35,11 @@ export const COMMANDS: readonly { readonly heading: string; readonly entries: re
         load: async () => (await import('./commands/doctor.ts')).doctor,
       },
       {
+        words: 'report',
+        summary: 'Collect logs and state from all nodes for support',
+        load: async () => (await import('./commands/report.ts')).reportCommand,
+      },
+      {
         words: 'fence test',
         summary: 'Test a fence device without fencing a node',
         load: async () => (await import('./commands/equipment.ts')).fenceTest,

@@ -16,10 +16,13 @@ const PACKED = Buffer.from('BZh');
 export const originOf = (path: string): string => (path === '-' ? 'stdin' : path);
 
 /** Returns the text of a file, or of stdin for `-`, decompressing bzip2 data. Throws `NYX_CLI_FILE_UNREADABLE`. */
-export function readInputFile(path: string): string {
+export const readInputFile = (path: string): string => readInputBytes(path).toString('utf8');
+
+/** Like {@link readInputFile}, for binary data. */
+export function readInputBytes(path: string): Buffer {
   try {
     const bytes = readFileSync(path === '-' ? 0 : path);
-    return (bytes.subarray(0, PACKED.length).equals(PACKED) ? bunzip.decode(bytes) : bytes).toString('utf8');
+    return bytes.subarray(0, PACKED.length).equals(PACKED) ? bunzip.decode(bytes) : bytes;
   } catch (cause) {
     const errno = (cause as NodeJS.ErrnoException).code ?? '';
     const because = REASON_OF_ERRNO[errno] ?? (cause as Error).message;

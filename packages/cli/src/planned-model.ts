@@ -1,11 +1,11 @@
 /**
- * Builds a scheduler model from a file named on the command line: a Pacemaker CIB (`--cib`) or a Nyx configuration
- * (`--config`). Without such a file, commands use the live cluster.
+ * Builds a scheduler model from a file named on the command line: a Pacemaker CIB (`--cib`), a Nyx configuration
+ * (`--config`) or a report (`--report`). Without such a file, commands use the live cluster.
  */
 import { NyxError } from '@nyx/foundation';
 import type { ClusterModel } from '@nyx/scheduler';
 import type { GivenOptions, OptionDescriptions } from './command.ts';
-import { readInputFile } from './input-file.ts';
+import { originOf, readInputBytes, readInputFile } from './input-file.ts';
 import type { Terminal } from './terminal.ts';
 import { UsageError } from './usage-error.ts';
 
@@ -15,6 +15,7 @@ export const FILE_OPTIONS: OptionDescriptions = {
     value: 'FILE',
     help: 'Use a configuration file instead of the live cluster, and assume that no resource is running yet',
   },
+  report: { value: 'FILE', help: 'Use the state saved in a report instead of the live cluster' },
   at: { value: 'TIME', help: 'Evaluate time-based rules as of this time, such as 2026-11-22T14:30:00Z' },
 };
 
@@ -58,12 +59,22 @@ async function modelOfCib(path: string, atMs: number | null, terminal: Terminal)
   return model;
 }
 
-/** Returns the model of the `--cib` or `--config` file, or `null` if the live cluster is to be used. */
+/** Returns the model that `nyxctl report` saved. Without `--at`, rules are evaluated at the time of the report. */
+async function modelOfReport(path: string, atMs: number | null): Promise<ClusterModel> {
+  const { savedModelIn } = await import('@nyx/report');
+  const model = await savedModelIn(readInputBytes(path), originOf(path));
+  return { ...model, nowMs: atMs ?? model.nowMs };
+}
+
+/** Returns the model of the given file, or `null` if the live cluster is to be used. */
 export async function modelOfFile(options: GivenOptions, terminal: Terminal): Promise<ClusterModel | null> {
   const cib = options.value('cib');
   const configuration = options.value('config');
-  if (cib !== null && configuration !== null) throw new UsageError('--cib and --config cannot be used together.');
+  const report = options.value('report');
+  const [first, second] = ['cib', 'config', 'report'].filter((name) => options.has(name));
+  if (second !== undefined) throw new UsageError(`--${first} and --${second} cannot be used together.`);
   const atMs = momentOption(options);
+  if (report !== null) return modelOfReport(report, atMs);
   if (cib !== null) return modelOfCib(cib, atMs, terminal);
   return configuration === null ? null : modelOfConfiguration(configuration, atMs ?? Date.now());
 }

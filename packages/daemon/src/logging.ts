@@ -6,11 +6,13 @@
  */
 import type { Log, LogLevel } from '@nyx/foundation';
 import { destination, type Logger, pino, stdTimeFunctions } from 'pino';
+import { RotatingFile } from './report/rotating-file.ts';
 
 export type LogFormat = 'readable' | 'json';
 
 /** Size of the log buffer: a few seconds of very verbose output. */
 const BUFFER_BYTES_MAX = 1_048_576;
+const FILE_BYTES_MAX = 2 * 1_048_576;
 /** Journald priority prefixes (sd-daemon(3)), which make `journalctl -p warning` work. */
 const JOURNAL_PRIORITY: Readonly<Record<string, string>> = {
   trace: '<7>',
@@ -53,11 +55,28 @@ export interface LogOptions {
   readonly level: LogLevel;
   /** True if standard error goes to journald. Lines then have a priority prefix and no timestamp. */
   readonly journal: boolean;
+  /** Gets a copy of the log if there is no journald, because `nyxctl report` cannot read a container's output. */
+  readonly file: string;
+}
+
+const fatalLine = (message: string): string => `${new Date().toISOString()} fatal ${message}\n`;
+
+function openLogFile(path: string): RotatingFile {
+  const file = new RotatingFile(path, FILE_BYTES_MAX);
+  process.on('uncaughtExceptionMonitor', (error) => file.append(fatalLine(String(error?.stack))));
+  process.on('exit', () => file.flushAtExit());
+  return file;
+}
+
+interface DaemonLog extends Log {
+  /** Adds an error that the process prints by itself to the copy of the log. */
+  recordFatal(message: string): void;
 }
 
 /** Creates a logger that writes to standard error. */
-export function openLog(options: LogOptions): Log {
+export function openLog(options: LogOptions): DaemonLog {
   const stderr = destination({ fd: 2, sync: false, maxLength: BUFFER_BYTES_MAX });
+  const file = options.journal ? null : openLogFile(options.file);
   let dropped = 0;
   stderr.on('drop', () => {
     dropped += 1;
@@ -71,6 +90,7 @@ export function openLog(options: LogOptions): Log {
         stderr.write(`${options.journal ? JOURNAL_PRIORITY.warn : ''}${count} log lines were dropped\n`);
       }
       stderr.write(line);
+      file?.append(options.format === 'json' ? readableLine(json, false) : line);
     },
   };
   const logger = pino(
@@ -83,5 +103,5 @@ export function openLog(options: LogOptions): Log {
     },
     stream,
   );
-  return adapt(logger);
+  return { ...adapt(logger), recordFatal: (message) => file?.append(fatalLine(message)) };
 }

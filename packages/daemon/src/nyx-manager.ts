@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 /** Entry point of the resource manager process. nyxd starts it with the same arguments and restarts it if it exits. */
 import { isNyxError } from '@nyx/foundation';
+import { recordFiles } from '@nyx/report/contract';
 import { readCommandLine } from './command-line.ts';
 import { readLocalConfiguration, UNUSABLE_CONFIGURATION_STATUS } from './local-configuration.ts';
 import { openLog } from './logging.ts';
@@ -12,9 +13,15 @@ async function main(words: readonly string[]): Promise<number> {
     format: options.logFormat,
     level: options.logLevel,
     journal: process.env.JOURNAL_STREAM !== undefined,
+    file: recordFiles(options.stateDirectory).manager,
   });
-  const local = readLocalConfiguration(options, log);
-  return runManager({ options, local, log: log.child({ node: local.settings.self, part: 'manager' }) });
+  try {
+    const local = readLocalConfiguration(options, log);
+    return await runManager({ options, local, log: log.child({ node: local.settings.self, part: 'manager' }) });
+  } catch (error) {
+    log.recordFatal(`nyx-manager cannot start: ${String(error)}`);
+    throw error;
+  }
 }
 
 main(process.argv.slice(2)).then(

@@ -5,6 +5,7 @@
  */
 import { isNyxError } from '@nyx/foundation';
 import { readKeyFile } from '@nyx/membership';
+import { recordFiles } from '@nyx/report/contract';
 import { DAEMON_USAGE, readCommandLine } from './command-line.ts';
 import { readLocalConfiguration, UNUSABLE_CONFIGURATION_STATUS } from './local-configuration.ts';
 import { openLog } from './logging.ts';
@@ -23,13 +24,25 @@ async function main(words: readonly string[]): Promise<number> {
     format: options.logFormat,
     level: options.logLevel,
     journal: process.env.JOURNAL_STREAM !== undefined,
+    file: recordFiles(options.stateDirectory).ring,
   });
   const read = (): LocalFiles => {
     const { settings } = readLocalConfiguration(options, log);
     return { settings, keys: readKeyFile(settings.keyFile) };
   };
-  const files = read();
-  return runRing({ options, ...files, read, commandLine: words, log: log.child({ node: files.settings.self }) });
+  try {
+    const files = read();
+    return await runRing({
+      options,
+      ...files,
+      read,
+      commandLine: words,
+      log: log.child({ node: files.settings.self }),
+    });
+  } catch (error) {
+    log.recordFatal(`nyxd cannot start: ${String(error)}`);
+    throw error;
+  }
 }
 
 main(process.argv.slice(2)).then(

@@ -11,6 +11,8 @@ import { watchdogDevice } from './kernel/watchdog-device.ts';
 import { effectiveTiming } from './local-configuration.ts';
 import { Operator } from './operator/operator.ts';
 import { type LocalFiles, ringNodes } from './operator/reload.ts';
+import { BlackBox } from './report/black-box.ts';
+import { serveReports } from './report/collector-starter.ts';
 import { ServiceNotices } from './service-notices.ts';
 import { type ManagerChild, superviseManager } from './supervision/manager-child.ts';
 
@@ -49,15 +51,22 @@ export async function runRing(parts: RingProcessOptions): Promise<number> {
     if (event.type === 'missed' && event.name === MANAGER_SUPERVISION_NAME) manager?.unresponsive(event.reason);
   };
   const operator = new Operator({ files: parts, read: parts.read, log });
+  const blackBox = new BlackBox(parts.options.stateDirectory);
+  process.on('exit', () => blackBox.flushAtExit());
   const ring = await startRing({
     ...ringOptions(parts, realtime),
     operator: operator.actions,
     manager: () =>
       manager?.view ?? { state: 'restarting', restarts: 0, reason: 'the manager has not been started yet' },
     onSupervision,
+    onStep: (step) => blackBox.record(step),
   });
   log.log('info', 'the ring is up', { socket: ring.socketPath, realtime: realtime.reason });
   operator.attach(ring);
+  const reports = new AbortController();
+  serveReports(ring.socketPath, commandLine, reports.signal, log).catch((error: unknown) =>
+    log.log('warn', 'this node cannot answer nyxctl report', { reason: String(error) }),
+  );
   manager = superviseManager(commandLine, log, () => void leaveRing(ring, log));
   const notices = new ServiceNotices(service.isAvailable ? service.port : null, ring);
   notices.start();
@@ -65,6 +74,7 @@ export async function runRing(parts: RingProcessOptions): Promise<number> {
   await manager.end(how === 'left' ? MANAGER_EXIT_GRACE_MS : 0);
   notices.close();
   operator.close();
+  reports.abort();
   log.log(
     'info',
     how === 'left' ? 'this node has left the cluster' : "this node's ring process stopped without a graceful shutdown",

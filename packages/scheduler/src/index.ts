@@ -1,4 +1,6 @@
 /** The public API of the scheduler, a pure function that computes a plan and its explanations from a cluster model. */
+
+export { withMaskedDigests } from './actions/mask-digests.ts';
 export { parseXml } from './cib/parse-xml.ts';
 export { type ReadCibOptions, readCib } from './cib/read-cib.ts';
 export type { XmlElement } from './cib/xml-tree.ts';

@@ -19,6 +19,14 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     '@nyx/membership/client',
     '@nyx/membership/key-file',
   ],
+  report: [
+    '@nyx/foundation',
+    '@nyx/api/client',
+    '@nyx/crm/contract',
+    '@nyx/crm/stored-cluster',
+    '@nyx/membership/client',
+    '@nyx/scheduler',
+  ],
   console: ['@nyx/foundation/printable'],
   cli: [
     '@nyx/foundation*',
@@ -36,6 +44,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     // `nyxctl` imports these to inspect a host on which Nyx is not running.
     '@nyx/agents',
     '@nyx/doctor',
+    '@nyx/report',
     // `nyxctl` imports this to describe agent exit codes.
     '@nyx/agents/contract',
   ],
@@ -47,6 +56,8 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     '@nyx/agents',
     '@nyx/crm*',
     '@nyx/doctor*',
+    '@nyx/report/collector',
+    '@nyx/report/contract',
     '@nyx/api',
     '@nyx/api/issuer',
     '@nyx/api/proxy',
@@ -60,6 +71,7 @@ const TYPES_TOO: Readonly<Record<string, readonly string[]>> = {
   // are part of the configuration.
   crm: ['@nyx/agents/contract', '@nyx/membership'],
   simulator: ['@nyx/membership'],
+  report: ['@nyx/membership'],
   // The web console imports only the types of API responses, so no API code is bundled into it.
   console: ['@nyx/crm/contract', '@nyx/api/client'],
 };

@@ -339,7 +339,8 @@ export class NodeAgentExecutor implements AgentExecutor {
       exitCode: result.exitCode,
       durationMs: Math.round(result.durationMs),
       ...(result.handedOver === undefined ? {} : { handedOver: result.handedOver }),
-      ...(isExpected ? {} : { stderr: result.stderrTail }),
+      ...(result.stdoutTail && { stdout: result.stdoutTail }),
+      ...(result.stderrTail && { stderr: result.stderrTail }),
     });
   }
 

@@ -201,6 +201,9 @@ export class NodeFenceExecutor implements FenceExecutor {
       status: result.status,
       exitCode: result.exitCode,
       durationMs: Math.round(durationMs),
+      ...(action === 'status' && { power: result.power }),
+      ...(!succeeded && result.stdoutTail && { stdout: result.stdoutTail }),
+      ...(!succeeded && result.stderrTail && { stderr: result.stderrTail }),
     });
   }
 }

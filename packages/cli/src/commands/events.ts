@@ -5,6 +5,7 @@ import { isNyxError, parseDurationMs, printable } from '@nyx/foundation';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { eventLines } from '../screens/event-lines.ts';
+import { timeOfText } from '../time-of-text.ts';
 import { UsageError } from '../usage-error.ts';
 
 const LAST_SHOWN = 20;
@@ -23,10 +24,8 @@ function sinceOption(options: GivenOptions): Since | null {
   if (/^\d{1,15}$/.test(text)) return { seq: Number(text) };
   const agoMs = parseDurationMs(text);
   if (agoMs !== null) return { agoMs };
-  const [, day = new Date().toISOString().slice(0, 10), time] =
-    /^(?:(\d{4}-\d\d-\d\d)[ T])?(\d\d:\d\d(?::\d\d(?:\.\d+)?)?)Z?$/.exec(text) ?? [];
-  const epochMs = Date.parse(`${day}T${time}Z`);
-  if (Number.isNaN(epochMs)) throw new UsageError(`Invalid value for --since: ${text}.`, NO_TIME);
+  const epochMs = timeOfText(text);
+  if (epochMs === null) throw new UsageError(`Invalid value for --since: ${text}.`, NO_TIME);
   return { epochMs };
 }
 

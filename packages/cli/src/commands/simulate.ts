@@ -52,7 +52,7 @@ export const simulateCommand: Command = {
     json: { help: 'Print the result as JSON' },
   },
   details: [
-    'Without --cib or --config, uses the state of the live cluster. Nothing is changed, and a read-only token is ' +
+    'Without --cib, --config or --report, uses the state of the live cluster. Nothing is changed, and a read-only token is ' +
       'enough. Use - as FILE to read from stdin. Options that make an assumption can be repeated and apply in order.',
     'OP is RESOURCE_OPERATION_INTERVAL, such as web_monitor_10s or web_start_0. CODE is an exit code, or one of ok, ' +
       'error, not-installed, not-configured, not-running, promoted, failed-promoted, timeout.',

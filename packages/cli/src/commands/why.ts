@@ -15,7 +15,7 @@ const SHOWN_OPTIONS = {
 } as const;
 
 const WHERE_FROM =
-  'Without --cib or --config, uses the state of the live cluster. Nothing is changed, and a read-only token is enough. ' +
+  'Without --cib, --config or --report, uses the state of the live cluster. Nothing is changed, and a read-only token is enough. ' +
   'Use - as FILE to read from stdin.';
 
 function show(
@@ -29,9 +29,9 @@ function show(
   return EXIT.done;
 }
 
-/** Returns the `--cib`, `--config` and `--at` options that were given, to repeat them in suggested commands. */
+/** Returns the file options that were given, to repeat them in suggested commands. */
 const filesGiven = (options: GivenOptions): string =>
-  ['cib', 'config', 'at']
+  Object.keys(FILE_OPTIONS)
     .map((name) => (options.value(name) === null ? '' : ` --${name} ${options.value(name)}`))
     .join('');
 

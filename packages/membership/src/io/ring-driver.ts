@@ -8,6 +8,7 @@ import { assertNever, type Log, type MonotonicClock } from '@nyx/foundation';
 import type { NodeCore, NodeDelivery, NodeEffects, NodeEvent, NodeTimer } from '../core/node.ts';
 import type { PersistRequest } from '../core/ring/effects.ts';
 import type { LinkSockets } from './link-sockets.ts';
+import { type ProtocolStep, stepOf } from './protocol-steps.ts';
 import type { DatagramInFlight } from './ring-options.ts';
 import type { RingStore } from './ring-store.ts';
 import { TimerQueue } from './timer-queue.ts';
@@ -19,6 +20,7 @@ export interface RingDriverOptions {
   readonly log: Log;
   readonly store: RingStore;
   readonly sockets: LinkSockets;
+  readonly onStep: ((step: ProtocolStep) => void) | undefined;
   readonly onDelivery: (delivery: NodeDelivery) => void;
   readonly passesDatagram: ((datagram: DatagramInFlight) => boolean) | undefined;
 }
@@ -49,6 +51,7 @@ export class RingDriver {
     this.#waiting.push(event);
     if (this.#isPerforming) return;
     for (let next = this.#waiting.shift(); next && !this.#isClosed; next = this.#waiting.shift()) {
+      this.#record(stepOf(next));
       this.perform(this.#options.core.step({ ...next, nowMs: this.#options.clock.nowMs() }));
     }
   }
@@ -88,6 +91,12 @@ export class RingDriver {
     for (const { timer, atMs } of effects.timers) this.#timers.set(timer, atMs);
     for (const delivery of effects.deliver) this.#options.onDelivery(delivery);
     for (const trace of effects.trace) logTrace(this.#options.log, trace);
+    for (const trace of effects.trace) this.#record(trace);
+    for (const delivery of effects.deliver) this.#record(stepOf(delivery));
+  }
+
+  #record(step: ProtocolStep | null): void {
+    if (step !== null) this.#options.onStep?.(step);
   }
 
   /** Stops immediately. No more inputs are processed and no timers fire. */

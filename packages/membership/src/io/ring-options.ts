@@ -3,6 +3,7 @@ import type { Log, MonotonicClock, NodeName, Random, WallClock } from '@nyx/foun
 import type { RingStatus, TimingView } from '../contract.ts';
 import type { LinkedNode, LinkPolicy } from '../core/links/links-io.ts';
 import type { SupervisionReport } from '../core/supervision/terms.ts';
+import type { ProtocolStep } from './protocol-steps.ts';
 import type { WatchdogDevice } from './watchdog.ts';
 
 /** The default port of link 0. Link `n` uses this port plus `n`. */
@@ -46,6 +47,8 @@ export interface RingOptions {
   readonly stateDirectory: string;
   /** Directory for state that survives a process restart but not a reboot, normally `/run/nyx`. Created if missing. */
   readonly runDirectory: string;
+  /** Called for each protocol step. It must not block or throw. */
+  readonly onStep?: (step: ProtocolStep) => void;
   /** Path of the client socket. Defaults to `ring.sock` in {@link runDirectory}. */
   readonly socketPath?: string;
   readonly log: Log;

@@ -195,6 +195,7 @@ class Ring implements RunningRing {
       log: options.log,
       store: setup.store,
       sockets: this.#sockets,
+      onStep: options.onStep,
       onDelivery: (delivery) => this.#onDelivery(delivery),
       passesDatagram: options.passesDatagram,
     });

@@ -88,7 +88,7 @@ export interface LinksTimerRequest {
   readonly atMs: number;
 }
 
-/** Diagnostic events for the log and the flight recorder. No decision depends on them. */
+/** Diagnostic events for the log and the black box. No decision depends on them. */
 export type LinksTrace =
   | { readonly type: 'link-up'; readonly peer: NodeName; readonly link: number; readonly roundTripUs: number | null }
   | { readonly type: 'link-down'; readonly peer: NodeName; readonly link: number; readonly silentMs: number }

@@ -121,7 +121,7 @@ export type FrameDropReason =
   | 'out-of-window'
   | 'left';
 
-/** A protocol event for the log and the flight recorder. Traces do not affect behavior. */
+/** A protocol event for the log and the black box. Traces do not affect behavior. */
 export type RingTrace =
   | {
       readonly type: 'state';

@@ -1,0 +1,37 @@
+/** Reads a manager's state log from another process, whether or not the manager is running. */
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { ClusterModel } from '@nyx/scheduler';
+import type { JournalEntry } from '../contract/journal.ts';
+import { clusterModel } from '../controller/planning/cluster-model.ts';
+import { renderEntry } from '../controller/reporting/catalog.ts';
+import { documentRevisions, type KeptDocument } from '../controller/state/document-revisions.ts';
+import { readDocument } from './environment.ts';
+import { StateLog, unreadable } from './state-log.ts';
+
+export interface StoredCluster {
+  readonly events: readonly JournalEntry[];
+  /** The stored versions of the configuration, newest first. */
+  readonly revisions: readonly KeptDocument[];
+  /** The users' password hashes and session secrets. */
+  readonly credentials: readonly string[];
+  /** Returns the scheduler's input. Throws if this release cannot read the configuration. */
+  model(epochMs: number, quorate: boolean): ClusterModel;
+}
+
+/** Reads the last state that was written to `directory`, and changes nothing. Rejects if there is no usable state. */
+export async function readStoredCluster(directory: string): Promise<StoredCluster> {
+  const path = join(directory, 'state.log');
+  const state = new StateLog().recover(await readFile(path), path)?.state;
+  if (!state) throw unreadable(`${path} contains no state yet`);
+  return {
+    events: state.journal.map(renderEntry),
+    revisions: [...documentRevisions(state.committed)],
+    credentials: state.committed.users.flatMap((user) => [user.passwordDigest, user.sessionSecret]),
+    model(epochMs, quorate) {
+      const reading = readDocument(state.committed.document, path);
+      if (!reading.ok) throw unreadable(`${path} contains no valid configuration`);
+      return clusterModel({ state, configuration: reading.configuration, epochMs, quorate });
+    },
+  };
+}

@@ -1,0 +1,43 @@
+import { readConfiguration } from '@nyx/crm/configuration';
+import { assumedModel } from '@nyx/crm/planning';
+import { type ClusterModel, schedule } from '@nyx/scheduler';
+import { expect, test } from 'vitest';
+import { Redactor } from './redactor.ts';
+import { parseSavedState, savedState } from './saved-state.ts';
+
+function modelWith(password: string): ClusterModel {
+  const document = `cluster: test
+nodes: { one: { id: 1, links: [10.0.0.1] } }
+fencing: unfenced
+resources: { postgres: { agent: "ocf:heartbeat:Dummy", parameters: { password: ${password} } } }`;
+  const reading = readConfiguration(document, 'test');
+  if (!reading.ok) throw new Error(reading.errors[0]?.rendered);
+  return assumedModel(reading.configuration, 0);
+}
+
+test.each([
+  { startedWith: 'postgres', restarts: false },
+  { startedWith: 'earlier', restarts: true },
+])('has no password or digest, and still restarts only a changed resource (%j)', ({ startedWith, restarts }) => {
+  const digests = schedule(modelWith(startedWith)).graph.actions.find(({ kind }) => kind === 'start')?.digests ?? {};
+  const start = {
+    id: 'start',
+    operation: 'start',
+    intervalMs: 0,
+    callId: 1,
+    status: 'done',
+    exitCode: 0,
+    expectedExitCode: 0,
+    digests,
+  } as const;
+  const redactor = new Redactor();
+  redactor.addSecret('postgres');
+  const text = savedState(
+    { ...modelWith('postgres'), history: [{ node: 'one', resource: 'postgres', operations: [start] }] },
+    redactor,
+  );
+  expect(text).toContain('"password":"REDACTED"');
+  expect(text).not.toContain(digests.all ?? '');
+  const { actions } = schedule(parseSavedState(text)).graph;
+  expect(actions.some(({ kind, resource }) => kind === 'stop' && resource === 'postgres')).toBe(restarts);
+});

@@ -1,0 +1,27 @@
+/** The saved state of a report: the scheduler's input without secrets. */
+import { type ClusterModel, withMaskedDigests } from '@nyx/scheduler';
+import { mapStrings, type Redactor } from './redactor.ts';
+
+export const STATE_FILE = 'state.json';
+const FORMAT = 'nyx-state 1';
+
+/**
+ * The keys below which a model holds text from operators or agents. All other strings are names and keywords. They
+ * must stay intact even if a password equals one of them, as `postgres` often does.
+ */
+const FREE_TEXT = /(parameters|attributes|reason|fenceRequested)$/i;
+
+export function savedState(model: ClusterModel, redactor: Redactor): string {
+  const redacted = mapStrings(withMaskedDigests(model), (text, path) =>
+    path.slice(-2).some((key) => FREE_TEXT.test(key)) ? redactor.field(text, path) : text,
+  );
+  return `${JSON.stringify({ format: FORMAT, model: redacted })}\n`;
+}
+
+/** Throws if the text is not a saved state. The scheduler checks the model's consistency. */
+export function parseSavedState(text: string): ClusterModel {
+  if (!/^\{\s*"format"/.test(text)) throw new Error('the file is neither a report nor a saved state');
+  const { format, model } = JSON.parse(text);
+  if (format !== FORMAT) throw new Error(`this release does not support the format ${JSON.stringify(format)}`);
+  return model;
+}
