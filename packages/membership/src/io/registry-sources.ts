@@ -21,6 +21,8 @@ function configurationTree({ options, nodes, port }: CurrentSetup): object {
     nodes: new Map(nodes.map(({ name, id, addresses }) => [name, { id, links: addresses, votes: votes?.[name] ?? 1 }])),
     ports: { ring: port },
     linkPolicy: options.linkPolicy ?? 'passive',
+    transport: options.multicast ? 'multicast' : 'unicast',
+    multicast: options.multicast,
     timing: options.timing,
     quorum,
     watchdog: { selfFencing: options.selfFencing ?? false },

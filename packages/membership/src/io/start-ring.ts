@@ -312,6 +312,7 @@ class Ring implements RunningRing {
 
   changeTransport(multicast: MulticastOptions | null): void {
     this.#setup = { ...this.#setup, options: { ...this.#setup.options, multicast } };
+    this.#registry.onReconfigured();
     this.#configureSockets();
   }
 
