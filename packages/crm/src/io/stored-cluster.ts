@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import type { ClusterModel } from '@nyx/scheduler';
 import type { JournalEntry } from '../contract/journal.ts';
 import { clusterModel } from '../controller/planning/cluster-model.ts';
-import { renderEntry } from '../controller/reporting/catalog.ts';
 import { documentRevisions, type KeptDocument } from '../controller/state/document-revisions.ts';
+import { renderEntry } from '../reporting/catalog.ts';
 import { readDocument } from './environment.ts';
 import { StateLog, unreadable } from './state-log.ts';
 
