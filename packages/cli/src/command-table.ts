@@ -3,6 +3,7 @@
  * dependencies of the others.
  */
 import type { Command } from './command.ts';
+import { REGISTRY_SECTION } from './registry-command-table.ts';
 
 export interface TableEntry {
   readonly words: string;
@@ -33,6 +34,11 @@ export const COMMANDS: readonly { readonly heading: string; readonly entries: re
         words: 'doctor',
         summary: 'Check the hosts for problems and suggest fixes',
         load: async () => (await import('./commands/doctor.ts')).doctor,
+      },
+      {
+        words: 'report',
+        summary: 'Collect logs and state from all nodes for support',
+        load: async () => (await import('./commands/report.ts')).reportCommand,
       },
       {
         words: 'fence test',
@@ -476,6 +482,7 @@ export const COMMANDS: readonly { readonly heading: string; readonly entries: re
       },
     ],
   },
+  REGISTRY_SECTION,
 ];
 
 export const ENTRIES: readonly TableEntry[] = COMMANDS.flatMap((section) => section.entries);

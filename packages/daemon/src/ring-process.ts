@@ -5,12 +5,15 @@ import type { Log } from '@nyx/foundation';
 import { type RingOptions, type SupervisionReport, startRing } from '@nyx/membership';
 import type { DaemonOptions } from './command-line.ts';
 import { leaveOnSignal, leaveRing } from './graceful-shutdown.ts';
+import { openInterfaceBinding } from './kernel/interface-binding.ts';
 import { setRealtime } from './kernel/realtime.ts';
 import { openServiceNotification } from './kernel/service-notification.ts';
 import { watchdogDevice } from './kernel/watchdog-device.ts';
 import { effectiveTiming } from './local-configuration.ts';
 import { Operator } from './operator/operator.ts';
 import { type LocalFiles, ringNodes } from './operator/reload.ts';
+import { BlackBox } from './report/black-box.ts';
+import { serveReports } from './report/collector-starter.ts';
 import { ServiceNotices } from './service-notices.ts';
 import { type ManagerChild, superviseManager } from './supervision/manager-child.ts';
 
@@ -43,21 +46,31 @@ const MANAGER_EXIT_GRACE_MS = 2000;
 export async function runRing(parts: RingProcessOptions): Promise<number> {
   const { log, commandLine } = parts;
   const service = await openServiceNotification(process.env);
+  const binding = await openInterfaceBinding();
+  if (!binding.isAvailable) log.log('warn', binding.reason);
   const realtime = await realtimeOf(log);
   let manager: ManagerChild | null = null;
   const onSupervision = (event: SupervisionReport) => {
     if (event.type === 'missed' && event.name === MANAGER_SUPERVISION_NAME) manager?.unresponsive(event.reason);
   };
   const operator = new Operator({ files: parts, read: parts.read, log });
+  const blackBox = new BlackBox(parts.options.stateDirectory);
+  process.on('exit', () => blackBox.flushAtExit());
   const ring = await startRing({
     ...ringOptions(parts, realtime),
+    ...(binding.isAvailable && { bindToInterface: binding.port }),
     operator: operator.actions,
     manager: () =>
       manager?.view ?? { state: 'restarting', restarts: 0, reason: 'the manager has not been started yet' },
     onSupervision,
+    onStep: (step) => blackBox.record(step),
   });
   log.log('info', 'the ring is up', { socket: ring.socketPath, realtime: realtime.reason });
   operator.attach(ring);
+  const reports = new AbortController();
+  serveReports(ring.socketPath, commandLine, reports.signal, log).catch((error: unknown) =>
+    log.log('warn', 'this node cannot answer nyxctl report', { reason: String(error) }),
+  );
   manager = superviseManager(commandLine, log, () => void leaveRing(ring, log));
   const notices = new ServiceNotices(service.isAvailable ? service.port : null, ring);
   notices.start();
@@ -65,6 +78,7 @@ export async function runRing(parts: RingProcessOptions): Promise<number> {
   await manager.end(how === 'left' ? MANAGER_EXIT_GRACE_MS : 0);
   notices.close();
   operator.close();
+  reports.abort();
   log.log(
     'info',
     how === 'left' ? 'this node has left the cluster' : "this node's ring process stopped without a graceful shutdown",
@@ -105,6 +119,7 @@ function ringOptions(
     keys,
     timing: effectiveTiming(settings),
     linkPolicy: settings.linkPolicy,
+    multicast: settings.multicast,
     ...(settings.watchdog ? watchdogOf(settings.watchdog) : {}),
     stateDirectory: join(options.stateDirectory, 'ring'),
     runDirectory: options.runDirectory,

@@ -8,9 +8,10 @@ import { assertNever, type Log, type MonotonicClock } from '@nyx/foundation';
 import type { NodeCore, NodeDelivery, NodeEffects, NodeEvent, NodeTimer } from '../core/node.ts';
 import type { PersistRequest } from '../core/ring/effects.ts';
 import type { LinkSockets } from './link-sockets.ts';
+import { type ProtocolStep, stepOf } from './protocol-steps.ts';
 import type { DatagramInFlight } from './ring-options.ts';
 import type { RingStore } from './ring-store.ts';
-import { TimerQueue } from './timer-queue.ts';
+import { POLL_FULL, POLLS_MAX, TimerQueue } from './timer-queue.ts';
 import { logTrace } from './trace-log.ts';
 
 export interface RingDriverOptions {
@@ -19,6 +20,7 @@ export interface RingDriverOptions {
   readonly log: Log;
   readonly store: RingStore;
   readonly sockets: LinkSockets;
+  readonly onStep: ((step: ProtocolStep) => void) | undefined;
   readonly onDelivery: (delivery: NodeDelivery) => void;
   readonly passesDatagram: ((datagram: DatagramInFlight) => boolean) | undefined;
 }
@@ -31,6 +33,8 @@ export class RingDriver {
   #isPerforming = false;
   #datagramsTaken = 0;
   #datagramsSent = 0;
+  /** Multicast datagrams since the last check whether their sockets are drained. */
+  #recentMulticasts = 0;
   #isClosed = false;
 
   constructor(options: RingDriverOptions) {
@@ -49,6 +53,7 @@ export class RingDriver {
     this.#waiting.push(event);
     if (this.#isPerforming) return;
     for (let next = this.#waiting.shift(); next && !this.#isClosed; next = this.#waiting.shift()) {
+      this.#record(stepOf(next));
       this.perform(this.#options.core.step({ ...next, nowMs: this.#options.clock.nowMs() }));
     }
   }
@@ -61,12 +66,28 @@ export class RingDriver {
     return this.#datagramsSent;
   }
 
-  /** Processes a datagram received on a link socket. */
-  takeDatagram(link: number, sourceAddress: string, bytes: Uint8Array): void {
+  /** Processes a datagram received on a link. Returns false if the link layer could not authenticate it. */
+  takeDatagram(link: number, sourceAddress: string, bytes: Uint8Array, isMulticast: boolean): boolean {
+    if (isMulticast) this.#recentMulticasts += 1;
     this.#datagramsTaken += 1;
-    const { passesDatagram } = this.#options;
-    if (passesDatagram && !passesDatagram({ direction: 'in', link, address: sourceAddress, bytes })) return;
-    this.step({ type: 'datagram', link, sourceAddress, bytes });
+    const { passesDatagram, core } = this.#options;
+    if (passesDatagram && !passesDatagram({ direction: 'in', link, address: sourceAddress, bytes })) return true;
+    const before = core.links.authenticatedDatagrams;
+    const isDraining = core.hasDeferredFrames;
+    const defersFrames = !isMulticast && this.#options.sockets.usesMulticast;
+    this.step({ type: 'datagram', link, sourceAddress, bytes, isMulticast, defersFrames });
+    if (core.hasDeferredFrames && !isDraining) this.#drainMulticast(POLLS_MAX);
+    return core.links.authenticatedDatagrams > before;
+  }
+
+  /** Lets the event loop poll until the multicast sockets are empty, and then tells the core. */
+  #drainMulticast(pollsLeft: number): void {
+    setImmediate(() => {
+      const mayHaveMore = this.#recentMulticasts >= POLL_FULL;
+      this.#recentMulticasts = 0;
+      if (mayHaveMore && pollsLeft > 0) this.#drainMulticast(pollsLeft - 1);
+      else this.step({ type: 'multicast-drained' });
+    });
   }
 
   /** Applies the effects in order. */
@@ -88,6 +109,12 @@ export class RingDriver {
     for (const { timer, atMs } of effects.timers) this.#timers.set(timer, atMs);
     for (const delivery of effects.deliver) this.#options.onDelivery(delivery);
     for (const trace of effects.trace) logTrace(this.#options.log, trace);
+    for (const trace of effects.trace) this.#record(trace);
+    for (const delivery of effects.deliver) this.#record(stepOf(delivery));
+  }
+
+  #record(step: ProtocolStep | null): void {
+    if (step !== null) this.#options.onStep?.(step);
   }
 
   /** Stops immediately. No more inputs are processed and no timers fire. */

@@ -3,6 +3,7 @@ import type { Log, MonotonicClock, NodeName, Random, WallClock } from '@nyx/foun
 import type { RingStatus, TimingView } from '../contract.ts';
 import type { LinkedNode, LinkPolicy } from '../core/links/links-io.ts';
 import type { SupervisionReport } from '../core/supervision/terms.ts';
+import type { ProtocolStep } from './protocol-steps.ts';
 import type { WatchdogDevice } from './watchdog.ts';
 
 /** The default port of link 0. Link `n` uses this port plus `n`. */
@@ -13,6 +14,16 @@ export interface RingQuorumOptions {
   readonly waitForAll: boolean;
   /** Votes by node name. Nodes that are not listed have one vote. */
   readonly votes?: Readonly<Record<string, number>>;
+}
+
+/** Settings of the multicast transport. */
+export interface MulticastOptions {
+  /** The group for the links of its address family. Other links use a group that is derived from the cluster name. */
+  readonly group: string | null;
+  /** The group's port on link 0, or `null` for the ring's port. Link `n` uses this port plus `n`. */
+  readonly port: number | null;
+  /** The IP time to live, from 1 to 255. With 1, routers do not forward the datagrams. */
+  readonly ttl: number;
 }
 
 /**
@@ -41,16 +52,25 @@ export interface RingOptions {
   readonly keys: readonly Uint8Array[];
   readonly timing: TimingView;
   readonly linkPolicy?: LinkPolicy;
+  /** Enables the multicast transport. */
+  readonly multicast?: MulticastOptions | null;
   readonly quorum: RingQuorumOptions;
   /** Directory for state that survives a reboot, normally `/var/lib/nyx/ring`. Created if missing. */
   readonly stateDirectory: string;
   /** Directory for state that survives a process restart but not a reboot, normally `/run/nyx`. Created if missing. */
   readonly runDirectory: string;
+  /** Called for each protocol step. It must not block or throw. */
+  readonly onStep?: (step: ProtocolStep) => void;
   /** Path of the client socket. Defaults to `ring.sock` in {@link runDirectory}. */
   readonly socketPath?: string;
   readonly log: Log;
   /** Whether the process has real-time priority. Only shown in the status. */
   readonly realtime: RingStatus['realtime'];
+  /**
+   * Restricts a socket to datagrams that arrive on the named interface, or lifts the restriction if `name` is `null`.
+   * Throws on failure. Without it, a host on any network can flood a link by forging the peer's address.
+   */
+  readonly bindToInterface?: (fd: number, name: string | null) => void;
   /** Returns the manager's state. Called for each status request. */
   readonly manager: () => RingStatus['manager'];
   /** The watchdog device, which resets this host unless it is fed. */
@@ -102,6 +122,11 @@ export interface RunningRing {
    * invalid.
    */
   changeNodes(nodes: readonly LinkedNode[], quorum: RingQuorumOptions): Promise<void>;
+  /**
+   * Switches to multicast, or to unicast with `null`, without a membership change. Nodes can switch one at a time. If
+   * the group cannot be used, the ring keeps using unicast, and the status of its links says so.
+   */
+  changeTransport(multicast: MulticastOptions | null): void;
   /** Switches to new cluster keys at runtime. See the procedure in docs/internals/membership/protection.md. */
   replaceKeys(keys: readonly Uint8Array[]): void;
 }

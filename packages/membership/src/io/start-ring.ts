@@ -29,12 +29,22 @@ import type { SupervisionReport } from '../core/supervision/terms.ts';
 import { withCanonicalAddresses } from './addresses.ts';
 import { ClientServer } from './client-server.ts';
 import { ClientService } from './client-service.ts';
+import { linkGroups } from './group-sockets.ts';
 import { LinkSockets } from './link-sockets.ts';
 import { localSettings } from './local-settings.ts';
 import { createNodeKeyring } from './node-keyring.ts';
 import { nodeRandom } from './node-random.ts';
+import { QueryBudget } from './query-budget.ts';
+import { RegistryService } from './registry-service.ts';
+import { registrySources } from './registry-sources.ts';
 import { RingDriver } from './ring-driver.ts';
-import { DEFAULT_RING_PORT, type RingOptions, type RingQuorumOptions, type RunningRing } from './ring-options.ts';
+import {
+  DEFAULT_RING_PORT,
+  type MulticastOptions,
+  type RingOptions,
+  type RingQuorumOptions,
+  type RunningRing,
+} from './ring-options.ts';
 import { type RememberedState, RingStore } from './ring-store.ts';
 import { Supervision } from './supervision.ts';
 import { checkTiming, ringTimingOf } from './timing-profiles.ts';
@@ -165,6 +175,8 @@ class Ring implements RunningRing {
   readonly #sockets: LinkSockets;
   readonly #server: ClientServer;
   readonly #service: ClientService;
+  readonly #queries = new QueryBudget(monotonicClock);
+  readonly #registry: RegistryService;
   readonly #supervision: Supervision;
   readonly #watchdog: Watchdog;
   /** True if this node may be running a resource that must be active on only one node. */
@@ -183,11 +195,12 @@ class Ring implements RunningRing {
     this.socketPath = options.socketPath ?? join(options.runDirectory, 'ring.sock');
     this.#core = buildCore(setup);
     this.#sockets = new LinkSockets({
-      addresses: self.addresses,
       port: setup.port,
       log: options.log,
-      onDatagram: (link, address, bytes) => this.#driver.takeDatagram(link, address, bytes),
+      bindToInterface: options.bindToInterface,
+      onDatagram: (link, address, bytes, isMulticast) => this.#driver.takeDatagram(link, address, bytes, isMulticast),
       onLocalAddress: (link, problem) => this.#driver.step({ type: 'local-address', link, problem }),
+      onFlooded: (link, peerAddress) => this.#driver.step({ type: 'flooded', link, peerAddress }),
     });
     this.#driver = new RingDriver({
       core: this.#core,
@@ -195,6 +208,7 @@ class Ring implements RunningRing {
       log: options.log,
       store: setup.store,
       sockets: this.#sockets,
+      onStep: options.onStep,
       onDelivery: (delivery) => this.#onDelivery(delivery),
       passesDatagram: options.passesDatagram,
     });
@@ -205,13 +219,18 @@ class Ring implements RunningRing {
       report: (report) => this.#reportSupervision(report),
     });
     this.#watchdog = this.#buildWatchdog();
+    const sources = registrySources(
+      () => this.#setup,
+      () => this.status(),
+    );
+    this.#registry = new RegistryService(sources, this.#queries);
     this.#service = this.#buildService(self.id);
     this.#server = new ClientServer(this.socketPath, this.#service);
   }
 
   async open(): Promise<void> {
     await this.#server.listen();
-    await this.#sockets.open();
+    this.#configureSockets();
     this.#driver.step({ type: 'start' });
     await this.#watchdog.start();
   }
@@ -283,11 +302,26 @@ class Ring implements RunningRing {
     const options = { ...this.#setup.options, nodes, quorum };
     const settled = settleNodes(options);
     this.#setup = { ...this.#setup, ...settled, options };
+    this.#registry.onReconfigured();
     const nowMs = clock.nowMs();
     const effects = this.#core.links.reconfigure(settled.nodes, localSettings(options, settled.nodes, port), nowMs);
     this.#driver.perform(this.#core.adopt(effects, nowMs));
     this.#driver.step({ type: 'nodes-changed', nodes: votersOf(options), quorum: quorumOptions(options) });
-    await this.#sockets.reconfigure(settled.self.addresses);
+    this.#configureSockets();
+  }
+
+  changeTransport(multicast: MulticastOptions | null): void {
+    this.#setup = { ...this.#setup, options: { ...this.#setup.options, multicast } };
+    this.#registry.onReconfigured();
+    this.#configureSockets();
+  }
+
+  #configureSockets(): void {
+    if (this.#isEnded) return;
+    const { options, self, nodes, port } = this.#setup;
+    const groups = linkGroups(options, self.addresses, port);
+    this.#core.links.setMulticastGroups(groups.map(({ address }) => address));
+    this.#sockets.configure(self, nodes, groups);
   }
 
   replaceKeys(keys: readonly Uint8Array[]): void {
@@ -304,6 +338,8 @@ class Ring implements RunningRing {
       membership: () => this.#core.ring.view(),
       status: () => this.status(),
       supervision: this.#supervision,
+      registry: this.#registry,
+      budget: this.#queries,
       messageBytesMax: DEFAULT_RING_LIMITS.messageBytesMax,
       occupied: (occupied) => {
         this.#isOccupied = occupied;
@@ -370,6 +406,7 @@ class Ring implements RunningRing {
         this.#supervision.onQuorum(delivery.view.quorum.quorate);
         if (delivery.view.quorum.quorate) this.#watchdog.onQuorate();
         this.#service.deliverMembership(delivery.view);
+        this.#registry.onMembership(delivery.view);
         break;
       case 'silence':
         this.#service.deliverSilence(delivery);
@@ -402,6 +439,8 @@ class Ring implements RunningRing {
     this.#watchdog.end(how === 'left' || !this.#isOccupied);
     this.#driver.close();
     this.#supervision.close();
+    this.#registry.close();
+    this.#queries.close();
     this.#server.close();
     this.#end(how);
   }
