@@ -1,9 +1,10 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { closeSync, mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { silentLog } from '@nyx/foundation';
 import { afterEach, describe, expect, it } from 'vitest';
-import { reached } from '../../test/real-rings.ts';
+import { KeptLog, reached } from '../../test/real-rings.ts';
 import { RingStore } from './ring-store.ts';
 
 /** The wall clock of all stores. */
@@ -40,6 +41,21 @@ describe('the ring store', () => {
     );
     expect(newStore(base).store.load().reservedRingSeq).toBe(192);
     expect(durable).toEqual([...durable].sort((a, b) => a - b));
+  });
+
+  it('warns while a write hangs', async () => {
+    const { base } = newStore();
+    const log = new KeptLog();
+    const store = new RingStore({ stateDirectory: base, runDirectory: base, log });
+    // Opening a FIFO for writing blocks until it has a reader.
+    const fifo = join(base, 'ring-sequence.new');
+    execFileSync('mkfifo', [fifo]);
+    store.reserveRingSeq(64, () => {});
+    await expect.poll(() => log.lines).toEqual([expect.stringMatching(/^warn: .* is slow/)]);
+    store.close();
+    const reader = openSync(fifo, 'r+');
+    await expect.poll(() => log.lines.at(-1)).toMatch(/^error: cannot write/);
+    closeSync(reader);
   });
 
   it('keeps the wait-for-all and quorate flags until a reboot or graceful shutdown', () => {

@@ -174,6 +174,10 @@ export class RingStore {
   async #writeSequence(onDurable: (upTo: number) => void): Promise<void> {
     this.#isWriting = true;
     const upTo = this.#wantedSeq;
+    const warning = setTimeout(() => {
+      const fields = { path: this.#sequencePath };
+      this.#options.log.log('warn', 'writing the reserved ring sequence numbers to disk is slow', fields);
+    }, RETRY_MS).unref();
     try {
       await replaceFile(this.#sequencePath, `${SEQUENCE_FORMAT}\n${upTo}\n`);
     } catch (error) {
@@ -184,6 +188,8 @@ export class RingStore {
       if (!this.#isClosed) this.#retry = setTimeout(() => void this.#writeSequence(onDurable), RETRY_MS);
       this.#reserveByClock(onDurable);
       return;
+    } finally {
+      clearTimeout(warning);
     }
     this.#writeError = null;
     if (this.#isClosed) return;

@@ -13,7 +13,8 @@ const SENTENCES: Readonly<Partial<Record<(LinksTrace | RingTrace)['type'], reado
   stalled: ['warn', 'the ring process stalled'],
   installed: ['info', 'a new ring has formed'],
   'token-late': ['warn', 'the ring token is late'],
-  'reservation-pending': ['warn', 'waiting for the reserved ring sequence numbers to be written to disk'],
+  // Every start and merge waits briefly. The ring's store warns if the write is slow.
+  'reservation-pending': ['debug', 'waiting for the reserved ring sequence numbers to be written to disk'],
   'wait-for-all-ended': ['warn', 'wait-for-all was canceled: quorum no longer waits for all nodes'],
   merge: ['info', 'merging with another ring'],
 };
