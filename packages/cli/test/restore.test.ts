@@ -1,10 +1,10 @@
 /**
- * Tests the checks that `nyxctl restore` makes before it writes any file. `test/namespaces/joining.test.ts` tests a
- * full restore.
+ * Tests the checks that `nyxctl restore` makes. `test/namespaces/joining.test.ts` tests a full restore.
  */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { refuseOutdated } from '../src/commands/backup.ts';
 import { nyxctlBed } from './nyxctl-bed.ts';
 
 const document = 'cluster: nyx\nnodes:\n  no-such-host: { id: 1, links: [10.1.0.1] }\nfencing: unfenced\n';
@@ -20,6 +20,14 @@ it.each([
   writeFileSync(path, JSON.stringify({ format: 'nyx-backup 1', document, key: '', secrets }));
   const { stderr } = await bed.ask('restore', path, ...options);
   expect(stderr.replace(/\s+/g, ' ')).toContain(words);
+});
+
+it("takes rejected datagrams for a sign of an outdated backup only if they come from a node's address", () => {
+  const warnings = [{ code: 'NYX_CLUSTER_DATAGRAMS_REJECTED', message: 'datagrams are dropped', remedy: '' }];
+  const checkWith = (peer: string) => () =>
+    refuseOutdated(warnings, [{ peer, reason: 'unknown key', cause: 'unauthenticated' }], ['alpha', 'beta']);
+  expect(checkWith('192.0.2.7')).not.toThrow();
+  expect(checkWith('beta')).toThrow('The settings in the backup differ');
 });
 
 it('backs up despite a missing secret, and restore warns about resources that were stopped', async () => {

@@ -169,16 +169,20 @@ const isAlone = ({ nodes }: StatusView): boolean =>
  * Throws if the restored host cannot join because a running node has a different key or different settings. The error
  * warns the operator not to restore the outdated backup on that node too.
  */
-function refuseOutdated({ configuration, warnings }: StatusView): void {
-  const codes: readonly string[] = [
-    'NYX_CLUSTER_SETTINGS_DIFFER',
-    'NYX_CLUSTER_DATAGRAMS_REJECTED',
-  ] satisfies NyxErrorCode[];
-  const difference = warnings.find(({ code }) => codes.includes(code));
-  if (configuration.version > 0 || !difference) return;
+export function refuseOutdated(
+  warnings: StatusView['warnings'],
+  refusedPeers: readonly { readonly peer: string; readonly reason: string; readonly cause?: string }[],
+  nodeNames: readonly string[],
+): void {
+  // Another key shows only as unauthenticated datagrams. Those from other hosts say nothing about the backup.
+  const rejected = refusedPeers.find(({ peer, cause }) => cause === 'unauthenticated' && nodeNames.includes(peer));
+  const difference =
+    warnings.find(({ code }) => code === ('NYX_CLUSTER_SETTINGS_DIFFER' satisfies NyxErrorCode))?.message ??
+    (rejected && `datagrams from the address of ${rejected.peer} are rejected (${rejected.reason})`);
+  if (difference === undefined) return;
   throw new NyxError(
     'NYX_CLUSTER_SETTINGS_DIFFER',
-    `The settings in the backup differ from those of a running node: ${printable(difference.message)}.`,
+    `The settings in the backup differ from those of a running node: ${printable(difference)}.`,
     {
       remedy: `Create a new backup on the running node. Before restoring that backup, reset this host: ${RESET_NODE_COMMAND}`,
     },
@@ -247,7 +251,9 @@ export const restore: Command = {
           remedy: 'Check the log: journalctl -u nyxd -n 20',
         }),
     );
-    refuseOutdated(status);
+    if (status.configuration.version === 0) {
+      refuseOutdated(status.warnings, (await context.api().ring()).refusedPeers, names);
+    }
     const { terminal, program } = context;
     terminal.print(`Restored this host as node ${status.seenBy} of cluster ${cluster}.`);
     if (status.configuration.version === 0) {
