@@ -47,7 +47,8 @@ function refusalWarning({ peer, reason, cause }: RingStatus['refusedPeers'][numb
       return {
         code: 'NYX_CLUSTER_DUPLICATE_NODE',
         message: reason,
-        remedy: 'Disconnect or power off the host that is the copy.',
+        remedy:
+          'Confirm that a second host exists, because replayed datagrams look the same. Disconnect or power off the host that is the copy.',
       };
     case 'ring-state-unwritable':
       return { code: 'NYX_CLUSTER_STATE_UNWRITABLE', message, remedy: 'Repair the file system, or free space on it.' };

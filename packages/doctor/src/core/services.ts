@@ -168,7 +168,8 @@ const datagramsRejected: FindingKind = {
 };
 
 const REFUSAL_REMEDIES: Readonly<Record<string, string>> = {
-  'duplicate-node': 'Disconnect or power off the host that is the copy, and disable nyxd on it.',
+  'duplicate-node':
+    'Confirm that a second host exists, because replayed datagrams look the same. Disconnect or power off the host that is the copy, and disable nyxd on it.',
   'ring-state-unwritable': 'Repair the file system, or free space on it.',
 };
 

@@ -46,7 +46,7 @@ export const CLUSTER_ERRORS = {
   NYX_CLUSTER_DUPLICATE_NODE: {
     meaning: 'Two hosts run as the same node, for example a virtual machine and its clone.',
     remedy:
-      'Disconnect or power off the host that is the copy. Before it returns, disable nyxd on it and delete /etc/nyx and /var/lib/nyx there.',
+      'Confirm that a second host exists, because replayed datagrams look the same. Disconnect or power off the host that is the copy. Before it returns, disable nyxd on it and delete /etc/nyx and /var/lib/nyx there.',
   },
   NYX_CLUSTER_NODE_EXISTS: {
     meaning: 'A node with this name has already joined the cluster.',
