@@ -73,9 +73,12 @@ describe.skipIf(!canMakeNodes)('a cluster under load loses no message and no mem
     await untilStates((peer) => (peer === receiver ? 'failed' : 'active'));
     await untilMoreMessages();
     expect(await run(sender, 'nyxctl links')).toContain('unicast (multicast failed)');
-    const findings = await doctor();
-    expect(findings).toContain(`does not reach ${receiver} on link 0`);
-    expect(findings).toContain(`${receiver} uses multicast`);
+    await waitFor('doctor to report both directions', DEADLINE_MS, async () => {
+      const findings = await doctor();
+      return [`does not reach ${receiver} on link 0`, `${receiver} uses multicast`].every((text) =>
+        findings.includes(text),
+      );
+    });
     await run(receiver, 'nft delete table inet snooping');
     await untilStates(() => 'active');
   });

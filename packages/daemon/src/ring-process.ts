@@ -5,9 +5,9 @@ import type { Log } from '@nyx/foundation';
 import { type RingOptions, type SupervisionReport, startRing } from '@nyx/membership';
 import type { DaemonOptions } from './command-line.ts';
 import { leaveOnSignal, leaveRing } from './graceful-shutdown.ts';
-import { openInterfaceBinding } from './kernel/interface-binding.ts';
 import { setRealtime } from './kernel/realtime.ts';
 import { openServiceNotification } from './kernel/service-notification.ts';
+import { openSocketOptions } from './kernel/socket-options.ts';
 import { watchdogDevice } from './kernel/watchdog-device.ts';
 import { effectiveTiming } from './local-configuration.ts';
 import { Operator } from './operator/operator.ts';
@@ -46,8 +46,8 @@ const MANAGER_EXIT_GRACE_MS = 2000;
 export async function runRing(parts: RingProcessOptions): Promise<number> {
   const { log, commandLine } = parts;
   const service = await openServiceNotification(process.env);
-  const binding = await openInterfaceBinding();
-  if (!binding.isAvailable) log.log('warn', binding.reason);
+  const socketOptions = await openSocketOptions();
+  if (!socketOptions.isAvailable) log.log('warn', socketOptions.reason);
   const realtime = await realtimeOf(log);
   let manager: ManagerChild | null = null;
   const onSupervision = (event: SupervisionReport) => {
@@ -58,7 +58,7 @@ export async function runRing(parts: RingProcessOptions): Promise<number> {
   process.on('exit', () => blackBox.flushAtExit());
   const ring = await startRing({
     ...ringOptions(parts, realtime),
-    ...(binding.isAvailable && { bindToInterface: binding.port }),
+    ...(socketOptions.isAvailable && { socketOptions: socketOptions.port }),
     operator: operator.actions,
     manager: () =>
       manager?.view ?? { state: 'restarting', restarts: 0, reason: 'the manager has not been started yet' },

@@ -55,6 +55,8 @@ export interface CLibrary {
   /** Creates a pipe and stores its read end in `fds[0]` and its write end in `fds[1]`. */
   pipe2(fds: Int32Array, flags: number): number;
   waitpid(pid: number, status: Int32Array, options: number): number;
+  /** Returns the address of `bytes`, for a pointer inside a structure. */
+  addressOf(bytes: Uint8Array): bigint;
   /** Returns the symbolic name of an errno value, such as `ECONNREFUSED`. */
   errorName(error: number): string;
   /** Returns the errno name of the last failed call, such as `ECONNREFUSED`. */
@@ -101,6 +103,7 @@ async function load(): Promise<CLibrary> {
   return {
     ...(Object.fromEntries(functions) as Pick<CLibrary, keyof typeof PROTOTYPES>),
     posix_spawn: promisify(library.func(PROTOTYPES.posix_spawn).async) as CLibrary['posix_spawn'],
+    addressOf: (bytes) => koffi.address(bytes),
     errorName,
     lastError: () => errorName(koffi.errno()),
   };

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { interfaceBetween } from './addresses.ts';
+import { arrivalInterfaces } from './addresses.ts';
 
 const having = (...cidrs: string[]) => cidrs.map((cidr) => ({ address: cidr.replace(/\/.*/, ''), cidr }));
 const INTERFACES = {
@@ -20,5 +20,5 @@ it.each([
   ['two interfaces in one subnet', '10.2.0.1', '10.2.0.2', null],
   ['a missing interface', '10.3.0.1', '10.3.0.2', null],
 ])('a link is bound to an interface only if that is unambiguous: %s', (_, local, peer, name) => {
-  expect(interfaceBetween(local, peer, INTERFACES)).toBe(name);
+  expect(arrivalInterfaces(local, INTERFACES)(peer)).toBe(name);
 });

@@ -52,24 +52,28 @@ export function isLocalAddress(address: string): boolean {
 }
 
 /**
- * Returns the interface on which datagrams from `peerAddress` to `localAddress` arrive: the only interface in the
- * peer's subnet, if it has `localAddress`. Returns `null` if they may arrive on another one, as on a routed link.
+ * Returns a function that names the interface on which a peer's datagrams to `localAddress` arrive: the only interface
+ * in the peer's subnet, if it has `localAddress`. It returns `null` if they may arrive on another, as on a routed link.
  */
-export function interfaceBetween(
+export function arrivalInterfaces(
   localAddress: string,
-  peerAddress: string,
   interfaces: NodeJS.Dict<readonly Pick<NetworkInterfaceInfo, 'address' | 'cidr'>[]>,
-): string | null {
-  const familyOf = (address: string) => (isIPv6(address) ? 'ipv6' : 'ipv4');
-  const attached = Object.entries(interfaces).flatMap(([label, entries = []]) =>
+): (peerAddress: string) => string | null {
+  const familyOf = (address: string) => (address.includes(':') ? 'ipv6' : 'ipv4');
+  const family = familyOf(localAddress);
+  const subnets = Object.entries(interfaces).flatMap(([label, entries = []]) =>
     entries.flatMap(({ address, cidr }) => {
-      if (cidr === null) return [];
+      if (cidr === null || familyOf(address) !== family) return [];
       const subnet = new BlockList();
-      subnet.addSubnet(address, Number(cidr.split('/')[1]), familyOf(address));
+      subnet.addSubnet(address, Number(cidr.split('/')[1]), family);
       // An address with a label is listed under that label, such as `eth0:1`.
-      return subnet.check(peerAddress, familyOf(peerAddress)) ? [{ name: label.replace(/:.*/, ''), address }] : [];
+      return [{ name: label.replace(/:.*/, ''), subnet, isOwn: canonicalAddress(address) === localAddress }];
     }),
   );
-  const own = attached.find(({ address }) => canonicalAddress(address) === localAddress);
-  return own && attached.every(({ name }) => name === own.name) ? own.name : null;
+  return (address) => {
+    const peer = new SocketAddress({ address, family: familyOf(address) });
+    const attached = subnets.filter(({ subnet }) => subnet.check(peer));
+    const own = attached.find(({ isOwn }) => isOwn);
+    return own && attached.every(({ name }) => name === own.name) ? own.name : null;
+  };
 }

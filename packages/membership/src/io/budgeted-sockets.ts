@@ -8,13 +8,19 @@ import { performance } from 'node:perf_hooks';
 import { assert, type Log } from '@nyx/foundation';
 import { REPEAT_MS } from '../core/links/drop-ledger.ts';
 import { BUDGET_PERIOD_MS, ReceiveBudget } from '../core/links/receive-budget.ts';
+import type { SocketOptions } from './ring-options.ts';
 
 const BUFFER_BYTES = 8 * 1024 * 1024;
 /**
- * The receive buffer of a socket that is over its budget. A full buffer of the normal size would delay the peer's
+ * The receive buffer of a flooded socket. A full buffer of the normal size would delay the peer's
  * datagrams by seconds, also after the flood has ended.
  */
 const FLOODED_BUFFER_BYTES = 128 * 1024;
+/**
+ * A socket counts as flooded after this many unauthenticated datagrams in periods that all exceed the budget. The few
+ * datagrams of a handshake can exceed it too, when many sockets share it, but they only wait in the buffer.
+ */
+const FLOOD_DATAGRAMS = 64;
 /** A flood is logged after this many periods in a row. A peer can cause a shorter burst when this node restarts. */
 const FLOOD_PERIODS = 10;
 
@@ -27,14 +33,15 @@ export interface SocketRequest {
   readonly peerPort?: number;
   /** Processes a datagram. Returns true if it was authenticated, and so does not count against the budget. */
   readonly onDatagram: (sourceAddress: string, bytes: Uint8Array) => boolean;
-  /** Called in each period in which the socket exceeds its budget, and so may lose authentic datagrams. */
+  /** Called in each period in which the socket is flooded, and so may lose authentic datagrams. */
   readonly onFlooded?: () => void;
 }
 
 export interface BudgetedSocket {
   /** For sending and for socket options. Use {@link close} to close it. */
   readonly udp: Socket;
-  readonly fd: number;
+  /** See {@link SocketOptions.bindToInterface}. */
+  bindToInterface(name: string | null): void;
   close(): void;
 }
 
@@ -55,15 +62,18 @@ interface Receiver {
 
 export class BudgetedSockets {
   readonly #log: Log;
+  readonly #options: SocketOptions | undefined;
   readonly #budget = new ReceiveBudget<Receiver>();
-  /** The sockets that are over their budget, with the number of consecutive periods. */
-  readonly #flooded = new Map<Receiver, number>();
+  /** Each socket's unauthenticated datagrams and pauses since it last ended a period within its budget. */
+  readonly #bursts = new Map<Receiver, { datagrams: number; periods: number }>();
   /** Ends the current period. It runs only while unauthenticated datagrams arrive. */
   #period: NodeJS.Timeout | null = null;
   #loggedMs = Number.NEGATIVE_INFINITY;
+  #hasOptionFailed = false;
 
-  constructor(log: Log) {
+  constructor(log: Log, options: SocketOptions | undefined) {
     this.#log = log;
+    this.#options = options;
   }
 
   /**
@@ -75,31 +85,43 @@ export class BudgetedSockets {
     const receiver: Receiver = { request, udp, handle: handleOf(udp), isClosed: false, isPaused: false };
     udp.setRecvBufferSize(BUFFER_BYTES);
     udp.setSendBufferSize(BUFFER_BYTES);
+    const { fd } = receiver.handle;
+    try {
+      this.#options?.verifyChecksumsOnArrival(fd);
+      if (request.peerAddress !== undefined) this.#options?.ignoreIcmpErrors(fd);
+    } catch (error) {
+      const fields = { address: request.address, port: request.port, reason: String(error) };
+      if (!this.#hasOptionFailed) this.#log.log('warn', 'a ring port has less protection against floods', fields);
+      this.#hasOptionFailed = true;
+    }
     udp.on('message', (bytes, source) => {
       const startMs = performance.now();
       if (!request.onDatagram(source.address, bytes)) this.#charge(receiver, performance.now() - startMs);
     });
-    // A connected socket reports ICMP errors. They can be forged, so they say nothing about the peer. Node.js has built
-    // an exception for each, so they get the highest charge.
+    // Any ICMP errors that still arrive can be forged, so they say nothing about the peer. Node.js has built an
+    // exception for each, so they get the highest charge.
     udp.on('error', () => this.#charge(receiver, Number.POSITIVE_INFINITY));
     const close = (): void => {
       receiver.isClosed = true;
-      this.#flooded.delete(receiver);
+      this.#bursts.delete(receiver);
       udp.close();
     };
-    return { udp, fd: receiver.handle.fd, close };
+    return { udp, bindToInterface: (name) => this.#options?.bindToInterface(fd, name), close };
   }
 
   #charge(receiver: Receiver, elapsedMs: number): void {
     if (receiver.isClosed) return;
     this.#startPeriod();
+    const burst = this.#bursts.get(receiver) ?? { datagrams: 0, periods: 0 };
+    this.#bursts.set(receiver, burst);
+    burst.datagrams += 1;
     if (!this.#budget.charge(receiver, elapsedMs)) return;
     receiver.isPaused = true;
     receiver.handle.recvStop();
-    const periods = (this.#flooded.get(receiver) ?? 0) + 1;
-    this.#flooded.set(receiver, periods);
-    if (periods === 1) receiver.udp.setRecvBufferSize(FLOODED_BUFFER_BYTES);
-    if (periods >= FLOOD_PERIODS) this.#logFlood(receiver.request);
+    burst.periods += 1;
+    if (burst.datagrams < FLOOD_DATAGRAMS) return;
+    receiver.udp.setRecvBufferSize(FLOODED_BUFFER_BYTES);
+    if (burst.periods >= FLOOD_PERIODS) this.#logFlood(receiver.request);
     receiver.request.onFlooded?.();
   }
 
@@ -110,14 +132,14 @@ export class BudgetedSockets {
   #endPeriod(): void {
     this.#period = null;
     this.#budget.renew();
-    for (const receiver of this.#flooded.keys()) {
+    for (const [receiver, { datagrams }] of this.#bursts) {
       if (receiver.isPaused) {
         receiver.isPaused = false;
         receiver.handle.recvStart();
         this.#startPeriod();
       } else {
-        receiver.udp.setRecvBufferSize(BUFFER_BYTES);
-        this.#flooded.delete(receiver);
+        if (datagrams >= FLOOD_DATAGRAMS) receiver.udp.setRecvBufferSize(BUFFER_BYTES);
+        this.#bursts.delete(receiver);
       }
     }
   }

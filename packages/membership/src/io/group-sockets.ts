@@ -7,8 +7,8 @@
 import { createHash } from 'node:crypto';
 import type { Socket } from 'node:dgram';
 import { isIPv6 } from 'node:net';
-import { networkInterfaces } from 'node:os';
-import { canonicalAddress, interfaceBetween } from './addresses.ts';
+import type { networkInterfaces } from 'node:os';
+import { canonicalAddress } from './addresses.ts';
 import type { BudgetedSocket, BudgetedSockets, SocketRequest } from './budgeted-sockets.ts';
 import type { RingOptions } from './ring-options.ts';
 
@@ -43,7 +43,6 @@ interface GroupSocketsOptions {
   /** This node's address on the link, and the port from which every node sends. */
   readonly link: { readonly address: string; readonly port: number };
   readonly sockets: BudgetedSockets;
-  readonly bindToInterface: RingOptions['bindToInterface'];
   readonly onDatagram: SocketRequest['onDatagram'];
   readonly log: RingOptions['log'];
 }
@@ -62,20 +61,20 @@ export class GroupSockets {
 
   /**
    * Joins the group on the interface that now has the link's address, and makes `sender` send there. Call it again when
-   * the interface may have been created again. Returns false if the caller must retry. Never throws.
+   * the interface may have been created again. `peerInterfaces` has the interface to bind to for each peer's address.
+   * Returns false if the caller must retry. Never throws.
    */
-  update(sender: Socket, peerAddresses: readonly string[]): boolean {
-    for (const known of this.#receivers.keys()) if (!peerAddresses.includes(known)) this.#closeReceiver(known);
+  update(sender: Socket, peerInterfaces: ReadonlyMap<string, string | null>, interfaces: Interfaces): boolean {
+    for (const known of this.#receivers.keys()) if (!peerInterfaces.has(known)) this.#closeReceiver(known);
     const errors: unknown[] = [];
     try {
-      const interfaces = networkInterfaces();
       const joinOn = multicastInterface(this.#options.link.address, interfaces);
       sender.setMulticastInterface(joinOn);
       sender.setMulticastTTL(this.group.ttl);
       sender.setMulticastLoopback(false);
-      for (const peerAddress of peerAddresses) {
+      for (const [peerAddress, bindTo] of peerInterfaces) {
         try {
-          this.#join(peerAddress, joinOn, interfaces);
+          this.#join(peerAddress, joinOn, bindTo);
         } catch (error) {
           // Start over with a new socket: memberships on deleted interfaces count toward a socket's limit.
           this.#closeReceiver(peerAddress);
@@ -98,13 +97,13 @@ export class GroupSockets {
     for (const peerAddress of this.#receivers.keys()) this.#closeReceiver(peerAddress);
   }
 
-  #join(peerAddress: string, joinOn: string, interfaces: Interfaces): void {
-    const { link, sockets, bindToInterface, onDatagram } = this.#options;
+  #join(peerAddress: string, joinOn: string, bindTo: string | null): void {
+    const { link, sockets, onDatagram } = this.#options;
     const { address, port } = this.group;
     const socket =
       this.#receivers.get(peerAddress) ?? sockets.open({ address, port, peerAddress, peerPort: link.port, onDatagram });
     this.#receivers.set(peerAddress, socket);
-    bindToInterface?.(socket.fd, interfaceBetween(link.address, peerAddress, interfaces));
+    socket.bindToInterface(bindTo);
     try {
       socket.udp.addMembership(address, joinOn);
     } catch (error) {

@@ -1,9 +1,10 @@
+import { pbkdf2Sync } from 'node:crypto';
 import { createSocket } from 'node:dgram';
 import { nodeId, nodeName } from '@nyx/foundation';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { loopbackAddress } from '../../test/loopback-address.ts';
 import { KeptLog, reached } from '../../test/real-rings.ts';
-import { LinkSockets } from './link-sockets.ts';
+import { LinkSockets, type LinkSocketsOptions } from './link-sockets.ts';
 
 const PORT = 15_505;
 const [FORGED, AUTHENTIC] = [Uint8Array.of(0), Uint8Array.of(1)];
@@ -14,18 +15,20 @@ const nodeOf = (index: number) => ({
   addresses: [addressOf(index)],
 });
 
-function open(index: number, peers: readonly number[]) {
+function open(index: number, peers: readonly number[], changes: Partial<LinkSocketsOptions> = {}) {
   const seen = { authentic: 0, forged: 0, flooded: new Set<string>(), problems: [] as (string | null)[] };
   const sockets = new LinkSockets({
     port: PORT,
     log: new KeptLog(),
-    bindToInterface: undefined,
+    socketOptions: undefined,
+    silenceMs: 600_000,
     onDatagram: (_link, _address, [isAuthentic]) => {
       seen[isAuthentic ? 'authentic' : 'forged'] += 1;
       return isAuthentic === 1;
     },
     onLocalAddress: (_link, problem) => seen.problems.push(problem),
     onFlooded: (_link, address) => seen.flooded.add(address),
+    ...changes,
   });
   onTestFinished(() => sockets.close());
   const list = (others: readonly number[]) => sockets.configure(nodeOf(index), [index, ...others].map(nodeOf));
@@ -59,6 +62,39 @@ it('a flooded peer socket is reported, and is read again after its pause', async
     peer.send(0, AUTHENTIC);
     return node.seen.authentic > 0;
   });
+});
+
+it('slow handshakes with many peers are not reported as floods', async () => {
+  const peers = [1, 2, 3, 4, 5, 6, 7, 8];
+  let hellos = 0;
+  const onDatagram = (): boolean => {
+    pbkdf2Sync('key', 'salt', 2000, 32, 'sha256');
+    hellos += 1;
+    return false;
+  };
+  const node = open(0, peers, { onDatagram });
+  for (const peer of peers) open(peer, []).send(0, FORGED, 4);
+  await node.until(() => hellos === 4 * peers.length);
+  expect([...node.seen.flooded]).toEqual([]);
+});
+
+it('sets the options of each socket, and no forged datagram makes it bind a working peer socket again', async () => {
+  const recorded = () => ({ bindToInterface: vi.fn(), verifyChecksumsOnArrival: vi.fn(), ignoreIcmpErrors: vi.fn() });
+  const [socketOptions, controlOptions] = [recorded(), recorded()];
+  const [node, peer, stranger] = [open(0, [1], { socketOptions }), open(1, []), open(2, [])];
+  expect(socketOptions.verifyChecksumsOnArrival).toHaveBeenCalledTimes(2);
+  expect(socketOptions.ignoreIcmpErrors).toHaveBeenCalledTimes(1);
+  peer.send(0, AUTHENTIC);
+  await node.until(() => node.seen.authentic === 1);
+  // The socket is bound when it opens, and for two seconds after the peer's first datagram.
+  const bindingsMax = 6;
+  // The control node has never heard from the peer, so the same datagrams make it bind again.
+  open(3, [1], { socketOptions: controlOptions });
+  await node.until(() => {
+    for (const sender of [peer, stranger]) for (const to of [0, 3]) sender.send(to, FORGED);
+    return controlOptions.bindToInterface.mock.calls.length > bindingsMax + 1;
+  });
+  expect(socketOptions.bindToInterface.mock.calls.length).toBeLessThanOrEqual(bindingsMax);
 });
 
 it('ICMP errors from a stopped peer lose no datagram after it has started', async () => {

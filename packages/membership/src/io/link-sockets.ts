@@ -10,26 +10,35 @@
  * while the other links keep working. Send errors are counted, but never treated as a peer failure.
  */
 import { networkInterfaces } from 'node:os';
+import { performance } from 'node:perf_hooks';
 import { isDeepStrictEqual } from 'node:util';
 import type { Log } from '@nyx/foundation';
 import type { LinkedNode } from '../core/links/links-io.ts';
-import { interfaceBetween, isLocalAddress } from './addresses.ts';
+import { arrivalInterfaces, isLocalAddress } from './addresses.ts';
 import { type BudgetedSocket, BudgetedSockets, checkPortIsFree } from './budgeted-sockets.ts';
 import { GroupSockets, type LinkGroup } from './group-sockets.ts';
-import type { RingOptions } from './ring-options.ts';
+import type { SocketOptions } from './ring-options.ts';
 
 const RETRY_MS = 500;
+/** Listing the interfaces is slow on a host with many addresses. The next update waits this many times its CPU time. */
+const BACKOFF_FACTOR = 100;
+const BACKOFF_MAX_MS = 5000;
+/** Linux can list an interface as running a second after it carries datagrams, so binding is retried for this long. */
+const BINDING_RETRY_MS = 2000;
+const NEVER = Number.NEGATIVE_INFINITY;
 
 export interface LinkSocketsOptions {
   /** The port of link 0. Link `n` uses this port plus `n`. */
   readonly port: number;
   readonly log: Log;
-  readonly bindToInterface: RingOptions['bindToInterface'];
+  readonly socketOptions: SocketOptions | undefined;
+  /** The longest gap between a peer's datagrams on a working link. */
+  readonly silenceMs: number;
   /** Processes a datagram, and returns true if it was authenticated. */
   readonly onDatagram: (link: number, sourceAddress: string, bytes: Uint8Array, isMulticast: boolean) => boolean;
   /** Called when a link's local address becomes unusable, or usable again (`problem` is `null`). */
   readonly onLocalAddress: (link: number, problem: string | null) => void;
-  /** Called repeatedly while a peer socket is over its budget. */
+  /** Called repeatedly while a peer socket is flooded. */
   readonly onFlooded: (link: number, peerAddress: string) => void;
 }
 
@@ -37,7 +46,8 @@ interface Link {
   readonly number: number;
   readonly address: string;
   readonly port: number;
-  peerAddresses: readonly string[];
+  /** For each peer's address, when its peer socket last received an authenticated datagram. */
+  heardAtMs: Map<string, number>;
   socket: BudgetedSocket | null;
   /** The peer sockets, by the peer's address. */
   readonly peerSockets: Map<string, BudgetedSocket>;
@@ -45,6 +55,10 @@ interface Link {
   problem: string | null;
   /** The timer for the next update of this link's sockets. */
   update: NodeJS.Timeout | null;
+  backoffUntilMs: number;
+  retriesBindingUntilMs: number;
+  /** When a send error last caused a check that the host still has the address. */
+  addressCheckedAtMs: number;
 }
 
 export class LinkSockets {
@@ -55,7 +69,7 @@ export class LinkSockets {
 
   constructor(options: LinkSocketsOptions) {
     this.#options = options;
-    this.#sockets = new BudgetedSockets(options.log);
+    this.#sockets = new BudgetedSockets(options.log, options.socketOptions);
   }
 
   /** Opens and closes sockets to match the node list, and keeps those whose addresses are unchanged. Never throws. */
@@ -72,7 +86,8 @@ export class LinkSockets {
     }
     const peers = nodes.filter(({ id }) => id !== self.id);
     for (const link of this.#links) {
-      link.peerAddresses = peers.flatMap(({ addresses }) => addresses[link.number] ?? []);
+      const peerAddresses = peers.flatMap(({ addresses }) => addresses[link.number] ?? []);
+      link.heardAtMs = new Map(peerAddresses.map((address) => [address, link.heardAtMs.get(address) ?? NEVER]));
       this.#setGroup(link, groups[link.number]);
       this.#update(link);
     }
@@ -111,26 +126,24 @@ export class LinkSockets {
   #setGroup(link: Link, group: LinkGroup | undefined): void {
     if (isDeepStrictEqual(group, link.multicast?.group)) return;
     link.multicast?.close();
-    const { log, bindToInterface } = this.#options;
+    const { log } = this.#options;
     const onDatagram = (sourceAddress: string, bytes: Uint8Array): boolean =>
       this.#options.onDatagram(link.number, sourceAddress, bytes, true);
-    link.multicast = group
-      ? new GroupSockets({ group, link, sockets: this.#sockets, bindToInterface, onDatagram, log })
-      : null;
+    link.multicast = group ? new GroupSockets({ group, link, sockets: this.#sockets, onDatagram, log }) : null;
   }
 
   #update(link: Link): void {
     if (!link.socket) this.#setProblem(link, this.#openLinkSocket(link));
-    if (link.socket) this.#updatePeerSockets(link);
-    if (!link.socket || link.multicast?.update(link.socket.udp, link.peerAddresses) === false) this.#updateSoon(link);
+    if (!link.socket || !this.#updateReceivers(link, link.socket)) this.#updateSoon(link);
   }
 
   #updateSoon(link: Link): void {
     if (link.update || !this.#links.includes(link)) return;
+    const delayMs = link.socket ? Math.max(RETRY_MS, link.backoffUntilMs - performance.now()) : RETRY_MS;
     link.update = setTimeout(() => {
       link.update = null;
       this.#update(link);
-    }, RETRY_MS);
+    }, delayMs);
   }
 
   /** Returns why the socket cannot be opened, or `null` on success. */
@@ -147,21 +160,33 @@ export class LinkSockets {
     }
   }
 
-  #updatePeerSockets(link: Link): void {
+  /** Matches the peer and multicast sockets to the host's interfaces. Returns false if the caller must retry. */
+  #updateReceivers(link: Link, sender: BudgetedSocket): boolean {
+    const startMs = performance.now();
+    const cpuAtStart = process.threadCpuUsage();
+    const interfaces = listInterfaces();
+    const interfaceOf = arrivalInterfaces(link.address, interfaces);
+    const peerInterfaces = new Map([...link.heardAtMs.keys()].map((address) => [address, interfaceOf(address)]));
+    const { user, system } = process.threadCpuUsage(cpuAtStart);
+    link.backoffUntilMs = startMs + Math.min(BACKOFF_MAX_MS, (BACKOFF_FACTOR * (user + system)) / 1000);
+    this.#updatePeerSockets(link, peerInterfaces);
+    if (link.multicast?.update(sender.udp, peerInterfaces, interfaces) === false) return false;
+    return startMs >= link.retriesBindingUntilMs || ![...peerInterfaces.values()].includes(null);
+  }
+
+  #updatePeerSockets(link: Link, peerInterfaces: ReadonlyMap<string, string | null>): void {
     for (const [peerAddress, socket] of link.peerSockets) {
-      if (link.peerAddresses.includes(peerAddress)) continue;
+      if (peerInterfaces.has(peerAddress)) continue;
       socket.close();
       link.peerSockets.delete(peerAddress);
     }
-    const { bindToInterface, log } = this.#options;
-    let interfaces: ReturnType<typeof networkInterfaces> | undefined;
-    for (const peerAddress of link.peerAddresses) {
+    const { log } = this.#options;
+    for (const [peerAddress, name] of peerInterfaces) {
       try {
         const socket = link.peerSockets.get(peerAddress) ?? this.#open(link, peerAddress);
         link.peerSockets.set(peerAddress, socket);
-        interfaces ??= networkInterfaces();
         // Bind again even if the name is unchanged: an interface that was deleted and created again has a new index.
-        bindToInterface?.(socket.fd, interfaceBetween(link.address, peerAddress, interfaces));
+        socket.bindToInterface(name);
       } catch (error) {
         // Usually there is no route to the peer yet. The peer's first datagram on the link socket causes a retry.
         log.log('debug', 'cannot set up the socket for a peer', { link: link.number, peerAddress, error });
@@ -176,12 +201,24 @@ export class LinkSockets {
       ...(peerAddress !== null && { peerAddress, onFlooded: () => this.#options.onFlooded(link.number, peerAddress) }),
       onDatagram: (sourceAddress, bytes) => {
         const isAuthenticated = this.#options.onDatagram(link.number, sourceAddress, bytes, false);
-        // A healthy link has only authenticated datagrams on peer sockets. Any other datagram may mean that interfaces
-        // or routes have changed, so an idle ring does not need to poll them.
-        if (!isAuthenticated || peerAddress === null) this.#updateSoon(link);
+        this.#noteArrival(link, sourceAddress, isAuthenticated && peerAddress !== null);
         return isAuthenticated;
       },
     });
+  }
+
+  /**
+   * Interfaces or routes may have changed if a datagram arrives from a peer whose socket has been silent. So an idle
+   * ring does not need to poll them, and no datagram can make the ring list them while the peer sockets work.
+   */
+  #noteArrival(link: Link, sourceAddress: string, provesPeerSocket: boolean): void {
+    const heardAtMs = link.heardAtMs.get(sourceAddress);
+    if (heardAtMs === undefined) return;
+    const nowMs = performance.now();
+    if (provesPeerSocket) link.heardAtMs.set(sourceAddress, nowMs);
+    if (nowMs - heardAtMs <= this.#options.silenceMs) return;
+    link.retriesBindingUntilMs = nowMs + BINDING_RETRY_MS;
+    this.#updateSoon(link);
   }
 
   #setProblem(link: Link, problem: string | null): void {
@@ -195,7 +232,9 @@ export class LinkSockets {
     this.#sendErrors.set(code, (this.#sendErrors.get(code) ?? 0) + 1);
     // Sending to the group fails if the link's interface was created again, because it has a new index.
     if (link.multicast) this.#updateSoon(link);
-    if (!link.socket || isLocalAddress(link.address)) return;
+    if (!link.socket || performance.now() - link.addressCheckedAtMs < RETRY_MS) return;
+    link.addressCheckedAtMs = performance.now();
+    if (isLocalAddress(link.address)) return;
     closeSockets(link);
     this.#setProblem(link, bindingProblem('EADDRNOTAVAIL', link));
     this.#updateSoon(link);
@@ -207,13 +246,25 @@ function newLink(number: number, address: string, port: number): Link {
     number,
     address,
     port,
-    peerAddresses: [],
+    heardAtMs: new Map(),
     socket: null,
     peerSockets: new Map(),
     multicast: null,
     problem: null,
     update: null,
+    backoffUntilMs: NEVER,
+    retriesBindingUntilMs: NEVER,
+    addressCheckedAtMs: NEVER,
   };
+}
+
+/** Returns no interfaces if they cannot be listed, as in a sandbox without netlink. The sockets then stay unbound. */
+function listInterfaces(): ReturnType<typeof networkInterfaces> {
+  try {
+    return networkInterfaces();
+  } catch {
+    return {};
+  }
 }
 
 function closeSockets(link: Link): void {

@@ -66,11 +66,8 @@ export interface RingOptions {
   readonly log: Log;
   /** Whether the process has real-time priority. Only shown in the status. */
   readonly realtime: RingStatus['realtime'];
-  /**
-   * Restricts a socket to datagrams that arrive on the named interface, or lifts the restriction if `name` is `null`.
-   * Throws on failure. Without it, a host on any network can flood a link by forging the peer's address.
-   */
-  readonly bindToInterface?: (fd: number, name: string | null) => void;
+  /** Without these, a host on any network can flood a link or keep the process busy. */
+  readonly socketOptions?: SocketOptions;
   /** Returns the manager's state. Called for each status request. */
   readonly manager: () => RingStatus['manager'];
   /** The watchdog device, which resets this host unless it is fed. */
@@ -129,4 +126,17 @@ export interface RunningRing {
   changeTransport(multicast: MulticastOptions | null): void;
   /** Switches to new cluster keys at runtime. See the procedure in docs/internals/membership/protection.md. */
   replaceKeys(keys: readonly Uint8Array[]): void;
+}
+
+/** Options of a UDP socket that Node.js cannot set. Each function takes the descriptor, and throws on failure. */
+export interface SocketOptions {
+  /** Accepts only datagrams that arrive on the named interface, or on any if `name` is `null`. */
+  bindToInterface(fd: number, name: string | null): void;
+  /**
+   * Drops a datagram with a wrong checksum before it is queued. By default it wakes the process and is dropped during
+   * the read, where no budget can count it.
+   */
+  verifyChecksumsOnArrival(fd: number): void;
+  /** Keeps ICMP errors from a connected socket. Any host can send them, and each one makes the next read fail. */
+  ignoreIcmpErrors(fd: number): void;
 }

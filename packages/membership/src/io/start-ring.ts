@@ -197,7 +197,8 @@ class Ring implements RunningRing {
     this.#sockets = new LinkSockets({
       port: setup.port,
       log: options.log,
-      bindToInterface: options.bindToInterface,
+      socketOptions: options.socketOptions,
+      silenceMs: options.timing.suspicionTimeoutMs,
       onDatagram: (link, address, bytes, isMulticast) => this.#driver.takeDatagram(link, address, bytes, isMulticast),
       onLocalAddress: (link, problem) => this.#driver.step({ type: 'local-address', link, problem }),
       onFlooded: (link, peerAddress) => this.#driver.step({ type: 'flooded', link, peerAddress }),
