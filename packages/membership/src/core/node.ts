@@ -67,7 +67,7 @@ export type NodeEvent =
   | { readonly type: 'multicast-drained' }
   | { readonly type: 'timer'; readonly timer: NodeTimer }
   | { readonly type: 'local-address'; readonly link: number; readonly problem: string | null }
-  | { readonly type: 'flooded'; readonly link: number; readonly peerAddress: string }
+  | { readonly type: 'flooded'; readonly link: number; readonly peerAddress: string; readonly isMulticast?: boolean }
   | RingSeqReserved
   | ClientJoined
   | ClientLeft

@@ -44,6 +44,7 @@ interface GroupSocketsOptions {
   readonly link: { readonly address: string; readonly port: number };
   readonly sockets: BudgetedSockets;
   readonly onDatagram: SocketRequest['onDatagram'];
+  readonly onFlooded: (peerAddress: string) => void;
   readonly log: RingOptions['log'];
 }
 
@@ -100,8 +101,10 @@ export class GroupSockets {
   #join(peerAddress: string, joinOn: string, bindTo: string | null): void {
     const { link, sockets, onDatagram } = this.#options;
     const { address, port } = this.group;
+    const onFlooded = (): void => this.#options.onFlooded(peerAddress);
     const socket =
-      this.#receivers.get(peerAddress) ?? sockets.open({ address, port, peerAddress, peerPort: link.port, onDatagram });
+      this.#receivers.get(peerAddress) ??
+      sockets.open({ address, port, peerAddress, peerPort: link.port, onDatagram, onFlooded });
     this.#receivers.set(peerAddress, socket);
     socket.bindToInterface(bindTo);
     try {

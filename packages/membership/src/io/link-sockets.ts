@@ -38,8 +38,8 @@ export interface LinkSocketsOptions {
   readonly onDatagram: (link: number, sourceAddress: string, bytes: Uint8Array, isMulticast: boolean) => boolean;
   /** Called when a link's local address becomes unusable, or usable again (`problem` is `null`). */
   readonly onLocalAddress: (link: number, problem: string | null) => void;
-  /** Called repeatedly while a peer socket is flooded. */
-  readonly onFlooded: (link: number, peerAddress: string) => void;
+  /** Called repeatedly while a peer socket or a multicast socket is flooded. */
+  readonly onFlooded: (link: number, peerAddress: string, isMulticast: boolean) => void;
 }
 
 interface Link {
@@ -129,7 +129,10 @@ export class LinkSockets {
     const { log } = this.#options;
     const onDatagram = (sourceAddress: string, bytes: Uint8Array): boolean =>
       this.#options.onDatagram(link.number, sourceAddress, bytes, true);
-    link.multicast = group ? new GroupSockets({ group, link, sockets: this.#sockets, onDatagram, log }) : null;
+    const onFlooded = (peerAddress: string): void => this.#options.onFlooded(link.number, peerAddress, true);
+    link.multicast = group
+      ? new GroupSockets({ group, link, sockets: this.#sockets, onDatagram, onFlooded, log })
+      : null;
   }
 
   #update(link: Link): void {
@@ -198,7 +201,10 @@ export class LinkSockets {
     return this.#sockets.open({
       address: link.address,
       port: link.port,
-      ...(peerAddress !== null && { peerAddress, onFlooded: () => this.#options.onFlooded(link.number, peerAddress) }),
+      ...(peerAddress !== null && {
+        peerAddress,
+        onFlooded: () => this.#options.onFlooded(link.number, peerAddress, false),
+      }),
       onDatagram: (sourceAddress, bytes) => {
         const isAuthenticated = this.#options.onDatagram(link.number, sourceAddress, bytes, false);
         this.#noteArrival(link, sourceAddress, isAuthenticated && peerAddress !== null);

@@ -201,7 +201,8 @@ class Ring implements RunningRing {
       silenceMs: options.timing.suspicionTimeoutMs,
       onDatagram: (link, address, bytes, isMulticast) => this.#driver.takeDatagram(link, address, bytes, isMulticast),
       onLocalAddress: (link, problem) => this.#driver.step({ type: 'local-address', link, problem }),
-      onFlooded: (link, peerAddress) => this.#driver.step({ type: 'flooded', link, peerAddress }),
+      onFlooded: (link, peerAddress, isMulticast) =>
+        this.#driver.step({ type: 'flooded', link, peerAddress, isMulticast }),
     });
     this.#driver = new RingDriver({
       core: this.#core,

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { LinksWorld } from '../../../test/links-world.ts';
 import { ADDRESSES_MAX, REPEAT_MS } from './drop-ledger.ts';
 import { FLOOD_MEMORY_MS } from './flooded-links.ts';
+import { MulticastPath } from './multicast-path.ts';
 import { BUDGET_PERIOD_MS, ReceiveBudget } from './receive-budget.ts';
 
 function started(setups: ConstructorParameters<typeof LinksWorld>[0] = [{}, {}]): LinksWorld {
@@ -92,6 +93,15 @@ describe('a flooded link', () => {
     for (const index of [0, 1]) expect(world.states(index)).toEqual(states);
     expect(world.nodes.flatMap(({ events }) => events.map(({ type }) => type))).not.toContain('peer-suspected');
   });
+});
+
+it('a flooded multicast path confirms no probe until the flood has ended', () => {
+  const path = new MulticastPath(100);
+  path.noteFlood(0);
+  path.onProbe(1, 100, FLOOD_MEMORY_MS - 1);
+  expect(path.report(FLOOD_MEMORY_MS).round).toBe(0);
+  path.onProbe(2, 100, FLOOD_MEMORY_MS);
+  expect(path.report(FLOOD_MEMORY_MS).round).toBe(2);
 });
 
 describe('the receive budget', () => {

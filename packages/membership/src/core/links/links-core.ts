@@ -100,9 +100,12 @@ export class LinksCore {
         for (const frame of input.frames) this.#sender.sendFrame(frame, this.#table.recipients(frame), input.nowMs);
         this.#sender.flush();
         break;
-      case 'flooded':
-        this.#table.at(input.link, input.peerAddress)?.floods.noteLocal(input.link, input.nowMs);
+      case 'flooded': {
+        const peer = this.#table.at(input.link, input.peerAddress);
+        if (input.isMulticast) peer?.multicastOn(input.link).noteFlood(input.nowMs);
+        else peer?.floods.noteLocal(input.link, input.nowMs);
         break;
+      }
       case 'local-address':
         this.#sender.noteLocalAddress(input.link, input.problem);
         this.#trace({ type: 'local-address', link: input.link, problem: input.problem });

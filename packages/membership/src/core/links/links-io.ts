@@ -77,7 +77,13 @@ export type LinksInput =
       readonly nowMs: number;
     }
   | { readonly type: 'timer'; readonly timer: LinksTimer; readonly nowMs: number }
-  | { readonly type: 'flooded'; readonly link: number; readonly peerAddress: string; readonly nowMs: number }
+  | {
+      readonly type: 'flooded';
+      readonly link: number;
+      readonly peerAddress: string;
+      readonly isMulticast?: boolean;
+      readonly nowMs: number;
+    }
   | { readonly type: 'send'; readonly frames: readonly FrameToSend[]; readonly nowMs: number }
   | { readonly type: 'local-address'; readonly link: number; readonly problem: string | null; readonly nowMs: number };
 

@@ -6,6 +6,7 @@
  * No clock is involved, so a stalled node or a dead link is not mistaken for a multicast failure.
  */
 import type { MulticastState } from '../../contract.ts';
+import { FLOOD_MEMORY_MS } from './flooded-links.ts';
 import type { MulticastReport } from './link-codec.ts';
 import { PathProbe } from './path-probe.ts';
 
@@ -21,6 +22,7 @@ export class MulticastPath {
   readonly sizes: PathProbe;
   #state: MulticastState = 'unverified';
   #receivedRound = 0;
+  #floodedUntilMs = Number.NEGATIVE_INFINITY;
   /** The highest round that the peer has reported, or `null` before its first report. */
   #confirmedRound: number | null = null;
   #countedRound = 0;
@@ -35,8 +37,14 @@ export class MulticastPath {
     return this.#state;
   }
 
+  /** Ignores probes during a flood. The few that arrive would make the peer switch back and forth, and log each time. */
+  noteFlood(nowMs: number): void {
+    this.#floodedUntilMs = nowMs + FLOOD_MEMORY_MS;
+  }
+
   /** Records a probe from the peer. */
   onProbe(round: number, datagramBytes: number, nowMs: number): void {
+    if (nowMs < this.#floodedUntilMs) return;
     this.#receivedRound = Math.max(this.#receivedRound, round);
     this.sizes.onProbe(datagramBytes, nowMs);
   }
