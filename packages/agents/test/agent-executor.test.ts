@@ -391,3 +391,10 @@ test('does not report an agent as not launched if its record becomes unwritable 
   const { executor } = bed.agents({ processes: { start } as HostProcesses });
   expect(await executor.execute(bed.request('Fine', 'start'))).toMatchObject({ status: 'done', exitCode: 0 });
 });
+
+test('redacts a password that is written in the configuration', async () => {
+  bed.ocfAgent('Inline', 'echo "$OCF_RESKEY_user $OCF_RESKEY_db_passwd $OCF_RESKEY_use_passwd"');
+  const parameters = { user: 'alice', db_passwd: 'opensesame', use_passwd: 'true' };
+  const result = await bed.agents().executor.execute(bed.request('Inline', 'start', { parameters }));
+  expect(result.stdoutTail).toBe('alice ******** true');
+});

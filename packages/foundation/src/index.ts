@@ -23,4 +23,5 @@ export { listed } from './listed.ts';
 export { nearestWord } from './nearest.ts';
 export { type Log, type LogLevel, type MonotonicClock, type Random, silentLog, type WallClock } from './ports.ts';
 export { printable } from './printable.ts';
+export { isSecretName, isSecretParameter } from './secret-name.ts';
 export { within } from './within.ts';

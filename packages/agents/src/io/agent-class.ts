@@ -2,7 +2,9 @@
  * The interface of a resource agent class (OCF, systemd, LSB, built-in), which runs one operation. Each class has its
  * own file in this directory.
  */
+
 import type { NyxErrorCode } from '@nyx/foundation';
+import { isSecretParameter } from '@nyx/foundation';
 import type { OperationRequest, OperationResult, OperationStatus } from '../contract.ts';
 import { OUTPUT_TAIL_MAX } from '../contract.ts';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
@@ -56,11 +58,17 @@ export const unimplemented = ({ agent, action }: OperationRequest, startedAtMs: 
   exitCode: OCF_EXIT.unimplemented,
 });
 
-/** Returns the values of the request's secret parameters, which must be redacted. */
+/**
+ * Returns the parameter values to redact from an agent's output. They include passwords that are written in the
+ * configuration, because logs and events have more readers than the configuration, and outlive its stored versions.
+ */
 export const secretValues = (request: {
   readonly parameters: Readonly<Record<string, string>>;
   readonly secretParameters?: readonly string[];
-}): string[] => (request.secretParameters ?? []).flatMap((name) => request.parameters[name] ?? []);
+}): string[] =>
+  Object.entries(request.parameters).flatMap(([name, value]) =>
+    request.secretParameters?.includes(name) || isSecretParameter(name, value) ? [value] : [],
+  );
 
 export function operationResult(request: OperationRequest, outcome: RunOutcome, queuedMs: number): OperationResult {
   const { stdout, stderr, ...rest } = outcome;
