@@ -113,11 +113,7 @@ class Collection {
     const { secretsDirectory } = this.#options.paths;
     for (const credential of stored?.credentials ?? []) this.#redactor.addSecret(credential);
     for (const revision of stored?.revisions ?? []) this.#redactor.addConfiguration(revision.document);
-    try {
-      this.#redactor.addConfiguration(document ?? '');
-    } catch {
-      // No agent has run with a file that is not YAML. `#addConfigurations` omits the file and reports why.
-    }
+    this.#redactor.addConfiguration(document ?? '');
     for (const name of await readdir(secretsDirectory).catch(ifAbsent([]))) {
       const path = join(secretsDirectory, name);
       if ((await stat(path).catch(ifAbsent(null)))?.isFile()) this.#redactor.addSecret(await readFile(path, 'utf8'));

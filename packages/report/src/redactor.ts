@@ -3,23 +3,38 @@
  * agent can print its parameters in any form. Text that looks like a secret is replaced too, because a log can be
  * older than every stored configuration, and a node does not know the tokens that it has issued.
  */
+import { isSecretName, isSecretParameter } from '@nyx/foundation';
 import { isPair, isScalar, parseDocument, visit } from 'yaml';
+import { KnownSecrets, type SecretMatch } from './known-secrets.ts';
 
 const REDACTED = 'REDACTED';
-/** Replacing a shorter value everywhere would destroy the text. It is redacted only next to its parameter name. */
-const SECRET_LENGTH_MIN = 4;
-/** Agent output and error messages are truncated, so the start or the end of a secret can occur alone. */
-const FRAGMENT_LENGTH = { min: 12, max: 128 };
 
-const SECRET_NAME =
-  /passw|passphrase|pwd|secret|token|community|credential|webhook|authorization|[\w-]key$|pass$|[_-]pw$|(^|[_-])auth$/i;
-const HARMLESS_NAME = /(file|path|dir|script|timeout|interval|received)$|^token-/i;
-const isSecretName = (name: string): boolean => SECRET_NAME.test(name) && !HARMLESS_NAME.test(name);
+/** The ways to give a value a name. Each captures the name. */
+const NAMINGS = [
+  /([\w-]{1,64})(?:=| = |\\?["']: ?)/,
+  /--([\w-]{1,64}) +/,
+  // Messages use colons and quotes too, so only unambiguous names count in HTTP headers, YAML, SQL and drbd.conf.
+  /([\w-]{0,64}(?:passw(?:or)?d|api[_-]?key|(?:access|auth|private|vault)[_-]token)): ?/,
+  /(password|shared-secret) +(?=\\?["'])/,
+];
+const VALUE = /\\"[^"\n]*"|"[^"\n]*"|'[^'\n]*'|(?:[^\s"\\]|\\[^\sn"]){1,4096}/;
+/** Does not consume the value, which can contain further assignments. */
+const ASSIGNMENT = new RegExp(
+  `(?<![\\w-])(?:${NAMINGS.map(({ source }) => source).join('|')})(?=(${VALUE.source}))`,
+  'gi',
+);
 
-/** Matches the name in `name=value`, `"name": value` and `--name value`, and captures the value without consuming it. */
-const ASSIGNMENT =
-  /(?<![\w-])(?:([\w-]{1,64})(?:=|\\?["']: ?)|--([\w-]{1,64}) +|([\w-]{0,64}passw(?:or)?d): )(?=(\\"[^"\n]*"|"[^"\n]*"|'[^'\n]*'|[^\s"\\]{1,1024}))/gi;
-const URL_PASSWORD = /(?<=:\/\/[^\s/:@]{0,128}:)[^\s/]+(?=@)/g;
+/** Credentials without a name, in URLs and on the command lines of common clients. */
+const POSITIONAL_SECRETS: readonly RegExp[] = [
+  /(?<=:\/\/[^\s/:@]{0,128}:)[^\s/]+(?=@)/g,
+  /(?<=https?:\/\/)[^\s/:@]+(?=@)/g,
+  /(?<=Bearer |Authorization: Basic )[\w.~+/=-]+/g,
+  /(?<=\bcurl\b.{0,200} (?:-u|--user) [^\s:]{1,64}:)[^\s"']+/g,
+  new RegExp(
+    `(?<=\\b(?:(?:mysql|mariadb)(?:-?admin|-?dump)? (?:.{0,200} )?-p|ipmitool\\b.{0,200} -P |sshpass -p |redis-cli\\b.{0,200} -a ))(?:${VALUE.source})`,
+    'g',
+  ),
+];
 
 const SECRET_FORMS: readonly RegExp[] = [
   /-----BEGIN [A-Z ]*PRIVATE KEY-----[\s\S]*?(?:-----END [A-Z ]*PRIVATE KEY-----|$)/g,
@@ -30,33 +45,47 @@ const SECRET_FORMS: readonly RegExp[] = [
   /\$(?:argon2\w+|2[aby]|[156y])\$[\w$=,+/.-]+/g,
   // Cluster keys, and digests, with which a reader could test guesses of a redacted password.
   /[0-9a-f]{64}/g,
-  /(?<=Bearer |Authorization: Basic )[\w.~+/=-]+/g,
-  URL_PASSWORD,
   // A configuration error quotes its source line.
   /(?<= {2}\d{1,6} \| ).+/g,
 ];
 /** The path of a webhook URL is its secret. */
 const URL_PATH = /(https?:\/\/[^\s/?"'\\]+[/?])[^\s"'\\]+/g;
 
-/** Returns the values that are assigned to the name of a secret, with their offsets. */
-const assignedSecrets = (text: string) =>
-  [...text.matchAll(ASSIGNMENT)]
-    .filter(([, assigned, option, label]) => isSecretName(assigned ?? option ?? label ?? ''))
-    .map((match) => ({ start: match.index + match[0].length, value: match[4] ?? '' }));
+const matchesIn = (text: string, forms: readonly RegExp[]): readonly SecretMatch[] =>
+  forms.flatMap((form) => [...text.matchAll(form)].map(({ 0: value, index }) => ({ start: index, value })));
 
-/** True if the configuration value at `path` is a secret. `{ secret: NAME }` only names one. */
-function isSecretAt(path: readonly string[]): boolean {
+/** Returns the values that their name or their position marks as secrets. */
+const embeddedSecrets = (text: string): readonly SecretMatch[] => [
+  ...[...text.matchAll(ASSIGNMENT)]
+    .filter((match) => isSecretName(match.slice(1, -1).join('')))
+    .map((match) => ({ start: match.index + match[0].length, value: match.at(-1) ?? '' })),
+  ...matchesIn(text, POSITIONAL_SECRETS),
+];
+
+/** True if the value at `path` is a secret. Outside parameters, `secret` and `key` only name a secret or a file. */
+function isSecretAt(path: readonly string[], value: string): boolean {
   const name = path.at(-1) ?? '';
-  if (name === 'secret') return path.at(-2) === 'parameters' || path.at(-3) === 'parameters-on';
-  return isSecretName(name);
+  const isParameter = path.at(-2) === 'parameters' || path.at(-3) === 'parameters-on';
+  return (isParameter || (name !== 'secret' && name !== 'key')) && isSecretParameter(name, value);
 }
 
+/** Returns `null` for invalid YAML. The parser's message is not passed on, because it would quote the text. */
 function parseYaml(text: string) {
   // The failsafe schema keeps a password such as 0123 as it was written.
   const document = parseDocument(text, { schema: 'failsafe', uniqueKeys: false, logLevel: 'error' });
-  // The parser's message would quote the text.
-  if (document.errors.length > 0) throw new Error('the file is not valid YAML, so its secrets cannot be redacted');
-  return document;
+  if (document.errors.length > 0) return null;
+  // An unquoted password that starts with !, & or * is read as a tag, an anchor or an alias.
+  let isMisread = false;
+  visit(document, {
+    Scalar: (_place, { value, tag, anchor }) => {
+      isMisread ||= Boolean(tag?.startsWith('!') || (!value && (tag || anchor)));
+    },
+  });
+  try {
+    return isMisread ? null : { document, data: document.toJS() as unknown };
+  } catch {
+    return null;
+  }
 }
 
 /** Returns a copy of JSON data in which `change` has replaced every string. */
@@ -71,56 +100,52 @@ export function mapStrings<Data>(data: Data, change: (text: string, path: readon
 }
 
 export class Redactor {
-  readonly #known = new Set<string>();
-  #pattern: RegExp | null = null;
+  readonly #known = new KnownSecrets();
 
-  /** Adds a value to redact, also where it is escaped, encoded, truncated or split into lines. */
+  /** Adds a value to redact wherever it occurs. */
   addSecret(secret: string): void {
-    this.#pattern = null;
-    for (const line of secret.split('\n').map((each) => each.trim())) {
-      if (line.length < SECRET_LENGTH_MIN || this.#known.has(line)) continue;
-      const base64 = Buffer.from(line).toString('base64').replace(/=+$/, '');
-      for (const form of [line, JSON.stringify(line).slice(1, -1), encodeURIComponent(line.toWellFormed()), base64])
-        this.#known.add(form);
-      const own = line.replace(/^https?:\/\/[^/]*/, '');
-      for (let length = FRAGMENT_LENGTH.min; length <= Math.min(own.length, FRAGMENT_LENGTH.max); length += 1) {
-        this.#known.add(own.slice(0, length)).add(own.slice(-length));
-      }
-    }
+    this.#known.add(secret);
   }
 
-  /** Adds the secrets that are written in a configuration. Throws if the text is not YAML. */
+  /** Adds the secrets that are written in a configuration. Invalid YAML counts too, because logged errors quote it. */
   addConfiguration(text: string): void {
-    mapStrings<unknown>(parseYaml(text).toJS(), (value, path) => {
-      if (isSecretAt(path)) this.addSecret(value);
-      for (const inner of assignedSecrets(value)) this.addSecret(inner.value.replace(/^["']|["']$|[,;].*/g, ''));
-      for (const [password] of value.matchAll(URL_PASSWORD)) this.addSecret(password);
+    const parsed = parseYaml(text);
+    if (parsed === null) {
+      const lines = text.replace(/\{\s*secret: [\w.-]+\s*\}/g, '');
+      this.#addEmbedded(lines.replace(/: +[!&*]*/g, '='));
+      return;
+    }
+    mapStrings(parsed.data, (value, path) => {
+      if (isSecretAt(path, value)) this.addSecret(value);
+      this.#addEmbedded(value);
       return value;
     });
   }
 
+  #addEmbedded(text: string): void {
+    for (const { value } of embeddedSecrets(text)) {
+      const unquoted = value.replace(/^["']|["']$/g, '');
+      // A separator either ends the value, as in mount options, or is a part of it.
+      const first = unquoted.replace(/[,;&}].*/, '');
+      if (!/^(true|false)$/i.test(first)) this.addSecret(first);
+      if (!/[,;&].*=/.test(unquoted) && unquoted !== first) this.addSecret(unquoted);
+    }
+  }
+
   text(text: string): string {
     // All matches are found in the original text, because one replacement could hide a part of another secret.
-    this.#pattern ??= new RegExp(
-      [...this.#known]
-        .sort((one, other) => other.length - one.length)
-        .map((secret) => secret.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&'))
-        .join('|') || '(?!)',
-      'g',
-    );
     const found = [
-      ...assignedSecrets(text),
+      ...this.#known.findIn(text),
+      ...embeddedSecrets(text),
       ...[...text.matchAll(URL_PATH)].map(({ 0: url, 1: origin = '', index }) => ({
         start: index + origin.length,
         value: url.slice(origin.length),
       })),
-      ...[this.#pattern, ...SECRET_FORMS].flatMap((form) =>
-        [...text.matchAll(form)].map(({ 0: value, index }) => ({ start: index, value })),
-      ),
+      ...matchesIn(text, SECRET_FORMS),
     ];
     let [result, end] = ['', 0];
     for (const { start, value } of found.sort((one, other) => one.start - other.start)) {
-      if (start >= end) result += text.slice(end, start) + REDACTED;
+      if (start > end || end === 0) result += text.slice(end, start) + REDACTED;
       end = Math.max(end, start + value.length);
     }
     return result + text.slice(end);
@@ -128,7 +153,7 @@ export class Redactor {
 
   /** Redacts a string that has this path of keys in a document. */
   field(text: string, path: readonly string[]): string {
-    return isSecretAt(path) ? REDACTED : this.text(text);
+    return isSecretAt(path, text) ? REDACTED : this.text(text);
   }
 
   /** Redacts every string in JSON data. Timestamps are kept, even if a password is a year. */
@@ -138,13 +163,21 @@ export class Redactor {
 
   /** Redacts a configuration, and removes its comments, which can hold old passwords. Throws if it is not YAML. */
   configuration(text: string): string {
-    const document = parseYaml(text);
+    const document = parseYaml(text)?.document;
+    if (!document) throw new Error('the file is not valid YAML, so its secrets cannot be redacted');
     const noComments = { comment: null, commentBefore: null };
     Object.assign(document, noComments);
     visit(document, {
       Node: (place, node, ancestors) => {
         Object.assign(node, noComments);
-        if (!isScalar(node) || place === 'key' || typeof node.value !== 'string') return;
+        if (!isScalar(node) || typeof node.value !== 'string') return;
+        // Without a space after the colon, the value becomes a part of the key.
+        if (place === 'key') {
+          node.value = node.value.replace(/^([\w-]+)[:=].+/, (key, name) =>
+            isSecretName(name) ? `${name}:${REDACTED}` : key,
+          );
+          return;
+        }
         const path = ancestors.flatMap((each) => (isPair(each) ? [String(each.key)] : []));
         node.value = this.field(node.value, path);
       },

@@ -41,14 +41,15 @@ class Replies {
     }
   }
 
-  takeNotice(event: GroupEvent): void {
+  takeNotice(event: GroupEvent, self: GroupHandle['self']): void {
     if (event.type === 'message') {
       const text = Buffer.from(event.payload).toString('utf8');
       if (text.startsWith(this.#failurePrefix)) this.#settle(event.sender.node, text.slice(this.#failurePrefix.length));
       return;
     }
+    const others = event.members.filter(({ node, client }) => node !== self.node || client !== self.client);
     for (const id of this.#pending.keys()) {
-      if (event.members.some(({ node }) => node === id)) continue;
+      if (others.some(({ node }) => node === id)) continue;
       const hasLeft = event.left.some(({ node }) => node === id);
       this.#settle(
         id,
@@ -89,7 +90,7 @@ export async function requestParts(
     await Promise.race([
       replies.complete.promise,
       follow(chunks, (event) => replies.takeChunk(event)),
-      follow(notices, (event) => replies.takeNotice(event)),
+      follow(notices, (event) => replies.takeNotice(event, notices.self)),
     ]);
   };
   const failure = await withTimeLimit(ask(), request.limitMs).then(() => 'the ring closed the connection', errorReason);

@@ -41,3 +41,7 @@ test.each([
   const { actions } = schedule(parseSavedState(text)).graph;
   expect(actions.some(({ kind, resource }) => kind === 'stop' && resource === 'postgres')).toBe(restarts);
 });
+
+test('rejects a state without a model', () => {
+  expect(() => parseSavedState('{"format":"nyx-state 1"}')).toThrow('incomplete');
+});

@@ -23,5 +23,7 @@ export function parseSavedState(text: string): ClusterModel {
   if (!/^\{\s*"format"/.test(text)) throw new Error('the file is neither a report nor a saved state');
   const { format, model } = JSON.parse(text);
   if (format !== FORMAT) throw new Error(`this release does not support the format ${JSON.stringify(format)}`);
+  if (![model?.nodes, model?.resources, model?.history].every(Array.isArray))
+    throw new Error('the state is incomplete');
   return model;
 }

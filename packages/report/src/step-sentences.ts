@@ -32,6 +32,10 @@ function describe(step: RecordedStep, named: (...ids: readonly number[]) => stri
       return `link ${step.link} to ${step.peer} is up`;
     case 'link-down':
       return `link ${step.link} to ${step.peer} is down after ${step.silentMs} ms without a response`;
+    case 'multicast-active':
+      return `link ${step.link} to ${step.peer} uses multicast`;
+    case 'multicast-failed':
+      return `link ${step.link} to ${step.peer} uses unicast, because multicast does not arrive`;
     case 'local-address':
       return `the local address of link ${step.link} is ${step.problem === null ? 'usable' : `unusable: ${step.problem}`}`;
     case 'session-accepted':

@@ -41,8 +41,8 @@ test('the black box only counts a flood of steps, and keeps it apart from member
   await contentOf(recordFiles(directory).traffic).toMatch(/^(.*\n){20}.*"omitted".*"count":99980}\n$/);
 });
 
-/** Requests a report from a ring of one node. `commandLine` is `null` for a nyxd that does not answer requests. */
-async function reportOf(directory: string, commandLine: readonly string[] | null) {
+/** Requests a report from a ring of one node. `nyxd` is its command line, or the reason why it does not answer. */
+async function reportOf(directory: string, nyxd: readonly string[] | 'hung' | 'old') {
   const self = nodeName('one');
   const ring = await startRing({
     cluster: 'test',
@@ -60,14 +60,15 @@ async function reportOf(directory: string, commandLine: readonly string[] | null
   const ending = new AbortController();
   try {
     await expect.poll(() => ring.status().state).toBe('operational');
-    if (commandLine) {
-      void serveReports(ring.socketPath, commandLine, ending.signal, silentLog);
+    const connect = () => connectRing({ socketPath: ring.socketPath, signal: ending.signal });
+    if (nyxd !== 'old') {
+      if (nyxd === 'hung') await (await connect()).join(REPORT_GROUP);
+      else void serveReports(ring.socketPath, nyxd, ending.signal, silentLog);
       await expect.poll(() => ring.status().groups.map(({ group }) => group)).toContain(REPORT_GROUP);
     }
-    const client = await connectRing({ socketPath: ring.socketPath, signal: ending.signal });
-    return await requestParts(client, ring.status(), {
+    return await requestParts(await connect(), ring.status(), {
       range: { sinceMs: 0, untilMs: 2999 },
-      limitMs: commandLine ? COLLECTION_MS_MAX : 100,
+      limitMs: nyxd === 'hung' ? 100 : COLLECTION_MS_MAX,
       examiner: null,
     });
   } finally {
@@ -96,8 +97,13 @@ test('a large log arrives with its newest lines in the time range, and a note ab
 });
 
 test('a node that does not answer is listed as missing when the time is up', async () => {
-  const { absent } = await reportOf(temporaryDirectory(), null);
+  const { absent } = await reportOf(temporaryDirectory(), 'hung');
   expect([...absent]).toEqual([['one', 'no response within 0.1 s']]);
+});
+
+test('a local nyxd that was not restarted after the upgrade is reported without waiting', async () => {
+  const { absent } = await reportOf(temporaryDirectory(), 'old');
+  expect([...absent]).toEqual([['one', 'its nyxd is starting, or is too old for reports']]);
 });
 
 test('a collector that fails is reported before the time is up', { timeout: COLLECTION_MS_MAX }, async () => {
