@@ -10,6 +10,8 @@ import { nyxctlBed, runHere } from './nyxctl-bed.ts';
 const bed = nyxctlBed();
 const rings = new RingBed(1);
 let registry: Registry;
+/** While this is pending, the API's requests do not reach the ring. */
+let ringAvailable = Promise.resolve();
 let local: ApiClient;
 let url: string;
 let fingerprint: string;
@@ -18,7 +20,11 @@ beforeAll(async () => {
   ({ registry } = await (await rings.start(0, { socketPath: bed.ringSocketPath })).client());
   // The fixture's own API socket stays closed, as it is while the manager is down.
   const socketPath = join(bed.directory, 'remote.sock');
-  const api = await bed.startApi({ socketPath, tls: { host: '127.0.0.1', port: 0 }, registry: async () => registry });
+  const api = await bed.startApi({
+    socketPath,
+    tls: { host: '127.0.0.1', port: 0 },
+    registry: () => ringAvailable.then(() => registry),
+  });
   local = createApiClient({ socketPath, user: 'root' });
   await local.certificate();
   url = `https://${api.certificate().address}`;
@@ -108,6 +114,23 @@ describe('the registry over REST', () => {
     }
     expect(missed).toBeGreaterThan(0);
   });
+
+  it.each(['list', 'watch'] as const)(
+    'limits the %s requests of one caller, and serves other callers',
+    async (call) => {
+      const { token } = await local.createToken(`greedy-${call}`, 'read');
+      const greedy = createApiClient({ url, token, fingerprint }).registry;
+      const gate = Promise.withResolvers<void>();
+      ringAvailable = gate.promise;
+      const requests = Array.from({ length: 17 }, () => greedy[call]('job.'));
+      await expect(Promise.race(requests)).rejects.toMatchObject({ code: 'NYX_CLUSTER_TOO_MANY_QUERIES' });
+      requests.push(local.registry[call]('job.'));
+      gate.resolve();
+      const served = (await Promise.allSettled(requests)).filter((result) => result.status === 'fulfilled');
+      expect(served).toHaveLength(17);
+      for (const { value } of served) if ('close' in value) value.close();
+    },
+  );
 
   it('releases the watch of a client that disconnects', async () => {
     for (let index = 0; index < 70; index += 1) {

@@ -1,8 +1,9 @@
 /**
  * Routes under `agents`, `fence-devices` and `alerts`: list agents and alert recipients, and test devices and alerts.
  */
-import { NyxError } from '@nyx/foundation';
+
 import { Type } from 'typebox';
+import { limitPerCaller } from '../server/caller-limit.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
 const params = Type.Object({ id: Type.String() });
@@ -14,16 +15,7 @@ const params = Type.Object({ id: Type.String() });
 const OPEN_MAX = 8;
 
 export const agentRoutes: RoutePlugin = async (app, { equipment }) => {
-  const open = new Set<{ readonly caller: string }>();
-  const withinShare = <Answer>(caller: string, ask: () => Promise<Answer>): Promise<Answer> => {
-    if ([...open].filter((each) => each.caller === caller).length >= OPEN_MAX) {
-      const detail = 'This caller has too many queries about installed agents in progress.';
-      throw new NyxError('NYX_CLUSTER_TOO_MANY_QUERIES', detail, { data: { retryAfterS: 5 } });
-    }
-    const question = { caller };
-    open.add(question);
-    return ask().finally(() => open.delete(question));
-  };
+  const withinShare = limitPerCaller(OPEN_MAX, 'This caller has too many queries about installed agents in progress.');
 
   app.get(
     '/agents',

@@ -2,8 +2,12 @@
 import type { RegistryType, RegistryWatch } from '@nyx/crm/contract';
 import type { FastifyReply } from 'fastify';
 import { Type } from 'typebox';
+import { limitPerCaller } from '../server/caller-limit.ts';
 import { acceptsEventStream, eventText, streamEvents } from '../server/event-stream.ts';
 import type { RouteOptions, RoutePlugin } from '../server/route-options.ts';
+
+/** The limit for one caller's reads, and for its watches. All callers share one connection to the ring. */
+const OPEN_MAX = 16;
 
 const closed = { additionalProperties: false } as const;
 const TYPES = [
@@ -41,8 +45,15 @@ const ofKey = {
   response: { 200: Type.Ref('RegistryEntry') },
 };
 
-/** Fetches an update only when the client has read the previous ones, so the ring counts what a slow client misses. */
-function streamUpdates(reply: FastifyReply, streams: RouteOptions['streams'], watch: RegistryWatch): void {
+/**
+ * Fetches an update only when the client has read the previous ones, so the ring counts what a slow client misses.
+ * Resolves when the stream is closed.
+ */
+async function streamUpdates(
+  reply: FastifyReply,
+  streams: RouteOptions['streams'],
+  watch: RegistryWatch,
+): Promise<void> {
   // A client that disconnected while the watch was being registered causes no further `close` event.
   if (reply.raw.destroyed) {
     watch.close();
@@ -68,9 +79,21 @@ function streamUpdates(reply: FastifyReply, streams: RouteOptions['streams'], wa
     wake = onReady;
     return watch.close;
   });
+  await new Promise((resolve) => reply.raw.once('close', resolve));
 }
 
 export const registryReadRoutes: RoutePlugin = async (app, { registry, streams }) => {
+  const limitReads = limitPerCaller(OPEN_MAX, `This caller already has ${OPEN_MAX} registry queries in progress.`);
+  const limitWatches = limitPerCaller(OPEN_MAX, `This caller already has ${OPEN_MAX} registry watches.`);
+  // Concurrent lists would fetch their pages in turns and end together. Encoding all their responses at once
+  // blocks the manager.
+  let lastList: Promise<unknown> = Promise.resolve();
+  const listInTurn = (prefix: string | undefined) => {
+    const entries = lastList.then(async () => [...(await (await registry()).list(prefix))]);
+    lastList = Promise.allSettled([entries]).then(() => null);
+    return entries;
+  };
+
   app.get(
     '/registry',
     {
@@ -90,9 +113,11 @@ export const registryReadRoutes: RoutePlugin = async (app, { registry, streams }
       },
     },
     async (request, reply) => {
-      const { prefix } = request.query;
-      if (!acceptsEventStream(request)) return [...(await (await registry()).list(prefix))];
-      streamUpdates(reply, streams, await (await registry()).watch(prefix));
+      const { caller, query } = request;
+      if (!acceptsEventStream(request)) return limitReads(caller, () => listInTurn(query.prefix));
+      await limitWatches(caller, async () =>
+        streamUpdates(reply, streams, await (await registry()).watch(query.prefix)),
+      );
       return reply;
     },
   );
@@ -100,7 +125,7 @@ export const registryReadRoutes: RoutePlugin = async (app, { registry, streams }
   app.get(
     KEY_PATH,
     { schema: { ...ofKey, operationId: 'getRegistryKey', summary: 'Get a registry key' } },
-    async ({ params }) => (await registry()).get(params.key),
+    ({ caller, params }) => limitReads(caller, async () => (await registry()).get(params.key)),
   );
 };
 
