@@ -443,6 +443,7 @@ class RingConnection implements RingClient {
       {
         data: { path: this.#path },
         cause: error,
+        ...(error.code === 'EACCES' && { remedy: 'Run the command as root.' }),
       },
     );
   }
