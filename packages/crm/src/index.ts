@@ -1,7 +1,6 @@
 /** The resource manager: cluster configuration, controller, fencing, alerts. */
 export { PROGRAM_NAMES } from './agent-programs/answer-program.ts';
 export type { Effects, Input } from './controller/effects.ts';
-export { advance, begin, type MachineStep, type TimerEffect } from './controller/machine.ts';
 export { ManagerCore, type ManagerCoreOptions } from './controller/manager-core.ts';
 export { deliverAlert } from './io/alerts.ts';
 export { type ManagerEnd, type ManagerOptions, type RunningManager, startManager } from './io/manager.ts';

@@ -16,7 +16,8 @@ import {
 } from '@nyx/crm/configuration';
 import { hostFiles } from '@nyx/doctor/host-files';
 import { isNyxError, type Log, NyxError } from '@nyx/foundation';
-import { checkTiming, TIMING_PROFILES, type TimingView } from '@nyx/membership';
+import type { TimingView } from '@nyx/membership';
+import { checkTiming, TIMING_PROFILES } from '@nyx/membership/timing';
 import type { DaemonOptions } from './command-line.ts';
 
 /** Exit status of both daemons if the configuration or the cluster key is unusable (EX_CONFIG in sysexits.h). */

@@ -29,8 +29,11 @@ import { leaveOnStop } from './manager-leave.ts';
 import { ClientWatch } from './network/client-watch.ts';
 import { namesOfHost } from './network/names-of-host.ts';
 import { NetworkEvidence } from './network/network-evidence.ts';
-import { MANAGER_SUPERVISION_NAME } from './ring-process.ts';
-import { MANAGER_CANNOT_LEAVE_STATUS, MANAGER_LEFT_STATUS } from './supervision/manager-child.ts';
+import {
+  MANAGER_CANNOT_LEAVE_STATUS,
+  MANAGER_LEFT_STATUS,
+  MANAGER_SUPERVISION_NAME,
+} from './supervision/manager-child.ts';
 
 /**
  * The manager counts as hung after this long without a heartbeat. A large transition or swapping can block the event

@@ -15,7 +15,7 @@ import { type LocalFiles, ringNodes } from './operator/reload.ts';
 import { BlackBox } from './report/black-box.ts';
 import { serveReports } from './report/collector-starter.ts';
 import { ServiceNotices } from './service-notices.ts';
-import { type ManagerChild, superviseManager } from './supervision/manager-child.ts';
+import { MANAGER_SUPERVISION_NAME, type ManagerChild, superviseManager } from './supervision/manager-child.ts';
 
 export interface RingProcessOptions {
   readonly options: DaemonOptions;
@@ -29,8 +29,6 @@ export interface RingProcessOptions {
   readonly log: Log;
 }
 
-/** The name under which the manager registers for supervision. */
-export const MANAGER_SUPERVISION_NAME = 'nyx-manager';
 /** A low real-time priority: above all normal processes, below other real-time tasks on the host. */
 const REALTIME_PRIORITY = 2;
 /**

@@ -9,7 +9,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   membership: ['@nyx/foundation*'],
   scheduler: ['@nyx/foundation'],
   agents: ['@nyx/foundation'],
-  crm: ['@nyx/foundation*', '@nyx/scheduler', '@nyx/membership/client'],
+  crm: ['@nyx/foundation*', '@nyx/scheduler*', '@nyx/membership/client'],
   api: ['@nyx/foundation*', '@nyx/crm/contract'],
   doctor: [
     '@nyx/foundation',

@@ -1,5 +1,5 @@
 /** Determines from the configuration alone which secrets a node needs for its resources and fence devices. */
-import { type Condition, holds } from '@nyx/scheduler';
+import { type Condition, holds } from '@nyx/scheduler/rules';
 import { type ClusterConfiguration, SCORE_INFINITY } from './cluster-configuration.ts';
 import { type PlacedPrimitive, placedPrimitives } from './effective-meta.ts';
 import { splitSecrets } from './fence-devices.ts';

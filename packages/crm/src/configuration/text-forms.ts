@@ -9,7 +9,7 @@ import {
   parseDurationMs,
 } from '@nyx/foundation';
 import { SERVICE_ADDRESS_WORDS, serviceAddress } from '@nyx/foundation/service';
-import { type Condition, readCondition } from '@nyx/scheduler';
+import { type Condition, readCondition } from '@nyx/scheduler/rules';
 import type { InstanceRole } from './cluster-configuration.ts';
 import { isMulticastGroup, parseAddress } from './ip-address.ts';
 import type { DocumentProblem } from './problem.ts';

@@ -1,6 +1,6 @@
 /** Converts a validated configuration file to a `ClusterConfiguration`, parsing values and filling in defaults. */
 import { assert, nodeId, nodeName, parseDurationMs, resourceId } from '@nyx/foundation';
-import { readCondition } from '@nyx/scheduler';
+import { readCondition } from '@nyx/scheduler/rules';
 import { DEFAULT_KEY_FILE } from './checks/host-files.ts';
 import {
   type AlertConfiguration,

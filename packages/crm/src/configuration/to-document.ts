@@ -3,7 +3,7 @@
  * Default values are omitted, except for a few that readers look for first.
  */
 import { formatDuration } from '@nyx/foundation';
-import { conditionText } from '@nyx/scheduler';
+import { conditionText } from '@nyx/scheduler/rules';
 import {
   type AlertConfiguration,
   type AlertRecipient,

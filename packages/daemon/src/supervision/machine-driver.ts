@@ -2,7 +2,7 @@
  * Runs an XState machine in real time: delays become timers, and each custom action is passed to `perform`. Transitions
  * are evaluated with the same pure functions that the controller uses.
  */
-import { advance, begin, type MachineStep } from '@nyx/crm';
+import { advance, begin, type MachineStep } from '@nyx/crm/machine';
 import type { AnyStateMachine, EventFromLogic, SnapshotFrom } from 'xstate';
 
 export interface MachineDriver<Machine extends AnyStateMachine> {

@@ -18,6 +18,9 @@ const MANAGER_PROGRAM = fileURLToPath(new URL('../nyx-manager.ts', import.meta.u
  */
 const YOUNG_HEAP = '--max-semi-space-size=4';
 
+/** The name under which the manager registers for supervision. */
+export const MANAGER_SUPERVISION_NAME = 'nyx-manager';
+
 /** How the manager exited. `left` means a graceful shutdown: no resources run on this node. */
 export type ManagerExit = 'left' | 'died';
 

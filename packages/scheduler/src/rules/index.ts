@@ -1,0 +1,4 @@
+/** The rule language alone, so that nyxd can read its configuration without loading the scheduler. */
+export type { Condition } from '../model/rule.ts';
+export { conditionText, readCondition } from './condition-text.ts';
+export { holds } from './evaluate.ts';
