@@ -47,7 +47,7 @@ function describe(step: RecordedStep, named: (...ids: readonly number[]) => stri
     case 'token-retransmitted':
       return `retransmitted the token to ${named(step.to)}`;
     case 'messages-retransmitted':
-      return `retransmitted ${step.count} messages`;
+      return `retransmitted ${step.count} message${step.count === 1 ? '' : 's'}`;
     case 'frame-dropped':
       return `dropped a frame from ${named(step.from)} (${step.reason})`;
     case 'gather':

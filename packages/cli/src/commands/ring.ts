@@ -115,7 +115,13 @@ function ringLines(context: CommandContext, ring: RingStatus): string[] {
     ...fact(context, 'Watchdog', watchdogText(ring)),
     ...fact(context, 'Traffic', trafficText(ring)),
     ...fact(context, 'Clients', clientsText(ring)),
-    ...fact(context, 'Manager', manager.reason === '' ? manager.state : `${manager.state}: ${manager.reason}`),
+    ...fact(
+      context,
+      'Manager',
+      manager.reason === ''
+        ? manager.state
+        : `${manager.state}${manager.state === 'up' ? ', last failure' : ''}: ${manager.reason}`,
+    ),
     ...fact(
       context,
       'Refused',

@@ -48,7 +48,7 @@ function passedChecks(examined: Examined): readonly string[] {
   const multicast = hosts.flatMap(({ node, facts }) => {
     const up = facts.ring?.links.filter(({ isUp }) => isUp) ?? [];
     const isInUse = up.length > 0 && up.every((link) => link.multicast?.state === 'active');
-    return isInUse ? [`${node} uses multicast on every link that is up`] : [];
+    return isInUse ? [`${node} sends by multicast on every link that is up`] : [];
   });
   const devices = hosts.flatMap(({ node, facts }) =>
     facts.devices

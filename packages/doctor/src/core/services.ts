@@ -161,7 +161,7 @@ const datagramsRejected: FindingKind = {
           nodes: [node],
           message: `${node} drops unauthenticated datagrams that claim to be from ${peer}: ${reason}`,
           remedy:
-            'If the sender is a node that cannot join, compare its cluster key and node list with those of this node. If it is not a node of this cluster, stop it or block it in the firewall.',
+            'If the sender is a node that cannot join, compare its cluster key and node list with those of this node. If it is not a node of this cluster, stop it or block it in the firewall. Never block the address of a node, because the source address may be forged.',
           commands: [],
         })),
     ),

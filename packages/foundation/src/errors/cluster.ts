@@ -80,7 +80,7 @@ export const CLUSTER_ERRORS = {
   NYX_CLUSTER_DATAGRAMS_REJECTED: {
     meaning: 'A ring port receives datagrams that cannot be authenticated. Their source address may be forged.',
     remedy:
-      'If the sender is a node that cannot join, compare its cluster key and node list with those of this node. If it is not a node of this cluster, stop it or block it in the firewall.',
+      'If the sender is a node that cannot join, compare its cluster key and node list with those of this node. If it is not a node of this cluster, stop it or block it in the firewall. Never block the address of a node, because the source address may be forged.',
   },
   NYX_CLUSTER_DIVERGED: {
     meaning:
