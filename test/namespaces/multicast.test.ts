@@ -75,7 +75,7 @@ describe.skipIf(!canMakeNodes)('a cluster under load loses no message and no mem
     expect(await run(sender, 'nyxctl links')).toContain('unicast (multicast failed)');
     await waitFor('doctor to report both directions', DEADLINE_MS, async () => {
       const findings = await doctor();
-      return [`does not reach ${receiver} on link 0`, `${receiver} uses multicast`].every((text) =>
+      return [`does not reach ${receiver} on link 0`, `${receiver} sends by multicast`].every((text) =>
         findings.includes(text),
       );
     });
