@@ -65,7 +65,7 @@ describe.skipIf(!canMakeNodes)('a cluster under load loses no message and no mem
   it('when it switches to multicast on IPv4 and IPv6 links', async () => {
     await edit('s/10\\.77\\.1\\.([0-9])/&, 10.78.1.\\1, "fd78::\\1"/; $a transport: multicast');
     await untilStates(() => 'active');
-    expect(await run(sender, 'nyxctl links')).toMatch(/ multicast .*Multicast +239\.192\.\S+ and ff15::/s);
+    expect(await run(sender, 'nyxctl links')).toMatch(/Transport +multicast to 239\.192\.\S+ and\s+ff15::/);
   });
 
   it('when multicast to one node is blocked, and uses multicast again afterward', async () => {

@@ -134,12 +134,25 @@ function ringLines(context: CommandContext, ring: RingStatus): string[] {
   ];
 }
 
-const TRANSPORTS = {
-  active: 'multicast',
-  unverified: 'unicast (multicast not verified)',
-  failed: 'unicast (multicast failed)',
-  'disabled-on-peer': 'unicast (peer has no multicast)',
+const UNICAST_REASONS = {
+  unverified: 'multicast not verified',
+  failed: 'multicast failed',
+  'disabled-on-peer': 'peer has no multicast',
 } as const;
+
+/** Names the configured transport, and each link that uses unicast instead of multicast. */
+function transportLines(context: CommandContext, { links }: RingStatus): string[] {
+  const groups = [...new Set(links.flatMap(({ multicast }) => multicast?.group ?? []))];
+  const fallbacks = links.flatMap(({ peer, link, multicast }) =>
+    multicast && multicast.state !== 'active'
+      ? [`link ${link} to ${peer}: unicast (${UNICAST_REASONS[multicast.state]})`]
+      : [],
+  );
+  return [
+    ...fact(context, 'Transport', groups.length === 0 ? 'unicast' : `multicast to ${listed(groups)}`),
+    ...fallbacks.flatMap((text, index) => fact(context, index === 0 ? 'Except' : '', text)),
+  ];
+}
 
 function linkLines(context: CommandContext, ring: RingStatus): string[] {
   const rows = ring.links.map((link) => [
@@ -149,17 +162,12 @@ function linkLines(context: CommandContext, ring: RingStatus): string[] {
     spokenDuration(link.sinceMs),
     link.roundTripUs === null ? '-' : spokenRoundTrip(link.roundTripUs),
     String(link.flaps),
-    link.multicast ? TRANSPORTS[link.multicast.state] : 'unicast',
     `${link.localAddress} → ${link.peerAddress}`,
   ]);
-  const groups = [...new Set(ring.links.flatMap(({ multicast }) => multicast?.group ?? []))];
   return [
-    ...formatTable(
-      ['PEER', 'LINK', 'STATE', 'SINCE', 'ROUND TRIP', 'FLAPS', 'TRANSPORT', 'PATH'],
-      rows,
-      context.terminal,
-    ),
-    ...(groups.length > 0 ? ['', ...fact(context, 'Multicast', listed(groups))] : []),
+    ...formatTable(['PEER', 'LINK', 'STATE', 'SINCE', 'ROUND TRIP', 'FLAPS', 'PATH'], rows, context.terminal),
+    '',
+    ...transportLines(context, ring),
   ];
 }
 
