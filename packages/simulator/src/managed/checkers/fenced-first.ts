@@ -2,7 +2,7 @@
  * Checks that a lost node is fenced before a resource that it may still run, or have promoted, is started or promoted
  * elsewhere.
  */
-import type { OperationInFlight } from '@nyx/crm/core';
+import type { InputBody, OperationInFlight } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
 import { nodesAllowedFor, promotionsAllowedFor } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
@@ -16,6 +16,8 @@ export class LostNodesAreFencedFirst implements ManagedChecker {
   readonly #cluster: ManagedCluster;
   /** The host on which each exclusive resource last ran, or each clone was last promoted. */
   readonly #lastHost = new Map<string, ManagedHost>();
+  /** For each host, the hosts that had joined the cluster when its manager got its latest membership. */
+  readonly #joinedAtLastView = new Map<ManagedHost, readonly ManagedHost[]>();
 
   constructor(cluster: ManagedCluster) {
     this.#cluster = cluster;
@@ -27,6 +29,23 @@ export class LostNodesAreFencedFirst implements ManagedChecker {
 
   onPromoted(host: ManagedHost, resource: string, isPromoted: boolean): void {
     if (isPromoted) this.#lastHost.set(resource, host);
+  }
+
+  onStep(host: ManagedHost, input: InputBody): void {
+    if (input.type !== 'membership') return;
+    const joined = this.#cluster.hosts.filter((other) => other.hasTakenPart);
+    this.#joinedAtLastView.set(host, joined);
+  }
+
+  /**
+   * True if `other` joined while `host` was stalled. The host then wakes up with an outdated membership and continues
+   * its operations. It is itself the lost node, and `other` must fence it before a takeover.
+   */
+  #missedJoin(host: ManagedHost, other: ManagedHost): boolean {
+    const { hosts } = this.#cluster;
+    const isOutdated = hosts.some((peer) => host.manager?.sees(peer.id) && peer.manager?.sees(host.id) === false);
+    const isLost = other.manager?.core.state.nodes.some((node) => node.name === host.name && node.condition === 'lost');
+    return isOutdated && isLost === true && !this.#joinedAtLastView.get(host)?.includes(other);
   }
 
   onOperation(host: ManagedHost, { operation, resource }: OperationInFlight): void {
@@ -48,6 +67,7 @@ export class LostNodesAreFencedFirst implements ManagedChecker {
       // This is safe if the lost node also records this host as the resource's last location, because it would fence
       // this host before starting the resource.
       if (other.manager.core.state.lastNode[resource] === host.name) continue;
+      if (this.#missedJoin(host, other)) continue;
       throw new Violation(
         this.property,
         `${host.name} is about to ${operation} ${resource}, but the lost node ${other.name} is still running`,
