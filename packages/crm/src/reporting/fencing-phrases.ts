@@ -12,6 +12,7 @@ export const FENCING_PHRASES = {
   'target-lost': ({ target }: With<'target'>) => `${target} stopped responding and may still be running resources`,
   'target-planned': () => 'the scheduler requires fencing',
   'target-requested': () => 'requested by an operator',
+  'target-requested-before-power-on': () => 'requested while the host was waiting to be powered on again',
   'failover-test': () => 'failover test',
 
   // Why fencing is impossible or has failed

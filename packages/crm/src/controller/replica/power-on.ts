@@ -5,16 +5,19 @@
  * every boot would be power-cycled forever.
  */
 
-import { hasPhraseCode, phrase } from '../../reporting/phrases.ts';
+import { hasPhraseCode, type Phrase, phrase } from '../../reporting/phrases.ts';
 import type { Fencing } from '../fencing/fencing-messages.ts';
 import { instancesOn } from '../instances/instance.ts';
 import { findNode, type NodeRecord } from '../state/cluster-state.ts';
 import { endFencing, type FencingOperation, markUnsettled, sendFencingEvent } from '../state/fencing-operation.ts';
 import { writeEntry } from '../state/journal.ts';
+import { featureLevelRefusal } from '../sync/feature-level.ts';
 import type { ApplyContext } from './context.ts';
 
 /** How long a host that Nyx powered on must stay in the cluster before Nyx would power it on again. */
 const PROBATION_MS = 600_000;
+/** The feature level from which a scheduled power-on survives another fencing request. */
+const KEEPS_POWER_ON_LEVEL = 2;
 
 const isOnProbation = ({ probation }: NodeRecord, nowMs: number): boolean =>
   probation !== undefined && (probation.joinedMs === null || nowMs - probation.joinedMs < PROBATION_MS);
@@ -52,6 +55,25 @@ export function schedulePowerOn(
   const reason = isTest ? phrase('failover-test') : operation.reason;
   node.fencing = { ...operation, reason, steps: operation.steps + 1 };
   sendFencingEvent(node.fencing, 'POWER_ON_SCHEDULED');
+}
+
+/**
+ * The reason for a new operation that replaces a scheduled power-on, or `null` if none is scheduled. That operation will
+ * find the host off, so its reason must record that Nyx itself cut the power.
+ */
+export function reasonKeepingPowerOn({ state }: ApplyContext, { fencing }: NodeRecord): Phrase | null {
+  if (fencing?.phase !== 'powered-off' || featureLevelRefusal(state, KEEPS_POWER_ON_LEVEL) !== null) return null;
+  return hasPhraseCode(fencing.reason, 'failover-test') ? fencing.reason : phrase('target-requested-before-power-on');
+}
+
+/** The scheduled power-on that the operation has replaced, or `null`. Call this before the result is applied to the node. */
+export function keptPowerOn(
+  node: NodeRecord,
+  operation: FencingOperation | undefined,
+): { readonly isTest: boolean } | null {
+  if (node.condition !== 'fenced' || !operation?.switchesPower) return null;
+  const isTest = hasPhraseCode(operation.reason, 'failover-test');
+  return isTest || hasPhraseCode(operation.reason, 'target-requested-before-power-on') ? { isTest } : null;
 }
 
 export function applyPowerOnStarted(context: ApplyContext, step: Fencing, operation: FencingOperation): void {
