@@ -149,6 +149,8 @@ export class FenceDevices {
       const hasStatus = hasAnswered && agent.work.query?.action === 'status';
       const power = isOff ? 'off' : 'on';
       if (queue.nowMs > deadlineMs) agent.end({ succeeded: false, query: hasAnswered ? 'late' : 'failed' });
+      // The query and the order are separate processes, and only the manager starts the second.
+      else if (agent.manager.isOver) agent.end({ succeeded: false });
       else if (agent.isAlive()) this.#order(agent, hasStatus ? power : null, queue.nowMs - startedMs);
     };
     this.reach(agent.host, target, agent.timeoutMs, (isReached) => {
