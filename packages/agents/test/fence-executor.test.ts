@@ -160,6 +160,16 @@ test('a canceled action is not a success', async () => {
   expect(await running).toMatchObject({ status: 'cancelled', succeeded: false });
 });
 
+test('an action that is canceled by already queued input never runs its agent', async () => {
+  bed.fenceAgent('fence_test', script(`echo $$ > ${bed.path('pid')}`));
+  const { fencing } = bed.agents();
+  const request = bed.fenceRequest('fence_test', 'off');
+  const running = fencing.execute(request);
+  fencing.cancel(request.operationId);
+  expect(await running).toMatchObject({ status: 'cancelled', succeeded: false });
+  expect(bed.read('pid')).toBe('');
+});
+
 test('finds agents in the directories of NYX_FENCE_AGENT_PATH', async () => {
   bed.fenceAgent('fence_test', script('exit 0'));
   process.env.NYX_FENCE_AGENT_PATH = `relative:${bed.fenceDirectory}`;

@@ -158,6 +158,7 @@ export class ManagerCore {
   #takeMembership(input: InputOf<'membership'>): void {
     const quorum = this.#ring.takeView(input.view);
     this.#ring.noteSilence(input.silentMs, this.#nowMs);
+    this.#localWork.fenceAgents.noteRing(input.view, this.#effects);
     this.#effects.statusChanged = true;
     if (quorum && this.#isDc()) this.#reports.observe({ quorum }, this.#effects);
     if (this.#isDc()) this.#reports.reportAbsent(this.#effects);

@@ -87,6 +87,18 @@ export class FenceAgentRuns {
     }
   }
 
+  /**
+   * A target that has rebooted is not reported as responding again, because it is a new incarnation. Its agent cannot be
+   * left to {@link follow}, which acts only after the target's manager has started and every manager has synchronized.
+   */
+  noteRing({ configuration }: InputOf<'membership'>['view'], effects: Effects): void {
+    for (const [run, { order, switchesPower }] of this.#runs) {
+      const member = configuration.members.find(({ name }) => name === order.target);
+      if (member && member.incarnation !== order.incarnation && order.isRevocable && switchesPower)
+        this.#cancel(run, effects);
+    }
+  }
+
   /** Follows the replicated state. Call this only while the state is current. */
   follow({ state, epoch }: Replica, effects: Effects): void {
     for (const [run, agent] of this.#runs) {

@@ -58,6 +58,8 @@ export class ManagerProcess {
   readonly #timers = new Map<string, object>();
   readonly #due: string[] = [];
   #stalledSinceMs: number | null = null;
+  /** The agent work that waits until the queued inputs are handled, or `null` if there are no such inputs. */
+  #deferredWork: Effects['agents'] | null = null;
   #isOver = false;
   #planQueued = false;
   #members: readonly { readonly node: number; readonly client: number }[] = [];
@@ -130,9 +132,27 @@ export class ManagerProcess {
     this.#stalledSinceMs = queue.nowMs;
     queue.after(durationMs, () => {
       this.#stalledSinceMs = null;
-      for (const input of this.#inbox.splice(0)) this.take(input);
+      this.#takeInbox();
       for (const id of this.#due.splice(0)) this.#fire(id);
     });
+  }
+
+  /**
+   * Handles the inputs that were queued during a stall. In production, a fence agent starts only after asynchronous file
+   * lookups, so these inputs come first, and a run that they cancel starts no process.
+   */
+  #takeInbox(): void {
+    const deferred: Effects['agents'] = [];
+    this.#deferredWork = deferred;
+    for (const input of this.#inbox.splice(0)) this.take(input);
+    this.#deferredWork = null;
+    for (const work of deferred) {
+      if (work.type === 'fence' && deferred.some((each) => each.type === 'cancel-fence' && each.run === work.run)) {
+        const { run, target, query } = work;
+        const ending = { run, target, succeeded: false, reason: 'the fencing action was canceled', durationMs: 0 };
+        this.take({ type: 'fence-ended', ...ending, ...(query ? { query: 'failed' } : {}) });
+      } else if (!this.#isOver) this.#ports.runAgent(work);
+    }
   }
 
   /** Handles an input now, or queues it while the process is stalled. */
@@ -190,7 +210,10 @@ export class ManagerProcess {
       if (timer.type === 'arm') this.#arm(timer.id, timer.delayMs);
       else this.#timers.delete(timer.id);
     }
-    for (const work of effects.agents) runAgent(work);
+    for (const work of effects.agents) {
+      if (this.#deferredWork && (work.type === 'fence' || work.type === 'cancel-fence')) this.#deferredWork.push(work);
+      else runAgent(work);
+    }
     for (const { id, incarnation } of effects.fenced) this.#reportFenced(id, incarnation);
     for (const { id, incarnation } of effects.evicted) this.#giveUp(id, incarnation);
     if (effects.alerts !== null) this.#alertSender.owe(effects.alerts);
