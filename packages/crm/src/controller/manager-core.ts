@@ -1,6 +1,5 @@
 /**
  * The resource manager's core: one member of the manager's process group.
- *
  * It connects the replica (the cluster state), the local role (what this member may do), the controller (the DC's
  * decisions) and the submissions (commands). It is synchronous and deterministic: equal inputs give equal effects.
  */
