@@ -1,6 +1,5 @@
 /**
  * The resource manager's core: one member of the manager's process group.
- *
  * It connects the replica (the cluster state), the local role (what this member may do), the controller (the DC's
  * decisions) and the submissions (commands). It is synchronous and deterministic: equal inputs give equal effects.
  */
@@ -158,6 +157,7 @@ export class ManagerCore {
   #takeMembership(input: InputOf<'membership'>): void {
     const quorum = this.#ring.takeView(input.view);
     this.#ring.noteSilence(input.silentMs, this.#nowMs);
+    this.#localWork.fenceAgents.noteRing(input.view, this.#effects);
     this.#effects.statusChanged = true;
     if (quorum && this.#isDc()) this.#reports.observe({ quorum }, this.#effects);
     if (this.#isDc()) this.#reports.reportAbsent(this.#effects);
