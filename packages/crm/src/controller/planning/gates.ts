@@ -18,6 +18,7 @@ import { inOrderOfRemoval } from './removal-order.ts';
 import { awaitsReprobe } from './reprobe-waits.ts';
 import {
   awaitsFirstProbes,
+  expiredStops,
   hasNoProbeToRun,
   isExclusive,
   isWithheld,
@@ -34,7 +35,7 @@ export interface GateInput extends Partition {
   readonly schedule: (model: ClusterModel) => Schedule;
 }
 
-/** `unconfirmed` are the instances that the plan treats as stopped or unpromoted although their state does not prove it. */
+/** `unconfirmed` are the instances whose state does not prove the role that the plan assumes. */
 type Gate = (
   actions: readonly GraphAction[],
   input: GateInput,
@@ -50,7 +51,10 @@ export const GATES = {
   exclusivity: (actions, input) => actions.filter((action) => isExclusive(input, action)),
   unfencing: (actions, { state, configuration }) =>
     actions.filter((action) => !awaitsAccess(state, configuration, action)),
-  reprobe: (actions, { state, model, plan, schedule }) => {
+  reprobe: (actions, { state, configuration, model, plan, schedule }) => {
+    // This dispatch requests the probes. The next plan then orders the dependent resources after them.
+    if (expiredStops(state, configuration, plan).length > 0)
+      return actions.filter(({ kind }) => kind === 'clearFailCount');
     const waits = awaitsReprobe(state, model, plan, schedule);
     return actions.filter((action) => !waits(action));
   },
@@ -87,7 +91,10 @@ export interface GateResult {
 /** Runs the ready actions of a plan through all gates. */
 export function runGates(input: GateInput): GateResult {
   const { state, configuration, plan } = input;
-  const unconfirmed = unconfirmedInstances(state, configuration, plan);
+  const unconfirmed = [
+    ...unconfirmedInstances(state, configuration, plan),
+    ...expiredStops(state, configuration, plan),
+  ];
   const held: GateResult['held'][number][] = [];
   let passed = readyActions(plan, (action) => restartsInPlace(state, configuration, action));
   for (const gate of Object.keys(GATES) as GateName[]) {
