@@ -1,13 +1,15 @@
 /**
  * Checks that the event log is append-only: an entry that nodes with a majority of the votes have on disk keeps its position and
- * content.
+ * content. The one exception is described at `#discountOverruled`.
  */
-import { messageOf, type StoredEntry, type Write } from '@nyx/crm/core';
+import { type Effects, type InputBody, messageOf, type StoredEntry, type Write } from '@nyx/crm/core';
 import { entryOf, Violation } from '../../checkers/checker.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import type { ManagedChecker } from './checker.ts';
 import { hasMostVotes } from './votes.ts';
+
+type Summary = Extract<Effects['send'][number], { type: 'summary' }>;
 
 export class TheJournalOnlyGrows implements ManagedChecker {
   readonly property = 'the event log is a single append-only sequence';
@@ -19,6 +21,8 @@ export class TheJournalOnlyGrows implements ManagedChecker {
   /** The event log entries that each host has written since it last wrote its cluster state. */
   readonly #written = new Map<ManagedHost, readonly StoredEntry[]>();
   readonly #agreed = new Map<number, string>();
+  /** The latest summary that each host has sent. */
+  readonly #summaries = new Map<ManagedHost, Summary>();
 
   constructor(cluster: ManagedCluster) {
     this.#cluster = cluster;
@@ -43,6 +47,32 @@ export class TheJournalOnlyGrows implements ManagedChecker {
   /** A restarted manager discards entries that are not followed by a state record on disk. */
   onRecovered(host: ManagedHost): void {
     this.#written.delete(host);
+  }
+
+  onStep(host: ManagedHost, _input: InputBody, { send }: Effects): void {
+    const summary = send.findLast((body) => body.type === 'summary');
+    if (!summary) return;
+    this.#summaries.set(host, summary);
+    for (const [other, theirs] of this.#summaries) {
+      if (overrules(summary, theirs)) this.#discountOverruled(other, host);
+      if (overrules(theirs, summary)) this.#discountOverruled(host, other);
+    }
+  }
+
+  /**
+   * A live replica wins over a stored one of the same primary partition, even if it missed that partition's last
+   * messages. Their entries on the restarted host's disk then no longer count toward a majority. They were never
+   * acknowledged, because an acknowledgment waits for every member.
+   */
+  #discountOverruled(restarted: ManagedHost, live: ManagedHost): void {
+    const disk = this.#disks.get(restarted) ?? new Map<number, string>();
+    const lastCommon = live.manager?.core.state.journal.findLast((entry) => disk.get(entry.seq) === textOf(entry));
+    if (!lastCommon) return;
+    for (const [seq, text] of disk) {
+      if (seq <= lastCommon.seq) continue;
+      disk.delete(seq);
+      if (this.#agreed.get(seq) === text && !this.#isHeldByMajority(seq, text)) this.#agreed.delete(seq);
+    }
   }
 
   atRest(): void {
@@ -74,5 +104,13 @@ export class TheJournalOnlyGrows implements ManagedChecker {
     });
   }
 }
+
+const overrules = (live: Summary, stored: Summary): boolean =>
+  live.epoch === stored.epoch &&
+  live.cameFrom !== null &&
+  stored.cameFrom === null &&
+  live.component.ringSeq === stored.component.ringSeq &&
+  live.component.change === stored.component.change &&
+  live.primaryRevision < stored.primaryRevision;
 
 const textOf = (entry: StoredEntry): string => `${entry.seq} ${entry.at} ${entry.by} ${entry.kind} ${messageOf(entry)}`;
