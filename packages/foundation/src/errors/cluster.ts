@@ -67,7 +67,8 @@ export const CLUSTER_ERRORS = {
   },
   NYX_CLUSTER_REMOVED_RUNS: {
     meaning: 'A resource that was removed from the configuration has not been stopped yet.',
-    remedy: 'No action is needed. The resource is stopped once its node is reachable and maintenance mode is off.',
+    remedy:
+      'The resource is stopped once its node is reachable and maintenance mode is off. If its stop has failed, fix the cause and run: nyxctl cleanup',
   },
   NYX_CLUSTER_OVERTAKEN: {
     meaning: 'The submitted configuration is based on an outdated version and would undo a later change.',

@@ -141,7 +141,7 @@ export class Controller {
     const plan = view.schedule(model);
     if (may(view, 'fence')) this.fencing.reconcile(view, plan, effects);
     if (may(view, 'unfence')) this.#unfencing.reconcile(view, effects);
-    for (const node of drainingNodes(state)) this.#drain(view, node, effects);
+    const drainPlans = drainingNodes(state).map((node) => this.#drain(view, node, effects));
     const { passed, unconfirmed } = runGates({ ...view, model, plan });
     const due = passed.filter(
       ({ kind, node }) => kind !== 'shutdown' || this.#isShutdownDue(view, model, node, effects),
@@ -180,7 +180,7 @@ export class Controller {
       effects.send.push({ type: 'settled', epoch: view.epoch, revision: plannedRevision(state), blocked });
     }
     this.alerts.reviewServices(view, model, plan, effects);
-    armRecheck(plan, epochMs, effects);
+    armRecheck([plan, ...drainPlans], epochMs, effects);
   }
 
   /** Dispatches only the part of the plan that a frozen cluster may carry out. */
@@ -212,13 +212,14 @@ export class Controller {
     return dispatch;
   }
 
-  /** Dispatches the probes and stops that drain a fabric-fenced node. */
-  #drain(view: ControllerView, node: string, effects: Effects): void {
+  /** Dispatches the probes and stops that drain a fabric-fenced node, and returns their plan. */
+  #drain(view: ControllerView, node: string, effects: Effects): Schedule {
     const plan = view.schedule(drainModel(wholeModel(view), node));
     const ready = readyActions(plan).filter(
       (action) => action.node === node && mayBeginWhileFenced(view, node, action),
     );
     this.#dispatchOnly(view, plan, ready, effects);
+    return plan;
   }
 
   /** Dispatches `ready` without notifications or follow-ups. */
@@ -301,7 +302,8 @@ function isQuiet(state: ClusterState): boolean {
   );
 }
 
-function armRecheck(plan: Schedule, epochMs: number, effects: Effects): void {
-  if (plan.recheckAtMs === null) effects.timers.push({ type: 'cancel', id: RECHECK_TIMER });
-  else effects.timers.push({ type: 'arm', id: RECHECK_TIMER, delayMs: Math.max(100, plan.recheckAtMs - epochMs) });
+function armRecheck(plans: readonly Schedule[], epochMs: number, effects: Effects): void {
+  const times = plans.flatMap(({ recheckAtMs }) => recheckAtMs ?? []);
+  if (times.length === 0) effects.timers.push({ type: 'cancel', id: RECHECK_TIMER });
+  else effects.timers.push({ type: 'arm', id: RECHECK_TIMER, delayMs: Math.max(100, Math.min(...times) - epochMs) });
 }

@@ -10,6 +10,7 @@ import { type Refusal, refusalFor } from '../../reporting/refusals.ts';
 import { may, wouldHaveQuorum } from '../authority/authority.ts';
 import { commitRefusal } from '../denials.ts';
 import { cleanUpInstance } from '../instances/failures.ts';
+import { removedInstances } from '../instances/queries.ts';
 import type { MessageOf } from '../messages.ts';
 import { isLeaving, isOnline } from '../nodes/node-machine.ts';
 import { sendNodeEvent } from '../nodes/transitions.ts';
@@ -176,7 +177,13 @@ function decideCleanup(
     ...(node === null ? {} : { node }),
     durable: true,
     then() {
-      if (resource === null) trustDevicesAgain(state, configuration);
+      if (resource === null) {
+        trustDevicesAgain(state, configuration);
+        for (const removed of removedInstances(state, configuration)) {
+          if (removed.state === 'failed' && (node === null || node === removed.node))
+            cleanUpInstance(state, removed.resource, removed.node);
+        }
+      }
       for (const placed of primitives) {
         for (const name of node === null ? known : [node]) {
           for (const recorded of namesInState(configuration, placed)) cleanUpInstance(state, recorded, name);
