@@ -6,8 +6,6 @@
 import type { JournalEntry } from '@nyx/crm/contract';
 import {
   activeFirst,
-  BMC_PASSWORD,
-  BMC_USER,
   checkRoles,
   checkServes,
   DISK,
@@ -23,6 +21,7 @@ import {
 import { guideLines } from './documented-setup.ts';
 import { eventually, report } from './findings.ts';
 import { chat } from './observers.ts';
+import { powerOnViaBmc, rebootedAfterFencing } from './power-on.ts';
 import type { VirtualMachine } from './virtual-machine.ts';
 
 /**
@@ -260,24 +259,20 @@ async function crashIsSurvived(holder: VirtualMachine, other: VirtualMachine): P
 
 /** Blocks both links, so that the nodes race to fence each other. */
 async function partitionFencesPassiveNode(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
+  const before = (await statusOf(holder))?.lastEvent ?? 0;
   await write(holder, 'just before the partition');
   await dropIncoming(holder, LINK_0, 'iifname link1');
-  await eventually('in a partition, the node without the service is fenced', async () => !other.isRunning);
+  await eventually('in a partition, the node without the service is fenced', async () =>
+    (await eventsSince(holder, before)).some(({ kind, node }) => kind === 'fencing-succeeded' && node === other.name),
+  );
   await restoreNetwork(holder);
   await checkServes(holder, 'the service did not move');
   await comesBack(other, holder);
 }
 
-/** Powers on `machine` through its BMC, as an operator would, by running ipmitool on `from`. */
-async function powerOnViaBmc(machine: VirtualMachine, from: VirtualMachine): Promise<void> {
-  const bmc = machine.name === 'nyx-primary' ? '10.0.9.1' : '10.0.9.2';
-  await from.must(`ipmitool -I lanplus -H ${bmc} -U ${BMC_USER} -P ${BMC_PASSWORD} chassis power on`);
-  await machine.booted();
-}
-
 async function comesBack(machine: VirtualMachine, holder: VirtualMachine): Promise<void> {
-  await write(holder, 'while the peer was off');
-  await powerOnViaBmc(machine, holder);
+  await write(holder, 'after the peer was fenced');
+  await rebootedAfterFencing(machine, holder);
   await catchesUp(machine, holder);
 }
 
@@ -375,7 +370,8 @@ async function deadStandbyFreezes(holder: VirtualMachine, other: VirtualMachine)
   );
   await write(holder, 'after the operator confirmed');
   await restoreNetwork(holder);
-  await comesBack(other, holder);
+  await powerOnViaBmc(other, holder);
+  await catchesUp(other, holder);
 }
 
 /**
@@ -481,7 +477,7 @@ export const FAULTS: Readonly<Record<string, Fault>> = {
   crash: { inject: crashIsSurvived, outage: true },
   'power-cut': { inject: powerCutIsSurvived, outage: true },
   disk: { inject: failedDiskMovesService, outage: null },
-  dropIncoming: { inject: partitionFencesPassiveNode, outage: null },
+  cut: { inject: partitionFencesPassiveNode, outage: null },
   'half-copy': { inject: inconsistentReplicaCannotTakeOver, outage: false },
   standby: { inject: standbyMoves, outage: null },
   upgrade: { inject: standbyIsUpgraded, outage: false },

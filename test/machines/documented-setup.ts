@@ -71,8 +71,8 @@ export function withLongTimeouts(configuration: string): string {
       if (agent.startsWith('fence_')) {
         map.set('timeout', LONG_TIMEOUT);
         const parameters = map.get('parameters');
-        if (isMap(parameters))
-          for (const name of ['power_timeout', 'shell_timeout', 'login_timeout']) parameters.set(name, '300');
+        // `power_timeout` keeps its default, because it is the length of a turn in the first fence race.
+        if (isMap(parameters)) for (const name of ['shell_timeout', 'login_timeout']) parameters.set(name, '300');
       } else {
         map.set(
           'operations',

@@ -155,7 +155,10 @@ async function scenario(bed: TwoMachines): Promise<void> {
   await eventually('the other replica is up to date', () => isSyncedSecondary(other));
   await checkRoles(holder, other);
   await checkRecovery(machines, 0, null);
-  for (const [name, fault] of Object.entries(FAULTS)) if (chosen.includes(name)) await runFault(machines, name, fault);
+  for (const name of chosen) {
+    const fault = FAULTS[name];
+    if (fault) await runFault(machines, name, fault);
+  }
   for (const bmc of bmcs) bmc.close();
 }
 
