@@ -1,4 +1,4 @@
-import { ringFormationExcessMs } from '@nyx/crm/configuration';
+import { ringFormationExcessMs, suspicionTimeoutOf } from '@nyx/crm/configuration';
 import { TIMING_PROFILES, type TimingView } from '@nyx/membership';
 import { expect, test } from 'vitest';
 import { effectiveTiming } from './local-configuration.ts';
@@ -8,6 +8,7 @@ const formationMs = ({ tokenTimeoutMs, consensusTimeoutMs }: TimingView): number
 test.each(['fast', 'default', 'wide-area'] as const)(
   'the manager and the ring agree on the timeouts of %s',
   (profile) => {
+    expect(suspicionTimeoutOf({ profile, values: {} })).toBe(TIMING_PROFILES[profile].suspicionTimeoutMs);
     for (const values of [{ tokenTimeoutMs: 20_000 }, { consensusTimeoutMs: 20_000 }]) {
       const excessMs =
         formationMs(effectiveTiming({ timing: { profile, values } })) - formationMs(TIMING_PROFILES.default);

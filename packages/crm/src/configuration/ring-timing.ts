@@ -18,11 +18,15 @@ export function detectionSkewMs(timings: readonly Detection[]): number {
 }
 
 /** The ring's timeouts by profile. A test in the daemon package compares them with the ring's own table. */
-const RING_TIMEOUTS: Readonly<Record<TimingProfile, { tokenTimeoutMs: number; consensusTimeoutMs: number }>> = {
-  fast: { tokenTimeoutMs: 400, consensusTimeoutMs: 480 },
-  default: { tokenTimeoutMs: 1000, consensusTimeoutMs: 1200 },
-  'wide-area': { tokenTimeoutMs: 8000, consensusTimeoutMs: 9600 },
-};
+const RING_TIMEOUTS = {
+  fast: { suspicionTimeoutMs: 96, tokenTimeoutMs: 400, consensusTimeoutMs: 480 },
+  default: { suspicionTimeoutMs: 350, tokenTimeoutMs: 1000, consensusTimeoutMs: 1200 },
+  'wide-area': { suspicionTimeoutMs: 3000, tokenTimeoutMs: 8000, consensusTimeoutMs: 9600 },
+} as const satisfies Record<TimingProfile, TimingConfiguration['values']>;
+
+/** Returns after how many milliseconds without a response the ring suspects a peer. */
+export const suspicionTimeoutOf = ({ profile, values }: TimingConfiguration): number =>
+  values.suspicionTimeoutMs ?? RING_TIMEOUTS[profile].suspicionTimeoutMs;
 
 function ringFormationMs({ profile, values }: TimingConfiguration): number {
   const base = RING_TIMEOUTS[profile];

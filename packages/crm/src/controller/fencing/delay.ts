@@ -21,6 +21,7 @@ import {
   type FenceDevice,
   fencingLevelOf,
   levelDefect,
+  suspicionTimeoutOf,
 } from '../../configuration/index.ts';
 import { type Phrase, phrase } from '../../reporting/phrases.ts';
 import { isFabricDevice } from '../replica/unfencing.ts';
@@ -192,9 +193,12 @@ export function withDelayOfDevice(
   };
 }
 
-/** How long a node must be unreachable before it is fenced, unless its device reports it as off. */
+/**
+ * How long a node must be unreachable before it is fenced, unless its device reports it as off. It is at least the
+ * suspicion timeout, because the first turn could otherwise be over before the loss is detected.
+ */
 export const fencingGracePeriodOf = ({ defaults, timing }: ClusterConfiguration): number =>
-  defaults.fencingGracePeriodMs ?? FENCING_GRACE_PERIOD_MS[timing.profile];
+  Math.max(defaults.fencingGracePeriodMs ?? FENCING_GRACE_PERIOD_MS[timing.profile], suspicionTimeoutOf(timing));
 
 /** Adds the remainder of the grace period to a turn's delay. `silentMs` is the time since the target last responded. */
 export function withGracePeriod(
