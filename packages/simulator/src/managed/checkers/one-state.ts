@@ -8,6 +8,8 @@ import type { ManagedChecker } from './checker.ts';
 
 /** Managers that have been in the same ring for this long must agree on the DC and the cluster state. */
 const AGREEMENT_MS = 15_000;
+/** A cut that is too brief to end the ring delays a message for its own duration, plus the token's retransmission. */
+const DELIVERY_MS = 2000;
 
 export class ARingHasOneState implements ManagedChecker {
   readonly property = 'the managers of a ring have one DC and the same state';
@@ -15,6 +17,8 @@ export class ARingHasOneState implements ManagedChecker {
   readonly #cluster: ManagedCluster;
   /** The time since which each set of managers has been in the same ring. */
   readonly #since = new Map<string, number>();
+  /** The time since which the managers of a ring have been at rest with different states, until they agree again. */
+  readonly #differsSince = new Map<string, number>();
   #before: ReadonlyMap<string, string> = new Map();
   /**
    * Identifies the manager and state revision of the last full state comparison, so that the comparison is not
@@ -35,7 +39,7 @@ export class ARingHasOneState implements ManagedChecker {
       const sinceMs = this.#since.get(key) ?? nowMs;
       this.#since.set(key, sinceMs);
       for (const host of hosts) marks.set(host.name, markOf(host));
-      if (hosts.length > 1 && nowMs - sinceMs > AGREEMENT_MS) this.#judge(hosts, marks);
+      if (hosts.length > 1 && nowMs - sinceMs > AGREEMENT_MS) this.#judge(key, hosts, marks);
     }
     this.#before = marks;
   }
@@ -62,7 +66,7 @@ export class ARingHasOneState implements ManagedChecker {
    * Checks that the managers of a ring have the same state. Skips the check if any manager's state has changed since
    * the previous one, because messages in flight cause brief differences.
    */
-  #judge(all: readonly ManagedHost[], marks: ReadonlyMap<string, string>): void {
+  #judge(key: string, all: readonly ManagedHost[], marks: ReadonlyMap<string, string>): void {
     if (all.some(({ name }) => this.#before.get(name) !== marks.get(name))) return;
     // Without quorum, compare only the managers that have joined the cluster. A restarted manager may still be waiting
     // with the state from its own disk, even beside active managers if its state is newer.
@@ -70,7 +74,14 @@ export class ARingHasOneState implements ManagedChecker {
     if (live.length === 0) return;
     const hosts = live.some(({ manager }) => manager?.core.status().quorum.quorate) ? all : live;
     this.evaluations++;
-    if (new Set(hosts.map(({ name }) => marks.get(name))).size === 1) return this.#compare(hosts);
+    if (new Set(hosts.map(({ name }) => marks.get(name))).size === 1) {
+      this.#differsSince.delete(key);
+      return this.#compare(hosts);
+    }
+    const { nowMs } = this.#cluster.queue;
+    const sinceMs = this.#differsSince.get(key) ?? nowMs;
+    this.#differsSince.set(key, sinceMs);
+    if (nowMs - sinceMs < DELIVERY_MS) return;
     const words = hosts.map((host) => `${host.name} has ${marks.get(host.name)}`);
     throw new Violation(this.property, words.join('; '));
   }

@@ -13,9 +13,12 @@ export class ResourcesStopBeforeShutdown implements ManagedChecker {
     this.evaluations++;
     const managed = managedResources(manager.core, name);
     const dependentsOf = stoppingBefore(manager.core.configuration);
+    // A failed operation, such as a probe that timed out, does not prove that the resource has stopped.
+    const failed = manager.core.state?.instances.filter(({ node, state }) => node === name && state === 'failed') ?? [];
+    const mayRun = (id: string): boolean => agents.active.has(id) || failed.some(({ resource }) => resource === id);
     // A resource cannot be stopped under an unmanaged one, which the node leaves running.
     const isNeeded = (resource: string): boolean =>
-      dependentsOf(resource).some((dependent) => !managed.includes(dependent) && agents.active.has(dependent));
+      dependentsOf(resource).some((dependent) => !managed.includes(dependent) && mayRun(dependent));
     const running = managed.filter((resource) => agents.active.has(resource) && !isNeeded(resource));
     if (running.length > 0)
       throw new Violation(this.property, `${name} shut down while still running ${running.join(', ')}`);
