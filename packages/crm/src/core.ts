@@ -30,6 +30,7 @@ export { documentRevisions } from './controller/state/document-revisions.ts';
 export { fencingOperations, isFencingRequested, pendingFencing } from './controller/state/fencing-operation.ts';
 export { unmanagedBy } from './controller/state/overrides.ts';
 export { ticketChanges } from './controller/state/tickets.ts';
+export type { WitnessAnswer, WitnessWork } from './controller/witness/work.ts';
 export { decodeMessage, encodeManagerMessage } from './io/codec.ts';
 export { cachingEnvironment } from './io/environment.ts';
 export { MANAGER_GROUP } from './io/ring-session.ts';

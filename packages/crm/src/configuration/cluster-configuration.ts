@@ -4,6 +4,7 @@
  * `readConfiguration` builds it from the YAML file, and `toDocument` converts it back. All lists keep the order of the
  * file, because that order breaks ties. Durations are in milliseconds. IDs and names are those in the file.
  */
+
 import type { NodeId, NodeName, ResourceId } from '@nyx/foundation';
 import type { LinkPolicy, MulticastOptions, TimingProfile } from '@nyx/membership';
 import type {
@@ -15,6 +16,7 @@ import type {
   PlacementStrategy,
   TicketConstraint,
 } from '@nyx/scheduler';
+import type { WitnessConfiguration } from './witness.ts';
 
 /** A node of the cluster. */
 export interface NodeConfiguration {
@@ -421,6 +423,7 @@ export interface ClusterConfiguration {
   readonly quorum: QuorumConfiguration;
   /** `null` if no watchdog is configured. */
   readonly watchdog: WatchdogConfiguration | null;
+  readonly witness?: WitnessConfiguration;
   readonly fencing: FencingConfiguration;
   readonly resources: readonly ResourceConfiguration[];
   readonly constraints: readonly ConstraintConfiguration[];

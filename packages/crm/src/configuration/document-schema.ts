@@ -2,6 +2,7 @@
  * The schema of the configuration file. The TypeScript type, the structural validation and the JSON Schema for editors
  * are derived from it. `checks/` validates what a schema cannot express, such as references, files and agents.
  */
+
 import { NODE_ID_MAX } from '@nyx/foundation';
 import { type Static, type TSchema, Type } from 'typebox';
 import { AlertSchema } from './alert-schema.ts';
@@ -11,6 +12,7 @@ import { meta } from './meta-schema.ts';
 import { Placement } from './placement-schema.ts';
 import { Duration, Entries, Mapping, OneOf, ParameterText, Text, VerbatimText } from './schema-vocabulary.ts';
 import { NODE_LINKS_MAX, Port, TransportSchema } from './transport-schema.ts';
+import { WitnessSchema } from './witness.ts';
 
 const SECOND = 1000;
 const HOUR = 3_600_000;
@@ -433,6 +435,7 @@ export const DocumentSchema = Mapping({
   watchdog: Type.Optional(
     Mapping(Watchdog.properties, { description: 'The watchdog, which resets a host whose ring process hangs.' }),
   ),
+  witness: Type.Optional(WitnessSchema),
   fencing: Type.Optional(Fencing),
   templates: Type.Optional(
     Entries(

@@ -15,6 +15,9 @@ export interface NeededSecret {
 export const neededSecrets = (configuration: ClusterConfiguration, node: string): readonly NeededSecret[] => [
   ...resourceSecrets(configuration, node),
   ...(configuration.fencing.enabled ? deviceSecrets(configuration, node) : []),
+  ...(configuration.witness?.location.secret
+    ? [{ resource: 'the witness', secret: configuration.witness.location.secret }]
+    : []),
 ];
 
 /** A node runs fence agents against other nodes, and unfences itself. */

@@ -84,7 +84,7 @@ const honored = new WeakMap<ClusterConfiguration, ClusterConfiguration>();
 
 /**
  * Returns the configuration with each `requires` replaced by the value that the cluster honors. If fencing is enabled,
- * an unsafe resource gets the default value, and with `two-node`, `quorum` becomes `fencing`, because both sides of a
+ * an unsafe resource gets the default value, and with `two-node` and no witness, `quorum` becomes `fencing`, because both sides of a
  * partition have quorum. Without a device that unfences, `unfencing` also becomes `fencing`: the scheduler would make
  * every resource wait for an unfencing that never happens.
  */
@@ -102,7 +102,7 @@ function honor(configuration: ClusterConfiguration): ClusterConfiguration {
   const ofMeta = <Meta extends WrittenMeta>(meta: Meta): Meta =>
     replaced(meta, (requires) => {
       if (requires === 'unfencing') return byDefault;
-      return quorum.twoNode && requires === 'quorum' ? 'fencing' : requires;
+      return quorum.twoNode && !configuration.witness && requires === 'quorum' ? 'fencing' : requires;
     });
   const ofPrimitive = (primitive: PrimitiveConfiguration): PrimitiveConfiguration => ({
     ...primitive,

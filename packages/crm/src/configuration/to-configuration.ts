@@ -1,4 +1,5 @@
 /** Converts a validated configuration file to a `ClusterConfiguration`, parsing values and filling in defaults. */
+
 import { assert, nodeId, nodeName, parseDurationMs, resourceId } from '@nyx/foundation';
 import { readCondition } from '@nyx/scheduler/rules';
 import { DEFAULT_KEY_FILE } from './checks/host-files.ts';
@@ -38,6 +39,7 @@ import {
 import type { DocumentValue, PartialDocument } from './document-schema.ts';
 import { TIMING_KEYS } from './timing-keys.ts';
 import { scoreOf, toConstraints } from './to-constraints.ts';
+import { toWitness } from './witness.ts';
 
 type ResourceValue = NonNullable<DocumentValue['resources']>[string];
 type PrimitiveValue = Extract<ResourceValue, { agent: string }>;
@@ -81,6 +83,7 @@ export function toConfiguration(document: DocumentValue): ClusterConfiguration {
     timing: timing(document.timing ?? 'default'),
     quorum: quorum(document),
     watchdog: watchdog(document.watchdog),
+    ...(document.witness && { witness: toWitness(document.witness) }),
     fencing: fencing(document.fencing ?? {}),
     resources: Object.entries(document.resources ?? {}).map(([id, resource]) => toResource(id, resource)),
     constraints: (document.constraints ?? []).flatMap(toConstraints),

@@ -2,6 +2,7 @@
  * Converts a `ClusterConfiguration` back to the structure of the file. Parsing the result gives an equal configuration.
  * Default values are omitted, except for a few that readers look for first.
  */
+
 import { formatDuration } from '@nyx/foundation';
 import { conditionText } from '@nyx/scheduler/rules';
 import {
@@ -37,6 +38,7 @@ import {
   WATCHDOG_TIMEOUT_MS,
 } from './defaults.ts';
 import { TIMING_KEYS } from './timing-keys.ts';
+import { witnessEntry } from './witness.ts';
 
 /** A YAML value: a mapping, list, string, number or boolean. */
 export type DocumentPart =
@@ -59,6 +61,7 @@ export function toDocument(configuration: ClusterConfiguration): DocumentMapping
     timing: timingEntry(timing),
     quorum: { 'two-node': quorum.twoNode, 'wait-for-all': quorum.waitForAll },
     watchdog: watchdogEntry(configuration.watchdog),
+    witness: configuration.witness ? witnessEntry(configuration.witness) : null,
     fencing: fencingEntry(configuration.fencing),
     resources: filled(
       Object.fromEntries(configuration.resources.map((resource) => [resource.id, resourceEntry(resource)])),

@@ -14,6 +14,8 @@ const REASONS: Readonly<Record<Denial, (partition: Pick<Partition, 'state'>) => 
   frozen: () => 'the cluster state is inconsistent',
   'peer-not-fenced': (partition) =>
     `${lostNodes(partition)} is unreachable and not fenced, so it may still be running the cluster on its own`,
+  'witness-not-won': () => 'this node has lost its peer, and the witness has not allowed it to continue alone',
+  'watchdog-not-armed': () => 'the node has not armed its watchdog yet',
   'membership-not-durable': () => phraseText('membership-not-durable'),
 };
 

@@ -15,6 +15,7 @@ import { entriesAfter, reusableSeq } from './state/journal.ts';
 
 const WRITE_TIMER = 'disk/write';
 const SNAPSHOT_TIMER = 'disk/snapshot';
+const TERMS_TIMER = 'disk/terms';
 const COMPONENT_TIMER = 'disk/component';
 /** The pause before a failed write is retried, when other members are waiting for it. */
 const RETRY_MS = 1000;
@@ -25,11 +26,14 @@ const LIGHT_WRITE_DELAY_MS = 60_000;
 /** How long the source delays a snapshot for a joining member while its own write is pending. */
 const SNAPSHOT_TIMEOUT_MS = 10_000;
 
-type DiskConsequence = ConsequenceOf<'write' | 'snapshot' | 'diverged' | 'component-changed' | 'configuration-changed'>;
+type DiskConsequence = ConsequenceOf<
+  'write' | 'snapshot' | 'diverged' | 'component-changed' | 'terms-changed' | 'configuration-changed'
+>;
 
 /** The reason for a write, which determines what happens when it finishes. */
 type Purpose =
   | { readonly type: 'command'; readonly commandId: string }
+  | { readonly type: 'terms'; readonly epoch: string; readonly id: string }
   | { readonly type: 'catch-up'; readonly epoch: string; readonly revision: number }
   | { readonly type: 'component'; readonly epoch: string; readonly revision: number; readonly isRetry: boolean }
   | { readonly type: 'snapshot'; readonly epoch: string; readonly parts: readonly Snapshot[] };
@@ -65,6 +69,9 @@ export class DiskHandler {
         return this.#write(replica, effects, { type: 'command', commandId: consequence.commandId });
       case 'component-changed':
         return this.#record(replica, effects, false);
+      case 'terms-changed':
+        if (!replica.state.arbitration?.change) this.#write(replica, effects, null);
+        return this.storeTerms(replica, effects);
       case 'configuration-changed':
         return this.#write(replica, effects, null);
       case 'snapshot': {
@@ -100,6 +107,12 @@ export class DiskHandler {
   #record(replica: Replica, effects: Effects, isRetry: boolean): void {
     const { epoch, state } = replica;
     this.#write(replica, effects, { type: 'component', epoch, revision: state.revision, isRetry });
+  }
+
+  /** Writes the proposed arbitration terms, if there are any, and confirms them to the peer. */
+  storeTerms(replica: Replica, effects: Effects): void {
+    const id = replica.state.arbitration?.change?.terms.id;
+    if (id !== undefined) this.#write(replica, effects, { type: 'terms', epoch: replica.epoch, id });
   }
 
   writeForCatchingUp(replica: Replica, effects: Effects): void {
@@ -149,6 +162,7 @@ export class DiskHandler {
       this.#write(replica, effects, null);
     }
     if (id === COMPONENT_TIMER) this.#record(replica, effects, true);
+    if (id === TERMS_TIMER) this.storeTerms(replica, effects);
     if (id !== SNAPSHOT_TIMER) return;
     for (const [token, purpose] of this.#purposes) {
       if (purpose.type === 'snapshot') this.takeWritten(token, 'the write timed out', replica, effects);
@@ -170,6 +184,10 @@ export class DiskHandler {
       case 'snapshot':
         effects.timers.push({ type: 'cancel', id: SNAPSHOT_TIMER });
         if (purpose.epoch === replica.epoch) effects.send.push(...purpose.parts);
+        return null;
+      case 'terms':
+        if (diskError !== null) effects.timers.push({ type: 'arm', id: TERMS_TIMER, delayMs: RETRY_MS });
+        else effects.send.push({ type: 'witness', epoch: purpose.epoch, step: { kind: 'stored', id: purpose.id } });
         return null;
       case 'component':
         if (purpose.epoch !== replica.epoch) return null;

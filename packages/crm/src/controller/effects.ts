@@ -21,6 +21,7 @@ import type { OperationInFlight } from './instances/instance.ts';
 import type { TimerEffect } from './machine.ts';
 import type { AttributeChange, MessageBody, MessageOf } from './messages.ts';
 import type { ConsequenceOf } from './replica/context.ts';
+import type { WitnessAnswer, WitnessWork } from './witness/work.ts';
 
 /** One event for the core. `nowMs` is monotonic time; `epochMs` is wall-clock time. */
 export type Input = { readonly nowMs: number; readonly epochMs: number } & InputBody;
@@ -85,6 +86,7 @@ export type InputBody =
       readonly offBy: string | null;
       readonly aliveMsAgo: number | null;
     }
+  | { readonly type: 'witness-answer'; readonly id: number; readonly answer: WitnessAnswer }
   | MessageOf<'device-checked'>
   | ({ readonly type: 'device-tested' } & DeviceTest)
   /**
@@ -229,6 +231,7 @@ export interface Effects {
   readonly send: MessageBody[];
   readonly timers: TimerEffect[];
   readonly agents: AgentWork[];
+  readonly witness: WitnessWork[];
   /** Incarnations to report to the ring as fenced. */
   readonly fenced: { readonly id: number; readonly incarnation: number }[];
   /** Incarnations that are known to be dead. The ring removes them immediately. */
@@ -260,6 +263,7 @@ export const noEffects = (): Effects => ({
   send: [],
   timers: [],
   agents: [],
+  witness: [],
   fenced: [],
   evicted: [],
   replies: [],

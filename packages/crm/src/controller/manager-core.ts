@@ -39,6 +39,7 @@ import { requestSecretCheck } from './secret-check.ts';
 import { type ClusterState, isNodeOnline, plannedRevision } from './state/cluster-state.ts';
 import { entriesAfter } from './state/journal.ts';
 import { refusalBeforeSending, Submissions, type SubmissionView } from './submissions.ts';
+import { WitnessHandler } from './witness/witness-handler.ts';
 
 export interface ManagerCoreOptions {
   readonly self: Membership;
@@ -65,6 +66,7 @@ export class ManagerCore {
   readonly #ring = new RingWatch();
   readonly #reports: MemberReports;
   readonly #freeze: Freeze;
+  readonly #witness: WitnessHandler;
   #reportedSeq: number;
   #nowMs = 0;
   #epochMs = 0;
@@ -77,6 +79,13 @@ export class ManagerCore {
     this.#disk = new DiskHandler(options.divergedDirectory, this.#replica.state);
     this.#reports = new MemberReports(options.self.name, this.#replica, this.#ring, this.#disk);
     this.#freeze = new Freeze(this.#replica);
+    this.#witness = new WitnessHandler({
+      ...options,
+      replica: this.#replica,
+      power: this.#controller.power,
+      hasNetworkFailure: () => this.#reports.conditions.networkFailure !== null,
+      step: () => ({ nowMs: this.#nowMs, epochMs: this.#epochMs, effects: this.#effects }),
+    });
     this.#reportedSeq = this.#replica.state.lastSeq;
   }
 
@@ -86,6 +95,10 @@ export class ManagerCore {
     this.#epochMs = input.epochMs;
     this.#effects = noEffects();
     this.#replica.integrity.guard(`handling the input "${input.type}"`, () => this.#step(input));
+    // The watchdog rules apply even if the step has failed.
+    this.#replica.integrity.guard('using the witness', () => {
+      if (this.#witness.take(input, this.#effects)) this.#noteChange();
+    });
     this.#freeze.finishStep(this.#isDc(), this.#quorate, this.#effects);
     return this.#effects;
   }
@@ -142,6 +155,8 @@ export class ManagerCore {
         return this.#reports.noteSwept(this.#effects);
       case 'unreadable-message':
         return this.#ring.noteUnreadable(this.#replica.nameOf(input.node), input.reason, this.#effects);
+      case 'witness-answer':
+        return;
       case 'silence':
         return this.#takeSilence(input);
       case 'kernel-known':
@@ -174,7 +189,11 @@ export class ManagerCore {
   /** The view for checking unreachable peers, on any member. `null` unless it is in sync and may fence. */
   #silenceView(): MissedHeartbeatView | null {
     const { configuration, state, partitionRole, inSync } = this.#replica;
-    if (!inSync || !configuration || !may({ state, configuration, partitionRole, quorate: this.#quorate }, 'fence'))
+    if (
+      !inSync ||
+      !configuration ||
+      !may({ state, configuration, partitionRole, quorate: this.#quorate }, 'query-power')
+    )
       return null;
     return { self: this.#options.self, state, configuration, nowMs: this.#nowMs };
   }
@@ -226,6 +245,7 @@ export class ManagerCore {
         this.#effects.agents.push({ type: 'cancel-all-recurring' });
         return;
       case 'in-sync':
+        this.#disk.storeTerms(this.#replica, this.#effects);
         return this.#reports.catchUp(this.#effects);
       case 'wait-ended':
         this.#effects.endWaitForAll = true;
@@ -250,6 +270,7 @@ export class ManagerCore {
         return this.#disk.take(consequence, this.#replica, this.#effects);
       case 'snapshot':
       case 'diverged':
+      case 'terms-changed':
       case 'configuration-changed':
         return this.#disk.take(consequence, this.#replica, this.#effects);
       default:
@@ -300,7 +321,7 @@ export class ManagerCore {
 
   /** Whether the members have quorum, or an operator has forced them to continue without it. */
   get #quorate(): boolean {
-    return this.#ring.quorate || this.#isRecovered;
+    return (this.#ring.quorate && !this.#witness.hasLostQuorum) || this.#isRecovered;
   }
 
   get #isRecovered(): boolean {
@@ -435,6 +456,7 @@ export class ManagerCore {
       links: this.#ring.links,
       refusedPeers: this.#ring.refusedPeers,
       plan: null,
+      witness: this.#witness.view,
       detectionSkewMs: this.#ring.detectionSkewMs,
       ownNetworkFailure: this.#reports.conditions.networkFailure,
       localWarnings: [

@@ -16,6 +16,7 @@ import { AlertsDelivered, IncidentUpdate } from './alerts/alert-messages.ts';
 import { DeviceChecked, DeviceTested, PowerChecked } from './fencing/device-messages.ts';
 import { Fencing } from './fencing/fencing-messages.ts';
 import { DigestMessage, FaultMessage, ResyncMessage } from './sync/integrity-messages.ts';
+import { WitnessMessage } from './witness/terms.ts';
 
 /**
  * A node that is not in the group, as the sender's ring sees it. `without-manager` means that the node is in the ring
@@ -119,6 +120,8 @@ export const Summary = Type.Object({
   requiredLevel: Count,
   /** The member cannot trust its replica: see `sync/integrity.ts`. */
   hasFault: Type.Boolean(),
+  /** Present if the arbitration terms name a witness; see `witness/terms.ts`. */
+  witness: Type.Optional(Type.Object({ hasCastingVote: Type.Boolean() })),
 });
 export type Summary = Static<typeof Summary>;
 
@@ -440,6 +443,7 @@ export const MESSAGE_SCHEMAS = {
   report: Report,
   launchable: Launchable,
   fencing: Fencing,
+  witness: WitnessMessage,
   unfencing: Unfencing,
   'device-checked': DeviceChecked,
   'device-tested': DeviceTested,

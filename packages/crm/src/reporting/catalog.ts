@@ -4,6 +4,7 @@
  * The state machine records only codes and parameters. They are rendered here when an event leaves the core. Stored
  * events outlive a release, so a code keeps the meaning of its parameters. To change them, add a new code.
  */
+
 import type { JournalEntry, JournalKind } from '../contract/journal.ts';
 import { COMMAND_EVENTS, PENDING_CHANGE_EVENTS } from './command-events.ts';
 import { FENCING_EVENTS } from './fencing-events.ts';
@@ -12,6 +13,7 @@ import { PLAN_EVENTS } from './plan-events.ts';
 import { RESOURCE_EVENTS } from './resource-events.ts';
 import { SERVICE_EVENTS } from './service-events.ts';
 import type { EventOf, Template } from './template.ts';
+import { WITNESS_EVENTS } from './witness-events.ts';
 
 /** The parts of the catalog. No code may appear in two of them. */
 export const CATALOG_PARTS = [
@@ -22,6 +24,7 @@ export const CATALOG_PARTS = [
   PLAN_EVENTS,
   RESOURCE_EVENTS,
   SERVICE_EVENTS,
+  WITNESS_EVENTS,
 ] as const;
 
 type EventOfEach<Part> = Part extends unknown ? EventOf<Part> : never;

@@ -3,10 +3,12 @@
  *
  * Like the code of an event, the code of a phrase is stored, so it keeps the meaning of its parameters.
  */
+
 import { type Static, Type } from 'typebox';
 import { CLUSTER_PHRASES } from './cluster-phrases.ts';
 import { FENCING_PHRASES } from './fencing-phrases.ts';
 import { RESOURCE_PHRASES } from './resource-phrases.ts';
+import { WITNESS_PHRASES } from './witness-phrases.ts';
 
 /** A plain string is text from an agent, an operator, the operating system, the scheduler or an older build. */
 export const Phrase = Type.Union([
@@ -15,7 +17,7 @@ export const Phrase = Type.Union([
 ]);
 export type Phrase = Static<typeof Phrase>;
 
-const PHRASES = { ...CLUSTER_PHRASES, ...FENCING_PHRASES, ...RESOURCE_PHRASES };
+const PHRASES = { ...CLUSTER_PHRASES, ...FENCING_PHRASES, ...RESOURCE_PHRASES, ...WITNESS_PHRASES };
 const TEMPLATES = new Map<string, (parameters: never) => string>(Object.entries(PHRASES));
 
 type Code = keyof typeof PHRASES;

@@ -232,6 +232,16 @@ const REFUSALS = {
     message: `${node} is leaving the cluster and is still handing over its resources`,
     remedy: `Wait until ${node} has left: nyxctl status --watch`,
   }),
+  'watchdog-still-armed': ({ node }: With<'node'>) => ({
+    code: 'NYX_CLUSTER_RESTART_REFUSED',
+    message: `${node} could not disarm its watchdog, so a restart could reset the host`,
+    remedy: 'Check that both nodes are online and can write their state: nyxctl status',
+  }),
+  'witness-in-use': () => ({
+    code: 'NYX_CLUSTER_NOT_READY',
+    message: 'the nodes cannot be changed while both use a witness',
+    remedy: 'Remove the witness first: nyxctl witness remove',
+  }),
   'restart-without-fencing': ({ node }: With<'node'>) => ({
     code: 'NYX_CLUSTER_RESTART_REFUSED',
     message: `fencing is disabled, so the other nodes would take over the resources of ${node} as soon as it stops responding`,

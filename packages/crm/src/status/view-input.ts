@@ -1,4 +1,5 @@
 /** The input from which the status is built. */
+
 import type { LinkView, MembershipView, RingStatus } from '@nyx/membership/client';
 import type { Schedule } from '@nyx/scheduler';
 import type { ClusterConfiguration } from '../configuration/index.ts';
@@ -6,6 +7,7 @@ import type { Warning } from '../contract/status-view.ts';
 import type { LocalRoleState } from '../controller/local-role/local-role-machine.ts';
 import type { ClusterState } from '../controller/state/cluster-state.ts';
 import type { Agreement, PartitionRole } from '../controller/sync/primary-component.ts';
+import type { LocalWitnessView } from '../controller/witness/witness-handler.ts';
 
 export interface StatusInput {
   readonly self: { readonly name: string; readonly id: number };
@@ -32,6 +34,7 @@ export interface StatusInput {
   readonly refusedPeers: RingStatus['refusedPeers'];
   readonly plan: Schedule | null;
   readonly detectionSkewMs: number;
+  readonly witness?: LocalWitnessView;
   readonly ownNetworkFailure: string | null;
   /** The warnings that only this node knows about. */
   readonly localWarnings: readonly Warning[];

@@ -12,8 +12,8 @@ import { type CheckContext, pathName, readEntriesOf, readItems } from './check-c
 export function checkFencing(context: CheckContext): void {
   const { document, places, problems } = context;
   const names = Object.keys(document.nodes ?? {});
-  const selfFencing = document.watchdog?.['self-fencing'] === true;
-  if (selfFencing) checkSelfFencing(context);
+  const selfFencing = document.watchdog?.['self-fencing'] === true || document.witness !== undefined;
+  if (document.watchdog?.['self-fencing']) checkSelfFencing(context);
   if (document.fencing === 'unfenced') return;
   if (document.fencing === undefined) {
     // Do not report `fencing` as missing if the key is present but invalid, because that error has already been

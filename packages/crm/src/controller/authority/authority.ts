@@ -2,11 +2,14 @@
  * Decides whether the members of this partition may start, promote, fence or commit now. No other code derives that
  * from quorum or the partition role. Whether a change is safely stored is a separate question; see `durability.ts`.
  */
+
 import { assertNever } from '@nyx/foundation';
 import { type ClusterConfiguration, weakRequirementOf } from '../../configuration/index.ts';
 import { isOwner } from '../instances/ownership.ts';
+import { isMember } from '../nodes/node-machine.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import type { PartitionRole } from '../sync/primary-component.ts';
+import { awaitsWatchdog, promiseOf, usesWitness } from '../witness/terms.ts';
 import { isMembershipDurableFor } from './durability.ts';
 
 /** The members that share this node's state. */
@@ -26,7 +29,7 @@ export interface Partition {
 export type PartitionIntent =
   | { readonly kind: 'start' | 'promote'; readonly resource: string; readonly node: string }
   /** `commit` is any change to the configuration or the overrides. */
-  | { readonly kind: 'fence' | 'unfence' | 'commit' };
+  | { readonly kind: 'query-power' | 'fence' | 'unfence' | 'commit' };
 
 /** Why an intent is denied. `../denials.ts` has the text for operators. */
 export type Denial =
@@ -34,6 +37,10 @@ export type Denial =
   | 'frozen'
   /** One of two nodes has lost its peer, which may be running the cluster too. */
   | 'peer-not-fenced'
+  /** One of two nodes is absent, and the other has not won at the witness. */
+  | 'witness-not-won'
+  /** The node has promised a watchdog, but has not reported it armed. */
+  | 'watchdog-not-armed'
   /** A later primary partition might not know that it has to fence the node. */
   | 'membership-not-durable';
 
@@ -41,25 +48,33 @@ export type Denial =
 export function denialOf(partition: Partition, intent: PartitionIntent): Denial | null {
   const { state, partitionRole, quorate = true, isFrozen = false } = partition;
   // A frozen cluster fences only when an operator asks for it.
-  if (isFrozen && (intent.kind !== 'fence' || state.nodes.every((node) => node.fenceRequests.length === 0)))
-    return 'frozen';
+  const isFencing = intent.kind === 'fence' || intent.kind === 'query-power';
+  if (isFrozen && (!isFencing || state.nodes.every((node) => node.fenceRequests.length === 0))) return 'frozen';
   switch (intent.kind) {
     case 'start':
     case 'promote':
       return startDenial(partition, intent);
+    case 'query-power':
     case 'fence':
-      // A contender has to fence its peer in order to become the primary partition.
+      if (intent.kind === 'fence' && partitionRole === 'contender' && usesWitness(state)) return 'witness-not-won';
+      // Without a witness, a contender has to fence its peer in order to become the primary partition.
       return quorate && partitionRole !== 'non-primary' ? null : 'no-quorum';
     case 'unfence':
     case 'commit':
+      if (needsWin(partition)) return 'witness-not-won';
       return quorate ? PARTITION_ROLE_DENIALS[partitionRole] : 'no-quorum';
     default:
       return assertNever(intent, 'unhandled intent');
   }
 }
 
-export const may = (partition: Partition, kind: 'fence' | 'unfence' | 'commit'): boolean =>
+export const may = (partition: Partition, kind: 'query-power' | 'fence' | 'unfence' | 'commit'): boolean =>
   denialOf(partition, { kind }) === null;
+
+/** A member can be fenced or declared lost before the epoch ends, while the witness's record still names it. */
+const needsWin = ({ state, partitionRole }: Partition): boolean =>
+  usesWitness(state) &&
+  (partitionRole === 'contender' || state.nodes.filter(isMember).length < state.primary.component.members.length);
 
 const PARTITION_ROLE_DENIALS: Readonly<Record<PartitionRole, Denial | null>> = {
   primary: null,
@@ -73,9 +88,14 @@ function startDenial(partition: Partition, intent: Extract<PartitionIntent, { re
   // An inquorate node keeps feeding its watchdog while it runs nothing, yet the majority counts it as fenced once the
   // timeout has passed. So it must start nothing, not even a resource that it owns.
   if (partitionRole === 'non-primary' && configuration.watchdog?.selfFencing) return 'no-quorum';
+  const requiresNothing = weakRequirementOf(configuration, intent.resource) === 'nothing';
+  // For the same reason, a node with a watchdog promise starts nothing until it has won.
+  if (partitionRole !== 'primary' && promiseOf(state, intent.node) && !requiresNothing) return 'witness-not-won';
   if (isOwner(state, intent)) return null;
-  const denial =
-    weakRequirementOf(configuration, intent.resource) === 'nothing' ? null : PARTITION_ROLE_DENIALS[partitionRole];
+  if (awaitsWatchdog(state, intent.node)) return 'watchdog-not-armed';
+  const roleDenial =
+    partitionRole === 'contender' && usesWitness(state) ? 'witness-not-won' : PARTITION_ROLE_DENIALS[partitionRole];
+  const denial = requiresNothing ? null : roleDenial;
   return denial ?? (isMembershipDurableFor(state, configuration, intent.node) ? null : 'membership-not-durable');
 }
 

@@ -27,6 +27,7 @@ import { type Phrase, phrase } from '../../reporting/phrases.ts';
 import { isFabricDevice } from '../replica/unfencing.ts';
 import { type ClusterState, type ConfiguredState, findNode } from '../state/cluster-state.ts';
 import type { UnsettledOrder } from '../state/fencing-operation.ts';
+import { usesWitness } from '../witness/terms.ts';
 import { isFencedOnlyForLoss } from './targets.ts';
 import { nextAttemptMs, type Turns } from './turns.ts';
 
@@ -265,7 +266,7 @@ export function firstAttempt(
   if (!node || node.hasMissedDeadline || !isFencedOnlyForLoss(state, target)) return { ms: 0, origin: '', turns: null };
   const times = fencingTimesOf(state, configuration, { self: self.name, peer: target }, view.detectionSkewMs);
   // Without a usable device this node cannot race, and the operator should learn that without waiting for a turn.
-  const twoNode = configuration.quorum.twoNode && times.ofPeer.ms > 0;
+  const twoNode = configuration.quorum.twoNode && times.ofPeer.ms > 0 && !usesWitness(state);
   const tie = {
     twoNode,
     selfId: self.id,

@@ -38,6 +38,7 @@ import {
   isFencedOnlyForLoss,
   lostTargets,
   neededTargets,
+  urgentTargets,
 } from './targets.ts';
 import { nextAttemptMs, windowEndMs } from './turns.ts';
 
@@ -71,7 +72,8 @@ export class FencingReconciler {
   follow(view: FencingView, effects: Effects): void {
     const targets = new Set([...this.#machines.keys(), ...fencingOperations(view.state).map(({ target }) => target)]);
     for (const target of targets) this.#observe(view, target, effects);
-    for (const need of lostTargets(view)) this.#begin(view, need, effects);
+    for (const need of urgentTargets(view)) this.#begin(view, need, effects);
+    for (const { target } of lostTargets(view)) this.#conclude(view, target, effects);
   }
 
   /** Begins the operations that are needed, lets queued ones continue, and cancels the others. */
@@ -179,7 +181,7 @@ export class FencingReconciler {
     const hasFailed = operation?.phase === 'retrying';
     const wait = timing ? waitFor(view, timing, hasFailed ? backOffMs(operation.attempt) : 0) : { dueMs: 0, waitMs: 0 };
     const phase = operation?.phase ?? null;
-    const awaitsPlan = timing !== null && !lostTargets(view).some((need) => need.target === target);
+    const awaitsPlan = timing !== null && !urgentTargets(view).some((need) => need.target === target);
     this.#take(view, target, { type: 'OBSERVED', phase, observed, timing, hasFailed, awaitsPlan, ...wait }, effects);
   }
 

@@ -3,13 +3,17 @@
 import type { Schedule } from '@nyx/scheduler';
 import { devicesFor, fencingLevelOf, isFabricLevel, levelDefect } from '../../configuration/fence-devices.ts';
 import type { FenceDevice } from '../../configuration/index.ts';
+import { weakRequirementOf } from '../../configuration/index.ts';
 import { type Phrase, phrase } from '../../reporting/phrases.ts';
-import { fenceRaceWeights, knownNodes } from '../instances/queries.ts';
+import { fenceRaceWeights, knownNodes, makesRun } from '../instances/queries.ts';
 import { hasDeadline, isOnline } from '../nodes/node-machine.ts';
+import { restartsInPlace } from '../planning/safety.ts';
 import { isFabricDevice } from '../replica/unfencing.ts';
 import { type ClusterState, type ConfiguredState, findNode } from '../state/cluster-state.ts';
 import { failoverTestOf, isFencingRequested, mayFenceNow } from '../state/fencing-operation.ts';
 import { mayTakeOver } from '../state/overrides.ts';
+import { mayRunExclusive } from '../witness/exclusive.ts';
+import { selfFencingMs, usesWitness } from '../witness/terms.ts';
 import { hasAccess, mayUnfenceItself } from './access.ts';
 
 /** A node that must be fenced, with the reason and the event that caused it. */
@@ -28,7 +32,7 @@ const requestedTargets = ({ nodes }: ClusterState): readonly FencingNeed[] =>
     fenceRequests.map(({ reason, seq }) => ({ target: name, reason, causeSeq: seq })),
   );
 
-/** The lost nodes. They are fenced without waiting for a plan. */
+/** The lost nodes, whose resources cannot be taken over until they are fenced. */
 export function lostTargets({ state, configuration }: TargetView): readonly FencingNeed[] {
   // No resource would be taken over, so fencing would gain nothing.
   if (!configuration.fencing.enabled || !mayTakeOver(state, configuration)) return [];
@@ -41,6 +45,24 @@ export function lostTargets({ state, configuration }: TargetView): readonly Fenc
       causeSeq: node.conditionSeq,
     }));
 }
+
+/** The winner at the witness has authority without fencing, so it spares a lost peer that has nothing to take over. */
+const isSpared = (view: TargetView, target: string): boolean =>
+  usesWitness(view.state) && isFencedOnlyForLoss(view.state, target) && !mayRunExclusive(view, target);
+
+/** The lost nodes that are fenced without waiting for a plan. */
+export const urgentTargets = (view: TargetView): readonly FencingNeed[] =>
+  lostTargets(view).filter(({ target }) => !isSpared(view, target));
+
+/** Whether the plan activates a resource that a lost node could have activated on a message that never arrived here. */
+const takesOver = ({ state, configuration }: TargetView, { graph }: Schedule): boolean =>
+  graph.actions.some(
+    (action) =>
+      makesRun(action.kind) &&
+      action.recordedAs !== null &&
+      weakRequirementOf(configuration, action.recordedAs) === null &&
+      !restartsInPlace(state, configuration, action),
+  );
 
 function plannedTargets({ state, configuration }: TargetView, plan: Schedule): readonly FencingNeed[] {
   if (!configuration.fencing.enabled || !mayTakeOver(state, configuration)) return [];
@@ -60,6 +82,7 @@ function plannedTargets({ state, configuration }: TargetView, plan: Schedule): r
 export function neededTargets(view: TargetView, plan: Schedule): readonly FencingNeed[] {
   const needs = new Map<string, FencingNeed>();
   for (const need of [...requestedTargets(view.state), ...lostTargets(view), ...plannedTargets(view, plan)]) {
+    if (isSpared(view, need.target) && !takesOver(view, plan)) continue;
     if (!needs.has(need.target)) needs.set(need.target, need);
   }
   if (needs.size < 2) return [...needs.values()];
@@ -93,7 +116,8 @@ export function chooseDevice(view: TargetView, target: string, attempt: number):
   if (!device) {
     // A node that never joined was not seen to stop responding, so the time of its watchdog reset is unknown.
     const awaitsWatchdog =
-      view.configuration.watchdog?.selfFencing === true && !findNode(view.state, target)?.hasMissedDeadline;
+      selfFencingMs(view.state, target) !== null ||
+      (view.configuration.watchdog?.selfFencing === true && !findNode(view.state, target)?.hasMissedDeadline);
     return phrase('no-device', { target, awaitsWatchdog });
   }
   return otherMembers(view, target).length === 0 ? phrase('no-runner', { target }) : device;

@@ -42,6 +42,7 @@ import {
 import { fencingOperations } from '../state/fencing-operation.ts';
 import { effectiveOverrides, hasClusterMaintenance } from '../state/overrides.ts';
 import { ticketModels } from '../state/tickets.ts';
+import { usesWitness } from '../witness/terms.ts';
 import { cloneAttributes } from './clone-model.ts';
 import { constraintModels, isNode } from './constraint-models.ts';
 import { withoutDrainingNodes } from './draining.ts';
@@ -82,7 +83,8 @@ export function wholeModel(input: ModelInput): ClusterModel {
       startFailureIsFatal: defaults.startFailureIsFatal,
       // Agents also return "not configured" for problems of one host, such as a missing network interface.
       notConfiguredIsFatal: false,
-      noQuorumPolicy: defaults.withoutQuorum,
+      // The node that loses at the witness keeps its replicas, so that they stay current if only the heartbeats failed.
+      noQuorumPolicy: usesWitness(state) && defaults.withoutQuorum === 'stop' ? 'demote' : defaults.withoutQuorum,
       symmetricCluster: !placement.optIn,
       placementStrategy: placement.strategy,
       nodeHealthStrategy: placement.health.strategy,
@@ -120,9 +122,11 @@ export function wholeModel(input: ModelInput): ClusterModel {
   };
 }
 
-/** With self-fencing, the scheduler sees the nodes' watchdogs as one device that can fence every node. */
-const selfFencing = ({ watchdog, nodes }: ClusterConfiguration): ClusterModel['fenceDevices'] =>
-  watchdog?.selfFencing ? [{ id: 'watchdog', agent: 'watchdog', targets: nodes.map(({ name }) => name) }] : [];
+/** With self-fencing or a witness, the scheduler sees the nodes' watchdogs as one device that can fence every node. */
+const selfFencing = ({ watchdog, witness, nodes }: ClusterConfiguration): ClusterModel['fenceDevices'] =>
+  watchdog?.selfFencing || witness
+    ? [{ id: 'watchdog', agent: 'watchdog', targets: nodes.map(({ name }) => name) }]
+    : [];
 
 function presenceOf(state: ClusterState, node: NodeRecord): NodeModel['presence'] {
   switch (node.condition) {

@@ -27,6 +27,7 @@ import type { AttributeTable } from '../state/agent-attributes.ts';
 import { type ClusterState, plannedRevision } from '../state/cluster-state.ts';
 import { pendingFencing } from '../state/fencing-operation.ts';
 import type { PartitionRole } from '../sync/primary-component.ts';
+import { awaitsWatchdog } from '../witness/terms.ts';
 import { AbsenceWatch } from './absence-watch.ts';
 import { placementAttributeChanges } from './attribute-changes.ts';
 import { clusterModel, wholeModel } from './cluster-model.ts';
@@ -173,6 +174,10 @@ export class Controller {
     } else if (
       isQuiet(state) &&
       !isBeingRecorded(state, configuration) &&
+      !(
+        view.partitionRole === 'primary' &&
+        state.nodes.some((node) => isOnline(node) && awaitsWatchdog(state, node.name))
+      ) &&
       !state.settled &&
       effects.send.length === 0
     ) {

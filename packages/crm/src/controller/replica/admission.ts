@@ -31,6 +31,7 @@ const RULES: { readonly [Type in Exclude<MessageType, SyncType>]: Rule<MessageOf
   incidents: fromDcInThisEpoch,
   'caught-up': inThisEpoch,
   recorded: inThisEpoch,
+  witness: inThisEpoch,
   // Replicas that differ may also disagree about the DC.
   digest: inThisEpoch,
   fault: inThisEpoch,

@@ -14,6 +14,7 @@ import { plannedRevision } from '../state/cluster-state.ts';
 import { abortPlan, goesAsPlanned } from '../state/follow-ups.ts';
 import { isAdmitted } from './admission.ts';
 import { applyDescribed } from './agent-metadata.ts';
+import { applyWitness } from './arbitration.ts';
 import { applyAttributes, applyDampened } from './attributes.ts';
 import {
   applyBootstrap,
@@ -93,6 +94,7 @@ const HANDLERS: { readonly [Type in Applied]: (context: ApplyContext, body: Mess
   report: applyReport,
   launchable: (context, body) => applyLaunchable(context, body.resource),
   fencing: applyFencing,
+  witness: applyWitness,
   unfencing: applyUnfencing,
   'device-checked': applyDeviceChecked,
   'device-tested': applyDeviceTested,

@@ -123,6 +123,8 @@ export type Consequence =
   | { readonly type: 'in-sync' }
   /** The primary partition record has changed and should be written to disk soon. */
   | { readonly type: 'component-changed' }
+  /** New arbitration terms were proposed or have taken effect. */
+  | { readonly type: 'terms-changed' }
   /** This member no longer waits for its peers, so its ring can stop waiting too. */
   | { readonly type: 'wait-ended' }
   | { readonly type: 'execute'; readonly node: string; readonly operation: OperationInFlight }

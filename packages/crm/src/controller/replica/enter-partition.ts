@@ -12,6 +12,7 @@ import { type ClusterState, findNode } from '../state/cluster-state.ts';
 import { abortPlan } from '../state/follow-ups.ts';
 import { writeEntry, writeTrigger } from '../state/journal.ts';
 import { type Agreed, isMajority, nextComponent, votersOf } from '../sync/primary-component.ts';
+import { enterArbitration } from './arbitration.ts';
 import { commitProposals, decideProposals } from './changes.ts';
 import type { ApplyContext } from './context.ts';
 import { markAlertsShared, mergeAlertedIncidents } from './incident-alerts.ts';
@@ -183,12 +184,15 @@ export function becomePrimary(context: ApplyContext, members: readonly string[],
     isOfMajority,
   );
   state.primary.recordedOn = [];
+  enterArbitration(context, members);
   markAlertsShared(state);
   // Pending proposals must be written again, together with the new record. After a crash, a disk without that record
   // would still count toward the previous primary partition.
   for (const proposal of state.proposals) proposal.durableOn.length = 0;
   context.consequences.push({ type: 'component-changed' });
   if (recoveries > 0) {
+    // The peer may have replaced the witness's record since this node wrote it.
+    if (state.arbitration) state.arbitration.recorded = [];
     // The nodes that are off now may have fabric-fenced these members earlier, and written to the shared disks since.
     for (const name of members)
       if (canBeFabricFenced(configuration, name)) sendAccessEvent(findNode(state, name), 'FABRIC_FENCED');

@@ -21,6 +21,7 @@ import { Integrity } from '../sync/integrity.ts';
 import { type Agreed, forceAgreement, isMajority, type PartitionRole } from '../sync/primary-component.ts';
 import { orderedSummaries, type SyncRound, splitSnapshot, startRound, takePart, takeSummary } from '../sync/round.ts';
 import { unobservedPeersOf } from '../sync/unobserved-peers.ts';
+import { hasCastingVote, usesWitness } from '../witness/terms.ts';
 import { isAdmitted } from './admission.ts';
 import { applyMessage } from './apply.ts';
 import { adoptConfiguration, proposedVoters } from './changes.ts';
@@ -271,6 +272,7 @@ export class Replica {
       ...this.#startupBlockers,
       featureLevel: this.#environment.featureLevel,
       hasFault: this.integrity.fault !== null,
+      ...(usesWitness(state) && { witness: { hasCastingVote: hasCastingVote(state, name) } }),
       requiredLevel: requiredFeatureLevel(state, this.#environment),
       alertedOutsidePrimary: state.alerting.incidents
         .filter(({ isAlerted, isAlertedOutsidePrimary }) => isAlertedOutsidePrimary || (isAlerted && canBeOverruled))
@@ -318,12 +320,15 @@ export class Replica {
     queueAlerts(context);
     if (this.inSync && this.partitionRole === 'primary') this.state.primary.lastRevision = this.state.revision;
     if (!this.inSync || this.partitionRole === 'primary') return;
-    // Become primary if the peer can no longer act, or if an operator has confirmed that all other nodes are off.
-    if ((this.partitionRole === 'non-primary' && recoveries === 0) || !isAlone(this.state, context.members)) return;
-    if (recoveries === 0 && this.#mayBeFabricFenced) return;
+    const needsWin = recoveries === 0 && usesWitness(this.state);
+    const isWin = body.type === 'witness' && body.step.kind === 'written' && isAdmitted(context, body);
+    // Become primary with a win, if the peer can no longer act, or if an operator has confirmed that all other nodes are off.
+    if (this.partitionRole === 'non-primary' && recoveries === 0) return;
+    if (needsWin ? !isWin : !isAlone(this.state, context.members)) return;
+    if (recoveries === 0 && !needsWin && this.#mayBeFabricFenced) return;
     this.partitionRole = 'primary';
     this.isRecovered ||= recoveries > 0;
-    becomePrimary(this.context(sender), context.members, recoveries);
+    becomePrimary(this.context(sender), needsWin ? [sender.name] : context.members, recoveries);
   }
 
   #takeSummaryOf(node: number, epochMs: number, summary: Summary): void {
@@ -432,7 +437,8 @@ export class Replica {
       if (message.recovery) refuseCommand(this, message.recovery.commandId, refusalFor('confirmation-outdated', {}));
       return;
     }
-    if (message.recovery === null && round.agreement.lastSurvivor !== this.nameOf(sender.node)) return;
+    const { lastSurvivor, needsWin } = round.agreement;
+    if (message.recovery === null && (needsWin ?? lastSurvivor) !== this.nameOf(sender.node)) return;
     const areOthersOff = message.recovery !== null || round.agreement.unobservedPeer !== undefined;
     round.agreement = forceAgreement(orderedSummaries(round));
     this.#summaryTimes.set(sender.node, epochMs);

@@ -39,6 +39,7 @@ import {
 } from '../messages.ts';
 import { AccessRecord } from '../nodes/access-region.ts';
 import { isOnline, NODE_CONDITIONS } from '../nodes/node-machine.ts';
+import { Arbitration } from '../witness/terms.ts';
 import { AgentAttribute } from './agent-attributes.ts';
 import { DocumentRevision, EarlierRevision } from './document-revisions.ts';
 import { FencingOperation, RequestedFencing } from './fencing-operation.ts';
@@ -295,6 +296,7 @@ export const ClusterState = Type.Object({
   minorRevisions: Type.Object({ private: Num, transient: Num, alerts: Num }),
   committed: CommittedState,
   primary: PrimaryRecord,
+  arbitration: Type.Optional(Arbitration),
   transition: Transition,
   alerting: AlertingState,
   /** The attributes that agents have written. Each change replaces the whole array. */

@@ -14,7 +14,7 @@ const KEPT_FIELDS: readonly (keyof ClusterState)[] = [
   // The configuration, the changes that may have been acknowledged, and tickets, bans and permanent attributes.
   ...(['committed', 'proposals', 'divergences', 'agentAttributes'] as const),
   // These fields decide whose state wins, and whether a node may continue alone.
-  ...(['revision', 'primary', 'formerNodes'] as const),
+  ...(['revision', 'primary', 'arbitration', 'formerNodes'] as const),
   // A fence device that has lied stays untrusted.
   'devices',
   // The event log, and the alerts that are still to be sent.

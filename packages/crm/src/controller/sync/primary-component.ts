@@ -21,7 +21,7 @@ import { compareLineage, missingVersions } from '../state/lineage.ts';
  *
  * - `primary`: make decisions for the cluster.
  * - `contender`: one of two nodes that lost contact. It may fence its peer, and becomes primary once that succeeds.
- *   Until then it acknowledges nothing.
+ *   With a witness it must win there instead (`../witness`). Until then it acknowledges nothing.
  * - `non-primary`: only stop resources, and restart them in place.
  */
 export type PartitionRole = 'primary' | 'contender' | 'non-primary';
@@ -44,6 +44,8 @@ export interface Waiting {
   readonly lastSurvivor: string | null;
   /** The last survivor's peer, if its fence devices must first report it as off; see `unobserved-peers.ts`. */
   readonly unobservedPeer?: string;
+  /** The lone node that may continue from its disk if it wins at the witness. */
+  readonly needsWin?: string;
   /** The members are listening for former nodes, or one has detected a node list conflict; see `former-nodes.ts`. */
   readonly heldBy?: 'listening' | 'node-list-conflict';
 }
@@ -228,11 +230,19 @@ function partitionRoleOf(
   const live = source.cameFrom !== null;
   if (source.twoNode && present.length === 1) {
     const peer = source.absent.find((node) => node.name === absent[0]);
+    if (source.witness) return roleWithWitness(source, peer);
     // A rejected peer is present, and makes no decisions.
     if (live && refused.length > 0) return 'primary';
     return live ? loneNodeRole(source, peer) : waitAlone(source, peer);
   }
   return 'non-primary';
+}
+
+/** The role of a lone node that has a witness. The peer's condition does not matter, because it could boot and win. */
+function roleWithWitness(source: Summary, peer: AbsentNode | undefined): PartitionRole | Waiting {
+  if (source.cameFrom !== null) return source.witness?.hasCastingVote ? 'primary' : 'contender';
+  const reason = phraseText('awaits-witness', { node: source.name, peer: peer?.name ?? phrase('unnamed-peer') });
+  return { ...waiting(reason), needsWin: source.name };
 }
 
 /** The role of a lone node in a two-node cluster that has run without interruption since both nodes last agreed. */

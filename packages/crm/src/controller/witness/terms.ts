@@ -1,0 +1,157 @@
+/**
+ * The arbitration terms: what each of two nodes may do when it loses its peer. The rules that the comments in this
+ * directory refer to are in `docs/internals/crm/witness.md`.
+ */
+import { type Static, Type } from 'typebox';
+import { WITNESS_BACKENDS, type WitnessLocation } from '../../configuration/witness.ts';
+import { Phrase } from '../../reporting/phrases.ts';
+import {
+  Count,
+  Epoch,
+  Name,
+  Nullable,
+  Num,
+  OneOf,
+  ReadonlyFields,
+  ReadonlyList,
+  Table,
+  Text,
+  TextOrNull,
+} from '../../schema-parts.ts';
+
+const Location = ReadonlyFields({
+  backend: OneOf(...WITNESS_BACKENDS),
+  url: Text,
+  secret: TextOrNull,
+  fingerprint: TextOrNull,
+  caFile: TextOrNull,
+  region: TextOrNull,
+  timeoutMs: Num,
+});
+
+/** A watchdog that a node's ring has armed. */
+export const ArmedWatchdog = ReadonlyFields({
+  /** The configured device and timeout. */
+  settings: ReadonlyFields({ device: Text, timeoutMs: Num }),
+  driver: Text,
+  /** The timeout that the driver uses. */
+  timeoutMs: Num,
+  /** The longest time from the last heartbeat that the peer answered to the last feed. */
+  lastFeedWithinMs: Num,
+});
+export type ArmedWatchdog = Static<typeof ArmedWatchdog>;
+
+export const Terms = ReadonlyFields({
+  id: Text,
+  /** The witness, or `null` if fencing decides. The configuration may already name another one, or none. */
+  witness: Nullable(Location),
+  /** The node that continues without asking the witness. Its peer never continues. */
+  castingVote: TextOrNull,
+  /** The watchdog promise of each node that has made one. */
+  watchdogs: Table(ArmedWatchdog),
+});
+export type Terms = Static<typeof Terms>;
+
+/** The result of a node's latest use of the witness at `location`. */
+export const WitnessHealth = ReadonlyFields({ location: Location, problem: Nullable(Phrase) });
+export type WitnessHealth = Static<typeof WitnessHealth>;
+
+/** What a node reports about its own equipment. */
+export const NodeReport = ReadonlyFields({
+  /** `null` until the node has tried the witness. */
+  witness: Nullable(WitnessHealth),
+  /** The armed watchdog that the node is willing to promise. */
+  watchdog: Nullable(ArmedWatchdog),
+  watchdogError: TextOrNull,
+});
+export type NodeReport = Static<typeof NodeReport>;
+
+export const Arbitration = Type.Object({
+  terms: Terms,
+  /** The proposed terms, and the nodes that have stored the proposal in this epoch. */
+  change: Nullable(ReadonlyFields({ terms: Terms, storedOn: ReadonlyList(Text) })),
+  /** The reports since the nodes last met. */
+  reports: Table(NodeReport),
+  /** The highest generation of the record that is known to have been written. */
+  generation: Num,
+  /** The members in the record that was last written. Empty from a meeting until the next write. */
+  recorded: ReadonlyList(Text),
+});
+export type Arbitration = Static<typeof Arbitration>;
+
+export const WitnessMessage = Type.Object({
+  type: Type.Literal('witness'),
+  epoch: Epoch,
+  step: Type.Union([
+    Type.Object({ kind: Type.Literal('report'), report: NodeReport }),
+    Type.Object({ kind: Type.Literal('propose'), terms: Terms }),
+    Type.Object({ kind: Type.Literal('stored'), id: Text }),
+    /** The sender has written the record. If it names only the sender, the sender has won. */
+    Type.Object({ kind: Type.Literal('written'), generation: Count, members: Type.Array(Name) }),
+    /** The sender has not heard `target` for the time that `target` promised. */
+    Type.Object({ kind: Type.Literal('self-fenced'), target: Name, silentMs: Count }),
+  ]),
+});
+export type WitnessMessage = Static<typeof WitnessMessage>;
+
+/** The terms of a cluster without a witness. */
+export const FENCING_TERMS: Terms = { id: '', witness: null, castingVote: null, watchdogs: {} };
+
+/** `arbitration` is absent until a witness is first configured. */
+interface WithArbitration {
+  readonly arbitration?: Arbitration;
+}
+
+/** Compares plain data whose keys were created in the same order. */
+export const isSame = (left: unknown, right: unknown): boolean => JSON.stringify(left) === JSON.stringify(right);
+
+/** The versions of the terms that the peer may be following (rule 6). */
+function possibleTerms({ arbitration }: WithArbitration): readonly Terms[] {
+  if (!arbitration) return [FENCING_TERMS];
+  return arbitration.change ? [arbitration.terms, arbitration.change.terms] : [arbitration.terms];
+}
+
+/** Whether a lone node needs a win or the casting vote. Otherwise it continues by fencing its peer. */
+export const usesWitness = (state: WithArbitration): boolean =>
+  possibleTerms(state).some(({ witness }) => witness !== null);
+
+export const hasCastingVote = (state: WithArbitration, node: string): boolean =>
+  possibleTerms(state).every(({ castingVote }) => castingVote === node);
+
+/** The witness at which the node may win, or `null` if there is none. */
+export function witnessFor(state: WithArbitration, node: string): WitnessLocation | null {
+  const all = possibleTerms(state);
+  const latest = all.at(-1)?.witness ?? null;
+  const isAllowed = all.every(
+    ({ witness, castingVote }) =>
+      witness?.url === latest?.url && witness?.backend === latest?.backend && (castingVote ?? node) === node,
+  );
+  return isAllowed ? latest : null;
+}
+
+/** The watchdog promise that the node must keep, or `null`. */
+export const promiseOf = (state: WithArbitration, node: string): ArmedWatchdog | null =>
+  possibleTerms(state).flatMap(({ watchdogs }) => watchdogs[node] ?? [])[0] ?? null;
+
+/** The watchdog promise on which the node's peer may rely, or `null` (rule 5). */
+export function reliablePromiseOf(state: WithArbitration, node: string): ArmedWatchdog | null {
+  const armed = state.arbitration?.reports[node]?.watchdog ?? null;
+  return possibleTerms(state).every(({ watchdogs }) => isSame(watchdogs[node], armed)) ? armed : null;
+}
+
+/** Whether the node has a promise, but has not reported that watchdog armed. It then starts nothing new (rule 4). */
+export const awaitsWatchdog = (state: WithArbitration, node: string): boolean =>
+  possibleTerms(state).some(
+    ({ watchdogs }) => node in watchdogs && !isSame(watchdogs[node], state.arbitration?.reports[node]?.watchdog),
+  );
+
+/** Some devices, such as Intel's `iTCO_wdt`, count down twice before they reset the host. */
+const TIMEOUTS_PER_COUNTDOWN = 2;
+/** Allows for clocks and watchdog timers that run at different rates. */
+const RATE_MARGIN = 1.1;
+
+/** How long after its last heartbeat the node has certainly fenced itself, or `null` if it has not promised to. */
+export function selfFencingMs(state: WithArbitration, node: string): number | null {
+  const watchdog = reliablePromiseOf(state, node);
+  return watchdog && Math.ceil(RATE_MARGIN * (watchdog.lastFeedWithinMs + TIMEOUTS_PER_COUNTDOWN * watchdog.timeoutMs));
+}

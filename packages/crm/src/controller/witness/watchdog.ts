@@ -1,0 +1,90 @@
+/** Decides when this node's watchdog is armed (rule 4). The ring feeds it, and keeps it armed while no manager runs. */
+import { findNode, isNodeOnline } from '../state/cluster-state.ts';
+import { mayTakeOver } from '../state/overrides.ts';
+import { mayRunExclusive } from './exclusive.ts';
+import type { Member } from './member.ts';
+import { pause, type Steps, until } from './procedure.ts';
+import { type ArmedWatchdog, isSame, type NodeReport, promiseOf, usesWitness } from './terms.ts';
+
+type Settings = ArmedWatchdog['settings'];
+
+/** `unagreed`: the members of this epoch have not agreed yet. `contending`: the peer is absent and this node has not won. */
+export type Situation = 'unagreed' | 'together' | 'contending' | 'alone';
+
+const RETRY_MS = { arm: 5000, disarm: 200 } as const;
+
+export class WatchdogControl {
+  /** True once this node has been told to shut down. It gets no more operations. */
+  isLeaving = false;
+  readonly #member: Member;
+  readonly #situation: () => Situation;
+  /** `unknown` while a request is pending, and at first, because an earlier manager may have armed the watchdog. */
+  #device: ArmedWatchdog | 'disarmed' | 'unknown' = 'unknown';
+  #error: string | null = null;
+
+  constructor(member: Member, situation: () => Situation) {
+    this.#member = member;
+    this.#situation = situation;
+  }
+
+  get isDisarmed(): boolean {
+    return this.#device === 'disarmed';
+  }
+
+  /** This node's report, or `null` while the result of arming is pending. */
+  report(): Omit<NodeReport, 'witness'> | null {
+    const offered = this.#offered();
+    const armed = typeof this.#device === 'string' ? null : this.#device;
+    if (offered && !armed && this.#error === null) return null;
+    return { watchdog: isSame(armed?.settings, offered) ? armed : null, watchdogError: offered && this.#error };
+  }
+
+  /** Makes the device follow the terms, for as long as the manager runs. */
+  *run(): Steps {
+    const current = () => (typeof this.#device === 'string' ? this.#device : this.#device.settings);
+    for (;;) {
+      yield until(() => this.#wanted() !== 'unchanged' && !isSame(this.#wanted(), current()));
+      const wanted = this.#wanted();
+      // The ring refuses other settings while it is armed.
+      const mustDisarm = typeof wanted === 'string' || (!this.isDisarmed && this.#promise === null);
+      const request = mustDisarm ? ({ kind: 'disarm' } as const) : ({ kind: 'arm', settings: wanted } as const);
+      this.#device = 'unknown';
+      const answer = yield request;
+      if (answer.kind === 'failed') {
+        this.#error = answer.reason;
+        yield pause(RETRY_MS[request.kind], () => !isSame(this.#wanted(), wanted));
+      } else {
+        this.#device = answer.kind === 'armed' ? answer.watchdog : 'disarmed';
+        if (isSame(current(), wanted)) this.#error = null;
+      }
+    }
+  }
+
+  get #promise(): ArmedWatchdog | null {
+    return promiseOf(this.#member.replica.state, this.#member.self.name);
+  }
+
+  /** The watchdog that this node is willing to promise. */
+  #offered(): Settings | null {
+    const { replica, self, step } = this.#member;
+    const { state, configuration } = replica;
+    if (!configuration?.witness || configuration.witness.isDisarmed || !usesWitness(state)) return null;
+    const isRestarting = (findNode(state, self.name)?.backByMs ?? 0) > step().epochMs;
+    return isRestarting || this.isLeaving || !mayTakeOver(state, configuration) ? null : configuration.witness.watchdog;
+  }
+
+  #wanted(): Settings | 'disarmed' | 'unchanged' {
+    const situation = this.#situation();
+    if (situation === 'unagreed') return 'unchanged';
+    if (situation !== 'together') return this.#promise === null || this.#isIdle() ? 'disarmed' : 'unchanged';
+    if (this.isLeaving && this.#isIdle()) return 'disarmed';
+    return this.#promise?.settings ?? this.#offered() ?? 'disarmed';
+  }
+
+  #isIdle(): boolean {
+    const { replica, self } = this.#member;
+    const { state, configuration, inSync, integrity } = replica;
+    if (!inSync || !configuration || integrity.fault !== null || !isNodeOnline(state, self.name)) return false;
+    return !mayRunExclusive({ state, configuration }, self.name);
+  }
+}

@@ -1,0 +1,26 @@
+/** The events of the witness and of self-fencing with two nodes. */
+import { formatDuration } from '@nyx/foundation';
+import { type Phrase, renderPhrase } from './phrases.ts';
+import { event, type With } from './template.ts';
+
+export const WITNESS_EVENTS = {
+  'witness-won': event<With<'node'>>('quorum', ({ node }) => `the witness has recorded that ${node} continues alone`),
+  'witness-ready': event<Record<never, never>>('quorum', () => 'the witness can decide for either node'),
+  'witness-unusable': event<With<'node'> & { problem: Phrase }>(
+    'quorum',
+    ({ node, problem }) => `${node} cannot use the witness: ${renderPhrase(problem)}`,
+  ),
+  'casting-vote-given': event<With<'node'>>(
+    'quorum',
+    ({ node }) => `${node} has the casting vote: if the nodes lose contact, only ${node} continues`,
+  ),
+  'arbitration-by-fencing': event<Record<never, never>>(
+    'quorum',
+    () => 'no witness is in use: if the nodes lose contact, a node must fence its peer to continue',
+  ),
+  'self-fenced': event<With<'target'> & { silentMs: number }>(
+    'fencing-succeeded',
+    ({ target, silentMs }) =>
+      `${target} counts as fenced: after ${formatDuration(silentMs)} without contact, it has stopped its exclusive resources or its watchdog has reset it`,
+  ),
+};
