@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/requires-quorum-with-two-no
 edits:
   - file: packages/crm/src/configuration/requirements.ts
     find: |
-      quorum.twoNode && requires === 'quorum'
+      quorum.twoNode && !configuration.witness && requires === 'quorum'
     replace: |
       false

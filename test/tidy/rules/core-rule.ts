@@ -15,7 +15,14 @@ import {
 import type { Violation } from '../violation.ts';
 
 /** Libraries without side effects. */
-const PURE_LIBRARIES: readonly string[] = ['xstate', 'yaml', 'typebox', 'saxes', 'protobufjs/minimal.js'];
+const PURE_LIBRARIES: readonly string[] = [
+  'xstate',
+  'yaml',
+  'typebox',
+  'typebox/value',
+  'saxes',
+  'protobufjs/minimal.js',
+];
 
 /** Globals that read the time, produce random numbers, wait or perform I/O. */
 const FORBIDDEN_GLOBALS: ReadonlySet<string> = new Set([

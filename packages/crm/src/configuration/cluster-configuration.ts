@@ -16,7 +16,7 @@ import type {
   PlacementStrategy,
   TicketConstraint,
 } from '@nyx/scheduler';
-import type { WitnessConfiguration } from './witness.ts';
+import type { WitnessConfiguration } from './witness-settings.ts';
 
 /** A node of the cluster. */
 export interface NodeConfiguration {

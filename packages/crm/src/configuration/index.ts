@@ -99,4 +99,4 @@ export type {
 } from './validation-environment.ts';
 export { SECRETS_DIRECTORY, writeSecret } from './validation-environment.ts';
 export { splitVersionComment, withVersion } from './version-comment.ts';
-export type { WitnessConfiguration, WitnessLocation } from './witness.ts';
+export type { WitnessConfiguration, WitnessLocation } from './witness-settings.ts';

@@ -1,34 +1,10 @@
-/** The `witness` section of the configuration: its schema, its parsed form, and the conversions between the two. */
+/** The `witness` section of the configuration: its schema, and the conversions to and from its parsed form. */
+
 import { formatDuration, parseDurationMs } from '@nyx/foundation';
 import { type Static, Type } from 'typebox';
 import { WATCHDOG_DEVICE } from './defaults.ts';
 import { Duration, Mapping, OneOf, Text } from './schema-vocabulary.ts';
-
-export const WITNESS_BACKENDS = ['nyx', 'etcd', 's3'] as const;
-
-/** Where the witness is, and how a node authenticates to it. */
-export interface WitnessLocation {
-  readonly backend: (typeof WITNESS_BACKENDS)[number];
-  readonly url: string;
-  /** The name of the secret with the credentials, or `null` if the store needs none. */
-  readonly secret: string | null;
-  /** The SHA-256 fingerprint of the store's certificate, if it is pinned. */
-  readonly fingerprint: string | null;
-  /** The path of the CA certificate that verifies the store, or `null` for the system's CAs. */
-  readonly caFile: string | null;
-  /** The S3 region, if it is not the default. */
-  readonly region: string | null;
-  /** The time limit of one request, and how long a node that has lost its peer tries before it stops its resources. */
-  readonly timeoutMs: number;
-}
-
-export interface WitnessConfiguration {
-  readonly location: WitnessLocation;
-  /** The watchdog with which each node fences itself, or `null` if the nodes have none. */
-  readonly watchdog: { readonly device: string; readonly timeoutMs: number } | null;
-  /** True during planned network work: no watchdog is armed, and the witness decides nothing. */
-  readonly isDisarmed: boolean;
-}
+import { WITNESS_BACKENDS, type WitnessConfiguration } from './witness-settings.ts';
 
 const REQUEST_TIMEOUT_MS = 1500;
 const WATCHDOG_TIMEOUT_MS = 3000;

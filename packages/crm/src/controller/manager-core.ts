@@ -11,9 +11,7 @@ import type { Recovery } from '../contract/recovery.ts';
 import type { StatusView } from '../contract/status-view.ts';
 import { renderEntry } from '../reporting/catalog.ts';
 import { recoveryView } from '../status/recovery-view.ts';
-import { statusView } from '../status/status-view.ts';
 import type { StatusInput } from '../status/view-input.ts';
-import { localWarnings } from '../status/warnings.ts';
 import { Alerting } from './alerts/alerting.ts';
 import { may } from './authority/authority.ts';
 import { isMembershipDurableFor } from './authority/durability.ts';
@@ -25,6 +23,7 @@ import type { MissedHeartbeatView } from './fencing/missed-heartbeat-handler.ts'
 import { Freeze } from './freeze.ts';
 import { mayRunSomething } from './instances/queries.ts';
 import { LocalRole } from './local-role/local-role.ts';
+import { localStatus, type StatusSources, statusInputOf } from './local-status.ts';
 import { LocalWorkHandler } from './local-work-handler.ts';
 import { MemberReports } from './member-reports.ts';
 import type { Envelope } from './messages.ts';
@@ -414,15 +413,7 @@ export class ManagerCore {
 
   /** The status as this node sees it, at the time of the last input. */
   status(): StatusView {
-    try {
-      const view = statusView(this.statusInput());
-      // A frozen cluster must not claim that failover is ready.
-      return this.#freeze.isFrozen ? { ...view, takeoverGaps: null } : view;
-    } catch (error) {
-      if (!this.#freeze.isFrozen) throw error;
-      // The status must report the fault even if the scheduler fails on this state.
-      return statusView({ ...this.#statusInputWithoutPlan(), configuration: null, isCurrent: false });
-    }
+    return localStatus(this.#statusSources());
   }
 
   /** What an operator must know before confirming that absent nodes are off. The shell adds their reachability. */
@@ -432,37 +423,14 @@ export class ManagerCore {
 
   /** The data from which every status view is built. */
   statusInput(): StatusInput {
-    const model = this.schedulerModel();
-    return { ...this.#statusInputWithoutPlan(), plan: model && this.#options.environment.schedule(model) };
+    return statusInputOf(this.#statusSources());
   }
 
-  #statusInputWithoutPlan(): StatusInput {
-    const { state, configuration, inSync, partitionRole, round, memberNames } = this.#replica;
+  #statusSources(): StatusSources {
     return {
-      self: this.#options.self,
-      cluster: this.#options.cluster,
-      epochMs: this.#epochMs,
-      localRole: this.#localRole.state,
-      localRoleReason: this.#localRole.reason,
-      isCurrent: inSync,
-      state,
-      partitionRole: inSync ? partitionRole : 'non-primary',
-      agreement: round?.agreement ?? null,
-      isRecovered: this.#isRecovered,
-      members: memberNames,
-      configuration,
-      roster: this.#options.self.roster,
-      membership: this.#ring.membership,
-      links: this.#ring.links,
-      refusedPeers: this.#ring.refusedPeers,
-      plan: null,
-      witness: this.#witness.view,
-      detectionSkewMs: this.#ring.detectionSkewMs,
-      ownNetworkFailure: this.#reports.conditions.networkFailure,
-      localWarnings: [
-        ...this.#freeze.warnings(),
-        ...localWarnings(this.#options.self.name, this.#disk.diskError, round?.agreement ?? null, this.#ring),
-      ],
+      ...{ ...this.#options, epochMs: this.#epochMs, model: () => this.schedulerModel() },
+      ...{ replica: this.#replica, localRole: this.#localRole, ring: this.#ring, disk: this.#disk },
+      ...{ reports: this.#reports, freeze: this.#freeze, witness: this.#witness },
     };
   }
 

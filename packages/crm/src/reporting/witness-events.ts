@@ -18,6 +18,10 @@ export const WITNESS_EVENTS = {
     'quorum',
     () => 'no witness is in use: if the nodes lose contact, a node must fence its peer to continue',
   ),
+  'self-reset-ordered': event<With<'target'>>(
+    'fencing-started',
+    ({ target }) => `${target} has no fence device, so it stops feeding its watchdog, which resets it`,
+  ),
   'self-fenced': event<With<'target'> & { silentMs: number }>(
     'fencing-succeeded',
     ({ target, silentMs }) =>

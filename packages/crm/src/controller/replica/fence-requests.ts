@@ -5,6 +5,7 @@ import { phrase } from '../../reporting/phrases.ts';
 import { refusalFor } from '../../reporting/refusals.ts';
 import { isOnline } from '../nodes/node-machine.ts';
 import { type ClusterState, findNode } from '../state/cluster-state.ts';
+import { canResetItself } from '../witness/self-reset.ts';
 import type { RequestOutcome } from './context.ts';
 import { unknownNode } from './names.ts';
 
@@ -17,8 +18,8 @@ export function decideFence(
   const known = configuration.nodes.map((node) => node.name as string);
   if (!known.includes(name)) return unknownNode(name, known);
   if (confirm !== name) return refusalFor('fencing-unconfirmed', { name, confirm });
-  if (!configuration.fencing.devices.some((device) => (device.targets as readonly string[]).includes(name)))
-    return refusalFor('no-fence-device', { name });
+  const hasDevice = configuration.fencing.devices.some(({ targets }) => (targets as readonly string[]).includes(name));
+  if (!hasDevice && !canResetItself(state, configuration, name)) return refusalFor('no-fence-device', { name });
   const others = state.nodes.filter((node) => isOnline(node) && node.name !== name);
   if (others.length === 0) return refusalFor('no-node-to-fence-from', { name });
   return {

@@ -2,7 +2,7 @@
 import { phrase } from '../../reporting/phrases.ts';
 import { findNode } from '../state/cluster-state.ts';
 import { mayTakeOver } from '../state/overrides.ts';
-import { holderOf, type Member, peerOf, read, send, swap } from './member.ts';
+import { busiestNode, type Member, peerOf, read, sendStep, swap } from './member.ts';
 import { pause, type Steps, until } from './procedure.ts';
 import { hasCastingVote, isSame, selfFencingMs, witnessFor } from './terms.ts';
 
@@ -19,7 +19,7 @@ function delayMs(member: Member): number {
   const { replica, self } = member;
   if (!replica.inSync) return hasRebooted(member) ? DELAY_MS.boot : DELAY_MS.restart;
   if (member.hasNetworkFailure()) return DELAY_MS.networkFailure;
-  return holderOf(replica.state) === self.name ? DELAY_MS.holder : DELAY_MS.standby;
+  return busiestNode(replica.state) === self.name ? DELAY_MS.holder : DELAY_MS.standby;
 }
 
 /** Waits for this node's turn. A peer that is off, has left or has no manager does not contend. */
@@ -60,7 +60,7 @@ export function* contend(member: Member): Steps {
       const win = yield* swap(member, location, reading, [self.name]);
       if (win) {
         endWait(member);
-        return send(member, win);
+        return sendStep(member, win);
       }
     } else if (reading) {
       member.health = { location, problem: reading.problem };
@@ -86,7 +86,7 @@ export function* recordSurvivor(member: Member): Steps {
     const location = change?.terms.witness ?? terms?.witness;
     const reading = location && (yield* read(member, location));
     const written = reading && !isRecorded() && (yield* swap(member, location, reading, [self.name]));
-    if (written) return send(member, written);
+    if (written) return sendStep(member, written);
     yield pause(RETRY_MS.afterDefeat);
   }
 }
@@ -106,7 +106,7 @@ export function* awaitSelfFencing(member: Member): Steps {
     const answer = yield { kind: 'ask-silence', peer: peer.name };
     const silentMs = answer.kind === 'silence' ? Math.floor(answer.silentMs) : null;
     if (silentMs !== null && silentMs >= waitMs)
-      return send(member, { kind: 'self-fenced', target: peer.name, silentMs });
+      return sendStep(member, { kind: 'self-fenced', target: peer.name, silentMs });
     yield pause(silentMs === null ? RETRY_MS.beforeDefeat : waitMs - silentMs);
   }
 }

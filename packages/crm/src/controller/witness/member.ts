@@ -1,5 +1,5 @@
 /** This node, as the witness procedures see it, and the steps that they share. */
-import type { WitnessLocation } from '../../configuration/witness.ts';
+import type { WitnessLocation } from '../../configuration/witness-settings.ts';
 import type { Phrase } from '../../reporting/phrases.ts';
 import type { Effects } from '../effects.ts';
 import type { PowerStatusHandler } from '../fencing/power-status-handler.ts';
@@ -37,13 +37,13 @@ export function peerOf({ self, replica }: Member): NodeRecord | undefined {
 }
 
 /** The node with the most services. A tie goes to `preferred`, or else to the lowest ID. */
-export function holderOf(state: ClusterState, preferred: string | null = null): string | null {
+export function busiestNode(state: ClusterState, preferred: string | null = null): string | null {
   const held = fenceRaceWeights(state);
   const rank = ({ name }: NodeRecord): number => 2 * (held.get(name) ?? 0) + Number(name === preferred);
   return state.nodes.toSorted((left, right) => rank(right) - rank(left))[0]?.name ?? null;
 }
 
-export function send(member: Member, step: WitnessMessage['step']): void {
+export function sendStep(member: Member, step: WitnessMessage['step']): void {
   member.step().effects.send.push({ type: 'witness', epoch: member.replica.epoch, step });
 }
 

@@ -3,7 +3,7 @@
  * directory refer to are in `docs/internals/crm/witness.md`.
  */
 import { type Static, Type } from 'typebox';
-import { WITNESS_BACKENDS, type WitnessLocation } from '../../configuration/witness.ts';
+import { WITNESS_BACKENDS, type WitnessLocation } from '../../configuration/witness-settings.ts';
 import { Phrase } from '../../reporting/phrases.ts';
 import {
   Count,

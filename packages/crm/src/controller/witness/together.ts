@@ -2,7 +2,7 @@
 import { type ClusterConfiguration, devicesFor } from '../../configuration/index.ts';
 import { isOnline } from '../nodes/node-machine.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
-import { hasFailed, holderOf, type Member, read, send, swap, uniqueId } from './member.ts';
+import { busiestNode, hasFailed, type Member, read, sendStep, swap, uniqueId } from './member.ts';
 import { pause, type Steps, until } from './procedure.ts';
 import { recordKey } from './record.ts';
 import { FENCING_TERMS, isSame, type Terms } from './terms.ts';
@@ -56,7 +56,12 @@ function wantedTerms(state: ClusterState, configuration: ClusterConfiguration): 
   }
   if (!isDisarmed && names.every((name) => devicesFor(configuration, name).length > 0))
     return { ...FENCING_TERMS, id: terms.id };
-  return { ...terms, witness: terms.witness ?? location, castingVote: holderOf(state, terms.castingVote), watchdogs };
+  return {
+    ...terms,
+    witness: terms.witness ?? location,
+    castingVote: busiestNode(state, terms.castingVote),
+    watchdogs,
+  };
 }
 
 /** On the DC, changes the terms whenever they are outdated (rule 6), and makes the record name both nodes (rule 7). */
@@ -82,12 +87,12 @@ export function* maintainTerms(member: Member, repair: Repair): Steps {
     if (location && !reading) yield pause(CHECK_INTERVAL_MS, () => !isSame(due(), terms));
     if ((location && !reading) || !isSame(due(), terms)) continue;
     const id = uniqueId(member);
-    send(member, { kind: 'propose', terms: { ...terms, id } });
+    sendStep(member, { kind: 'propose', terms: { ...terms, id } });
     yield until(() => arbitration.terms.id === id);
     if (!location || !reading) continue;
     const written = yield* swap(member, location, reading, replica.memberNames);
     if (written) {
-      send(member, written);
+      sendStep(member, written);
       yield until(() => arbitration.generation >= reading.nextGeneration);
       repair.isNeeded = false;
     } else yield pause(CHECK_INTERVAL_MS / 10);

@@ -1,9 +1,11 @@
 /** Decides when this node's watchdog is armed (rule 4). The ring feeds it, and keeps it armed while no manager runs. */
+
 import { findNode, isNodeOnline } from '../state/cluster-state.ts';
 import { mayTakeOver } from '../state/overrides.ts';
 import { mayRunExclusive } from './exclusive.ts';
 import type { Member } from './member.ts';
 import { pause, type Steps, until } from './procedure.ts';
+import { mustResetItself } from './self-reset.ts';
 import { type ArmedWatchdog, isSame, type NodeReport, promiseOf, usesWitness } from './terms.ts';
 
 type Settings = ArmedWatchdog['settings'];
@@ -45,6 +47,11 @@ export class WatchdogControl {
     for (;;) {
       yield until(() => this.#wanted() !== 'unchanged' && !isSame(this.#wanted(), current()));
       const wanted = this.#wanted();
+      if (wanted === 'reset') {
+        if ((yield { kind: 'reset' }).kind === 'done') return;
+        yield pause(RETRY_MS.arm);
+        continue;
+      }
       // The ring refuses other settings while it is armed.
       const mustDisarm = typeof wanted === 'string' || (!this.isDisarmed && this.#promise === null);
       const request = mustDisarm ? ({ kind: 'disarm' } as const) : ({ kind: 'arm', settings: wanted } as const);
@@ -73,10 +80,12 @@ export class WatchdogControl {
     return isRestarting || this.isLeaving || !mayTakeOver(state, configuration) ? null : configuration.witness.watchdog;
   }
 
-  #wanted(): Settings | 'disarmed' | 'unchanged' {
+  #wanted(): Settings | 'disarmed' | 'reset' | 'unchanged' {
     const situation = this.#situation();
     if (situation === 'unagreed') return 'unchanged';
     if (situation !== 'together') return this.#promise === null || this.#isIdle() ? 'disarmed' : 'unchanged';
+    const { replica, self } = this.#member;
+    if (mustResetItself(replica.state, replica.configuration, self.name)) return 'reset';
     if (this.isLeaving && this.#isIdle()) return 'disarmed';
     return this.#promise?.settings ?? this.#offered() ?? 'disarmed';
   }

@@ -5,7 +5,7 @@ import { refusalFor } from '../../reporting/refusals.ts';
 import type { Effects, Input, Reply } from '../effects.ts';
 import { instanceNames } from '../instances/queries.ts';
 import { awaitSelfFencing, contend, limitContest, recordSurvivor } from './alone.ts';
-import { type Member, type MemberParts, peerOf, send } from './member.ts';
+import { type Member, type MemberParts, peerOf, sendStep } from './member.ts';
 import { Procedure, pause, type Steps } from './procedure.ts';
 import { promiseOf, usesWitness, type WitnessHealth } from './terms.ts';
 import { checkWitness, maintainTerms } from './together.ts';
@@ -147,6 +147,6 @@ export class WitnessHandler {
     const reported = JSON.stringify([replica.epoch, health, watchdog]);
     if (!watchdog || reported === this.#reported) return;
     this.#reported = reported;
-    send(this.#member, { kind: 'report', report: { witness: health, ...watchdog } });
+    sendStep(this.#member, { kind: 'report', report: { witness: health, ...watchdog } });
   }
 }

@@ -1,5 +1,5 @@
 /** The requests that the witness code makes to the shell. The shell answers each one exactly once, with its `id`. */
-import type { WitnessLocation } from '../../configuration/witness.ts';
+import type { WitnessLocation } from '../../configuration/witness-settings.ts';
 import type { ArmedWatchdog } from './terms.ts';
 
 interface StoreRequest {
@@ -18,6 +18,8 @@ export type WitnessRequest =
   | { readonly kind: 'arm'; readonly settings: ArmedWatchdog['settings'] }
   /** Answered by `done`, also if no watchdog was armed. */
   | { readonly kind: 'disarm' }
+  /** Stops feeding the armed watchdog for good, so that it resets the host. Answered by `done`. */
+  | { readonly kind: 'reset' }
   /** Asks the ring when it last heard the peer. Answered by `silence`. */
   | { readonly kind: 'ask-silence'; readonly peer: string };
 

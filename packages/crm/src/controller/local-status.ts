@@ -1,0 +1,76 @@
+/** Collects the status from the parts of the manager's core. */
+import type { ClusterModel } from '@nyx/scheduler';
+import type { StatusView } from '../contract/status-view.ts';
+import { statusView } from '../status/status-view.ts';
+import type { StatusInput } from '../status/view-input.ts';
+import { localWarnings } from '../status/warnings.ts';
+import type { DiskHandler } from './disk-handler.ts';
+import type { Freeze } from './freeze.ts';
+import type { LocalRole } from './local-role/local-role.ts';
+import type { MemberReports } from './member-reports.ts';
+import type { Environment } from './replica/context.ts';
+import type { Membership, Replica } from './replica/replica.ts';
+import type { RingWatch } from './ring-watch.ts';
+import type { WitnessHandler } from './witness/witness-handler.ts';
+
+export interface StatusSources {
+  readonly self: Membership;
+  readonly cluster: string;
+  readonly environment: Environment;
+  readonly epochMs: number;
+  /** May throw if the state is inconsistent. */
+  readonly model: () => ClusterModel | null;
+  readonly replica: Replica;
+  readonly localRole: LocalRole;
+  readonly ring: RingWatch;
+  readonly disk: DiskHandler;
+  readonly reports: MemberReports;
+  readonly freeze: Freeze;
+  readonly witness: WitnessHandler;
+}
+
+export function localStatus(sources: StatusSources): StatusView {
+  try {
+    const view = statusView(statusInputOf(sources));
+    // A frozen cluster must not claim that failover is ready.
+    return sources.freeze.isFrozen ? { ...view, takeoverGaps: null } : view;
+  } catch (error) {
+    if (!sources.freeze.isFrozen) throw error;
+    // The status must report the fault even if the scheduler fails on this state.
+    return statusView({ ...inputWithoutPlan(sources), configuration: null, isCurrent: false });
+  }
+}
+
+export function statusInputOf(sources: StatusSources): StatusInput {
+  const model = sources.model();
+  return { ...inputWithoutPlan(sources), plan: model && sources.environment.schedule(model) };
+}
+
+function inputWithoutPlan(sources: StatusSources): StatusInput {
+  const { self, cluster, epochMs, replica, localRole, ring, disk, reports, freeze, witness } = sources;
+  const { state, configuration, inSync, partitionRole, round, memberNames } = replica;
+  const agreement = round?.agreement ?? null;
+  return {
+    self,
+    cluster,
+    epochMs,
+    localRole: localRole.state,
+    localRoleReason: localRole.reason,
+    isCurrent: inSync,
+    state,
+    partitionRole: inSync ? partitionRole : 'non-primary',
+    agreement,
+    isRecovered: replica.isRecovered && replica.isPrimary,
+    members: memberNames,
+    configuration,
+    roster: self.roster,
+    membership: ring.membership,
+    links: ring.links,
+    refusedPeers: ring.refusedPeers,
+    plan: null,
+    witness: witness.view,
+    detectionSkewMs: ring.detectionSkewMs,
+    ownNetworkFailure: reports.conditions.networkFailure,
+    localWarnings: [...freeze.warnings(), ...localWarnings(self.name, disk.diskError, agreement, ring)],
+  };
+}
