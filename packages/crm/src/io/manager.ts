@@ -26,7 +26,7 @@ import type { WhatIfAnswer, WhyAnswer, WhyNotAnswer } from '../contract/explanat
 import type { JoiningNode, JournalEntry, NodeFiles, Recovery, RingOperations, StatusView } from '../contract/index.ts';
 import type { MonitoringView } from '../contract/monitoring-view.ts';
 import type { Simulation, SimulationRequest } from '../contract/simulation.ts';
-import type { Effects, InputBody, Reply } from '../controller/effects.ts';
+import type { Effects, InputBody } from '../controller/effects.ts';
 import { ManagerCore } from '../controller/manager-core.ts';
 import { nameOfId } from '../controller/replica/names.ts';
 import { documentRevisions, type KeptDocument } from '../controller/state/document-revisions.ts';
@@ -47,6 +47,7 @@ import { keepWarm } from './keep-warm.ts';
 import { LocalFile } from './local-file.ts';
 import { LocalSync } from './local-sync.ts';
 import { type Origin, type OriginOptions, readOrigin } from './origin.ts';
+import { PendingCommands } from './pending-commands.ts';
 import { PromotionClaims } from './promotion-claims.ts';
 import { refuseUnlessSilent, withAnswers } from './recovery.ts';
 import { ringOperations } from './ring-operations.ts';
@@ -120,10 +121,8 @@ class Manager implements RunningManager {
   readonly #store: StateStore;
   readonly #statusListeners = new Set<(status: StatusView) => void>();
   readonly #eventListeners = new Set<(entry: JournalEntry) => void>();
-  readonly #submitted = new Map<string, PromiseWithResolvers<CommandAcceptance>>();
-  #commandCount = 0;
+  readonly #commands: PendingCommands;
   #search: Promise<Recovery> | null = null;
-  readonly #startId: string;
   readonly #self: Requester;
   readonly #coolDown: () => void;
   #planQueued = false;
@@ -135,7 +134,7 @@ class Manager implements RunningManager {
     this.#store = store;
     this.ended = this.#end.promise;
     this.ring = ringOperations(options.ring);
-    this.#startId = Buffer.from(options.random.bytes(4)).toString('hex');
+    const startId = Buffer.from(options.random.bytes(4)).toString('hex');
     const self = settings.nodes.find((node) => node.name === settings.self);
     const roster = settings.nodes.map(({ name, id, votes }) => ({ name: name as string, id: id as number, votes }));
     const identity = { name: settings.self as string, id: (self?.id ?? 0) as number };
@@ -144,13 +143,14 @@ class Manager implements RunningManager {
     this.#core = new ManagerCore({
       self: { ...identity, roster, boot, file, shared: settings.shared, twoNode, waitForAll },
       cluster: settings.cluster,
-      startId: this.#startId,
+      startId,
       environment: cachingEnvironment(options.schedule),
       recovered,
       divergedDirectory: join(options.stateDirectory, 'diverged'),
     });
     this.users = new ClusterUsers(this.#core.state.committed.users);
     const feed = (input: InputBody): void => this.#feed(input);
+    this.#commands = new PendingCommands(startId, feed);
     this.#session = new RingSession(
       options.ring,
       feed,
@@ -233,7 +233,7 @@ class Manager implements RunningManager {
     for (const { id, incarnation } of effects.evicted) void this.#session.giveUp(id, incarnation);
     if (effects.endWaitForAll) void this.#session.endWaitForAll();
     this.users.take(this.#core.state.committed.users);
-    for (const reply of effects.replies) this.#reply(reply);
+    for (const reply of effects.replies) this.#commands.take(reply);
     this.#programs.take(effects.attributesWritten);
     if (effects.alerts !== null) this.#alerts.setPending(effects.alerts);
     for (const entry of effects.journal) this.#publish(entry);
@@ -298,15 +298,7 @@ class Manager implements RunningManager {
     this.#localFile.close();
     this.#localSync.close();
     this.#queryWorker.close();
-    for (const waiting of this.#submitted.values()) {
-      waiting.reject(
-        new NyxError(
-          'NYX_CLUSTER_OUTCOME_UNKNOWN',
-          `the manager stopped while the command was in progress: ${end.reason}`,
-        ),
-      );
-    }
-    this.#submitted.clear();
+    this.#commands.close(end.reason);
     this.#end.resolve(end);
   }
 
@@ -451,7 +443,7 @@ class Manager implements RunningManager {
     }
     if (command.type === 'announce-restart') await this.#options.ring.checkRestart();
     if (this.#over) throw new NyxError('NYX_CLUSTER_NOT_READY', 'the cluster manager has stopped');
-    return this.#send(command, requester);
+    return this.#commands.submit(command, requester);
   }
 
   admit(newcomer: JoiningNode, requester: Requester): Promise<NodeFiles> {
@@ -469,23 +461,6 @@ class Manager implements RunningManager {
       newcomer,
       requester,
     );
-  }
-
-  #send(command: ClusterCommand, requester: Requester): Promise<CommandAcceptance> {
-    this.#commandCount += 1;
-    const commandId = `${this.#startId}-${this.#commandCount}`;
-    const waiting = Promise.withResolvers<CommandAcceptance>();
-    this.#submitted.set(commandId, waiting);
-    this.#feed({ type: 'submit', commandId, command, requester: requester });
-    return waiting.promise;
-  }
-
-  #reply(reply: Reply): void {
-    const waiting = this.#submitted.get(reply.commandId);
-    if (!waiting) return;
-    this.#submitted.delete(reply.commandId);
-    if ('acceptance' in reply) waiting.resolve({ ...reply.acceptance });
-    else waiting.reject(new NyxError(reply.refusal.code, reply.refusal.message, reply.refusal));
   }
 
   settle(acceptance: CommandAcceptance, timeoutMs: number): Promise<CommandOutcome> {
