@@ -9,6 +9,8 @@
  * Opening the device and setting its timeout also feed it, so they need the same permission as a write. Otherwise a
  * ring process in a restart loop would keep a partitioned host alive while its peers count it as fenced (see
  * `guard-terms.ts`).
+ *
+ * With a witness, the manager gives an *order* at run time. It adds one condition: the peer must answer heartbeats.
  */
 import type { GuardTerms, WatchdogView } from '../../contract.ts';
 
@@ -26,6 +28,20 @@ const OPEN_RETRY_MS = 50;
 const FORMING_DETECTIONS = 20;
 const FORMING_MS_MIN = 30_000;
 
+/** The feed interval under an order. A restart of the ring or a contest for the witness gets the rest of the timeout. */
+const ORDERED_FEED_MS = 200;
+/** How long a vital process may be unhealthy under an order, whose timeout is too short for a restart of the manager. */
+const RECOVERY_MS = 30_000;
+/** Under an order, a feed must complete within this time after the detection time, or the process is killed. */
+export const FEED_GRACE_MS = 150;
+
+/** The manager's order to feed the watchdog only while a peer answers. */
+export interface WatchdogOrder {
+  readonly detectionMs: number;
+  /** If true, the watchdog is never fed again. */
+  readonly isReset: boolean;
+}
+
 /** A snapshot of this node's health. */
 export interface WatchdogFacts {
   readonly unhealthy: readonly { readonly name: string; readonly reason: string }[];
@@ -35,6 +51,8 @@ export interface WatchdogFacts {
   readonly twoNode: boolean;
   /** Age of the newest heartbeat that a quorum of members has answered, or infinity if there is none. */
   readonly answeredMs: number;
+  /** Age of the newest heartbeat that any peer has answered, member or not. Only an order needs it. */
+  readonly peerAnsweredMs?: number;
   /** True if this node may be running a resource that must be active on only one node. */
   readonly runsResources: boolean;
 }
@@ -45,6 +63,8 @@ export type WatchdogInput =
   | { readonly type: 'check'; readonly facts: WatchdogFacts; readonly nowMs: number }
   /** The node became quorate. This is a separate input because quorum can be gained and lost between two checks. */
   | { readonly type: 'quorate' }
+  /** Gives or withdraws the order. It is ignored after an order to reset. */
+  | { readonly type: 'order'; readonly order: WatchdogOrder | null }
   /**
    * The ring process is exiting. `isGraceful` is true for a graceful shutdown, after which the node needs no fencing.
    */
@@ -70,6 +90,9 @@ const NOTHING: WatchdogEffects = { device: 'nothing', rememberQuorate: false, ag
 
 export class WatchdogCore {
   readonly #detectionMs: number;
+  readonly #isConfigured: boolean;
+  #order: WatchdogOrder | null = null;
+  #healthyAtMs: number | null = null;
   /** The device's timeout, or `null` while the device is not open. */
   #timeoutMs: number | null = null;
   #hasBeenQuorate: boolean;
@@ -80,9 +103,11 @@ export class WatchdogCore {
 
   /**
    * `detectionMs` is the time within which this node promises to stop feeding its watchdog after it is cut off.
-   * `hasBeenQuorate` is true if the node has had quorum at any time since boot.
+   * `hasBeenQuorate` is true if the node has had quorum at any time since boot. `isConfigured` is false if the
+   * configuration has no top-level `watchdog`, so that the device is used only under an order.
    */
-  constructor(detectionMs: number, hasBeenQuorate: boolean) {
+  constructor(detectionMs: number, hasBeenQuorate: boolean, isConfigured = true) {
+    this.#isConfigured = isConfigured;
     this.#detectionMs = detectionMs;
     this.#hasBeenQuorate = hasBeenQuorate;
   }
@@ -93,13 +118,17 @@ export class WatchdogCore {
         this.#timeoutMs = input.timeoutMs;
         this.#operationalAtMs = input.nowMs;
         this.#fedAtMs = input.nowMs;
-        return { ...NOTHING, guard: this.#terms(input.timeoutMs), againMs: 0 };
+        this.#unusableFor = null;
+        return { ...NOTHING, ...(this.#isConfigured && { guard: this.#terms(input.timeoutMs) }), againMs: 0 };
       case 'unusable': {
         const wasArmed = this.#timeoutMs !== null;
         this.#timeoutMs = null;
         this.#unusableFor = input.reason;
-        return wasArmed ? { ...NOTHING, guard: null } : NOTHING;
+        const againMs = this.#order && ORDERED_FEED_MS;
+        return { ...NOTHING, ...(wasArmed && this.#isConfigured && { guard: null }), againMs };
       }
+      case 'order':
+        return this.#takeOrder(input.order);
       case 'quorate': {
         const rememberQuorate = !this.#hasBeenQuorate;
         this.#hasBeenQuorate = true;
@@ -108,6 +137,7 @@ export class WatchdogCore {
       case 'check':
         return this.#check(input.facts, input.nowMs);
       case 'end':
+        if (this.#order) return NOTHING;
         return this.#unusableFor === null && input.isGraceful ? { ...NOTHING, device: 'disarm' } : NOTHING;
     }
   }
@@ -135,12 +165,25 @@ export class WatchdogCore {
     return this.#reasonToStarve(facts, nowMs) === null;
   }
 
+  #takeOrder(order: WatchdogOrder | null): WatchdogEffects {
+    const previous = this.#order;
+    if (previous?.isReset) return NOTHING;
+    this.#order = order;
+    if (order || !previous || this.#isConfigured) return { ...NOTHING, againMs: 0 };
+    this.#timeoutMs = null;
+    this.#starvedFor = null;
+    this.#healthyAtMs = null;
+    return { ...NOTHING, device: 'disarm' };
+  }
+
   #terms(watchdogTimeoutMs: number): GuardTerms {
     return { watchdogTimeoutMs, detectionMs: this.#detectionMs };
   }
 
   #check(facts: WatchdogFacts, nowMs: number): WatchdogEffects {
-    if (this.#unusableFor !== null) return NOTHING;
+    const isInUse = this.#unusableFor === null && (this.#isConfigured || this.#timeoutMs !== null);
+    if (!isInUse && !this.#order) return NOTHING;
+    if (facts.unhealthy.length === 0 || this.#healthyAtMs === null) this.#healthyAtMs = nowMs;
     if (facts.isOperational || this.#operationalAtMs === null) this.#operationalAtMs = nowMs;
     const rememberQuorate = facts.quorate && facts.isOperational && !this.#hasBeenQuorate;
     this.#hasBeenQuorate ||= rememberQuorate;
@@ -155,12 +198,26 @@ export class WatchdogCore {
     return {
       device: reason === null ? 'feed' : 'nothing',
       rememberQuorate,
-      againMs: Math.min(FEED_MS_MAX, this.#timeoutMs / FEEDS_PER_TIMEOUT),
+      againMs: Math.min(this.#order ? ORDERED_FEED_MS : FEED_MS_MAX, this.#timeoutMs / FEEDS_PER_TIMEOUT),
       ...starvedReason,
     };
   }
 
   #reasonToStarve(facts: WatchdogFacts, nowMs: number): string | null {
+    const ordered = this.#order && this.#reasonUnderOrder(this.#order, facts, nowMs);
+    return ordered ?? (this.#isConfigured ? this.#configuredReason(facts, nowMs) : null);
+  }
+
+  #reasonUnderOrder(order: WatchdogOrder, facts: WatchdogFacts, nowMs: number): string | null {
+    if (order.isReset) return 'the cluster has ordered this node to fence itself';
+    const [failed] = facts.unhealthy;
+    if (failed && nowMs - (this.#healthyAtMs ?? nowMs) > RECOVERY_MS)
+      return `${failed.name} has not recovered: ${failed.reason}`;
+    const isAnswered = (facts.peerAnsweredMs ?? Number.POSITIVE_INFINITY) <= order.detectionMs;
+    return isAnswered ? null : 'the peer does not answer heartbeats';
+  }
+
+  #configuredReason(facts: WatchdogFacts, nowMs: number): string | null {
     const [failed] = facts.unhealthy;
     if (failed) return `${failed.name} is unhealthy: ${failed.reason}`;
     if (!this.#hasBeenQuorate || !facts.runsResources) return null;
