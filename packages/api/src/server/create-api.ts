@@ -55,6 +55,7 @@ const SHARED_SCHEMAS = [
   contract.LinkStatus,
   contract.InstanceStatus,
   contract.FailoverTestResult,
+  contract.WitnessStatus,
   contract.ResourceStatus,
   contract.TakeoverGap,
   contract.FencingStatus,

@@ -6,6 +6,7 @@
  */
 import { type Static, Type } from 'typebox';
 import type { Override } from './overrides.ts';
+import type { WitnessStatus } from './witness-status.ts';
 
 const Nullable = <Schema extends Parameters<typeof Type.Union>[0][number]>(schema: Schema) =>
   Type.Union([schema, Type.Null()]);
@@ -321,6 +322,7 @@ export const StatusView = Type.Object(
       }),
     ),
     fencing: Type.Ref('FencingStatus'),
+    witness: Type.Optional(Type.Ref('WitnessStatus')),
     nodes: Type.Array(Type.Ref('NodeStatus')),
     resources: Type.Array(Type.Ref('ResourceStatus')),
     replicas: Type.Array(Type.Ref('ReplicaStatus'), {
@@ -346,6 +348,7 @@ export interface StatusView
     Static<typeof StatusView>,
     | 'overrides'
     | 'fencing'
+    | 'witness'
     | 'nodes'
     | 'resources'
     | 'replicas'
@@ -356,6 +359,7 @@ export interface StatusView
   > {
   overrides: Override[];
   fencing: FencingStatus;
+  witness?: WitnessStatus;
   nodes: NodeStatus[];
   resources: ResourceStatus[];
   replicas: ReplicaStatus[];

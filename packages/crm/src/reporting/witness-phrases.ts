@@ -1,5 +1,6 @@
 /** The phrases about the witness. */
-import type { With } from './template.ts';
+import { listed } from '@nyx/foundation';
+import type { Names, With } from './template.ts';
 
 export const WITNESS_PHRASES = {
   'record-missing': () => "the cluster's record is missing; Nyx writes it again when both nodes are online",
@@ -13,4 +14,24 @@ export const WITNESS_PHRASES = {
   'terms-changing': () => 'the nodes lost contact while they were changing how a partition is decided',
   'awaits-witness': ({ node, peer }: With<'node' | 'peer'>) =>
     `${peer} is absent, and the witness has not allowed ${node} to continue alone`,
+
+  // Whether the witness could decide now
+  'witness-decides': () => 'either node can take over if the other fails',
+  'fencing-decides': () => 'a node continues without its peer only after it has fenced the peer',
+  'only-casting-vote': ({ node }: With<'node'>) =>
+    `only ${node} can continue alone, because it has the casting vote while the witness is not in use`,
+  'witness-still-needed': () => 'a node that cannot use the witness cannot continue without its peer',
+  'witness-problem': ({ nodes, problem }: With<'problem'> & { nodes: Names }) =>
+    `${listed(nodes)} cannot use the witness: ${problem}`,
+  'witness-unchecked': ({ nodes }: { nodes: Names }) => `waiting for ${listed(nodes)} to check the witness`,
+  'witness-not-recorded': () => 'the witness has not recorded both nodes yet',
+  'witness-being-removed': () => 'the witness stays in use until both nodes have stored its removal',
+  'witness-being-disarmed': () => 'the witness and the watchdogs are being disarmed',
+  'terms-not-stored': ({ nodes }: { nodes: Names }) =>
+    `waiting for ${listed(nodes)} to store the new arbitration terms`,
+  'watchdog-pending': ({ node }: With<'node'>) => `waiting for ${node} to arm its watchdog`,
+  'watchdog-failed': ({ node, error }: With<'node' | 'error'>) => `${node} cannot arm its watchdog: ${error}`,
+  'watchdogs-suspended': () => 'no watchdog is armed while all resources are unmanaged or in maintenance mode',
+  'no-device-or-watchdog': ({ node }: With<'node'>) =>
+    `${node} has neither a usable fence device nor an armed watchdog`,
 };

@@ -18,6 +18,7 @@ import { standingByOnFail } from './standby-on-fail.ts';
 import type { StatusInput } from './view-input.ts';
 import { describeNodeWaitWithRemedy } from './waits.ts';
 import { warningsOf } from './warnings.ts';
+import { witnessStatus } from './witness-status.ts';
 
 const MANAGER_STATES = {
   joining: 'joining',
@@ -34,6 +35,7 @@ const FAILURES_SHOWN = 100;
 export function statusView(input: StatusInput): StatusView {
   const { state, membership } = input;
   const resources = resourceStatuses(input);
+  const witness = witnessStatus(input);
   return {
     cluster: input.cluster,
     seenBy: input.self.name,
@@ -57,6 +59,7 @@ export function statusView(input: StatusInput): StatusView {
     overrides: [...(input.configuration ? effectiveOverrides(state, input.configuration) : state.committed.overrides)],
     ...ticketStatuses(input),
     fencing: fencingStatus(input),
+    ...(witness && { witness }),
     nodes: nodeStatuses(input),
     resources,
     replicas: replicaStatuses(input),

@@ -7,13 +7,7 @@
 
 import { type ClusterModel, inject, placementWords, type Schedule } from '@nyx/scheduler';
 import { floatingAddresses } from '../../configuration/floating-addresses.ts';
-import {
-  type ClusterConfiguration,
-  devicesFor,
-  fencingLevelOf,
-  levelDefect,
-  primitiveOf,
-} from '../../configuration/index.ts';
+import { type ClusterConfiguration, primitiveOf } from '../../configuration/index.ts';
 import { type Phrase, phrase } from '../../reporting/phrases.ts';
 import type { RecordedGap } from '../../reporting/service-events.ts';
 import { votesOf, wouldHaveQuorum } from '../authority/authority.ts';
@@ -23,6 +17,8 @@ import { unpromotableVolumes } from '../planning/unpromotable-volumes.ts';
 import type { Environment } from '../replica/context.ts';
 import { isUnreachableForClients } from '../state/agent-attributes.ts';
 import { type ConfiguredState, onlineNames } from '../state/cluster-state.ts';
+import { usesWitness } from '../witness/terms.ts';
+import { arbitrationObstacle, fencingObstacle, needsFencing } from './readiness.ts';
 import { serviceOf } from './services.ts';
 import { unavailableNodes } from './unavailable-nodes.ts';
 
@@ -47,6 +43,11 @@ export function takeoverGap(view: TakeoverView, model: ClusterModel, plan: Sched
   });
   const obstacle = obstacleTo(view, node);
   if (obstacle !== null) return gap(heldBy(configuration, plan, node), obstacle);
+  const unfenceable = fencingObstacle(view, node);
+  const waiting = heldBy(configuration, plan, node).filter(
+    (id) => !usesWitness(view.state) || needsFencing(configuration, id),
+  );
+  if (unfenceable !== null && (waiting.length > 0 || !usesWitness(view.state))) return gap(waiting, unfenceable);
   const without = inject(model, [{ kind: 'node', node, state: 'down' }]);
   const then = view.schedule(without);
   const { stopped, demoted } = endedResources(plan, then, new Set([node]), configuration);
@@ -96,14 +97,5 @@ function obstacleTo({ state, configuration }: TakeoverView, node: string): Phras
   const votes = votesOf(configuration, present);
   const outdated = others.filter(isOnline).find(({ ringVotes }) => ringVotes !== null && 2 * votes <= ringVotes);
   if (outdated) return phrase('ring-outdated', { node: outdated.name });
-  if (!configuration.fencing.enabled || configuration.watchdog?.selfFencing) return null;
-  const devices = devicesFor(configuration, node).filter((device) => !levelDefect(configuration, device));
-  if (devices.length === 0) return phrase('no-usable-device', { node });
-  const isBroken = (id: string): boolean =>
-    state.devices[id]?.state === 'failing' || state.devices[id]?.distrustReason != null;
-  // Every device of a fencing level must work, for example both outlets of a host with two power supplies.
-  const broken = devices.map((device) => fencingLevelOf(configuration, device).find(({ id }) => isBroken(id))?.id);
-  return broken.every((id) => id !== undefined)
-    ? phrase('devices-broken', { devices: [...new Set(broken)], node })
-    : null;
+  return arbitrationObstacle(state, present[0] ?? '');
 }

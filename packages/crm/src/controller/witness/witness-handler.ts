@@ -19,6 +19,7 @@ export interface LocalWitnessView {
   readonly situation: Situation;
   readonly health: WitnessHealth | null;
   readonly defeat: Phrase | null;
+  readonly isWatchdogDisarmed: boolean;
 }
 
 export class WitnessHandler {
@@ -51,7 +52,7 @@ export class WitnessHandler {
 
   get view(): LocalWitnessView {
     const { health, defeat } = this.#member;
-    return { situation: this.#situation, health, defeat };
+    return { situation: this.#situation, health, defeat, isWatchdogDisarmed: this.#watchdog.isDisarmed };
   }
 
   /** Whether this node must stop its resources, because its peer may take them over without a fence device. */
