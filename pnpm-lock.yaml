@@ -223,6 +223,9 @@ importers:
       '@nyx/report':
         specifier: workspace:*
         version: link:../report
+      '@nyx/witness':
+        specifier: workspace:*
+        version: link:../witness
       koffi:
         specifier: 3.3.4
         version: 3.3.4
@@ -317,6 +320,22 @@ importers:
         specifier: 2.9.1
         version: 2.9.1
 
+  packages/witness:
+    dependencies:
+      '@nyx/foundation':
+        specifier: workspace:*
+        version: link:../foundation
+      '@peculiar/x509':
+        specifier: 1.14.3
+        version: 1.14.3
+      aws4:
+        specifier: 1.13.2
+        version: 1.13.2
+    devDependencies:
+      '@types/aws4':
+        specifier: 1.11.6
+        version: 1.11.6
+
   test:
     dependencies:
       '@nyx/crm':
@@ -331,6 +350,9 @@ importers:
       '@nyx/membership':
         specifier: workspace:*
         version: link:../packages/membership
+      '@nyx/witness':
+        specifier: workspace:*
+        version: link:../packages/witness
       playwright-core:
         specifier: 1.66.1
         version: 1.66.1
@@ -1134,6 +1156,9 @@ packages:
   '@tybys/wasm-util@0.10.5':
     resolution: {integrity: sha512-dOGOPxlaNV+G046mZzN+9C0dAcQZeSKcXiVaM0TYy/LM4ttTmgSBDxYfovcYI8Em3+eAbiAYpvWLOv8+ZVRJKA==}
 
+  '@types/aws4@1.11.6':
+    resolution: {integrity: sha512-5CnVUkHNyLGpD9AnOcK66YyP0qvIh6nhJJoeK8zSl5YKikUcUbdB7SlHevUYVqicgeh6j5AJa1qa/h08dSZHoA==}
+
   '@types/chai@5.2.3':
     resolution: {integrity: sha512-Mw558oeA9fFbv65/y4mHtXDs9bPnFMZAL/jxdPFUpOHHIXX91mcgEHbS5Lahr+pwZFR8A7GQleRWeI6cGFC2UA==}
 
@@ -1357,6 +1382,9 @@ packages:
 
   avvio@9.3.1:
     resolution: {integrity: sha512-QyTKW61/qlba+cUQBm/sT9X8lri4UdomqSDwCnrnj1IvLVDRRiXRkz4CgBRWB+/cmfC7SK5WQc8T1vSdGvaUcQ==}
+
+  aws4@1.13.2:
+    resolution: {integrity: sha512-lHe62zvbTB5eEABUVi/AwVh0ZKY9rMMDhmm+eeyuuUQbQ3+J+fONVQOZyj+DdrvD4BY33uYniyRJ4UJIaSKAfw==}
 
   axe-core@4.14.1:
     resolution: {integrity: sha512-FHfa+lmNjQZfJz1q8wKqIDwC6DExcHt/pkjNQb09a3NPjCKg2rhu5qb2S4r76ASyFNNtuFooJpZe37OgudVGtQ==}
@@ -2988,6 +3016,10 @@ snapshots:
       tslib: 2.9.1
     optional: true
 
+  '@types/aws4@1.11.6':
+    dependencies:
+      '@types/node': 24.19.2
+
   '@types/chai@5.2.3':
     dependencies:
       '@types/deep-eql': 4.0.2
@@ -3164,6 +3196,8 @@ snapshots:
     dependencies:
       '@fastify/error': 4.2.1
       fastq: 1.20.3
+
+  aws4@1.13.2: {}
 
   axe-core@4.14.1: {}
 

@@ -15,6 +15,7 @@ const packages = [
   'scheduler',
   'agents',
   'crm',
+  'witness',
   'doctor',
   'api',
   'report',

@@ -8,6 +8,7 @@
 
 import type { AgentExecutor, AlertSender, FenceExecutor } from '@nyx/agents/contract';
 import type { ServiceAddress } from './configuration/cluster-configuration.ts';
+import type { WitnessLocation } from './configuration/witness-settings.ts';
 import type { ReplicatedVolume } from './contract/replicated-volume.ts';
 
 /** Runs resource agents on this node. Actions are serial for one resource and parallel across resources. */
@@ -128,3 +129,16 @@ export interface NetworkEvidencePort {
    */
   answersOf(addresses: readonly string[]): Promise<string | null>;
 }
+
+/** A client of the witness's store. Each request has the location's time limit, and rejects with a `NyxError`. */
+export interface WitnessPort {
+  read(key: string): Promise<{ readonly text: string; readonly version: string } | null>;
+  /** Resolves to false if the record does not have `version`. */
+  swap(key: string, version: string | null, text: string): Promise<boolean>;
+  /** Rejects unless the store does compare-and-swap on the scratch record `key`. */
+  prove(key: string): Promise<void>;
+  close(): void;
+}
+
+/** Creates a client without connecting. Rejects with a `NyxError` if the URL or the credentials are malformed. */
+export type OpenWitnessPort = (location: WitnessLocation, credentials: string | null) => Promise<WitnessPort>;

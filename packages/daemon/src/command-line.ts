@@ -29,6 +29,7 @@ const OPTIONS = {
 export const DAEMON_USAGE = `Usage: nyxd [options]
 
 Run the Nyx cluster daemon in the foreground. SIGTERM or SIGINT starts a graceful shutdown.
+To run a witness server for other clusters instead, see: nyxd witness --help
 
   --config FILE       configuration file             (${OPTIONS.config.default})
   --state-dir DIR     persistent state               (${OPTIONS['state-dir'].default})

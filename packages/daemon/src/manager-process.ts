@@ -34,6 +34,7 @@ import {
   MANAGER_LEFT_STATUS,
   MANAGER_SUPERVISION_NAME,
 } from './supervision/manager-child.ts';
+import { openWitnessPort } from './witness-port.ts';
 
 /**
  * The manager counts as hung after this long without a heartbeat. A large transition or swapping can block the event
@@ -79,6 +80,7 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
     resolveSecret: secretsIn(options.secretsDirectory),
     alerts: agents.alerts,
     network,
+    openWitness: openWitnessPort,
     replication: disks,
     clients: new ClientWatch(),
     stateDirectory: managerStateIn(stateDirectory),

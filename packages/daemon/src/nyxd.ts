@@ -15,6 +15,11 @@ import { runRing } from './ring-process.ts';
 const USAGE_STATUS = 2;
 
 async function main(words: readonly string[]): Promise<number> {
+  if (words[0] === 'witness') {
+    const { runWitnessMode } = await import('./witness-mode.ts');
+    await runWitnessMode(words.slice(1));
+    return 0;
+  }
   const options = readCommandLine(words);
   if (options.help) {
     process.stdout.write(DAEMON_USAGE);

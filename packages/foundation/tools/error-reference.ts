@@ -12,6 +12,7 @@ const AREAS: readonly (readonly [prefix: string, title: string])[] = [
   ['NYX_API_', 'REST API'],
   ['NYX_CLI_', 'nyxctl'],
   ['NYX_HOST_', 'Host'],
+  ['NYX_WITNESS_', 'Witness'],
   ['NYX_LAB_', 'Lab'],
 ];
 

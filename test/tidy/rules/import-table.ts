@@ -9,6 +9,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   membership: ['@nyx/foundation*'],
   scheduler: ['@nyx/foundation'],
   agents: ['@nyx/foundation'],
+  witness: ['@nyx/foundation*'],
   crm: ['@nyx/foundation*', '@nyx/scheduler*', '@nyx/membership/client'],
   api: ['@nyx/foundation*', '@nyx/crm/contract'],
   doctor: [
@@ -61,6 +62,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     '@nyx/api',
     '@nyx/api/issuer',
     '@nyx/api/proxy',
+    '@nyx/witness*',
   ],
   simulator: ['@nyx/foundation', '@nyx/membership/core/*', '@nyx/scheduler', '@nyx/crm*'],
 };

@@ -54,8 +54,9 @@ import { ringOperations } from './ring-operations.ts';
 import { RingSession } from './ring-session.ts';
 import type { StateStore } from './state-store.ts';
 import { Timers } from './timers.ts';
+import { WitnessRunner, type WitnessRunnerPorts } from './witness-work.ts';
 
-export interface ManagerOptions extends AgentRunnerPorts, OriginOptions {
+export interface ManagerOptions extends AgentRunnerPorts, WitnessRunnerPorts, OriginOptions {
   /** A connected ring client. The caller is responsible for closing it. */
   readonly ring: RingClient;
   readonly alerts: AlertPort;
@@ -111,6 +112,7 @@ class Manager implements RunningManager {
   readonly #session: RingSession;
   readonly #disk: DiskWriter;
   readonly #agents: AgentRunner;
+  readonly #witness: WitnessRunner;
   readonly #alerts: Alerts;
   readonly #programs: AgentPrograms;
   readonly #promotionClaims: PromotionClaims;
@@ -162,6 +164,7 @@ class Manager implements RunningManager {
     this.#disk = new DiskWriter(store, feed, options.log);
     const heardMsAgo = (name: string): Promise<number | null> => this.#session.heardMsAgo(name);
     this.#agents = new AgentRunner({ ...options, heardMsAgo }, identity, feed, options.log);
+    this.#witness = new WitnessRunner(options, feed);
     const submit = this.submit.bind(this);
     this.#promotionClaims = new PromotionClaims({ ...options, self: identity.name, core: this.#core, submit });
     this.#programs = new AgentPrograms({
@@ -228,6 +231,7 @@ class Manager implements RunningManager {
     }
     // Before starting resources, tell the ring process, so that the watchdog already protects them.
     if (effects.statusChanged || effects.agents.length > 0) this.#session.tellOccupied(this.#core.mayRunSomething());
+    for (const work of effects.witness) if ('location' in work) this.#witness.carryOut(work);
     for (const work of effects.agents) this.#agents.carryOut(work);
     for (const { id, incarnation } of effects.fenced) void this.#session.reportFenced(id, incarnation);
     for (const { id, incarnation } of effects.evicted) void this.#session.giveUp(id, incarnation);
@@ -293,6 +297,7 @@ class Manager implements RunningManager {
     this.#timers.close();
     this.#coolDown();
     this.#session.close();
+    this.#witness.close();
     this.#alerts.close();
     this.#promotionClaims.close();
     this.#localFile.close();

@@ -211,6 +211,7 @@ export class ManagerBed {
       },
       replication: { watch: () => {}, onChange: () => () => {}, volumes: async () => [], thaw: async () => {} },
       clients: { watch: () => {}, onSilence: () => () => {} },
+      openWitness: () => Promise.reject(new Error('these clusters have no witness')),
       describeAgent: (agent) => Promise.resolve({ agent, operations: [] }),
       queryWorkerProgram: new URL('../query-worker/worker-program.ts', import.meta.url),
       resolveSecret: (secret) => `the value of ${secret}`,

@@ -11,6 +11,7 @@ import { HOST_ERRORS } from './host.ts';
 import { LAB_ERRORS } from './lab.ts';
 import { RING_ERRORS } from './ring.ts';
 import { SCHEDULER_ERRORS } from './scheduler.ts';
+import { WITNESS_ERRORS } from './witness.ts';
 
 export const ERROR_CATALOGUE = {
   ...CONFIG_ERRORS,
@@ -20,6 +21,7 @@ export const ERROR_CATALOGUE = {
   ...AGENT_ERRORS,
   ...API_ERRORS,
   ...HOST_ERRORS,
+  ...WITNESS_ERRORS,
   ...LAB_ERRORS,
 } as const satisfies Readonly<Record<string, ErrorDescription>>;
 

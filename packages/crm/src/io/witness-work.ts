@@ -1,0 +1,70 @@
+/** Carries out the core's requests to the witness's store, and answers each one exactly once. */
+import { isNyxError } from '@nyx/foundation';
+import type { WitnessLocation } from '../configuration/witness-settings.ts';
+import type { InputBody } from '../controller/effects.ts';
+import type { WitnessAnswer, WitnessWork } from '../controller/witness/work.ts';
+import type { OpenWitnessPort, ResolveSecret, WitnessPort } from '../ports.ts';
+
+type StoreWork = Extract<WitnessWork, { readonly location: WitnessLocation }>;
+
+/** While the witness is being replaced, the core uses both the old and the new one. */
+const CLIENTS_MAX = 2;
+
+export interface WitnessRunnerPorts {
+  readonly openWitness: OpenWitnessPort;
+  readonly resolveSecret: ResolveSecret;
+}
+
+export class WitnessRunner {
+  readonly #ports: WitnessRunnerPorts;
+  readonly #feed: (input: InputBody) => void;
+  /** By location and credentials, least recently used first. */
+  readonly #clients = new Map<string, Promise<WitnessPort>>();
+
+  constructor(ports: WitnessRunnerPorts, feed: (input: InputBody) => void) {
+    this.#ports = ports;
+    this.#feed = feed;
+  }
+
+  carryOut(work: StoreWork): void {
+    void this.#answer(work).then((answer) => this.#feed({ type: 'witness-answer', id: work.id, answer }));
+  }
+
+  close(): void {
+    this.#keepNewest(0);
+  }
+
+  async #answer(work: StoreWork): Promise<WitnessAnswer> {
+    try {
+      const client = await this.#clientFor(work.location);
+      if (work.kind === 'read') return { kind: 'record', stored: await client.read(work.key) };
+      if (work.kind === 'swap')
+        return { kind: (await client.swap(work.key, work.version, work.text)) ? 'done' : 'conflict' };
+      await client.prove(work.key);
+      return { kind: 'done' };
+    } catch (error) {
+      // The reason is embedded in sentences that have their own period.
+      const reason = isNyxError(error) ? `${error.message}. ${error.remedy.replace(/\.$/, '')}` : String(error);
+      return { kind: 'failed', reason };
+    }
+  }
+
+  /** Reads the secret each time, so that a corrected secret takes effect without a restart. */
+  async #clientFor(location: WitnessLocation): Promise<WitnessPort> {
+    const credentials = location.secret === null ? null : await this.#ports.resolveSecret(location.secret);
+    const identity = JSON.stringify([Object.entries(location).sort(), credentials]);
+    const client = this.#clients.get(identity) ?? this.#ports.openWitness(location, credentials);
+    this.#clients.delete(identity);
+    this.#clients.set(identity, client);
+    this.#keepNewest(CLIENTS_MAX);
+    return client;
+  }
+
+  #keepNewest(count: number): void {
+    for (const [identity, client] of this.#clients) {
+      if (this.#clients.size <= count) return;
+      this.#clients.delete(identity);
+      client.then((opened) => opened.close()).catch(() => {});
+    }
+  }
+}

@@ -1,0 +1,58 @@
+/** Opens a connection to a store, and verifies its certificate before any request is written. */
+import { once } from 'node:events';
+import { readFile } from 'node:fs/promises';
+import { connect as connectTcp, isIP, type Socket } from 'node:net';
+import { connect as connectTls, createSecureContext, getCACertificates, type SecureContext, TLSSocket } from 'node:tls';
+import { NyxError } from '@nyx/foundation';
+import type { StoreLocation } from './store.ts';
+
+/** Parsing the system's CAs blocks the thread for tens of milliseconds, so it is done once. */
+let systemContext: SecureContext | undefined;
+
+async function contextFor({ fingerprint, caFile }: StoreLocation): Promise<SecureContext> {
+  if (fingerprint !== null) return createSecureContext({ ca: [] });
+  if (caFile === null) {
+    systemContext ??= createSecureContext({ ca: [...getCACertificates('default'), ...getCACertificates('system')] });
+    return systemContext;
+  }
+  try {
+    return createSecureContext({ ca: await readFile(caFile) });
+  } catch (cause) {
+    throw new NyxError('NYX_WITNESS_UNTRUSTED', `the CA file ${caFile} of the witness is unreadable`, { cause });
+  }
+}
+
+const digitsOf = (fingerprint: string): string => fingerprint.toLowerCase().replaceAll(/^sha256:|:/g, '');
+
+function verify(socket: TLSSocket, { fingerprint }: StoreLocation): void {
+  const found = digitsOf(socket.getPeerCertificate().fingerprint256 ?? 'none');
+  if (fingerprint === null ? socket.authorized : found === digitsOf(fingerprint)) return;
+  const message =
+    fingerprint === null
+      ? `the certificate of the witness is not trusted (${socket.authorizationError})`
+      : `the certificate of the witness has the unexpected fingerprint ${found}`;
+  throw new NyxError('NYX_WITNESS_UNTRUSTED', message, { data: { fingerprint: found } });
+}
+
+/** Rejects with `NYX_WITNESS_UNTRUSTED` or the socket's error, at the latest after the location's timeout. */
+export async function connectToStore(url: URL, location: StoreLocation): Promise<Socket> {
+  const isSecure = url.protocol === 'https:';
+  const address = { host: url.hostname.replaceAll(/[[\]]/g, ''), port: Number(url.port || (isSecure ? 443 : 80)) };
+  const socket = isSecure
+    ? connectTls({
+        ...address,
+        ...(isIP(address.host) === 0 && { servername: address.host }),
+        secureContext: await contextFor(location),
+        // Node.js cannot accept a certificate by its fingerprint, so `verify` decides.
+        rejectUnauthorized: false,
+      })
+    : connectTcp(address);
+  try {
+    await once(socket, isSecure ? 'secureConnect' : 'connect', { signal: AbortSignal.timeout(location.timeoutMs) });
+    if (socket instanceof TLSSocket) verify(socket, location);
+    return socket.setNoDelay();
+  } catch (error) {
+    socket.destroy();
+    throw error;
+  }
+}

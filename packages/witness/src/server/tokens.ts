@@ -1,0 +1,47 @@
+/** One token per cluster, of the form NAME.SECRET. Only its digest is stored. Changes apply to a running server at once. */
+import { hash, randomBytes } from 'node:crypto';
+import { readdir, unlink } from 'node:fs/promises';
+import { join } from 'node:path';
+import { NyxError } from '@nyx/foundation';
+import { createDurableDirectory, createFileOnce, onErrno, readOptionalFile, syncParent } from './state-directory.ts';
+
+const NAME = /^[A-Za-z0-9][\w-]{0,62}$/;
+const refusal = (message: string, remedy: string) => new NyxError('NYX_WITNESS_SERVER_FAILED', message, { remedy });
+
+export class ClusterTokens {
+  readonly #directory: string;
+
+  constructor(stateDirectory: string) {
+    this.#directory = join(stateDirectory, 'tokens');
+  }
+
+  /** Returns a new token. Rejects if the cluster has one, because replacing it would lock that cluster out. */
+  async create(name: string): Promise<string> {
+    if (!NAME.test(name))
+      throw refusal(`"${name}" is not a valid name`, 'Use up to 63 letters, digits, hyphens and underscores.');
+    const token = `${name}.${randomBytes(32).toString('hex')}`;
+    await createDurableDirectory(this.#directory);
+    if (await createFileOnce(join(this.#directory, name), hash('sha256', token))) return token;
+    throw refusal(`the cluster ${name} already has a token`, `To replace it, first run: nyxd witness revoke ${name}`);
+  }
+
+  async list(): Promise<readonly string[]> {
+    const files: string[] = await readdir(this.#directory).catch(onErrno('ENOENT', []));
+    return files.filter((name) => NAME.test(name)).sort();
+  }
+
+  /** Keeps the cluster's records, so that a new token for the same name finds them. */
+  async revoke(name: string): Promise<void> {
+    if (!(await this.list()).includes(name))
+      throw refusal(`the cluster ${name} has no token`, 'See: nyxd witness list');
+    await unlink(join(this.#directory, name));
+    await syncParent(join(this.#directory, name));
+  }
+
+  /** Returns the name of the token's cluster, or `null`. The time of comparing digests reveals nothing about a token. */
+  async clusterOf(token: string): Promise<string | null> {
+    const [name = ''] = token.split('.');
+    const digest = NAME.test(name) ? await readOptionalFile(join(this.#directory, name)) : null;
+    return digest === hash('sha256', token) ? name : null;
+  }
+}
