@@ -4,7 +4,14 @@ import type { ClusterConfiguration } from '../../configuration/index.ts';
 import { sendNodeEvent } from '../nodes/transitions.ts';
 import { type ClusterState, findNode } from '../state/cluster-state.ts';
 import { writeEntry, writeTrigger } from '../state/journal.ts';
-import { type Arbitration, FENCING_TERMS, type Terms, usesWitness, type WitnessMessage } from '../witness/terms.ts';
+import {
+  type Arbitration,
+  FENCING_TERMS,
+  possibleWitnesses,
+  type Terms,
+  usesWitness,
+  type WitnessMessage,
+} from '../witness/terms.ts';
 import type { ApplyContext } from './context.ts';
 
 export function applyWitness(context: ApplyContext, { step }: WitnessMessage): void {
@@ -77,10 +84,12 @@ export function enterArbitration({ state, configuration }: ApplyContext, members
   const { arbitration } = state;
   if (!arbitration || !(configuration?.witness || usesWitness(state))) return;
   const [survivor, other] = members;
+  // A casting vote in terms without a witness would let the survivor continue, and also let its peer fence it.
+  const [witness] = possibleWitnesses(state);
   const adapted = (terms: Terms): Terms => {
-    if (survivor === undefined || other !== undefined || !usesWitness(state)) return terms;
+    if (survivor === undefined || other !== undefined || !witness) return terms;
     const { [survivor]: _own, ...watchdogs } = terms.watchdogs;
-    return { ...terms, castingVote: survivor, watchdogs };
+    return { ...terms, witness: terms.witness ?? witness, castingVote: survivor, watchdogs };
   };
   // A pending change stays pending, because only the peer's disk can complete it.
   const { terms, change } = arbitration;
@@ -93,5 +102,7 @@ export function enterArbitration({ state, configuration }: ApplyContext, members
 export function configureArbitration(state: ClusterState, { witness, nodes }: ClusterConfiguration): void {
   if (state.arbitration ? nodes.length === 2 : !witness) return;
   const generation = state.arbitration?.generation ?? 0;
-  state.arbitration = { terms: FENCING_TERMS, change: null, reports: {}, generation, recorded: [] };
+  const initial = { terms: FENCING_TERMS, change: null, reports: {}, generation, recorded: [] };
+  // The procedures of this epoch keep a reference to the object.
+  state.arbitration = Object.assign(state.arbitration ?? {}, initial);
 }

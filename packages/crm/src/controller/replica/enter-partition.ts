@@ -67,8 +67,10 @@ export function enterPartition(context: ApplyContext, entry: PartitionEntry): vo
     if (names.includes(node.name) && source.unobservedPeers.includes(node.name)) node.uncertain = true;
   // In a two-node cluster, a node gets here only after its unobserved peer was confirmed to be off.
   if (!source.twoNode && recoveries === 0) invalidateDepartures(state, source.unobservedPeers);
-  applyAbsence(state, absentNodes(source, summaries, names), names);
   const others = state.nodes.map(({ name }) => name).filter((name) => !names.includes(name));
+  // A rejoining peer waits only for the disk of a last survivor, so any other disk may have missed the peer's return.
+  if (source.witness && !agreement.live && !sole && recoveries === 0) invalidateDepartures(state, others);
+  applyAbsence(state, absentNodes(source, summaries, names), names);
   if (entry.areOthersOff) markConfirmedOff(state, others);
   dropStaleInstances(state, entry);
   expireOwnership(state);

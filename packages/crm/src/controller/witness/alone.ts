@@ -4,7 +4,7 @@ import { findNode } from '../state/cluster-state.ts';
 import { mayTakeOver } from '../state/overrides.ts';
 import { busiestNode, type Member, peerOf, read, sendStep, swap } from './member.ts';
 import { pause, type Steps, until } from './procedure.ts';
-import { hasCastingVote, isSame, selfFencingMs, witnessFor } from './terms.ts';
+import { hasCastingVote, isSame, possibleWitnesses, selfFencingMs, witnessFor } from './terms.ts';
 
 /**
  * How long a node lets its peer try first. Safety does not depend on these delays. After a restart or a boot, the peer is
@@ -46,6 +46,10 @@ function endWait({ replica, step }: Member): void {
 export function* contend(member: Member): Steps {
   const { replica, self } = member;
   const peer = peerOf(member)?.name ?? '';
+  if (!replica.inSync && hasCastingVote(replica.state, self.name) && !hasRebooted(member)) {
+    yield* awaitTurn(member);
+    return endWait(member);
+  }
   const location = witnessFor(replica.state, self.name);
   if (location === null) {
     const isPeers = hasCastingVote(replica.state, peer);
@@ -53,7 +57,6 @@ export function* contend(member: Member): Steps {
     return;
   }
   yield* awaitTurn(member);
-  if (!replica.inSync && hasCastingVote(replica.state, self.name) && !hasRebooted(member)) return endWait(member);
   for (;;) {
     const reading = yield* read(member, location);
     if (reading?.members.includes(self.name)) {
@@ -81,12 +84,15 @@ export function* limitContest(member: Member): Steps {
 export function* recordSurvivor(member: Member): Steps {
   const { replica, self } = member;
   const isRecorded = (): boolean => isSame(replica.state.arbitration?.recorded, [self.name]);
+  const remaining = new Set(possibleWitnesses(replica.state));
   while (!isRecorded()) {
-    const { terms, change } = replica.state.arbitration ?? {};
-    const location = change?.terms.witness ?? terms?.witness;
-    const reading = location && (yield* read(member, location));
-    const written = reading && !isRecorded() && (yield* swap(member, location, reading, [self.name]));
-    if (written) return sendStep(member, written);
+    for (const location of remaining) {
+      const reading = yield* read(member, location);
+      const written = reading && !isRecorded() && (yield* swap(member, location, reading, [self.name]));
+      if (!written) continue;
+      remaining.delete(location);
+      if (remaining.size === 0) return sendStep(member, written);
+    }
     yield pause(RETRY_MS.afterDefeat);
   }
 }

@@ -2,7 +2,7 @@
 import { type ClusterConfiguration, devicesFor } from '../../configuration/index.ts';
 import { type ClusterState, onlineNames } from '../state/cluster-state.ts';
 import { fencingOf } from '../state/fencing-operation.ts';
-import { hasCastingVote, reliablePromiseOf, witnessFor } from './terms.ts';
+import { couldContinue, reliablePromiseOf } from './terms.ts';
 
 /** Whether the member has an armed watchdog instead of a fence device, and its peer could continue after a reset. */
 export function canResetItself(state: ClusterState, configuration: ClusterConfiguration | null, node: string): boolean {
@@ -11,7 +11,7 @@ export function canResetItself(state: ClusterState, configuration: ClusterConfig
   const online = onlineNames(state);
   const peer = online.find((name) => name !== node);
   if (peer === undefined || !online.includes(node)) return false;
-  return hasCastingVote(state, peer) || (witnessFor(state, peer) !== null && state.arbitration?.recorded.length === 2);
+  return couldContinue(state, peer);
 }
 
 /** Whether the member must reset itself now. If both must be fenced, only the target of the older operation does. */

@@ -115,6 +115,12 @@ function possibleTerms({ arbitration }: WithArbitration): readonly Terms[] {
 export const usesWitness = (state: WithArbitration): boolean =>
   possibleTerms(state).some(({ witness }) => witness !== null);
 
+/** The stores that the peer may be using, each with its latest settings. There are two while the witness is replaced. */
+export function possibleWitnesses(state: WithArbitration): readonly WitnessLocation[] {
+  const all = possibleTerms(state).flatMap(({ witness }) => witness ?? []);
+  return [...new Map(all.map((witness) => [`${witness.backend} ${witness.url}`, witness])).values()];
+}
+
 export const hasCastingVote = (state: WithArbitration, node: string): boolean =>
   possibleTerms(state).every(({ castingVote }) => castingVote === node);
 
@@ -128,6 +134,12 @@ export function witnessFor(state: WithArbitration, node: string): WitnessLocatio
   );
   return isAllowed ? latest : null;
 }
+
+/** Whether the node could continue if its peer, which is still a member, disappeared now. */
+export const couldContinue = (state: WithArbitration, node: string): boolean =>
+  !usesWitness(state) ||
+  hasCastingVote(state, node) ||
+  (witnessFor(state, node) !== null && state.arbitration?.recorded.length === 2);
 
 /** The watchdog promise that the node must keep, or `null`. */
 export const promiseOf = (state: WithArbitration, node: string): ArmedWatchdog | null =>

@@ -1,6 +1,6 @@
 /** The procedures of two nodes that are in contact: both check the witness, and the DC keeps the terms and the record current. */
 import { type ClusterConfiguration, devicesFor } from '../../configuration/index.ts';
-import { isOnline } from '../nodes/node-machine.ts';
+import { isLeaving, isOnline } from '../nodes/node-machine.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import { busiestNode, hasFailed, type Member, read, sendStep, swap, uniqueId } from './member.ts';
 import { pause, type Steps, until } from './procedure.ts';
@@ -37,6 +37,10 @@ export function* checkWitness(member: Member, repair: Repair): Steps {
   }
 }
 
+/** The node that stays online while its peer shuts down. */
+export const remainingNode = ({ nodes }: ClusterState): string | undefined =>
+  nodes.some(isLeaving) ? nodes.find(({ condition }) => condition === 'online')?.name : undefined;
+
 /** Returns the terms that suit the configuration and the nodes' reports, or `null` if they cannot be changed now. */
 function wantedTerms(state: ClusterState, configuration: ClusterConfiguration): Terms | null {
   const { arbitration } = state;
@@ -54,12 +58,12 @@ function wantedTerms(state: ClusterState, configuration: ClusterConfiguration): 
     if (results.length === 2) return { ...terms, witness: location, castingVote: null, watchdogs };
     return terms.witness ? { ...terms, watchdogs } : terms;
   }
-  if (!isDisarmed && names.every((name) => devicesFor(configuration, name).length > 0))
+  if (!isDisarmed && configuration.fencing.enabled && names.every((name) => devicesFor(configuration, name).length > 0))
     return { ...FENCING_TERMS, id: terms.id };
   return {
     ...terms,
     witness: terms.witness ?? location,
-    castingVote: busiestNode(state, terms.castingVote),
+    castingVote: remainingNode(state) ?? busiestNode(state, terms.castingVote),
     watchdogs,
   };
 }

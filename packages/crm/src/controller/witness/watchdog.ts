@@ -33,11 +33,12 @@ export class WatchdogControl {
     return this.#device === 'disarmed';
   }
 
-  /** This node's report, or `null` while the result of arming is pending. */
-  report(): Omit<NodeReport, 'witness'> | null {
+  /** This node's report, or `null` while the first one of an epoch waits for the result of arming. */
+  report(isFirst: boolean): Omit<NodeReport, 'witness'> | null {
     const offered = this.#offered();
     const armed = typeof this.#device === 'string' ? null : this.#device;
-    if (offered && !armed && this.#error === null) return null;
+    // A later report must not wait, because the peer may still rely on the watchdog in the previous one.
+    if (isFirst && offered && !armed && this.#error === null) return null;
     return { watchdog: isSame(armed?.settings, offered) ? armed : null, watchdogError: offered && this.#error };
   }
 

@@ -6,13 +6,15 @@ import type { Effects, Input, Reply } from '../effects.ts';
 import { instanceNames } from '../instances/queries.ts';
 import { awaitSelfFencing, contend, limitContest, recordSurvivor } from './alone.ts';
 import { type Member, type MemberParts, peerOf, sendStep } from './member.ts';
-import { Procedure, pause, type Steps } from './procedure.ts';
-import { promiseOf, usesWitness, type WitnessHealth } from './terms.ts';
-import { checkWitness, maintainTerms } from './together.ts';
+import { Procedure, pause, type Steps, until } from './procedure.ts';
+import { couldContinue, promiseOf, usesWitness, type WitnessHealth } from './terms.ts';
+import { checkWitness, maintainTerms, remainingNode } from './together.ts';
 import { type Situation, WatchdogControl } from './watchdog.ts';
 
 /** How long the announcement of a restart waits for the peer to store that this node's watchdog is disarmed. */
 const DISARM_TIMEOUT_MS = 5000;
+/** How long a shutdown waits for terms under which the peer can continue, for example with the casting vote. */
+const HAND_OVER_TIMEOUT_MS = 5000;
 
 /** What only this node knows about the witness. */
 export interface LocalWitnessView {
@@ -26,14 +28,14 @@ export class WitnessHandler {
   readonly #member: Member;
   readonly #watchdog: WatchdogControl;
   /** Each situation has up to two concurrent procedures, `first` and `second`. The others outlive it. */
-  readonly #procedures: Readonly<Record<'first' | 'second' | 'watchdog' | 'restart', Procedure>>;
+  readonly #procedures: Readonly<Record<'first' | 'second' | 'watchdog' | 'restart' | 'leave', Procedure>>;
   /** The commands that announce a restart of this node and are not answered yet. */
   readonly #announcements = new Set<string>();
   readonly #heldReplies: Reply[] = [];
-  #hasLeft = false;
   /** The epoch and situation for which the procedures run. */
   #runsFor: string | null = null;
   #reported = '';
+  #reportedIn = '';
   #shown = '';
 
   constructor(parts: MemberParts) {
@@ -47,6 +49,7 @@ export class WitnessHandler {
       second: named('second'),
       watchdog: named('watchdog'),
       restart: named('restart'),
+      leave: named('leave'),
     };
   }
 
@@ -87,8 +90,6 @@ export class WitnessHandler {
       if (input.type === 'timer') procedure.takeTimer(input.id, effects);
       procedure.follow(effects);
     }
-    effects.leave = this.#watchdog.isLeaving && this.#watchdog.isDisarmed && !this.#hasLeft;
-    this.#hasLeft ||= effects.leave;
     this.#report(effects);
     return hadLostQuorum !== this.hasLostQuorum;
   }
@@ -120,7 +121,9 @@ export class WitnessHandler {
 
   /** An armed watchdog would reset the host when `nyxd` exits, so a shutdown or restart waits until it is disarmed. */
   #holdExit(input: Input, effects: Effects): void {
-    this.#watchdog.isLeaving ||= effects.leave;
+    const beginsToLeave = effects.leave && !this.#watchdog.isLeaving;
+    effects.leave = false;
+    if (beginsToLeave) this.#procedures.leave.run(this.#leave(), effects);
     if (input.type === 'submit' && input.command.type === 'announce-restart') this.#announcements.add(input.commandId);
     const index = effects.replies.findIndex(
       (reply) => this.#announcements.delete(reply.commandId) && 'acceptance' in reply,
@@ -128,6 +131,17 @@ export class WitnessHandler {
     if (index < 0) return;
     this.#heldReplies.push(...effects.replies.splice(index, 1));
     this.#procedures.restart.run(this.#answerRestart(), effects);
+  }
+
+  *#leave(): Steps {
+    const { replica, step } = this.#member;
+    this.#watchdog.isLeaving = true;
+    yield pause(HAND_OVER_TIMEOUT_MS, () => {
+      const peer = remainingNode(replica.state);
+      return peer === undefined || couldContinue(replica.state, peer);
+    });
+    yield until(() => this.#watchdog.isDisarmed);
+    step().effects.leave = true;
   }
 
   *#answerRestart(): Steps {
@@ -144,10 +158,11 @@ export class WitnessHandler {
     effects.statusChanged ||= shown !== this.#shown;
     this.#shown = shown;
     if (this.#situation !== 'together' || !(replica.configuration?.witness || usesWitness(replica.state))) return;
-    const watchdog = this.#watchdog.report();
+    const watchdog = this.#watchdog.report(this.#reportedIn !== replica.epoch);
     const reported = JSON.stringify([replica.epoch, health, watchdog]);
     if (!watchdog || reported === this.#reported) return;
     this.#reported = reported;
+    this.#reportedIn = replica.epoch;
     sendStep(this.#member, { kind: 'report', report: { witness: health, ...watchdog } });
   }
 }
