@@ -28,7 +28,7 @@ export { findAttribute } from './controller/state/agent-attributes.ts';
 export type { ClusterState } from './controller/state/cluster-state.ts';
 export { documentRevisions } from './controller/state/document-revisions.ts';
 export { fencingOperations, isFencingRequested, pendingFencing } from './controller/state/fencing-operation.ts';
-export { unmanagedBy } from './controller/state/overrides.ts';
+export { mayTakeOver, unmanagedBy } from './controller/state/overrides.ts';
 export { ticketChanges } from './controller/state/tickets.ts';
 export type { WitnessAnswer, WitnessWork } from './controller/witness/work.ts';
 export { decodeMessage, encodeManagerMessage } from './io/codec.ts';

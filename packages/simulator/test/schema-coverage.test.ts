@@ -12,7 +12,13 @@ const draw = (scenario: string, count: number): readonly string[] =>
     documentOf(makeManagedScenario(new SeededRandom(`schema ${seed}`), scenario).terms),
   );
 
-const documents = [...draw('votes', 5), ...draw('alerts', 5), ...draw('settings', 300), ...draw('tickets', 40)];
+const documents = [
+  ...draw('witness', 10),
+  ...draw('votes', 5),
+  ...draw('alerts', 5),
+  ...draw('settings', 300),
+  ...draw('tickets', 40),
+];
 const excused = Object.keys({ ...IRRELEVANT, ...NOT_SUPPORTED });
 const isWithin = (item: string, key: string): boolean =>
   item === key || [`${key}.`, `${key}=`].some((start) => item.startsWith(start));

@@ -66,6 +66,7 @@ export class ClusterWorld implements WorldTruth {
   readonly #random: SeededRandom;
   readonly #truth = new MessageTruth();
   readonly #running = new Map<NodeId, SimulatedProcess>();
+  readonly #roundTripsMs: number[] = [];
   /** The running processes, cached in node order. `null` when the cache is invalid. */
   #runningInOrder: readonly SimulatedProcess[] | null = null;
   readonly #records = new ProcessRecords();
@@ -416,7 +417,14 @@ export class ClusterWorld implements WorldTruth {
   #roundTrip(self: NodeId, peer: NodeId): Incarnation | null {
     const other = this.node(peer);
     const open = this.network.passes(self, peer) && this.network.passes(peer, self);
-    return open && other.answers ? other.incarnation : null;
+    if (!open || !other.answers) return null;
+    this.#roundTripsMs[self * this.hosts.length + peer] = this.queue.nowMs;
+    return other.incarnation;
+  }
+
+  /** When `peer` last answered a heartbeat of `self` over modeled links. */
+  lastRoundTripMs(self: NodeId, peer: NodeId): number {
+    return this.#roundTripsMs[self * this.hosts.length + peer] ?? Number.NEGATIVE_INFINITY;
   }
 
   #onStep(id: NodeId, effects: BodyEffects): void {

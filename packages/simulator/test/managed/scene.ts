@@ -17,7 +17,7 @@ import {
 } from '@nyx/crm/core';
 import { assert } from '@nyx/foundation';
 import { expect } from 'vitest';
-import { managedCheckers } from '../../src/managed/checkers/all-checkers.ts';
+import { managedCheckers, witnessCheckers } from '../../src/managed/checkers/all-checkers.ts';
 import type { ManagedChecker } from '../../src/managed/checkers/checker.ts';
 import { DETECTION_SKEW_MS, ringScenario } from '../../src/managed/scenario/ring-scenario.ts';
 import { conditionOf } from '../../src/managed/script/conditions.ts';
@@ -99,6 +99,10 @@ class OperationLog implements ManagedChecker {
     this.alerts.push(payload.text);
   }
 
+  onReset({ name }: ManagedHost): void {
+    this.lines.push(`reset ${name}`);
+  }
+
   onRegistered({ name }: ManagedHost): void {
     this.lines.push(`unfenced ${name}`);
   }
@@ -134,7 +138,8 @@ export class Scene {
     this.cluster = cluster;
     cluster.ring.watchdogs.begin(cluster.ring.hosts);
     for (const host of cluster.hosts) host.document = documents[host.name] ?? text;
-    if (!isUnjudged) for (const checker of managedCheckers(cluster)) cluster.addChecker(checker);
+    if (!isUnjudged)
+      for (const checker of [...managedCheckers(cluster), ...witnessCheckers(cluster)]) cluster.addChecker(checker);
     cluster.addChecker(this.#operationLog);
   }
 
@@ -170,6 +175,12 @@ export class Scene {
     // Let the DC plan first. Until then, it does not know that the last event requires any work.
     this.runFor(PLANNING_MS);
     this.runUntil(() => conditionOf(this.cluster, null, 'settled') === null, TIMEOUT_MS, 'a settled cluster');
+  }
+
+  /** Runs until the record names both nodes, the configured watchdogs are promised, and no work is pending. */
+  awaitWitness(): void {
+    this.runUntil(() => conditionOf(this.cluster, null, 'witness ready') === null, TIMEOUT_MS, 'a ready witness');
+    this.settle();
   }
 
   // Methods that act on the simulated hosts.

@@ -18,6 +18,7 @@ import { RedundancyComesBack } from './redundancy.ts';
 import { ResourcesStopBeforeShutdown } from './stopped-before-shutdown.ts';
 import { AlertsAreTrue } from './true-alerts.ts';
 import { ReportedStatusIsTrue } from './true-status.ts';
+import { NoNeedlessReset, OneNodeContinues } from './witness.ts';
 
 export const managedCheckers = (cluster: ManagedCluster): readonly ManagedChecker[] => [
   new AcknowledgedChangesStay(cluster),
@@ -37,4 +38,10 @@ export const managedCheckers = (cluster: ManagedCluster): readonly ManagedChecke
   new TheJournalOnlyGrows(cluster),
   new AcknowledgedChangesAreOnDisk(cluster),
   new ReportedStatusIsTrue(cluster),
+];
+
+/** The checkers that apply only once a cluster has a witness. */
+export const witnessCheckers = (cluster: ManagedCluster): readonly ManagedChecker[] => [
+  new OneNodeContinues(cluster),
+  new NoNeedlessReset(cluster),
 ];

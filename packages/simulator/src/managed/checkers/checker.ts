@@ -67,6 +67,8 @@ export interface ManagedChecker {
   onPowerCut?(order: FenceOrder): void;
   /** Called when the host regains write access to the shared disk. */
   onRegistered?(host: ManagedHost): void;
+  /** Called just before its watchdog resets the host. `isOrdered` is true if the manager has asked for that. */
+  onReset?(host: ManagedHost, isOrdered: boolean): void;
   onBoot?(host: ManagedHost): void;
   /** Called when the host's ring daemon has shut down gracefully. */
   onLeave?(host: ManagedHost): void;

@@ -9,6 +9,7 @@ import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import type { ManagedChecker } from './checker.ts';
 import { disregardedHosts } from './unfenced-starts.ts';
+import { continuesByWitness } from './votes.ts';
 
 export class LostNodesAreFencedFirst implements ManagedChecker {
   readonly property = 'a lost node is fenced before its resources are started or promoted elsewhere';
@@ -68,6 +69,9 @@ export class LostNodesAreFencedFirst implements ManagedChecker {
       // this host before starting the resource.
       if (other.manager.core.state.lastNode[resource] === host.name) continue;
       if (this.#missedJoin(host, other)) continue;
+      // A node that has lost at the witness may fence itself by stopping. It must then start nothing, which is checked too.
+      const held = operation === 'promote' ? other.agents?.promoted : other.agents?.active;
+      if (host.manager && continuesByWitness(host.manager.core) && !held?.has(resource)) continue;
       throw new Violation(
         this.property,
         `${host.name} is about to ${operation} ${resource}, but the lost node ${other.name} is still running`,

@@ -1,5 +1,5 @@
 /** Checks that a reachable node is asked to stop its resources instead of being fenced. */
-import type { ClusterCommand, InputBody } from '@nyx/crm/core';
+import type { ClusterCommand, Effects, InputBody } from '@nyx/crm/core';
 import { Violation } from '../../checkers/checker.ts';
 import type { FenceOrder } from '../world/fence-devices.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
@@ -65,8 +65,11 @@ export class NoNeedlessFencing implements ManagedChecker {
    * Updates which hosts share a ring on every membership change, because the periodic check could miss a brief
    * separation.
    */
-  onStep(host: ManagedHost, { type }: InputBody): void {
+  onStep(host: ManagedHost, { type }: InputBody, { witness }: Effects): void {
     if (type === 'membership') this.#noteCompany(host);
+    if (!witness.some(({ kind }) => kind === 'reset')) return;
+    for (const peer of this.#cluster.hosts)
+      if (peer !== host) this.onFencing(peer, { target: host.name, action: 'off' });
   }
 
   #noteCompany(host: ManagedHost): void {

@@ -8,6 +8,10 @@ export class ProceduresNeverFence implements ManagedChecker {
   readonly property = 'no documented procedure fences a node';
   evaluations = 0;
 
+  onReset({ name }: ManagedHost): void {
+    throw new Violation(this.property, `the watchdog resets ${name}`);
+  }
+
   /** Reads the effects, because `onFencing` is not called for fabric fencing. */
   onStep(host: ManagedHost, input: InputBody, { agents }: Effects): void {
     if (input.type === 'membership') this.evaluations++;

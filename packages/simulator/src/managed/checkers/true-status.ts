@@ -6,6 +6,8 @@ import { entryOf, Violation } from '../../checkers/checker.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import type { ManagedChecker } from './checker.ts';
+import { exclusiveResources } from './unfenced-starts.ts';
+import { hasWitness } from './votes.ts';
 
 /**
  * How long the reported status may differ from reality. Within this time, a monitor detects any unplanned change of a
@@ -68,7 +70,9 @@ export class ReportedStatusIsTrue implements ManagedChecker {
     const other = this.#cluster.hosts.find((each) => each.name === name);
     if (!other || state !== 'fenced' || !this.#cluster.canWrite(other)) return [];
     this.evaluations++;
-    const active = [...(other.agents?.active ?? [])];
+    const core = host.manager?.core;
+    // With a witness, a node can fence itself by stopping its exclusive resources.
+    const active = core && hasWitness(core) ? exclusiveResources(other, core) : [...(other.agents?.active ?? [])];
     return active.length > 0 ? [`${host.name} reports ${name} as fenced, but it is running ${active.join(', ')}`] : [];
   }
 

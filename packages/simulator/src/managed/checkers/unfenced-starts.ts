@@ -3,9 +3,10 @@
  * sides of a partition. The rule is stated here independently of the manager's code, so that a mistake there is caught.
  */
 import { isMember, type ManagerCore, type OperationInFlight, placedPrimitives } from '@nyx/crm/core';
+import { nodesAllowedFor } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
-import { hasMostVotes } from './votes.ts';
+import { continuesByWitness, hasMostVotes } from './votes.ts';
 
 /** True if the configuration that the host knows lets it start the resource now, without waiting for fencing. */
 function skipsFencing({ manager }: ManagedHost, resource: string): boolean {
@@ -16,8 +17,22 @@ function skipsFencing({ manager }: ManagedHost, resource: string): boolean {
   // Every simulated file system is local and writable.
   if (placed.clone?.promotion || placed.primitive.agent.endsWith(':Filesystem')) return false;
   if (placed.meta.requires !== 'quorum') return placed.meta.requires === 'nothing';
+  // The witness's vote makes a majority. Another checker ensures that only one node has it.
+  if (continuesByWitness(manager.core)) return true;
   const present = configuration.nodes.filter(({ id, name }) => manager.sees(id) || isInRing(manager.core, name));
   return !configuration.quorum.twoNode && hasMostVotes(configuration.nodes, present);
+}
+
+/** The resources on the host that must be stopped or demoted before it counts as fenced, by the configuration of `core`. */
+export function exclusiveResources({ agents }: ManagedHost, { configuration }: ManagerCore): readonly string[] {
+  const weak = (configuration ? placedPrimitives(configuration) : []).filter(
+    ({ meta }) => meta.requires === 'quorum' || meta.requires === 'nothing',
+  );
+  return [...(agents?.active ?? [])].filter(
+    (resource) =>
+      agents?.promoted.has(resource) ||
+      (nodesAllowedFor(resource) === 1 && !weak.some(({ primitive }) => primitive.id === resource)),
+  );
 }
 
 /** Goes by the manager's state, which follows the ring's membership with a delay. */

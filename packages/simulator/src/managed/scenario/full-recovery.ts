@@ -1,5 +1,5 @@
 /** Decides whether a simulated cluster has fully recovered after all faults were repaired. */
-import { isOnline } from '@nyx/crm/core';
+import { isOnline, mayTakeOver } from '@nyx/crm/core';
 import type { DocumentTerms } from '../world/documents.ts';
 import {
   addedResources,
@@ -78,6 +78,35 @@ export function describeUnsettled(cluster: ManagedCluster): string | null {
   return null;
 }
 
+/** Describes how the terms, the record or the watchdogs differ from those of a healthy cluster, or returns `null`. */
+export function describeUnreadyWitness({ hosts, witness: store, watchdogs }: ManagedCluster): string | null {
+  for (const host of hosts) {
+    const { state, configuration } = host.manager?.core ?? {};
+    if (!state || !configuration) return `${host.name} has no configuration`;
+    if (!state.arbitration) continue;
+    const { witness } = configuration;
+    const { terms, change, recorded, reports } = state.arbitration;
+    const isUsed = witness?.isDisarmed === false;
+    if (
+      change ||
+      (terms.castingVote !== null) !== (witness?.isDisarmed ?? false) ||
+      (!witness?.isDisarmed && terms.witness?.url !== witness?.location.url)
+    )
+      return `${host.name} has outdated terms`;
+    if (isUsed && (recorded.length < 2 || store.members.length < 2)) return 'the record does not name both nodes';
+    const timeoutMs =
+      isUsed && !host.watchdog.isMissing && mayTakeOver(state, configuration) ? witness.watchdog?.timeoutMs : undefined;
+    if (
+      watchdogs.isArmed(host) !== (timeoutMs !== undefined) ||
+      [terms.watchdogs[host.name], reports[host.name]?.watchdog].some(
+        (promise) => witness && promise?.timeoutMs !== timeoutMs,
+      )
+    )
+      return `the watchdog of ${host.name} is not as configured`;
+  }
+  return null;
+}
+
 /**
  * Describes why the cluster has not fully recovered. Returns `null` if it has settled and every runnable resource is
  * running.
@@ -94,6 +123,8 @@ export function describeIncompleteRecovery(
   if (hold) return `${hold.node ?? hold.resource ?? 'the cluster'} still has an override`;
   if (!state || !terms) return 'the current configuration was never submitted by an operator';
   if (terms.settings?.some(({ isTemporary }) => isTemporary)) return 'the configuration still has a temporary setting';
+  const unready = state.arbitration ? describeUnreadyWitness(cluster) : null;
+  if (unready !== null) return unready;
   const foreign = terms.unmanaged === 'all' ? null : findUnexpectedResource(cluster, terms);
   if (foreign !== null) return foreign;
   const standby = (id: number): boolean => state.committed.attributes[nameOfNode(id)]?.standby === true;

@@ -5,8 +5,9 @@ import type { ManagedHost } from '../world/managed-host.ts';
 import { MANAGED_FAULTS, type ManagedFaultWeights, type ManagedScenario } from './managed-scenario.ts';
 import type { Operators } from './operators.ts';
 import type { RandomBehavior } from './random-behavior.ts';
+import { mustStayOff, strikeWithWitness } from './witness-faults.ts';
 
-type FaultName = keyof ManagedFaultWeights;
+type FaultName = keyof ManagedFaultWeights | 'witness' | 'changeWitness';
 
 /** A record of one injected fault, used for the trace and for minimization. */
 export interface ManagedFault {
@@ -59,6 +60,7 @@ export class ManagedNemesis {
     this.#behavior.isCalm = true;
     this.#cluster.ring.network.healAll();
     this.#cluster.devices.reconnectAll();
+    this.#cluster.witness.repair();
     for (const { disk } of this.#cluster.hosts) {
       disk.condition = 'well';
       disk.hungUntilMs = 0;
@@ -76,7 +78,8 @@ export class ManagedNemesis {
     this.#cluster.queue.after(delayMs, () => {
       if (this.#scenario.hasRecoveries && !this.#isOver) {
         if (!isDown) this.#operators.recover();
-        else if (random.chance(0.5)) return this.#careFor(host, random);
+        else if (random.chance(0.5) || (this.#scenario.terms.witness && mustStayOff(this.#cluster, host)))
+          return this.#careFor(host, random);
         else if (random.chance(0.7)) this.#cluster.say(this.#cut('cutOff', host, random));
       }
       if (isDown && !host.isPowered) this.#cluster.boot(host, this.#isOver ? 0 : random.pick([0, 500, 6000]));
@@ -108,7 +111,9 @@ export class ManagedNemesis {
   }
 
   #draw(random: SeededRandom): FaultName | null {
-    const { faults } = this.#scenario;
+    const { faults, hasProcedures, hasRecoveries } = this.#scenario;
+    if (this.#operators.knowsWitness && !hasProcedures && random.chance(0.45))
+      return hasRecoveries || random.chance(0.75) ? 'witness' : 'changeWitness';
     let left = random.unit() * MANAGED_FAULTS.reduce((sum, name) => sum + faults[name], 0);
     for (const name of MANAGED_FAULTS) {
       left -= faults[name];
@@ -121,6 +126,11 @@ export class ManagedNemesis {
     const { hosts } = this.#cluster;
     const host = random.pick(hosts);
     switch (name) {
+      case 'witness':
+        return strikeWithWitness(this.#cluster, random);
+      case 'changeWitness':
+        this.#cluster.ask(host, this.#operators.withOtherWitness(random));
+        return `an operator changes the witness on ${host.name}`;
       case 'losePower':
         this.#cluster.cutPower(host, 'injected fault');
         return `${host.name} loses power`;

@@ -1,10 +1,19 @@
 /** Generates the cluster scenario for a seed: size, configuration, behavior of agents and fence devices, and faults. */
 import type { SeededRandom } from '../../world/seeded-random.ts';
 import { ALERT_EVENTS } from '../checkers/selected-alerts.ts';
-import { DATA, type DocumentTerms, MIGRATING, SERVICE, SERVICE_MEMBERS, SINGLE_RESOURCES } from '../world/documents.ts';
+import {
+  DATA,
+  type DocumentTerms,
+  MIGRATING,
+  SERVICE,
+  SERVICE_MEMBERS,
+  SINGLE_RESOURCES,
+  WITNESS,
+} from '../world/documents.ts';
 import { drawSetting, RARE_SETTINGS } from '../world/rare-settings.ts';
 import type { TicketTerms } from '../world/tickets.ts';
 import { drawVotes } from './changing-votes.ts';
+import { drawWitness } from './witness-faults.ts';
 
 /** The relative frequency of each fault. */
 export interface ManagedFaultWeights {
@@ -81,6 +90,8 @@ export interface ManagedScenario {
   readonly hasLaunchFaults?: boolean;
   /** True if an operator performs documented procedures during the fault phase. `faults` then holds only commands. */
   readonly hasProcedures?: boolean;
+  /** True if one failure at a time strikes the healthy cluster, instead of `faults`. */
+  readonly hasSingleFailures?: boolean;
 }
 
 export const MANAGED_FAULTS = [
@@ -212,6 +223,44 @@ const withTickets: Narrowed = (drawn, random) => {
   };
 };
 
+/** Two nodes with a witness. Most runs have random faults. The others have single failures, procedures or recoveries. */
+const withWitness: Narrowed = (drawn, random) => {
+  const fencing = random.pick(['devices', 'none'] as const);
+  const resources = drawn.terms.resources.filter((each) => each !== 'queue');
+  const requires = random.chance(0.3) ? { [random.pick(['address', 'backup'])]: 'quorum' } : {};
+  const terms: DocumentTerms = {
+    ...drawn.terms,
+    nodes: [1, 2],
+    fencing,
+    resources,
+    requires,
+    witness: drawWitness(random),
+  };
+  const pair = { ...drawn, nodeCount: 2, terms, faultPhaseMs: random.pick([12_000, 30_000]) };
+  const healthy = { ...withFaults('move', 'cleanup', 'restart')(pair), failProbability: 0, hangProbability: 0 };
+  switch (random.below(10)) {
+    case 0: {
+      const service = resources.filter((each) => !SINGLE_RESOURCES.includes(each));
+      const sticky = { ...terms, resources: service, stickiness: 1000, witness: WITNESS };
+      return { ...healthy, terms: sticky, agentMs: [5, 60], faultPhaseMs: 40_000, hasSingleFailures: true };
+    }
+    case 1:
+      return { ...healthy, hasProcedures: true };
+    case 2: {
+      const outages = withFaults('losePower', 'losePowerEverywhere', 'leave', 'crashManager', 'cutOff')(pair);
+      return {
+        ...outages,
+        terms: { ...terms, fenceAction: 'off' },
+        faultIntervalMs: [2000, 12_000],
+        faultPhaseMs: 60_000,
+        hasRecoveries: true,
+      };
+    }
+    default:
+      return fencing === 'devices' && random.chance(0.2) ? { ...pair, terms: { ...terms, witness: null } } : pair;
+  }
+};
+
 const NAMED: Readonly<Record<string, Narrowed>> = {
   quiet: (drawn) => ({ ...withFaults()(drawn), failProbability: 0, hangProbability: 0 }),
   managers: withFaults('crashManager', 'crashAllManagers', 'stallManager', 'stallAllManagers', 'blackout', 'crashRing'),
@@ -286,6 +335,7 @@ const NAMED: Readonly<Record<string, Narrowed>> = {
   }),
   'launch-failures': (drawn) => ({ ...drawn, hasLaunchFaults: true }),
   tickets: withTickets,
+  witness: withWitness,
   votes: (drawn, random) => ({
     ...drawn,
     terms: { ...drawn.terms, votes: drawVotes(drawn.nodeCount, random) },

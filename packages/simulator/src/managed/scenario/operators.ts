@@ -7,6 +7,7 @@ import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import { drawSetting, fencesOnFailure, RARE_SETTINGS, type RareSetting } from '../world/rare-settings.ts';
 import { drawVotes } from './changing-votes.ts';
+import { otherWitness } from './witness-faults.ts';
 
 export type OperatorAct =
   | 'standby'
@@ -61,6 +62,18 @@ export class Operators {
   /** Returns the command that makes `setting` the only rarely used setting of the configuration. */
   withSetting(setting: RareSetting): ClusterCommand {
     return this.#configure({ ...this.#latest, stickiness: this.#latest.stickiness + 1, settings: [setting] });
+  }
+
+  /** Returns a command that adds, removes, replaces, disarms or arms the witness. */
+  withOtherWitness(random: SeededRandom): ClusterCommand {
+    const witness = otherWitness(this.#latest, random);
+    this.#cluster.say(`the witness is to become ${JSON.stringify(witness)}`);
+    return this.#configure({ ...this.#latest, stickiness: this.#latest.stickiness + 1, witness });
+  }
+
+  /** True if the cluster has a witness, or may get one. */
+  get knowsWitness(): boolean {
+    return this.#first.witness !== undefined;
   }
 
   #command(name: OperatorAct, random: SeededRandom): ClusterCommand {

@@ -12,6 +12,7 @@ import type { ManagedHost } from '../world/managed-host.ts';
 import { describeUnsettled } from './full-recovery.ts';
 import { releaseOf } from './mixed-releases.ts';
 import type { Operators } from './operators.ts';
+import { disturbStore } from './witness-faults.ts';
 
 /** The defaults of `deploy/nyxd-stop`. */
 const RESTART_WITHIN_MS = 15_000;
@@ -45,6 +46,13 @@ export class Procedures {
       'restart in maintenance mode': (host) =>
         this.#inMaintenance(this.#random.pick([[], [host.name]]), () => this.#restart(host)),
       'restart all nodes at once': () => this.#inMaintenance([], () => this.#restartAll()),
+      ...(this.#operators.knowsWitness && {
+        'change the witness': () => this.#command(this.#operators.withOtherWitness(this.#random)),
+        'work on the witness server': () => {
+          this.#cluster.say(disturbStore(this.#cluster, this.#random));
+          this.#run(6000);
+        },
+      }),
     };
     do {
       this.#awaitAllOnline();

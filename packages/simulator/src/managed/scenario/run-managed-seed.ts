@@ -4,7 +4,7 @@
  */
 import { Violation } from '../../checkers/checker.ts';
 import { SeededRandom } from '../../world/seeded-random.ts';
-import { managedCheckers } from '../checkers/all-checkers.ts';
+import { managedCheckers, witnessCheckers } from '../checkers/all-checkers.ts';
 import { BlockedResourcesAreNotTouched } from '../checkers/blocked.ts';
 import type { ManagedChecker } from '../checkers/checker.ts';
 import { ProceduresNeverFence } from '../checkers/procedures-never-fence.ts';
@@ -24,8 +24,11 @@ import { MixedReleases } from './mixed-releases.ts';
 import { Operators } from './operators.ts';
 import { Procedures } from './procedures.ts';
 import { RandomBehavior } from './random-behavior.ts';
+import { ReplicatedData } from './replicated-data.ts';
 import { DETECTION_SKEW_MS, ringScenario } from './ring-scenario.ts';
+import { SingleFailures } from './single-failures.ts';
 import { TicketOperators } from './ticket-operators.ts';
+import { drawWitnessEquipment } from './witness-faults.ts';
 import { WritingAgents } from './writing-agents.ts';
 
 /**
@@ -70,8 +73,10 @@ const mayFenceReachableNodes = ({ settings, tickets = [] }: DocumentTerms): bool
 /** Returns the checkers that apply only to some scenarios. */
 const checkersOf = (
   cluster: ManagedCluster,
-  { terms: { tickets, onFail, alertEvents }, hasProcedures }: ManagedScenario,
+  { terms: { tickets, onFail, alertEvents, witness }, hasProcedures }: ManagedScenario,
+  behavior: RandomBehavior,
 ): readonly ManagedChecker[] => [
+  ...(witness === undefined ? [] : [...witnessCheckers(cluster), new ReplicatedData(cluster, () => behavior.isCalm)]),
   ...(hasProcedures ? [new ProceduresNeverFence()] : []),
   ...(alertEvents ? [new RecipientsGetTheirEvents(cluster, alertEvents)] : []),
   ...(tickets ? [new TicketsAreEnforced(cluster, tickets)] : []),
@@ -107,17 +112,17 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
     say,
   );
   if (scenario.hasProcedures) shareStateDisks(cluster);
-  else drawDifferingSettings(cluster, random.stream('differing settings'));
+  else if (!scenario.hasSingleFailures) drawDifferingSettings(cluster, random.stream('differing settings'));
   const isWanted = ({ property, needsOneHistory, needsNoFencingOnFailure }: ManagedChecker): boolean =>
     !(needsOneHistory && scenario.hasRecoveries) &&
     !(needsNoFencingOnFailure && mayFenceReachableNodes(scenario.terms)) &&
     !except.some((word) => property.includes(word));
   const writers = new WritingAgents(cluster, random.stream('attributes'));
-  const checkers = [...managedCheckers(cluster), ...checkersOf(cluster, scenario), writers].filter(isWanted);
+  const checkers = [...managedCheckers(cluster), ...checkersOf(cluster, scenario, behavior), writers].filter(isWanted);
   for (const checker of [coverage, ...checkers]) cluster.addChecker(checker);
   if (scenario.terms.votes) cluster.addChecker(new RingReloads(cluster));
   const releases = random.stream('releases');
-  if (!scenario.hasProcedures && releases.chance(0.25))
+  if (!scenario.hasProcedures && !scenario.hasSingleFailures && releases.chance(0.25))
     cluster.addChecker(new MixedReleases(cluster, scenario.terms.stickiness, releases));
   const operators = new Operators(cluster, scenario.terms);
   const parts = { scenario, behavior, operators };
@@ -162,11 +167,13 @@ function runPhases(
   const runUntil = (untilMs: number): void => {
     while (queue.runNext(untilMs));
   };
+  drawWitnessEquipment(cluster, random.stream('witness'));
   for (const host of cluster.hosts) cluster.boot(host, random.unit() * scenario.firstBootsMs);
   runUntil(scenario.firstBootsMs);
   const faultsEndMs = scenario.firstBootsMs + scenario.faultPhaseMs;
   if (scenario.hasProcedures)
     new Procedures(cluster, operators, random.stream('procedures'), () => nemesis.strikeNow()).perform(faultsEndMs);
+  else if (scenario.hasSingleFailures) new SingleFailures(cluster, random.stream('failures')).perform(faultsEndMs);
   else nemesis.begin();
   if (scenario.hasLaunchFaults) injectLaunchFaults(cluster, random.stream('launch faults'), faultsEndMs);
   const { tickets } = scenario.terms;

@@ -2,6 +2,7 @@
 import { messageOf } from '@nyx/crm/core';
 import { assert } from '@nyx/foundation';
 import { type OperatorRequest, refusalOf } from '../checkers/checker.ts';
+import { describeUnreadyWitness } from '../scenario/full-recovery.ts';
 import { nameOfNode } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 
@@ -25,6 +26,17 @@ export function conditionOf(cluster: ManagedCluster, latest: OperatorRequest | n
       );
     case 'no':
       return standby(cluster, []);
+    case 'witness':
+      return describeUnreadyWitness(cluster);
+    case 'record':
+      return cluster.witness.members.join() === [second, ...others].map((id) => nameOfNode(Number(id))).join()
+        ? null
+        : `the record names: ${cluster.witness.members.join(' ')}`;
+    case 'armed':
+    case 'disarmed':
+      return cluster.watchdogs.isArmed(cluster.host(nameOfNode(Number(second)))) === (first === 'armed')
+        ? null
+        : `the watchdog is not ${first}`;
     case 'access':
       return cluster.canWrite(cluster.host(nameOfNode(Number(second))))
         ? null

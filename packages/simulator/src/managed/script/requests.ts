@@ -1,7 +1,7 @@
 /** Translates the `ask` lines of a script into cluster commands. */
 import type { ClusterCommand } from '@nyx/crm/core';
 import { assert } from '@nyx/foundation';
-import { type DocumentTerms, documentOf, nameOfNode } from '../world/documents.ts';
+import { type DocumentTerms, documentOf, nameOfNode, WITNESS } from '../world/documents.ts';
 import { durationOf } from './duration.ts';
 
 /** A command, and the configuration settings that result from it. */
@@ -48,6 +48,15 @@ function changedTerms(terms: DocumentTerms, [key = '', ...values]: readonly stri
   if (key === 'votes') return { ...changed, votes: values.map(Number) };
   if (key === 'timing')
     return { ...changed, settings: [...(terms.settings ?? []), { document: `timing: ${values[0]}` }] };
+  if (key === 'witness') {
+    const witness = {
+      ...WITNESS,
+      ...terms.witness,
+      store: Number(values[0]) || 1,
+      isDisarmed: values[0] === 'disarmed',
+    };
+    return { ...changed, witness: values[0] === 'none' ? null : witness };
+  }
   if (key === 'resources') return { ...changed, resources: values };
   const [resource = '', variant = ''] = values;
   if (key === 'variant') return { ...changed, variants: { ...terms.variants, [resource]: Number(variant) } };

@@ -10,6 +10,10 @@
  *     nodes 3 sharing                 uses fabric fencing: a fenced node loses the shared disk but keeps running
  *     nodes 3 one-disk                keeps the ring daemon's files on the state disk too, so that `disk` affects both
  *     nodes 2 rebooting               gives the fence devices `action: reboot`
+ *     nodes 2 witness [no-devices]    adds a witness and watchdogs; with `no-watchdog`, only a witness
+ *     witness cut|down|full [1]       begins one of `WITNESS_FAULTS`, for one host or both; `witness works` ends them all
+ *     record deleted|corrupt          damages the witness's record; also `foreign` and `outdated`
+ *     watchdog 1 missing|0.96         removes a host's watchdog device | sets the rate of its timer and the host's clock
  *     boot 1 [10s]                    powers a host on; its ring daemon starts after the delay
  *     power off 1 | dc | all          cuts the power; `dc` means the current DC, also in other commands
  *     crash manager|ring 1 | all      crashes a process; a manager is restarted automatically, a ring daemon is not
@@ -40,7 +44,7 @@
  *                                     fence, leave, announce-restart 60s, recover NODE...
  *     ask 1 configure KEY VALUE ...   submits a configuration: `unmanaged web`, `unmanaged all`, `unmanaged none`,
  *                                     `nodes 1 2`, `failure-timeout 30s`, `resources web backup`, `requires backup quorum`,
- *                                     `timing wide-area`, `votes 3 1 1`, `stickiness 0`
+ *                                     `timing wide-area`, `votes 3 1 1`, `stickiness 0`, `witness 2|none|disarmed`
  *     run 5s                          advances virtual time
  *     until CONDITION [30s]           advances time until the condition holds, with a timeout (default: 60s)
  *     expect CONDITION                asserts that the condition holds now
@@ -56,6 +60,9 @@
  *     accepted | refused              the reply to the last request
  *     outcome unknown                 the last request was answered with `NYX_CLUSTER_OUTCOME_UNKNOWN`
  *     standby 2 | no standby          which nodes are in standby
+ *     witness ready                   the terms, the record and the watchdogs are as configured
+ *     record 1 2                      the witness's record names exactly these nodes
+ *     armed 1 | disarmed 1            the state of a host's watchdog
  *     one dc                          exactly one manager is the DC
  *     gathers below 10                no ring daemon has begun to form a ring that often since its start
  *     access 1                        the host can write to the shared disk
@@ -68,16 +75,17 @@
 import { assert } from '@nyx/foundation';
 import { Violation } from '../../checkers/checker.ts';
 import { SeededRandom } from '../../world/seeded-random.ts';
-import { managedCheckers } from '../checkers/all-checkers.ts';
+import { managedCheckers, witnessCheckers } from '../checkers/all-checkers.ts';
 import type { OperatorRequest } from '../checkers/checker.ts';
 import { releaseOf } from '../scenario/mixed-releases.ts';
 import { DETECTION_SKEW_MS, ringScenario } from '../scenario/ring-scenario.ts';
 import { corrupt } from '../world/corruption.ts';
 import { reloadRing, SLOW_TIMINGS, setTiming, shareStateDisks } from '../world/differing-settings.ts';
-import { DATA, type DocumentTerms, documentOf, nameOfNode, SERVICE_MEMBERS } from '../world/documents.ts';
+import { DATA, type DocumentTerms, documentOf, nameOfNode, SERVICE_MEMBERS, WITNESS } from '../world/documents.ts';
 import { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import type { DiskCondition, StateDisk } from '../world/state-disk.ts';
+import { type RecordDamage, WITNESS_FAULTS } from '../world/witness-stores.ts';
 import { conditionOf } from './conditions.ts';
 import { durationOf } from './duration.ts';
 import { commandOf } from './requests.ts';
@@ -135,6 +143,8 @@ class ClusterScript {
     else if (command === 'no more always') this.#always = [];
     else if (verb === 'reload') this.#hosts(words[0]).forEach(reloadRing);
     else if (verb === 'timing') this.#setTiming(words);
+    else if (verb === 'witness') this.#setWitness(words);
+    else if (verb === 'record') this.#present.witness.damage(words[0] as RecordDamage);
     else this.#act(this.#present, verb, words);
   }
 
@@ -148,17 +158,20 @@ class ClusterScript {
     return this.#cluster;
   }
 
-  #begin([count = '', option]: readonly string[]): void {
+  #begin([count = '', ...options]: readonly string[]): void {
     const ids = Array.from({ length: Number(count) }, (_, index) => index + 1);
     const terms: DocumentTerms = {
       nodes: ids,
-      resources: option === 'promotable' ? [...SERVICE_MEMBERS, DATA] : SERVICE_MEMBERS,
+      resources: options.includes('promotable') ? [...SERVICE_MEMBERS, DATA] : SERVICE_MEMBERS,
       stickiness: STICKINESS,
       variants: {},
       unmanaged: [],
       failureTimeout: '1h',
-      fencing: option === 'sharing' ? 'disk' : 'devices',
-      fenceAction: option === 'rebooting' ? 'reboot' : 'off',
+      fencing: options.includes('sharing') ? 'disk' : options.includes('no-devices') ? 'none' : 'devices',
+      ...(options.includes('witness') && {
+        witness: options.includes('no-watchdog') ? { ...WITNESS, watchdogMs: null } : WITNESS,
+      }),
+      fenceAction: options.includes('rebooting') ? 'reboot' : 'off',
     };
     const cluster: ManagedCluster = new ManagedCluster(
       {
@@ -173,12 +186,13 @@ class ClusterScript {
       new SeededRandom('script'),
       (words) => this.#onTrace(`${(cluster.queue.nowMs / 1000).toFixed(3).padStart(9)} ${words}`),
     );
-    for (const checker of managedCheckers(cluster)) cluster.addChecker(checker);
+    for (const checker of [...managedCheckers(cluster), ...witnessCheckers(cluster)]) cluster.addChecker(checker);
     this.#cluster = cluster;
     this.#terms = terms;
-    if (option === 'one-disk') shareStateDisks(cluster);
-    if (option === 'off') return;
+    if (options.includes('one-disk')) shareStateDisks(cluster);
+    if (options.includes('off')) return;
     for (const host of cluster.hosts) cluster.boot(host);
+    if (terms.witness) this.#until('witness ready', TIMEOUT_MS);
     this.#until('settled', TIMEOUT_MS);
     this.#expect('web anywhere');
   }
@@ -249,8 +263,20 @@ class ClusterScript {
 
   #alter(host: ManagedHost, verb: string, how: string): void {
     if (verb === 'corrupt') return corrupt(this.#present, host, how);
+    if (verb === 'watchdog') {
+      Object.assign(host.watchdog, how === 'missing' ? { isMissing: true } : { clockRate: Number(how) });
+      return;
+    }
     assert(verb === 'release', `unknown script command: ${verb}`);
     host.release = releaseOf(how === 'next' ? 'next' : 'current', ({ defaults }) => defaults.stickiness > STICKINESS);
+  }
+
+  #setWitness([word, node]: readonly string[]): void {
+    const { witness } = this.#present;
+    if (word === 'works') return witness.repair();
+    const fault = WITNESS_FAULTS.find((each) => each === word);
+    assert(fault, `unknown fault of the witness: ${word}`);
+    witness.fail(fault, node ? nameOfNode(Number(node)) : null);
   }
 
   #setTiming([nodes, name = '']: readonly string[]): void {

@@ -9,7 +9,7 @@ import { cachingEnvironment, type Environment, isOnline } from '@nyx/crm/core';
 import { assert } from '@nyx/foundation';
 import { Violation } from '../../checkers/checker.ts';
 import { SeededRandom } from '../../world/seeded-random.ts';
-import { managedCheckers } from '../checkers/all-checkers.ts';
+import { managedCheckers, witnessCheckers } from '../checkers/all-checkers.ts';
 import { describeIncompleteRecovery } from '../scenario/full-recovery.ts';
 import { DETECTION_SKEW_MS, ringScenario } from '../scenario/ring-scenario.ts';
 import { RECOVERY_MS } from '../scenario/run-managed-seed.ts';
@@ -169,7 +169,8 @@ class Run {
       new SeededRandom('systematic'),
       (words) => onTrace(`${(this.cluster.queue.nowMs / 1000).toFixed(3).padStart(9)} ${words}`),
     );
-    for (const checker of managedCheckers(this.cluster)) this.cluster.addChecker(checker);
+    for (const checker of [...managedCheckers(this.cluster), ...witnessCheckers(this.cluster)])
+      this.cluster.addChecker(checker);
   }
 
   listBoundaries(): readonly Boundary[] {

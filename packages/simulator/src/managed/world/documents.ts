@@ -5,6 +5,23 @@
 import type { RareSetting, SettingPlace } from './rare-settings.ts';
 import { type TicketTerms, ticketConstraint } from './tickets.ts';
 
+export interface WitnessTerms {
+  /** Each number is a separate store. */
+  readonly store: number;
+  /** The timeout of the watchdogs, or `null` for none. */
+  readonly watchdogMs: number | null;
+  readonly timeoutMs: number;
+  readonly isDisarmed: boolean;
+}
+
+export const WITNESS: WitnessTerms = { store: 1, watchdogMs: 3000, timeoutMs: 1500, isDisarmed: false };
+
+/** Returns the `witness` section of a configuration, as one line. */
+export function witnessSection({ store, watchdogMs, timeoutMs, isDisarmed }: WitnessTerms): string {
+  const watchdog = watchdogMs === null ? '' : `, watchdog: { timeout: ${watchdogMs}ms }`;
+  return `witness: { backend: etcd, url: "https://10.2.0.${store}:2379", timeout: ${timeoutMs}ms, disarmed: ${isDisarmed}${watchdog} }`;
+}
+
 /** The configuration settings that simulated operators can change. */
 export interface DocumentTerms {
   /** The node IDs. */
@@ -23,9 +40,11 @@ export interface DocumentTerms {
   readonly failureTimeout: string;
   /**
    * The fencing method. `disk` is fabric fencing: one device revokes a node's access to a shared disk and leaves the
-   * node running.
+   * node running. `none` needs a witness.
    */
-  readonly fencing: 'devices' | 'disk' | 'unfenced';
+  readonly fencing: 'devices' | 'disk' | 'unfenced' | 'none';
+  /** `null` if there is no witness, but operators may add one. */
+  readonly witness?: WitnessTerms | null;
   /** The action that a fence device performs. */
   readonly fenceAction: 'off' | 'reboot';
   readonly settings?: readonly RareSetting[];
@@ -204,7 +223,8 @@ export function documentOf(terms: DocumentTerms): string {
     'nodes:',
     ...nodes.map((id) => nodeLine(terms, id)),
     'key: /etc/nyx/cluster.key',
-    ...(fencing === 'unfenced' ? ['fencing: unfenced'] : ['fencing:', ...devices]),
+    ...(terms.witness ? [witnessSection(terms.witness)] : []),
+    ...(fencing === 'none' ? [] : fencing === 'unfenced' ? ['fencing: unfenced'] : ['fencing:', ...devices]),
     `alerts: { chat: { to: webhook, webhook: "http://10.1.0.100/chat" }${secondRecipient(terms)} }`,
     'resources:',
     ...(members.length > 0 ? [`  ${SERVICE}:`, '    group:'] : []),

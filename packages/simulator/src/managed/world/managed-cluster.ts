@@ -32,6 +32,8 @@ import { RingConnection } from './ring-connection.ts';
 import { SignsOfLife } from './signs-of-life.ts';
 import { StateDisk } from './state-disk.ts';
 import { StateWriter } from './state-writer.ts';
+import { WitnessStores } from './witness-stores.ts';
+import { WitnessWatchdogs } from './witness-watchdogs.ts';
 
 /** Decides how the modeled agents, devices and hosts behave. */
 export interface ClusterBehavior {
@@ -76,6 +78,8 @@ export class ManagedCluster implements Checker {
   readonly requests: OperatorRequest[] = [];
   readonly environment: Environment;
   readonly devices = new FenceDevices(this);
+  readonly watchdogs = new WitnessWatchdogs(this);
+  readonly witness: WitnessStores;
   /** The hosts that may write to the shared disk. Relevant only with fabric fencing. */
   readonly registered = new Set<string>();
   /** The fence agents currently operating on the shared disk, each with the manager that started it. */
@@ -105,6 +109,7 @@ export class ManagedCluster implements Checker {
     this.ring = new ClusterWorld(terms.ring, random.stream('ring'), () => {});
     this.ring.addChecker(this);
     this.#signs = new SignsOfLife(this);
+    this.witness = new WitnessStores(this, random.stream('witness'));
     this.hosts = this.ring.hosts.map((node) => {
       const disk = new StateDisk(this.queue, random.stream(`state disk ${node.id}`));
       const skewMs = random.stream(`clock ${node.id}`).unit() * terms.clockSkewMaxMs;
@@ -160,6 +165,7 @@ export class ManagedCluster implements Checker {
     host.hasLeft = false;
     host.hasStartedRing = true;
     this.ring.start(host.ring);
+    this.watchdogs.onRingStart(host);
     this.#startManagerSoon(host);
   }
 
@@ -168,10 +174,17 @@ export class ManagedCluster implements Checker {
     this.#say(`${host.name} loses power: ${reason}`);
     this.#endManager(host);
     host.disk.losePower();
+    this.watchdogs.onPowerLoss(host);
     host.agents?.losePower();
     host.agents = null;
     this.ring.crash(host.ring, true);
     for (const checker of this.#checkers) checker.onPowerLoss?.(host);
+  }
+
+  reset(host: ManagedHost, isOrdered: boolean): void {
+    for (const checker of this.#checkers) checker.onReset?.(host, isOrdered);
+    this.cutPower(host, 'reset by its watchdog');
+    this.boot(host, this.behavior.bootMs());
   }
 
   /** Stalls all processes on a host. If `kernelAnswers` is true, the kernel still answers network probes. */
@@ -312,6 +325,8 @@ export class ManagedCluster implements Checker {
       silence: (names) => this.#silence(host, names),
       nameOf: nameOfNode,
       runAgent: (work) => this.#runAgent(host, self(), work),
+      runWitnessWork: (work, answer) =>
+        'location' in work ? this.witness.request(host.name, work, answer) : this.watchdogs.request(host, work, answer),
       onAlert: (alert) => {
         for (const checker of this.#checkers) checker.onAlert?.(host, alert);
       },

@@ -40,6 +40,16 @@ export class ManagedHost {
   readonly unlaunchable = new Set<string>();
   /** How far the host's wall clock is ahead of the simulated time. */
   readonly clockSkewMs: number;
+  /** The watchdog that the host uses with a witness. By default it is as slow as the assumptions allow. */
+  readonly watchdog = {
+    isMissing: false,
+    /** The time from the last feed to the reset, in timeouts. */
+    slowness: 2,
+    /** True if each feed reaches the device as late as the ring's promise allows. */
+    feedsLate: true,
+    /** The rate of the device's timer, and of the clock that measures the peer's silence. */
+    clockRate: 1,
+  };
 
   constructor(ring: SimulatedNode, disk: StateDisk, document: string, clockSkewMs: number) {
     this.name = nameOfNode(ring.id);

@@ -10,6 +10,8 @@ import {
   type InputBody,
   MANAGER_GROUP,
   type ManagerCore,
+  type WitnessAnswer,
+  type WitnessWork,
 } from '@nyx/crm/core';
 import type { ConflictingPeer, MembershipView } from '@nyx/membership';
 import type { NodeDelivery } from '@nyx/membership/core/node';
@@ -30,6 +32,7 @@ export interface ManagerPorts {
   readonly silence: (names: readonly string[]) => Readonly<Record<string, number>>;
   readonly nameOf: (id: number) => string;
   readonly runAgent: (work: Effects['agents'][number]) => void;
+  readonly runWitnessWork: (work: WitnessWork, answer: (answer: WitnessAnswer) => void) => void;
   /** Called when an alert reaches its recipient. */
   readonly onAlert: (alert: AlertEffect) => void;
   readonly onReplies: (replies: Effects['replies']) => void;
@@ -214,6 +217,8 @@ export class ManagerProcess {
       if (this.#deferredWork && (work.type === 'fence' || work.type === 'cancel-fence')) this.#deferredWork.push(work);
       else runAgent(work);
     }
+    for (const work of effects.witness)
+      this.#ports.runWitnessWork(work, (answer) => this.take({ type: 'witness-answer', id: work.id, answer }));
     for (const { id, incarnation } of effects.fenced) this.#reportFenced(id, incarnation);
     for (const { id, incarnation } of effects.evicted) this.#giveUp(id, incarnation);
     if (effects.alerts !== null) this.#alertSender.owe(effects.alerts);

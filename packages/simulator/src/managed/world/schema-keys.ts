@@ -19,8 +19,13 @@ export const IRRELEVANT: Readonly<Record<string, string>> = {
   ports: 'simulated hosts have no sockets',
   clients: 'the daemon probes these addresses, outside the core of the manager',
   'watchdog.device': 'simulated hosts have no device files',
+  ...Object.fromEntries(
+    ['backend=nyx', 'backend=s3', 'credentials', 'fingerprint', 'ca-file', 'region'].map((key) => [
+      `witness.${key}`,
+      'only the client of the store reads it, and the simulator replaces that client',
+    ]),
+  ),
   'defaults.built-in': 'the simulator replaces both the scripts and the built-in agents',
-  'alerts.*.webhook.secret': 'secrets are resolved outside the core of the manager',
   ...Object.fromEntries(
     ['to=mattermost', 'to=mail', 'to=ocf', 'recipients', 'program', 'parameters', 'user', 'timeout'].map((key) => [
       `alerts.*.${key}`,

@@ -1,0 +1,95 @@
+/** The properties of two nodes with a witness. See `docs/internals/crm/witness.md`. */
+import type { InputBody } from '@nyx/crm/core';
+import { Violation } from '../../checkers/checker.ts';
+import type { FenceOrder } from '../world/fence-devices.ts';
+import type { ManagedCluster } from '../world/managed-cluster.ts';
+import type { ManagedHost } from '../world/managed-host.ts';
+import type { ManagedChecker } from './checker.ts';
+import { exclusiveResources } from './unfenced-starts.ts';
+import { continuesByWitness, hasWitness } from './votes.ts';
+
+export class OneNodeContinues implements ManagedChecker {
+  readonly property = 'with a witness, at most one node continues alone between two meetings, and only it fences';
+  evaluations = 0;
+  readonly #cluster: ManagedCluster;
+  /** The host that has continued alone, until its peer gets its state or an operator recovers the peer. */
+  #survivor: { readonly host: ManagedHost; readonly hasWitness: boolean } | null = null;
+
+  constructor(cluster: ManagedCluster) {
+    this.#cluster = cluster;
+  }
+
+  onStep(host: ManagedHost, input: InputBody): void {
+    const core = host.manager?.core;
+    if (!core?.state.arbitration || this.#cluster.hosts.length !== 2) return;
+    const other = this.#survivor?.host === host ? null : this.#survivor;
+    if (other && input.type === 'message' && input.body.type === 'snapshot') this.#survivor = null;
+    const { members } = core.state.primary.component;
+    if (members.length > 1 || !core.mayStartNewResources) return;
+    this.evaluations++;
+    if (other && (other.hasWitness || hasWitness(core)) && !this.#wasRecovered(host))
+      throw new Violation(this.property, `${host.name} continues alone, although ${other.host.name} has done so`);
+    this.#survivor = { host, hasWitness: hasWitness(core) };
+  }
+
+  #wasRecovered({ name }: ManagedHost): boolean {
+    return this.#cluster.requests.findLast(({ command }) => command.type === 'recover')?.host === name;
+  }
+
+  onFencing({ name, manager }: ManagedHost, { target }: FenceOrder): void {
+    if (!manager || !hasWitness(manager.core)) return;
+    const { nodes, primary } = manager.core.state;
+    const isLost = nodes.some((node) => node.name === target && node.condition === 'lost');
+    if (isLost && !manager.sees(this.#cluster.host(target).id) && primary.component.members.length > 1)
+      throw new Violation(this.property, `${name} is fencing the lost ${target} without a win`);
+  }
+}
+
+/** A manager that has had a reason to disarm for this long must have disarmed. */
+const DISARM_MS = 1500;
+
+export class NoNeedlessReset implements ManagedChecker {
+  readonly property = 'a watchdog resets no host that has won, or is known to run nothing exclusive';
+  evaluations = 0;
+  readonly #cluster: ManagedCluster;
+  /** When each host's watchdog was last needed, or its manager was last unable to disarm it. */
+  readonly #neededMs = new Map<ManagedHost, number>();
+
+  constructor(cluster: ManagedCluster) {
+    this.#cluster = cluster;
+  }
+
+  onLook(): void {
+    for (const host of this.#cluster.hosts) this.onStep(host);
+  }
+
+  onStep(host: ManagedHost): void {
+    const { watchdogs, queue } = this.#cluster;
+    if (!watchdogs.isArmed(host) || !this.#couldDisarm(host)) this.#neededMs.set(host, queue.nowMs);
+  }
+
+  #couldDisarm(host: ManagedHost): boolean {
+    const { manager, answers, hasTakenPart, name } = host;
+    if (!manager || !answers || !hasTakenPart) return false;
+    if (this.#cluster.hosts.every(({ id }) => manager.sees(id))) return false;
+    if (continuesByWitness(manager.core)) return true;
+    const own = manager.core.state.instances.filter(({ node }) => node === name);
+    const isKnown =
+      own.length > 0 &&
+      own.every(
+        ({ state, isConfirmedUnpromoted, pending }) =>
+          pending.length === 0 && (state === 'stopped' || isConfirmedUnpromoted),
+      );
+    return isKnown && manager.core.state.settled && exclusiveResources(host, manager.core).length === 0;
+  }
+
+  onReset(host: ManagedHost, isOrdered: boolean): void {
+    this.evaluations++;
+    this.onStep(host);
+    if (!isOrdered && this.#cluster.queue.nowMs - (this.#neededMs.get(host) ?? 0) > DISARM_MS)
+      throw new Violation(
+        this.property,
+        `${host.name} is reset, although its manager could have disarmed the watchdog`,
+      );
+  }
+}

@@ -1,0 +1,121 @@
+/**
+ * Strikes a healthy cluster with a witness and watchdogs with one failure at a time. After each, the service must run in
+ * time without an operator, and only a host that held the service and could not keep it may be fenced or reset.
+ */
+import { Violation } from '../../checkers/checker.ts';
+import type { SeededRandom } from '../../world/seeded-random.ts';
+import type { ManagedChecker } from '../checkers/checker.ts';
+import { SERVICE_MEMBERS } from '../world/documents.ts';
+import type { FenceOrder } from '../world/fence-devices.ts';
+import type { ManagedCluster } from '../world/managed-cluster.ts';
+import type { ManagedHost } from '../world/managed-host.ts';
+import { describeUnreadyWitness, describeUnsettled } from './full-recovery.ts';
+import { cutLinks, disturbStore, isolate } from './witness-faults.ts';
+
+/** The documented wait for a 3 s watchdog by a slow clock, plus the time that fast agents need to start the service. */
+const TAKEOVER_MS = 10_000;
+const REPAIR_MS = 60_000;
+const LOOK_MS = 100;
+
+interface Failure {
+  readonly strike: (cluster: ManagedCluster, host: ManagedHost, random: SeededRandom) => unknown;
+  /** `dead` means that the host's manager can do nothing, so even a standby is reset. */
+  readonly host: 'unharmed' | 'isolated' | 'dead';
+}
+
+const FAILURES: Readonly<Record<string, Failure>> = {
+  'power loss': { host: 'dead', strike: (cluster, host) => cluster.cutPower(host, 'injected fault') },
+  'power loss with the fence device': {
+    host: 'dead',
+    strike(cluster, host) {
+      cluster.cutPower(host, 'injected fault');
+      cluster.devices.disconnect(null, host.name);
+    },
+  },
+  hang: { host: 'dead', strike: (cluster, host, random) => cluster.stall(host, TAKEOVER_MS, random.chance(0.5)) },
+  'ring crash': { host: 'dead', strike: (cluster, host) => cluster.crashRing(host) },
+  isolation: { host: 'isolated', strike: isolate },
+  'manager crash': { host: 'unharmed', strike: (cluster, host) => cluster.crashManager(host) },
+  'cut links': { host: 'unharmed', strike: cutLinks },
+  'witness fault': { host: 'unharmed', strike: (cluster, _host, random) => cluster.say(disturbStore(cluster, random)) },
+};
+
+const serves = ({ agents }: ManagedHost): boolean => SERVICE_MEMBERS.every((member) => agents?.active.has(member));
+
+export class SingleFailures implements ManagedChecker {
+  readonly property = 'after a single failure the service runs in time, and no host is fenced or reset without need';
+  evaluations = 0;
+  readonly #cluster: ManagedCluster;
+  readonly #random: SeededRandom;
+  #expendable: ManagedHost | null = null;
+  /** The host on which the service must keep running. */
+  #undisturbed: ManagedHost | null = null;
+
+  constructor(cluster: ManagedCluster, random: SeededRandom) {
+    this.#cluster = cluster;
+    this.#random = random;
+  }
+
+  /** Advances the simulation through one failure after another. The last one begins before `untilMs`. */
+  perform(untilMs: number): void {
+    const cluster = this.#cluster;
+    cluster.addChecker(this);
+    this.#repair();
+    do {
+      const [name, failure] = this.#random.pick(Object.entries(FAILURES));
+      const host = this.#random.pick(cluster.hosts);
+      const moves = serves(host) && failure.host !== 'unharmed';
+      const expected = cluster.hosts.find((each) => serves(each) !== moves) ?? host;
+      this.#expendable = moves || failure.host === 'dead' ? host : null;
+      this.#undisturbed = moves ? null : expected;
+      cluster.say(`FAULT: ${name} (${host.name})`);
+      failure.strike(cluster, host, this.#random);
+      this.#run(TAKEOVER_MS);
+      this.evaluations++;
+      // A host that is back from its reset may start the service itself.
+      if (!serves(expected) && !(failure.host === 'dead' && host.answers))
+        throw new Violation(this.property, `the service does not run on ${expected.name} after: ${name}`);
+      this.#repair();
+    } while (cluster.queue.nowMs < untilMs);
+  }
+
+  onActive(host: ManagedHost, resource: string, isActive: boolean): void {
+    if (!isActive && host === this.#undisturbed && SERVICE_MEMBERS.includes(resource))
+      throw new Violation(this.property, `${resource} has stopped on ${host.name}`);
+  }
+
+  onReset(host: ManagedHost): void {
+    if (host !== this.#expendable) throw new Violation(this.property, `${host.name} is reset`);
+  }
+
+  onFencing({ name }: ManagedHost, { target }: FenceOrder): void {
+    if (target !== this.#expendable?.name) throw new Violation(this.property, `${name} is fencing ${target}`);
+  }
+
+  #repair(): void {
+    const cluster = this.#cluster;
+    const { hosts, queue } = cluster;
+    cluster.ring.network.healAll();
+    cluster.devices.reconnectAll();
+    cluster.witness.repair();
+    const endMs = queue.nowMs + REPAIR_MS;
+    // Requests that were lost before the repair have yet to time out.
+    const restMs = 4000 + 2000 * this.#random.unit();
+    for (let healthyMs = 0; healthyMs < restMs; ) {
+      for (const host of hosts) cluster.boot(host);
+      this.#run(LOOK_MS);
+      const wrong =
+        describeUnsettled(cluster) ??
+        describeUnreadyWitness(cluster) ??
+        (hosts.some(serves) ? null : 'the service is down');
+      healthyMs = wrong === null ? healthyMs + LOOK_MS : 0;
+      if (wrong !== null && queue.nowMs > endMs) throw new Violation(this.property, `after the repair, ${wrong}`);
+    }
+  }
+
+  #run(durationMs: number): void {
+    const { queue } = this.#cluster;
+    const untilMs = queue.nowMs + durationMs;
+    while (queue.runNext(untilMs));
+  }
+}

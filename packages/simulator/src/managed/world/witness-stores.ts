@@ -1,0 +1,118 @@
+/** Simulated witness stores, and the network between them and the hosts. Each URL is a separate store. */
+import type { WitnessAnswer, WitnessWork } from '@nyx/crm/core';
+import type { EventQueue } from '../../world/event-queue.ts';
+import type { SeededRandom } from '../../world/seeded-random.ts';
+
+type StoreWork = Extract<WitnessWork, { kind: 'read' | 'swap' | 'prove' }>;
+
+/**
+ * - `cut`: requests and replies are lost.
+ * - `down`: the store refuses connections, as during a restart. Its records survive.
+ * - `full`: writes fail.
+ * - `lost-replies`: swaps take effect, but their replies are lost.
+ * - `late-swaps`: swaps stay in the network until the fault ends, however long their sender has been gone.
+ * - `late-replies`: the replies to swaps stay in the network until the fault ends.
+ * - `slow`: each direction takes up to 60% of the request's time limit.
+ */
+export const WITNESS_FAULTS = ['cut', 'down', 'full', 'lost-replies', 'late-swaps', 'late-replies', 'slow'] as const;
+export type RecordDamage = 'deleted' | 'corrupt' | 'foreign' | 'outdated';
+type WitnessFault = (typeof WITNESS_FAULTS)[number];
+
+interface Outage {
+  readonly fault: WitnessFault;
+  readonly node: string | null;
+  readonly held: (() => void)[];
+}
+
+interface Surroundings {
+  readonly queue: EventQueue;
+  say(words: string): void;
+}
+
+export class WitnessStores {
+  /** The longest time that a request or a reply normally travels. */
+  latencyMs = 2;
+  /** The nodes that the most recent swap has named. */
+  members: readonly string[] = [];
+  readonly #cluster: Surroundings;
+  readonly #random: SeededRandom;
+  readonly #records = new Map<string, { readonly text: string; readonly version: string }>();
+  readonly #outages = new Set<Outage>();
+  #writes = 0;
+
+  constructor(cluster: Surroundings, random: SeededRandom) {
+    this.#cluster = cluster;
+    this.#random = random;
+  }
+
+  /** Begins a fault for one node, or for all with `null`. Returns the function that ends it. */
+  fail(fault: WitnessFault, node: string | null = null): () => void {
+    const outage: Outage = { fault, node, held: [] };
+    this.#outages.add(outage);
+    return () => this.#end(outage);
+  }
+
+  /** Ends all faults. Damaged records stay as they are. */
+  repair(): void {
+    for (const outage of this.#outages) this.#end(outage);
+  }
+
+  /** Damages every record. An `outdated` one names both nodes again, with the first generation. */
+  damage(how: RecordDamage): void {
+    this.members = [];
+    if (how === 'deleted') this.#records.clear();
+    const fields = how === 'foreign' ? { cluster: 'another' } : { generation: 1, members: ['node-1', 'node-2'] };
+    for (const [path, { text }] of this.#records)
+      this.#put(path, how === 'corrupt' ? text.slice(1) : JSON.stringify({ ...JSON.parse(text), ...fields }));
+  }
+
+  /** Sends a request from `node`. Calls `answer` exactly once, at the latest when the time limit ends. */
+  request(node: string, work: StoreWork, answer: (answer: WitnessAnswer) => void): void {
+    const { queue } = this.#cluster;
+    let isAnswered = false;
+    const end = (result: WitnessAnswer): void => {
+      if (isAnswered) return;
+      isAnswered = true;
+      answer(result);
+    };
+    const travel = (heldBy: WitnessFault, arrive: () => void): void => {
+      if (this.#outage('cut', node)) return;
+      const longestMs = this.#outage('slow', node) ? 0.6 * work.location.timeoutMs : this.latencyMs;
+      const holder = work.kind === 'swap' ? this.#outage(heldBy, node) : undefined;
+      if (holder) holder.held.push(arrive);
+      else queue.after(this.#random.unit() * longestMs, arrive);
+    };
+    queue.after(work.location.timeoutMs, () => end({ kind: 'failed', reason: 'the request timed out' }));
+    travel('late-swaps', () => {
+      const result = this.#serve(node, work);
+      if (work.kind !== 'swap' || !this.#outage('lost-replies', node)) travel('late-replies', () => end(result));
+    });
+  }
+
+  #outage(fault: WitnessFault, node: string): Outage | undefined {
+    return [...this.#outages].find((outage) => outage.fault === fault && (outage.node ?? node) === node);
+  }
+
+  #end(outage: Outage): void {
+    this.#outages.delete(outage);
+    for (const arrive of outage.held.splice(0)) this.#cluster.queue.after(0, arrive);
+  }
+
+  #put(path: string, text: string): void {
+    this.#records.set(path, { text, version: String(++this.#writes) });
+  }
+
+  #serve(node: string, work: StoreWork): WitnessAnswer {
+    if (this.#outage('down', node)) return { kind: 'failed', reason: 'connection refused' };
+    const path = `${work.location.url} ${work.key}`;
+    const stored = this.#records.get(path) ?? null;
+    if (work.kind === 'read') return { kind: 'record', stored };
+    if (this.#outage('full', node)) return { kind: 'failed', reason: 'no space left on device' };
+    if (work.kind === 'prove') return { kind: 'done' };
+    if ((stored?.version ?? null) !== work.version) return { kind: 'conflict' };
+    this.#put(path, work.text);
+    this.members = JSON.parse(work.text).members;
+    this.#cluster.say(`${node} makes the record at ${work.location.url} name ${this.members.join(' and ')}`);
+    return { kind: 'done' };
+  }
+}
