@@ -41,7 +41,7 @@ describe.skipIf(!canMakeNodes)('the lab', () => {
     const { stdout } = await lab.exec('nyx-3', [
       'sh',
       '-c',
-      'hostname; ls /sys/class/net /dev; ls /proc | grep -c "^[0-9]"',
+      'hostname; ls /sys/class/net; find /dev ! -type p; ls /proc | grep -c "^[0-9]"',
     ]);
     expect(stdout).toContain('nyx-3');
     expect(stdout).toContain('enx00e04c680103');

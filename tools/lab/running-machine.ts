@@ -12,6 +12,7 @@ import { NyxError } from '@nyx/foundation';
 import type { LabSpecification, MachineStatus, PowerState } from './contract.ts';
 import { removeControlGroup } from './control-groups.ts';
 import type { LabDirectory } from './lab-directory.ts';
+import { ModelWatchdog } from './model-watchdog.ts';
 import { childrenOf, pidNamespaceOf, processesOfNamespace } from './processes.ts';
 import { plugIn, portsDown, unplug } from './switchboard.ts';
 import type { Machine } from './topology.ts';
@@ -238,6 +239,7 @@ export class RunningMachine {
     const namespace = first ? pidNamespaceOf(first.pid) : null;
     if (!first || namespace === null) throw this.#bootFailed('its init process has exited');
     await within(plugIn(this.machine, first.pid));
+    this.#attachWatchdog(first.pid, ended, output);
     const addresses = this.machine.interfaces.map(
       ({ name, address, prefixLength }) => `${name} ${address} ${prefixLength}\n`,
     );
@@ -249,6 +251,17 @@ export class RunningMachine {
     this.#boots += 1;
     this.#paused = false;
     void ended.then((signal) => this.#afterEnd(signal));
+  }
+
+  #attachWatchdog(pid: number, ended: Promise<unknown>, output: (text: string) => void): void {
+    const watchdog = new ModelWatchdog(`/proc/${pid}/root/dev/watchdog`, () => {
+      if (this.#cut) return;
+      output('--- reset by the watchdog ---\n');
+      this.cutPower()
+        .then(() => this.switchOn())
+        .catch((error: unknown) => output(`${String(error)}\n`));
+    });
+    void ended.then(() => watchdog.close());
   }
 
   #bootFailed(why: string): NyxError {

@@ -2,13 +2,13 @@
 import { join } from 'node:path';
 import type { LocalSettings } from '@nyx/crm/configuration';
 import type { Log } from '@nyx/foundation';
-import { type RingOptions, type SupervisionReport, startRing } from '@nyx/membership';
+import { type RingOptions, type SupervisionReport, startRing, type WatchdogHost } from '@nyx/membership';
 import type { DaemonOptions } from './command-line.ts';
 import { leaveOnSignal, leaveRing } from './graceful-shutdown.ts';
 import { setRealtime } from './kernel/realtime.ts';
 import { openServiceNotification } from './kernel/service-notification.ts';
 import { openSocketOptions } from './kernel/socket-options.ts';
-import { watchdogDevice } from './kernel/watchdog-device.ts';
+import { openWatchdogHost } from './kernel/watchdog-device.ts';
 import { effectiveTiming } from './local-configuration.ts';
 import { Operator } from './operator/operator.ts';
 import { type LocalFiles, ringNodes } from './operator/reload.ts';
@@ -55,7 +55,7 @@ export async function runRing(parts: RingProcessOptions): Promise<number> {
   const blackBox = new BlackBox(parts.options.stateDirectory);
   process.on('exit', () => blackBox.flushAtExit());
   const ring = await startRing({
-    ...ringOptions(parts, realtime),
+    ...ringOptions(parts, realtime, await openWatchdogHost(parts.options.runDirectory, service.isAvailable)),
     ...(socketOptions.isAvailable && { socketOptions: socketOptions.port }),
     operator: operator.actions,
     manager: () =>
@@ -96,18 +96,10 @@ async function realtimeOf(log: Log): Promise<RingOptions['realtime']> {
   return { active: true, reason: `SCHED_RR, priority ${outcome.port.priority}` };
 }
 
-const watchdogOf = ({
-  device,
-  timeoutMs,
-  selfFencing,
-}: NonNullable<LocalSettings['watchdog']>): Pick<RingOptions, 'watchdog' | 'selfFencing'> => ({
-  watchdog: watchdogDevice(device, timeoutMs),
-  selfFencing,
-});
-
 function ringOptions(
   { options, settings, keys, log }: RingProcessOptions,
   realtime: RingOptions['realtime'],
+  watchdogHost: WatchdogHost,
 ): Omit<RingOptions, 'manager' | 'onSupervision'> {
   return {
     cluster: settings.cluster,
@@ -118,7 +110,11 @@ function ringOptions(
     timing: effectiveTiming(settings),
     linkPolicy: settings.linkPolicy,
     multicast: settings.multicast,
-    ...(settings.watchdog ? watchdogOf(settings.watchdog) : {}),
+    watchdogHost,
+    ...(settings.watchdog && {
+      watchdog: watchdogHost.device(settings.watchdog),
+      selfFencing: settings.watchdog.selfFencing,
+    }),
     stateDirectory: join(options.stateDirectory, 'ring'),
     runDirectory: options.runDirectory,
     log,

@@ -260,6 +260,39 @@ export interface SupervisedView {
   readonly reason: string;
 }
 
+/** The path of a watchdog device and the timeout to request from its driver. */
+export interface WatchdogSettings {
+  readonly device: string;
+  readonly timeoutMs: number;
+}
+
+/** The guarantees of a watchdog that a client has armed. */
+export interface WatchdogGuarantee {
+  /** The driver's identity, such as `Software Watchdog`. */
+  readonly driver: string;
+  /** The timeout that the driver uses. */
+  readonly timeoutMs: number;
+  /** The longest time from sending the last heartbeat that a peer answers to the last feed. */
+  readonly lastFeedWithinMs: number;
+  /** The time from the last feed to the reset, with a margin, if a test has measured it. */
+  readonly measuredResetMs?: number;
+}
+
+/** Self-fencing for two nodes with a witness. Each method rejects with `NYX_RING_WATCHDOG_FAILED` and the reason. */
+export interface WatchdogOrders {
+  /**
+   * Arms the device, and feeds it only while a peer answers heartbeats. The order outlasts the client and the ring
+   * process, until `disarm` or a reboot. It may be repeated, but not with other settings.
+   */
+  arm(settings: WatchdogSettings): Promise<WatchdogGuarantee>;
+  /** Withdraws the order, if there is one. A watchdog that the ring's own configuration names stays armed. */
+  disarm(): Promise<void>;
+  /** Irrevocably stops feeding the armed device. With `isTest`, the ring also measures the time until the reset. */
+  reset(isTest: boolean): Promise<void>;
+  /** The time since the last heartbeat from the named peer or, if there was none, since the ring began to listen. */
+  silentMs(peer: string): Promise<number>;
+}
+
 /** State of this node's watchdog device. */
 export interface WatchdogView {
   /** `starved`: the watchdog is armed and deliberately not fed. `unusable`: the device is missing or cannot be used. */

@@ -11,9 +11,9 @@ export class EndingWatchdog implements WatchdogDevice {
   firedAtMs: number | null = null;
   #timer: NodeJS.Timeout | null = null;
 
-  open(): Promise<{ timeoutMs: number }> {
+  open(): { timeoutMs: number; driver: string } {
     this.feed();
-    return Promise.resolve({ timeoutMs: WATCHDOG_MS });
+    return { timeoutMs: WATCHDOG_MS, driver: 'a test' };
   }
   feed(): void {
     this.disarm();

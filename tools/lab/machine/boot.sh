@@ -62,6 +62,8 @@ for device in null zero full random urandom tty; do
   mount -n --bind "/dev/$device" "$stage/dev/$device"
 done
 mount -n -t devpts -o newinstance,ptmxmode=0666,mode=620 devpts "$stage/dev/pts"
+# The model watchdog: see model-watchdog.ts.
+mkfifo -m 600 "$stage/dev/watchdog"
 ln -s pts/ptmx "$stage/dev/ptmx"
 ln -s /proc/self/fd "$stage/dev/fd"
 ln -s /proc/self/fd/0 "$stage/dev/stdin"

@@ -55,6 +55,10 @@ export interface CLibrary {
   /** Creates a pipe and stores its read end in `fds[0]` and its write end in `fds[1]`. */
   pipe2(fds: Int32Array, flags: number): number;
   waitpid(pid: number, status: Int32Array, options: number): number;
+  timer_create(clock: number, event: Int32Array, timer: BigInt64Array): number;
+  timer_settime(timer: bigint, flags: number, setting: BigInt64Array, previous: null): number;
+  /** Makes a system call with integer arguments, for which older versions of glibc have no function. */
+  syscall(call: number, first: number, second: number, third: number): number;
   /** Returns the address of `bytes`, for a pointer inside a structure. */
   addressOf(bytes: Uint8Array): bigint;
   /** Returns the symbolic name of an errno value, such as `ECONNREFUSED`. */
@@ -90,6 +94,9 @@ const PROTOTYPES = {
     'int posix_spawn(_Out_ int32_t *pid, const char *path, const uint8_t *actions, const uint8_t *attributes, const char **args, const char **environment)',
   pipe2: 'int pipe2(_Out_ int32_t *fds, int flags)',
   waitpid: 'int waitpid(int pid, _Out_ int32_t *status, int options)',
+  timer_create: 'int timer_create(int clock, const int32_t *event, _Out_ int64_t *timer)',
+  timer_settime: 'int timer_settime(int64_t timer, int flags, const int64_t *setting, void *previous)',
+  syscall: 'long syscall(long call, long first, long second, long third)',
 } as const;
 
 let loading: Promise<CLibrary> | null = null;

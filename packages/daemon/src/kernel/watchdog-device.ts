@@ -7,84 +7,168 @@
  * Linux also feeds the watchdog when its timeout is set and when it is closed without `V`. Some drivers feed it on
  * open.
  */
-import { closeSync, openSync, readFileSync, statSync, writeSync } from 'node:fs';
-import type { WatchdogDevice } from '@nyx/membership';
+import { execFile } from 'node:child_process';
+import {
+  closeSync,
+  constants,
+  existsSync,
+  openSync,
+  readFileSync,
+  readlinkSync,
+  realpathSync,
+  statSync,
+  writeSync,
+} from 'node:fs';
+import { basename } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import { promisify } from 'node:util';
+import type { WatchdogDevice, WatchdogHost, WatchdogSettings } from '@nyx/membership';
 import { errorText } from './availability.ts';
-import { cLibrary } from './c-library.ts';
+import { type CLibrary, cLibrary } from './c-library.ts';
+import { killTimer } from './kill-timer.ts';
+import { WatchdogKeeper } from './watchdog-keeper.ts';
 
 const WDIOC_GETSUPPORT = 0x80285700;
 const WDIOC_SETTIMEOUT = 0xc0045706;
 const WDIOC_GETTIMEOUT = 0x80045707;
+const WDIOC_SETOPTIONS = 0x80045704;
+const WDIOS_DISABLECARD = 1;
+const WDIOS_ENABLECARD = 2;
 const SUPPORT_BYTES = 40;
+const IDENTITY_OFFSET = 8;
 const OPTION_MAGIC_CLOSE = 0x0100;
 const SECOND_MS = 1000;
+const MODPROBE_TIMEOUT_MS = 5000;
+/** The device is busy until the keeper that a disarm has just killed has exited. */
+const KEEPER_EXIT_MS = 20;
+/** The kernel gives its first PID namespace this fixed number. */
+const HOST_PID_NAMESPACE = 'pid:[4026531836]';
 
-/**
- * Returns the watchdog device at `path`. `open` requests about `timeoutMs` and returns the timeout that the driver
- * actually uses.
- */
-export function watchdogDevice(path: string, timeoutMs: number): WatchdogDevice {
-  let fd: number | null = null;
-  const write = (text: string): void => {
-    if (fd !== null) writeSync(fd, text);
-  };
+type Driver = ReturnType<WatchdogDevice['open']>;
+
+const isContained = (): boolean => readlinkSync('/proc/self/ns/pid') !== HOST_PID_NAMESPACE;
+
+/** The lab's model (`tools/lab/model-watchdog.ts`) is a FIFO. Outside a lab node, a FIFO is rejected like any file. */
+const isLabModel = (path: string): boolean =>
+  statSync(path).isFIFO() && isContained() && existsSync('/run/nyx-lab/power/socket');
+
+/** Gives access to this host's watchdogs. `isService` is true if systemd has started this process. Never rejects. */
+export async function openWatchdogHost(runDirectory: string, isService: boolean): Promise<WatchdogHost> {
+  const library = await cLibrary().catch(() => null);
   return {
-    path,
-    async open(mayFeed) {
-      // A regular file at this path (left by a stray shell redirection, for example) would never reset the host.
-      if (!statSync(path).isCharacterDevice()) throw new Error(`${path} is not a character device`);
-      fd = openSync(path, 'w');
-      try {
-        return { timeoutMs: await settleTimeout(path, fd, timeoutMs, mayFeed) };
-      } catch (error) {
-        write('V');
-        closeSync(fd);
-        fd = null;
-        throw error;
-      }
-    },
-    feed: () => write('.'),
-    disarm() {
-      write('V');
-      if (fd !== null) closeSync(fd);
-      fd = null;
+    withDeadline: library && killTimer(library),
+    device: (settings) => new KernelWatchdog(settings, library, runDirectory),
+    async prepare(path) {
+      // A container or a test shares the kernel of a machine that it must not reset.
+      const ownsKernel = isService && process.ppid === 1 && !isContained();
+      if (path === '/dev/watchdog' && !existsSync(path) && ownsKernel) await loadSoftdog();
+      if (!existsSync(path)) throw new Error(`${path} does not exist`);
+      if (!isLabModel(path) && sysfsAttribute(path, 'nowayout') === '1')
+        throw new Error(`${path} could never be disarmed; load its driver with nowayout=0`);
+      await delay(KEEPER_EXIT_MS);
     },
   };
 }
 
-/**
- * Sets the watchdog's timeout, which also feeds it and is therefore done only if `mayFeed` returns true. Returns the
- * driver's actual timeout in milliseconds, and throws if the driver does not report it.
- */
-async function settleTimeout(path: string, fd: number, wantedMs: number, mayFeed: () => boolean): Promise<number> {
-  const library = await cLibrary().catch(() => null);
-  if (library === null) return timeoutFromSysfs(path, 'cannot load the C library');
-  const seconds = new Uint8Array(4);
-  const view = new DataView(seconds.buffer);
-  const support = new Uint8Array(SUPPORT_BYTES);
-  if (library.ioctl(fd, WDIOC_GETSUPPORT, support) === 0) {
-    const options = new DataView(support.buffer).getUint32(0, true);
-    if ((options & OPTION_MAGIC_CLOSE) === 0) {
-      throw new Error(
-        `the driver of ${path} stops the watchdog whenever the device is closed, so the host would not be reset if nyxd crashes`,
-      );
+async function loadSoftdog(): Promise<void> {
+  try {
+    await promisify(execFile)('modprobe', ['softdog', 'nowayout=0', 'soft_noboot=0'], { timeout: MODPROBE_TIMEOUT_MS });
+  } catch (cause) {
+    throw new Error(`this host has no watchdog, and softdog cannot be loaded (${errorText(cause).trim()})`, { cause });
+  }
+}
+
+class KernelWatchdog implements WatchdogDevice {
+  readonly path: string;
+  readonly #seconds: number;
+  readonly #library: CLibrary | null;
+  readonly #keeper: WatchdogKeeper | null;
+  #fd: number | null = null;
+
+  constructor({ device, timeoutMs }: WatchdogSettings, library: CLibrary | null, runDirectory: string) {
+    this.path = device;
+    this.#seconds = Math.ceil(timeoutMs / SECOND_MS);
+    this.#library = library;
+    this.#keeper = library && new WatchdogKeeper(library, device, runDirectory);
+  }
+
+  open(mayFeed: () => boolean): Driver {
+    const { path } = this;
+    const isModel = isLabModel(path);
+    // A regular file at this path (left by a stray shell redirection, for example) would never reset the host.
+    if (!isModel && !statSync(path).isCharacterDevice()) throw new Error(`${path} is not a character device`);
+    const inherited = this.#fd ?? this.#keeper?.take() ?? null;
+    this.#fd = inherited ?? openSync(path, constants.O_WRONLY | constants.O_NONBLOCK);
+    if (isModel) {
+      this.#write(`${this.#seconds}\n`);
+      return { timeoutMs: this.#seconds * SECOND_MS, driver: 'Nyx lab model' };
+    }
+    // The previous process may have died halfway through disarming.
+    if (inherited !== null) this.#ioctl(WDIOC_SETOPTIONS, WDIOS_ENABLECARD);
+    try {
+      return { driver: this.#identify(this.#fd), timeoutMs: this.#settleTimeout(mayFeed) };
+    } catch (error) {
+      if (inherited === null) this.disarm();
+      throw error;
     }
   }
-  view.setUint32(0, Math.ceil(wantedMs / SECOND_MS), true);
-  // A driver with a fixed timeout rejects this call. The timeout can still be read.
-  if (mayFeed()) library.ioctl(fd, WDIOC_SETTIMEOUT, seconds);
-  if (library.ioctl(fd, WDIOC_GETTIMEOUT, seconds) === 0) return view.getUint32(0, true) * SECOND_MS;
-  return timeoutFromSysfs(path, library.lastError());
+
+  feed(): void {
+    this.#write('.');
+  }
+
+  keepOpen(): boolean {
+    return this.#fd !== null && this.#keeper !== null && this.#keeper.keep(this.#fd);
+  }
+
+  disarm(): void {
+    if (this.#fd === null) return;
+    if (this.#ioctl(WDIOC_SETOPTIONS, WDIOS_DISABLECARD) === null && this.#library?.lastError() === 'EBUSY')
+      throw new Error(`the driver of ${this.path} was loaded with nowayout`);
+    this.#write('V');
+    this.#keeper?.release();
+    closeSync(this.#fd);
+    this.#fd = null;
+  }
+
+  #write(text: string): void {
+    if (this.#fd !== null) writeSync(this.#fd, text);
+  }
+
+  /** Passes an integer to the driver. Returns the integer that the driver leaves, or `null` if the call fails. */
+  #ioctl(request: number, value: number): number | null {
+    const bytes = Buffer.from(Uint32Array.of(value).buffer);
+    return this.#fd !== null && this.#library?.ioctl(this.#fd, request, bytes) === 0 ? bytes.readUInt32LE() : null;
+  }
+
+  /** Returns the driver's name. Throws if the driver is unsuitable. */
+  #identify(fd: number): string {
+    const support = Buffer.alloc(SUPPORT_BYTES);
+    if (this.#library?.ioctl(fd, WDIOC_GETSUPPORT, support) !== 0)
+      return sysfsAttribute(this.path, 'identity') ?? 'unknown';
+    if ((support.readUInt32LE() & OPTION_MAGIC_CLOSE) === 0) {
+      throw new Error(
+        `the driver of ${this.path} stops the watchdog whenever the device is closed, so the host would not be reset if nyxd crashes`,
+      );
+    }
+    return support.toString('latin1', IDENTITY_OFFSET).split('\0')[0] ?? '';
+  }
+
+  /** Sets the timeout, which also feeds the device and so needs permission. Returns the timeout that the driver uses. */
+  #settleTimeout(mayFeed: () => boolean): number {
+    // A driver with a fixed timeout rejects this call. The timeout can still be read.
+    if (mayFeed()) this.#ioctl(WDIOC_SETTIMEOUT, this.#seconds);
+    const seconds = this.#ioctl(WDIOC_GETTIMEOUT, 0) ?? Number(sysfsAttribute(this.path, 'timeout'));
+    if (seconds > 0) return seconds * SECOND_MS;
+    throw new Error(`${this.path} does not report its timeout`);
+  }
 }
 
-function timeoutFromSysfs(path: string, ioctlError: string): number {
-  const name = path.split('/').at(-1) ?? '';
-  const file = `/sys/class/watchdog/${name === 'watchdog' ? 'watchdog0' : name}/timeout`;
+function sysfsAttribute(path: string, attribute: string): string | null {
   try {
-    const seconds = Number(readFileSync(file, 'utf8').trim());
-    if (seconds > 0) return seconds * SECOND_MS;
-  } catch (error) {
-    throw new Error(`${path} does not report its timeout (${ioctlError}; ${errorText(error)})`, { cause: error });
+    const name = basename(realpathSync(path));
+    return readFileSync(`/sys/class/watchdog/${name === 'watchdog' ? 'watchdog0' : name}/${attribute}`, 'utf8').trim();
+  } catch {
+    return null;
   }
-  throw new Error(`${path} does not report its timeout (${ioctlError}; ${file} does not contain a number)`);
 }

@@ -91,6 +91,10 @@ export const RING_ERRORS = {
     meaning: 'The state directory of the ring process is unusable or contains a damaged file.',
     remedy: 'Check the directory that the message names, its permissions and the space left on its disk.',
   },
+  NYX_RING_WATCHDOG_FAILED: {
+    meaning: 'The ring process could not carry out a request for the watchdog.',
+    remedy: 'Check that the watchdog device exists and that no other program, such as systemd, has it open.',
+  },
   NYX_RING_SOCKET_UNUSABLE: {
     meaning: 'The ring process cannot open the socket that its local clients connect to.',
     remedy: 'Check that no other nyxd is running and that its run directory belongs to root.',

@@ -31,6 +31,7 @@ import {
   groupMessageEncoding,
   multicastFrameEncoding,
 } from './view-codec.ts';
+import { createWatchdogClient } from './watchdog-client.ts';
 
 export const DEFAULT_RING_SOCKET = '/run/nyx/ring.sock';
 /** Maximum size of a group message. */
@@ -68,6 +69,7 @@ class RingConnection implements RingClient {
   readonly closed: Promise<Error>;
   readonly welcomed: Promise<void>;
   readonly registry = createRegistryClient((operation, reply) => this.#ask({ type: 'registry', operation }, reply));
+  readonly watchdog = createWatchdogClient((operation, reply) => this.#ask({ type: 'watchdog', operation }, reply));
   readonly #path: string;
   readonly #socket: Socket;
   readonly #writer: FrameWriter;

@@ -3,7 +3,7 @@
  * join process groups, report fenced nodes and read the ring's status.
  */
 import type { Incarnation, NodeId } from '@nyx/foundation';
-import type { GroupEvent, GroupMember, MembershipView, PeerSilence, RingStatus } from '../contract.ts';
+import type { GroupEvent, GroupMember, MembershipView, PeerSilence, RingStatus, WatchdogOrders } from '../contract.ts';
 import type { Registry } from '../registry-contract.ts';
 import type { SupervisedProcess, SupervisionOptions } from './supervised-process.ts';
 
@@ -54,6 +54,7 @@ export interface RingClient {
    * a separate connection for urgent group messages or heartbeats.
    */
   readonly registry: Registry;
+  readonly watchdog: WatchdogOrders;
   /**
    * Registers this process for supervision by the ring, at most once per connection. Health checks begin after `start`.
    */

@@ -70,7 +70,7 @@ export function readIfThere(path: string): string | null {
  * Returns the kernel's boot ID, or an empty string if it is unavailable. Flags then rely on the run directory being
  * cleared at boot.
  */
-function bootId(): string {
+export function bootId(): string {
   try {
     return readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim();
   } catch {

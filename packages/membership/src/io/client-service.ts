@@ -11,12 +11,14 @@ import type { NodeEvent } from '../core/node.ts';
 import { SentEncodings } from '../core/remembered-encodings.ts';
 import type { GroupDelivery } from '../core/ring/effects.ts';
 import type { GroupSubmission } from '../core/ring/inputs.ts';
+import type { WatchdogOperation } from '../protocol/client.ts';
 import type { ClientConnection, ConnectionOwner, GoneReason } from './client-connection.ts';
 import type { QueryBudget } from './query-budget.ts';
 import type { RegistryService } from './registry-service.ts';
 import { type ClientRequest, type NumberedRequest, ringFrames } from './request-codec.ts';
 import type { OperatorActions } from './ring-options.ts';
 import type { Supervision } from './supervision.ts';
+import type { WatchdogService } from './watchdog-service.ts';
 
 export interface ClientServiceOptions {
   readonly step: (event: NodeEvent) => void;
@@ -25,6 +27,7 @@ export interface ClientServiceOptions {
   readonly status: () => RingStatus;
   readonly supervision: Supervision;
   readonly registry: RegistryService;
+  readonly watchdog: WatchdogService;
   readonly budget: QueryBudget;
   readonly messageBytesMax: number;
   /** Called when a client reports whether this node runs any resource that must be active on only one node. */
@@ -69,6 +72,7 @@ const WHILE_LEAVING: ReadonlySet<ClientRequest['type']> = new Set<ClientRequest[
   'get-status',
   'registry',
   'report-occupied',
+  'watchdog',
   'leave-group',
   'leave-cluster',
   'watch-membership',
@@ -273,6 +277,9 @@ export class ClientService implements ConnectionOwner {
       case 'registry':
         this.#options.registry.serve(connection, number, request.operation);
         break;
+      case 'watchdog':
+        this.#serveWatchdog(connection, number, request.operation);
+        break;
       case 'report-occupied':
         this.#options.occupied(request.occupied);
         connection.send(ringFrames.done(number));
@@ -320,6 +327,13 @@ export class ClientService implements ConnectionOwner {
       const cause = error instanceof NyxError ? error : invalid(`The request failed: ${String(error)}.`);
       this.#refuse(connection, number, cause);
     }
+  }
+
+  #serveWatchdog(connection: ClientConnection, number: number, operation: WatchdogOperation): void {
+    this.#options.watchdog.serve(operation).then(
+      (reply) => connection.send(ringFrames.reply(number, reply)),
+      (error: NyxError) => this.#refuse(connection, number, error),
+    );
   }
 
   #refuse(connection: ClientConnection, number: number, error: NyxError): void {

@@ -15,6 +15,7 @@ import {
   type RequestBody,
   RingFrame,
   type RingFrameBody,
+  type WatchdogOperation,
 } from '../protocol/client.ts';
 import type { RegistryEntry, RegistryUpdate } from '../registry-contract.ts';
 
@@ -41,6 +42,7 @@ export type ClientRequest =
   | { readonly type: 'store-state'; readonly state: Uint8Array }
   | { readonly type: 'mark-failed'; readonly reason: string }
   | { readonly type: 'registry'; readonly operation: RegistryOperation }
+  | { readonly type: 'watchdog'; readonly operation: WatchdogOperation }
   | { readonly type: 'report-occupied'; readonly occupied: boolean }
   | { readonly type: 'get-status' }
   | { readonly type: 'expect-votes'; readonly votes: number }
@@ -96,6 +98,9 @@ function checkedRequest(body: RequestBody): ClientRequest {
     case 'registry':
       if (body.operation === null) throw new MalformedFrame('the registry operation is unknown to this release');
       return { type: 'registry', operation: body.operation };
+    case 'watchdog':
+      if (body.operation === null) throw new MalformedFrame('the watchdog operation is unknown to this release');
+      return { type: 'watchdog', operation: body.operation };
     default:
       return body;
   }
@@ -154,6 +159,7 @@ const NO_STATE = new Uint8Array(0);
 export const ringFrames = {
   welcome: (self: GroupMember) => encode({ type: 'welcome', self }),
   done: (request: number) => encode({ type: 'done' }, request),
+  reply: (request: number, body: RingFrameBody) => encode(body, request),
   refusal: (request: number, { code, message, remedy }: NyxError) =>
     encode({ type: 'refusal', code, message, remedy }, request),
   status: (request: number, status: RingStatus) => encode({ type: 'status', json: JSON.stringify(status) }, request),

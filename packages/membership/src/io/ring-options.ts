@@ -4,7 +4,7 @@ import type { RingStatus, TimingView } from '../contract.ts';
 import type { LinkedNode, LinkPolicy } from '../core/links/links-io.ts';
 import type { SupervisionReport } from '../core/supervision/terms.ts';
 import type { ProtocolStep } from './protocol-steps.ts';
-import type { WatchdogDevice } from './watchdog.ts';
+import type { WatchdogDevice, WatchdogHost } from './watchdog.ts';
 
 /** The default port of link 0. Link `n` uses this port plus `n`. */
 export const DEFAULT_RING_PORT = 5405;
@@ -72,6 +72,8 @@ export interface RingOptions {
   readonly manager: () => RingStatus['manager'];
   /** The watchdog device, which resets this host unless it is fed. */
   readonly watchdog?: WatchdogDevice;
+  /** Provides the watchdog that a client arms at run time. Without it, such requests fail. */
+  readonly watchdogHost?: WatchdogHost;
   /**
    * If true, a lost node counts as fenced once its watchdog must have reset it. Rejected with `two-node`, because each
    * node is then quorate on its own and neither is reset.

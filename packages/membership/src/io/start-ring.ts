@@ -49,6 +49,8 @@ import { type RememberedState, RingStore } from './ring-store.ts';
 import { Supervision } from './supervision.ts';
 import { checkTiming, ringTimingOf } from './timing-profiles.ts';
 import { Watchdog } from './watchdog.ts';
+import { WatchdogService } from './watchdog-service.ts';
+import { WatchdogStore } from './watchdog-store.ts';
 
 const SUPERVISION_LINES: Readonly<
   Record<SupervisionReport['type'], { readonly level: LogLevel; readonly words: string }>
@@ -234,7 +236,7 @@ class Ring implements RunningRing {
     await this.#server.listen();
     this.#configureSockets();
     this.#driver.step({ type: 'start' });
-    await this.#watchdog.start();
+    this.#watchdog.start();
   }
 
   status(): RingStatus {
@@ -341,6 +343,7 @@ class Ring implements RunningRing {
       status: () => this.status(),
       supervision: this.#supervision,
       registry: this.#registry,
+      watchdog: new WatchdogService(this.#watchdog, (peer) => this.#silentMs(peer)),
       budget: this.#queries,
       messageBytesMax: DEFAULT_RING_LIMITS.messageBytesMax,
       occupied: (occupied) => {
@@ -371,6 +374,8 @@ class Ring implements RunningRing {
     const { options, clock, store } = this.#setup;
     return new Watchdog({
       device: options.watchdog ?? null,
+      host: options.watchdogHost ?? null,
+      store: new WatchdogStore(options),
       detectionMs: Math.ceil(this.#core.links.suspicionCapMs),
       hasBeenQuorate: store.loadQuorate(),
       clock,
@@ -381,8 +386,14 @@ class Ring implements RunningRing {
     });
   }
 
+  #silentMs(name: string): number | null {
+    const { nodes, self, clock } = this.#setup;
+    const peer = nodes.find((node) => node.name === name && node.id !== self.id);
+    return peer ? clock.nowMs() - this.#core.links.heardAtMs(peer.id) : null;
+  }
+
   #watchdogFacts(nowMs: number): WatchdogFacts {
-    const { options, self } = this.#setup;
+    const { options, self, nodes } = this.#setup;
     const { configuration, quorum } = this.#core.ring.view();
     const members = configuration.members.map(({ node, name }) => ({
       votes: options.quorum.votes?.[name] ?? 1,
@@ -395,6 +406,7 @@ class Ring implements RunningRing {
       quorate,
       twoNode,
       answeredMs: quorumAnsweredMs(members, quorumVotes(expectedVotes, twoNode)),
+      peerAnsweredMs: nowMs - Math.max(...nodes.map(({ id }) => this.#core.links.answeredSentAtMs(id))),
       runsResources: this.#isOccupied,
     };
   }

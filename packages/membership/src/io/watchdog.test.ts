@@ -2,15 +2,23 @@
  * Tests watchdog feeding in virtual time: no stall, crash or restart may delay the reset beyond the time that peers
  * wait.
  */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { silentLog } from '@nyx/foundation';
 import fc from 'fast-check';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { afterAll, afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { resetWithinMs } from '../core/guard/guard-terms.ts';
 import type { WatchdogFacts } from '../core/guard/watchdog-core.ts';
 import { Watchdog, type WatchdogDevice } from './watchdog.ts';
+import { WatchdogStore } from './watchdog-store.ts';
 
 const TERMS = { watchdogTimeoutMs: 10_000, detectionMs: 700 };
 
+const SETTINGS = { device: 'a model', timeoutMs: TERMS.watchdogTimeoutMs };
+const scratch = mkdtempSync(join(tmpdir(), 'nyx-watchdog-'));
+
+afterAll(() => rmSync(scratch, { recursive: true }));
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
@@ -27,6 +35,10 @@ class Host implements WatchdogDevice {
    * begins with the first stall.
    */
   stallsMs: number[] = [];
+  isConfigured = true;
+  canStop = true;
+  unhealthy: WatchdogFacts['unhealthy'] = [];
+  readonly #directory = mkdtempSync(join(scratch, 'host-'));
   readonly #countdownMs: number;
   #isOpen = false;
 
@@ -34,11 +46,11 @@ class Host implements WatchdogDevice {
     this.#countdownMs = countdownMs;
   }
 
-  open(mayFeed: () => boolean): Promise<{ timeoutMs: number }> {
+  open(mayFeed: () => boolean): { timeoutMs: number; driver: string } {
     this.#isOpen = true;
     this.feed();
     if (mayFeed()) this.feed();
-    return Promise.resolve({ timeoutMs: TERMS.watchdogTimeoutMs });
+    return { timeoutMs: TERMS.watchdogTimeoutMs, driver: 'a model' };
   }
 
   feed(): void {
@@ -51,6 +63,7 @@ class Host implements WatchdogDevice {
   }
 
   disarm(): void {
+    if (!this.canStop) throw new Error('nowayout');
     if (this.#isOpen) this.resetAtMs = Number.POSITIVE_INFINITY;
     this.#isOpen = false;
   }
@@ -61,14 +74,24 @@ class Host implements WatchdogDevice {
     this.#isOpen = false;
   }
 
-  async startRing(): Promise<Watchdog> {
+  startRing(detectionMs = TERMS.detectionMs): Watchdog {
     const facts = (): WatchdogFacts => {
       const answeredMs = Date.now() - (this.partitionedAtMs ?? Date.now());
-      return { unhealthy: [], isOperational: true, quorate: true, twoNode: false, runsResources: true, answeredMs };
+      return {
+        unhealthy: this.unhealthy,
+        peerAnsweredMs: answeredMs,
+        isOperational: true,
+        quorate: true,
+        twoNode: false,
+        runsResources: true,
+        answeredMs,
+      };
     };
     const ring = new Watchdog({
-      device: this,
-      detectionMs: TERMS.detectionMs,
+      device: this.isConfigured ? this : null,
+      host: { prepare: () => Promise.resolve(), device: () => this, withDeadline: null },
+      store: new WatchdogStore({ self: 'one', runDirectory: this.#directory, stateDirectory: this.#directory }),
+      detectionMs,
       hasBeenQuorate: true,
       clock: { nowMs: () => Date.now() },
       log: silentLog,
@@ -76,7 +99,7 @@ class Host implements WatchdogDevice {
       publish() {},
       rememberQuorate() {},
     });
-    await ring.start();
+    ring.start();
     return ring;
   }
 }
@@ -90,30 +113,30 @@ const shares = fc.array(fc.oneof(fc.constantFrom(0, 0.9, 0.99), fc.double({ min:
   maxLength: 5,
 });
 
-it('a partitioned host is reset before its peers count it as fenced, whatever stalls and restarts follow', async () => {
-  const property = fc.asyncProperty(
+it('a partitioned host is reset before its peers count it as fenced, whatever stalls and restarts follow', () => {
+  const property = fc.property(
     fc.constantFrom(1, 1.5, 2),
     shares,
     shares,
     fc.boolean(),
-    async (slowness, stalls, lifetimes, beginsWithRestart) => {
+    (slowness, stalls, lifetimes, beginsWithRestart) => {
       const countdownMs = slowness * TERMS.watchdogTimeoutMs;
       const host = new Host(countdownMs);
-      let ring = await host.startRing();
+      let ring = host.startRing();
       if (beginsWithRestart) host.kill(ring);
       host.stallsMs = stalls.map((share) => Math.floor(share * countdownMs));
-      if (beginsWithRestart) ring = await host.startRing();
+      if (beginsWithRestart) ring = host.startRing();
       while (host.partitionedAtMs === null) vi.advanceTimersToNextTimer();
       for (const share of lifetimes) {
         vi.advanceTimersByTime(Math.floor(share * countdownMs));
         host.kill(ring);
-        ring = await host.startRing();
+        ring = host.startRing();
       }
       ring.end(false);
       expect(host.resetAtMs - host.partitionedAtMs).toBeLessThan(resetWithinMs(TERMS));
     },
   );
-  await fc.assert(property, {
+  fc.assert(property, {
     examples: [
       [2, [0.9], [0.99, 0.99, 0.99], false],
       [2, [0.99, 0.99, 0.99], [0], true],
@@ -122,16 +145,16 @@ it('a partitioned host is reset before its peers count it as fenced, whatever st
 });
 
 /** Restarts the ring during a partition, while the previous process's countdown is still running. */
-async function restartedWithoutQuorum(): Promise<{ host: Host; ring: Watchdog }> {
+function restartedWithoutQuorum(): { host: Host; ring: Watchdog } {
   const host = new Host(TERMS.watchdogTimeoutMs);
-  host.kill(await host.startRing());
+  host.kill(host.startRing());
   host.partitionedAtMs = Date.now();
   vi.advanceTimersByTime(2 * TERMS.detectionMs);
-  return { host, ring: await host.startRing() };
+  return { host, ring: host.startRing() };
 }
 
 it('a restarted ring takes the device over as soon as a quorum answers', async () => {
-  const { host, ring } = await restartedWithoutQuorum();
+  const { host, ring } = restartedWithoutQuorum();
   expect(ring.view()).toMatchObject({ state: 'starved', reason: expect.stringContaining('no reply from a quorum') });
   host.partitionedAtMs = null;
   await vi.advanceTimersByTimeAsync(3 * TERMS.watchdogTimeoutMs);
@@ -140,8 +163,81 @@ it('a restarted ring takes the device over as soon as a quorum answers', async (
 });
 
 it('a graceful shutdown stops the countdown even if the restarted ring had not opened the device', async () => {
-  const { host, ring } = await restartedWithoutQuorum();
+  const { host, ring } = restartedWithoutQuorum();
   ring.end(true);
   await vi.advanceTimersByTimeAsync(0);
   expect(host.resetAtMs).toBe(Number.POSITIVE_INFINITY);
+});
+
+async function ordered(isConfigured = false): Promise<{ host: Host; ring: Watchdog }> {
+  const host = Object.assign(new Host(TERMS.watchdogTimeoutMs), { isConfigured });
+  const ring = host.startRing();
+  await ring.arm(SETTINGS);
+  return { host, ring };
+}
+
+/** Lets two countdowns pass. */
+function fateOf(host: Host): 'reset' | 'fed' | 'disarmed' {
+  vi.advanceTimersByTime(2 * TERMS.watchdogTimeoutMs);
+  if (host.resetAtMs === Number.POSITIVE_INFINITY) return 'disarmed';
+  return host.resetAtMs > Date.now() ? 'fed' : 'reset';
+}
+
+it('an order and its detection time outlast a graceful exit of the ring', async () => {
+  const { host, ring } = await ordered();
+  ring.end(true);
+  host.startRing(60_000);
+  expect(fateOf(host)).toBe('fed');
+  host.partitionedAtMs = Date.now();
+  expect(fateOf(host)).toBe('reset');
+});
+
+it('an order can be repeated but not changed, and gives the long bound without a kernel timer', async () => {
+  const { host, ring } = await ordered();
+  expect(await ring.arm(SETTINGS)).toEqual({ driver: 'a model', timeoutMs: 10_000, lastFeedWithinMs: 40_700 });
+  await expect(ring.arm({ ...SETTINGS, timeoutMs: 20_000 })).rejects.toThrow('already armed');
+  expect(fateOf(host)).toBe('fed');
+});
+
+it('a restarted ring disarms without its peer, and a refused order leaves nothing behind', async () => {
+  const { host, ring } = await ordered();
+  host.kill(ring);
+  host.partitionedAtMs = Date.now() - 1000;
+  const next = host.startRing();
+  next.disarm();
+  await expect(next.arm(SETTINGS)).rejects.toThrow('does not answer');
+  host.partitionedAtMs = null;
+  expect(fateOf(host)).toBe('disarmed');
+  host.kill(next);
+  host.startRing();
+  expect(fateOf(host)).toBe('disarmed');
+});
+
+it('withdrawing the order leaves a configured watchdog armed', async () => {
+  const { host, ring } = await ordered(true);
+  ring.disarm();
+  expect(fateOf(host)).toBe('fed');
+});
+
+it('a device that cannot be stopped is fed without the peer once the order is withdrawn', async () => {
+  const { host, ring } = await ordered();
+  Object.assign(host, { canStop: false, partitionedAtMs: Date.now() });
+  ring.disarm();
+  expect(fateOf(host)).toBe('fed');
+});
+
+it('under an order, a failed manager has time to restart, but not forever', async () => {
+  const { host } = await ordered();
+  host.unhealthy = [{ name: 'manager', reason: 'it exited' }];
+  expect([fateOf(host), fateOf(host), fateOf(host)]).toEqual(['fed', expect.anything(), 'reset']);
+});
+
+it('nothing revokes an order to reset', async () => {
+  const { host, ring } = await ordered();
+  ring.reset(false);
+  ring.end(true);
+  const next = host.startRing();
+  expect(() => next.disarm()).toThrow('about to reset');
+  await expect(next.arm(SETTINGS)).rejects.toThrow('about to reset');
+  expect(fateOf(host)).toBe('reset');
 });

@@ -3,29 +3,46 @@
  * permitted.
  *
  * The peers' waiting time (`resetWithinMs`) depends on one rule: each feed needs its own permission, based on facts
- * read after the previous feed returned. A stall can then delay at most one feed.
+ * read after the previous feed returned. A stall can then delay at most one feed. Under the manager's order, a
+ * kernel timer limits that delay.
  */
 import type { Log, MonotonicClock } from '@nyx/foundation';
-import type { GuardTerms, WatchdogView } from '../contract.ts';
-import { WatchdogCore, type WatchdogEffects, type WatchdogFacts } from '../core/guard/watchdog-core.ts';
+import type { GuardTerms, WatchdogGuarantee, WatchdogSettings, WatchdogView } from '../contract.ts';
+import { lateFeedsMs } from '../core/guard/guard-terms.ts';
+import { FEED_GRACE_MS, WatchdogCore, type WatchdogEffects, type WatchdogFacts } from '../core/guard/watchdog-core.ts';
+import type { MeasuredDevice, StoredOrder, WatchdogStore } from './watchdog-store.ts';
 
 /** A watchdog device. Opening it arms it, and from then on it resets the host unless it is fed. */
 export interface WatchdogDevice {
   /** The device path, used in messages. */
   readonly path: string;
   /**
-   * Arms the device and resolves to its timeout. Opening may feed it once. Any further step that feeds it is taken only
-   * if `mayFeed` returns true just before. Rejects if the device is missing or busy, or does not report its timeout.
+   * Arms the device and returns its timeout. Opening may feed it once. Any further step that feeds it is taken only
+   * if `mayFeed` returns true just before. Throws if the device is missing or busy, or does not report its timeout.
    */
-  open(mayFeed: () => boolean): Promise<{ readonly timeoutMs: number }>;
+  open(mayFeed: () => boolean): { readonly timeoutMs: number; readonly driver: string };
   /** Feeds the device once, before it returns. Throws if the write fails. */
   feed(): void;
-  /** Disarms and closes the device. */
+  /** Disarms and closes the device. Throws, and leaves it open, if the driver cannot be stopped. */
   disarm(): void;
+  /** Keeps the device open beyond this process, so that a crash does not feed it. Returns false if that is impossible. */
+  keepOpen?(): boolean;
+}
+
+/** The host's support for a watchdog that is armed at run time. */
+export interface WatchdogHost {
+  /** Makes the device available without opening it. Rejects if it is missing or could never be disarmed. */
+  prepare(path: string): Promise<void>;
+  device(settings: WatchdogSettings): WatchdogDevice;
+  /** Runs `action`, and has the kernel kill this process if `leftMs` passes first. `null` if the host cannot do that. */
+  readonly withDeadline: (<Result>(leftMs: () => number, action: () => Result) => Result) | null;
 }
 
 export interface WatchdogOwner {
+  /** The device of the top-level `watchdog` setting. */
   readonly device: WatchdogDevice | null;
+  readonly host: WatchdogHost | null;
+  readonly store: WatchdogStore;
   readonly detectionMs: number;
   readonly hasBeenQuorate: boolean;
   readonly clock: MonotonicClock;
@@ -46,28 +63,86 @@ const NONE: WatchdogView = {
 export class Watchdog {
   readonly #owner: WatchdogOwner;
   readonly #core: WatchdogCore;
+  readonly #ending = new AbortController();
   #timer: NodeJS.Timeout | null = null;
-  /** Resolves when the device is open or has turned out to be unusable; `null` before the first attempt. */
-  #opening: Promise<void> | null = null;
-  #isOpen = false;
-  #isEnded = false;
+  #order: StoredOrder | null;
+  #device: WatchdogDevice | null;
+  /** `null` while this process does not have the device open. */
+  #opened: MeasuredDevice | null = null;
+  /** Whether the device stays open if this process dies, or `null` if that has not been tried. */
+  #isKeptOpen: boolean | null = null;
 
   constructor(owner: WatchdogOwner) {
     this.#owner = owner;
-    this.#core = new WatchdogCore(owner.detectionMs, owner.hasBeenQuorate);
+    this.#core = new WatchdogCore(owner.detectionMs, owner.hasBeenQuorate, owner.device !== null);
+    this.#order = owner.store.loadOrder();
+    this.#core.step({ type: 'order', order: this.#order });
+    // The peer relies on the order, whatever the configuration file says by now.
+    this.#device = (this.#order && owner.host?.device(this.#order)) ?? owner.device;
   }
 
   /**
-   * Opens the watchdog device, if one is configured. If feeding is not permitted yet, this resolves immediately and the
-   * device is opened later. An unusable device does not prevent startup and is not published.
+   * Opens the watchdog device, if one is configured or ordered. If feeding is not permitted yet, the device is opened
+   * later. An unusable device does not prevent startup and is not published.
    */
-  async start(): Promise<void> {
+  start(): void {
     this.#check();
-    await this.#opening;
   }
 
   view(): WatchdogView {
-    return this.#owner.device ? this.#core.view(this.#owner.clock.nowMs()) : NONE;
+    return this.#device ? this.#core.view(this.#owner.clock.nowMs()) : NONE;
+  }
+
+  /** See `WatchdogOrders` for this method, `disarm` and `reset`. Calls must not overlap. */
+  async arm({ device, timeoutMs }: WatchdogSettings): Promise<WatchdogGuarantee> {
+    const { host, store, detectionMs } = this.#owner;
+    if (!host) throw new Error('this ring process has no access to watchdog devices');
+    const previous = this.#order;
+    if (!previous) await host.prepare(device);
+    this.#refuseAfterReset();
+    const order = previous ?? { device, timeoutMs, detectionMs, isReset: false };
+    if (order.device !== device || order.timeoutMs !== timeoutMs)
+      throw new Error(`${order.device} is already armed with a timeout of ${order.timeoutMs} ms`);
+    if (this.#device && this.#device.path !== device)
+      throw new Error(`this node already uses the watchdog ${this.#device.path}`);
+    this.#setOrder(order);
+    this.#device ??= host.device(order);
+    this.#check();
+    const { state, reason } = this.view();
+    if (!this.#opened || state !== 'fed') {
+      if (!this.#opened && !previous) this.#device = this.#owner.device;
+      if (!previous) this.disarm();
+      throw new Error(reason);
+    }
+    const opened = this.#opened;
+    const measuredResetMs = store.measuredResetMs(opened);
+    const latenessMs = this.#isKeptOpen && host.withDeadline ? FEED_GRACE_MS : lateFeedsMs(opened.timeoutMs);
+    return {
+      driver: opened.driver,
+      timeoutMs: opened.timeoutMs,
+      lastFeedWithinMs: order.detectionMs + latenessMs,
+      ...(measuredResetMs !== null && { measuredResetMs }),
+    };
+  }
+
+  disarm(): void {
+    this.#refuseAfterReset();
+    this.#order = null;
+    // The device stops first. After a crash in between, the next process must not overlook a running countdown.
+    this.#perform(this.#core.step({ type: 'order', order: null }));
+    this.#owner.store.saveOrder(null);
+  }
+
+  reset(isTest: boolean): void {
+    const { store, log } = this.#owner;
+    if (!this.#order) throw new Error('the watchdog is not armed');
+    if (this.#order.isReset) return;
+    this.#setOrder({ ...this.#order, isReset: true });
+    this.#check();
+    if (!isTest || !this.#opened) return;
+    store
+      .measure(this.#opened, () => this.view().fedMsAgo ?? 0, this.#ending.signal)
+      .catch((error: unknown) => log.log('warn', 'cannot measure the reset time of the watchdog', { error }));
   }
 
   /** Records that the node has become quorate. */
@@ -81,10 +156,20 @@ export class Watchdog {
    * fencing.
    */
   end(isGraceful: boolean): void {
-    if (this.#isEnded) return;
     this.#perform(this.#core.step({ type: 'end', isGraceful, nowMs: this.#owner.clock.nowMs() }));
-    this.#isEnded = true;
-    if (this.#timer) clearTimeout(this.#timer);
+    this.#ending.abort();
+    this.#checkAfter(null);
+  }
+
+  #refuseAfterReset(): void {
+    if (this.#order?.isReset) throw new Error('the watchdog is about to reset this host');
+    if (this.#ending.signal.aborted) throw new Error('the ring process is exiting');
+  }
+
+  #setOrder(order: StoredOrder): void {
+    if (order !== this.#order) this.#owner.store.saveOrder(order);
+    this.#order = order;
+    this.#core.step({ type: 'order', order });
   }
 
   #check(): void {
@@ -92,35 +177,66 @@ export class Watchdog {
     this.#perform(this.#core.step({ type: 'check', facts: this.#owner.facts(), nowMs: clock.nowMs() }));
   }
 
-  async #open(device: WatchdogDevice): Promise<void> {
-    const { clock, log } = this.#owner;
-    try {
-      const { timeoutMs } = await device.open(() => this.#core.mayFeed(this.#owner.facts(), clock.nowMs()));
-      this.#isOpen = true;
-      log.log('info', 'the watchdog is armed', { device: device.path, timeoutMs });
-      this.#perform(this.#core.step({ type: 'opened', timeoutMs, nowMs: clock.nowMs() }));
-    } catch (error) {
-      this.#giveUp(error);
-    }
+  /** Runs an action that feeds the device. Under an order, a stalled process dies instead of feeding late. */
+  #inTime<Result>(feed: () => Result): Result {
+    const { host, facts } = this.#owner;
+    const order = this.#order;
+    if (!order || !host?.withDeadline) return feed();
+    return host.withDeadline(() => order.detectionMs + FEED_GRACE_MS - (facts().peerAnsweredMs ?? 0), feed);
+  }
+
+  #open(device: WatchdogDevice): void {
+    const { clock, log, facts } = this.#owner;
+    const mayFeed = (): boolean => this.#core.mayFeed(facts(), clock.nowMs());
+    const { timeoutMs, driver } = this.#inTime(() => device.open(mayFeed));
+    this.#opened = { path: device.path, driver, timeoutMs };
+    this.#keepOpen(device);
+    log.log('info', 'the watchdog is armed', { device: device.path, driver, timeoutMs });
+    this.#perform(this.#core.step({ type: 'opened', timeoutMs, nowMs: clock.nowMs() }));
+  }
+
+  #feed(device: WatchdogDevice): void {
+    this.#inTime(() => device.feed());
+    this.#keepOpen(device);
+  }
+
+  /** Repeated with every feed, because the process that keeps the device open may have been killed. */
+  #keepOpen(device: WatchdogDevice): void {
+    if (!this.#order || this.#isKeptOpen === false) return;
+    const isKeptOpen = device.keepOpen?.() ?? false;
+    this.#isKeptOpen ??= isKeptOpen;
   }
 
   /**
    * Disarms the watchdog, opening the device first if necessary. A countdown that the previous ring process left
    * running can be stopped only through an open device.
    */
-  #disarm(device: WatchdogDevice): void {
-    if (this.#isOpen) device.disarm();
-    else void (this.#opening ?? this.#open(device)).then(() => device.disarm()).catch((error) => this.#giveUp(error));
+  #stop(device: WatchdogDevice): void {
+    const { clock, log } = this.#owner;
+    this.#opened ??= { path: device.path, ...device.open(() => false) };
+    try {
+      device.disarm();
+    } catch (error) {
+      log.log('error', 'cannot disarm the watchdog, so it will reset this host when nyxd exits', { error });
+      this.#perform(this.#core.step({ type: 'opened', timeoutMs: this.#opened.timeoutMs, nowMs: clock.nowMs() }));
+      return;
+    }
+    log.log('info', 'the watchdog is disarmed', { device: device.path });
+    this.#opened = null;
+    this.#isKeptOpen = null;
+    this.#device = this.#owner.device;
   }
 
   #perform(effects: WatchdogEffects): void {
-    const { device, publish, log } = this.#owner;
-    if (this.#isEnded || !device) return;
+    const { publish, log } = this.#owner;
+    const device = this.#device;
+    if (this.#ending.signal.aborted || !device) return;
     if (effects.rememberQuorate) this.#owner.rememberQuorate();
+    this.#checkAfter(effects.againMs);
     try {
-      if (effects.device === 'open') this.#opening = this.#open(device);
-      else if (effects.device === 'feed') device.feed();
-      else if (effects.device === 'disarm') this.#disarm(device);
+      if (effects.device === 'open') this.#open(device);
+      else if (effects.device === 'feed') this.#feed(device);
+      else if (effects.device === 'disarm') this.#stop(device);
     } catch (error) {
       this.#giveUp(error);
       return;
@@ -133,21 +249,19 @@ export class Watchdog {
         reason: effects.starvedReason,
       });
     }
-    this.#arm(effects.againMs);
   }
 
   #giveUp(error: unknown): void {
-    const { device, clock, log, publish } = this.#owner;
+    const { clock, log } = this.#owner;
     const reason = error instanceof Error ? error.message : String(error);
-    log.log('error', 'the watchdog is unusable, so this host will not be reset if it hangs', {
-      device: device?.path,
-      reason,
-    });
-    const { guard } = this.#core.step({ type: 'unusable', reason, nowMs: clock.nowMs() });
-    if (guard !== undefined && !this.#isEnded) publish(guard);
+    if (reason !== this.view().reason) {
+      const fields = { device: this.#device?.path, reason };
+      log.log('error', 'the watchdog is unusable, so this host will not be reset if it hangs', fields);
+    }
+    this.#perform(this.#core.step({ type: 'unusable', reason, nowMs: clock.nowMs() }));
   }
 
-  #arm(againMs: number | null): void {
+  #checkAfter(againMs: number | null): void {
     if (this.#timer) clearTimeout(this.#timer);
     this.#timer = againMs === null ? null : setTimeout(() => this.#check(), againMs);
   }

@@ -47,6 +47,24 @@ const RegistryRequest = message({
 
 export type RegistryOperation = NonNullable<ValueOf<typeof RegistryRequest>['operation']>;
 
+const WatchdogRequest = message({
+  operation: oneOf({
+    arm: [1, message({ device: [1, string], timeoutMs: [2, uint32] })],
+    disarm: [2, Nothing],
+    reset: [3, message({ isTest: [1, bool] })],
+    'ask-silence': [4, message({ peer: [1, string] })],
+  }),
+});
+
+export type WatchdogOperation = NonNullable<ValueOf<typeof WatchdogRequest>['operation']>;
+
+const WatchdogArmed = message({
+  driver: [1, string],
+  timeoutMs: [2, uint32],
+  lastFeedWithinMs: [3, uint32],
+  measuredResetMs: [4, uint32],
+});
+
 export const ClientFrame = message({
   request: [1, uint32],
   body: oneOf({
@@ -71,6 +89,7 @@ export const ClientFrame = message({
     'end-wait-for-all': [21, message({ reason: [1, string] })],
     'give-up': [22, message({ node: [1, uint32], incarnation: [2, uint64] })],
     'check-restart': [23, Nothing],
+    watchdog: [24, WatchdogRequest],
     registry: [30, RegistryRequest],
   }),
 });
@@ -136,6 +155,8 @@ export const RingFrame = message({
     ping: [11, Nothing],
     report: [12, message({ sentences: [1, list(string)] })],
     silence: [13, message({ node: [1, uint32], incarnation: [2, uint64], isSilent: [3, bool] })],
+    'watchdog-armed': [14, WatchdogArmed],
+    'silent-for': [15, message({ silentMs: [1, double] })],
     'registry-entry': [20, RegistryEntry],
     'registry-page': [21, message({ entries: [1, list(RegistryEntry)], hasMore: [2, bool] })],
     'registry-update': [22, message({ missed: [1, uint64], changes: [2, list(RegistryChange)] })],

@@ -38,6 +38,8 @@ export const ArmedWatchdog = ReadonlyFields({
   timeoutMs: Num,
   /** The longest time from the last heartbeat that the peer answered to the last feed. */
   lastFeedWithinMs: Num,
+  /** The time from the last feed to the reset, if a failover test has measured it for this node, driver and timeout. */
+  measuredResetMs: Type.Optional(Num),
 });
 export type ArmedWatchdog = Static<typeof ArmedWatchdog>;
 
@@ -165,5 +167,7 @@ const RATE_MARGIN = 1.1;
 /** How long after its last heartbeat the node has certainly fenced itself, or `null` if it has not promised to. */
 export function selfFencingMs(state: WithArbitration, node: string): number | null {
   const watchdog = reliablePromiseOf(state, node);
-  return watchdog && Math.ceil(RATE_MARGIN * (watchdog.lastFeedWithinMs + TIMEOUTS_PER_COUNTDOWN * watchdog.timeoutMs));
+  if (!watchdog) return null;
+  const { lastFeedWithinMs, timeoutMs, measuredResetMs = TIMEOUTS_PER_COUNTDOWN * timeoutMs } = watchdog;
+  return Math.ceil(RATE_MARGIN * (lastFeedWithinMs + Math.max(timeoutMs, measuredResetMs)));
 }

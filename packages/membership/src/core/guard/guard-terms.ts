@@ -21,6 +21,9 @@ const TIMEOUTS_PER_COUNTDOWN = 2;
  */
 const LATE_FEEDS_MAX = 2;
 
+/** How long after the last decision to feed the device can still be fed, if only its own countdown limits that. */
+export const lateFeedsMs = (timeoutMs: number): number => LATE_FEEDS_MAX * TIMEOUTS_PER_COUNTDOWN * timeoutMs;
+
 /**
  * Returns the time in milliseconds from the last heartbeat received from a partitioned node until its watchdog has
  * certainly reset it.
@@ -32,8 +35,7 @@ const LATE_FEEDS_MAX = 2;
  */
 export function resetWithinMs(terms: GuardTerms): number {
   const countdownMs = TIMEOUTS_PER_COUNTDOWN * terms.watchdogTimeoutMs;
-  const latenessMs = LATE_FEEDS_MAX * countdownMs;
-  return terms.detectionMs + latenessMs + countdownMs + marginMs(terms);
+  return terms.detectionMs + lateFeedsMs(terms.watchdogTimeoutMs) + countdownMs + marginMs(terms);
 }
 
 /** Explains why self-fencing is unsafe in a two-node cluster. */
