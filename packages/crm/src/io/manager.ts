@@ -231,7 +231,7 @@ class Manager implements RunningManager {
     }
     // Before starting resources, tell the ring process, so that the watchdog already protects them.
     if (effects.statusChanged || effects.agents.length > 0) this.#session.tellOccupied(this.#core.mayRunSomething());
-    for (const work of effects.witness) if ('location' in work) this.#witness.carryOut(work);
+    for (const work of effects.witness) this.#witness.carryOut(work);
     for (const work of effects.agents) this.#agents.carryOut(work);
     for (const { id, incarnation } of effects.fenced) void this.#session.reportFenced(id, incarnation);
     for (const { id, incarnation } of effects.evicted) void this.#session.giveUp(id, incarnation);

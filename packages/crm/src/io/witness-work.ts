@@ -1,9 +1,11 @@
-/** Carries out the core's requests to the witness's store, and answers each one exactly once. */
+/** Carries out the core's requests to the witness's store and to the watchdog, and answers each one exactly once. */
 import { isNyxError } from '@nyx/foundation';
+import type { RingClient } from '@nyx/membership/client';
 import type { WitnessLocation } from '../configuration/witness-settings.ts';
 import type { InputBody } from '../controller/effects.ts';
 import type { WitnessAnswer, WitnessWork } from '../controller/witness/work.ts';
 import type { OpenWitnessPort, ResolveSecret, WitnessPort } from '../ports.ts';
+import { performWatchdogWork } from './watchdog-work.ts';
 
 type StoreWork = Extract<WitnessWork, { readonly location: WitnessLocation }>;
 
@@ -15,19 +17,22 @@ export interface WitnessRunnerPorts {
   readonly resolveSecret: ResolveSecret;
 }
 
+type Ports = WitnessRunnerPorts & { readonly ring: RingClient };
+
 export class WitnessRunner {
-  readonly #ports: WitnessRunnerPorts;
+  readonly #ports: Ports;
   readonly #feed: (input: InputBody) => void;
   /** By location and credentials, least recently used first. */
   readonly #clients = new Map<string, Promise<WitnessPort>>();
 
-  constructor(ports: WitnessRunnerPorts, feed: (input: InputBody) => void) {
+  constructor(ports: Ports, feed: (input: InputBody) => void) {
     this.#ports = ports;
     this.#feed = feed;
   }
 
-  carryOut(work: StoreWork): void {
-    void this.#answer(work).then((answer) => this.#feed({ type: 'witness-answer', id: work.id, answer }));
+  carryOut(work: WitnessWork): void {
+    const answering = 'location' in work ? this.#answer(work) : performWatchdogWork(this.#ports.ring, work);
+    void answering.then((answer) => this.#feed({ type: 'witness-answer', id: work.id, answer }));
   }
 
   close(): void {

@@ -118,7 +118,7 @@ class KernelWatchdog implements WatchdogDevice {
   }
 
   keepOpen(): boolean {
-    return this.#fd !== null && this.#keeper !== null && this.#keeper.keep(this.#fd);
+    return this.#fd !== null && this.#keeper?.keep(this.#fd) === true;
   }
 
   disarm(): void {
