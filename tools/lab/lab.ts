@@ -10,6 +10,7 @@ import { Lab } from './lab-client.ts';
 import { LabDirectory } from './lab-directory.ts';
 import { installPackages, missingPackages, missingPackagesError, requirePackages } from './packages.ts';
 import { childrenOf, signalProcess } from './processes.ts';
+import { installS3Servers } from './s3-servers.ts';
 
 const EXIT = { done: 0, failed: 1, usage: 2, unavailable: 3, notRun: 125 } as const;
 
@@ -79,6 +80,7 @@ async function carryOut(
       return { value: status, words: describeStatus(status) };
     }
     case 'packages': {
+      if (invocation.install && invocation.software) await installS3Servers();
       const missing = missingPackages(invocation.software);
       if (missing.length === 0) return said('all required packages are installed', { missing });
       if (!invocation.install) throw missingPackagesError(missing);

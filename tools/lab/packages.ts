@@ -63,6 +63,8 @@ const SOFTWARE: readonly Need[] = [
   { package: 'fence-agents', programs: ['fence_ipmilan'] },
   { package: 'ipmitool', programs: ['ipmitool'] },
   { package: 'openipmi', programs: ['ipmi_sim'] },
+  // For the witness tests.
+  { package: 'etcd-server', programs: ['etcd'] },
   // For the web console tests.
   { package: 'chromium', programs: ['chromium'] },
   // For checking the metrics and alert rules.
