@@ -5,7 +5,7 @@ import { devicesFor, fencingLevelOf, isFabricLevel, levelDefect } from '../../co
 import type { FenceDevice } from '../../configuration/index.ts';
 import { weakRequirementOf } from '../../configuration/index.ts';
 import { type Phrase, phrase } from '../../reporting/phrases.ts';
-import { fenceRaceWeights, knownNodes, makesRun } from '../instances/queries.ts';
+import { fenceRaceWeights, knownNodes, makesRun, mayRunAt } from '../instances/queries.ts';
 import { hasDeadline, isOnline } from '../nodes/node-machine.ts';
 import { restartsInPlace } from '../planning/safety.ts';
 import { isFabricDevice } from '../replica/unfencing.ts';
@@ -64,6 +64,14 @@ const takesOver = ({ state, configuration }: TargetView, { graph }: Schedule): b
       !restartsInPlace(state, configuration, action),
   );
 
+/** Whether the plan stops a clone here. That waits for the lost node's instance, and without a watchdog only a device ends the wait. */
+const blocksStop = ({ state, self }: TargetView, { graph }: Schedule, target: string): boolean =>
+  selfFencingMs(state, target) === null &&
+  graph.actions.some(
+    ({ kind, node, recordedAs }) =>
+      kind === 'stop' && node === self.name && recordedAs !== null && mayRunAt(state, recordedAs, target),
+  );
+
 function plannedTargets({ state, configuration }: TargetView, plan: Schedule): readonly FencingNeed[] {
   if (!configuration.fencing.enabled || !mayTakeOver(state, configuration)) return [];
   // The records of a node that is expected or still synchronizing may be from an earlier incarnation. It is probed first.
@@ -82,7 +90,7 @@ function plannedTargets({ state, configuration }: TargetView, plan: Schedule): r
 export function neededTargets(view: TargetView, plan: Schedule): readonly FencingNeed[] {
   const needs = new Map<string, FencingNeed>();
   for (const need of [...requestedTargets(view.state), ...lostTargets(view), ...plannedTargets(view, plan)]) {
-    if (isSpared(view, need.target) && !takesOver(view, plan)) continue;
+    if (isSpared(view, need.target) && !takesOver(view, plan) && !blocksStop(view, plan, need.target)) continue;
     if (!needs.has(need.target)) needs.set(need.target, need);
   }
   if (needs.size < 2) return [...needs.values()];

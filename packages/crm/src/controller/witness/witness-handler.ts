@@ -1,9 +1,12 @@
 /** Runs the witness procedures that suit this node's situation. It does nothing in a cluster that never had a witness. */
+
 import { weakRequirementOf } from '../../configuration/index.ts';
 import type { Phrase } from '../../reporting/phrases.ts';
 import { refusalFor } from '../../reporting/refusals.ts';
 import type { Effects, Input, Reply } from '../effects.ts';
 import { instanceNames } from '../instances/queries.ts';
+import { isLeaving } from '../nodes/node-machine.ts';
+import { findNode } from '../state/cluster-state.ts';
 import { awaitSelfFencing, contend, limitContest, recordSurvivor } from './alone.ts';
 import { type Member, type MemberParts, peerOf, sendStep } from './member.ts';
 import { Procedure, pause, type Steps, until } from './procedure.ts';
@@ -65,6 +68,8 @@ export class WitnessHandler {
     if (defeat === null || !configuration || this.#situation !== 'contending') return false;
     // The peer's ring still answers, so the watchdog is fed and the peer takes nothing over.
     if (peerOf(this.#member)?.condition === 'manager-gone') return false;
+    // With quorum, the stops of its clones would wait for a fencing that this node may not do.
+    if (isLeaving(findNode(state, self.name))) return true;
     const movesUnfenced = (resource: string): boolean => weakRequirementOf(configuration, resource) === 'quorum';
     return promiseOf(state, self.name) !== null || instanceNames(configuration).some(movesUnfenced);
   }
