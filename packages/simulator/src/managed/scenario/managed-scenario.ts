@@ -226,7 +226,7 @@ const withTickets: Narrowed = (drawn, random) => {
 /** Two nodes with a witness. Most runs have random faults. The others have single failures, procedures or recoveries. */
 const withWitness: Narrowed = (drawn, random) => {
   const fencing = random.pick(['devices', 'none'] as const);
-  const resources = drawn.terms.resources.filter((each) => each !== 'queue');
+  const resources = [...SERVICE_MEMBERS, ...random.pick([[], [], [], [DATA], [DATA], ['backup'], [MIGRATING]])];
   const requires = random.chance(0.3) ? { [random.pick(['address', 'backup'])]: 'quorum' } : {};
   const terms: DocumentTerms = {
     ...drawn.terms,
@@ -234,15 +234,23 @@ const withWitness: Narrowed = (drawn, random) => {
     fencing,
     resources,
     requires,
+    failureTimeout: '10s',
     witness: drawWitness(random),
   };
-  const pair = { ...drawn, nodeCount: 2, terms, faultPhaseMs: random.pick([12_000, 30_000]) };
+  const pair = { ...drawn, nodeCount: 2, terms, faultPhaseMs: random.pick([12_000, 24_000]) };
   const healthy = { ...withFaults('move', 'cleanup', 'restart')(pair), failProbability: 0, hangProbability: 0 };
   switch (random.below(10)) {
     case 0: {
       const service = resources.filter((each) => !SINGLE_RESOURCES.includes(each));
       const sticky = { ...terms, resources: service, stickiness: 1000, witness: WITNESS };
-      return { ...healthy, terms: sticky, agentMs: [5, 60], faultPhaseMs: 40_000, hasSingleFailures: true };
+      return {
+        ...healthy,
+        terms: sticky,
+        deviceMs: drawn.deviceMs.map((ms) => Math.min(ms, 1000)),
+        agentMs: [5, 60],
+        faultPhaseMs: 30_000,
+        hasSingleFailures: true,
+      };
     }
     case 1:
       return { ...healthy, hasProcedures: true };

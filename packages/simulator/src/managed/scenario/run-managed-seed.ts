@@ -133,7 +133,7 @@ export function runManagedSeed(options: ManagedRunOptions): ManagedRunResult {
   });
   let violation: ManagedRunResult['violation'] = null;
   try {
-    if (random.stream('agents that write').chance(0.5)) {
+    if (random.stream('agents that write').chance(operators.knowsWitness ? 0.1 : 0.5)) {
       writers.begin(scenario.firstBootsMs + scenario.faultPhaseMs + WRITES_AFTER_FAULTS_MS);
     }
     runPhases(cluster, parts, nemesis, random.stream('boots'));

@@ -72,8 +72,7 @@ export class SingleFailures implements ManagedChecker {
       failure.strike(cluster, host, this.#random);
       this.#run(TAKEOVER_MS);
       this.evaluations++;
-      // A host that is back from its reset may start the service itself.
-      if (!serves(expected) && !(failure.host === 'dead' && host.answers))
+      if (!serves(expected))
         throw new Violation(this.property, `the service does not run on ${expected.name} after: ${name}`);
       this.#repair();
     } while (cluster.queue.nowMs < untilMs);
@@ -86,6 +85,8 @@ export class SingleFailures implements ManagedChecker {
 
   onReset(host: ManagedHost): void {
     if (host !== this.#expendable) throw new Violation(this.property, `${host.name} is reset`);
+    // The takeover must not depend on the host's return.
+    this.#cluster.queue.after(0, () => this.#cluster.cutPower(host, 'it does not boot'));
   }
 
   onFencing({ name }: ManagedHost, { target }: FenceOrder): void {

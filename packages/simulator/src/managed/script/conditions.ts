@@ -29,7 +29,8 @@ export function conditionOf(cluster: ManagedCluster, latest: OperatorRequest | n
     case 'witness':
       return describeUnreadyWitness(cluster);
     case 'record':
-      return cluster.witness.members.join() === [second, ...others].map((id) => nameOfNode(Number(id))).join()
+      return cluster.witness.members.join() ===
+        (second === 'none' ? [] : [second, ...others]).map((id) => nameOfNode(Number(id))).join()
         ? null
         : `the record names: ${cluster.witness.members.join(' ')}`;
     case 'armed':

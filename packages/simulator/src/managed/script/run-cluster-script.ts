@@ -61,7 +61,7 @@
  *     outcome unknown                 the last request was answered with `NYX_CLUSTER_OUTCOME_UNKNOWN`
  *     standby 2 | no standby          which nodes are in standby
  *     witness ready                   the terms, the record and the watchdogs are as configured
- *     record 1 2                      the witness's record names exactly these nodes
+ *     record 1 2 | none               the witness's record names exactly these nodes
  *     armed 1 | disarmed 1            the state of a host's watchdog
  *     one dc                          exactly one manager is the DC
  *     gathers below 10                no ring daemon has begun to form a ring that often since its start

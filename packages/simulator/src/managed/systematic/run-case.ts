@@ -18,7 +18,7 @@ import { DATA, type DocumentTerms, documentOf, nameOfNode } from '../world/docum
 import { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import { type Boundary, type BoundaryFault, BoundaryInjector, describeBoundary, faultsAt } from './boundaries.ts';
-import { TRANSITIONS, type TransitionSetup, transitionNamed } from './transitions.ts';
+import { TRANSITIONS, type TransitionSetup, transitionNamed, WITNESS_TRANSITIONS } from './transitions.ts';
 
 /** A transition, with the size and the DC of the cluster in which it runs. */
 interface Layout {
@@ -39,9 +39,9 @@ export interface CaseResult {
   readonly violation: { readonly property: string; readonly message: string } | null;
 }
 
-/** Each transition runs on two and on three nodes, once with every node as the DC. */
+/** Each transition runs on two nodes and, without a witness, on three, once with every node as the DC. */
 const LAYOUTS: readonly Layout[] = [2, 3].flatMap((nodeCount) =>
-  Object.keys(TRANSITIONS).flatMap((transition) =>
+  Object.keys({ ...TRANSITIONS, ...(nodeCount === 2 && WITNESS_TRANSITIONS) }).flatMap((transition) =>
     Array.from({ length: nodeCount }, (_, index) => ({ transition, nodeCount, dc: index + 1 })),
   ),
 );
@@ -51,7 +51,7 @@ const LAYOUTS: readonly Layout[] = [2, 3].flatMap((nodeCount) =>
  * `promotion-2`.
  */
 const scenariosOf = ({ transition, nodeCount }: Layout): readonly string[] => [
-  `${nodeCount}-nodes`,
+  transition in WITNESS_TRANSITIONS ? 'witness' : `${nodeCount}-nodes`,
   `${transition}-${nodeCount}`,
 ];
 
@@ -154,6 +154,7 @@ class Run {
       failureTimeout: '30s',
       fencing: 'devices',
       fenceAction: 'off',
+      ...transitionNamed(transition).terms,
     };
     this.cluster = new ManagedCluster(
       {
@@ -177,8 +178,9 @@ class Run {
     const stage = this.#prepare();
     const boundaries: Boundary[] = [];
     new BoundaryInjector(this.cluster, (boundary) => boundaries.push(boundary));
-    transitionNamed(this.#layout.transition).begin(stage);
-    this.#settle();
+    const { begin, durationMs } = transitionNamed(this.#layout.transition);
+    begin(stage);
+    this.#settle(durationMs);
     return boundaries;
   }
 
@@ -199,6 +201,8 @@ class Run {
       'the replay reaches its boundary',
     );
     this.#runUntil(this.#hasSettledAgain(), FAULT_MS);
+    // A node that was cut off may still seem to be a member, and a watchdog acts only later.
+    if (this.#layout.transition in WITNESS_TRANSITIONS) this.#runUntil(() => false, FAULT_MS);
     cluster.say('the fault is repaired');
     injector.heal();
     this.#behavior.agents.clear();
@@ -256,8 +260,10 @@ class Run {
     return () => hosts.some(({ isPowered }) => isPowered) && hosts.every((host) => !host.isPowered || hasSettled(host));
   }
 
-  #settle(): void {
-    if (!this.#runUntil(this.#hasSettledAgain(), RECOVERY_MS))
+  #settle(atLeastMs = 0): void {
+    const hasSettled = this.#hasSettledAgain();
+    this.#runUntil(() => false, atLeastMs);
+    if (!this.#runUntil(hasSettled, RECOVERY_MS))
       throw new Violation('an undisturbed transition ends', `${this.description} does not settle`);
   }
 

@@ -2,7 +2,7 @@
 import type { ClusterCommand } from '@nyx/crm/core';
 import { assert } from '@nyx/foundation';
 import type { ScriptedBehavior } from '../script/scripted-behavior.ts';
-import { DATA, type DocumentTerms, SERVICE } from '../world/documents.ts';
+import { DATA, type DocumentTerms, SERVICE, WITNESS } from '../world/documents.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 
@@ -21,6 +21,9 @@ export interface TransitionSetup {
 
 export interface Transition {
   readonly resources: readonly string[];
+  readonly terms?: Partial<DocumentTerms>;
+  /** How long the transition lasts at least, if the cluster can appear settled in the middle of it. */
+  readonly durationMs?: number;
   /**
    * Sets up the cluster for the transition under test. No fault is injected until the cluster has settled after this
    * setup.
@@ -96,8 +99,51 @@ export const TRANSITIONS: Readonly<Record<string, Transition>> = {
   },
 };
 
+const WITH_WITNESS = { resources: [SINGLE], terms: { witness: WITNESS, fencing: 'none' }, durationMs: 1000 } as const;
+
+/** The transitions of two nodes with a witness. */
+export const WITNESS_TRANSITIONS: Readonly<Record<string, Transition>> = {
+  'witness-added': { ...WITH_WITNESS, terms: {}, begin: ({ configure }) => configure({ witness: WITNESS }) },
+  'witness-removed': {
+    ...WITH_WITNESS,
+    terms: { witness: WITNESS },
+    begin: ({ configure }) => configure({ witness: null }),
+  },
+  'witness-replaced': {
+    ...WITH_WITNESS,
+    begin: ({ configure }) => configure({ witness: { ...WITNESS, store: 2, watchdogMs: 4000 } }),
+  },
+  'witness-switchover': {
+    ...WITH_WITNESS,
+    begin: ({ cluster, active, standby }) => cluster.ask(active, move(SINGLE, standby)),
+  },
+  'witness-failover': {
+    ...WITH_WITNESS,
+    begin: ({ cluster, active }) => cluster.cutPower(active, 'the transition is a failover'),
+  },
+  'witness-rejoin': {
+    ...WITH_WITNESS,
+    prepare: ({ cluster, standby }) => cluster.cutPower(standby, 'the host must join later'),
+    begin: ({ cluster, standby }) => cluster.boot(standby),
+  },
+  'witness-outage': {
+    ...WITH_WITNESS,
+    durationMs: 8000,
+    begin: ({ cluster }) => cluster.queue.after(3000, cluster.witness.fail('down')),
+  },
+  'witness-restart': {
+    ...WITH_WITNESS,
+    durationMs: 3000,
+    begin({ cluster, active }) {
+      const request = cluster.ask(active, { type: 'announce-restart', withinMs: 5000 });
+      cluster.queue.after(500, () => request?.answer && 'acceptance' in request.answer && cluster.crashRing(active));
+      cluster.queue.after(1500, () => cluster.startRing(active));
+    },
+  },
+};
+
 export function transitionNamed(name: string): Transition {
-  const transition = TRANSITIONS[name];
+  const transition = TRANSITIONS[name] ?? WITNESS_TRANSITIONS[name];
   assert(transition, `the transition ${name} exists`);
   return transition;
 }

@@ -3,7 +3,7 @@
  * A device outlives the manager and the ring, and resets its host between one and two timeouts after the last feed.
  */
 import type { WitnessAnswer, WitnessWork } from '@nyx/crm/core';
-import { WatchdogCore } from '@nyx/membership/core/guard/watchdog-core';
+import { FEED_GRACE_MS, WatchdogCore } from '@nyx/membership/core/guard/watchdog-core';
 import type { ClusterWorld } from '../../world/cluster-world.ts';
 import type { EventQueue } from '../../world/event-queue.ts';
 import type { ManagedHost } from './managed-host.ts';
@@ -26,8 +26,15 @@ interface Armed {
 }
 
 const DETECTION_MS = 700;
-const LATE_FEED_MS = 100;
 const SOCKET_MS = 0.3;
+/** An order makes these irrelevant. */
+const UNUSED_FACTS = { isOperational: true, quorate: true, twoNode: true, runsResources: true, answeredMs: 0 };
+
+function orderedCore(): WatchdogCore {
+  const core = new WatchdogCore(DETECTION_MS, false, false);
+  core.step({ type: 'order', order: { detectionMs: DETECTION_MS, isReset: false } });
+  return core;
+}
 
 export class WitnessWatchdogs {
   readonly #cluster: Surroundings;
@@ -49,7 +56,7 @@ export class WitnessWatchdogs {
   onRingStart(host: ManagedHost): void {
     this.#ringStartedMs.set(host, this.#cluster.queue.nowMs);
     const armed = this.#armed.get(host);
-    if (armed) this.#keepFeeding(host, armed, new WatchdogCore(DETECTION_MS, true), 0);
+    if (armed) this.#keepFeeding(host, armed, orderedCore(), 0);
   }
 
   request(host: ManagedHost, work: WatchdogWork, answer: (answer: WitnessAnswer) => void): void {
@@ -92,11 +99,11 @@ export class WitnessWatchdogs {
       this.#armed.set(host, armed);
       this.#cluster.say(`${host.name} arms its watchdog`);
       this.#feed(host, armed);
-      this.#keepFeeding(host, armed, new WatchdogCore(DETECTION_MS, true), 0);
+      this.#keepFeeding(host, armed, orderedCore(), 0);
     }
     if (this.#armed.get(host)?.settings.timeoutMs !== timeoutMs)
       return { kind: 'failed', reason: 'the watchdog is armed with other settings' };
-    const lastFeedWithinMs = DETECTION_MS + LATE_FEED_MS;
+    const lastFeedWithinMs = DETECTION_MS + FEED_GRACE_MS;
     return { kind: 'armed', watchdog: { settings, driver: 'simulated', timeoutMs, lastFeedWithinMs } };
   }
 
@@ -115,17 +122,11 @@ export class WitnessWatchdogs {
 
   #keepFeeding(host: ManagedHost, armed: Armed, core: WatchdogCore, delayMs: number): void {
     this.#inRing(host, delayMs / host.watchdog.clockRate, () => {
-      if (this.#armed.get(host) !== armed || armed.isResetOrdered) return;
+      if (this.#armed.get(host) !== armed) return;
+      if (armed.isResetOrdered) core.step({ type: 'order', order: { detectionMs: DETECTION_MS, isReset: true } });
       const nowMs = host.ring.clockMs;
-      const { answeredMs } = this.#contact(host);
-      const facts = {
-        unhealthy: [],
-        isOperational: true,
-        quorate: true,
-        twoNode: false,
-        runsResources: true,
-        answeredMs,
-      };
+      const unhealthy = host.answers ? [] : [{ name: 'manager', reason: 'it does not answer' }];
+      const facts = { ...UNUSED_FACTS, unhealthy, peerAnsweredMs: this.#contact(host).answeredMs };
       const effects = core.step({ type: 'check', facts, nowMs });
       if (effects.device !== 'nothing') this.#feed(host, armed);
       const { againMs } =
@@ -137,7 +138,7 @@ export class WitnessWatchdogs {
   #feed(host: ManagedHost, armed: Armed): void {
     const { queue } = this.#cluster;
     const { slowness, feedsLate, clockRate } = host.watchdog;
-    const lateMs = feedsLate ? DETECTION_MS + LATE_FEED_MS - this.#contact(host).answeredMs : 0;
+    const lateMs = feedsLate ? DETECTION_MS + FEED_GRACE_MS - this.#contact(host).answeredMs : 0;
     const atMs = queue.nowMs + (Math.max(0, lateMs) + slowness * armed.settings.timeoutMs) / clockRate;
     armed.firesAtMs = atMs;
     queue.at(atMs, () => {

@@ -1,0 +1,8 @@
+description: A node fences its peer before it has won.
+caught-by: --script packages/simulator/test/clusters/witness-nobody-wins.txt
+edits:
+  - file: packages/crm/src/controller/authority/authority.ts
+    find: |
+      intent.kind === 'fence' && partitionRole === 'contender' && usesWitness(state)
+    replace: |
+      false

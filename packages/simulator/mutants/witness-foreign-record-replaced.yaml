@@ -1,0 +1,8 @@
+description: The record of another cluster is overwritten.
+caught-by: --script packages/simulator/test/clusters/witness-damaged-record.txt
+edits:
+  - file: packages/crm/src/controller/witness/member.ts
+    find: |
+      reading.isForeign ? null : reading
+    replace: |
+      reading

@@ -1,0 +1,8 @@
+description: A recovered node does not overwrite the record.
+caught-by: --script packages/simulator/test/clusters/witness-recovered-peer.txt
+edits:
+  - file: packages/crm/src/controller/witness/witness-handler.ts
+    find: |
+      recordSurvivor(member),
+    replace: |
+
