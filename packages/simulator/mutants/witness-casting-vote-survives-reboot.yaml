@@ -4,5 +4,4 @@ edits:
   - file: packages/crm/src/controller/witness/alone.ts
     find: |
       && !hasRebooted(member)
-    replace: |
-
+    replace: ''

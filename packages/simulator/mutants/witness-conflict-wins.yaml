@@ -4,5 +4,4 @@ edits:
   - file: packages/crm/src/controller/witness/member.ts
     find: |
       || answer.kind !== 'done'
-    replace: |
-
+    replace: ''

@@ -4,5 +4,4 @@ edits:
   - file: packages/crm/src/controller/witness/terms.ts
     find: |
       && (castingVote ?? node) === node
-    replace: |
-
+    replace: ''

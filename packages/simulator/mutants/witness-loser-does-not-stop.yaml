@@ -4,5 +4,4 @@ edits:
   - file: packages/crm/src/controller/manager-core.ts
     find: |
       && !this.#witness.hasLostQuorum
-    replace: |
-
+    replace: ''

@@ -4,5 +4,4 @@ edits:
   - file: packages/crm/src/controller/witness/together.ts
     find: |
       yield until(() => arbitration.terms.id === id);
-    replace: |
-
+    replace: ''

@@ -4,5 +4,4 @@ edits:
   - file: packages/crm/src/controller/witness/together.ts
     find: |
       repair.isNeeded ||
-    replace: |
-
+    replace: ''

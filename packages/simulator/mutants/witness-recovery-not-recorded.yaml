@@ -4,5 +4,4 @@ edits:
   - file: packages/crm/src/controller/witness/witness-handler.ts
     find: |
       recordSurvivor(member),
-    replace: |
-
+    replace: ''

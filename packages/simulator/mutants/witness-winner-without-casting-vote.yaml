@@ -4,5 +4,4 @@ edits:
   - file: packages/crm/src/controller/replica/arbitration.ts
     find: |
       castingVote: survivor,
-    replace: |
-
+    replace: ''

@@ -62,8 +62,9 @@ export type WitnessHealth = Static<typeof WitnessHealth>;
 export const NodeReport = ReadonlyFields({
   /** `null` until the node has tried the witness. */
   witness: Nullable(WitnessHealth),
-  /** The armed watchdog that the node is willing to promise. */
   watchdog: Nullable(ArmedWatchdog),
+  /** Present if the watchdog is armed only because of a promise, from which the node asks to be released. */
+  isWithdrawn: Type.Optional(Type.Literal(true)),
   watchdogError: TextOrNull,
 });
 export type NodeReport = Static<typeof NodeReport>;

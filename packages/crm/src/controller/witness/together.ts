@@ -51,7 +51,9 @@ function wantedTerms(state: ClusterState, configuration: ClusterConfiguration): 
   if (!configuration.witness) return { ...FENCING_TERMS, id: terms.id };
   const { location, isDisarmed } = configuration.witness;
   const watchdogs = Object.fromEntries(
-    names.flatMap((name, index) => (reports[index]?.watchdog ? [[name, reports[index].watchdog]] : [])),
+    names.flatMap((name, index) =>
+      reports[index]?.watchdog && !reports[index].isWithdrawn ? [[name, reports[index].watchdog]] : [],
+    ),
   );
   const results = reports.flatMap(({ witness }) => (witness && isSame(witness.location, location) ? [witness] : []));
   if (!isDisarmed && results.every(({ problem }) => problem === null)) {

@@ -39,7 +39,8 @@ export class WatchdogControl {
     const armed = typeof this.#device === 'string' ? null : this.#device;
     // A later report must not wait, because the peer may still rely on the watchdog in the previous one.
     if (isFirst && offered && !armed && this.#error === null) return null;
-    return { watchdog: isSame(armed?.settings, offered) ? armed : null, watchdogError: offered && this.#error };
+    const isWithdrawn = armed !== null && !isSame(armed.settings, offered);
+    return { watchdog: armed, ...(isWithdrawn && { isWithdrawn }), watchdogError: offered && this.#error };
   }
 
   /** Makes the device follow the terms, for as long as the manager runs. */

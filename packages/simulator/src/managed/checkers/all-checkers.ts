@@ -18,7 +18,7 @@ import { RedundancyComesBack } from './redundancy.ts';
 import { ResourcesStopBeforeShutdown } from './stopped-before-shutdown.ts';
 import { AlertsAreTrue } from './true-alerts.ts';
 import { ReportedStatusIsTrue } from './true-status.ts';
-import { NoNeedlessReset, OneNodeContinues } from './witness.ts';
+import { NoNeedlessReset, OneNodeContinues, PromisesAreKept } from './witness.ts';
 
 export const managedCheckers = (cluster: ManagedCluster): readonly ManagedChecker[] => [
   new AcknowledgedChangesStay(cluster),
@@ -44,4 +44,5 @@ export const managedCheckers = (cluster: ManagedCluster): readonly ManagedChecke
 export const witnessCheckers = (cluster: ManagedCluster): readonly ManagedChecker[] => [
   new OneNodeContinues(cluster),
   new NoNeedlessReset(cluster),
+  new PromisesAreKept(cluster),
 ];

@@ -45,6 +45,29 @@ export class OneNodeContinues implements ManagedChecker {
   }
 }
 
+export class PromisesAreKept implements ManagedChecker {
+  readonly property = 'a node with a watchdog promise starts an exclusive resource only while its watchdog is armed';
+  evaluations = 0;
+  readonly #cluster: ManagedCluster;
+
+  constructor(cluster: ManagedCluster) {
+    this.#cluster = cluster;
+  }
+
+  onActive(host: ManagedHost, resource: string): void {
+    const core = host.manager?.core;
+    if (!core?.state.arbitration?.terms.watchdogs[host.name] || !exclusiveResources(host, core).includes(resource))
+      return;
+    this.evaluations++;
+    if (!this.#cluster.watchdogs.isArmed(host))
+      throw new Violation(this.property, `${resource} is active on ${host.name}`);
+  }
+
+  onPromoted(host: ManagedHost, resource: string): void {
+    this.onActive(host, resource);
+  }
+}
+
 /** A manager that has had a reason to disarm for this long must have disarmed. */
 const DISARM_MS = 1500;
 
