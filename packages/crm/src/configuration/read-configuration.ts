@@ -15,6 +15,7 @@ import { checkOldKeyNames } from './checks/old-key-names.ts';
 import { checkRequirements } from './checks/requirements.ts';
 import { checkResources } from './checks/resources.ts';
 import { checkRingTiming } from './checks/timing.ts';
+import { checkWitness } from './checks/witness.ts';
 import type { ClusterConfiguration } from './cluster-configuration.ts';
 import type { ConfigurationError } from './configuration-error.ts';
 import { DocumentSchema, type DocumentValue, type PartialDocument } from './document-schema.ts';
@@ -118,6 +119,7 @@ const CHECKS: readonly ((context: CheckContext) => void)[] = [
   checkConstraints,
   checkAlerts,
   checkClients,
+  checkWitness,
 ];
 
 const HOST_CHECKS: typeof CHECKS = [checkAgents, checkHostFiles];

@@ -25,3 +25,9 @@ export interface WitnessConfiguration {
   /** True during planned network work: no watchdog is armed, and the witness decides nothing. */
   readonly isDisarmed: boolean;
 }
+
+/**
+ * How long a node lets its peer try first. Safety does not depend on these delays. After a restart or a boot, the peer is
+ * probably about to appear.
+ */
+export const CONTEST_DELAY_MS = { holder: 0, standby: 1000, networkFailure: 1300, restart: 1000, boot: 5000 } as const;

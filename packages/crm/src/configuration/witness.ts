@@ -2,9 +2,16 @@
 
 import { formatDuration, parseDurationMs } from '@nyx/foundation';
 import { type Static, Type } from 'typebox';
+import type { TimingConfiguration } from './cluster-configuration.ts';
 import { WATCHDOG_DEVICE } from './defaults.ts';
+import { ringFormationExcessMs } from './ring-timing.ts';
 import { Duration, Mapping, OneOf, Text } from './schema-vocabulary.ts';
-import { WITNESS_BACKENDS, type WitnessConfiguration } from './witness-settings.ts';
+import {
+  CONTEST_DELAY_MS,
+  WITNESS_BACKENDS,
+  type WitnessConfiguration,
+  type WitnessLocation,
+} from './witness-settings.ts';
 
 const REQUEST_TIMEOUT_MS = 1500;
 const WATCHDOG_TIMEOUT_MS = 3000;
@@ -78,3 +85,38 @@ export const witnessEntry = ({ location, watchdog, isDisarmed }: WitnessConfigur
   }),
   ...(isDisarmed && { disarmed: true }),
 });
+
+/**
+ * The shortest watchdog timeout, rounded up to whole seconds, in which a node that has lost its peer can form a ring, wait for
+ * its turn and hear from the witness. Detecting the loss adds nothing, because the ring feeds the watchdog meanwhile.
+ */
+export function shortestWatchdogMs(requestTimeoutMs: number, timing: TimingConfiguration): number {
+  const neededMs = ringFormationExcessMs(timing) + CONTEST_DELAY_MS.networkFailure + requestTimeoutMs;
+  return Math.max(WATCHDOG_TIMEOUT_MS, Math.ceil(neededMs / 1000) * 1000);
+}
+
+/** Returns the first reason why no client could use the location, or `null`. The message never repeats the URL. */
+export function locationProblem({ backend, url, fingerprint, caFile, region }: WitnessLocation) {
+  const problem = (key: keyof WitnessValue, message: string, remedy: string) => ({ key, message, remedy });
+  if (/^[^/]*\/\/[^/]*@|[?#]/.test(url))
+    return problem(
+      'url',
+      'the URL of the witness contains credentials or a query',
+      'Remove them. Nyx reads the credentials from a secret.',
+    );
+  if (!/^https?:\/\/\S+$/i.test(url) || !URL.canParse(url))
+    return problem('url', 'the URL of the witness is not valid', 'Write it like https://witness.example.org:2225.');
+  if (/^http:/i.test(url) && (backend === 'nyx' || fingerprint !== null || caFile !== null))
+    return problem('url', 'a Nyx witness server, a fingerprint and a CA file all need TLS', 'Use an https:// URL.');
+  if (fingerprint !== null && !/^(sha256:)?([0-9a-f]{2}:?){32}$/i.test(fingerprint))
+    return problem(
+      'fingerprint',
+      'the fingerprint of the witness is not a SHA-256 fingerprint',
+      'Give all 64 hexadecimal digits.',
+    );
+  if (fingerprint !== null && caFile !== null)
+    return problem('ca-file', 'the witness has both a fingerprint and a CA file', 'Remove one of the two.');
+  if (region !== null && backend !== 's3')
+    return problem('region', 'only an S3 witness has a region', 'Remove the region, or choose the backend s3.');
+  return null;
+}

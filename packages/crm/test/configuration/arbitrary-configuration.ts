@@ -362,7 +362,7 @@ const skeleton = fc.record({
   }),
 });
 
-export const arbitraryConfiguration: fc.Arbitrary<ClusterConfiguration> = skeleton.chain((shape) => {
+const withoutWitness: fc.Arbitrary<ClusterConfiguration> = skeleton.chain((shape) => {
   const { names, numbers, links, ids } = shape;
   const [firstDevice = 'a', secondDevice = 'b', ...rest] = ids;
   const chunks: Chunk[] = [];
@@ -448,3 +448,27 @@ export const arbitraryConfiguration: fc.Arbitrary<ClusterConfiguration> = skelet
       .map((services) => services.map((service) => ({ service, address: 'tcp://[fd00::1]:80' }))),
   });
 });
+
+const witness = fc.record({
+  location: fc.record({
+    backend: fc.constant('s3' as const),
+    url: fc.constantFrom('https://s3.example.org/bucket', 'https://[fd00::9]:9000/bucket'),
+    secret: fc.constant('witness'),
+    fingerprint: fc.constantFrom(null, '01'.repeat(32), 'aB'.repeat(32)),
+    caFile: fc.constant(null),
+    region: fc.constantFrom(null, 'eu-west-1'),
+    timeoutMs: fc.constantFrom(200, 1500),
+  }),
+  watchdog: fc.option(
+    fc.record({ device: fc.constantFrom('/dev/watchdog', '/dev/watchdog1'), timeoutMs: fc.constantFrom(3000, 9000) }),
+  ),
+  isDisarmed: fc.boolean(),
+});
+
+export const arbitraryConfiguration: fc.Arbitrary<ClusterConfiguration> = fc
+  .tuple(withoutWitness, fc.option(witness, { freq: 2 }))
+  .map(([base, witness]) =>
+    witness && base.quorum.twoNode && base.fencing.enabled
+      ? { ...base, witness, watchdog: null, timing: { profile: 'default', values: {} } }
+      : base,
+  );

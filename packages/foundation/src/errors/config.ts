@@ -122,7 +122,7 @@ export const CONFIG_ERRORS = {
   NYX_CONFIG_NOTHING_STARTS: {
     meaning:
       'No fence device is configured and fencing is not explicitly disabled, so the cluster starts no resources.',
-    remedy: 'Add fence devices, or set fencing: unfenced.',
+    remedy: 'Add fence devices or a witness, or set fencing: unfenced.',
   },
   NYX_CONFIG_NODE_WITHOUT_FENCE_DEVICE: {
     meaning: 'A node has no fence device, so its resources cannot fail over if the node is lost.',
@@ -141,7 +141,11 @@ export const CONFIG_ERRORS = {
   NYX_CONFIG_SELF_FENCING: {
     meaning:
       'Watchdog self-fencing is enabled, but it is unsafe in this cluster because a single node has quorum on its own.',
-    remedy: 'Remove self-fencing and add fence devices, or use three nodes with majority quorum.',
+    remedy: 'Remove self-fencing and add a witness or fence devices, or use three nodes with majority quorum.',
+  },
+  NYX_CONFIG_WITNESS: {
+    meaning: 'The settings of the witness are invalid or insecure, or conflict with the rest of the configuration.',
+    remedy: 'Correct the setting that the message names. A witness needs two nodes, and fencing must be enabled.',
   },
   NYX_CONFIG_EMPTY_GROUP: {
     meaning: 'A group has no members.',

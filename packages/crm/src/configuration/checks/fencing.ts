@@ -12,23 +12,25 @@ import { type CheckContext, pathName, readEntriesOf, readItems } from './check-c
 export function checkFencing(context: CheckContext): void {
   const { document, places, problems } = context;
   const names = Object.keys(document.nodes ?? {});
-  const selfFencing = document.watchdog?.['self-fencing'] === true || document.witness !== undefined;
+  // `checkWitness` warns if a cluster with a witness lacks a device that it needs.
+  const needsNoDevice = document.watchdog?.['self-fencing'] === true || places.has(['witness']);
   if (document.watchdog?.['self-fencing']) checkSelfFencing(context);
   if (document.fencing === 'unfenced') return;
   if (document.fencing === undefined) {
     // Do not report `fencing` as missing if the key is present but invalid, because that error has already been
     // reported.
-    if (places.has(['fencing']) || selfFencing) return;
+    if (places.has(['fencing']) || needsNoDevice) return;
     if (names.length < 2) return reportNothingStarts(context, places.key([]));
     problems.report(places.key([]), {
       code: 'NYX_CONFIG_MISSING_KEY',
       message: 'the configuration is missing the key `fencing`, which defines how a lost node is fenced',
       allowed: 'fence devices by ID, or `unfenced`',
-      remedy: 'Add fence devices. To fail over without fencing, at the risk of split brain, write `fencing: unfenced`.',
+      remedy:
+        'Add fence devices or a witness. To fail over without fencing, at the risk of split brain, write `fencing: unfenced`.',
     });
     return;
   }
-  if (!selfFencing && Object.keys(document.fencing).length === 0)
+  if (!needsNoDevice && Object.keys(document.fencing).length === 0)
     return reportNothingStarts(context, places.key(['fencing']));
   const covered = new Set<string>();
   for (const [id, device] of readEntriesOf(document.fencing)) {
@@ -41,7 +43,7 @@ export function checkFencing(context: CheckContext): void {
     checkCompanions(context, id);
     checkUnfencing(context, id, device);
   }
-  if (selfFencing) return;
+  if (needsNoDevice) return;
   for (const name of names.filter((name) => !covered.has(name))) {
     problems.report(places.key(['nodes', name]), {
       severity: 'warning',
@@ -78,7 +80,7 @@ function reportNothingStarts({ document, problems }: CheckContext, place: Place)
     message: 'no resource will be started because fencing is enabled and no fence device is configured',
     remedy: isAlone
       ? 'Write `fencing: unfenced`. That is safe in a single-node cluster.'
-      : 'List devices under `fencing`. To fail over without fencing, at the risk of split brain, write `fencing: unfenced`.',
+      : 'List devices under `fencing`, or add a witness. To fail over without fencing, at the risk of split brain, write `fencing: unfenced`.',
   });
 }
 
@@ -94,7 +96,7 @@ function checkSelfFencing({ document, places, problems }: CheckContext): void {
     message:
       'self-fencing does not work with `two-node`: both nodes keep quorum in a network partition, so neither watchdog resets its node',
     allowed: '`self-fencing: true` with majority quorum (three or more nodes)',
-    remedy: 'Remove `self-fencing`, and configure fence devices.',
+    remedy: 'Remove `watchdog`, and add a witness with `nyxctl witness add`. Or configure fence devices.',
   });
 }
 

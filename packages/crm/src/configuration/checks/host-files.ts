@@ -63,6 +63,7 @@ export function secretUses(document: PartialDocument): readonly (readonly [Path,
   const devices = document.fencing === 'unfenced' ? [] : readEntriesOf(document.fencing);
   const values: (readonly [Path, unknown])[] = [
     ...devices.flatMap(([id, device]) => parametersAt(['fencing', id], device.parameters)),
+    [['witness', 'credentials'], document.witness?.credentials],
     ...readPrimitives(document).flatMap(({ path, primitive }) => [
       ...parametersAt(path, primitive.parameters),
       ...readEntriesOf(primitive['parameters-on']).flatMap(([node, parameters]) =>

@@ -30,7 +30,7 @@ export function checkRequirements(
       remedy: known.has(problem) ? `${remedy} Until then, Nyx ignores the value and waits for fencing.` : remedy,
     });
   }
-  if (!configuration.fencing.enabled || !configuration.quorum.twoNode) return;
+  if (!configuration.fencing.enabled || !configuration.quorum.twoNode || configuration.witness) return;
   const waiting = placedPrimitives(configuration).find(
     (placed) =>
       writtenRequirement(configuration, placed) === 'quorum' && unsafe.every((each) => each.placed !== placed),
@@ -41,7 +41,8 @@ export function checkRequirements(
     code: 'NYX_CONFIG_WITHOUT_EFFECT',
     message:
       '`requires: quorum` still waits for fencing, because with `two-node` both sides of a partition have quorum',
-    remedy: 'Remove `requires`. If the resource may run on both nodes at once, write `requires: nothing`.',
+    remedy:
+      'Add a witness, or remove `requires`. If the resource may run on both nodes at once, write `requires: nothing`.',
   });
 }
 

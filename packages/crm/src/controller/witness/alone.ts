@@ -1,4 +1,5 @@
 /** The procedures of a node whose peer is absent: it contends for the witness, and then waits out the peer's watchdog. */
+import { CONTEST_DELAY_MS } from '../../configuration/witness-settings.ts';
 import { phrase } from '../../reporting/phrases.ts';
 import { findNode } from '../state/cluster-state.ts';
 import { mayTakeOver } from '../state/overrides.ts';
@@ -6,20 +7,15 @@ import { busiestNode, type Member, peerOf, read, sendStep, swap } from './member
 import { pause, type Steps, until } from './procedure.ts';
 import { hasCastingVote, isSame, possibleWitnesses, selfFencingMs, witnessFor } from './terms.ts';
 
-/**
- * How long a node lets its peer try first. Safety does not depend on these delays. After a restart or a boot, the peer is
- * probably about to appear.
- */
-const DELAY_MS = { holder: 0, standby: 1000, networkFailure: 1300, restart: 1000, boot: 5000 } as const;
 const RETRY_MS = { beforeDefeat: 100, afterDefeat: 1000 } as const;
 
 const hasRebooted = ({ self, replica }: Member): boolean => findNode(replica.state, self.name)?.boot !== self.boot;
 
 function delayMs(member: Member): number {
   const { replica, self } = member;
-  if (!replica.inSync) return hasRebooted(member) ? DELAY_MS.boot : DELAY_MS.restart;
-  if (member.hasNetworkFailure()) return DELAY_MS.networkFailure;
-  return busiestNode(replica.state) === self.name ? DELAY_MS.holder : DELAY_MS.standby;
+  if (!replica.inSync) return hasRebooted(member) ? CONTEST_DELAY_MS.boot : CONTEST_DELAY_MS.restart;
+  if (member.hasNetworkFailure()) return CONTEST_DELAY_MS.networkFailure;
+  return busiestNode(replica.state) === self.name ? CONTEST_DELAY_MS.holder : CONTEST_DELAY_MS.standby;
 }
 
 /** Waits for this node's turn. A peer that is off, has left or has no manager does not contend. */

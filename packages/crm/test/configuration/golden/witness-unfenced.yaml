@@ -1,0 +1,9 @@
+# The winner would not wait for the loser to stop.
+cluster: nyx
+nodes:
+  nyx-primary: { id: 1, links: [12.0.1.1] }
+  nyx-secondary: { id: 2, links: [12.0.1.2] }
+fencing: unfenced
+witness:
+  backend: etcd
+  url: https://w:2379

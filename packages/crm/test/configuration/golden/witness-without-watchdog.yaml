@@ -1,0 +1,10 @@
+# No watchdog or device fences the loser.
+cluster: nyx
+nodes:
+  nyx-primary: { id: 1, links: [12.0.1.1] }
+  nyx-secondary: { id: 2, links: [12.0.1.2] }
+witness:
+  backend: etcd
+  url: https://w:2379
+resources:
+  address: { agent: ocf:heartbeat:IPaddr2, parameters: { ip: 192.168.2.9 } }
