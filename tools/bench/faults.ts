@@ -1,7 +1,7 @@
 /**
  * `pnpm bench:faults [NAME...]` injects faults that are harder to detect than a power failure into the active node. It
  * prints the downtime and which node was fenced. Exits with 1 if two nodes had the service address at once, or if a
- * resource was started before fencing finished.
+ * resource was started before fencing finished. The name `witness` selects all rows for a cluster with a witness.
  */
 import { loadavg } from 'node:os';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -13,6 +13,7 @@ import type { Lab } from '../lab/lab-client.ts';
 import { withOwnLab } from '../lab/ownership.ts';
 import { requirePackages } from '../lab/packages.ts';
 import { NETWORKS, type NetworkName } from '../lab/topology.ts';
+import { measureWithWitness, WITNESS_FAULTS } from './witness-faults.ts';
 
 const DEVICE_MS = 20;
 const SLOW_DEVICE_MS = 2_000;
@@ -92,18 +93,28 @@ async function measure(session: ClusterSession, name: string, strike: Strike): P
   return violations.length === 0;
 }
 
-const named = process.argv.slice(2);
-if (!named.every((name) => Object.hasOwn(FAULTS, name))) {
-  process.stderr.write(`Usage: pnpm bench:faults [NAME...]\nFaults: ${Object.keys(FAULTS).join(', ')}\n`);
+const named = process.argv.slice(2).flatMap((name) => (name === 'witness' ? Object.keys(WITNESS_FAULTS) : name));
+const known = Object.keys({ ...FAULTS, ...WITNESS_FAULTS });
+const isChosen = ([name]: readonly [string, unknown]): boolean => named.length === 0 || named.includes(name);
+if (!named.every((name) => known.includes(name))) {
+  process.stderr.write(`Usage: pnpm bench:faults [witness] [NAME...]\nFaults: ${known.join(', ')}\n`);
   process.exit(2);
 }
 await requirePackages({ ask: false });
 const verdicts = await withOwnLab('faults', async (directory) => {
   const installed = await layOutInstalled();
-  const session = await ClusterSession.begin(directory, { nodes: 2, fencingTakesSeconds: 0, owned: true, installed });
+  const begin = () => ClusterSession.begin(directory, { nodes: 2, fencingTakesSeconds: 0, owned: true, installed });
   const found: boolean[] = [];
-  for (const [name, strike] of Object.entries(FAULTS)) {
-    if (named.length === 0 || named.includes(name)) found.push(await measure(session, name, strike));
+  let session: ClusterSession | undefined;
+  for (const [name, strike] of Object.entries(FAULTS).filter(isChosen)) {
+    session ??= await begin();
+    found.push(await measure(session, name, strike));
+  }
+  for (const [name, fault] of Object.entries(WITNESS_FAULTS).filter(isChosen)) {
+    await session?.end();
+    session = await begin();
+    await session.lab.request({ command: 'power-answers', afterMs: DEVICE_MS });
+    found.push(await measureWithWitness(session, name, fault));
   }
   return found;
 });

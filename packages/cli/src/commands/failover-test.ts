@@ -1,6 +1,6 @@
 /**
- * `failover test`: triggers a real failover. Power-cycles the node that runs the services through its fence device, and
- * measures the downtime that clients see.
+ * `failover test`: triggers a real failover. Power-cycles the node that runs the services through its fence device or
+ * its watchdog, and measures the downtime that clients see.
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { ApiClient } from '@nyx/api/client';
@@ -29,6 +29,8 @@ const DEFAULT_URLS = ['http://HOST/', 'https://HOST/', 'tcp://HOST:22'] as const
 interface Plan {
   /** The node to power off. */
   readonly node: string;
+  /** True if the node has no fence device, so that its watchdog resets it. */
+  readonly usesWatchdog: boolean;
   readonly services: readonly string[];
   /** The service URL to probe during the test, or `null` if none was found. */
   readonly url: URL | null;
@@ -41,12 +43,17 @@ export interface FailoverTestOutcome {
   readonly isMeasured: boolean;
   readonly slowest: string;
   readonly rejoined: boolean;
+  /** After a reset by the watchdog: how long the peer will wait for that watchdog from now on. */
+  readonly takeoverMs?: number;
 }
 
 const refusal = (message: string, remedy?: string): NyxError =>
   new NyxError('NYX_CLUSTER_FAILOVER_TEST_REFUSED', message, remedy === undefined ? {} : { remedy });
 
 const isThere = ({ state }: StatusView['nodes'][number]): boolean => state === 'online';
+
+const takeoverMsOf = ({ witness }: StatusView, node: string): number | null =>
+  witness?.nodes.find(({ name }) => name === node)?.takeoverMs ?? null;
 
 /** Returns the non-clone resources that are active on `node`. Group members are represented by their group. */
 const servicesOn = ({ resources }: StatusView, node: string): readonly string[] => [
@@ -129,10 +136,15 @@ async function findService(api: ApiClient, options: GivenOptions): Promise<URL |
   return null;
 }
 
-async function agree(context: CommandContext, { node, services, url }: Plan, options: GivenOptions): Promise<boolean> {
+async function agree(context: CommandContext, plan: Plan, options: GivenOptions): Promise<boolean> {
+  const { node, services, url, usesWatchdog } = plan;
   const { terminal } = context;
   const { seenBy, lastFailoverTest } = await context.api().status();
-  terminal.note(`${node} will be powered off without a shutdown, and powered on again once the fencing is verified.`);
+  terminal.note(
+    usesWatchdog
+      ? `${node} will be reset by its watchdog, without a shutdown. The test measures how long the reset takes.`
+      : `${node} will be powered off without a shutdown, and powered on again once the fencing is verified.`,
+  );
   terminal.note(`These services will be unavailable while they fail over: ${listed(services)}.`);
   if (lastFailoverTest?.downtimeMs != null)
     terminal.note(`The downtime in the last test was ${spokenDuration(lastFailoverTest.downtimeMs)}.`);
@@ -145,7 +157,7 @@ async function agree(context: CommandContext, { node, services, url }: Plan, opt
   if (options.has('yes')) return true;
   if (terminal.confirm === null)
     throw new UsageError('Cannot ask for confirmation without a terminal.', 'Pass --yes to proceed.');
-  return terminal.confirm(`Power off ${node}?`);
+  return terminal.confirm(usesWatchdog ? `Reset ${node}?` : `Power off ${node}?`);
 }
 
 /**
@@ -164,7 +176,11 @@ export function slowestPart(events: readonly JournalEntry[]): string {
 }
 
 /** Waits until the node is online again and every service can fail over again. Returns false on timeout or Ctrl-C. */
-async function awaitReturn(context: CommandContext, node: string, deadlineMs: number): Promise<boolean> {
+async function awaitReturn(
+  context: CommandContext,
+  { node, usesWatchdog }: Plan,
+  deadlineMs: number,
+): Promise<boolean> {
   const stop = AbortSignal.any([
     context.signal,
     AbortSignal.timeout(Math.max(1, Math.ceil(deadlineMs - performance.now()))),
@@ -172,6 +188,7 @@ async function awaitReturn(context: CommandContext, node: string, deadlineMs: nu
   try {
     for await (const status of context.api().followStatus(stop)) {
       const rejoined = status.nodes.some((each) => each.name === node && isThere(each));
+      if (usesWatchdog && status.witness?.state !== 'ready') continue;
       if (rejoined && status.settled && status.takeoverGaps?.length === 0) return true;
     }
   } catch (error) {
@@ -206,7 +223,8 @@ const answersBy = (watch: ServiceWatch, deadlineMs: number): Promise<boolean> =>
     pause(Math.max(1, deadlineMs - performance.now()), false, { ref: false }),
   ]);
 
-async function carryOut(context: CommandContext, { node, url }: Plan, timeoutMs: number): Promise<FailoverTestOutcome> {
+async function carryOut(context: CommandContext, plan: Plan, timeoutMs: number): Promise<FailoverTestOutcome> {
+  const { node, url } = plan;
   const api = context.api();
   const deadlineMs = performance.now() + timeoutMs;
   const watch: ServiceWatch | null = url === null ? null : watchService(url, PROBE_INTERVAL_MS);
@@ -240,13 +258,21 @@ async function carryOut(context: CommandContext, { node, url }: Plan, timeoutMs:
   } finally {
     downtimeMs = watch?.end() ?? null;
   }
-  const rejoined = await awaitReturn(context, node, deadlineMs);
+  const rejoined = await awaitReturn(context, plan, deadlineMs);
   await api.reportFailoverTest(node, { downtimeMs, slowest, rejoined });
-  return { node, downtimeMs, isMeasured: watch !== null, slowest, rejoined };
+  const takeoverMs = plan.usesWatchdog && rejoined ? takeoverMsOf(await api.status(), node) : null;
+  return {
+    node,
+    downtimeMs,
+    isMeasured: watch !== null,
+    slowest,
+    rejoined,
+    ...(takeoverMs !== null && { takeoverMs }),
+  };
 }
 
 function printResult({ terminal, program }: CommandContext, findings: FailoverTestOutcome): void {
-  const { node, downtimeMs, slowest, rejoined } = findings;
+  const { node, downtimeMs, slowest, rejoined, takeoverMs } = findings;
   const { good, bad, dim } = terminal.styles;
   terminal.print(
     downtimeMs === null
@@ -254,6 +280,10 @@ function printResult({ terminal, program }: CommandContext, findings: FailoverTe
       : good(`The service was unavailable to clients for ${spokenDuration(downtimeMs)}.`),
   );
   if (slowest !== '') terminal.print(`Slowest step: ${printable(slowest)}.`);
+  if (takeoverMs !== undefined)
+    terminal.print(
+      `The watchdog reset ${node}. If ${node} fails, its peer takes over after ${spokenDuration(takeoverMs)}.`,
+    );
   terminal.print(
     rejoined
       ? `${node} is back online and ready to take over.`
@@ -282,6 +312,8 @@ export const failoverTest: Command = {
   details: [
     'Powers off the node that runs the services through its fence device, as if it had crashed, and then powers it on again. ' +
       'The test is refused if no other node can take over. Run the command on a node that stays up.',
+    'With a witness, a node without a fence device is reset by its watchdog instead. The test measures how long the reset takes, ' +
+      'which usually shortens later failovers from that node.',
     'Recovery from a real crash takes longer than this test: the failure must be detected first, and a two-node cluster may delay ' +
       'fencing. `nyxctl status` shows the delay.',
     'The service is probed ten times per second from the host that runs the command. Without --ask, the command uses an address ' +
@@ -294,7 +326,9 @@ export const failoverTest: Command = {
     const node = chosenNode(status, given);
     checkTestPossible(status, node, context.program);
     const services = servicesOn(status, node);
-    const plan: Plan = { node, services, url: await findService(api, options) };
+    const hasDevice = status.fencing.devices.some(({ targets }) => targets.includes(node));
+    const usesWatchdog = !hasDevice && takeoverMsOf(status, node) !== null;
+    const plan: Plan = { node, usesWatchdog, services, url: await findService(api, options) };
     if (!(await agree(context, plan, options))) return EXIT.failed;
     const progress = options.has('json') ? null : await showProgress(context);
     let findings: FailoverTestOutcome;

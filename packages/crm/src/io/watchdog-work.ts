@@ -14,7 +14,7 @@ export async function performWatchdogWork(ring: RingClient, work: WatchdogWork):
         await ring.watchdog.disarm();
         return { kind: 'done' };
       case 'reset':
-        await ring.watchdog.reset(work.isTest === true);
+        await ring.watchdog.reset(work.isTest);
         return { kind: 'done' };
       case 'ask-silence':
         return { kind: 'silence', silentMs: await ring.watchdog.silentMs(work.peer) };

@@ -73,7 +73,11 @@ function applyStored(
 function applySelfFenced({ state, writer }: ApplyContext, target: string, silentMs: number): void {
   const node = findNode(state, target);
   if (node?.condition !== 'lost' && node?.condition !== 'pending') return;
-  const event = { code: 'self-fenced', parameters: { target, silentMs }, data: { device: 'watchdog' } } as const;
+  const event = {
+    code: 'self-fenced',
+    parameters: { target, silentMs },
+    data: { device: 'watchdog', durationMs: silentMs },
+  } as const;
   const seq = writeTrigger(state, writer, { ...event, node: target, cause: node.conditionSeq });
   sendNodeEvent(state, node, 'FENCED');
   node.conditionSeq = seq;

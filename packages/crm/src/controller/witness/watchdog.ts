@@ -1,6 +1,7 @@
 /** Decides when this node's watchdog is armed (rule 4). The ring feeds it, and keeps it armed while no manager runs. */
 
 import { findNode, isNodeOnline } from '../state/cluster-state.ts';
+import { failoverTestOf } from '../state/fencing-operation.ts';
 import { mayTakeOver } from '../state/overrides.ts';
 import { mayRunExclusive } from './exclusive.ts';
 import type { Member } from './member.ts';
@@ -50,7 +51,8 @@ export class WatchdogControl {
       yield until(() => this.#wanted() !== 'unchanged' && !isSame(this.#wanted(), current()));
       const wanted = this.#wanted();
       if (wanted === 'reset') {
-        if ((yield { kind: 'reset' }).kind === 'done') return;
+        const isTest = failoverTestOf(this.#member.replica.state, this.#member.self.name) !== undefined;
+        if ((yield { kind: 'reset', isTest }).kind === 'done') return;
         yield pause(RETRY_MS.arm);
         continue;
       }

@@ -19,7 +19,7 @@ export type WitnessRequest =
   /** Answered by `done`, also if no watchdog was armed. */
   | { readonly kind: 'disarm' }
   /** Stops feeding the armed watchdog for good, so that it resets the host. Answered by `done`. */
-  | { readonly kind: 'reset'; readonly isTest?: boolean }
+  | { readonly kind: 'reset'; readonly isTest: boolean }
   /** Asks the ring when it last heard the peer. Answered by `silence`. */
   | { readonly kind: 'ask-silence'; readonly peer: string };
 
