@@ -26,6 +26,7 @@ import { primitivesNamed } from './replica/names.ts';
 import { decideMove, peerRestartRefusal } from './replica/requests.ts';
 import { type ConfiguredState, findNode, isNodeOnline, onlineNames, withCommitted } from './state/cluster-state.ts';
 import { COMMAND_LEVELS, featureLevelRefusal } from './sync/feature-level.ts';
+import { selfFencingMs } from './witness/terms.ts';
 
 export interface SubmissionView extends Partition {
   readonly epochMs: number;
@@ -338,7 +339,12 @@ export class Submissions {
   /** The outcome of the command whose event log entry is `seq`. */
   outcomeOf(seq: number, { state, configuration, epochMs }: SubmissionView): CommandOutcome {
     const since = state.journal.findLast((entry) => entry.kind === 'settled');
-    const settled = state.settled && since !== undefined && since.seq > seq;
+    // The DC has nothing to do while a watchdog counts down, but the requested fencing is not over.
+    const awaitsReset = state.nodes.some(
+      ({ name, fenceRequests }) =>
+        fenceRequests.some((each) => each.seq === seq) && selfFencingMs(state, name) !== null,
+    );
+    const settled = state.settled && !awaitsReset && since !== undefined && since.seq > seq;
     const priorLocations = this.#priorLocations.get(seq);
     if (!configuration || !priorLocations) return { settled, moved: [], restarted: [], blocked: [] };
     const outcome = outcomeSince(seq, priorLocations, state, locationsIn(state, configuration, epochMs));
