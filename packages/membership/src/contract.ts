@@ -289,7 +289,7 @@ export interface WatchdogOrders {
   disarm(): Promise<void>;
   /** Irrevocably stops feeding the armed device. With `isTest`, the ring also measures the time until the reset. */
   reset(isTest: boolean): Promise<void>;
-  /** The time since the last heartbeat from the named peer or, if there was none, since the ring began to listen. */
+  /** How long the named peer has certainly had no answer to its heartbeats: at most the time since the ring started. */
   silentMs(peer: string): Promise<number>;
 }
 

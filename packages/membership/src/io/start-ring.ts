@@ -343,7 +343,9 @@ class Ring implements RunningRing {
       status: () => this.status(),
       supervision: this.#supervision,
       registry: this.#registry,
-      watchdog: new WatchdogService(this.#watchdog, (peer) => this.#silentMs(peer)),
+      watchdog: new WatchdogService(this.#watchdog, (peer) =>
+        this.#core.links.unansweredMs(peer, this.#setup.clock.nowMs()),
+      ),
       budget: this.#queries,
       messageBytesMax: DEFAULT_RING_LIMITS.messageBytesMax,
       occupied: (occupied) => {
@@ -384,12 +386,6 @@ class Ring implements RunningRing {
       publish: (guard) => this.#driver.step({ type: 'guard-changed', guard }),
       rememberQuorate: () => store.rememberQuorate(),
     });
-  }
-
-  #silentMs(name: string): number | null {
-    const { nodes, self, clock } = this.#setup;
-    const peer = nodes.find((node) => node.name === name && node.id !== self.id);
-    return peer ? clock.nowMs() - this.#core.links.heardAtMs(peer.id) : null;
   }
 
   #watchdogFacts(nowMs: number): WatchdogFacts {

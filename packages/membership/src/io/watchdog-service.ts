@@ -8,7 +8,7 @@ export class WatchdogService {
   readonly #silentMs: (peer: string) => number | null;
   #previous: Promise<unknown> = Promise.resolve();
 
-  /** `silentMs` returns the time since the last heartbeat from the named peer, or `null` if there is no such peer. */
+  /** `silentMs` returns how long the named peer has had no answer, or `null` if there is no such peer. */
   constructor(watchdog: Watchdog, silentMs: (peer: string) => number | null) {
     this.#watchdog = watchdog;
     this.#silentMs = silentMs;

@@ -23,6 +23,8 @@ export class LinkDetector {
   #heardSeq = 0;
   #heardAtMs = 0;
   #echoedSeq = 0;
+  /** How long the peer had received nothing on this link when it sent its newest heartbeat. */
+  #peerWaitedMs = 0;
   /** Arrival time of the last valid heartbeat reply. */
   #provenAtMs: number;
   /** Send time of the newest local heartbeat that the peer has echoed. */
@@ -61,6 +63,18 @@ export class LinkDetector {
   get answeredSentAtMs(): number {
     return this.#answeredSentAtMs;
   }
+
+  /** The end of the period in which the peer says that it received nothing on this link. Delays only make it earlier. */
+  get deafUntilMs(): number {
+    return Math.min(this.#answeredSentAtMs + this.#peerWaitedMs, this.#heardAtMs);
+  }
+
+  /** Up to `untilMs`, the peer had no answer on this link to any heartbeat that it sent after the returned time. */
+  unansweredSinceMs(untilMs: number): number {
+    if (untilMs > this.deafUntilMs) return this.#heardAtMs;
+    return Math.max(this.#heardAtMs - this.#peerWaitedMs, this.#answeredSentAtMs);
+  }
+
   get state(): LinkState {
     return this.#state;
   }
@@ -105,6 +119,7 @@ export class LinkDetector {
     if (heartbeat.seq > this.#heardSeq) {
       this.#heardSeq = heartbeat.seq;
       this.#heardAtMs = nowMs;
+      this.#peerWaitedMs = echoesUs && heartbeat.echoSeq === this.#echoedSeq ? heartbeat.echoHeldUs / 1000 : 0;
     }
     const echo = heartbeat.echoSeq;
     if (!echoesUs || echo <= this.#echoedSeq || echo > this.#seq) return 'nothing';

@@ -206,6 +206,11 @@ export class LinksCore {
     return this.#peers.find((peer) => peer.id === node)?.heardAtMs ?? Number.POSITIVE_INFINITY;
   }
 
+  /** Returns how long the named peer has had no answer to its heartbeats, or `null` if there is no such peer. */
+  unansweredMs(name: string, nowMs: number): number | null {
+    return this.#peers.find(({ node }) => node.name === name)?.unansweredMs(nowMs) ?? null;
+  }
+
   /** Returns the send time of the newest heartbeat that `node` has answered, or negative infinity. */
   answeredSentAtMs(node: NodeId): number {
     return this.#peers.find((peer) => peer.id === node)?.answeredSentAtMs ?? Number.NEGATIVE_INFINITY;

@@ -1,4 +1,5 @@
 /** Tests early reports of silent peers, and immediate suspicion of a peer that a client declares dead. */
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { LinksWorld, seededRandom } from '../../../test/links-world.ts';
 import { TIMING_PROFILES } from '../../io/timing-profiles.ts';
@@ -94,5 +95,42 @@ describe('a peer', () => {
     world.runUntil(() => reached(world, 0).length === 3, 1000);
     const { id } = world.at(1).node;
     expect(world.at(0).core.giveUp(id, incarnation, world.nowMs).events).toEqual([]);
+  });
+});
+
+describe('the time for which a peer has had no answer', () => {
+  const unansweredMs = (world: LinksWorld) => world.at(0).core.unansweredMs(world.at(1).node.name, world.nowMs) ?? 0;
+
+  it.each([[[]], [[0]], [[0, 1]]])(
+    'grows if the peer receives nothing and sends on the links %j',
+    (links: number[]) => {
+      const world = together();
+      world.passes = ({ from, link }) => from === world.at(1).node.id && links.includes(link);
+      world.run(40_000);
+      expect(unansweredMs(world)).toBeGreaterThan(39_000);
+      world.passes = ({ link }) => link === 1;
+      world.run(2000);
+      expect(unansweredMs(world)).toBeLessThan(suspicionTimeoutMs);
+    },
+  );
+
+  it('never exceeds what the peer has experienced since the nodes were last connected', () => {
+    const phase = fc.record({ paths: fc.subarray(['1/0', '1/1', '2/0', '2/1']), ms: fc.nat(1500) });
+    const property = fc.property(fc.array(phase), (phases) => {
+      const world = together();
+      let longestMs = 0;
+      for (const { paths, ms } of phases) {
+        world.passes = ({ from, link }) => paths.some((path) => path === `${from}/${link}`);
+        for (let passedMs = 0; passedMs < ms; passedMs += 10) {
+          const ageMs = (index: number) =>
+            world.nowMs - world.at(index).core.answeredSentAtMs(world.at(1 - index).node.id);
+          if (Math.max(ageMs(0), ageMs(1)) < heartbeatIntervalMs) longestMs = heartbeatIntervalMs;
+          longestMs = Math.max(longestMs, ageMs(1) + 10);
+          expect(unansweredMs(world)).toBeLessThanOrEqual(longestMs);
+          world.run(10);
+        }
+      }
+    });
+    fc.assert(property, { numRuns: 50, seed: 1 });
   });
 });
