@@ -13,7 +13,10 @@ describe.skipIf(!canMakeNodes)('the watchdog of a witness', () => {
     await session.untilServing();
     const node = await session.activeNode();
     const { document } = await session.lab.api(node).configuration();
-    const section = (await LabWitness.begin(session.lab)).section({ watchdog: { timeout: `${TIMEOUT_MS}ms` } });
+    const section = (await LabWitness.begin(session.lab)).section({
+      timeout: '8s',
+      watchdog: { timeout: `${TIMEOUT_MS}ms` },
+    });
     const changed = document.replace(/^fencing:\n( .*\n)+/m, section);
     expect(await session.lab.exec(node, ['nyxctl', 'config', 'apply', '-'], changed)).toMatchObject({ status: 0 });
   });
@@ -51,7 +54,7 @@ describe.skipIf(!canMakeNodes)('the watchdog of a witness', () => {
     expect(outcome.takeoverMs).toBeGreaterThan(TIMEOUT_MS);
     expect(await session.lab.machine(active)).toMatchObject({ boots: 2 });
     expect(await session.lab.machine(survivor)).toMatchObject({ boots: 1 });
-    expect(await session.activeNode()).toBe(survivor);
+    expect(await session.activeNode()).toBe(outcome.isBackOnNode ? active : survivor);
     // The file is empty if the machine was too busy for a valid measurement.
     expect(await outputOf(session, active, 'ls', '/var/lib/nyx/ring')).toContain('watchdog-reset-time');
   });

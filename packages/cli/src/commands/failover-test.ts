@@ -45,6 +45,8 @@ export interface FailoverTestOutcome {
   readonly rejoined: boolean;
   /** After a reset by the watchdog: how long the peer will wait for that watchdog from now on. */
   readonly takeoverMs?: number;
+  /** After a reset by the watchdog: the services run on the tested node again, so a takeover may not have happened. */
+  readonly isBackOnNode?: boolean;
 }
 
 const refusal = (message: string, remedy?: string): NyxError =>
@@ -260,15 +262,11 @@ async function carryOut(context: CommandContext, plan: Plan, timeoutMs: number):
   }
   const rejoined = await awaitReturn(context, plan, deadlineMs);
   await api.reportFailoverTest(node, { downtimeMs, slowest, rejoined });
-  const takeoverMs = plan.usesWatchdog && rejoined ? takeoverMsOf(await api.status(), node) : null;
-  return {
-    node,
-    downtimeMs,
-    isMeasured: watch !== null,
-    slowest,
-    rejoined,
-    ...(takeoverMs !== null && { takeoverMs }),
-  };
+  const result = { node, downtimeMs, isMeasured: watch !== null, slowest, rejoined };
+  if (!plan.usesWatchdog || !rejoined) return result;
+  const status = await api.status();
+  const takeoverMs = takeoverMsOf(status, node);
+  return { ...result, ...(takeoverMs !== null && { takeoverMs }), isBackOnNode: servicesOn(status, node).length > 0 };
 }
 
 function printResult({ terminal, program }: CommandContext, findings: FailoverTestOutcome): void {
@@ -283,6 +281,10 @@ function printResult({ terminal, program }: CommandContext, findings: FailoverTe
   if (takeoverMs !== undefined)
     terminal.print(
       `The watchdog reset ${node}. If ${node} fails, its peer takes over after ${spokenDuration(takeoverMs)}.`,
+    );
+  if (findings.isBackOnNode)
+    terminal.print(
+      `The services run on ${node} again. If it rebooted before its peer took over, no takeover was tested.`,
     );
   terminal.print(
     rejoined

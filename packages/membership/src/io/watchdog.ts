@@ -142,7 +142,9 @@ export class Watchdog {
     if (!isTest || !this.#opened) return;
     store
       .measure(this.#opened, () => this.view().fedMsAgo ?? 0, this.#ending.signal)
-      .catch((error: unknown) => log.log('warn', 'cannot measure the reset time of the watchdog', { error }));
+      .catch((error: unknown) =>
+        log.log('warn', 'cannot measure the reset time of the watchdog', { reason: String(error) }),
+      );
   }
 
   /** Records that the node has become quorate. */
@@ -217,7 +219,9 @@ export class Watchdog {
     try {
       device.disarm();
     } catch (error) {
-      log.log('error', 'cannot disarm the watchdog, so it will reset this host when nyxd exits', { error });
+      log.log('error', 'cannot disarm the watchdog, so it will reset this host when nyxd exits', {
+        reason: String(error),
+      });
       this.#perform(this.#core.step({ type: 'opened', timeoutMs: this.#opened.timeoutMs, nowMs: clock.nowMs() }));
       return;
     }
