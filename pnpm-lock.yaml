@@ -250,6 +250,9 @@ importers:
       '@nyx/membership':
         specifier: workspace:*
         version: link:../membership
+      '@nyx/witness':
+        specifier: workspace:*
+        version: link:../witness
       typebox:
         specifier: 1.4.3
         version: 1.4.3
@@ -313,6 +316,9 @@ importers:
       '@nyx/membership':
         specifier: workspace:*
         version: link:../membership
+      '@nyx/scheduler':
+        specifier: workspace:*
+        version: link:../scheduler
       js-tokens:
         specifier: 10.0.3
         version: 10.0.3

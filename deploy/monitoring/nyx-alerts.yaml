@@ -43,6 +43,22 @@ groups:
           summary: "The fence device {{ $labels.device }} is failing"
           description: "If a target of this device fails, failover may be blocked. On any node, run: nyxctl doctor"
 
+      - alert: NyxWitnessUnusable
+        expr: min by (job, node) (nyx_witness_up) == 0
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.node }} of {{ $labels.job }} cannot use the witness"
+          description: "Failover may be blocked. For the reason and the consequence, run: nyxctl status"
+
+      - alert: NyxWitnessNotReady
+        expr: max by (job, state) (nyx_witness_state{state=~"changing|degraded|disarmed"}) == 1
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: "The witness of {{ $labels.job }} has been {{ $labels.state }} for an hour"
+          description: "Failover may need an operator. On any node, run: nyxctl status"
+
       - alert: NyxUnfenced
         expr: min by (job) (nyx_fencing_enabled) == 0
         for: 1h

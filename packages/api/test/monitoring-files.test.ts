@@ -14,6 +14,7 @@ import {
   linkDownStatus,
   lostUnfencedStatus,
   unfencedStatus,
+  witnessStatus,
 } from './statuses.ts';
 
 const fileOf = (name: string): string => fileURLToPath(new URL(`../../../deploy/monitoring/${name}`, import.meta.url));
@@ -57,6 +58,9 @@ describe.skipIf(!hasPromtool)(`the alert rules${NEEDS_PROMTOOL}`, () => {
     ['a node is lost', lostUnfencedStatus, ['NyxNodeLost']],
     ['a node cannot be fenced', failoverStatus, ['NyxFenceDeviceFailing', 'NyxNodeLost']],
     ['no node could take over', irreplaceableStatus, ['NyxRedundancyLost']],
+    ['the witness is ready', () => witnessStatus('ready'), []],
+    ['a node cannot use the witness', () => witnessStatus('unusable'), ['NyxWitnessUnusable']],
+    ['the witness stays disarmed', () => witnessStatus('disarmed'), ['NyxWitnessNotReady']],
     ['a link is down', linkDownStatus, ['NyxLinkDown']],
     ['the cluster runs unfenced', unfencedStatus, ['NyxUnfenced']],
   ] as const)('fire only the expected alerts when %s', async (_, status, names) => {

@@ -325,3 +325,26 @@ export const replicasDifferStatus = (): StatusView => {
     ],
   });
 };
+
+/** A cluster with watchdogs instead of fence devices. If the witness is unusable, only nyx-secondary cannot reach it. */
+export const witnessStatus = (state: 'ready' | 'unusable' | 'disarmed' = 'ready'): StatusView =>
+  healthyStatus({
+    fencing: { ...healthyStatus().fencing, devices: [] },
+    witness: {
+      backend: 'nyx',
+      url: 'https://witness:2225',
+      state,
+      reason:
+        state === 'ready' ? 'either node can take over if the other fails' : 'only nyx-primary can continue alone',
+      arbiter: state === 'ready' ? 'witness' : 'casting-vote',
+      castingVote: state === 'ready' ? null : 'nyx-primary',
+      generation: 3,
+      recorded: state === 'ready' ? ['nyx-primary', 'nyx-secondary'] : [],
+      nodes: ['nyx-primary', 'nyx-secondary'].map((name, index) => ({
+        name,
+        problem: state === 'unusable' && index === 1 ? 'the witness is unreachable' : null,
+        watchdog: { armed: state !== 'disarmed', driver: 'iTCO_wdt', timeoutMs: 3000, error: null },
+        takeoverMs: state === 'disarmed' ? null : 7480,
+      })),
+    },
+  });

@@ -107,8 +107,37 @@ const of = <Item>(items: readonly Item[] | null, index = 0): Item => {
 };
 const withWatchdog = `${DOCUMENT}watchdog: { device: /dev/watchdog, timeout: 10s }\n`;
 
+/** Replaces the fence devices with a witness and watchdogs. `facts` differ from healthy ones on beta only. */
+const withWitness =
+  (facts: Partial<Changeable<NonNullable<HostFacts['witness']>>>) =>
+  (cluster: Cluster): void => {
+    cluster.document = DOCUMENT.replace(
+      /fencing:.*/s,
+      `witness: { backend: etcd, url: "https://witness:2379", watchdog: {} }
+resources:
+  address: { agent: "ocf:heartbeat:IPaddr2", parameters: { ip: 192.168.2.100 } }
+`,
+    );
+    const witness = {
+      error: null,
+      addresses: ['192.168.2.9'],
+      watchdog: { exists: true, driver: 'iTCO_wdt' },
+      isVirtualMachine: false,
+    };
+    Object.assign(cluster.alpha, { devices: [], hasWatchdogDevice: true, witness });
+    Object.assign(cluster.beta, { devices: [], witness: { ...witness, ...facts } });
+    cluster.alpha.addresses.push('192.168.2.100');
+  };
+
 /** For each kind of finding, a change that causes that finding and no other. */
 const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
+  'witness-fails': withWitness({
+    error: { message: 'the witness accepted a write with a stale version', remedy: 'Use another store.' },
+  }),
+  'witness-on-node': withWitness({ addresses: ['192.168.2.1'] }),
+  'witness-on-floating-address': withWitness({ addresses: ['192.168.2.100'] }),
+  'watchdog-is-softdog': withWitness({ watchdog: { exists: true, driver: 'Software Watchdog' } }),
+  'watchdog-in-vm': withWitness({ isVirtualMachine: true }),
   'node-absent': (cluster) => {
     cluster.silent = [{ node: 'beta', how: 'absent' }];
   },
@@ -280,4 +309,11 @@ it('does not require fence devices if watchdog self-fencing is enabled', () => {
     }),
   );
   expect(findings.map(({ kind }) => kind)).not.toContain('not-fenced');
+});
+
+it('accepts a witness with watchdogs in place of fence devices, unless a watchdog is missing', () => {
+  expect(judge(examined(withWitness({}))).findings).toEqual([]);
+  expect(judge(examined(withWitness({ watchdog: { exists: false, driver: null } }))).findings).toMatchObject([
+    { message: 'beta has no usable watchdog: /dev/watchdog does not exist' },
+  ]);
 });

@@ -13,6 +13,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   crm: ['@nyx/foundation*', '@nyx/scheduler*', '@nyx/membership/client'],
   api: ['@nyx/foundation*', '@nyx/crm/contract'],
   doctor: [
+    '@nyx/witness',
     '@nyx/foundation',
     '@nyx/agents/contract',
     '@nyx/crm/configuration',

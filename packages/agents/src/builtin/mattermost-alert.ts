@@ -27,7 +27,14 @@ const RED = '#c62828';
 const YELLOW = '#f9a825';
 const GREEN = '#2e7d32';
 
-const GOOD: readonly string[] = ['service-back', 'redundancy-back', 'node-joined', 'operation-finished', 'test'];
+const GOOD: readonly string[] = [
+  'service-back',
+  'redundancy-back',
+  'witness-back',
+  'node-joined',
+  'operation-finished',
+  'test',
+];
 
 function colourOf({ kind, event }: AlertPayload): string {
   if (GOOD.includes(event)) return GREEN;

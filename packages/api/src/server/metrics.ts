@@ -4,7 +4,13 @@
  * Every series exists from the start, even if it is 0, because an alert on a series that appears only during an
  * incident would miss its beginning. All values use base units (seconds).
  */
-import { JournalKind, type MonitoringView, type ReplicatedVolume, type StatusView } from '@nyx/crm/contract';
+import {
+  JournalKind,
+  type MonitoringView,
+  type ReplicatedVolume,
+  type StatusView,
+  WitnessStatus,
+} from '@nyx/crm/contract';
 import { drbdMetrics } from './drbd-metrics.ts';
 import { haClusterMetrics } from './ha-cluster-metrics.ts';
 import { family, gauge, type Sample } from './metrics-text.ts';
@@ -162,6 +168,45 @@ function fencingMetrics(status: StatusView, counts: EventCounts): string[] {
   ];
 }
 
+function witnessMetrics({ state, castingVote, nodes }: WitnessStatus): string[] {
+  const states = WitnessStatus.properties.state.anyOf.map((member) => member.const);
+  const perNode = (name: string, help: string, value: (node: (typeof nodes)[number]) => number | boolean): string =>
+    family(
+      name,
+      'gauge',
+      help,
+      nodes.map((node) => [{ node: node.name }, Number(value(node))]),
+    );
+  return [
+    family(
+      'nyx_witness_state',
+      'gauge',
+      '1 for the state of the witness; 0 for the other states.',
+      countBy(states, [state]),
+    ),
+    perNode(
+      'nyx_witness_up',
+      '0 if the node is known to be unable to use the witness; 1 otherwise.',
+      ({ problem }) => problem === null,
+    ),
+    perNode(
+      'nyx_witness_casting_vote',
+      '1 if only this node may continue without its peer.',
+      ({ name }) => name === castingVote,
+    ),
+    perNode(
+      'nyx_witness_watchdog_armed',
+      'Whether the node has armed its watchdog.',
+      ({ watchdog }) => watchdog?.armed ?? false,
+    ),
+    perNode(
+      'nyx_witness_takeover_seconds',
+      'How long after its last heartbeat the node counts as fenced by its watchdog; NaN if it never does.',
+      ({ takeoverMs }) => (takeoverMs ?? Number.NaN) / 1000,
+    ),
+  ];
+}
+
 /** Returns the service-level metrics: whether each service is down, and whether it would survive a node failure. */
 function serviceMetrics({ nodes, takeoverGaps }: StatusView, { services }: MonitoringView): string[] {
   const gaps = takeoverGaps ?? [];
@@ -205,6 +250,7 @@ export function formatMetrics(input: MetricsInput): string {
     ...memberMetrics(status, states),
     ...linkMetrics(status),
     ...fencingMetrics(status, counts),
+    ...(status.witness ? witnessMetrics(status.witness) : []),
     gauge(
       'nyx_certificate_expiry_timestamp_seconds',
       'When the certificate of this node expires, in Unix time; NaN without one.',

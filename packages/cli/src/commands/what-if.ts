@@ -35,7 +35,7 @@ export const whatIfCommand: Command = {
   details: [
     'CHANGE is one of: node NODE up|down|lost|standby|unstandby|maintenance|managed|leaving|fenced; ' +
       'RESOURCE failed on NODE; cleanup RESOURCE [on NODE]; move RESOURCE to NODE; remove constraint ID (in nyx.yaml: its number); ' +
-      'set RESOURCE|NODE|cluster NAME=VALUE; quorum lost|gained; ticket TICKET granted|revoked|standby|active.',
+      'set RESOURCE|NODE|cluster NAME=VALUE; quorum lost|gained; witness down (live cluster only); ticket TICKET granted|revoked|standby|active.',
     'Join several changes with "and", or quote each one. Without --cib, --config or --report, uses the state of the live cluster. Nothing is ' +
       'changed, and a read-only token is enough.',
   ],

@@ -29,6 +29,8 @@ const STYLES: Partial<Record<JournalKind, 'good' | 'warn' | 'bad' | 'dim'>> = {
   'service-back': 'good',
   'redundancy-lost': 'warn',
   'redundancy-back': 'good',
+  'witness-lost': 'warn',
+  'witness-back': 'good',
   'multiply-active': 'bad',
   'launch-failed': 'bad',
   divergence: 'bad',

@@ -3,7 +3,7 @@
  * fencing.
  */
 
-import type { StatusView } from '@nyx/crm/contract';
+import type { StatusView, WitnessStatus } from '@nyx/crm/contract';
 import { listed, type NyxErrorCode, printable } from '@nyx/foundation';
 import { isStarting } from '../ring-fallback.ts';
 import type { Style, Styles } from '../terminal.ts';
@@ -19,6 +19,7 @@ function fact(label: string, text: string, columns: number, styles: Styles, styl
 
 function devicesText(status: StatusView): string {
   const { devices } = status.fencing;
+  if (devices.length === 0 && status.witness) return 'no fence devices';
   if (devices.length === 0) return 'no fence devices: resources of a lost node cannot fail over';
   const inState = (state: string) => devices.filter((device) => device.state === state).map((device) => device.id);
   const words: readonly (readonly [string, string])[] = [
@@ -47,10 +48,16 @@ function fencingFacts(status: StatusView, columns: number, styles: Styles): stri
   const peers = status.nodes.filter(
     ({ name, state }) => name !== status.seenBy && ['online', 'standby'].includes(state),
   );
-  if (devices.length > 0 && pending.length === 0 && peers.length > 0) {
+  if (
+    devices.length > 0 &&
+    pending.length === 0 &&
+    peers.length > 0 &&
+    (status.witness?.castingVote ?? status.seenBy) === status.seenBy
+  ) {
     const who = peers.length === 1 ? peers[0]?.name : 'a node';
     const when = delay.ms === 0 ? 'immediately' : `after ${spokenDuration(delay.ms)}`;
-    const text = `if ${who} is lost, it is fenced ${when}: ${printable(delay.origin)}`;
+    const isSelective = status.witness && status.witness.arbiter !== 'fencing';
+    const text = `if ${who} is lost${isSelective ? ' while it runs a service' : ''}, it is fenced ${when}: ${printable(delay.origin)}`;
     lines.push(...fact('', text, columns, styles, styles.dim));
   }
   for (const { target, attempt, state, reason, lastError } of pending) {
@@ -59,14 +66,42 @@ function fencingFacts(status: StatusView, columns: number, styles: Styles): stri
       running: `fencing of ${target} is in progress (attempt ${attempt})`,
       retrying: `fencing of ${target} is being retried (attempt ${attempt})`,
       'no-device': `fencing of ${target} is not possible (no fence device)`,
+      'self-fencing': `waiting for the watchdog of ${target}`,
     }[state];
-    const error = lastError === null ? '' : `; last error: ${printable(lastError)}`;
-    const text = `${progress}: ${printable(reason)}${error}`;
+    const error =
+      lastError === null || (state === 'self-fencing' && devices.length === 0)
+        ? ''
+        : `; last error: ${printable(lastError)}`;
+    const text = `${progress}${state === 'self-fencing' ? '' : `: ${printable(reason)}`}${error}`;
     lines.push(
-      ...fact('', text, columns, styles, state === 'delayed' || state === 'running' ? styles.warn : styles.bad),
+      ...fact('', text, columns, styles, state === 'retrying' || state === 'no-device' ? styles.bad : styles.warn),
     );
   }
   return lines;
+}
+
+function watchdogText({ watchdog, takeoverMs }: WitnessStatus['nodes'][number]): string {
+  if (!watchdog?.armed) return 'not armed';
+  const takeover = takeoverMs === null ? '' : `, takeover after ${spokenDuration(takeoverMs)}`;
+  return `armed (${printable(watchdog.driver ?? '')}${takeover})`;
+}
+
+function witnessFacts({ witness, quorum, warnings }: StatusView, columns: number, styles: Styles): string[] {
+  if (!witness) return [];
+  const { state, reason, url, nodes } = witness;
+  const isExplained = quorum.reason === reason || warnings.some(({ message }) => message.includes(reason));
+  const text = `${state === 'lost' ? 'not won' : state} (${printable(url)})${isExplained ? '' : `: ${printable(reason)}`}`;
+  const style = state === 'ready' || state === 'won' ? undefined : state === 'lost' ? styles.bad : styles.warn;
+  const watchdogs = [
+    ...Map.groupBy(
+      nodes.filter(({ watchdog }) => watchdog),
+      watchdogText,
+    ),
+  ].map(([words, having]) => `${words} on ${listed(having.map(({ name }) => name))}`);
+  return [
+    ...fact('Witness', text, columns, styles, style),
+    ...(watchdogs.length === 0 ? [] : fact('Watchdog', watchdogs.join('; '), columns, styles)),
+  ];
 }
 
 /** The codes of status warnings that already explain why the manager is waiting. */
@@ -211,6 +246,7 @@ export function factLines(status: StatusView, columns: number, styles: Styles): 
     ...groupOverrides(status.overrides).flatMap((act) => overrideFact(act, status.at, columns, styles)),
     ...ticketFacts(status, columns, styles),
     ...replicaFacts(status, columns, styles),
+    ...witnessFacts(status, columns, styles),
     ...fencingFacts(status, columns, styles),
     ...takeoverFact(status, columns, styles),
   ];

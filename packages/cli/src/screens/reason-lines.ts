@@ -227,5 +227,6 @@ export function whatIfLines(answer: WhatIfAnswer, paper: Paper): readonly string
     ...blocked.flatMap(({ resource, sentence: why }) =>
       hangingText(`  ${styles.bad('✗')} `, `${resource} would be blocked: ${sentence(why)}`, columns),
     ),
+    ...(answer.witness ? hangingText('', `${printable(answer.witness)}.`, columns) : []),
   ];
 }

@@ -56,6 +56,8 @@ describe('the verdict', () => {
       'nyx-service is still running; nyx-primary is being fenced',
     ],
     [statuses.lostUnfencedStatus(), 'bad', 'nyx-service may be down; nyx-secondary is lost and cannot be fenced'],
+    [statuses.witnessStatus('ready'), 'good', 'all is well'],
+    [statuses.witnessStatus('unusable'), 'warn', 'the witness is unusable'],
     [statuses.unfencedStatus(), 'warn', 'fencing is disabled'],
     [statuses.divergedStatus(), 'warn', '1 warning'],
   ])('%#: %s %s', (status, level, text) => {

@@ -39,6 +39,8 @@ function membershipVerdict(status: StatusView): Verdict | null {
 }
 
 function fencingVerdict(status: StatusView): Verdict | null {
+  const expiring = status.fencing.pending.find((one) => one.state === 'self-fencing');
+  if (expiring) return bad(`waiting for the watchdog of ${expiring.target}`);
   const helpless = status.fencing.pending.filter((one) => one.state === 'no-device').map((one) => one.target);
   if (helpless.length > 0) return bad(`${listed(helpless)} ${isAre(helpless)} lost and cannot be fenced`);
   const vain = status.fencing.pending.filter((one) => one.lastError !== null).map((one) => one.target);
@@ -111,6 +113,8 @@ function warningVerdict(status: StatusView): Verdict | null {
   const [link] = down;
   if (down.length === 1 && link) return warn(`link ${link.link} to ${link.peer} is down`);
   if (down.length > 1) return warn(`${down.length} links are down`);
+  if (status.witness && status.witness.state !== 'ready')
+    return warn(WITNESS_VERDICTS[status.witness.state] ?? 'the witness is not ready');
   if (status.warnings.length > 0) return warn(counted(status.warnings.length, 'warning'));
   if (status.failures.length > 0) return warn(`${counted(status.failures.length, 'failure')} recorded`);
   if (status.nodes.length === 1) return warn('no redundancy; add a node: nyxctl invite');
@@ -119,6 +123,12 @@ function warningVerdict(status: StatusView): Verdict | null {
   if (standby.length > 0) return warn(`${listed(standby)} ${isAre(standby)} in standby`);
   return null;
 }
+
+const WITNESS_VERDICTS: Readonly<Record<string, string>> = {
+  unusable: 'the witness is unusable',
+  disarmed: 'the witness is disarmed',
+  degraded: 'a node has no armed watchdog',
+};
 
 const ABSENCE: Readonly<Record<string, (node: string) => string>> = {
   fenced: (node) => `${node} was fenced and has not rejoined`,

@@ -19,14 +19,16 @@ function afterStep(resource: ResourceStatus, { toNode, toRole, blocked }: Step):
   };
 }
 
-export function assumedStatus(status: StatusView, { summary }: WhatIfAnswer): StatusView {
+/** `dead` is the node that is assumed to be lost. With a witness, the actions may not include its fencing. */
+export function assumedStatus(status: StatusView, { summary }: WhatIfAnswer, dead?: string): StatusView {
   const fenced = new Set(summary.flatMap(({ fenceOperation, node }) => (fenceOperation === null ? [] : (node ?? []))));
   return {
     ...status,
     nodes: status.nodes.map((node) => {
-      const isCut = fenced.has(node.name) || fenced.has(status.seenBy);
+      const isCut = [node.name, status.seenBy].some((name) => fenced.has(name) || name === dead);
       const links = isCut ? node.links.map((link) => ({ ...link, state: 'down' as const })) : node.links;
-      return fenced.has(node.name) ? { ...node, links, state: 'fenced', dc: false } : { ...node, links };
+      if (fenced.has(node.name)) return { ...node, links, state: 'fenced', dc: false };
+      return node.name === dead ? { ...node, links, state: 'lost', dc: false } : { ...node, links };
     }),
     resources: status.resources.map((resource) => {
       const step = summary.findLast((each) => each.resource === resource.id);

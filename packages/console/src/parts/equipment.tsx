@@ -1,5 +1,5 @@
-/** The Health screen's cards for fence devices, alert recipients and host checks, each with a test button. */
-import type { AlertRecipientSummary, Examination, StatusView, TestReport } from '@nyx/crm/contract';
+/** The Health screen's cards for fence devices, the witness, alert recipients and host checks. */
+import type { AlertRecipientSummary, Examination, StatusView, TestReport, WitnessStatus } from '@nyx/crm/contract';
 import { useState } from 'preact/hooks';
 import { post, session } from '../session.ts';
 import { texts } from '../texts/index.ts';
@@ -66,6 +66,38 @@ export function DeviceCard({ status }: { readonly status: StatusView }) {
           <TestNow path={`fence-devices/${encodeURIComponent(id)}/test`} words={t.testNow} />
         </CardRow>
       ))}
+    </Card>
+  );
+}
+
+const TONE_OF_WITNESS: Readonly<Record<string, string>> = { ready: 'good', won: 'good', unusable: 'bad', lost: 'bad' };
+
+export function WitnessCard({ witness }: { readonly witness: WitnessStatus }) {
+  const { health: t, node: nodeTexts } = texts();
+  const { url, state, reason, castingVote, nodes } = witness;
+  const store = (
+    <CardRow key={url} name={url} detail={reason}>
+      <span data-tone={TONE_OF_WITNESS[state] ?? 'warn'}>{t.witnessStates[state]}</span>
+    </CardRow>
+  );
+  const rows = nodes.map(({ name, problem, watchdog, takeoverMs }) => (
+    <CardRow
+      key={name}
+      name={name}
+      detail={[name === castingVote && t.castingVote, problem, watchdog?.driver, watchdog?.error]
+        .filter(Boolean)
+        .join(' · ')}
+    >
+      {watchdog && (
+        <span data-tone={takeoverMs === null ? 'warn' : 'good'}>
+          {takeoverMs === null ? nodeTexts.watchdogIdle : nodeTexts.watchdog(duration(takeoverMs))}
+        </span>
+      )}
+    </CardRow>
+  ));
+  return (
+    <Card title={t.witness} command="nyxctl witness status" empty="">
+      {[store, ...rows]}
     </Card>
   );
 }

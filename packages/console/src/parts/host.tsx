@@ -4,6 +4,7 @@ import type { ComponentChildren } from 'preact';
 import { isAt, type Service, servicesOf } from '../model/services.ts';
 import { panelAddress } from '../place.ts';
 import { texts } from '../texts/index.ts';
+import { duration } from '../texts/times.ts';
 import { Icon, iconOf } from './icon.tsx';
 
 type Tone = 'good' | 'warn' | 'bad' | 'none';
@@ -124,6 +125,15 @@ function Power({ status, node }: { readonly status: StatusView; readonly node: s
   const t = texts().node;
   const { enabled, devices } = status.fencing;
   const own = devices.filter(({ targets }) => targets.includes(node));
+  const { watchdog, takeoverMs = null } = status.witness?.nodes.find(({ name }) => name === node) ?? {};
+  if (enabled && own.length === 0 && watchdog) {
+    return (
+      <p class="power" data-tone={takeoverMs === null ? 'warn' : 'good'}>
+        <Icon name="power" />
+        {takeoverMs === null ? t.watchdogIdle : t.watchdog(duration(takeoverMs))}
+      </p>
+    );
+  }
   const named = (state: (typeof own)[number]['state']): readonly string[] =>
     own.filter((device) => device.state === state).map(({ id }) => id);
   const [working, failing, unknown] = [named('working'), named('failing'), named('unknown')];

@@ -26,6 +26,8 @@ const TONES: Partial<Record<JournalEntry['kind'], string>> = {
   'link-up': 'good',
   failover: 'good',
   'redundancy-back': 'good',
+  'witness-lost': 'warn',
+  'witness-back': 'good',
 };
 
 export function IncidentCard({ incident, isOpen = false }: { readonly incident: Incident; readonly isOpen?: boolean }) {

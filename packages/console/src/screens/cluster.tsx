@@ -136,14 +136,22 @@ function Warnings({ status }: { readonly status: StatusView }) {
   );
 }
 
+/** A node that has not won needs the confirmation even for a peer that has left. A winner needs it only to take over. */
+function mayNeedConfirmation({ witness, fencing, nodes, seenBy }: StatusView, node: string): boolean {
+  if (witness?.state === 'lost') return node !== seenBy;
+  if (witness?.state === 'won' || witness?.state === 'alone')
+    return fencing.pending.some(
+      ({ target, state }) => target === node && target !== seenBy && state !== 'self-fencing',
+    );
+  return nodes.some(({ name, state }) => name === node && (state === 'lost' || state === 'fencing'));
+}
+
 export function ClusterScreen({ status }: { readonly status: StatusView }) {
   const t = texts();
   const verdict = clusterVerdictOf(status, journal.value);
   const isInMaintenance = isClusterInMaintenance(status);
   const footOf = (node: string) =>
-    status.nodes.some(({ name, state }) => name === node && (state === 'lost' || state === 'fencing')) ? (
-      <ActButton act={ACTS.confirmOff(node)} />
-    ) : null;
+    mayNeedConfirmation(status, node) ? <ActButton act={ACTS.confirmOff(node)} /> : null;
   const latest = incidentsOf(journal.value).slice(0, LATEST);
   return (
     <>

@@ -4,7 +4,7 @@ import type { RingOperations, StatusView, User } from '@nyx/crm/contract';
 import { minuteMs } from '../live.ts';
 import { Card, CardRow } from '../parts/card.tsx';
 import { Curve } from '../parts/curve.tsx';
-import { AlertCard, DeviceCard, HostCard } from '../parts/equipment.tsx';
+import { AlertCard, DeviceCard, HostCard, WitnessCard } from '../parts/equipment.tsx';
 import { useLatest } from '../parts/latest.ts';
 import { session } from '../session.ts';
 import { texts } from '../texts/index.ts';
@@ -161,6 +161,7 @@ export function HealthScreen({ status }: { readonly status: StatusView }) {
       <div class="cards">
         <div>
           <Links ring={ring} />
+          {status.witness && <WitnessCard witness={status.witness} />}
           <DeviceCard status={status} />
           <AlertCard />
           {session.value?.scope === 'admin' ? <HostCard /> : null}

@@ -31,7 +31,7 @@ const deathOf = (node: string): string => `node ${node} lost`;
 /**
  * Lists the failures to simulate: the loss of each node, the failure of each running resource, and the loss of quorum.
  */
-function failuresOf({ nodes }: StatusView, services: readonly Service[]): readonly Question[] {
+function failuresOf({ nodes, witness }: StatusView, services: readonly Service[]): readonly Question[] {
   const t = texts().simulate;
   const present = nodes.filter(({ state }) => state === 'online' || state === 'standby');
   return [
@@ -41,6 +41,7 @@ function failuresOf({ nodes }: StatusView, services: readonly Service[]): readon
         node === null || state !== 'started' ? [] : [{ title: t.fails(id, node), assume: `${id} failed on ${node}` }],
       ),
     ),
+    ...(witness ? [{ title: t.witnessDown, assume: 'witness down' }] : []),
     { title: t.quorum, assume: 'quorum lost' },
   ];
 }
@@ -126,6 +127,7 @@ const Answer = ({ answer }: { readonly answer: WhatIfAnswer }) => {
     <section class="answer" aria-live="polite">
       <h2>{assumed.join('; ')}</h2>
       {differences.length === 0 ? <p>{t.simulate.unchanged}</p> : null}
+      {answer.witness && <p>{answer.witness}.</p>}
       <ul class="moves">
         {differences.map(({ resource, before, after, runsAfter }) => (
           <li key={resource} data-tone={runsAfter ? 'good' : 'bad'}>
@@ -163,6 +165,7 @@ export function SimulateScreen({ status }: { readonly status: StatusView }) {
   const answer = answers.get(chosen);
   const gap = gapOf(status, chosen, answers);
   const drawn = gap || answer === undefined || answer instanceof ApiError ? null : answer;
+  const dead = status.nodes.find(({ name }) => deathOf(name) === chosen)?.name;
   const toggle = (assume: string): void => setChosen(chosen === assume ? '' : assume);
   const footOf = (node: string) =>
     questions.some(({ assume }) => assume === deathOf(node)) ? (
@@ -179,7 +182,7 @@ export function SimulateScreen({ status }: { readonly status: StatusView }) {
         </div>
       </header>
       <div class="assumed" data-assumed={drawn !== null}>
-        <ClusterDiagram status={drawn === null ? status : assumedStatus(status, drawn)} footOf={footOf} />
+        <ClusterDiagram status={drawn === null ? status : assumedStatus(status, drawn, dead)} footOf={footOf} />
       </div>
       <div class="trial">
         <section>

@@ -2,9 +2,12 @@
  * Schemas of the responses to `why`, `why-not` and `what-if`. Their sentences use the names from the configuration and
  * have no final period.
  */
+
+import type { WhatIfAnswer as SchedulerAnswer } from '@nyx/scheduler';
 import { Type } from 'typebox';
 
-export type { WhatIfAnswer, WhyAnswer, WhyNotAnswer } from '@nyx/scheduler';
+export type { WhyAnswer, WhyNotAnswer } from '@nyx/scheduler';
+export type WhatIfAnswer = SchedulerAnswer & { readonly witness?: string };
 
 const CLOSED = { additionalProperties: false } as const;
 type Schema = ReturnType<typeof Type.String> | ReturnType<typeof Type.Object> | ReturnType<typeof Type.Ref>;
@@ -215,6 +218,9 @@ export const WhatIfAnswerSchema = Type.Object(
       { description: 'The same actions as `changes`, in machine-readable form.' },
     ),
     blocked: Type.Array(Type.Object({ resource: Type.String(), sentence: Type.String() }, CLOSED)),
+    witness: Type.Optional(
+      Type.String({ description: 'With a witness: which node would continue, and when it would take over.' }),
+    ),
   },
   { $id: 'WhatIfAnswer', ...CLOSED },
 );

@@ -58,4 +58,4 @@ export {
   Warning,
 } from './status-view.ts';
 export { TokenScope, User, type UserCredentials, type UserDirectory, UserName } from './users.ts';
-export { WitnessStatus } from './witness-status.ts';
+export { isSoftdog, WitnessStatus } from './witness-status.ts';

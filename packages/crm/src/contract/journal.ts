@@ -44,6 +44,8 @@ export const JournalKind = Type.Union(
     Type.Literal('service-back', { description: 'A service that was down is running again.' }),
     Type.Literal('redundancy-lost', { description: "No other node could take over a node's resources." }),
     Type.Literal('redundancy-back', { description: 'Failover is possible again.' }),
+    Type.Literal('witness-lost', { description: 'A node has been unable to use the witness for a minute.' }),
+    Type.Literal('witness-back', { description: 'Both nodes can use the witness again.' }),
     Type.Literal('settled', { description: 'The cluster has settled: all planned actions are done or blocked.' }),
     Type.Literal('configuration', { description: 'A new version of the configuration was applied.' }),
     Type.Literal('command', { description: 'An operator or program requested a change.' }),

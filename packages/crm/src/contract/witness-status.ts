@@ -30,7 +30,7 @@ const WitnessNode = Type.Object({
         timeoutMs: Nullable(Type.Number({ description: 'The timeout that the driver uses.' })),
         error: Nullable(Type.String({ description: 'Why the watchdog could not be armed.' })),
       },
-      { description: 'Null if no watchdog is configured. For a lost node, the last report.' },
+      { description: 'Null if no watchdog is configured. For a lost node, the report on which its peer relies.' },
     ),
   ),
   takeoverMs: Nullable(
@@ -64,3 +64,6 @@ export const WitnessStatus = Type.Object(
   },
 );
 export type WitnessStatus = Static<typeof WitnessStatus>;
+
+/** Whether a watchdog driver, given by its module name or its identity, is the kernel's software watchdog. */
+export const isSoftdog = (driver: string | null): boolean => driver === 'softdog' || driver === 'Software Watchdog';

@@ -34,6 +34,7 @@ import type { AlertPort, ClientPort, NetworkEvidencePort, ReplicationPort } from
 import { QueryWorker, rejectIfInvalid } from '../query-worker/index.ts';
 import { renderEntry } from '../reporting/catalog.ts';
 import { monitoringView } from '../status/monitoring-view.ts';
+import { whatIfQuestion } from '../status/witness-what-if.ts';
 import { admitNode } from './admit-node.ts';
 import { AgentPrograms } from './agent-programs.ts';
 import { AgentRunner, type AgentRunnerPorts } from './agent-work.ts';
@@ -411,8 +412,14 @@ class Manager implements RunningManager {
     return this.#queryWorker.ask(caller, 'whyNot', () => [this.#modelNow(), resource, node, role]);
   }
 
-  whatIf(assumptions: readonly string[], caller: string): Promise<WhatIfAnswer> {
-    return this.#queryWorker.ask(caller, 'whatIf', () => [this.#modelNow(), assumptions]);
+  async whatIf(assumptions: readonly string[], caller: string): Promise<WhatIfAnswer> {
+    let complete = (answer: WhatIfAnswer): WhatIfAnswer => answer;
+    const answer = await this.#queryWorker.ask(caller, 'whatIf', () => {
+      const question = whatIfQuestion(this.#core, this.#modelNow(), assumptions);
+      complete = question.complete;
+      return [question.model, question.assumptions];
+    });
+    return complete(answer);
   }
 
   recovery(): Promise<Recovery> {

@@ -14,6 +14,7 @@ export type OutageCause = Readonly<
   | { type: 'replica-frozen'; reason: Phrase; remedy: Phrase }
   | { type: 'unreachable'; node: string; reason: string }
   | { type: 'node-lost'; node: string; awaitsFencing: boolean }
+  | { type: 'awaits-witness' | 'awaits-watchdog'; node: string }
   | { type: 'failed'; resource: string; node: string; operation: string; reason: string }
   | { type: 'no-node'; nodes: readonly UnavailableNode[] }
   | {
@@ -36,6 +37,10 @@ function describeCause(cause: OutageCause): string {
       return cause.awaitsFencing
         ? `It was running on ${cause.node}, which is not responding and has not been fenced yet. If ${cause.node} is powered off, run: nyxctl recover.`
         : `It was running on ${cause.node}, which is not responding.`;
+    case 'awaits-witness':
+      return `${cause.node} is absent, and the witness has not allowed its peer to continue alone. Check the witness, and run on both nodes: nyxctl status.`;
+    case 'awaits-watchdog':
+      return `It was running on ${cause.node}, which is not responding. Nyx takes over when the watchdog of ${cause.node} has expired.`;
     case 'failed':
       return cause.operation === 'monitor'
         ? `${cause.resource} failed on ${cause.node}: ${cause.reason}.`
@@ -101,6 +106,11 @@ export const SERVICE_EVENTS = {
       .join(' '),
   ),
   'redundancy-back': event('redundancy-back', () => 'Failover is possible again.'),
+  'witness-lost': event<{ reason: Phrase; consequence: Phrase }>(
+    'witness-lost',
+    ({ reason, consequence }) => `${renderPhrase(reason)}. Until that is fixed, ${renderPhrase(consequence)}.`,
+  ),
+  'witness-back': event('witness-back', () => 'Both nodes can use the witness again.'),
 };
 
 export type ServiceEvent = EventOf<typeof SERVICE_EVENTS>;

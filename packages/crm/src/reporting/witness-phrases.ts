@@ -14,6 +14,13 @@ export const WITNESS_PHRASES = {
   'terms-changing': () => 'the nodes lost contact while they were changing how a partition is decided',
   'awaits-witness': ({ node, peer }: With<'node' | 'peer'>) =>
     `${peer} is absent, and the witness has not allowed ${node} to continue alone`,
+  'on-peer-without-win': ({ role, node }: With<'role' | 'node'>) =>
+    `it may be ${role} on ${node}, which is unreachable, and the witness has not allowed this node to continue alone`,
+  'on-self-fencing-node': ({ role, node }: With<'role' | 'node'>) =>
+    `it may still be ${role} on ${node}, which is lost and counts as fenced once its watchdog has expired`,
+  'io-awaits-witness': ({ resource, node }: With<'resource' | 'node'>) =>
+    `I/O on ${resource} is suspended on ${node} until the witness allows ${node} to continue alone`,
+  'witness-replaces-race': () => 'only the node that is allowed to continue alone may fence',
 
   // Whether the witness could decide now
   'witness-decides': () => 'either node can take over if the other fails',

@@ -7,8 +7,10 @@ import { fenceRaceWeights } from '../controller/instances/queries.ts';
 import { isOnline } from '../controller/nodes/node-machine.ts';
 import type { ClusterState } from '../controller/state/cluster-state.ts';
 import { pendingFencing } from '../controller/state/fencing-operation.ts';
-import { renderPhrase } from '../reporting/phrases.ts';
+import { usesWitness } from '../controller/witness/terms.ts';
+import { phrase, renderPhrase } from '../reporting/phrases.ts';
 import type { StatusInput } from './view-input.ts';
+import { awaitsWatchdogOf } from './witness-status.ts';
 
 /**
  * Returns whether an online node may need the device, and therefore checks it. If not, the last check is out of date.
@@ -41,7 +43,8 @@ export function fencingStatus(input: StatusInput): FencingStatus {
     pending: pendingFencing(state).map((operation) => ({
       target: operation.target,
       attempt: operation.attempt,
-      state: operation.phase,
+      state:
+        operation.phase !== 'running' && awaitsWatchdogOf(input, operation.target) ? 'self-fencing' : operation.phase,
       reason: renderPhrase(operation.reason),
       lastError: operation.lastError && renderPhrase(operation.lastError),
     })),
@@ -58,7 +61,7 @@ function currentDelay(input: StatusInput): FencingStatus['delay'] {
   // The resource locations on disk may be out of date, so the holder is unknown.
   if (!input.isCurrent) return { ms: 0, origin: 'this node is not an active cluster member' };
   const held = fenceRaceWeights(state);
-  const delay = fencingDelay(
+  const inRace = fencingDelay(
     {
       twoNode: configuration.quorum.twoNode,
       selfId: self.id,
@@ -69,6 +72,7 @@ function currentDelay(input: StatusInput): FencingStatus['delay'] {
     },
     fencingTimesOf(state, configuration, { self: self.name, peer: peer.name }, input.detectionSkewMs),
   );
+  const delay = usesWitness(state) ? { ms: 0, origin: phrase('witness-replaces-race') } : inRace;
   const { ms, origin } = withGracePeriod(withDelayOfDevice(delay, configuration, peer.name), configuration, 0);
   return { ms, origin: renderPhrase(origin) };
 }

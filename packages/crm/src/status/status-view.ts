@@ -4,12 +4,14 @@
  */
 
 import type { NodeState, NodeStatus, StatusView } from '../contract/status-view.ts';
+import type { WitnessStatus } from '../contract/witness-status.ts';
 import { listFailures } from '../controller/instances/failures.ts';
 import { knownNodes } from '../controller/instances/queries.ts';
 import { findNode, isInStandby, type NodeRecord, versionOf } from '../controller/state/cluster-state.ts';
 import { isoTime } from '../controller/state/journal.ts';
 import { effectiveOverrides } from '../controller/state/overrides.ts';
 import { ticketModels } from '../controller/state/tickets.ts';
+import { usesWitness } from '../controller/witness/terms.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
 import { fencingStatus } from './fencing-status.ts';
 import { replicaStatuses } from './replica-status.ts';
@@ -19,6 +21,7 @@ import type { StatusInput } from './view-input.ts';
 import { describeNodeWaitWithRemedy } from './waits.ts';
 import { warningsOf } from './warnings.ts';
 import { witnessStatus } from './witness-status.ts';
+import { witnessWarnings } from './witness-warnings.ts';
 
 const MANAGER_STATES = {
   joining: 'joining',
@@ -48,6 +51,7 @@ export function statusView(input: StatusInput): StatusView {
       twoNode: membership?.quorum.twoNode ?? false,
       waitingFor: [...(membership?.quorum.waitingFor ?? [])],
       reason: quorumReason(input),
+      ...quorumWithWitness(witness),
     },
     dc: input.isCurrent ? state.dc : null,
     settled: input.isCurrent && state.settled,
@@ -63,16 +67,22 @@ export function statusView(input: StatusInput): StatusView {
     nodes: nodeStatuses(input),
     resources,
     replicas: replicaStatuses(input),
-    takeoverGaps: input.isCurrent
-      ? (state.alerting.takeoverGaps?.map((gap) => ({ ...gap, why: renderPhrase(gap.why) })) ?? null)
-      : null,
+    takeoverGaps: takeoverGaps(input, witness),
     lastFailoverTest: lastFailoverTest(input),
     failures: listFailures(state)
       .slice(-FAILURES_SHOWN)
       .map(({ intervalMs: _, ...failure }) => failure),
-    warnings: warningsOf(input, resources),
+    warnings: [...warningsOf(input, resources), ...(witness ? witnessWarnings(input, witness) : [])],
     lastEvent: state.lastSeq,
   };
+}
+
+function takeoverGaps({ state, isCurrent }: StatusInput, witness: WitnessStatus | null): StatusView['takeoverGaps'] {
+  const gaps = isCurrent ? state.alerting.takeoverGaps : null;
+  // The DC updates the gaps a second after a change. Until then, they must not contradict the state of the witness.
+  const isOutdated =
+    gaps?.length === 0 && usesWitness(state) && witness?.state !== 'ready' && witness?.state !== 'degraded';
+  return gaps === null || isOutdated ? null : gaps.map((gap) => ({ ...gap, why: renderPhrase(gap.why) }));
 }
 
 /** The replicated state keeps the field names that are on disk; the API has its own. */
@@ -97,6 +107,13 @@ function quorumReason({ membership, isRecovered }: StatusInput): string {
   if (!membership) return 'the membership layer has not reported the quorum state yet';
   const { quorate, reason } = membership.quorum;
   return isRecovered && !quorate ? 'an operator confirmed that the other nodes are powered off' : reason;
+}
+
+/** The ring gives quorum to either of two nodes. With a witness, a lone node has it only if it may continue. */
+function quorumWithWitness(witness: WitnessStatus | null): Partial<StatusView['quorum']> {
+  if (!witness || !['contending', 'lost', 'won', 'alone'].includes(witness.state)) return {};
+  const { state, reason } = witness;
+  return state === 'contending' ? { reason } : { quorate: state !== 'lost', reason, waitingFor: [] };
 }
 
 function nodeStatuses(input: StatusInput): NodeStatus[] {

@@ -17,10 +17,12 @@ import { pendingAbsentNodes } from '../controller/replica/presence.ts';
 import type { NodeRecord } from '../controller/state/cluster-state.ts';
 import { type FencingOperation, fencingOf, pendingFencing } from '../controller/state/fencing-operation.ts';
 import { mayTakeOver } from '../controller/state/overrides.ts';
+import { witnessFor } from '../controller/witness/terms.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
 import { isOrAre } from '../reporting/template.ts';
 import { warning } from '../reporting/warning.ts';
 import type { StatusInput } from './view-input.ts';
+import { awaitsWatchdogOf, describeWitnessWait, lacksWin, witnessStatus } from './witness-status.ts';
 
 /**
  * Describes the progress of fencing that has not failed. The reason for a delay would obscure that, so only the fencing
@@ -36,6 +38,8 @@ function describeFencingProgress({ target, phase, delayMs, device }: FencingOper
 
 /** Describes what the cluster is waiting for with regard to one node. Returns `null` if there is no wait. */
 export function describeNodeWait(input: StatusInput, name: string, record: NodeRecord | undefined): string | null {
+  const withWitness = record && describeWitnessWait(input, record);
+  if (withWitness) return withWitness;
   const fencing = pendingFencing(input.state).find((operation) => operation.target === name);
   if (fencing?.phase === 'no-device')
     return `failover is blocked: ${name} must be fenced, but ${renderPhrase(fencing.lastError ?? 'no device can fence it')}`;
@@ -81,6 +85,7 @@ export function describeNodeWaitWithRemedy(
   record: NodeRecord | undefined,
 ): string | null {
   const awaited = describeNodeWait(input, name, record);
+  if (awaitsWatchdogOf(input, name) || lacksWin(input)) return awaited;
   const isStuck =
     record?.condition === 'left' ||
     pendingFencing(input.state).some(
@@ -93,7 +98,7 @@ export function describeNodeWaitWithRemedy(
 }
 
 /**
- * Returns the resources that an absent node may be running. Seen from an inquorate partition, that is every resource.
+ * Returns the resources that an absent node may be running. If it may have run the cluster, that is every resource.
  */
 export const resourcesAtRiskOn = (
   { configuration, state, partitionRole }: Pick<StatusInput, 'configuration' | 'state' | 'partitionRole'>,
@@ -104,6 +109,7 @@ export const resourcesAtRiskOn = (
     .filter(
       (id) =>
         partitionRole === 'non-primary' ||
+        lacksWin({ state, partitionRole }) ||
         stateOf(state, id, name) !== 'stopped' ||
         operationsInFlight(state).some((operation) => operation.resource === id && operation.node === name),
     );
@@ -115,10 +121,11 @@ export function describeRecoveryRisk(input: StatusInput, absent: readonly NodeRe
   const names = namesOf(absent);
   const isSingle = absent.length === 1;
   const twice = describeMultipleActive(input, absent);
-  if (input.partitionRole !== 'non-primary')
+  if (input.partitionRole !== 'non-primary' && !lacksWin(input))
     return `If ${isSingle ? names : `one of ${names}`} is still running, ${twice}.`;
   const changes = `${names} may have run the cluster without ${input.self.name}; any configuration changes made there will be overridden`;
-  return `${changes}. If ${isSingle ? names : 'one of them'} is still running, ${twice}.`;
+  const keepOff = lacksWin(input) ? ` Afterwards, keep ${names} off until the witness has recorded the recovery.` : '';
+  return `${changes}. If ${isSingle ? names : 'one of them'} is still running, ${twice}.${keepOff}`;
 }
 
 /** Names the services that would run on two nodes at once. A group is named instead of its members. */
@@ -145,6 +152,7 @@ export const recoveryRemedy = (input: StatusInput, absent: readonly NodeRecord[]
 /** Describes in one sentence what blocks the members. Returns `null` if they are not blocked. */
 export function describeClusterWait(input: StatusInput): string | null {
   const { self, members, state, partitionRole, configuration } = input;
+  if (lacksWin(input) && input.witness?.situation === 'contending') return witnessStatus(input)?.reason ?? null;
   if (!input.isCurrent) return `${self.name} is waiting: ${input.localRoleReason}`;
   if (partitionRole === 'non-primary') {
     const all = configuration?.nodes.length ?? state.nodes.length;
@@ -171,6 +179,12 @@ export function waitWarnings(input: StatusInput): Warning[] {
       'If a node will never join, remove it from the configuration file on the other nodes and restart Nyx there';
     return awaited(`Start the missing nodes: systemctl start nyxd. ${without}.`);
   }
+  const absent = pendingAbsentNodes(input);
+  if (lacksWin(input) && input.witness?.situation === 'contending') {
+    const { defeat, health } = input.witness;
+    const repair = health?.problem && witnessFor(state, self.name) ? ', or repair the witness' : '';
+    return defeat ? awaited(`Start or reconnect ${namesOf(absent)}${repair}. ${recoveryRemedy(input, absent)}`) : [];
+  }
   if (input.partitionRole !== 'non-primary') return [];
   if (agreement.kind === 'agreed' && agreement.behind.includes(self.name) && !input.isCurrent) return [];
   if (agreement.kind === 'agreed' && !input.isCurrent) {
@@ -178,6 +192,5 @@ export function waitWarnings(input: StatusInput): Warning[] {
     const restartRemedy = `If the missing nodes are powered off, run systemctl restart nyxd on ${others}, then run on this node: nyxctl recover`;
     return awaited(`Start more nodes. ${restartRemedy}.`);
   }
-  const absent = pendingAbsentNodes(input);
   return awaited(`Start ${namesOf(absent)}. ${recoveryRemedy(input, absent)}`);
 }

@@ -24,6 +24,7 @@ import { replicaWarnings } from './replica-status.ts';
 import { standbyWarnings } from './standby-on-fail.ts';
 import type { StatusInput } from './view-input.ts';
 import { recoveryRemedy, waitWarnings } from './waits.ts';
+import { awaitsWatchdogOf } from './witness-status.ts';
 
 /** Returns all warnings. `resources` is the resource list of the same status. */
 export function warningsOf(input: StatusInput, resources: readonly ResourceStatus[]): Warning[] {
@@ -176,6 +177,7 @@ function fencingWarnings(input: StatusInput): Warning[] {
     warnings.push(warning('NYX_CLUSTER_FENCING_FAILS', deviceError, deviceRemedy(device.id, record)));
   }
   for (const { target, phase, attempt, lastError } of pendingFencing(state)) {
+    if (awaitsWatchdogOf(input, target)) continue;
     const error = renderPhrase(lastError ?? 'no device can fence it');
     if (phase === 'no-device') {
       const remedy = withoutFencing(input, target, `Configure a fence device for ${target}.`);
@@ -196,6 +198,8 @@ function fencingWarnings(input: StatusInput): Warning[] {
 function missingDeviceWarnings({ state, configuration }: StatusInput): Warning[] {
   if (!configuration?.fencing.enabled || configuration.watchdog?.selfFencing || configuration.nodes.length < 2)
     return [];
+  // The state of the witness says whether a watchdog replaces the device.
+  if (configuration.witness) return [];
   return state.nodes
     .filter(({ name }) => !pendingFencing(state).some(({ target }) => target === name))
     .filter((node) => isOnline(node) && devicesFor(configuration, node.name).length === 0)

@@ -1,7 +1,12 @@
 /** The status of the witness: the replicated terms and reports, and what only this node knows while it is alone. */
+
+import { formatDuration } from '@nyx/foundation';
 import type { WitnessStatus } from '../contract/witness-status.ts';
 import { witnessReadiness } from '../controller/alerts/readiness.ts';
-import { findNode, isNodeOnline } from '../controller/state/cluster-state.ts';
+import { isSpared } from '../controller/fencing/targets.ts';
+import { findNode, isNodeOnline, type NodeRecord } from '../controller/state/cluster-state.ts';
+import { pendingFencing } from '../controller/state/fencing-operation.ts';
+import { peerWaitOf } from '../controller/witness/peer-wait.ts';
 import { type Arbitration, isSame, promiseOf, selfFencingMs, usesWitness } from '../controller/witness/terms.ts';
 import { phraseText, renderPhrase } from '../reporting/phrases.ts';
 import type { StatusInput } from './view-input.ts';
@@ -52,8 +57,9 @@ function nodeOf(input: StatusInput, name: string): WitnessStatus['nodes'][number
   const isSelf = name === self.name;
   const isOnline = isCurrent && isNodeOnline(state, name);
   const problem = isSelf ? witness?.health?.problem : isOnline && report?.witness?.problem;
-  // A node sends no reports while it is alone, and the last report of a node that is down says nothing about it now.
-  const isReportValid = isSelf ? !witness?.isWatchdogDisarmed : isOnline || findNode(state, name)?.condition === 'lost';
+  // A node sends no reports while it is alone, and the last report of a peer that is down or has won says nothing about it now.
+  const isAwaited = findNode(state, name)?.condition === 'lost' && !witness?.defeat;
+  const isReportValid = isSelf ? !witness?.isWatchdogDisarmed : isOnline || isAwaited;
   const armed = isCurrent && isReportValid ? (report?.watchdog ?? null) : null;
   const watchdog = {
     armed: armed !== null,
@@ -65,6 +71,33 @@ function nodeOf(input: StatusInput, name: string): WitnessStatus['nodes'][number
     name,
     problem: problem ? renderPhrase(problem) : null,
     watchdog: configuration?.witness?.watchdog || promiseOf(state, name) ? watchdog : null,
-    takeoverMs: selfFencingMs(state, name),
+    takeoverMs: armed && selfFencingMs(state, name),
   };
+}
+
+/** Whether this node is outside the primary partition of a cluster with a witness. Its peer may then have won. */
+export const lacksWin = ({ state, partitionRole }: Pick<StatusInput, 'state' | 'partitionRole'>): boolean =>
+  partitionRole !== 'primary' && usesWitness(state);
+
+/** Whether the node will count as fenced by its watchdog, even if no fence device works. */
+export function awaitsWatchdogOf({ state, configuration, partitionRole }: StatusInput, name: string): boolean {
+  const node = findNode(state, name);
+  if (!node || !configuration || partitionRole !== 'primary') return false;
+  return peerWaitOf({ state, configuration }, node) === 'watchdog';
+}
+
+/** Describes the wait for a node if the witness or a watchdog ends it, or makes it unnecessary. Otherwise returns `null`. */
+export function describeWitnessWait(input: StatusInput, { name }: NodeRecord): string | null {
+  const { state, configuration, self, members } = input;
+  const isPresent = members.includes(name);
+  if (lacksWin(input)) return isPresent ? null : phraseText('awaits-witness', { node: self.name, peer: name });
+  if (awaitsWatchdogOf(input, name)) {
+    if (isPresent) return `${name} is about to be reset by its watchdog`;
+    const time = formatDuration(Math.ceil((selfFencingMs(state, name) ?? 0) / 1000) * 1000);
+    return `${name} counts as fenced after at most ${time} without contact, because of its watchdog; no action is needed`;
+  }
+  const isPending = pendingFencing(state).some(({ target }) => target === name);
+  return configuration?.fencing.enabled && !isPending && isSpared({ state, configuration }, name)
+    ? `${name} is not fenced, because ${self.name} has nothing to take over from it that requires fencing`
+    : null;
 }

@@ -75,6 +75,16 @@ const Ring = Type.Object({
   watchdogTrouble: Type.String(),
 });
 
+const Witness = Type.Object({
+  /** Why the store failed the test of compare-and-swap, or null if it passed. */
+  error: Nullable(Type.Object({ message: Type.String(), remedy: Type.String() })),
+  /** The addresses that the host name in the witness's URL resolves to on this host. */
+  addresses: Names,
+  /** The configured watchdog device, or null if none is configured. */
+  watchdog: Nullable(Type.Object({ exists: Type.Boolean(), driver: Nullable(Type.String()) })),
+  isVirtualMachine: Type.Boolean(),
+});
+
 export const HostFacts = Type.Object({
   hostName: Type.String(),
   /** The running Nyx version. */
@@ -99,6 +109,8 @@ export const HostFacts = Type.Object({
   disk: Nullable(Type.Object({ path: Type.String(), freeBytes: Type.Number() })),
   /** Pacemaker's handlers in DRBD's configuration files. Absent in replies from earlier versions. */
   drbdHandlers: Type.Optional(Type.Array(Type.Object({ path: Type.String(), handler: Type.String() }))),
+  /** Absent unless a witness is configured. */
+  witness: Type.Optional(Witness),
   /** Descriptions of the checks that failed or timed out. */
   missed: Names,
 });

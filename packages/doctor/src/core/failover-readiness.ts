@@ -36,7 +36,7 @@ const fencingFails: FindingKind = {
         .map(({ device, agent, target, trouble }) => ({
           nodes: [node],
           message: `${node} would not be able to fence ${target} through ${device} (${agent}): ${trouble}`,
-          remedy: `Fix the error that ${agent} reports. Until then, the resources on ${target} cannot fail over.${USUAL_CAUSES[agent] ?? ''}`,
+          remedy: `Fix the error that ${agent} reports. Until then, the resources on ${target} ${configuration?.witness?.watchdog ? 'fail over only after its watchdog has expired' : 'cannot fail over'}.${USUAL_CAUSES[agent] ?? ''}`,
           commands: [],
         })),
     ),
@@ -83,7 +83,7 @@ const notFenced: FindingKind = {
     if (
       !configuration ||
       configuration.nodes.length < 2 ||
-      (configuration.fencing.enabled && configuration.watchdog?.selfFencing)
+      (configuration.fencing.enabled && (configuration.watchdog?.selfFencing || configuration.witness?.watchdog))
     )
       return [];
     const { nodes, fencing } = configuration;
@@ -91,7 +91,7 @@ const notFenced: FindingKind = {
     if (without.length === 0) return [];
     const names = without.map(({ name }): string => name);
     const consequence = fencing.enabled
-      ? 'resources cannot fail over from a lost node'
+      ? `resources${configuration.witness ? ' that require fencing' : ''} cannot fail over from a lost node`
       : 'a network failure can make resources run on two nodes (split brain)';
     return [
       {
@@ -125,10 +125,14 @@ const watchdogUnusable: FindingKind = {
   },
   look: ({ configuration, hosts }) =>
     hosts
-      .filter(({ facts }) => configuration?.watchdog && facts.ring && facts.ring.watchdogTrouble !== '')
+      .filter(
+        ({ facts }) =>
+          (configuration?.watchdog || configuration?.witness?.watchdog) &&
+          (facts.ring?.watchdogTrouble || facts.witness?.watchdog?.exists === false),
+      )
       .map(({ node, facts }) => ({
         nodes: [node],
-        message: `${node} has no usable watchdog: ${facts.ring?.watchdogTrouble}`,
+        message: `${node} has no usable watchdog: ${facts.ring?.watchdogTrouble || `${configuration?.witness?.watchdog?.device} does not exist`}`,
         remedy:
           "Load the hardware watchdog's driver, or else softdog. Add the module to /etc/modules so that it loads at boot.",
         commands: [{ node, command: 'modprobe softdog' }],
@@ -140,7 +144,7 @@ const watchdogUnused: FindingKind = {
   commands: 'none',
   look({ configuration, hosts }) {
     const having = hosts.filter(({ facts }) => facts.hasWatchdogDevice).map(({ node }) => node);
-    if (!configuration || configuration.watchdog || having.length === 0) return [];
+    if (!configuration || configuration.watchdog || configuration.witness?.watchdog || having.length === 0) return [];
     return [
       {
         nodes: having,
@@ -215,7 +219,8 @@ const fencingUnmeasured: FindingKind = {
   severity: 'hint',
   commands: 'none',
   look: ({ configuration, unmeasuredDevices }) => {
-    if (!configuration?.quorum.twoNode) return [];
+    // A witness replaces the fence race, whose turns depend on the measured time.
+    if (!configuration?.quorum.twoNode || configuration.witness) return [];
     const levels = configuration.nodes.flatMap(({ name }) => powerLevels(configuration, name));
     const devices = unmeasuredDevices.filter((id) =>
       levels.some(({ device, level }) => device === id && level.some(({ parameters }) => !parameters.power_timeout)),

@@ -13,6 +13,7 @@ import { pairs, seconds } from './finding-kind.ts';
 import { NAMES_AND_CLOCKS } from './names-and-clocks.ts';
 import { NETWORKS } from './networks.ts';
 import { configurationFindings, SERVICES } from './services.ts';
+import { WITNESS } from './witness.ts';
 
 /**
  * All kinds of findings, by name. Scripts rely on these names. Configuration problems are reported in addition, under
@@ -22,6 +23,7 @@ export const FINDING_KINDS: Readonly<Record<string, FindingKind>> = {
   ...SERVICES,
   ...NETWORKS,
   ...FAILOVER_READINESS,
+  ...WITNESS,
   ...NAMES_AND_CLOCKS,
 };
 
@@ -62,11 +64,16 @@ function passedChecks(examined: Examined): readonly string[] {
     ...links,
     ...multicast,
     ...devices,
-    ...(lastFailoverTest && !lastFailoverTest.failure ? [describeFailoverTest(lastFailoverTest)] : []),
+    ...hosts.flatMap(({ node, facts }) =>
+      facts.witness?.error === null ? [`${node} verified that the witness does compare-and-swap`] : [],
+    ),
+    ...(lastFailoverTest && !lastFailoverTest.failure
+      ? [describeFailoverTest(lastFailoverTest, examined.configuration?.witness !== undefined)]
+      : []),
   ];
 }
 
-function describeFailoverTest({ node, at, downtimeMs }: FailoverTestResult): string {
+function describeFailoverTest({ node, at, downtimeMs }: FailoverTestResult, hasWitness: boolean): string {
   const gap = downtimeMs === null ? '' : `, and the downtime was ${seconds(downtimeMs)}`;
-  return `the last failover test passed on ${at.slice(0, 10)}: ${node} was powered off${gap}`;
+  return `the last failover test passed on ${at.slice(0, 10)}: ${node} was ${hasWitness ? 'fenced' : 'powered off'}${gap}`;
 }

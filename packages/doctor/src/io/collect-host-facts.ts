@@ -30,6 +30,7 @@ import {
   wayTo,
   withNeighbours,
 } from './host-networks.ts';
+import { witnessFacts } from './witness-facts.ts';
 
 /** A fence device that does not reply within this time is reported as failing. */
 const DEVICE_LIMIT_MS = 15_000;
@@ -78,6 +79,7 @@ export async function collectHostFacts(
     if (answer === null) missed.push(what);
     return answer === null ? instead : answer.value;
   };
+  const testingWitness = part('the witness', witnessFacts(look, configuration), null);
   const [names, peers, units, chains, problems, secrets, devices, ring, disk, drbdHandlers] = await Promise.all([
     Promise.all(others.map(async ({ name }) => ({ node: name as string, addresses: await addressesNamed(name) }))),
     part("the host's connections to the other nodes", peersOf(others, links, configuration), []),
@@ -94,6 +96,7 @@ export async function collectHostFacts(
     part("the host's free disk space", freeSpace(look.stateDirectory), null),
     part("the host's DRBD configuration", pacemakerHandlersIn('/etc'), []),
   ]);
+  const witness = await testingWitness;
   return {
     hostName: look.hostName,
     version: look.version,
@@ -110,6 +113,7 @@ export async function collectHostFacts(
     hasWatchdogDevice: existsSync('/dev/watchdog'),
     disk,
     drbdHandlers,
+    ...(witness && { witness }),
     missed,
   };
 }

@@ -18,7 +18,7 @@ const PACKET_BYTES = [9000, 4000, 1500, 1492, 1480, 1460, 1450, 1420, 1400, 1380
 const headerBytes = (address: string): number => (isIPv6(address) ? 48 : 28);
 
 /** Returns a program's stdout, or `null` if the program is missing or fails. */
-const printed = (file: string, ...args: readonly string[]): Promise<string | null> =>
+export const printed = (file: string, ...args: readonly string[]): Promise<string | null> =>
   new Promise((resolve) => {
     execFile(file, args, { timeout: COMMAND_LIMIT_MS, maxBuffer: 1 << 24 }, (error, stdout) =>
       resolve(error === null ? stdout : null),

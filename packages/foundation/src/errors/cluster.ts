@@ -183,6 +183,33 @@ export const CLUSTER_ERRORS = {
     meaning: 'The node cannot be fenced: it has no fence device, or no other node is available to use the device.',
     remedy: 'Configure a fence device for the node.',
   },
+  NYX_CLUSTER_WITNESS_UNUSABLE: {
+    meaning: 'A node cannot use the witness, so fencing or a casting vote decides which node continues.',
+    remedy: 'Repair the witness or the network to it. Nyx uses it again automatically. To test it, run: nyxctl doctor',
+  },
+  NYX_CLUSTER_WITNESS_DISARMED: {
+    meaning: 'The witness and the watchdogs are suspended. Only the node with the casting vote can continue alone.',
+    remedy: 'When the planned work is done, run: nyxctl witness arm',
+  },
+  NYX_CLUSTER_WITNESS_NOT_RECORDED: {
+    meaning: "A node continues alone, but could not write that to the witness's record.",
+    remedy: 'Repair the witness. After nyxctl recover, keep the other node off until the record is written.',
+  },
+  NYX_CLUSTER_WITNESS_STUCK: {
+    meaning: 'The arbitration terms must change, but a node cannot write them to its disk.',
+    remedy: 'Free space on the state disk of that node, or repair it. Nyx retries automatically.',
+  },
+  NYX_CLUSTER_WATCHDOG_NOT_ARMED: {
+    meaning:
+      'A node of a cluster with a witness has no armed watchdog, so a takeover needs a fence device or an operator.',
+    remedy:
+      'Give the node a working watchdog (witness.watchdog) or fence device. Without either, failover from it needs an operator. To check the host, run: nyxctl doctor',
+  },
+  NYX_CLUSTER_SOFTDOG: {
+    meaning: "A node fences itself with the kernel's software watchdog, which needs a running kernel.",
+    remedy:
+      'Use a hardware watchdog if the host has one. For a virtual machine, prefer fencing through the hypervisor.',
+  },
   NYX_CLUSTER_FENCING_FAILS: {
     meaning: 'Failover is blocked, because a lost node could not be fenced yet.',
     remedy:

@@ -19,7 +19,14 @@ export const IncidentUpdate = Type.Object({
     Type.Object({
       event: Type.Unsafe<ServiceEvent>(
         Type.Object({
-          code: OneOf('service-down', 'service-back', 'redundancy-lost', 'redundancy-back'),
+          code: OneOf(
+            'service-down',
+            'service-back',
+            'redundancy-lost',
+            'redundancy-back',
+            'witness-lost',
+            'witness-back',
+          ),
           parameters: Type.Record(Type.String(), Type.Unknown()),
         }),
       ),

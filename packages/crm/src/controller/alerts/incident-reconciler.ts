@@ -12,13 +12,14 @@ import type { Effects } from '../effects.ts';
 import { operationsInFlight } from '../instances/queries.ts';
 import type { Environment } from '../replica/context.ts';
 import { plannedRevision } from '../state/cluster-state.ts';
-import type { ServiceIncident, Subject } from '../state/incidents.ts';
+import { isService, type ServiceIncident, type Subject, WITNESS_SUBJECT } from '../state/incidents.ts';
 import type { IncidentUpdate } from './alert-messages.ts';
 import { backEntry, downEntry, redundancyBackEntry, redundancyLostEntry } from './incident-events.ts';
 import { ALERT_GRACE_PERIOD_MS, reviewIncidents } from './incidents.ts';
 import { assessServices, OUTAGE, type ServiceHealth, type ServiceView } from './services.ts';
 import { areAllMembersLeaving, SHUTDOWN_ALERT_TIMER } from './shutdown-alert.ts';
 import { holdersIn, takeoverGap } from './takeover.ts';
+import { assessWitness, witnessEntries } from './witness-incident.ts';
 
 const REVIEW_TIMER = 'alerts/review';
 const TAKEOVER_TIMER = 'alerts/takeover';
@@ -114,6 +115,7 @@ export class IncidentReconciler {
       ...assessServices(view, model),
       [null, redundancyOf(takeoverGaps)],
     ]);
+    if (view.configuration.witness) healthBySubject.set(WITNESS_SUBJECT, assessWitness(view));
     this.#forgetAllBut(state.alerting.incidents);
     const ageOf = (notedMs: number): number => this.#ageOf(notedMs, view);
     const review = reviewIncidents(state.alerting.incidents, healthBySubject, epochMs, ageOf, {
@@ -126,15 +128,17 @@ export class IncidentReconciler {
     const haveGapsChanged = JSON.stringify(takeoverGaps) !== JSON.stringify(state.alerting.takeoverGaps);
     const { incidents, ended, outagesToReport, recoveriesToReport } = review;
     if (incidents.length + ended.length === 0 && !haveGapsChanged) return;
-    const isService = ({ subject }: { readonly subject: Subject }): boolean => subject !== null;
+    const isOfService = ({ subject }: ServiceIncident): boolean => isService(subject);
     const entries: IncidentUpdate['entries'] = [];
-    if (outagesToReport.some(isService)) entries.push(downEntry(outagesToReport.filter(isService), healthBySubject));
-    if (recoveriesToReport.some(isService))
+    if (outagesToReport.some(isOfService))
+      entries.push(downEntry(outagesToReport.filter(isOfService), healthBySubject));
+    if (recoveriesToReport.some(isOfService))
       entries.push(
-        backEntry(recoveriesToReport.filter(isService), healthBySubject, (each) => this.#measuredDowntime(each)),
+        backEntry(recoveriesToReport.filter(isOfService), healthBySubject, (each) => this.#measuredDowntime(each)),
       );
-    if (!outagesToReport.every(isService)) entries.push(redundancyLostEntry(takeoverGaps ?? []));
-    if (!recoveriesToReport.every(isService)) entries.push(redundancyBackEntry());
+    if (outagesToReport.some(({ subject }) => subject === null)) entries.push(redundancyLostEntry(takeoverGaps ?? []));
+    if (recoveriesToReport.some(({ subject }) => subject === null)) entries.push(redundancyBackEntry());
+    entries.push(...witnessEntries(view, review));
     this.#isInTransit = true;
     effects.send.push({
       type: 'incidents',

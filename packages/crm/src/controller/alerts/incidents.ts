@@ -5,7 +5,7 @@
  * between counts as one incident. So a planned move or a restart of Nyx causes no alert, and each outage is reported
  * once.
  */
-import type { ServiceIncident, Subject } from '../state/incidents.ts';
+import { isService, type ServiceIncident, type Subject } from '../state/incidents.ts';
 import type { ServiceHealth } from './services.ts';
 
 /** How long an incident must last before it is reported. */
@@ -16,7 +16,7 @@ export const ALERT_GRACE_PERIOD_MS = {
   uncertain: 30_000,
   /** The outage was planned. */
   planned: 60_000,
-  /** Failover is not possible, but no service is down because of that. */
+  /** Failover is not possible or the witness is unusable, but no service is down because of that. */
   redundancy: 60_000,
 } as const;
 /** How long a recovery must last before it is reported. */
@@ -76,21 +76,21 @@ export function reviewIncidents(
   const isDue = ({ dueMs }: OpenIncident): boolean => dueMs !== null && dueMs <= 0;
   const isFirst = ({ incident, isOver }: OpenIncident): boolean => !isOver && !incident.isAlerted;
   // Services that went down together are reported in one alert.
-  const begins = open.some((each) => isFirst(each) && isDue(each) && each.incident.subject !== null);
+  const begins = open.some((each) => isFirst(each) && isDue(each) && isService(each.incident.subject));
   const begun = open.filter(
-    (each) => isFirst(each) && (isDue(each) || (begins && each.incident.subject !== null && each.incident.isSudden)),
+    (each) => isFirst(each) && (isDue(each) || (begins && isService(each.incident.subject) && each.incident.isSudden)),
   );
   const over = open.filter((each) => each.isOver && isDue(each));
   const isNearEnd = ({ incident, dueMs, isOver }: OpenIncident): boolean =>
-    incident.subject !== null && dueMs !== null && dueMs > 0 && (isOver || incident.isSudden);
+    isService(incident.subject) && dueMs !== null && dueMs > 0 && (isOver || incident.isSudden);
   // In a dependency chain, such as a disk and the service that uses it, the last may recover long after the first.
   const awaitsChain =
     members.isBusy &&
-    open.some(({ incident, isOver }) => incident.subject !== null && incident.isAlerted && !isOver) &&
-    over.some(({ incident }) => incident.subject !== null) &&
+    open.some(({ incident, isOver }) => isService(incident.subject) && incident.isAlerted && !isOver) &&
+    over.some(({ incident }) => isService(incident.subject)) &&
     over.every(({ dueMs }) => (dueMs ?? 0) > -CHAIN_MS);
   const awaitsOthers = awaitsChain || open.some(isNearEnd);
-  const settled = over.filter(({ incident }) => incident.subject === null || !awaitsOthers);
+  const settled = over.filter(({ incident }) => !isService(incident.subject) || !awaitsOthers);
   const markReported = (each: OpenIncident): ServiceIncident =>
     begun.includes(each) ? { ...each.incident, isAlerted: true } : each.incident;
   const rest = open.filter((each) => !settled.includes(each));
@@ -107,7 +107,7 @@ export function reviewIncidents(
 
 /** A short unplanned outage is reported only when it has ended. */
 const needsRecoveryAlert = ({ subject, isSudden, isAlerted }: ServiceIncident): boolean =>
-  isAlerted || (isSudden && subject !== null);
+  isAlerted || (isSudden && isService(subject));
 
 /**
  * Returns the incident updated for the current health, or `null` if there is none. Returns `before` itself if
@@ -175,8 +175,8 @@ function dueOf(
   if (endedMs !== null && health.is === 'up') return { isOver: true, dueMs: STEADY_MS - ageOf(endedMs) };
   if (incident.isAlerted || health.is !== 'down') return { isOver: false, dueMs: null };
   const { isSudden, subject } = incident;
-  if (isFinalReview && subject !== null && !health.isUncertain) return { isOver: false, dueMs: 0 };
-  const kind = subject === null ? 'redundancy' : health.isUncertain ? 'uncertain' : isSudden ? 'sudden' : 'planned';
+  if (isFinalReview && isService(subject) && !health.isUncertain) return { isOver: false, dueMs: 0 };
+  const kind = !isService(subject) ? 'redundancy' : health.isUncertain ? 'uncertain' : isSudden ? 'sudden' : 'planned';
   const ageMs = ageOf(incident.notedMs);
   return {
     isOver: false,

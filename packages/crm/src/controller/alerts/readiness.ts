@@ -12,12 +12,12 @@ import { type ClusterState, type ConfiguredState, isNodeOnline } from '../state/
 import { mayTakeOver } from '../state/overrides.ts';
 import {
   type Arbitration,
+  couldContinue,
   hasCastingVote,
   isSame,
   reliablePromiseOf,
   selfFencingMs,
   usesWitness,
-  witnessFor,
 } from '../witness/terms.ts';
 
 /** Whether the resource may be taken over only from a node that has been fenced. */
@@ -43,12 +43,12 @@ export function fencingObstacle({ state, configuration }: ConfiguredState, node:
 /** Returns why the arbitration terms would not let `survivor` continue if its peer failed now, or `null`. */
 export function arbitrationObstacle(state: ClusterState, survivor: string): Phrase | null {
   if (!state.arbitration || !usesWitness(state) || hasCastingVote(state, survivor)) return null;
-  const { terms, reports, recorded } = state.arbitration;
+  const { terms, reports } = state.arbitration;
   if (terms.castingVote !== null && terms.castingVote !== survivor)
     return phrase('only-casting-vote', { node: terms.castingVote });
   const problem = reports[survivor]?.witness?.problem;
   if (problem) return phrase('witness-problem', { nodes: [survivor], problem });
-  return witnessFor(state, survivor) && recorded.includes(survivor) ? null : phrase('witness-not-recorded');
+  return couldContinue(state, survivor) ? null : phrase('witness-not-recorded');
 }
 
 export interface WitnessReadiness {

@@ -63,6 +63,8 @@ const ALERT_EVENTS: Readonly<Partial<Record<StoredEntry['kind'], AlertEvent>>> =
   'launch-recovered': 'service',
   'redundancy-lost': 'redundancy',
   'redundancy-back': 'redundancy',
+  'witness-lost': 'redundancy',
+  'witness-back': 'redundancy',
   failure: 'failure',
   'node-joined': 'node',
   'node-lost': 'node',

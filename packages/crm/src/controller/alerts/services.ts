@@ -28,6 +28,7 @@ import {
 import type { ServiceIncident } from '../state/incidents.ts';
 import { isoTime } from '../state/journal.ts';
 import { effectiveOverrides, isKeptStopped, maintenanceOf } from '../state/overrides.ts';
+import { peerWaitOf } from '../witness/peer-wait.ts';
 import { unavailability, unavailableNodes } from './unavailable-nodes.ts';
 
 /** The health of a service. */
@@ -126,7 +127,8 @@ function assessDownMember(
   const { state, configuration, epochMs } = view;
   const names = namesInState(configuration, placed);
   const mayRunThere = ({ name }: NodeRecord): boolean => names.some((each) => mayRunAt(state, each, name));
-  const silent = state.nodes.filter((node) => !isOnline(node) && mayRunThere(node));
+  const mayHaveWon = (node: NodeRecord): boolean => node.condition === 'lost' && peerWaitOf(view, node) === 'witness';
+  const silent = state.nodes.filter((node) => !isOnline(node) && (mayRunThere(node) || mayHaveWon(node)));
   const lost = silent.find(({ condition }) => condition === 'lost');
   // Resources keep running during an announced restart, and while a node's manager is briefly down.
   if (silent.some((node) => node !== lost || node.backByMs > epochMs)) return { is: 'unknown' };
@@ -184,6 +186,10 @@ function outageCause(
   { state, configuration, epochMs }: ServiceView,
   { placed, names, lost, record }: Absence,
 ): OutageCause {
+  for (const peer of state.nodes) {
+    const wait = peerWaitOf({ state, configuration }, peer);
+    if (wait === 'witness' || (wait && peer === lost)) return { type: `awaits-${wait}`, node: peer.name };
+  }
   if (lost) return { type: 'node-lost', node: lost.name, awaitsFencing: configuration.fencing.enabled };
   const failure = listFailures(state).findLast(
     ({ resource, at }) => names.includes(resource) && at > isoTime(Math.max(0, epochMs - FRESH_MS)),

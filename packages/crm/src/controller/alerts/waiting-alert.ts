@@ -12,6 +12,7 @@ import type { Replica } from '../replica/replica.ts';
 import type { ServiceIncident } from '../state/incidents.ts';
 import { isoTime } from '../state/journal.ts';
 import { isKeptStopped } from '../state/overrides.ts';
+import { usesWitness } from '../witness/terms.ts';
 import { serviceOf } from './services.ts';
 
 const TIMER = 'alerts/waiting';
@@ -47,7 +48,8 @@ export class WaitingAlert {
       const rest = { lastHealthyMs: null, notedMs: epochMs, node: null, causeSeq: null, isSudden: true, endedMs: null };
       return { subject, ...rest, isUncertain: false, isAlerted: true, isAlertedOutsidePrimary: true };
     });
-    const text = `${listed(services)} may be down. ${listed(present)} ${isOrAre(present)} waiting for ${listed(absent)}. If ${listed(absent)} ${isOrAre(absent)} powered off, run: nyxctl recover.`;
+    const why = usesWitness(state) ? ', because the witness has not allowed it to continue alone' : '';
+    const text = `${listed(services)} may be down. ${listed(present)} ${isOrAre(present)} waiting for ${listed(absent)}${why}. If ${listed(absent)} ${isOrAre(absent)} powered off, run: nyxctl recover.`;
     effects.alerts = configuration.alerts
       .filter(({ events }) => events.includes('service'))
       .map(

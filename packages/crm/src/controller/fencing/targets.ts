@@ -47,7 +47,7 @@ export function lostTargets({ state, configuration }: TargetView): readonly Fenc
 }
 
 /** The winner at the witness has authority without fencing, so it spares a lost peer that has nothing to take over. */
-const isSpared = (view: TargetView, target: string): boolean =>
+export const isSpared = (view: Pick<TargetView, 'state' | 'configuration'>, target: string): boolean =>
   usesWitness(view.state) && isFencedOnlyForLoss(view.state, target) && !mayRunExclusive(view, target);
 
 /** The lost nodes that are fenced without waiting for a plan. */

@@ -23,6 +23,7 @@ import { isOnline } from '../nodes/node-machine.ts';
 import { type ClusterState, onlineNames } from '../state/cluster-state.ts';
 import { pendingFencing } from '../state/fencing-operation.ts';
 import { isKeptStopped } from '../state/overrides.ts';
+import { peerWaitOf } from '../witness/peer-wait.ts';
 import { awaitsProbe, isDiscoveryDisabled } from './discovery.ts';
 import { isCatchingUpUncertain } from './safety.ts';
 
@@ -40,6 +41,9 @@ export function describeResourceWait(
     if (node.condition !== 'lost' || !configuration.fencing.enabled) continue;
     const role = limitedRoleOn(state, configuration, names, node.name);
     if (role === null) continue;
+    const wait = peerWaitOf({ state, configuration }, node);
+    if (wait)
+      return phrase(wait === 'witness' ? 'on-peer-without-win' : 'on-self-fencing-node', { role, node: node.name });
     const fencing = pendingFencing(state).find((operation) => operation.target === node.name);
     return phrase('on-lost-node', {
       role,

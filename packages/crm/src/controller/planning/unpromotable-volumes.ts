@@ -10,6 +10,8 @@ import { type Phrase, phrase } from '../../reporting/phrases.ts';
 import { isPromoted, stateOf } from '../instances/queries.ts';
 import { isOnline } from '../nodes/node-machine.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
+import { peerWaitOf } from '../witness/peer-wait.ts';
+import { usesWitness } from '../witness/terms.ts';
 
 const UNFIT_DISK_STATES = ['Inconsistent', 'Outdated', 'Failed', 'Diskless'] as const;
 
@@ -51,7 +53,15 @@ export function suspendedVolume(
         frozen && replicatedDisks(configuration).some((disk) => disk.name === name && disk.resource === resource),
     );
     if (!volume) continue;
-    const lost = state.nodes.find(({ condition }) => condition === 'lost')?.name ?? null;
+    const peer = state.nodes.find((each) => peerWaitOf({ state, configuration }, each) === 'witness');
+    if (peer)
+      return {
+        node,
+        why: phrase('io-awaits-witness', { resource, node }),
+        remedy: phrase('recover-if-off', { lost: peer.name }),
+      };
+    // The winner at the witness can commit its promotion claim without fencing.
+    const lost = usesWitness(state) ? null : (state.nodes.find(({ condition }) => condition === 'lost')?.name ?? null);
     return {
       node,
       why: phrase('io-suspended', { resource, node, lost }),

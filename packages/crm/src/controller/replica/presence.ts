@@ -17,6 +17,7 @@ import {
 import { sendNodeEvent } from '../nodes/transitions.ts';
 import { type ClusterState, findNode, type NodeRecord } from '../state/cluster-state.ts';
 import { type EntryDraft, type Writer, writeEntry, writeTrigger } from '../state/journal.ts';
+import { usesWitness } from '../witness/terms.ts';
 import type { ApplyContext } from './context.ts';
 import { sendAccessEvent } from './unfencing.ts';
 
@@ -134,6 +135,8 @@ export const pendingAbsentNodes = ({
     ({ name, condition }) =>
       !members.includes(name) &&
       (partitionRole === 'non-primary' ||
+        // Without a win, even a peer that has left or is off blocks this node.
+        (partitionRole === 'contender' && usesWitness(state)) ||
         ['lost', 'pending', 'manager-gone'].includes(condition) ||
         (condition === 'left' && mayRunOn(state, name).length > 0)),
   );

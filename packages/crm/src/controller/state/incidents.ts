@@ -7,8 +7,11 @@
 import type { Static } from 'typebox';
 import { Count, Flag, Name, Nullable, Num, NumOrNull, ReadonlyFields, Text } from '../../schema-parts.ts';
 
-/** The subject of an incident: the id of a top-level resource, or `null` for failover readiness. */
+/** The subject of an incident: the id of a top-level resource, `WITNESS_SUBJECT`, or `null` for failover readiness. */
 export type Subject = string | null;
+/** No resource has this id, because it contains a space. */
+export const WITNESS_SUBJECT = 'the witness';
+export const isService = (subject: Subject): boolean => subject !== null && subject !== WITNESS_SUBJECT;
 
 /** An incident: a service that should run does not, or no node could take over. */
 export const INCIDENT = {

@@ -4,6 +4,7 @@ import { findInstance } from '../instances/instance.ts';
 import { instanceNames, mayRunOn, operationsInFlight } from '../instances/queries.ts';
 import { isDiscoveryDisabled } from '../planning/discovery.ts';
 import type { ConfiguredState } from '../state/cluster-state.ts';
+import { promiseOf } from './terms.ts';
 
 /** Clones of these agents share storage through locks, which are released when their node counts as fenced. */
 const LOCKING_AGENTS = /:(controld|lvmlockd|LVM-activate|Filesystem)$/;
@@ -28,4 +29,10 @@ export function mayRunExclusive({ state, configuration }: ConfiguredState, node:
     const isUnpromoted = instance?.isConfirmedUnpromoted && !instance.pending.some(({ kind }) => kind === 'promote');
     return role === 'started' || !isUnpromoted;
   });
+}
+
+/** Whether a node that cannot win must stop its resources, because its peer may take over without a fence device. */
+export function stopsWithoutWin({ state, configuration }: ConfiguredState, node: string): boolean {
+  const movesUnfenced = (resource: string): boolean => weakRequirementOf(configuration, resource) === 'quorum';
+  return promiseOf(state, node) !== null || instanceNames(configuration).some(movesUnfenced);
 }

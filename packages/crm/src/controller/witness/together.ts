@@ -41,6 +41,10 @@ export function* checkWitness(member: Member, repair: Repair): Steps {
 export const remainingNode = ({ nodes }: ClusterState): string | undefined =>
   nodes.some(isLeaving) ? nodes.find(({ condition }) => condition === 'online')?.name : undefined;
 
+/** Whether fencing can decide in place of an unusable witness. */
+export const canFenceEachOther = (configuration: ClusterConfiguration): boolean =>
+  configuration.fencing.enabled && configuration.nodes.every(({ name }) => devicesFor(configuration, name).length > 0);
+
 /** Returns the terms that suit the configuration and the nodes' reports, or `null` if they cannot be changed now. */
 function wantedTerms(state: ClusterState, configuration: ClusterConfiguration): Terms | null {
   const { arbitration } = state;
@@ -60,8 +64,7 @@ function wantedTerms(state: ClusterState, configuration: ClusterConfiguration): 
     if (results.length === 2) return { ...terms, witness: location, castingVote: null, watchdogs };
     return terms.witness ? { ...terms, watchdogs } : terms;
   }
-  if (!isDisarmed && configuration.fencing.enabled && names.every((name) => devicesFor(configuration, name).length > 0))
-    return { ...FENCING_TERMS, id: terms.id };
+  if (!isDisarmed && canFenceEachOther(configuration)) return { ...FENCING_TERMS, id: terms.id };
   return {
     ...terms,
     witness: terms.witness ?? location,

@@ -1,16 +1,15 @@
 /** Runs the witness procedures that suit this node's situation. It does nothing in a cluster that never had a witness. */
 
-import { weakRequirementOf } from '../../configuration/index.ts';
 import type { Phrase } from '../../reporting/phrases.ts';
 import { refusalFor } from '../../reporting/refusals.ts';
 import type { Effects, Input, Reply } from '../effects.ts';
-import { instanceNames } from '../instances/queries.ts';
 import { isLeaving } from '../nodes/node-machine.ts';
 import { findNode } from '../state/cluster-state.ts';
 import { awaitSelfFencing, contend, limitContest, recordSurvivor } from './alone.ts';
+import { stopsWithoutWin } from './exclusive.ts';
 import { type Member, type MemberParts, peerOf, sendStep } from './member.ts';
 import { Procedure, pause, type Steps, until } from './procedure.ts';
-import { couldContinue, promiseOf, usesWitness, type WitnessHealth } from './terms.ts';
+import { couldContinue, usesWitness, type WitnessHealth } from './terms.ts';
 import { checkWitness, maintainTerms, remainingNode } from './together.ts';
 import { type Situation, WatchdogControl } from './watchdog.ts';
 
@@ -70,8 +69,7 @@ export class WitnessHandler {
     if (peerOf(this.#member)?.condition === 'manager-gone') return false;
     // With quorum, the stops of its clones would wait for a fencing that this node may not do.
     if (isLeaving(findNode(state, self.name))) return true;
-    const movesUnfenced = (resource: string): boolean => weakRequirementOf(configuration, resource) === 'quorum';
-    return promiseOf(state, self.name) !== null || instanceNames(configuration).some(movesUnfenced);
+    return stopsWithoutWin({ state, configuration }, self.name);
   }
 
   get #situation(): Situation {

@@ -86,7 +86,7 @@ export class AlertsAreTrue implements ManagedChecker {
     const isOfCopies = payload.event === 'multiply-active';
     if (isOfCopies && !this.#twice.has(payload.resource ?? ''))
       throw new Violation(this.property, `${host.name} sent a false alert: ${payload.text}`);
-    if (before || alert === PAGER || isOfCopies || payload.event.startsWith('launch-')) return;
+    if (before || alert === PAGER || isOfCopies || /^(launch|witness)-/.test(payload.event)) return;
     const services = typeof payload.data.services === 'string' ? payload.data.services.split(', ') : ['redundancy'];
     for (const service of services) this.#last.set(service, reading);
   }

@@ -1,0 +1,62 @@
+/** The warnings about the witness and its watchdogs. `waits.ts` has the warning of a node that cannot continue alone. */
+import { listed } from '@nyx/foundation';
+import type { Warning } from '../contract/status-view.ts';
+import { isSoftdog, type WitnessStatus } from '../contract/witness-status.ts';
+import { withoutWitness } from '../controller/alerts/readiness.ts';
+import { isOnline } from '../controller/nodes/node-machine.ts';
+import { mayTakeOver } from '../controller/state/overrides.ts';
+import { renderPhrase } from '../reporting/phrases.ts';
+import { warning } from '../reporting/warning.ts';
+import type { StatusInput } from './view-input.ts';
+
+export const witnessWarnings = (input: StatusInput, witness: WitnessStatus): Warning[] => [
+  ...stateWarnings(input, witness),
+  ...stuckWarnings(input, witness),
+  ...softdogWarnings(witness),
+];
+
+function stateWarnings(input: StatusInput, witness: WitnessStatus): Warning[] {
+  const { state, configuration } = input;
+  if (!state.arbitration || !configuration) return [];
+  switch (witness.state) {
+    case 'unusable': {
+      const consequence = renderPhrase(withoutWitness(state.arbitration));
+      return [warning('NYX_CLUSTER_WITNESS_UNUSABLE', `${witness.reason}. Until that is fixed, ${consequence}`)];
+    }
+    case 'disarmed':
+      return [warning('NYX_CLUSTER_WITNESS_DISARMED', `the witness is disarmed: ${witness.reason}`)];
+    case 'degraded':
+      // In maintenance mode, the watchdogs are disarmed on purpose.
+      return mayTakeOver(state, configuration) ? [warning('NYX_CLUSTER_WATCHDOG_NOT_ARMED', witness.reason)] : [];
+    case 'alone':
+      return [unrecordedWarning(input, witness)];
+    default:
+      return [];
+  }
+}
+
+/** A restarted manager does not know whether its casting vote came from a recovery, so the remedy covers that case. */
+function unrecordedWarning({ self, isRecovered }: StatusInput, { nodes, reason }: WitnessStatus): Warning {
+  const peer = nodes.find(({ name }) => name !== self.name)?.name;
+  const problem = nodes.find(({ name }) => name === self.name)?.problem;
+  const keep = isRecovered ? 'Keep' : 'If you have used nyxctl recover, keep';
+  return warning(
+    'NYX_CLUSTER_WITNESS_NOT_RECORDED',
+    problem ? `${reason}: ${problem}` : reason,
+    `Repair the witness, which ${self.name} needs after a reboot. ${keep} ${peer} off until this warning disappears, because it could win with outdated data.`,
+  );
+}
+
+function stuckWarnings({ state, isCurrent }: StatusInput, witness: WitnessStatus): Warning[] {
+  const isChangeDue = witness.state === 'changing' || (witness.state === 'unusable' && witness.arbiter === 'witness');
+  const nodes = state.nodes.filter((node) => isOnline(node) && node.diskError !== null).map(({ name }) => name);
+  if (!isCurrent || !isChangeDue || nodes.length === 0) return [];
+  const message = `the arbitration terms cannot change, because ${listed(nodes)} cannot store them: if a node fails now, its peer may be unable to continue`;
+  return [warning('NYX_CLUSTER_WITNESS_STUCK', message)];
+}
+
+function softdogWarnings({ nodes }: WitnessStatus): Warning[] {
+  const names = nodes.filter(({ watchdog }) => isSoftdog(watchdog?.driver ?? null)).map(({ name }) => name);
+  const message = `the watchdog of ${listed(names)} is softdog, which cannot reset a host whose kernel has stopped`;
+  return names.length === 0 ? [] : [warning('NYX_CLUSTER_SOFTDOG', message)];
+}

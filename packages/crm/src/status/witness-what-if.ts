@@ -1,0 +1,106 @@
+/** Adds the witness to `what-if`. The scheduler knows only quorum, and assumes that every lost node is fenced. */
+import { formatDuration, NyxError } from '@nyx/foundation';
+import type { ClusterModel } from '@nyx/scheduler';
+import { type ClusterConfiguration, devicesFor } from '../configuration/index.ts';
+import type { WhatIfAnswer } from '../contract/explanation.ts';
+import { arbitrationObstacle, fencingObstacle } from '../controller/alerts/readiness.ts';
+import { type ClusterState, type ConfiguredState, onlineNames } from '../controller/state/cluster-state.ts';
+import { mayRunExclusive, stopsWithoutWin } from '../controller/witness/exclusive.ts';
+import { busiestNode } from '../controller/witness/member.ts';
+import { hasCastingVote, selfFencingMs, usesWitness } from '../controller/witness/terms.ts';
+import { canFenceEachOther } from '../controller/witness/together.ts';
+import { phraseText, renderPhrase } from '../reporting/phrases.ts';
+
+/** The question for the scheduler, and the function that completes its answer. */
+export interface WhatIfQuestion {
+  readonly model: ClusterModel;
+  readonly assumptions: readonly string[];
+  readonly complete: (answer: WhatIfAnswer) => WhatIfAnswer;
+}
+
+const WITNESS_DOWN = /^\s*witness\s+(down|lost)\s*$/;
+const NODE_LOST = /^\s*node\s+(\S+)\s+(?:lost|unclean)\s*$/;
+
+/** The witness and a node are assumed to fail at the same moment. Throws a `NyxError` for `witness down` without a witness. */
+export function whatIfQuestion(
+  { state, configuration }: { readonly state: ClusterState; readonly configuration: ClusterConfiguration | null },
+  model: ClusterModel,
+  given: readonly string[],
+): WhatIfQuestion {
+  const assumptions = given.filter((text) => !WITNESS_DOWN.test(text));
+  const isDown = assumptions.length < given.length;
+  const plain: WhatIfQuestion = { model, assumptions, complete: (answer) => answer };
+  if (!configuration || !(configuration.witness || usesWitness(state))) {
+    if (!isDown) return plain;
+    throw new NyxError('NYX_SCHEDULER_ASSUMPTION', 'the cluster has no witness', {
+      remedy: 'To add one, see: nyxctl witness add --help',
+    });
+  }
+  const view = { state, configuration };
+  const noted = (answer: WhatIfAnswer, witness: string): WhatIfAnswer => ({
+    ...answer,
+    assumed: [...answer.assumed.slice(0, assumptions.length), ...(isDown ? ['the witness is down'] : [])],
+    witness,
+  });
+  const named = assumptions.map((text) => NODE_LOST.exec(text)?.[1]);
+  const lost = onlineNames(state).find((name) => named.includes(name));
+  const survivor = onlineNames(state).find((name) => !named.includes(name));
+  if (!lost || !survivor)
+    return isDown ? { ...plain, complete: (answer) => noted(answer, describeFallback(view)) } : plain;
+  if (!usesWitness(state))
+    return {
+      ...plain,
+      complete: (answer) => noted(answer, `The witness is not in use, so ${phraseText('fencing-decides')}`),
+    };
+  const together = `the witness and ${lost} fail at the same moment. If the witness fails first, ${fallbackOf(view)}`;
+  const obstacle =
+    arbitrationObstacle(state, survivor) ?? (isDown && !hasCastingVote(state, survivor) ? together : null);
+  if (obstacle !== null) {
+    const frozen: ClusterModel = { ...model, options: { ...model.options, noQuorumPolicy: 'freeze' } };
+    return {
+      model: stopsWithoutWin(view, survivor) ? model : frozen,
+      assumptions: [...assumptions, 'quorum lost'],
+      complete: (answer) =>
+        noted(withoutFencing(answer, lost), `${survivor} would have no quorum: ${renderPhrase(obstacle)}`),
+    };
+  }
+  const wins = `${survivor} would ${hasCastingVote(state, survivor) ? 'continue with its casting vote' : 'win at the witness'}`;
+  const takeover = configuration.fencing.enabled && mayRunExclusive(view, lost) && describeTakeover(view, lost);
+  const complete = (answer: WhatIfAnswer): WhatIfAnswer =>
+    takeover
+      ? noted(
+          devicesFor(configuration, lost).length > 0 ? answer : withoutFencing(answer, lost),
+          `${wins}, ${takeover}`,
+        )
+      : noted(withoutFencing(answer, lost), `${wins}. ${lost} runs nothing that requires fencing`);
+  return { ...plain, complete };
+}
+
+function withoutFencing(answer: WhatIfAnswer, target: string): WhatIfAnswer {
+  const kept = answer.summary.map(({ fenceOperation, node }) => fenceOperation === null || node !== target);
+  const isKept = (_: unknown, index: number): boolean => kept[index] === true;
+  return { ...answer, summary: answer.summary.filter(isKept), changes: answer.changes.filter(isKept) };
+}
+
+function describeTakeover(view: ConfiguredState, lost: string): string {
+  const obstacle = fencingObstacle(view, lost);
+  if (obstacle !== null) return `but could not take over: ${renderPhrase(obstacle)}`;
+  const ms = selfFencingMs(view.state, lost);
+  const ways = [
+    ...(devicesFor(view.configuration, lost).length > 0 ? [`when a device has fenced ${lost}`] : []),
+    ...(ms === null
+      ? []
+      : [`within ${formatDuration(Math.ceil(ms / 1000) * 1000)}, when the watchdog of ${lost} has expired`]),
+  ];
+  return `and take over ${ways.join(', or ')}`;
+}
+
+function fallbackOf({ state, configuration }: ConfiguredState): string {
+  if (!configuration.witness?.isDisarmed && canFenceEachOther(configuration)) return phraseText('fencing-decides');
+  return phraseText('only-casting-vote', { node: busiestNode(state, state.arbitration?.terms.castingVote) ?? '' });
+}
+
+const describeFallback = (view: ConfiguredState): string =>
+  onlineNames(view.state).length < 2
+    ? 'A node that already continues alone needs the witness only after a reboot'
+    : `Until the witness is back, ${fallbackOf(view)}`;

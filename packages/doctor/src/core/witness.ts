@@ -1,0 +1,93 @@
+/** Findings about the witness, and about the watchdogs with which two nodes fence themselves. */
+import { floatingAddresses } from '@nyx/crm/configuration';
+import { isSoftdog } from '@nyx/crm/contract';
+import { listed } from '@nyx/foundation';
+import type { HostFacts } from './facts.ts';
+import type { Examined, FindingKind } from './finding-kind.ts';
+
+const MOVE_WITNESS =
+  'Run the witness on a third machine that shares no hardware, hypervisor or power supply with a node.';
+
+const isLoopback = (address: string): boolean => address.startsWith('127.') || address === '::1';
+
+const witnessAddresses = ({ hosts }: Examined): readonly string[] =>
+  hosts.flatMap(({ facts }) => facts.witness?.addresses ?? []);
+
+const floatingIn = ({ configuration }: Examined) => (configuration ? floatingAddresses(configuration) : []);
+
+const witnessFails: FindingKind = {
+  severity: 'fault',
+  commands: 'none',
+  look: ({ hosts }) =>
+    hosts.flatMap(({ node, facts: { witness } }) => {
+      if (!witness?.error) return [];
+      const { message, remedy } = witness.error;
+      return [{ nodes: [node], message: `${node} cannot use the witness: ${message}`, remedy, commands: [] }];
+    }),
+};
+
+const witnessOnNode: FindingKind = {
+  severity: 'warning',
+  commands: 'none',
+  look(examined) {
+    const fixed = witnessAddresses(examined).filter(
+      (address) => !isLoopback(address) && !floatingIn(examined).some((floating) => floating.address === address),
+    );
+    return (examined.configuration?.nodes ?? []).flatMap(({ name, links }) => {
+      const facts = examined.hosts.find(({ node }) => node === name)?.facts;
+      const shared =
+        [...links, ...(facts?.addresses ?? [])].find((address) => fixed.includes(address)) ??
+        facts?.witness?.addresses.find(isLoopback);
+      const message = `the witness runs on ${name} (${shared}): if that host fails, its peer cannot continue`;
+      return shared ? [{ nodes: [name], message, remedy: MOVE_WITNESS, commands: [] }] : [];
+    });
+  },
+};
+
+const witnessOnFloatingAddress: FindingKind = {
+  severity: 'warning',
+  commands: 'none',
+  look: (examined) =>
+    floatingIn(examined)
+      .filter(({ address }) => witnessAddresses(examined).includes(address))
+      .map(({ resource, address }) => ({
+        nodes: [],
+        message: `the witness is at ${address}, the floating address of ${resource}: it fails together with the active node`,
+        remedy: MOVE_WITNESS,
+        commands: [],
+      })),
+};
+
+/** One warning for all hosts whose watchdog has the same weakness. */
+const weakWatchdog = (
+  applies: (witness: NonNullable<HostFacts['witness']>) => boolean,
+  message: (nodes: string) => string,
+  remedy: string,
+): FindingKind => ({
+  severity: 'warning',
+  commands: 'none',
+  look({ hosts }) {
+    const nodes = hosts
+      .filter(({ facts: { witness } }) => witness?.watchdog && applies(witness))
+      .map(({ node }) => node);
+    return nodes.length === 0 ? [] : [{ nodes, message: message(listed(nodes)), remedy, commands: [] }];
+  },
+});
+
+export const WITNESS = {
+  'witness-fails': witnessFails,
+  'witness-on-node': witnessOnNode,
+  'witness-on-floating-address': witnessOnFloatingAddress,
+  'watchdog-is-softdog': weakWatchdog(
+    ({ watchdog }) => isSoftdog(watchdog?.driver ?? null),
+    (nodes) =>
+      `the watchdog of ${nodes} is softdog, which needs a running kernel: if the kernel stalls and then resumes, a service may run on two nodes`,
+    'Load the driver of a hardware watchdog, such as iTCO_wdt, sp5100_tco or ipmi_watchdog, and set witness.watchdog.device.',
+  ),
+  'watchdog-in-vm': weakWatchdog(
+    ({ isVirtualMachine }) => isVirtualMachine,
+    (nodes) =>
+      `the watchdog of ${nodes} is in a virtual machine, and stops while the machine is paused: after a pause, a service may run on two nodes`,
+    'Prefer fencing through the hypervisor to witness.watchdog. Otherwise, disarm the witness before you pause, snapshot or migrate a node.',
+  ),
+} as const satisfies Readonly<Record<string, FindingKind>>;

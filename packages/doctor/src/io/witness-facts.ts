@@ -1,0 +1,62 @@
+/** Tests the witness from this host, and inspects the watchdog through sysfs. Opening the device would arm it. */
+import { createHash } from 'node:crypto';
+import { readFile, realpath } from 'node:fs/promises';
+import { basename } from 'node:path';
+import type { ClusterConfiguration, WitnessLocation } from '@nyx/crm/configuration';
+import { isNyxError } from '@nyx/foundation';
+import type { HostFacts } from '../core/facts.ts';
+import { addressesNamed, printed } from './host-networks.ts';
+
+type WitnessFacts = NonNullable<HostFacts['witness']>;
+
+interface Host {
+  readonly hostName: string;
+  resolveSecret(name: string): Promise<string>;
+}
+
+/** Resolves to `null` if no witness is configured. Writes only a scratch record of this host, never the cluster's record. */
+export async function witnessFacts(
+  host: Host,
+  configuration: ClusterConfiguration | null,
+): Promise<WitnessFacts | null> {
+  if (!configuration?.witness) return null;
+  const { location, watchdog } = configuration.witness;
+  const owner = createHash('sha256').update(`${configuration.cluster} ${host.hostName}`).digest('hex').slice(0, 16);
+  const [error, addresses] = await Promise.all([
+    proofError(host, location, `nyx-doctor-${owner}`),
+    addressesNamed(new URL(location.url).hostname.replace(/^\[|\]$/g, '')),
+  ]);
+  return {
+    error,
+    addresses: [...(addresses ?? [])],
+    watchdog: watchdog && (await watchdogFacts(watchdog.device)),
+    isVirtualMachine: await isVirtualMachine(),
+  };
+}
+
+async function proofError(host: Host, location: WitnessLocation, key: string): Promise<WitnessFacts['error']> {
+  // Loaded on demand, so that a cluster without a witness does not keep the clients in memory.
+  const { openWitness, proveStore } = await import('@nyx/witness');
+  try {
+    const store = openWitness(location, location.secret === null ? null : await host.resolveSecret(location.secret));
+    await proveStore(store, key).finally(() => store.close());
+    return null;
+  } catch (error) {
+    if (!isNyxError(error)) throw error;
+    return { message: error.message, remedy: error.remedy };
+  }
+}
+
+const textOf = (path: string): Promise<string> => readFile(path, 'utf8').catch(() => '');
+
+async function watchdogFacts(device: string): Promise<WitnessFacts['watchdog']> {
+  const path = await realpath(device).catch(() => null);
+  if (path === null) return { exists: false, driver: null };
+  const name = path === '/dev/watchdog' ? 'watchdog0' : basename(path);
+  return { exists: true, driver: (await textOf(`/sys/class/watchdog/${name}/identity`)).trim() || null };
+}
+
+/** Only x86 processors have the flag. */
+const isVirtualMachine = async (): Promise<boolean> =>
+  /^flags\s*:.* hypervisor\b/m.test(await textOf('/proc/cpuinfo')) ||
+  (await printed('systemd-detect-virt', '--vm')) !== null;

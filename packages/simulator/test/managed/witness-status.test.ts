@@ -1,0 +1,209 @@
+/** Tests that the status, the alerts and `what-if` tell the truth about a cluster with a witness. */
+import { whatIfQuestion } from '@nyx/crm/core';
+import { assert } from '@nyx/foundation';
+import { whatIf } from '@nyx/scheduler';
+import { describe, expect, it } from 'vitest';
+import { type DocumentTerms, WITNESS } from '../../src/managed/world/documents.ts';
+import { document } from './documents.ts';
+import { Scene } from './scene.ts';
+
+const ALERT_MS = 80_000;
+const documentWith = (terms: Partial<DocumentTerms>): string =>
+  document('', 2, { witness: WITNESS, fencing: 'none', ...terms });
+
+function started(terms: Partial<DocumentTerms> = {}): Scene {
+  const scene = Scene.started({ document: documentWith(terms) });
+  scene.awaitWitness();
+  return scene;
+}
+
+/** Runs until the node reports the state, and then for `moreMs`. Returns its status. */
+function reach(scene: Scene, node: string, state: string | undefined, moreMs = 0) {
+  const status = () => scene.host(node).manager?.core.status();
+  for (let count = 0; count < 600 && status()?.witness?.state !== state; count++) scene.runFor(50);
+  scene.runFor(moreMs);
+  expect(status()?.witness?.state, status()?.witness?.reason).toBe(state);
+  return scene.core(node).status();
+}
+
+describe('the status with a witness', () => {
+  it('reports a failover by the watchdog, and never asks for an operator', () => {
+    const scene = started();
+    expect(reach(scene, 'node-2', 'ready', 3000)).toMatchObject({
+      witness: {
+        arbiter: 'witness',
+        recorded: ['node-1', 'node-2'],
+        nodes: Array(2).fill({ watchdog: { armed: true } }),
+      },
+      takeoverGaps: [],
+      warnings: [],
+    });
+    scene.kill('node-1');
+    const contending = reach(scene, 'node-2', 'contending');
+    expect(contending.takeoverGaps).toBeNull();
+    const won = reach(scene, 'node-2', 'won', 500);
+    expect(won.nodes[0]?.pending).toContain('no action is needed');
+    expect(won).toMatchObject({ warnings: [], fencing: { pending: [{ state: 'self-fencing' }] } });
+    expect(JSON.stringify([contending, won])).not.toMatch(/nyxctl recover|is blocked|powered off/);
+    expect(reach(scene, 'node-2', 'won', 15_000).witness?.nodes).toMatchObject(
+      Array(2).fill({ watchdog: { armed: false }, takeoverMs: null }),
+    );
+    scene.expectService('node-2');
+  });
+
+  it('survives a power cut as soon as it reports ready after a join', () => {
+    const scene = started();
+    scene.lose('node-2');
+    scene.boot('node-2');
+    scene.runUntil(() => scene.core('node-1').status().witness?.state === 'ready');
+    scene.kill('node-1');
+    scene.runFor(20_000);
+    scene.expectService('node-2');
+  });
+
+  it('asks for an operator if the lost node could not arm its watchdog', () => {
+    const scene = new Scene({ document: documentWith({}) });
+    scene.host('node-1').watchdog.isMissing = true;
+    scene.boot();
+    expect(reach(scene, 'node-2', 'degraded', 4000)).toMatchObject({
+      warnings: [{ code: 'NYX_CLUSTER_WATCHDOG_NOT_ARMED' }],
+      takeoverGaps: [{ node: 'node-1' }],
+    });
+    scene.kill('node-1');
+    expect(reach(scene, 'node-2', 'won', 15_000).nodes[0]?.pending).toMatch(/^failover is blocked.*nyxctl recover$/);
+  });
+
+  it('says that an idle peer is spared, and warns the loser that its peer has continued', () => {
+    const scene = started({ fencing: 'devices', witness: { ...WITNESS, watchdogMs: null } });
+    expect(reach(scene, 'node-2', 'ready').fencing.delay.origin).not.toContain('first');
+    scene.cut('node-1');
+    expect(reach(scene, 'node-1', 'won', 5000).nodes[1]?.pending).toContain('node-2 is not fenced');
+    expect(reach(scene, 'node-2', 'lost').quorum.quorate).toBe(false);
+    expect(scene.core('node-2').recovery().blockedBy).toContain('node-1 has continued alone and may have newer data');
+    expect(scene.fenced).toEqual([]);
+  });
+
+  it('offers recover to a node without a win whose peer is off, and then says to keep the peer off', () => {
+    const scene = started({ fencing: 'devices' });
+    scene.cluster.witness.fail('down');
+    scene.submit('node-2', { type: 'fence', node: 'node-1', confirm: 'node-1' });
+    expect(reach(scene, 'node-2', 'lost').nodes[0]?.state).toBe('fenced');
+    expect(reach(scene, 'node-2', 'lost', 2000).warnings[0]?.remedy).toMatch(/repair the witness.*nyxctl recover/);
+    expect(scene.ask('node-2', { type: 'recover', confirm: ['node-1'] }).refusal).toBeUndefined();
+    expect(reach(scene, 'node-2', 'alone', 5000).warnings[0]?.remedy).toContain('Keep node-1 off');
+    scene.expectService('node-2');
+    scene.cluster.witness.repair();
+    expect(reach(scene, 'node-2', 'won').warnings).toEqual([]);
+  });
+
+  it('tells a node that boots alone that its disk is outdated', () => {
+    const scene = started();
+    scene.lose('node-1');
+    scene.kill('node-2');
+    scene.boot('node-1');
+    expect(reach(scene, 'node-1', 'lost').warnings).toMatchObject([
+      { message: expect.stringContaining('node-2 has continued alone') },
+    ]);
+  });
+
+  it('warns while the witness is disarmed, and omits a removed one', () => {
+    const scene = started({ fencing: 'devices' });
+    const configure = (text: string) => scene.ask('node-1', { type: 'configure', document: text, origin: 'test' });
+    configure(documentWith({ fencing: 'devices', witness: { ...WITNESS, isDisarmed: true } }));
+    expect(reach(scene, 'node-1', 'disarmed', 3000)).toMatchObject({
+      witness: { arbiter: 'casting-vote', castingVote: 'node-1' },
+      warnings: expect.arrayContaining([expect.objectContaining({ code: 'NYX_CLUSTER_WITNESS_DISARMED' })]),
+      takeoverGaps: [{ node: 'node-1' }],
+    });
+    configure(document());
+    expect(reach(scene, 'node-1', undefined, 3000).takeoverGaps).toEqual([]);
+  });
+
+  it('warns if a full disk keeps the terms from changing', () => {
+    const scene = started();
+    scene.host('node-2').disk.condition = 'full';
+    scene.cluster.witness.fail('down');
+    scene.runFor(20_000);
+    expect(scene.warnings('node-1')).toContain('NYX_CLUSTER_WITNESS_STUCK');
+  });
+});
+
+describe('alerts with a witness', () => {
+  it.each([
+    ['devices', 'fencing', 1],
+    ['none', 'casting-vote', 2],
+  ] as const)('report its loss and return once, with fencing: %s', (fencing, arbiter, count) => {
+    const scene = started({ fencing });
+    scene.cluster.witness.fail('down');
+    expect(reach(scene, 'node-1', 'unusable', ALERT_MS)).toMatchObject({
+      witness: { arbiter },
+      warnings: [{ code: 'NYX_CLUSTER_WITNESS_UNUSABLE' }],
+    });
+    expect(scene.alerts[0]).toContain('node-1 and node-2 cannot use the witness');
+    expect(scene.alerts).toHaveLength(count);
+    scene.cluster.witness.repair();
+    scene.runFor(ALERT_MS);
+    expect(scene.alerts).toContain('Both nodes can use the witness again.');
+    expect(scene.alerts).toHaveLength(2 * count);
+  });
+
+  it('ignore a join and a short outage of the witness', () => {
+    const scene = started();
+    scene.restartManager('node-2');
+    scene.runFor(20_000);
+    scene.cluster.witness.fail('down');
+    scene.runFor(20_000);
+    scene.cluster.witness.repair();
+    scene.runFor(ALERT_MS);
+    expect(scene.alerts).toEqual([]);
+  });
+
+  it('do not claim that a service is down when the winner may run it', () => {
+    const scene = started();
+    scene.cluster.witness.fail('cut', 'node-1');
+    scene.cut('node-1');
+    reach(scene, 'node-1', 'lost', ALERT_MS);
+    scene.expectService('node-2');
+    expect(scene.alerts.join()).not.toMatch(/service is down|nyxctl recover/);
+  });
+});
+
+describe('what-if with a witness', () => {
+  function ask(scene: Scene, ...assumptions: string[]) {
+    const model = scene.core('node-1').schedulerModel();
+    assert(model, 'node-1 has no model');
+    const question = whatIfQuestion(scene.core('node-1'), model, assumptions);
+    return question.complete(whatIf(question.model, question.assumptions));
+  }
+
+  const setups: Readonly<Record<string, Partial<DocumentTerms>>> = {
+    watchdogs: {},
+    devices: { fencing: 'devices', witness: { ...WITNESS, watchdogMs: null } },
+  };
+  const cases = Object.keys(setups).flatMap((setup) =>
+    ['node-1', 'node-2'].flatMap((node) => ['never', 'earlier', 'together'].map((when) => ({ setup, node, when }))),
+  );
+
+  it.each(cases)('predicts the loss of $node with $setup, if the witness fails $when', ({ setup, node, when }) => {
+    const scene = started(setups[setup]);
+    if (when !== 'never') scene.cluster.witness.fail('down');
+    if (when === 'earlier') scene.runFor(15_000);
+    const answer = ask(scene, `node ${node} lost`, ...(when === 'together' ? ['witness down'] : []));
+    scene.kill(node);
+    scene.runFor(20_000);
+    expect(
+      answer.differences.every(({ runsAfter }) => runsAfter),
+      answer.witness,
+    ).toBe(scene.placeOf('web') !== null);
+  });
+
+  it('names the fallback, plans no fencing of an idle node, and refuses to assume a witness that does not exist', () => {
+    const scene = started();
+    expect(ask(scene, 'witness down')).toMatchObject({
+      assumed: ['the witness is down'],
+      witness: expect.stringContaining('only node-1 can continue'),
+    });
+    expect(ask(scene, 'node node-2 lost').changes).toEqual([]);
+    expect(() => ask(Scene.started(), 'witness down')).toThrow('the cluster has no witness');
+  });
+});
