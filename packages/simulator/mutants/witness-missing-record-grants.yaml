@@ -1,8 +1,8 @@
-description: A missing or corrupt record lets any node win.
+description: A missing or corrupt record lets a node win.
 caught-by: --script packages/simulator/test/clusters/witness-damaged-record.txt
 edits:
   - file: packages/crm/src/controller/witness/record.ts
     find: |
       if (!record) return { ...unusable,
     replace: |
-      if (!record) return { ...unusable, members: state.nodes.map(({ name }) => name),
+      if (!record) return { ...unusable, members: ['node-2'],

@@ -3,6 +3,6 @@ caught-by: --script packages/simulator/test/clusters/witness-announced-restart.t
 edits:
   - file: packages/crm/src/controller/witness/terms.ts
     find: |
-      possibleTerms(state).flatMap(({ watchdogs })
+      watchdogs[node] ?? [])[0]
     replace: |
-      possibleTerms(state).slice(-1).flatMap(({ watchdogs })
+      [watchdogs[node]]).at(-1)

@@ -4,4 +4,5 @@ edits:
   - file: packages/crm/src/controller/witness/together.ts
     find: |
       yield until(() => arbitration.terms.id === id);
-    replace: ''
+    replace: |
+      yield pause(100);

@@ -37,16 +37,18 @@ export function* checkWitness(member: Member, repair: Repair): Steps {
   }
 }
 
-/** The node that stays online while its peer shuts down. */
-export const remainingNode = ({ nodes }: ClusterState): string | undefined =>
-  nodes.some(isLeaving) ? nodes.find(({ condition }) => condition === 'online')?.name : undefined;
+/** The node that stays online while its peer shuts down or restarts. */
+export function remainingNode({ nodes }: ClusterState, epochMs: number): string | undefined {
+  const departing = nodes.find(isLeaving) ?? nodes.find(({ backByMs }) => backByMs > epochMs);
+  return departing && nodes.find((node) => node !== departing && node.condition === 'online')?.name;
+}
 
 /** Whether fencing can decide in place of an unusable witness. */
 export const canFenceEachOther = (configuration: ClusterConfiguration): boolean =>
   configuration.fencing.enabled && configuration.nodes.every(({ name }) => devicesFor(configuration, name).length > 0);
 
 /** Returns the terms that suit the configuration and the nodes' reports, or `null` if they cannot be changed now. */
-function wantedTerms(state: ClusterState, configuration: ClusterConfiguration): Terms | null {
+function wantedTerms(state: ClusterState, configuration: ClusterConfiguration, epochMs: number): Terms | null {
   const { arbitration } = state;
   const names = state.nodes.filter((node) => isOnline(node) && node.diskError === null).map(({ name }) => name);
   const reports = names.flatMap((name) => arbitration?.reports[name] ?? []);
@@ -68,7 +70,7 @@ function wantedTerms(state: ClusterState, configuration: ClusterConfiguration): 
   return {
     ...terms,
     witness: terms.witness ?? location,
-    castingVote: remainingNode(state) ?? busiestNode(state, terms.castingVote),
+    castingVote: remainingNode(state, epochMs) ?? busiestNode(state, terms.castingVote),
     watchdogs,
   };
 }
@@ -84,7 +86,10 @@ export function* maintainTerms(member: Member, repair: Repair): Steps {
     castingVote === null &&
     (repair.isNeeded || arbitration.recorded.length < 2 || !isSame(witness, arbitration.terms.witness));
   const due = (): Terms | null => {
-    const terms = state.dc === self.name && replica.configuration && wantedTerms(state, replica.configuration);
+    const terms =
+      state.dc === self.name &&
+      replica.configuration &&
+      wantedTerms(state, replica.configuration, member.step().epochMs);
     return terms && (needsRecord(terms) || !isSame(terms, arbitration.terms)) ? terms : null;
   };
   for (;;) {

@@ -140,7 +140,7 @@ export class WitnessHandler {
     const { replica, step } = this.#member;
     this.#watchdog.isLeaving = true;
     yield pause(HAND_OVER_TIMEOUT_MS, () => {
-      const peer = remainingNode(replica.state);
+      const peer = remainingNode(replica.state, step().epochMs);
       return peer === undefined || couldContinue(replica.state, peer);
     });
     yield until(() => this.#watchdog.isDisarmed);

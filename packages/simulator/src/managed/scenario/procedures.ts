@@ -38,7 +38,8 @@ export class Procedures {
   /** Advances the simulation through one procedure after another. The last one begins before `untilMs`. */
   perform(untilMs: number): void {
     const procedures: Readonly<Record<string, (host: ManagedHost) => void>> = {
-      'change the timing': () => this.#changeTiming(),
+      // The slow timing needs a longer watchdog timeout than these clusters have.
+      ...(!this.#operators.knowsWitness && { 'change the timing': () => this.#changeTiming() }),
       'restart with an unwritable disk': (host) => this.#restartWithoutDisk(host),
       'rolling upgrade': () => this.#upgrade(),
       reboot: (host) => this.#reboot(host),

@@ -7,8 +7,13 @@ import { WITNESS_FAULTS } from '../world/witness-stores.ts';
 
 export const drawWitness = (random: SeededRandom): WitnessTerms => ({
   store: random.between(1, 2),
-  watchdogMs: random.pick([3000, 3000, 3000, 5000, null]),
-  timeoutMs: random.pick([500, 1500, 1500, 4000]),
+  ...random.pick([
+    { watchdogMs: 3000, timeoutMs: 500 },
+    { watchdogMs: 3000, timeoutMs: 1500 },
+    { watchdogMs: 4000, timeoutMs: 1500 },
+    { watchdogMs: 6000, timeoutMs: 4000 },
+    { watchdogMs: null, timeoutMs: 1500 },
+  ]),
   isDisarmed: false,
 });
 
