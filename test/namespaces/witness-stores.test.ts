@@ -5,6 +5,7 @@ import { chownSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, wr
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { inspect, promisify } from 'node:util';
+import { witnessFacts } from '@nyx/doctor';
 import { openWitness, proveStore, type StoreLocation, type WitnessStore } from '@nyx/witness';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { DEADLINE_MS } from '../../tools/lab/deadline.ts';
@@ -90,6 +91,18 @@ function safeContract(fixture: Fixture): void {
   it('passes the proof, also repeatedly and from two clients at once', async () => {
     await proveStore(fixture.open(), 'proof');
     await Promise.all([proveStore(fixture.open(), 'proof'), proveStore(fixture.open(), 'proof')]);
+  });
+
+  it("passes the doctor's test only with the right secret", async () => {
+    const location = { ...fixture.server(), secret: 'witness', caFile: null, region: null, timeoutMs: DEADLINE_MS };
+    const configuration = { cluster: 'web', witness: { location, watchdog: null, isDisarmed: false } };
+    const examine = (secret: string) =>
+      witnessFacts({ hostName: 'alpha', resolveSecret: async () => secret }, configuration);
+    expect(await examine(fixture.server().credentials)).toMatchObject({
+      error: null,
+      addresses: [new URL(location.url).hostname],
+    });
+    expect((await examine(`${fixture.server().credentials}0`))?.error?.message).toContain('credentials');
   });
 }
 

@@ -8,3 +8,4 @@ export { DOCTOR_GROUP, Examiner } from './io/examiner.ts';
 export { hostFiles } from './io/host-files.ts';
 export { agentsBy } from './io/known-agents.ts';
 export { secretsIn } from './io/secrets.ts';
+export { witnessFacts } from './io/witness-facts.ts';

@@ -17,7 +17,7 @@ interface Host {
 /** Resolves to `null` if no witness is configured. Writes only a scratch record of this host, never the cluster's record. */
 export async function witnessFacts(
   host: Host,
-  configuration: ClusterConfiguration | null,
+  configuration: (Pick<ClusterConfiguration, 'witness'> & { readonly cluster: string }) | null,
 ): Promise<WitnessFacts | null> {
   if (!configuration?.witness) return null;
   const { location, watchdog } = configuration.witness;
