@@ -63,6 +63,17 @@ describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
     await host.must('cd /usr/share/doc/nyx && ls README.md troubleshooting.md guides/fencing.md reference/errors.md');
   });
 
+  it('ships a disabled witness service, which runs unprivileged and accepts a token that root creates', async () => {
+    expect(await property('UnitFileState', 'nyx-witness.service')).toBe('disabled');
+    await host.must('systemctl start nyx-witness');
+    const { token } = JSON.parse(await host.must('nyxd witness token first --json'));
+    await host.until(
+      `curl -fsSk -XPUT -H 'If-None-Match: *' --oauth2-bearer ${token} https://127.0.0.1:2225/v1/records/key`,
+    );
+    await host.must('test "$(stat -c %u /var/lib/nyx-witness/records/first/key.record)" != 0');
+    await host.must('systemctl stop nyx-witness');
+  });
+
   it('can be upgraded while resources keep running', async () => {
     await host.must(`mkdir -p /etc/nyx
       cp /mnt/shared/nyx.yaml /etc/nyx/

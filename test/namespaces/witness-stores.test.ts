@@ -1,7 +1,7 @@
 /** The contract of a witness store, checked against real servers on loopback addresses. */
 import { execFile, spawn } from 'node:child_process';
 import { randomInt, randomUUID } from 'node:crypto';
-import { chownSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { chownSync, globSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { inspect, promisify } from 'node:util';
@@ -21,13 +21,16 @@ function useServer(product: StoreProduct) {
     if (process.getuid?.() === 0) chownSync(directory, UNPRIVILEGED_ID, UNPRIVILEGED_ID);
     server = await StoreServer.begin(product, {
       address: `127.${randomInt(1, 255)}.${randomInt(256)}.1`,
-      port: randomInt(12_000, 20_000),
+      port: randomInt(12_000, 19_000),
       directory,
       spawn: ([program = '', ...words]) => spawn(program, words),
     });
     return async () => {
       await server.kill();
       rmSync(directory, { recursive: true });
+      // SeaweedFS has no option for the location of these sockets.
+      const ports = [0, 1, 2, 3].map((offset) => (server.host.port + offset) % 10_000);
+      for (const socket of globSync(`/tmp/seaweedfs-*-[12]{${ports}}.sock`)) rmSync(socket);
     };
   });
   const open = (
@@ -60,9 +63,9 @@ function commonContract({ open, server }: Fixture): void {
     expect(await open().read('record')).toMatchObject({ text: '二番目' });
   });
 
-  it('lets exactly one of several clients win each race', async () => {
-    const clients = [open(), open(), open(), open()] as const;
-    for (let round = 0; round < 20; round++) {
+  it('lets exactly one of two clients win each race', async () => {
+    const clients = [open(), open()] as const;
+    for (let round = 0; round < 8; round++) {
       const version = await versionOf(clients[0], 'race');
       const results = await Promise.all(clients.map((client) => client.swap('race', version, randomUUID())));
       expect(results.filter(Boolean)).toHaveLength(1);

@@ -139,8 +139,8 @@ export class StoreServer {
       const put = ['--fail', '-XPUT', '--aws-sigv4', 'aws:amz:us-east-1:s3', '--user', this.credentials];
       put.push('--header', 'x-amz-content-sha256: UNSIGNED-PAYLOAD');
       await this.#curl(...put, this.url);
-      // SeaweedFS allocates its volumes at the first write, which is slow.
-      await this.#curl(...put, '--json', '{}', `${this.url}/first-object`);
+      // SeaweedFS allocates volumes after the first write, which delays the second by up to 15 s.
+      for (const key of ['first', 'second']) await this.#curl(...put, '--json', '{}', `${this.url}/${key}`);
     }
   }
 

@@ -3,8 +3,9 @@ import { randomUUID } from 'node:crypto';
 import { NyxError } from '@nyx/foundation';
 import type { WitnessStore } from './store.ts';
 
-const CONCURRENT_WRITES = 3;
-/** Another proof on the same key can win the race or overwrite its result, so an attempt may be inconclusive. */
+/** One for each node. More would exceed the timeout on SeaweedFS, which delays each contending write by a second. */
+const CONCURRENT_WRITES = 2;
+/** Another proof on the same key can win the race, so an attempt may be inconclusive. */
 const ATTEMPTS = 4;
 
 const uniqueText = (): string => JSON.stringify({ test: randomUUID() });
@@ -17,7 +18,8 @@ async function race(store: WitnessStore, key: string): Promise<string | null> {
   const results = await Promise.all(texts.map((text) => store.swap(key, version, text)));
   const winners = texts.filter((_, index) => results[index]);
   if (winners.length > 1) throw unsafe('the witness accepted several concurrent writes of the same version');
-  return winners.length === 1 && (await store.read(key))?.text === winners[0] ? version : null;
+  const after = winners.length === 1 ? await store.read(key) : null;
+  return after && after.version !== version ? version : null;
 }
 
 /**

@@ -1,0 +1,249 @@
+/**
+ * Failures of two real nodes with a witness. The slow suite runs a few of them. `pnpm test:witness` runs all, and the main ones
+ * against each backend. Each row starts from a ready witness, and the cluster must return to that without an operator.
+ */
+import { beforeAll, describe, expect, it } from 'vitest';
+import { hasStoreProduct } from '../../tools/lab/store-server.ts';
+import { outputOf } from './bed.ts';
+import { canMakeNodes } from './permission.ts';
+import { isFullMatrix, useWitnessBed, type WitnessBed } from './witness-bed.ts';
+
+type Rows = Readonly<Record<string, (bed: WitnessBed, active: string, standby: string) => Promise<unknown>>>;
+
+const takeOver: Rows[string] = async (bed, active, standby) => {
+  await bed.session.lab.kill(active);
+  await bed.untilServedBy(standby);
+  await bed.untilWitness(standby, 'won');
+};
+
+const outliveStandby: Rows[string] = (bed, active, standby) =>
+  bed.withoutOutage([active], async () => {
+    await bed.session.lab.kill(standby);
+    await bed.untilWitness(active, 'won');
+  });
+
+const takeOverFromHung: Rows[string] = async (bed, active, standby) => {
+  await bed.session.lab.request({ command: 'pause', node: active });
+  await bed.untilServedBy(standby);
+  expect(await bed.session.lab.machine(active)).toMatchObject({ paused: false });
+};
+
+const outlastPartition: Rows[string] = (bed, active, standby) =>
+  bed.withoutOutage([active, standby], async () => {
+    await bed.cutLinks(active);
+    await bed.untilWitness(active, 'won');
+    await bed.untilWitness(standby, 'lost', 'has continued alone');
+    // By then, a watchdog that was still armed would have fired.
+    await bed.until(active, 'the end of the wait', ({ nodes }) => nodes.every(({ state }) => state !== 'lost'));
+    await bed.repair();
+  });
+
+const withoutBmc =
+  (row: Rows[string]): Rows[string] =>
+  async (bed, ...nodes) => {
+    await bed.session.lab.request({ command: 'fencing', works: false });
+    await row(bed, ...nodes);
+  };
+
+/** These rows do not depend on which node is faster, so they pass on a busy machine. */
+const BASIC: Rows = {
+  'the standby takes over when the active node loses power': takeOver,
+  'a lost witness causes only a warning': (bed, active, standby) =>
+    bed.withoutOutage([active, standby], async () => {
+      await bed.witness.partitionFrom([active, standby]);
+      await bed.untilArbiter('casting-vote');
+      await bed.until(active, 'a warning', ({ warnings }) => warnings.some(({ code }) => code.includes('WITNESS')));
+      await bed.repair();
+    }),
+};
+
+const MAIN: Rows = {
+  'the service keeps running when the standby loses power': outliveStandby,
+  'cutting all links causes no outage and no reset': outlastPartition,
+  'the standby takes over from an active node that reaches neither it nor the witness': async (
+    bed,
+    active,
+    standby,
+  ) => {
+    await bed.witness.partitionFrom([active]);
+    await bed.cutLinks(active);
+    await bed.untilServedBy(standby);
+    await bed.untilWitness(active, 'lost');
+    expect(await bed.hasAddress(active)).toBe(false);
+  },
+  'wrong credentials are reported, and corrected ones need no restart': (bed, active, standby) =>
+    bed.withoutOutage([active, standby], async () => {
+      bed.witness.writeSecret(standby, `${bed.witness.server.credentials}0`);
+      await bed.untilWitness(active, 'unusable', 'rejected the credentials');
+      await bed.repair();
+    }),
+};
+
+const DOUBLE_FAILURES: Rows = {
+  'the service survives losing the witness and then the standby': (bed, active, standby) =>
+    bed.withoutOutage([active], async () => {
+      await bed.witness.server.kill();
+      await bed.untilArbiter('casting-vote');
+      await bed.session.lab.kill(standby);
+      await bed.untilWitness(active, 'alone');
+    }),
+  'the standby waits after losing the witness and then the active node': async (bed, active, standby) => {
+    await bed.witness.server.kill();
+    await bed.untilArbiter('casting-vote');
+    await bed.session.lab.kill(active);
+    await bed.witness.server.start();
+    await bed.untilWitness(standby, 'lost', 'casting vote');
+    expect(await bed.hasAddress(standby)).toBe(false);
+  },
+  'losing the witness and the standby at once stops the service until the witness returns': async (
+    bed,
+    active,
+    standby,
+  ) => {
+    await bed.witness.partitionFrom([active, standby]);
+    await bed.session.lab.kill(standby);
+    await bed.untilWitness(active, 'lost');
+    await expect.poll(() => bed.hasAddress(active), { interval: 500 }).toBe(false);
+    await bed.witness.partitionFrom([]);
+    await bed.untilServedBy(active);
+  },
+  'after a total power loss, the node that boots continues': async (bed, _active, standby) => {
+    await cutAllPower(bed);
+    await bed.session.lab.start(standby);
+    await bed.untilServedBy(standby);
+  },
+  'after a total power loss, only the recorded node continues': async (bed, active, standby) => {
+    await bootOutdatedStandby(bed, active, standby);
+    await bed.session.lab.kill(standby);
+    await bed.session.lab.start(active);
+    await bed.untilServedBy(active);
+  },
+  'recover overrides the record, and the former winner then waits': async (bed, active, standby) => {
+    await bootOutdatedStandby(bed, active, standby);
+    await outputOf(bed.session, standby, 'nyxctl', 'recover', `--confirm=${active}`);
+    await bed.untilServedBy(standby);
+    await bed.untilWitness(standby, 'won');
+    await bed.cutLinks(active);
+    await bed.session.lab.start(active);
+    await bed.untilWitness(active, 'lost', 'has continued alone');
+    expect(await bed.hasAddress(active)).toBe(false);
+  },
+};
+
+/** The lab powers off one node after the other. The partition keeps the second one from winning meanwhile. */
+async function cutAllPower({ session: { lab, nodes }, witness }: WitnessBed): Promise<void> {
+  await witness.partitionFrom(nodes);
+  await Promise.all(nodes.map(lab.kill));
+  await witness.partitionFrom([]);
+}
+
+async function bootOutdatedStandby(bed: WitnessBed, active: string, standby: string): Promise<void> {
+  await outliveStandby(bed, active, standby);
+  await bed.session.lab.kill(active);
+  await bed.session.lab.start(standby);
+  await bed.untilWitness(standby, 'lost', 'has continued alone');
+  expect(await bed.hasAddress(standby)).toBe(false);
+}
+
+const grantsNothing =
+  (damage: string, reason: string, remedy?: string): Rows[string] =>
+  async (bed, active, standby) => {
+    await bed.witness.partitionFrom([active, standby]);
+    await bed.session.lab.kill(active);
+    await bed.editRecord(damage);
+    await bed.witness.partitionFrom([]);
+    await bed.untilWitness(standby, 'lost', reason);
+    expect(await bed.hasAddress(standby)).toBe(false);
+    if (remedy) await bed.editRecord(remedy);
+  };
+
+const OPERATIONS: Rows = {
+  'a missing record grants nothing': grantsNothing('rm $record', 'is missing'),
+  'a corrupt record grants nothing': grantsNothing('truncate -s 50 $record', 'is corrupt'),
+  'an old record grants nothing': grantsNothing(`sed -i -E 's/("generation":)[0-9]+/\\10/' $record`, 'generation 0'),
+  'a foreign record grants nothing': grantsNothing(
+    `sed -i 's/"cluster":"/&0/' $record`,
+    'another cluster',
+    'rm $record',
+  ),
+  'two healthy nodes replace a deleted record': (bed, active, standby) =>
+    bed.withoutOutage([active, standby], async () => {
+      await bed.editRecord('rm $record');
+      await expect.poll(() => bed.editRecord('cat $record'), { interval: 500 }).toContain(standby);
+    }),
+  'restarting nyxd causes no outage and no reset': (bed, active, standby) =>
+    bed.withoutOutage([active, standby], async () => {
+      for (const node of [active, standby]) {
+        await outputOf(bed.session, node, 'nyxctl', 'announce-restart', '--within', '2min');
+        await outputOf(bed.session, node, 'pkill', '-9', '-P', '1', '-f', 'nyxd');
+        await bed.repair();
+      }
+    }),
+  'the record stays valid after a key rotation': async (bed, active, standby) => {
+    await bed.withoutOutage([active, standby], () => outputOf(bed.session, active, 'nyxctl', 'key', 'rotate'));
+    await outliveStandby(bed, active, standby);
+  },
+  'a graceful shutdown moves the service': async (bed, active, standby) => {
+    await bed.session.lab.stop(active);
+    await bed.untilServedBy(standby);
+    await bed.untilWitness(standby, 'won');
+  },
+  'the watchdog resets a hung active node': async (bed, active) => {
+    const { lab } = bed.session;
+    const { boots } = await lab.machine(active);
+    await lab.request({ command: 'pause', node: active });
+    // A lab node can boot before its peer's wait ends, so the service may return on either node.
+    await expect.poll(() => lab.machine(active), { interval: 500 }).toMatchObject({ boots: boots + 1, power: 'on' });
+  },
+};
+
+const WITH_DEVICES: Rows = {
+  'the standby takes over when the device reports the active node as off': takeOver,
+  'the device fences a hung active node': takeOverFromHung,
+  'cutting all links powers off no node': outlastPartition,
+  'the devices decide while the witness is lost': async (bed, active, standby) => {
+    await bed.witness.server.kill();
+    await bed.untilArbiter('fencing');
+    await bed.session.lab.kill(active);
+    await bed.untilServedBy(standby);
+  },
+  'the standby takes over when the active node and its BMC lose power': withoutBmc(takeOver),
+  'the service keeps running when the standby and its BMC lose power': withoutBmc(outliveStandby),
+};
+
+const FULL_MATRIX = [
+  ['the Nyx server', 'nyx', 'witness', { ...BASIC, ...MAIN }],
+  ['etcd', 'etcd', 'witness', { ...BASIC, ...MAIN }],
+  ['S3', 'seaweedfs', 'witness', { ...BASIC, ...MAIN }],
+  ['double failures', 'nyx', 'witness', DOUBLE_FAILURES],
+  ['operations', 'nyx', 'witness', OPERATIONS],
+  ['fence devices', 'nyx', 'both', WITH_DEVICES],
+] as const;
+
+for (const [title, product, protection, rows] of isFullMatrix
+  ? FULL_MATRIX
+  : [['the Nyx server', 'nyx', 'witness', BASIC] as const]) {
+  describe.skipIf(!canMakeNodes || !hasStoreProduct(product))(`a witness: ${title}`, () => {
+    const bed = useWitnessBed(product);
+    const withoutOutage = (action: () => Promise<void>) =>
+      bed().withRoles((...nodes) => bed().withoutOutage(nodes, action));
+
+    beforeAll(() =>
+      withoutOutage(async () => {
+        await bed().configure(protection);
+        await bed().repair();
+      }),
+    );
+
+    for (const [name, strike] of Object.entries(rows))
+      it(name, () =>
+        bed().withRoles((active, standby) => strike(bed(), active, standby).finally(() => bed().repair())),
+      );
+
+    it('removing the witness causes no outage and no reset', () =>
+      withoutOutage(async () => {
+        await bed().configure('devices');
+        for (const node of bed().session.nodes) await bed().until(node, 'no witness', ({ witness }) => !witness);
+      }));
+  });
+}
