@@ -7,6 +7,7 @@ import { documentedLines } from './command-lines.ts';
 
 /** The lines that each test must run, by the test's file name in `test/namespaces`. */
 const SHARES = {
+  'witness-guide': /^nyxctl (witness |setup .* witness$|resource set address requires=)/,
   'getting-started':
     /^nyxctl (setup web|invite|join \d|failover test|doctor|restart page|fence \w+ power-(primary|secondary) |alert add outages|resource add .* --group site)/,
   joining: /^nyxctl (setup|join|remove|backup|restore)\b/,
@@ -50,6 +51,7 @@ export const NAMES: readonly string[] = [
   'nyxctl replicate',
   'nyxctl stop',
   'nyxctl why',
+  'nyxctl witness add',
 ];
 
 function runnerOf(line: string): Runner | undefined {

@@ -24,7 +24,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('a removed node that believes 
   beforeAll(async () => {
     const { hosts, first: former, second: staying } = site();
     await installUnconfigured(site());
-    await former.must('nyxctl setup web && nyxctl resource add web systemd:web --yes');
+    await former.must('nyxctl setup web --protection none && nyxctl resource add web systemd:web --yes');
     await staying.must(`echo ${await former.must('nyxctl invite 2>/dev/null')} | nyxctl join 10.77.1.1`);
     await former.until(`test "$(nyxctl status --json | grep -c '"state": "online"')" = 2`);
     for (const [index, { name }] of hosts.entries()) {

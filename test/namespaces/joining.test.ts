@@ -34,7 +34,8 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster created on unconfig
 
   it('is created by one command that can be repeated and overwrites nothing', async () => {
     const alpha = on('nyx-primary');
-    expect(await alpha.must(pages.take('nyxctl setup web'))).toContain('Cluster web is running on nyx-primary.');
+    expect((await alpha.run('nyxctl setup web')).stderr).toContain('Pass --protection');
+    expect(await alpha.must('nyxctl setup web --protection none')).toContain('Cluster web is running on nyx-primary.');
     const before = await alpha.must(FILES);
     expect(before).toMatch(/links: \[.*10\.77\.1\.1\b/);
     await alpha.must(pages.take('nyxctl setup [CLUSTER]', { '[CLUSTER]': 'web' }));

@@ -3,6 +3,7 @@
  * dependencies of the others.
  */
 import type { Command } from './command.ts';
+import { WITNESS_SECTION } from './witness-command-table.ts';
 import { REGISTRY_SECTION } from './registry-command-table.ts';
 
 export interface TableEntry {
@@ -482,6 +483,7 @@ export const COMMANDS: readonly { readonly heading: string; readonly entries: re
       },
     ],
   },
+  WITNESS_SECTION,
   REGISTRY_SECTION,
 ];
 

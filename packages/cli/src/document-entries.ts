@@ -211,10 +211,11 @@ export function removal(document: string, noun: Noun, id: string): readonly Docu
   return [...withoutMention(root, names), { type: 'remove', path: isLast ? [section, group] : own }];
 }
 
-/** Returns the edit that clears `fencing: unfenced`, if present, so that the first fence device can be added. */
+/** Returns the edit that clears `fencing: unfenced` or `fencing: {}`, so that the first fence device can be added. */
 export function roomForDevices(document: string): readonly DocumentEdit[] {
   const root = readValue(document);
-  return isTree(root) && root.fencing === 'unfenced' ? [{ type: 'set', path: ['fencing'], text: '' }] : [];
+  const isEmpty = isTree(root) && 'fencing' in root && Object.keys(below(root, 'fencing')).length === 0;
+  return isEmpty ? [{ type: 'set', path: ['fencing'], text: '' }] : [];
 }
 
 /**

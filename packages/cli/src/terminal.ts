@@ -30,6 +30,8 @@ export interface Terminal {
   readonly isNoteInteractive: boolean;
   /** Asks a yes/no question whose default is no. `null` if there is no terminal to ask on. */
   readonly confirm: ((question: string) => Promise<boolean>) | null;
+  /** Asks for one line, and returns it trimmed. `null` if there is no terminal to ask on. */
+  readonly ask: ((question: string) => Promise<string>) | null;
   /** Reads a secret: one line from the terminal without echo, or all of stdin if it is not a terminal. */
   askSecret(question: string): Promise<string>;
 }
@@ -46,13 +48,15 @@ export function stylesFor(coloured: boolean): Styles {
 
 export const plainStyles: Styles = stylesFor(false);
 
-async function confirm(question: string): Promise<boolean> {
+const confirm = async (question: string): Promise<boolean> => /^y(es)?$/i.test(await ask(`${question} [y/N] `));
+
+async function ask(question: string): Promise<string> {
   // With `terminal: false`, readline does not intercept Ctrl-C, which ends the process as usual.
   const lines = createInterface({ input: process.stdin, output: process.stderr, terminal: false });
   try {
-    process.stderr.write(`${question} [y/N] `);
-    for await (const line of lines) return /^\s*y(es)?\s*$/i.test(line);
-    return false;
+    process.stderr.write(question);
+    for await (const line of lines) return line.trim();
+    return '';
   } finally {
     lines.close();
   }
@@ -82,6 +86,7 @@ async function askSecret(question: string): Promise<string> {
 
 export function processTerminal(): Terminal {
   const { stdout, stderr } = process;
+  const canAsk = process.stdin.isTTY === true && stderr.isTTY === true;
   const wanted = process.env.NO_COLOR === undefined && process.env.TERM !== 'dumb';
   return {
     print: (line = '') => void stdout.write(`${line}\n`),
@@ -94,6 +99,7 @@ export function processTerminal(): Terminal {
     isInteractive: stdout.isTTY === true,
     isNoteInteractive: stderr.isTTY === true,
     askSecret,
-    confirm: process.stdin.isTTY === true && stderr.isTTY === true ? confirm : null,
+    ask: canAsk ? ask : null,
+    confirm: canAsk ? confirm : null,
   };
 }

@@ -112,6 +112,7 @@ async function runBefore(
     isInteractive: false,
     isNoteInteractive: false,
     askSecret: async () => (answers === null ? input : String(left.shift() ?? '')),
+    ask: answers && (async () => String(left.shift() ?? '')),
     confirm:
       answers &&
       (async (question: string) => {

@@ -47,6 +47,8 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     '@nyx/agents',
     '@nyx/doctor',
     '@nyx/report',
+    // `nyxctl` imports this to test a store before it becomes the witness.
+    '@nyx/witness',
     // `nyxctl` imports this to describe agent exit codes.
     '@nyx/agents/contract',
   ],

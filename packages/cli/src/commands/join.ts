@@ -174,6 +174,8 @@ export const join: Command = {
     terminal.print(`${listed(names)} are connected over ${counted(links, 'link')}.`);
     const unfenced = status.warnings.find(({ code }) => code === ('NYX_CLUSTER_UNFENCED' satisfies NyxErrorCode));
     if (unfenced) terminal.print(`No fence device is configured yet. ${unfenced.remedy}`);
+    else if (names.length === 2 && status.fencing.devices.length === 0 && !status.witness)
+      terminal.print(`No resource starts yet. Next: ${program} fence add, or ${program} witness add`);
     else terminal.print(terminal.styles.dim(`Next: ${program} status`));
     return EXIT.done;
   },

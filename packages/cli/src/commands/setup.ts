@@ -12,6 +12,7 @@ import { EXIT } from '../exit-code.ts';
 import { CONFIGURATION_FILE, installFiles, KEY_FILE, ownDocument, refuseFormerNode } from '../node-files.ts';
 import { startService, untilStatus } from '../node-service.ts';
 import { OWN_NODE_OPTIONS, ownName, ownNetworks, printUnusedInterfaces } from '../own-node.ts';
+import { chooseProtection, PROTECTION_OPTION, PROTECTIONS } from '../protection.ts';
 import { UsageError } from '../usage-error.ts';
 
 const CLUSTER_DEFAULT = 'nyx';
@@ -24,14 +25,16 @@ async function writeInitialFiles(context: CommandContext, cluster: string, optio
     printUnusedInterfaces(context, networks);
     throw new NyxError('NYX_CLI_NO_NETWORK', 'This host has no network that is suitable for a cluster link.');
   }
+  const protection = await chooseProtection(context, options);
   // Keep an existing key: the operator may already have copied it to other hosts.
   const key = existsSync(KEY_FILE) ? [] : [{ path: KEY_FILE, text: formatKeyFile([generateKey()]) }];
-  const document = initialDocument({ cluster, node, links: networks.fit });
+  const document = initialDocument({ cluster, node, links: networks.fit, isUnfenced: protection === 'none' });
   await installFiles([...key, { path: CONFIGURATION_FILE, text: document }]);
   context.terminal.print(`Wrote ${[...key.map(({ path }) => path), CONFIGURATION_FILE].join(' and ')}.`);
   for (const { interfaceName, address } of networks.fit)
     context.terminal.print(`  link on ${interfaceName}: ${address}`);
   printUnusedInterfaces(context, networks);
+  context.terminal.print(PROTECTIONS[protection].next);
 }
 
 /**
@@ -52,13 +55,15 @@ export const setup: Command = {
   summary: 'Create a cluster on this host',
   argumentsUsage: '[CLUSTER]',
   argumentCount: [0, 1],
-  options: OWN_NODE_OPTIONS,
+  options: { protection: PROTECTION_OPTION, ...OWN_NODE_OPTIONS },
   details: [
     `Writes ${KEY_FILE} and ${CONFIGURATION_FILE}, with one link for each suitable network of this host. Then starts nyxd ` +
       'and waits until it responds. Existing files are not changed, so it is safe to run the command again.',
+    'Without --protection, the command asks for one of the following. You can combine the first two later.',
+    ...Object.entries(PROTECTIONS).map(([name, { description }]) => `${name}: ${description}`),
     'To add more hosts, run nyxctl invite.',
   ],
-  examples: ['nyxctl setup web', 'nyxctl setup web --link 10.77.1.1 --link 192.168.2.121'],
+  examples: ['nyxctl setup web --protection witness', 'nyxctl setup web --link 10.77.1.1 --link 192.168.2.121'],
   async run(context, [cluster], options) {
     if (context.isRemote) throw new UsageError('setup must run on the host itself and does not work with --url.');
     if (cluster !== undefined && !isIdentifier(cluster)) {

@@ -100,3 +100,5 @@ export type {
 export { SECRETS_DIRECTORY, writeSecret } from './validation-environment.ts';
 export { splitVersionComment, withVersion } from './version-comment.ts';
 export type { WitnessConfiguration, WitnessLocation } from './witness-settings.ts';
+export { shortestWatchdogMs, toWitness, witnessEntry } from './witness.ts';
+export { WITNESS_BACKENDS } from './witness-settings.ts';

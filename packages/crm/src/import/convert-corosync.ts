@@ -190,15 +190,28 @@ function convertWatchdog(
 const selfFencingWaitSeconds = (timeoutMs: number, suspicionTimeoutMs: number): number =>
   Math.round((2 * suspicionTimeoutMs + 6 * timeoutMs + Math.max(1000, timeoutMs / 10)) / 1000);
 
+/** The import cannot write the `witness` section itself, because the server and its token do not exist yet. */
+function witnessProposal(corosync: CorosyncConf): string {
+  const host = valueAt(corosync, 'quorum.device.net.host') ?? 'HOST';
+  const url = `https://${host.includes(':') ? `[${host}]` : host}:2225`;
+  return (
+    `a witness replaces the quorum device and diskless SBD. Install Nyx on ${host}, and run \`systemctl enable --now nyx-witness\` and \`nyxd witness token NAME\` there. ` +
+    'Store the token in /etc/nyx/secrets/witness on both nodes. In the imported configuration, remove `quorum` and `timing`, and add ' +
+    `\`witness: { backend: nyx, url: "${url}", fingerprint: FINGERPRINT, credentials: { secret: witness }, watchdog: {} }\`. Stop sbd and Corosync before Nyx starts`
+  );
+}
+
 function judgeWatchdog(
-  { members, beside }: CorosyncConversion,
+  { corosync, members, beside }: CorosyncConversion,
   selfFencing: boolean,
   timeoutMs: number,
   suspicionTimeoutMs: number,
 ): Judgement {
+  const hasDevice = corosync.entries.some(({ path }) => path.startsWith('quorum.device'));
+  if (selfFencing && members.length === 2 && hasDevice) return blocking(witnessProposal(corosync));
   if (selfFencing && members.length < 3) {
     return blocking(
-      'watchdog fencing (diskless SBD) needs three or more nodes in Nyx. Add a node, or replace it with a fence device for each node',
+      'watchdog fencing (diskless SBD) needs three or more nodes in Nyx. Add a node, or replace it with a witness or a fence device for each node',
     );
   }
   if (timeoutMs > WATCHDOG_MAX_MS) {

@@ -97,7 +97,7 @@ const WHOLE: ReadonlyMap<string, Judgement> = new Map([
   [
     'quorum.device',
     blocking(
-      'Nyx does not support a quorum device, so a network partition could have a different outcome. Either remove quorum.device and set two_node: 1, which needs two nodes with a working fence device for each, or replace the quorum device with another node',
+      'Nyx cannot use a quorum device, so a network partition could have a different outcome. With two nodes, remove quorum.device and set two_node: 1, and use a witness or a working fence device for each node. Otherwise replace the quorum device with another node',
     ),
   ],
   ['nozzle', blocking('Nyx has no nozzle network device. Move its traffic to another interface')],

@@ -5,9 +5,11 @@ export interface FirstNode {
   readonly cluster: string;
   readonly node: string;
   readonly links: readonly LinkCandidate[];
+  /** True if the operator has chosen to run without fencing. */
+  readonly isUnfenced: boolean;
 }
 
-export const initialDocument = ({ cluster, node, links }: FirstNode): string => `\
+export const initialDocument = ({ cluster, node, links, isUnfenced }: FirstNode): string => `\
 # Cluster configuration. Change it with nyxctl edit on any node; Nyx then updates this file automatically.
 # For the available keys, see man nyxctl. For editor completion, see nyxctl config schema.
 cluster: ${cluster}
@@ -17,6 +19,7 @@ nodes:
   ${node}: { id: 1, links: [${links.map(({ address }) => (address.includes(':') ? JSON.stringify(address) : address)).join(', ')}] }
 
 # Fencing powers off an unreachable node before its resources fail over. Add a device with nyxctl fence add.
-# While this is set to unfenced, fencing is disabled and a service can run on two nodes at once.
-fencing: unfenced
+# No resource starts without a device or a witness (nyxctl witness add), unless this is set to unfenced.
+# Then fencing is disabled, and a service can run on two nodes at once.
+fencing: ${isUnfenced ? 'unfenced' : '{}'}
 `;

@@ -91,6 +91,7 @@ it.each([
 
 const initial = initialDocument({
   cluster: 'web',
+  isUnfenced: true,
   node: 'alpha',
   links: [card('eth0', '10.0.0.1'), card('eth1', '10.1.0.1'), card('eth2', '2001:db8::1/64')].map((each) => ({
     interfaceName: each.name,

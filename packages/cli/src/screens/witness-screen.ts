@@ -1,0 +1,28 @@
+/** The output of `witness status`, which the other `witness` commands also end with. */
+import type { StatusView } from '@nyx/crm/contract';
+import { listed, printable } from '@nyx/foundation';
+import type { Terminal } from '../terminal.ts';
+import { hangingText, spokenDuration, widest } from './text.ts';
+
+type Witness = NonNullable<StatusView['witness']>;
+
+function watchdogWords({ watchdog, takeoverMs }: Witness['nodes'][number]): string {
+  if (watchdog === null) return 'no watchdog';
+  if (watchdog.error !== null) return `watchdog cannot be armed: ${watchdog.error}`;
+  if (!watchdog.armed) return 'watchdog not armed';
+  const armed = `watchdog armed (${watchdog.driver}, ${spokenDuration(watchdog.timeoutMs ?? 0)})`;
+  return takeoverMs === null ? armed : `${armed}; counts as fenced after ${spokenDuration(takeoverMs)}`;
+}
+
+export function witnessScreen(witness: Witness, { columns }: Terminal): readonly string[] {
+  const { url, backend, state, reason, recorded, generation, castingVote, nodes } = witness;
+  const rows = [
+    ['Witness', `${url} (${backend})`],
+    ['State', `${state}: ${reason}`],
+    ['Record', recorded.length === 0 ? 'not written yet' : `${listed(recorded)}, generation ${generation}`],
+    ...(castingVote === null ? [] : [['Casting vote', castingVote]]),
+    ...nodes.flatMap((node) => [[node.name, watchdogWords(node)], ...(node.problem ? [['', node.problem]] : [])]),
+  ];
+  const width = widest(rows.map(([label = '']) => label));
+  return rows.flatMap(([label = '', text = '']) => hangingText(`${label.padEnd(width)}  `, printable(text), columns));
+}
