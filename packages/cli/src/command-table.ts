@@ -3,8 +3,8 @@
  * dependencies of the others.
  */
 import type { Command } from './command.ts';
-import { WITNESS_SECTION } from './witness-command-table.ts';
 import { REGISTRY_SECTION } from './registry-command-table.ts';
+import { WITNESS_SECTION } from './witness-command-table.ts';
 
 export interface TableEntry {
   readonly words: string;

@@ -20,7 +20,11 @@ export const WITNESS_OPTIONS: OptionDescriptions = {
 export function parsedConfiguration(document: string) {
   const read = readConfiguration(document, 'the configuration');
   if (read.ok) return read.configuration;
-  const { code = 'NYX_CONFIG_WITNESS', message = '', remedy = '' } = read.errors.find(({ severity }) => severity === 'error') ?? {};
+  const {
+    code = 'NYX_CONFIG_WITNESS',
+    message = '',
+    remedy = '',
+  } = read.errors.find(({ severity }) => severity === 'error') ?? {};
   throw new NyxError(code, message, { remedy });
 }
 
@@ -50,10 +54,19 @@ export async function changeWitness(
     if (!isAccepted) return code;
   }
   const timedOut = (last: StatusView | null) =>
-    new NyxError('NYX_API_TIMED_OUT', `The change is not in effect yet: ${last?.witness?.reason ?? 'nyxd is not responding'}.`, {
-      remedy: `Both nodes must be online. Check the progress: ${program} witness status`,
-    });
-  const { witness, nodes } = await untilStatus(context, timeoutMs, ({ witness }) => witness?.state !== 'changing', timedOut);
+    new NyxError(
+      'NYX_API_TIMED_OUT',
+      `The change is not in effect yet: ${last?.witness?.reason ?? 'nyxd is not responding'}.`,
+      {
+        remedy: `Both nodes must be online. Check the progress: ${program} witness status`,
+      },
+    );
+  const { witness, nodes } = await untilStatus(
+    context,
+    timeoutMs,
+    ({ witness }) => witness?.state !== 'changing',
+    timedOut,
+  );
   for (const line of witness ? witnessScreen(witness, terminal) : ['The cluster has no witness.']) terminal.print(line);
   if (witness?.state === GOALS[verb]) return EXIT.done;
   const absent = nodes.find(({ state }) => state !== 'online');

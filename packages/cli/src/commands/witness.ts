@@ -66,7 +66,9 @@ export const witnessRemove: Command = {
     const current = await context.api().configuration();
     const configuration = parsedConfiguration(current.document);
     if (!configuration.witness) return changeWitness(context, options, { verb: 'remove', current, edits: [] });
-    const exposed = configuration.nodes.map(({ name }) => name).filter((name) => devicesFor(configuration, name).length === 0);
+    const exposed = configuration.nodes
+      .map(({ name }) => name)
+      .filter((name) => devicesFor(configuration, name).length === 0);
     const edits: DocumentEdit[] = [{ type: 'remove', path: ['witness'] }];
     if (options.has('unfenced')) {
       if (configuration.fencing.devices.length > 0)

@@ -99,6 +99,6 @@ export type {
 } from './validation-environment.ts';
 export { SECRETS_DIRECTORY, writeSecret } from './validation-environment.ts';
 export { splitVersionComment, withVersion } from './version-comment.ts';
-export type { WitnessConfiguration, WitnessLocation } from './witness-settings.ts';
 export { shortestWatchdogMs, toWitness, witnessEntry } from './witness.ts';
+export type { WitnessConfiguration, WitnessLocation } from './witness-settings.ts';
 export { WITNESS_BACKENDS } from './witness-settings.ts';

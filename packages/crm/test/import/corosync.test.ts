@@ -4,7 +4,7 @@ import { gunzipSync } from 'node:zlib';
 import { checkTiming, TIMING_PROFILES } from '@nyx/membership';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { checkDocument, editDocument, writeDocument } from '../../src/configuration/index.ts';
+import { checkDocument, editDocument } from '../../src/configuration/index.ts';
 import { importCluster, importObstacles } from '../../src/import/index.ts';
 import { ban, filesOf, imported, NOW_MS, type OldCluster, pairs, primitive } from './old-cluster.ts';
 
@@ -243,10 +243,10 @@ it.each<readonly [string, OldCluster]>([
 });
 
 it('proposes a valid witness on the host of a quorum device that is used with diskless SBD', () => {
-  const { blockers, configuration } = imported({ quorum: DEVICE, options: DISKLESS });
+  const { blockers, document } = imported({ quorum: DEVICE, options: DISKLESS });
   const [, proposal = ''] = /`witness: ([^`]+)`/.exec(blockers) ?? [];
   expect(proposal).toContain('https://10.0.0.9:2225');
-  const edited = editDocument(writeDocument(configuration), [
+  const edited = editDocument(document, [
     { type: 'remove', path: ['quorum'] },
     { type: 'remove', path: ['timing'] },
     { type: 'set', path: ['witness'], text: proposal.replace('FINGERPRINT', 'ab'.repeat(32)) },

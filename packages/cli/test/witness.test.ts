@@ -1,0 +1,56 @@
+/** Tests what the `witness` commands refuse and report. `witness-guide.test.ts` runs them on real nodes. */
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { EXIT } from '../src/exit-code.ts';
+import { type NyxctlBed, nyxctlBed } from './nyxctl-bed.ts';
+
+const DOCUMENT = `cluster: nyx
+nodes:
+  alpha: { id: 1, links: [10.0.0.1] }
+  beta: { id: 2, links: [10.0.0.2] }
+witness: { backend: etcd, url: "https://10.0.0.9", watchdog: {} }
+`;
+const WITNESS = {
+  ...({ backend: 'etcd', url: 'https://10.0.0.9', reason: 'a reason', arbiter: 'witness' } as const),
+  ...{ castingVote: null, generation: 1, recorded: [], nodes: [] },
+};
+
+let bed: NyxctlBed;
+beforeEach(async () => {
+  bed = nyxctlBed();
+  const at = '2026-01-01T12:00:00.000Z';
+  bed.service.documents = [{ version: 4, at, by: 'alice', reason: '', origin: 'nyx.yaml', document: DOCUMENT }];
+  await bed.startApi();
+});
+afterEach(() => bed.remove());
+
+it.each([
+  ['add https://w --backend consul', 'Unknown backend'],
+  ['add https://w --fingerprint 12', 'not a SHA-256 fingerprint'],
+  ['add https://me:hunter2@w', 'contains credentials'],
+  ['add https://w --request-timeout 5s --watchdog-timeout 4s', 'to 7s'],
+  ['add https://w --secret absent', 'needs credentials'],
+  ['remove', 'alpha and beta could not be fenced'],
+])('refuses witness %s', async (words, message) => {
+  const { code, stderr } = await bed.ask('witness', ...words.split(' '));
+  expect(stderr.replaceAll(/\s+/g, ' ')).toContain(message);
+  expect(stderr).not.toContain('hunter2');
+  expect(code).not.toBe(EXIT.done);
+});
+
+it.each([
+  ['disarmed', '1min', EXIT.done],
+  ['changing', '500ms', EXIT.timedOut],
+  ['won', '1min', EXIT.failed],
+] as const)('disarm succeeds only once it is in effect: %s', async (state, timeout, code) => {
+  bed.service.show({ witness: { ...WITNESS, state } });
+  expect(await bed.ask('witness', 'disarm', '--timeout', timeout)).toMatchObject({ code });
+});
+
+it('fails with the reason if a watchdog cannot be armed', async () => {
+  const watchdog = { armed: false, driver: null, timeoutMs: null, error: 'the device is busy' };
+  const nodes = [{ name: 'beta', problem: null, watchdog, takeoverMs: null }];
+  bed.service.show({ witness: { ...WITNESS, state: 'degraded', nodes } });
+  const { code, stdout } = await bed.ask('witness', 'arm');
+  expect(stdout).toMatch(/beta +watchdog cannot be armed: the device is busy/);
+  expect(code).toBe(EXIT.failed);
+});
