@@ -2,12 +2,9 @@
  * Schemas of the responses to `why`, `why-not` and `what-if`. Their sentences use the names from the configuration and
  * have no final period.
  */
-
-import type { WhatIfAnswer as SchedulerAnswer } from '@nyx/scheduler';
 import { Type } from 'typebox';
 
-export type { WhyAnswer, WhyNotAnswer } from '@nyx/scheduler';
-export type WhatIfAnswer = SchedulerAnswer & { readonly witness?: string };
+export type { WhatIfAnswer, WhyAnswer, WhyNotAnswer } from '@nyx/scheduler';
 
 const CLOSED = { additionalProperties: false } as const;
 type Schema = ReturnType<typeof Type.String> | ReturnType<typeof Type.Object> | ReturnType<typeof Type.Ref>;

@@ -13,7 +13,7 @@ import { pairs, seconds } from './finding-kind.ts';
 import { NAMES_AND_CLOCKS } from './names-and-clocks.ts';
 import { NETWORKS } from './networks.ts';
 import { configurationFindings, SERVICES } from './services.ts';
-import { WITNESS } from './witness.ts';
+import { WITNESS_FINDINGS } from './witness.ts';
 
 /**
  * All kinds of findings, by name. Scripts rely on these names. Configuration problems are reported in addition, under
@@ -23,7 +23,7 @@ export const FINDING_KINDS: Readonly<Record<string, FindingKind>> = {
   ...SERVICES,
   ...NETWORKS,
   ...FAILOVER_READINESS,
-  ...WITNESS,
+  ...WITNESS_FINDINGS,
   ...NAMES_AND_CLOCKS,
 };
 

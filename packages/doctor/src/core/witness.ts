@@ -74,7 +74,7 @@ const weakWatchdog = (
   },
 });
 
-export const WITNESS = {
+export const WITNESS_FINDINGS = {
   'witness-fails': witnessFails,
   'witness-on-node': witnessOnNode,
   'witness-on-floating-address': witnessOnFloatingAddress,

@@ -153,6 +153,8 @@ export interface WhatIfAnswer {
   /** Every change in the resulting plan, one sentence each, fencing first. */
   readonly changes: readonly string[];
   readonly summary: readonly SummaryEntry[];
+  /** Added by the manager of a cluster with a witness: which node would continue, and when it would take over. */
+  readonly witness?: string;
   /** The resources whose required actions would be blocked, each with the reason. */
   readonly blocked: readonly { readonly resource: string; readonly sentence: string }[];
 }
