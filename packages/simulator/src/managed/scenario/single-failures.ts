@@ -10,7 +10,7 @@ import type { FenceOrder } from '../world/fence-devices.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
 import { describeUnreadyWitness, describeUnsettled } from './full-recovery.ts';
-import { cutLinks, disturbStore, isolate } from './witness-faults.ts';
+import { cutLinks, disconnect, disturbStore } from './witness-faults.ts';
 
 /** The documented wait for a 3 s watchdog by a slow clock, plus the time that fast agents need to start the service. */
 const TAKEOVER_MS = 10_000;
@@ -20,7 +20,7 @@ const LOOK_MS = 100;
 interface Failure {
   readonly strike: (cluster: ManagedCluster, host: ManagedHost, random: SeededRandom) => unknown;
   /** `dead` means that the host's manager can do nothing, so even a standby is reset. */
-  readonly host: 'unharmed' | 'isolated' | 'dead';
+  readonly host: 'unharmed' | 'disconnected' | 'dead';
 }
 
 const FAILURES: Readonly<Record<string, Failure>> = {
@@ -34,7 +34,7 @@ const FAILURES: Readonly<Record<string, Failure>> = {
   },
   hang: { host: 'dead', strike: (cluster, host, random) => cluster.stall(host, TAKEOVER_MS, random.chance(0.5)) },
   'ring crash': { host: 'dead', strike: (cluster, host) => cluster.crashRing(host) },
-  isolation: { host: 'isolated', strike: isolate },
+  disconnection: { host: 'disconnected', strike: disconnect },
   'manager crash': { host: 'unharmed', strike: (cluster, host) => cluster.crashManager(host) },
   'cut links': { host: 'unharmed', strike: cutLinks },
   'witness fault': { host: 'unharmed', strike: (cluster, _host, random) => cluster.say(disturbStore(cluster, random)) },

@@ -39,7 +39,7 @@ export function cutLinks({ hosts, ring }: ManagedCluster): () => void {
 }
 
 /** Cuts the host off from its peer, the witness and the fence devices. Returns the functions that undo it. */
-export const isolate = (cluster: ManagedCluster, { name }: ManagedHost): readonly (() => void)[] => [
+export const disconnect = (cluster: ManagedCluster, { name }: ManagedHost): readonly (() => void)[] => [
   cutLinks(cluster),
   cluster.witness.fail('cut', name),
   cluster.devices.disconnect(name, null),
@@ -71,7 +71,7 @@ export function strikeWithWitness(cluster: ManagedCluster, random: SeededRandom)
   switch (random.below(9)) {
     case 0:
     case 1:
-      return lasting(`${host.name} is isolated`, ...isolate(cluster, host));
+      return lasting(`${host.name} is disconnected from everything`, ...disconnect(cluster, host));
     case 2:
       return lasting('the links are cut', cutLinks(cluster));
     case 3:
