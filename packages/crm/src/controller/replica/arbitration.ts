@@ -84,7 +84,11 @@ function applySelfFenced({ state, writer }: ApplyContext, target: string, silent
 }
 
 /** Applies a new primary partition. Two members report and store everything again. A lone one gets the casting vote. */
-export function enterArbitration({ state, configuration }: ApplyContext, members: readonly string[]): void {
+export function enterArbitration(
+  { state, configuration }: ApplyContext,
+  members: readonly string[],
+  isRecovery: boolean,
+): void {
   const { arbitration } = state;
   if (!arbitration || !(configuration?.witness || usesWitness(state))) return;
   const [survivor, other] = members;
@@ -92,7 +96,8 @@ export function enterArbitration({ state, configuration }: ApplyContext, members
   const [witness] = possibleWitnesses(state);
   const adapted = (terms: Terms): Terms => {
     if (survivor === undefined || other !== undefined || !witness) return terms;
-    const { [survivor]: _own, ...watchdogs } = terms.watchdogs;
+    // Before a recovery the peer may have won, and stored terms without its own promise.
+    const { [survivor]: _own, ...watchdogs } = isRecovery ? FENCING_TERMS.watchdogs : terms.watchdogs;
     return { ...terms, witness: terms.witness ?? witness, castingVote: survivor, watchdogs };
   };
   // A pending change stays pending, because only the peer's disk can complete it.

@@ -186,7 +186,7 @@ export function becomePrimary(context: ApplyContext, members: readonly string[],
     isOfMajority,
   );
   state.primary.recordedOn = [];
-  enterArbitration(context, members);
+  enterArbitration(context, members, recoveries > 0);
   markAlertsShared(state);
   // Pending proposals must be written again, together with the new record. After a crash, a disk without that record
   // would still count toward the previous primary partition.
