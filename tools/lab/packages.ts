@@ -69,6 +69,10 @@ const SOFTWARE: readonly Need[] = [
   { package: 'chromium', programs: ['chromium'] },
   // For checking the metrics and alert rules.
   { package: 'prometheus', programs: ['promtool'] },
+  // For checking the model of the witness.
+  { package: 'spin', programs: ['spin'] },
+  { package: 'gcc', programs: ['gcc'] },
+  { package: 'libc6-dev', programs: ['gencat'] },
   // For building the Nyx packages.
   { package: 'debhelper', programs: ['dh'] },
   { package: 'lintian', programs: ['lintian'] },
