@@ -1,0 +1,116 @@
+/** Two nodes with a witness: shutdowns, recoveries and failed writes that coincide with a change of the terms. */
+import { describe, expect, it } from 'vitest';
+import { type DocumentTerms, WITNESS } from '../../src/managed/world/documents.ts';
+import { document } from './documents.ts';
+import { Scene } from './scene.ts';
+
+const [HOLDER, STANDBY] = ['node-1', 'node-2'];
+/** Longer than every timeout of the witness and the watchdog. */
+const AFTERMATH_MS = 20_000;
+
+const configured = (terms: Partial<DocumentTerms>): string =>
+  document('', 2, { witness: WITNESS, fencing: 'none', ...terms });
+const arbitrationOn = (scene: Scene, node: string) => scene.core(node).state.arbitration;
+
+function started(terms: Partial<DocumentTerms> = {}): Scene {
+  const scene = Scene.started({ document: configured(terms) });
+  scene.awaitWitness();
+  return scene;
+}
+
+function recover(scene: Scene, node: string, peer: string): void {
+  scene.kill(peer);
+  scene.runFor(AFTERMATH_MS);
+  expect(scene.ask(node, { type: 'recover', confirm: [peer] }).refusal).toBeUndefined();
+  scene.runFor(AFTERMATH_MS);
+}
+
+/** Cuts the standby's power as soon as terms with another witness or none are proposed, before its disk has them. */
+function interruptChange(scene: Scene): void {
+  scene.host(STANDBY).disk.flushMs = [50, 50];
+  scene.runUntil(() => {
+    const { terms, change } = arbitrationOn(scene, HOLDER) ?? {};
+    return Boolean(change) && change?.terms.witness?.url !== terms?.witness?.url;
+  });
+  recover(scene, HOLDER, STANDBY);
+}
+
+describe('a recovery', () => {
+  it('during a fallback to fencing leaves no terms that allow both the casting vote and fencing', () => {
+    const scene = started({ fencing: 'devices' });
+    scene.cluster.witness.fail('down');
+    interruptChange(scene);
+    expect(arbitrationOn(scene, HOLDER)?.change?.terms).toMatchObject({
+      castingVote: HOLDER,
+      witness: { backend: 'etcd' },
+    });
+  });
+
+  it('during a change of witness keeps the peer from winning at the old one', () => {
+    const scene = started();
+    const text = configured({ witness: { ...WITNESS, store: 2 } });
+    scene.submit(HOLDER, { type: 'configure', document: text, origin: 'nyx.yaml' });
+    interruptChange(scene);
+    expect(scene.onDisk(STANDBY)?.arbitration?.change?.terms.witness?.url).not.toBe('https://10.2.0.2:2379');
+    scene.cut(STANDBY);
+    scene.boot(STANDBY);
+    scene.runFor(AFTERMATH_MS);
+    expect(scene.core(STANDBY).status().witness?.state).toBe('lost');
+    scene.expectService(HOLDER);
+  });
+
+  it('forgets the promise that the peer ended by winning', () => {
+    const scene = started();
+    scene.cut(STANDBY);
+    scene.runFor(AFTERMATH_MS);
+    recover(scene, STANDBY, HOLDER);
+    expect(arbitrationOn(scene, STANDBY)?.terms.watchdogs).toEqual({});
+  });
+});
+
+it('a node that shuts down hands over the casting vote', () => {
+  const scene = started();
+  scene.cluster.witness.fail('down');
+  scene.runUntil(() => arbitrationOn(scene, HOLDER)?.terms.castingVote === HOLDER);
+  scene.host(STANDBY).disk.flushMs = [500, 500];
+  scene.submit(HOLDER, { type: 'leave', stopServices: false });
+  scene.runFor(AFTERMATH_MS);
+  expect(scene.host(HOLDER).manager).toBeNull();
+  scene.expectService(STANDBY);
+});
+
+it('a node withdraws its reported watchdog before it arms another one', () => {
+  const scene = started({ witness: { ...WITNESS, watchdogMs: null } });
+  const { watchdogs } = scene.cluster;
+  const configure = (watchdogMs: number) =>
+    scene.ask(HOLDER, {
+      type: 'configure',
+      document: configured({ witness: { ...WITNESS, watchdogMs } }),
+      origin: 'nyx.yaml',
+    });
+  // The DC cannot propose the reported watchdog while it waits for the record.
+  scene.cluster.witness.fail('late-replies');
+  scene.cluster.witness.damage('deleted');
+  scene.runUntil(() => scene.cluster.witness.members.length === 2);
+  configure(3000);
+  scene.runUntil(() => Boolean(arbitrationOn(scene, HOLDER)?.reports[STANDBY]?.watchdog));
+  const request = watchdogs.request.bind(watchdogs);
+  watchdogs.request = (host, work, answer) =>
+    scene.cluster.queue.after(work.kind === 'arm' ? 500 : 0, () => request(host, work, answer));
+  configure(5000);
+  scene.runFor(100);
+  expect(watchdogs.isArmed(scene.host(STANDBY))).toBe(false);
+  expect(arbitrationOn(scene, HOLDER)?.reports[STANDBY]?.watchdog).toBeNull();
+});
+
+it('a winner does not trust a stored fencing result that may predate the return of its peer', () => {
+  const scene = started({ fencing: 'devices' });
+  scene.kill(HOLDER, STANDBY);
+  const state = scene.onDisk(STANDBY);
+  const nodes = state?.nodes.map((node) => (node.name === HOLDER ? { ...node, condition: 'fenced' } : node));
+  const text = JSON.stringify({ ...state, nodes, instances: [], journal: [] });
+  scene.host(STANDBY).disk.write({ type: 'state', text, token: null }, () => scene.boot(STANDBY));
+  scene.cluster.devices.disconnect(null, HOLDER);
+  scene.runUntil(() => scene.placeOf('web') === STANDBY);
+  expect(scene.core(STANDBY).state.journal.map(({ code }) => code)).toContain('self-fenced');
+});
