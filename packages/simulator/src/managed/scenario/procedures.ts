@@ -9,7 +9,7 @@ import { refusalOf } from '../checkers/checker.ts';
 import { SLOW_TIMINGS, setTiming } from '../world/differing-settings.ts';
 import type { ManagedCluster } from '../world/managed-cluster.ts';
 import type { ManagedHost } from '../world/managed-host.ts';
-import { describeUnsettled } from './full-recovery.ts';
+import { describeUnreadyWitness, describeUnsettled } from './full-recovery.ts';
 import { releaseOf } from './mixed-releases.ts';
 import type { Operators } from './operators.ts';
 import { disturbStore } from './witness-faults.ts';
@@ -52,6 +52,8 @@ export class Procedures {
         'work on the witness server': () => {
           this.#cluster.say(disturbStore(this.#cluster, this.#random));
           this.#run(6000);
+          this.#cluster.witness.repair();
+          this.#awaitWitness();
         },
       }),
     };
@@ -73,7 +75,14 @@ export class Procedures {
     }
   }
 
+  #awaitWitness(): void {
+    this.#await('the witness is ready', () => describeUnreadyWitness(this.#cluster) === null);
+  }
+
   #restartWithoutDisk(host: ManagedHost): void {
+    // A node that cannot write cannot give up the casting vote. That is a documented limit of the witness.
+    if (this.#operators.knowsWitness) this.#awaitWitness();
+    if (host.manager?.core.configuration?.witness?.isDisarmed) return;
     host.disk.condition = this.#random.pick(['full', 'read-only'] as const);
     this.#cluster.say(`the disk of ${host.name} is ${host.disk.condition}`);
     for (const each of [host, this.#random.pick(this.#cluster.hosts)]) {
