@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isRunByCluster, replicationAddresses, requireService } from './commands/replicate.ts';
+import { agentParameters, isRunByCluster, replicationAddresses, requireService } from './commands/replicate.ts';
 import { type DiskHost, prepareReplica } from './replicated-disk.ts';
 
 const ADDRESSES = { alpha: '10.77.1.1', beta: '10.77.1.2' };
@@ -227,4 +227,14 @@ test('replicates over the specified link and rejects an unknown link', () => {
     'cluster: c\nfencing: unfenced\nnodes: { a: { id: 1, links: [10.0.0.1, 10.0.1.1] }, b: { id: 2, links: [10.0.0.2, 10.0.1.2] } }';
   expect(replicationAddresses(document, '1')).toEqual({ a: '10.0.1.1', b: '10.0.1.2' });
   for (const link of ['2', '', 'eth0']) expect(() => replicationAddresses(document, link)).toThrow('has no link');
+});
+
+test('a disk that has not seen its peer gets a promotion score only with a witness', () => {
+  const document = `cluster: c
+nodes: { a: { id: 1, links: [10.0.0.1] }, b: { id: 2, links: [10.0.0.2] } }
+fencing: { power: { agent: fence_lab, targets: [a, b] } }
+`;
+  expect(agentParameters(document, 'data')).toBe('{ drbd_resource: data }');
+  const witness = 'witness: { backend: etcd, url: "https://10.0.1.3:2379" }';
+  expect(agentParameters(document + witness, 'data')).toContain('adjust_master_score: 5 ');
 });

@@ -112,10 +112,27 @@ export function requireService(document: string, service: string): void {
 }
 
 /**
+ * Returns the parameters of the DRBD agent, as YAML. After a total power loss, a disk is only `Consistent` until it has
+ * seen its peer, and by default the agent gives it no promotion score. A node that has won at the witness knows every
+ * promotion claim, so with a witness such a disk gets a score.
+ */
+export function agentParameters(document: string, name: string): string {
+  const read = readConfiguration(document, 'the current configuration');
+  assert(read.ok, 'the current configuration must be valid');
+  return `{ drbd_resource: ${name}${read.configuration.witness ? ', adjust_master_score: 5 10 1000 10000' : ''} }`;
+}
+
+/**
  * Returns the edits that add the promotable DRBD resource, its file system on the promoted node, and constraints that
  * run `service` where the file system is mounted.
  */
-function entriesFor(name: string, device: string, directory: string, service: string | null): readonly DocumentEdit[] {
+function entriesFor(
+  document: string,
+  name: string,
+  device: string,
+  directory: string,
+  service: string | null,
+): readonly DocumentEdit[] {
   const files = `${name}-files`;
   const constraints = [
     `{ colocate: ${files}, with: promoted ${name} }`,
@@ -126,7 +143,7 @@ function entriesFor(name: string, device: string, directory: string, service: st
     {
       type: 'set',
       path: ['resources', name],
-      text: `{ promotable: {}, primitive: { agent: ocf:linbit:drbd, parameters: { drbd_resource: ${name} } } }`,
+      text: `{ promotable: {}, primitive: { agent: ocf:linbit:drbd, parameters: ${agentParameters(document, name)} } }`,
     },
     {
       type: 'set',
@@ -183,7 +200,7 @@ export const replicate: Command = {
       terminal.print(`The disks on both hosts are ready, and ${name} is already in the configuration.`);
       return EXIT.done;
     }
-    const edits = entriesFor(name, copy.device, directory, service);
+    const edits = entriesFor(document, name, copy.device, directory, service);
     return submitDraft(context, options, {
       document: editDocument(document, edits),
       origin: 'nyxctl replicate',
