@@ -6,7 +6,7 @@ import { appendFileSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { findings } from './findings.ts';
-import { LOG_DIRECTORY, type VirtualMachine } from './virtual-machine.ts';
+import { LOG_DIRECTORY, type Machine } from './machine.ts';
 
 /**
  * The diagnostic commands to run on each machine. The cheap ones come first, so that their output is saved even if the
@@ -28,7 +28,7 @@ const ANSWER_DEADLINE_MS = 120_000;
  */
 const STALL_MS = 300_000;
 
-async function saveState(machine: VirtualMachine, reason: string): Promise<void> {
+async function saveState(machine: Machine, reason: string): Promise<void> {
   const file = join(LOG_DIRECTORY, `${machine.name}.state.log`);
   appendFileSync(file, `=== ${new Date().toISOString()} ${reason}\n`);
   for (const command of COMMANDS) {
@@ -49,7 +49,7 @@ async function saveState(machine: VirtualMachine, reason: string): Promise<void>
  *
  * Returns a function that ends the recording and resolves when all snapshots are written.
  */
-export function recordDiagnostics(machines: readonly VirtualMachine[]): () => Promise<void> {
+export function recordDiagnostics(machines: readonly Machine[]): () => Promise<void> {
   mkdirSync(LOG_DIRECTORY, { recursive: true });
   process.stdout.write(`--    logs: ${LOG_DIRECTORY}\n`);
   let saved: Promise<unknown> = Promise.resolve();

@@ -61,9 +61,9 @@ const SLOW_TIMING = {
 };
 
 /** Returns the configuration with timeouts and intervals long enough for an emulated machine. */
-export function withLongTimeouts(configuration: string): string {
+export function withLongTimeouts(configuration: string, timing: object = SLOW_TIMING): string {
   const document = parseDocument(configuration);
-  document.set('timing', SLOW_TIMING);
+  document.set('timing', timing);
   visit(document, {
     Map(_, map) {
       const agent = map.get('agent');

@@ -1,6 +1,6 @@
 /** Reports the results of a virtual machine test, one printed line per check. */
 import { EventEmitter } from 'node:events';
-import { until } from './virtual-machine.ts';
+import { until } from './machine.ts';
 
 /**
  * How long a check waits for its condition. It is generous because emulated machines on a busy host are slow, and these

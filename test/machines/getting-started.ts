@@ -7,7 +7,7 @@ import { BMC_PASSWORD, DISK, submitChange } from './disk-checks.ts';
 import { documentedBlock, guideLines, runGuideBlock, withLongTimeouts } from './documented-setup.ts';
 import { eventually, report } from './findings.ts';
 import { copyPackage } from './installed-machine.ts';
-import type { Pair } from './two-machines.ts';
+import type { Pair } from './machine.ts';
 import type { VirtualMachine } from './virtual-machine.ts';
 
 /** The watchdog timeout, long enough for the increased membership timeouts that these slow virtual machines use. */
@@ -17,9 +17,9 @@ const WATCHDOG_TIMEOUT = '240s';
  * then either fails its start, which bans the resource from that node, or reports success for a disk that never
  * connects.
  */
-const EXTEND_DRBD_TIMEOUTS =
+export const EXTEND_DRBD_TIMEOUTS =
   "sed -i 's/^global {/& cmd-timeout-short 600; cmd-timeout-medium 600;/' /etc/drbd.d/global_common.conf";
-const SITE = '/etc/nginx/sites-enabled/default';
+export const SITE = '/etc/nginx/sites-enabled/default';
 
 /**
  * Adapts a documented command to the test machines. The disk has another name, the simulated BMCs do not list their
@@ -45,7 +45,7 @@ async function extendTimeouts(machine: VirtualMachine): Promise<void> {
 }
 
 /** Runs the guide on both machines. `webhook` is the URL at which they reach the fake chat server. */
-export async function followGettingStarted(machines: Pair, webhook: string): Promise<void> {
+export async function followGettingStarted(machines: Pair<VirtualMachine>, webhook: string): Promise<void> {
   const [first, second] = machines;
   const secrets = { bmc: BMC_PASSWORD, mattermost: webhook };
   const type = (machine: VirtualMachine, title: string): Promise<string> =>

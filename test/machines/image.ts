@@ -88,25 +88,25 @@ export const macAddress = (network: (typeof INTERFACES)[number], index: 0 | 1): 
 const ERROR_LINES = 15;
 
 /** Runs a program and returns its stdout. If it fails, throws an error with the last lines of its output. */
-function run(file: string, args: readonly string[], cwd = CACHE): string {
+export function run(file: string, args: readonly string[], cwd = CACHE): string {
   const { status, stdout, stderr, error } = spawnSync(file, args, { cwd, encoding: 'utf8', maxBuffer: 1 << 26 });
   if (status === 0) return stdout;
   const end = `${stdout ?? ''}${stderr ?? ''}`.trim().split('\n').slice(-ERROR_LINES).join('\n');
   throw new Error(`${file} failed (${error?.message ?? `status ${status}`}):\n${end}`);
 }
 
-/** Returns the Debian packages that must still be installed on this host. */
-export function missingPackages(): string[] {
+/** Returns the Debian packages that must still be installed on this host. `tools` maps programs to packages. */
+export function missingPackages(tools: Readonly<Record<string, string>> = TOOLS): string[] {
   const directories = (process.env.PATH ?? '').split(':').concat('/usr/sbin', '/sbin');
   const isThere = (program: string): boolean => directories.some((directory) => existsSync(join(directory, program)));
-  return Object.entries(TOOLS).flatMap(([program, name]) => (isThere(program) ? [] : [name]));
+  return Object.entries(tools).flatMap(([program, name]) => (isThere(program) ? [] : [name]));
 }
 
 /**
  * Calls `build` unless `target` was already built from the same inputs. `describe` is a text that identifies the
  * inputs.
  */
-function once(target: string, describe: string, build: () => void): void {
+export function once(target: string, describe: string, build: () => void): void {
   const stamp = `${target}.stamp`;
   const digest = createHash('sha256').update(describe).digest('hex');
   if (existsSync(target) && existsSync(stamp) && readFileSync(stamp, 'utf8') === digest) return;
@@ -216,8 +216,7 @@ function configureRoot(root: string, publicKey: string): void {
   run('systemctl', [`--root=${root}`, 'mask', '--quiet', 'systemd-networkd-wait-online.service', 'apt-daily.timer']);
 }
 
-function buildDisk(target: string, root: string, kernel: string, sshKey: string): void {
-  configureRoot(root, readFileSync(`${sshKey}.pub`, 'utf8'));
+function buildDisk(target: string, root: string, kernel: string): void {
   const version = kernelVersion(kernel);
   const modules = join(root, 'lib', 'modules', version);
   if (!existsSync(modules)) cpSync(join(kernel, 'lib', 'modules', version), modules, { recursive: true });
@@ -227,23 +226,30 @@ function buildDisk(target: string, root: string, kernel: string, sshKey: string)
   renameSync(temporary, target);
 }
 
+/** Returns the paths of a directory with Debian and of root's private SSH key. Builds them if they are missing. */
+export function buildDebian(): { readonly root: string; readonly sshKey: string } {
+  mkdirSync(CACHE, { recursive: true });
+  const root = join(CACHE, 'root');
+  const sshKey = join(CACHE, 'ssh-key');
+  if (!existsSync(sshKey)) run('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-f', sshKey]);
+  once(root, PACKAGES.join(' '), () => buildRoot(root));
+  configureRoot(root, readFileSync(`${sshKey}.pub`, 'utf8'));
+  return { root, sshKey };
+}
+
 /**
  * Builds any missing parts of the image and returns their paths. The first build needs root and a Debian mirror, and
  * takes several minutes.
  */
 export function buildImage(): Image {
-  mkdirSync(CACHE, { recursive: true });
-  const root = join(CACHE, 'root');
+  const { root, sshKey } = buildDebian();
   const kernel = join(CACHE, 'kernel');
   const initialRamDisk = join(CACHE, 'initial.gz');
   const disk = join(CACHE, 'root.ext4');
-  const sshKey = join(CACHE, 'ssh-key');
   const ownText = readFileSync(fileURLToPath(import.meta.url), 'utf8');
-  if (!existsSync(sshKey)) run('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-f', sshKey]);
-  once(root, PACKAGES.join(' '), () => buildRoot(root));
   once(kernel, SUITE, () => fetchKernel(kernel));
   once(initialRamDisk, `${INIT}${BOOT_MODULES}`, () => buildInitialRamDisk(initialRamDisk, kernel));
-  once(disk, ownText, () => buildDisk(disk, root, kernel, sshKey));
+  once(disk, ownText, () => buildDisk(disk, root, kernel));
   const vmlinuz = join(kernel, 'boot', `vmlinuz-${kernelVersion(kernel)}`);
   return { disk, kernel: vmlinuz, initialRamDisk, sshKey };
 }

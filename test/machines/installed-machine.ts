@@ -6,7 +6,7 @@ import { CACHE, REPOSITORY } from './image.ts';
 import type { VirtualMachine } from './virtual-machine.ts';
 
 // Without hardware acceleration, one second of work can take the machine a minute.
-const SLOW_MACHINE = `[Service]
+export const SLOW_MACHINE = `[Service]
 TimeoutStartSec=20min
 Environment=NYX_RESTART_WITHIN=10min
 `;

@@ -4,8 +4,7 @@
  */
 import { activeFirst } from './disk-checks.ts';
 import { DEADLINE_MS, report } from './findings.ts';
-import type { Pair } from './two-machines.ts';
-import { until } from './virtual-machine.ts';
+import { type Pair, until } from './machine.ts';
 
 /** This directory exists only on the DRBD volume, so the writer fails and exits when the volume is unmounted. */
 const DIRECTORY = '/srv/nyx/lines';

@@ -6,15 +6,14 @@ import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { setTimeout as pause } from 'node:timers/promises';
 import { SERVICE_ADDRESS } from '../../tools/lab/topology.ts';
-import type { Pair } from './two-machines.ts';
-import type { VirtualMachine } from './virtual-machine.ts';
+import type { Machine, Pair } from './machine.ts';
 
 const POLL_INTERVAL_MS = 3000;
 
 /** The request bodies of all chat messages received so far. */
 export const chat: string[] = [];
 
-export function listenToChat(port: number): void {
+export function listenToChat(port: number, address = '127.0.0.1'): void {
   const server = createServer((request, response) =>
     text(request).then(
       (body) => {
@@ -25,10 +24,10 @@ export function listenToChat(port: number): void {
       () => {},
     ),
   );
-  server.listen(port, '127.0.0.1').unref();
+  server.listen(port, address).unref();
 }
 
-const isActive = async (machine: VirtualMachine): Promise<boolean> =>
+const isActive = async (machine: Machine): Promise<boolean> =>
   (await machine.run(`grep -qs -e ro:Primary/ -e ${SERVICE_ADDRESS} /proc/drbd /proc/net/fib_trie`)).status === 0;
 
 /**

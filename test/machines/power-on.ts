@@ -1,7 +1,8 @@
 /** Brings a fenced machine back, and checks that Nyx powers on only the machines that it has powered off. */
 import { BMC_PASSWORD, BMC_USER, eventsSince } from './disk-checks.ts';
 import { DEADLINE_MS, report } from './findings.ts';
-import { until, type VirtualMachine } from './virtual-machine.ts';
+import { until } from './machine.ts';
+import type { VirtualMachine } from './virtual-machine.ts';
 
 /** Powers on `machine` through its BMC, as an operator would, by running ipmitool on `from`. */
 export async function powerOnViaBmc(machine: VirtualMachine, from: VirtualMachine): Promise<void> {

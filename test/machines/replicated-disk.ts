@@ -16,10 +16,11 @@ import { FAULTS, type Fault } from './disk-faults.ts';
 import { eventually, report } from './findings.ts';
 import { followGettingStarted } from './getting-started.ts';
 import { CACHE, macAddress } from './image.ts';
+import { type Pair, until } from './machine.ts';
 import { whileWriting } from './numbered-lines.ts';
 import { areBothActive, chat, listenToChat } from './observers.ts';
-import { type Pair, runOnTwoMachines, type TwoMachines } from './two-machines.ts';
-import { until, type VirtualMachine } from './virtual-machine.ts';
+import { chosenFaults, runOnTwoMachines, type TwoMachines } from './two-machines.ts';
+import type { VirtualMachine } from './virtual-machine.ts';
 
 const PORT_BASE = 22_520;
 const BMC_PORTS = [PORT_BASE + 30, PORT_BASE + 31] as const;
@@ -125,7 +126,11 @@ async function checkRecovery([machine]: Pair, alertsBefore: number, outage: Faul
   );
 }
 
-async function runFault(machines: Pair, name: string, { inject, outage, promotesBoth }: Fault): Promise<void> {
+async function runFault(
+  machines: Pair<VirtualMachine>,
+  name: string,
+  { inject, outage, promotesBoth }: Fault,
+): Promise<void> {
   process.stdout.write(`--    ${name}\n`);
   const alertsBefore = chat.length;
   const pair = await activeFirst(machines);
@@ -136,7 +141,7 @@ async function runFault(machines: Pair, name: string, { inject, outage, promotes
 }
 
 async function scenario(bed: TwoMachines): Promise<void> {
-  const machines: Pair = [bed.boot(0, devices(0)), bed.boot(1, devices(1))];
+  const machines: Pair<VirtualMachine> = [bed.boot(0, devices(0)), bed.boot(1, devices(1))];
   const bmcs = machines.map(({ name }, index) => {
     const port = BMC_PORTS[index] ?? 0;
     const power = `http://127.0.0.1:${bed.powerPort}/machines/${name}`;
@@ -155,19 +160,10 @@ async function scenario(bed: TwoMachines): Promise<void> {
   await eventually('the other replica is up to date', () => isSyncedSecondary(other));
   await checkRoles(holder, other);
   await checkRecovery(machines, 0, null);
-  for (const name of chosen) {
-    const fault = FAULTS[name];
-    if (fault) await runFault(machines, name, fault);
-  }
+  for (const [name, fault] of chosen) await runFault(machines, name, fault);
   for (const bmc of bmcs) bmc.close();
 }
 
-const chosen = process.argv.slice(2).filter((word) => word !== '--keep');
-const unknown = chosen.filter((name) => !(name in FAULTS));
-if (unknown.length > 0) {
-  process.stderr.write(`Unknown fault ${unknown.join(', ')}. Choose from: ${Object.keys(FAULTS).join(' ')}\n`);
-  process.exit(2);
-}
-if (chosen.length === 0) chosen.push(...Object.keys(FAULTS));
+const chosen = chosenFaults(FAULTS);
 
 process.exit(await runOnTwoMachines(PORT_BASE, scenario));

@@ -12,8 +12,9 @@ import type { StatusView } from '@nyx/crm/contract';
 import { DEADLINE_MS, eventually, report } from './findings.ts';
 import { REPOSITORY } from './image.ts';
 import { installNyx } from './installed-machine.ts';
-import { type Pair, runOnTwoMachines, type TwoMachines } from './two-machines.ts';
-import { POWER_ADDRESS, until, type VirtualMachine } from './virtual-machine.ts';
+import { type Pair, until } from './machine.ts';
+import { runOnTwoMachines, type TwoMachines } from './two-machines.ts';
+import { POWER_ADDRESS, type VirtualMachine } from './virtual-machine.ts';
 
 const PORT_BASE = 22_400;
 const SERVICE_ADDRESS = '192.168.2.235';
@@ -226,7 +227,7 @@ async function replace(bed: TwoMachines, gone: VirtualMachine): Promise<VirtualM
 }
 
 async function scenario(bed: TwoMachines): Promise<void> {
-  const machines: Pair = [bed.boot(0), bed.boot(1)];
+  const machines: Pair<VirtualMachine> = [bed.boot(0), bed.boot(1)];
   await Promise.all(machines.map((machine) => machine.booted()));
   await Promise.all(machines.map((machine, index) => setUp(machine, index, bed.key)));
   await starts(machines);

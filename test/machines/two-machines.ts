@@ -7,13 +7,12 @@ import { recordDiagnostics } from './diagnostics.ts';
 import { failureCount, report } from './findings.ts';
 import { buildImage, buildProductDisk, missingPackages } from './image.ts';
 import { clusterKey } from './installed-machine.ts';
+import type { Machine } from './machine.ts';
 import { PowerControl } from './power-control.ts';
 import { VirtualMachine } from './virtual-machine.ts';
 
 /** The offset of the power control server's port from the first port of the run. */
 const POWER_PORT_OFFSET = 20;
-
-export type Pair = readonly [VirtualMachine, VirtualMachine];
 
 export interface TwoMachines {
   readonly key: Buffer;
@@ -28,15 +27,7 @@ export async function runOnTwoMachines(
   portBase: number,
   scenario: (machines: TwoMachines) => Promise<void>,
 ): Promise<number> {
-  const missing = missingPackages();
-  if (process.getuid?.() !== 0 || missing.length > 0) {
-    process.stderr.write(
-      missing.length > 0
-        ? `Packages are missing. Run: apt-get install ${missing.join(' ')}\n`
-        : 'This test must be run as root.\n',
-    );
-    return 3;
-  }
+  if (!hasPrerequisites(missingPackages())) return 3;
   const image = buildImage();
   const secondDisk = buildProductDisk();
   const powerPort = portBase + POWER_PORT_OFFSET;
@@ -49,11 +40,32 @@ export async function runOnTwoMachines(
     booted.push(machine);
     return machine;
   };
+  await runScenario(booted, () => scenario({ key: clusterKey(), powerPort, boot }));
+  await Promise.all(booted.map((each) => each.destroy()));
+  power.close();
+  return failureCount() > 0 ? 1 : 0;
+}
+
+/** True if this process is root and no package is `missing`. Otherwise prints the remedy. */
+export function hasPrerequisites(missing: readonly string[]): boolean {
+  if (process.getuid?.() !== 0 || missing.length > 0) {
+    process.stderr.write(
+      missing.length > 0
+        ? `Packages are missing. Run: apt-get install ${missing.join(' ')}\n`
+        : 'This test must be run as root.\n',
+    );
+    return false;
+  }
+  return true;
+}
+
+/** Runs `scenario` with diagnostics until it ends or is interrupted. Reports an error as a failed check. */
+export async function runScenario(booted: readonly Machine[], scenario: () => Promise<void>): Promise<void> {
   const stopRecording = recordDiagnostics(booted);
   const interrupted = Promise.race([once(process, 'SIGINT'), once(process, 'SIGTERM')]);
   const interruption = interrupted.then(() => Promise.reject(new Error('interrupted by a signal')));
   try {
-    await Promise.race([scenario({ key: clusterKey(), powerPort, boot }), interruption]);
+    await Promise.race([scenario(), interruption]);
   } catch (error) {
     report('the test completed', false, String(error));
   }
@@ -62,7 +74,16 @@ export async function runOnTwoMachines(
     process.stderr.write('The machines are still running. Press Ctrl-C to stop them.\n');
     await interrupted;
   }
-  await Promise.all(booted.map((each) => each.destroy()));
-  power.close();
-  return failureCount() > 0 ? 1 : 0;
+}
+
+/** Returns the faults that the command line names, or all of them. Exits with status 2 if a name is unknown. */
+export function chosenFaults<F>(faults: Readonly<Record<string, F>>): (readonly [name: string, fault: F])[] {
+  const names = process.argv.slice(2).filter((word) => word !== '--keep');
+  if (names.length === 0) return Object.entries(faults);
+  return names.map((name) => {
+    const fault = faults[name];
+    if (fault !== undefined) return [name, fault];
+    process.stderr.write(`Unknown fault ${name}. Choose from: ${Object.keys(faults).join(' ')}\n`);
+    return process.exit(2);
+  });
 }

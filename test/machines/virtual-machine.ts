@@ -1,8 +1,9 @@
-/** Boots QEMU virtual machines from an image, connects them through private networks, and runs commands in them. */
-import { type ChildProcess, execFile, execFileSync, spawn } from 'node:child_process';
+/** Boots QEMU virtual machines from an image, and connects them through private networks. */
+import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { closeSync, mkdirSync, openSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { CACHE, type Image, macAddress } from './image.ts';
+import { Machine, sshArgumentsFor } from './machine.ts';
 import { MachineMonitor } from './machine-monitor.ts';
 
 /** The networks between the machines: two cluster links and the service network. */
@@ -13,14 +14,7 @@ const USB_NETWORK = 'link1';
 /** The address of the power control server on a machine's management network. */
 export const POWER_ADDRESS = '10.0.2.100';
 
-/** The log directory of this run. Logs are never removed automatically, so they survive a run that was killed. */
-export const LOG_DIRECTORY = join(CACHE, 'logs', `${new Date().toISOString().slice(0, 19)}-${process.pid}`);
-
 const MEMORY_MB = 768;
-const BOOT_DEADLINE_MS = 900_000;
-const COMMAND_DEADLINE_MS = 1_200_000;
-/** Poll rarely, because each poll takes CPU time from an already slow machine. */
-const POLL_MS = 3000;
 
 export interface MachineOptions {
   readonly name: string;
@@ -37,26 +31,6 @@ export interface MachineOptions {
   readonly devices?: readonly string[];
 }
 
-export interface CommandOutcome {
-  readonly status: number;
-  readonly stdout: string;
-  readonly stderr: string;
-}
-
-const pause = (durationMs: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, durationMs));
-
-/** Polls `probe` and returns its first result that is not `null`. Throws after `deadlineMs`. */
-export async function until<T>(what: string, deadlineMs: number, probe: () => Promise<T | null>): Promise<T> {
-  const startMs = performance.now();
-  for (;;) {
-    const found = await probe();
-    if (found !== null) return found;
-    if (performance.now() - startMs > deadlineMs)
-      throw new Error(`timed out after ${deadlineMs} ms waiting for: ${what}`);
-    await pause(POLL_MS);
-  }
-}
-
 let sequence = 0;
 
 /** The QEMU process and its connections, which are replaced at each power-on. */
@@ -67,19 +41,17 @@ interface Boot {
 }
 
 /** A QEMU virtual machine. The constructor powers it on. */
-export class VirtualMachine {
-  readonly name: string;
+export class VirtualMachine extends Machine {
   readonly #options: MachineOptions;
   readonly #directory: string;
   readonly #overlay: string;
   #boot: Boot;
 
   constructor(options: MachineOptions) {
-    this.name = options.name;
+    super(options.name);
     this.#options = options;
     this.#directory = join(CACHE, 'run', `${options.name}-${process.pid}-${sequence++}`);
     mkdirSync(this.#directory, { recursive: true });
-    mkdirSync(LOG_DIRECTORY, { recursive: true });
     this.#overlay = join(this.#directory, 'disk.qcow2');
     execFileSync('qemu-img', ['create', '-q', '-f', 'qcow2', '-b', options.image.disk, '-F', 'raw', this.#overlay]);
     this.#boot = this.#start();
@@ -96,73 +68,21 @@ export class VirtualMachine {
     const end = (): boolean => child.kill('SIGKILL');
     process.once('exit', end);
     child.once('exit', () => process.off('exit', end));
-    const options = [
-      'BatchMode=yes',
-      'ConnectTimeout=300',
-      'StrictHostKeyChecking=no',
-      'UserKnownHostsFile=/dev/null',
-      // Share one SSH connection between all commands, because each handshake takes the machine seconds.
-      'ControlMaster=auto',
-      `ControlPath=/tmp/nyx-machine-${process.pid}-${sequence++}`,
-      'ControlPersist=60',
-    ];
-    const sshArguments = [
-      ...['-i', this.#options.image.sshKey, '-p', String(sshPort), '-q'],
-      ...options.flatMap((option) => ['-o', option]),
-      'root@127.0.0.1',
-    ];
-    return { process: child, monitor: new MachineMonitor(child), sshArguments };
+    return {
+      process: child,
+      monitor: new MachineMonitor(child),
+      sshArguments: sshArgumentsFor(this.#options.image.sshKey, '127.0.0.1', sshPort),
+    };
   }
 
-  /** The file with the kernel messages and the journal of every boot, written as they appear on the serial console. */
-  get consoleLog(): string {
-    return join(LOG_DIRECTORY, `${this.name}.console.log`);
+  protected get sshArguments(): readonly string[] {
+    return this.#boot.sshArguments;
   }
 
   /** True if the QEMU process has not exited. */
   get isRunning(): boolean {
     const { exitCode, signalCode } = this.#boot.process;
     return exitCode === null && signalCode === null;
-  }
-
-  /** Resolves when the machine accepts SSH connections and systemd has finished booting. */
-  async booted(): Promise<void> {
-    await until(`${this.name} boots`, BOOT_DEADLINE_MS, async () => {
-      if (!this.isRunning) throw new Error(`${this.name} exited while booting; see ${this.consoleLog}`);
-      const { status, stdout } = await this.run('systemctl is-system-running');
-      const isUp = stdout.trim() === 'running' || stdout.trim() === 'degraded';
-      return status === 255 || !isUp ? null : true;
-    });
-  }
-
-  /** Runs a shell script as root. Never rejects; status 255 means that the machine did not respond. */
-  run(script: string, input?: string): Promise<CommandOutcome> {
-    return new Promise((resolve) => {
-      const child = execFile(
-        'ssh',
-        [...this.#boot.sshArguments, script],
-        { encoding: 'utf8', timeout: COMMAND_DEADLINE_MS, maxBuffer: 1 << 24 },
-        (error, stdout, stderr) => {
-          const status = error ? (typeof error.code === 'number' ? error.code : 255) : 0;
-          resolve({ status, stdout, stderr });
-        },
-      );
-      // Ignore EPIPE from a script that exits without reading its input. Its exit status reports any failure.
-      child.stdin?.on('error', () => {});
-      child.stdin?.end(input ?? '');
-    });
-  }
-
-  /** Runs a shell script as root and returns its trimmed stdout. Throws if the script fails. */
-  async must(script: string, input?: string): Promise<string> {
-    const { status, stdout, stderr } = await this.run(script, input);
-    if (status !== 0)
-      throw new Error(`${this.name}: command exited with status ${status}: ${script}\n${stdout}${stderr}`);
-    return stdout.trim();
-  }
-
-  async write(path: string, text: string, mode = '644'): Promise<void> {
-    await this.must(`install -D -m ${mode} /dev/stdin ${path}`, text);
   }
 
   /** Simulates a hang by stopping the QEMU process with SIGSTOP. */

@@ -12,7 +12,8 @@ import { recordDiagnostics } from './diagnostics.ts';
 import { eventually, failureCount, report } from './findings.ts';
 import { buildImage, buildProductDisk, missingPackages } from './image.ts';
 import { clusterKey, installNyx } from './installed-machine.ts';
-import { until, VirtualMachine } from './virtual-machine.ts';
+import { until } from './machine.ts';
+import { VirtualMachine } from './virtual-machine.ts';
 
 const PORT_BASE = 22_460;
 const TIMEOUT_S = 40;

@@ -1,0 +1,144 @@
+/** A machine whose kernel is a user-mode Linux process, with a simulated BMC. */
+import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { chownSync, closeSync, mkdirSync, openSync, readFileSync, truncateSync, writeFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import { join } from 'node:path';
+import { SimulatedBmc } from '../bmc.ts';
+import { BMC_PASSWORD, BMC_USER } from '../disk-checks.ts';
+import { macAddress } from '../image.ts';
+import { Machine, sshArgumentsFor } from '../machine.ts';
+import { bmcAddress, GUEST_USER, guestAddress, NETWORKS, type Network, setConnected, tapDevice } from './networks.ts';
+
+/** An empty disk that keeps its contents across power cycles. */
+export const DATA_DISK = '/dev/ubdc';
+const DATA_BYTES = 32 * 1024 * 1024;
+
+export interface GuestOptions {
+  readonly name: string;
+  readonly index: 0 | 1;
+  /** The directory to create for the guest's disks. */
+  readonly directory: string;
+  readonly rootDisk: string;
+  readonly productDisk: string;
+  readonly sshKey: string;
+  /** The loopback port of the power control server. */
+  readonly powerPort: number;
+}
+
+const kernelArguments = ({ name, index, directory, rootDisk, productDisk }: GuestOptions): string[] => [
+  ...['mem=1G', `uml_dir=${directory}`, 'root=/dev/ubda', 'rw', `systemd.hostname=${name}`],
+  ...[`ubd0=${directory}/root,${rootDisk}`, `ubd1r=${productDisk}`, `ubd2=${directory}/data`],
+  ...['con=null', 'ssl=null', 'con0=null,fd:1', 'systemd.journald.forward_to_console=1', 'systemd.show_status=0'],
+  // The guest must not mount the host's files.
+  'hostfs=/nonexistent',
+  // The built-in watchdog driver runs a program on the host, and would take /dev/watchdog from softdog.
+  'initcall_blacklist=harddog_miscdev_init',
+  ...NETWORKS.map((network, unit) => `eth${unit}=tuntap,${tapDevice(network, index)},${macAddress(network, index)}`),
+];
+
+/** The guest is off until {@link Guest.plugIn} is called. It also stays off after a reset, until it is powered on. */
+export class Guest extends Machine {
+  readonly #options: GuestOptions;
+  #kernel: ChildProcess | null = null;
+  #bmc: SimulatedBmc | null = null;
+  protected sshArguments: readonly string[] = [];
+
+  constructor(options: GuestOptions) {
+    super(options.name);
+    this.#options = options;
+    const data = join(options.directory, 'data');
+    mkdirSync(options.directory);
+    writeFileSync(data, '');
+    truncateSync(data, DATA_BYTES);
+    for (const path of [options.directory, data]) chownSync(path, GUEST_USER, GUEST_USER);
+  }
+
+  get isRunning(): boolean {
+    return this.#kernel !== null;
+  }
+
+  /** How often `softdog` has reset the guest, according to its kernel. */
+  get watchdogResets(): number {
+    return readFileSync(this.consoleLog, 'utf8').match(/softdog: Initiating system reboot/g)?.length ?? 0;
+  }
+
+  /** Boots the guest from its existing disks. Does nothing if it is running. */
+  powerOn(): void {
+    if (this.isRunning) return;
+    const { index, directory, sshKey } = this.#options;
+    const log = openSync(this.consoleLog, 'a');
+    // Each system call switches between two host processes, which is much faster on one processor. To reboot, the
+    // kernel executes its own name, so a name that does not exist makes it exit instead.
+    const launcher = [
+      '-c',
+      String(index % availableParallelism()),
+      'bash',
+      '-c',
+      'exec -a /nonexistent linux.uml "$@"',
+    ];
+    const kernel = spawn('taskset', [...launcher, 'bash', ...kernelArguments(this.#options)], {
+      ...{
+        uid: GUEST_USER,
+        gid: GUEST_USER,
+        cwd: directory,
+        env: { PATH: '/usr/bin', TMPDIR: directory, HOME: directory },
+      },
+      detached: true,
+      stdio: ['ignore', log, log],
+    });
+    closeSync(log);
+    this.#kernel = kernel;
+    this.sshArguments = sshArgumentsFor(sshKey, guestAddress('management', index), 22);
+    kernel.once('exit', () => {
+      killGroup(kernel);
+      this.#kernel = null;
+      // A dead guest closes no connection, so its commands would never return.
+      spawnSync('ssh', ['-O', 'exit', ...this.sshArguments]);
+    });
+  }
+
+  /** Kills the kernel, which loses its page cache. The BMC keeps running. */
+  async powerOff(): Promise<void> {
+    if (this.#kernel === null) return;
+    killGroup(this.#kernel);
+    await once(this.#kernel, 'exit');
+  }
+
+  /** Cuts the power of both the guest and its BMC. */
+  async unplug(): Promise<void> {
+    this.stopBmc();
+    await this.powerOff();
+  }
+
+  stopBmc(): void {
+    this.#bmc?.close();
+    this.#bmc = null;
+  }
+
+  /** Restores the BMC, all networks and the power. Resolves when the guest has booted. */
+  async plugIn(): Promise<void> {
+    const { name, index, directory, powerPort } = this.#options;
+    this.powerOn();
+    this.#bmc ??= new SimulatedBmc({
+      ...{ name, address: bmcAddress(index), port: 623, user: BMC_USER, password: BMC_PASSWORD },
+      ...{ power: `http://127.0.0.1:${powerPort}/machines/${name}`, directory: `${directory}-bmc` },
+    });
+    for (const network of NETWORKS) setConnected(network, index, true);
+    await this.booted();
+  }
+
+  /** Drops all of the guest's traffic on these networks. */
+  disconnect(...networks: readonly Network[]): void {
+    for (const network of networks) setConnected(network, this.#options.index, false);
+  }
+}
+
+/** Kills the kernel together with the host processes that run its I/O and its programs. */
+function killGroup({ pid }: ChildProcess): void {
+  try {
+    if (pid !== undefined) process.kill(-pid, 'SIGKILL');
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'ESRCH') throw error;
+  }
+}
