@@ -61,7 +61,7 @@ const SLOW_TIMING = {
 };
 
 /** Returns the configuration with timeouts and intervals long enough for an emulated machine. */
-export function withLongTimeouts(configuration: string, timing: object = SLOW_TIMING): string {
+export function withLongTimeouts(configuration: string, timing: object = SLOW_TIMING, monitorSeconds = 30): string {
   const document = parseDocument(configuration);
   document.set('timing', timing);
   visit(document, {
@@ -76,7 +76,9 @@ export function withLongTimeouts(configuration: string, timing: object = SLOW_TI
       } else {
         map.set(
           'operations',
-          document.createNode(slowOperations(agent === 'ocf:linbit:drbd'), { aliasDuplicateObjects: false }),
+          document.createNode(slowOperations(agent === 'ocf:linbit:drbd', monitorSeconds), {
+            aliasDuplicateObjects: false,
+          }),
         );
       }
     },
@@ -84,13 +86,13 @@ export function withLongTimeouts(configuration: string, timing: object = SLOW_TI
   return document.toString();
 }
 
-function slowOperations(isPromotable: boolean): Record<string, unknown> {
+function slowOperations(isPromotable: boolean, monitorSeconds: number): Record<string, unknown> {
   const longTimeout = { timeout: LONG_TIMEOUT };
   const operations = { start: longTimeout, stop: longTimeout };
-  if (!isPromotable) return { ...operations, monitor: { interval: '30s', ...longTimeout } };
+  if (!isPromotable) return { ...operations, monitor: { interval: `${monitorSeconds}s`, ...longTimeout } };
   const monitor = [
-    { role: 'Promoted', interval: '30s', ...longTimeout },
-    { role: 'Unpromoted', interval: '31s', ...longTimeout },
+    { role: 'Promoted', interval: `${monitorSeconds}s`, ...longTimeout },
+    { role: 'Unpromoted', interval: `${monitorSeconds + 1}s`, ...longTimeout },
   ];
   return { ...operations, promote: longTimeout, demote: longTimeout, notify: longTimeout, monitor };
 }

@@ -9,6 +9,10 @@ export interface WitnessFault {
   readonly resetsActive?: true;
 }
 
+/** Kills the ring process, and waits until its manager has exited. */
+const KILL_DAEMON = `manager=$(pgrep -f 'nyx-[m]anager') && systemctl kill --kill-whom=main --signal=KILL nyxd &&
+  while kill -0 $manager; do sleep 1; done`;
+
 const witnessState = async (guest: Guest): Promise<string | undefined> => (await statusOf(guest))?.witness?.state;
 
 /** Checks that `active` accepts writes after `fault`, and that its web server was not restarted. */
@@ -38,9 +42,9 @@ async function standbyLosesPower(active: Guest, standby: Guest): Promise<void> {
   await standby.plugIn();
 }
 
-async function daemonRestarts(active: Guest, standby: Guest): Promise<void> {
+async function daemonRestarts(active: Guest, standby: Guest, command: string): Promise<void> {
   await checkUndisturbed(active, async () => {
-    await active.must('systemctl restart nyxd');
+    await active.must(command);
     await eventually(
       'the witness is ready after the restart',
       async () => (await witnessState(active)) === 'ready' && (await witnessState(standby)) === 'ready',
@@ -113,11 +117,12 @@ async function outdatedReplicaWaits(active: Guest, standby: Guest): Promise<void
 export const WITNESS_FAULTS: Readonly<Record<string, WitnessFault>> = {
   'dead-active': { inject: activeLosesPower },
   'dead-standby': { inject: standbyLosesPower },
-  restart: { inject: daemonRestarts },
+  restart: { inject: (...pair) => daemonRestarts(...pair, 'systemctl restart nyxd') },
   'hung-daemon': { inject: daemonHangs, resetsActive: true },
   blackout: { inject: bothLosePower },
   'outdated-replica': { inject: outdatedReplicaWaits },
   'partitioned-active': { inject: activeIsPartitioned, resetsActive: true },
+  'killed-daemon': { inject: (...pair) => daemonRestarts(...pair, KILL_DAEMON) },
   cut: { inject: linksFail },
   'outdated-node': { inject: outdatedNodeWaits },
 };

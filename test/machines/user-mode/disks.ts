@@ -24,9 +24,7 @@ const networkCommands = (index: number): string =>
 
 const FILES: Readonly<Record<string, string>> = {
   'etc/hosts': '127.0.0.1 localhost\n',
-  'etc/modules-load.d/guest.conf': 'softdog\ndrbd\n',
-  // Unlike Debian's other kernels, this one forbids disarming a watchdog by default.
-  'etc/modprobe.d/softdog.conf': 'options softdog nowayout=0\n',
+  'etc/modules-load.d/guest.conf': 'drbd\n',
   'etc/ssh/sshd_config.d/guest.conf': 'UsePAM no\n',
   'etc/systemd/system/default.target': '[Unit]\nRequires=multi-user.target guest.service\nAllowIsolate=yes\n',
   'etc/systemd/system/guest.service': GUEST_UNIT,

@@ -1,9 +1,8 @@
 /** Sets up a cluster on two guests: IPMI fencing, DRBD, a file system, an address, nginx and Mattermost. */
 import { stringify } from 'yaml';
 import { SERVICE_ADDRESS } from '../../../tools/lab/topology.ts';
-import { BMC_PASSWORD, BMC_USER, statusOf, submitChange } from '../disk-checks.ts';
+import { BMC_PASSWORD, BMC_USER } from '../disk-checks.ts';
 import { documentedBlock, withLongTimeouts } from '../documented-setup.ts';
-import { eventually } from '../findings.ts';
 import { EXTEND_DRBD_TIMEOUTS, SITE } from '../getting-started.ts';
 import { clusterKey, SLOW_MACHINE } from '../installed-machine.ts';
 import type { Pair } from '../machine.ts';
@@ -14,6 +13,35 @@ import { bmcAddress, guestAddress, hostAddress } from './networks.ts';
 const CHAT_PORT = 8065;
 /** A guest on a busy host can stall for seconds. */
 const TIMING = { profile: 'wide-area', 'heartbeat-interval': '1s', 'suspicion-timeout': '6s' };
+/** One run of a shell agent costs a guest seconds of processor time. */
+const MONITOR_SECONDS = 180;
+const DRBD_PARAMETERS = { drbd_resource: 'data', adjust_master_score: '5 10 1000 10000' };
+
+/**
+ * Creates the volume with the settings of `nyxctl replicate`, a faster resynchronization and a longer ping timeout. The
+ * command itself would add minutes, and is run by `test:drbd`.
+ */
+async function createVolume(guests: Pair): Promise<void> {
+  const resource = `resource data {
+  device /dev/drbd0;
+  disk ${DATA_DISK};
+  meta-disk internal;
+  disk { on-io-error detach; fencing resource-and-stonith; c-plan-ahead 0; resync-rate 20M; }
+  handlers { fence-peer "/run/nyx/programs/drbd-fence-peer data"; }
+  net { protocol C; after-sb-0pri discard-zero-changes; after-sb-1pri discard-secondary; ping-timeout 30; }
+${guests.map(({ name }, index) => `  on ${name} { address ${guestAddress('link0', index)}:7788; }\n`).join('')}}
+`;
+  await Promise.all(
+    guests.map(async (guest) => {
+      await guest.write('/etc/drbd.d/data.res', resource);
+      await guest.must("sed -i 's/usage-count yes/usage-count no/' /etc/drbd.d/global_common.conf && mkdir /srv/nyx");
+      await guest.must('drbdadm create-md --force data && drbdadm up data && drbdsetup wait-connect 0');
+    }),
+  );
+  // Both disks contain only zeros, so they need no initial synchronization.
+  await guests[0].must('drbdadm new-current-uuid --clear-bitmap data/0 && drbdadm primary data');
+  await guests[0].must('mkfs.ext4 -q -E nodiscard /dev/drbd0 && drbdadm secondary data');
+}
 
 function configurationFor(guests: Pair, sections: object): object {
   const node = (index: number): object => ({
@@ -26,6 +54,10 @@ function configurationFor(guests: Pair, sections: object): object {
     parameters: { ip: bmcAddress(index), username: BMC_USER, password: { secret: 'bmc' }, lanplus: '1', cipher: '3' },
   });
   const group = {
+    files: {
+      agent: 'ocf:heartbeat:Filesystem',
+      parameters: { device: '/dev/drbd0', directory: '/srv/nyx', fstype: 'ext4' },
+    },
     address: { agent: 'ocf:heartbeat:IPaddr2', parameters: { ip: SERVICE_ADDRESS, cidr_netmask: '24' } },
     page: { agent: 'ocf:heartbeat:nginx' },
     chat: { agent: 'ocf:nyx:Mattermost', parameters: { webhook: { secret: 'mattermost' } } },
@@ -35,7 +67,11 @@ function configurationFor(guests: Pair, sections: object): object {
     nodes: Object.fromEntries(guests.map(({ name }, index) => [name, node(index)])),
     key: '/etc/nyx/cluster.key',
     fencing: Object.fromEntries(guests.map(({ name }, index) => [`power-${name}`, device(name, index)])),
-    resources: { site: { group } },
+    resources: {
+      data: { promotable: {}, primitive: { agent: 'ocf:linbit:drbd', parameters: DRBD_PARAMETERS } },
+      site: { group },
+    },
+    constraints: [{ colocate: 'site', with: 'promoted data' }, { order: ['promote data', 'site'] }],
     defaults: { stickiness: 100 },
     ...sections,
   };
@@ -50,7 +86,7 @@ export async function startReferenceStack(
   listenToChat(CHAT_PORT, hostAddress('service'));
   const mattermost = `http://${hostAddress('service')}:${CHAT_PORT}/hooks/nyx`;
   const key = clusterKey().toString('base64');
-  const configuration = withLongTimeouts(stringify(configurationFor(guests, sections)), TIMING);
+  const configuration = withLongTimeouts(stringify(configurationFor(guests, sections)), TIMING, MONITOR_SECONDS);
   await Promise.all(
     guests.map(async (guest) => {
       for (const [name, secret] of Object.entries({ ...secrets, mattermost, bmc: BMC_PASSWORD }))
@@ -60,16 +96,11 @@ export async function startReferenceStack(
       await guest.write(SITE, documentedBlock('guides/drbd.md', SITE));
       await guest.must(EXTEND_DRBD_TIMEOUTS);
       await guest.write('/etc/systemd/system/nyxd.service.d/slow.conf', `${SLOW_MACHINE}WatchdogSec=10min\n`);
-      await guest.must('cp /opt/lib/systemd/system/nyxd.service /lib/systemd/system && systemctl enable --now nyxd');
+      await guest.must(
+        'cp /opt/lib/systemd/system/nyxd.service /lib/systemd/system && systemctl enable --no-reload nyxd',
+      );
     }),
   );
-  const [first] = guests;
-  await eventually(
-    'both nodes are online',
-    async () => (await statusOf(first))?.nodes.filter(({ state }) => state === 'online').length === 2,
-  );
-  for (const guest of guests)
-    await guest.must(`nyxctl replicate ${DATA_DISK} /srv/nyx --for site --no-wait --yes && sync`);
-  await first.write('/root/long-timeouts.yaml', withLongTimeouts(await first.must('nyxctl config show'), TIMING));
-  await submitChange(first, 'config apply /root/long-timeouts.yaml', '--yes');
+  await createVolume(guests);
+  await Promise.all(guests.map((guest) => guest.must('systemctl start nyxd && sync')));
 }
