@@ -353,3 +353,22 @@ describe.each(['disk', 'web'])('while %s is in maintenance mode', (resource) => 
     cluster.expectService('node-2');
   });
 });
+
+it('keeps the service running after a restart of nyxd, until the probe has set the promotion score again', () => {
+  const cluster = started({
+    agent: ({ kind, resource }) => (kind === 'probe' && resource === DATA ? { durationMs: 5000 } : null),
+  });
+  const setScore = (owner: string): void =>
+    cluster.write(owner, { scope: 'transient', owner, name: `master-${DATA}`, value: '10000', delayMs: null });
+  setScore('node-1');
+  setScore('node-2');
+  cluster.ask('node-1', { type: 'announce-restart', withinMs: 10_000 });
+  cluster.settle();
+  const before = cluster.log.length;
+  cluster.restartRing('node-1', 1000);
+  cluster.runFor(4500);
+  setScore('node-1');
+  cluster.settle();
+  expect(workSince(cluster, before).filter((line) => /^(stop|demote)/.test(line))).toEqual([]);
+  cluster.expectService('node-1');
+});

@@ -1,7 +1,14 @@
 /** Translates the instance records into the scheduler's model. See `docs/internals/scheduler/model.md`. */
 
 import { assert, isNyxError, parseAgentName } from '@nyx/foundation';
-import type { ClusterModel, FailCount, OperationRecord, ResourceAgent, ResourceHistory } from '@nyx/scheduler';
+import {
+  type ClusterModel,
+  type FailCount,
+  type OperationRecord,
+  parseScore,
+  type ResourceAgent,
+  type ResourceHistory,
+} from '@nyx/scheduler';
 import { type ClusterConfiguration, primitiveOf } from '../../configuration/index.ts';
 import type { Instance, InstanceKey, OperationInFlight } from '../instances/instance.ts';
 import { PENDING_EXIT_CODE, readDigests } from '../instances/operations.ts';
@@ -90,7 +97,23 @@ export function assumingUnchanged(
   });
   return {
     ...model,
+    nodes: withPromotionScores(model.nodes, assumed),
     history: [...model.history.filter((entry) => !isAssumed(entry)), ...assumed],
     inFlight: model.inFlight.filter((action) => action.kind !== 'probe' || !isAssumed(action)),
   };
+}
+
+/**
+ * A restart of `nyxd` clears the node's promotion scores, and the agent sets them again during the probe. Until then, an
+ * instance that was promoted is assumed to score as high as any other.
+ */
+function withPromotionScores(nodes: ClusterModel['nodes'], assumed: readonly ResourceHistory[]): ClusterModel['nodes'] {
+  const highest = (name: string): number =>
+    Math.max(1, ...nodes.map(({ transientAttributes }) => parseScore(transientAttributes[name] ?? '0') ?? 0));
+  return nodes.map((node) => {
+    const scores = assumed
+      .filter((entry) => entry.node === node.name && entry.assumedRole === 'Promoted')
+      .map(({ resource }) => [`master-${resource}`, String(highest(`master-${resource}`))]);
+    return { ...node, transientAttributes: { ...Object.fromEntries(scores), ...node.transientAttributes } };
+  });
 }
