@@ -32,8 +32,6 @@ export async function until<T>(what: string, deadlineMs: number, probe: () => Pr
   }
 }
 
-let sequence = 0;
-
 /** Returns the `ssh` arguments for logging in as root during one boot of a machine. */
 export function sshArgumentsFor(key: string, address: string, port: number): string[] {
   const options = [
@@ -43,7 +41,7 @@ export function sshArgumentsFor(key: string, address: string, port: number): str
     'UserKnownHostsFile=/dev/null',
     // Share one SSH connection between all commands, because each handshake takes the machine seconds.
     'ControlMaster=auto',
-    `ControlPath=/tmp/nyx-machine-${process.pid}-${sequence++}`,
+    `ControlPath=/tmp/nyx-machine-${crypto.randomUUID()}`,
     'ControlPersist=60',
   ];
   return ['-i', key, '-p', String(port), '-q', ...options.flatMap((option) => ['-o', option]), `root@${address}`];
