@@ -27,7 +27,7 @@ async function startCluster(guests: Pair<Guest>): Promise<void> {
   spawn(process.execPath, [...command, ...state], { stdio: ['ignore', 'ignore', 'inherit'] });
   const witness = {
     ...{ backend: 'nyx', url: `https://${hostAddress('service')}:2225`, fingerprint },
-    ...{ credentials: { secret: 'witness' }, timeout: '6s', watchdog: { timeout: '25s' } },
+    ...{ credentials: { secret: 'witness' }, timeout: '6s', watchdog: { timeout: '30s' } },
   };
   await startReferenceStack(guests, { witness }, { witness: token });
 }

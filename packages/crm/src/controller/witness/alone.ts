@@ -1,4 +1,6 @@
 /** The procedures of a node whose peer is absent: it contends for the witness, and then waits out the peer's watchdog. */
+import { suspicionTimeoutOf } from '../../configuration/ring-timing.ts';
+import { shortestWatchdogMs } from '../../configuration/witness.ts';
 import { CONTEST_DELAY_MS } from '../../configuration/witness-settings.ts';
 import { phrase } from '../../reporting/phrases.ts';
 import { findNode } from '../state/cluster-state.ts';
@@ -11,7 +13,21 @@ const RETRY_MS = { beforeDefeat: 100, afterDefeat: 1000 } as const;
 
 const hasRebooted = ({ self, replica }: Member): boolean => findNode(replica.state, self.name)?.boot !== self.boot;
 
+/**
+ * With a longer suspicion timeout, the nodes can detect a partition seconds apart. A node that lets its peer try first
+ * waits that much longer, as far as its watchdog allows.
+ */
 function delayMs(member: Member): number {
+  const { configuration } = member.replica;
+  const baseMs = defaultDelayMs(member);
+  if (baseMs === 0 || !configuration?.witness) return baseMs;
+  const { timing, witness } = configuration;
+  const skewMs = suspicionTimeoutOf(timing) - suspicionTimeoutOf({ profile: 'default', values: {} });
+  const spareMs = (witness.watchdog?.timeoutMs ?? Infinity) - shortestWatchdogMs(witness.location.timeoutMs, timing);
+  return baseMs + Math.max(0, Math.min(skewMs, spareMs));
+}
+
+function defaultDelayMs(member: Member): number {
   const { replica, self } = member;
   if (!replica.inSync) return hasRebooted(member) ? CONTEST_DELAY_MS.boot : CONTEST_DELAY_MS.restart;
   if (member.hasNetworkFailure()) return CONTEST_DELAY_MS.networkFailure;
