@@ -8,8 +8,8 @@ import { inspect, promisify } from 'node:util';
 import { witnessFacts } from '@nyx/doctor';
 import { openWitness, proveStore, type StoreLocation, type WitnessStore } from '@nyx/witness';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { DEADLINE_MS } from '../../tools/lab/deadline.ts';
 import { hasStoreProduct, NYXD_WITNESS, type StoreProduct, StoreServer } from '../../tools/lab/store-server.ts';
+import { DEADLINE_MS } from './bed.ts';
 
 const UNPRIVILEGED_ID = 65_534;
 const DENIED = { code: 'NYX_WITNESS_DENIED' };
