@@ -75,9 +75,12 @@ async function prepare(session: ClusterSession, { protection }: WitnessFault): P
   };
   let { document } = await lab.api(active).configuration();
   if (protection !== 'device-and-watchdog') document = document.replace(/^fencing:\n( .*\n)+/m, '');
-  // Only a read-only mount may have `requires: quorum`.
-  if (protection === 'quorum')
-    document = document.replace('options: bind', 'options: "bind,ro"').replace('defaults: {', '$& requires: quorum,');
+  if (protection === 'quorum') {
+    // A file system must wait for fencing, so each node gets its own copy of the page, below the mount point.
+    const copy = 'umount /srv/nyx; cp /srv/nyx-lab/page/index.html /srv/nyx';
+    for (const node of nodes) await lab.exec(node, ['unshare', '--mount', 'sh', '-c', copy]);
+    document = document.replace(/^ +res_filesystem:\n( {8}.*\n)+/m, '').replace('defaults: {', '$& requires: quorum,');
+  }
   await nyxctl(['config', 'apply', '-'], document + witness.section(protection === 'quorum' ? {} : { watchdog: {} }));
   if (protection === 'measured-watchdog') await nyxctl(['failover', 'test', '--yes', '--both']);
   return { lab, witness, active, standby };
