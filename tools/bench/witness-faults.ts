@@ -82,7 +82,10 @@ async function prepare(session: ClusterSession, { protection }: WitnessFault): P
     document = document.replace(/^ +res_filesystem:\n( {8}.*\n)+/m, '').replace('defaults: {', '$& requires: quorum,');
   }
   await nyxctl(['config', 'apply', '-'], document + witness.section(protection === 'quorum' ? {} : { watchdog: {} }));
-  if (protection === 'measured-watchdog') await nyxctl(['failover', 'test', '--yes', '--both']);
+  if (protection === 'measured-watchdog') {
+    await session.untilStatus('a node that could take over', DEADLINE_MS, (view) => view.takeoverGaps?.length === 0);
+    await nyxctl(['failover', 'test', '--yes', '--both']);
+  }
   return { lab, witness, active, standby };
 }
 
