@@ -12,7 +12,7 @@ export const WITNESS_SECTION = {
     {
       words: 'witness status',
       summary: 'Show the state of the witness and the watchdogs',
-      load: async () => (await commands()).witnessStatus,
+      load: async () => (await commands()).showWitness,
     },
     {
       words: 'witness disarm',

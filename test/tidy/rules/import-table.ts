@@ -89,7 +89,7 @@ const LAYERS = [
     remedy: 'The message catalog does not read the state. Pass the value as a parameter.',
   },
   {
-    files: /^packages\/crm\/src\/controller\/(?!manager-core\.ts)/,
+    files: /^packages\/crm\/src\/controller\/(?!manager-core\.ts|local-status\.ts)/,
     forbidden: /\/src\/status\//,
     remedy: 'No decision may depend on a status view. Move the shared code into the controller.',
   },

@@ -10,7 +10,7 @@ import { changeWitness, parsedConfiguration, WITNESS_OPTIONS } from '../witness-
 const NO_ARGUMENTS = { argumentsUsage: '', argumentCount: [0, 0], examples: [] } as const;
 const NO_WITNESS = 'The cluster has no witness.';
 
-export const witnessStatus: Command = {
+export const showWitness: Command = {
   ...NO_ARGUMENTS,
   summary: 'Show the state of the witness and the watchdogs',
   options: { json: { help: 'Print as JSON' } },
