@@ -2,7 +2,7 @@
 import { assertNever } from '@nyx/foundation';
 import type { ClusterConfiguration } from '../../configuration/index.ts';
 import { sendNodeEvent } from '../nodes/transitions.ts';
-import { type ClusterState, findNode } from '../state/cluster-state.ts';
+import { findNode, type Proposal } from '../state/cluster-state.ts';
 import { writeEntry, writeTrigger } from '../state/journal.ts';
 import {
   type Arbitration,
@@ -108,10 +108,16 @@ export function enterArbitration(
 }
 
 /** Applies a committed configuration. The terms end with the pair of nodes that agreed on them. */
-export function configureArbitration(state: ClusterState, { witness, nodes }: ClusterConfiguration): void {
+export function configureArbitration(
+  { state, environment }: ApplyContext,
+  { witness, nodes }: ClusterConfiguration,
+  { commandId, at }: Proposal,
+): void {
   if (state.arbitration ? nodes.length === 2 : !witness) return;
   const generation = state.arbitration?.generation ?? 0;
-  const initial = { terms: FENCING_TERMS, change: null, reports: {}, generation, recorded: [] };
+  const cluster =
+    state.arbitration?.cluster ?? environment.digest(`${state.committed.version?.digest} ${commandId} ${at}`);
+  const initial = { cluster, terms: FENCING_TERMS, change: null, reports: {}, generation, recorded: [] };
   // The procedures of this epoch keep a reference to the object.
   state.arbitration = Object.assign(state.arbitration ?? {}, initial);
 }

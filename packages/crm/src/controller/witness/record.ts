@@ -7,7 +7,7 @@ import type { ClusterState } from '../state/cluster-state.ts';
 
 const WitnessRecord = Type.Object({
   format: Type.Literal(1),
-  /** The digest of the cluster's first configuration version. Unlike the cluster key, it never changes. */
+  /** The cluster's identity. Unlike the cluster key, it never changes. */
   cluster: Text,
   generation: Count,
   members: Type.Array(Name, { minItems: 1, maxItems: 2 }),
@@ -29,7 +29,7 @@ export interface Reading {
   readonly isForeign: boolean;
 }
 
-const clusterOf = ({ committed }: ClusterState): string => committed.bootstrap?.digest ?? '';
+const clusterOf = ({ arbitration }: ClusterState): string => arbitration?.cluster ?? '';
 
 /** The name of the cluster's record in the store. */
 export const recordKey = (state: ClusterState): string => `nyx-${clusterOf(state).slice(0, 16)}`;

@@ -70,6 +70,8 @@ export const NodeReport = ReadonlyFields({
 export type NodeReport = Static<typeof NodeReport>;
 
 export const Arbitration = Type.Object({
+  /** Identifies the cluster at the witness. It differs even between clusters that were created from the same file. */
+  cluster: Text,
   terms: Terms,
   /** The proposed terms, and the nodes that have stored the proposal in this epoch. */
   change: Nullable(ReadonlyFields({ terms: Terms, storedOn: ReadonlyList(Text) })),
