@@ -28,6 +28,10 @@ const RING_TIMEOUTS = {
 export const suspicionTimeoutOf = ({ profile, values }: TimingConfiguration): number =>
   values.suspicionTimeoutMs ?? RING_TIMEOUTS[profile].suspicionTimeoutMs;
 
+/** Returns by how many more milliseconds than with the default profile two nodes can differ in detecting a partition. */
+export const detectionExcessMs = (timing: TimingConfiguration): number =>
+  Math.max(0, suspicionTimeoutOf(timing) - RING_TIMEOUTS.default.suspicionTimeoutMs);
+
 function ringFormationMs({ profile, values }: TimingConfiguration): number {
   const base = RING_TIMEOUTS[profile];
   return (values.tokenTimeoutMs ?? base.tokenTimeoutMs) + (values.consensusTimeoutMs ?? base.consensusTimeoutMs);

@@ -4,7 +4,7 @@ import { formatDuration, parseDurationMs } from '@nyx/foundation';
 import { type Static, Type } from 'typebox';
 import type { TimingConfiguration } from './cluster-configuration.ts';
 import { WATCHDOG_DEVICE } from './defaults.ts';
-import { ringFormationExcessMs } from './ring-timing.ts';
+import { detectionExcessMs, ringFormationExcessMs } from './ring-timing.ts';
 import { Duration, Mapping, OneOf, Text } from './schema-vocabulary.ts';
 import {
   CONTEST_DELAY_MS,
@@ -91,7 +91,8 @@ export const witnessEntry = ({ location, watchdog, isDisarmed }: WitnessConfigur
  * its turn and hear from the witness. Detecting the loss adds nothing, because the ring feeds the watchdog meanwhile.
  */
 export function shortestWatchdogMs(requestTimeoutMs: number, timing: TimingConfiguration): number {
-  const neededMs = ringFormationExcessMs(timing) + CONTEST_DELAY_MS.networkFailure + requestTimeoutMs;
+  const turnMs = CONTEST_DELAY_MS.networkFailure + detectionExcessMs(timing);
+  const neededMs = ringFormationExcessMs(timing) + turnMs + requestTimeoutMs;
   return Math.max(WATCHDOG_TIMEOUT_MS, Math.ceil(neededMs / 1000) * 1000);
 }
 

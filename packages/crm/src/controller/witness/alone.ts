@@ -1,6 +1,5 @@
 /** The procedures of a node whose peer is absent: it contends for the witness, and then waits out the peer's watchdog. */
-import { suspicionTimeoutOf } from '../../configuration/ring-timing.ts';
-import { shortestWatchdogMs } from '../../configuration/witness.ts';
+import { detectionExcessMs } from '../../configuration/ring-timing.ts';
 import { CONTEST_DELAY_MS } from '../../configuration/witness-settings.ts';
 import { phrase } from '../../reporting/phrases.ts';
 import { findNode } from '../state/cluster-state.ts';
@@ -13,18 +12,11 @@ const RETRY_MS = { beforeDefeat: 100, afterDefeat: 1000 } as const;
 
 const hasRebooted = ({ self, replica }: Member): boolean => findNode(replica.state, self.name)?.boot !== self.boot;
 
-/**
- * With a longer suspicion timeout, the nodes can detect a partition seconds apart. A node that lets its peer try first
- * waits that much longer, as far as its watchdog allows.
- */
+/** How long this node lets its peer try first. */
 function delayMs(member: Member): number {
   const { configuration } = member.replica;
   const baseMs = defaultDelayMs(member);
-  if (baseMs === 0 || !configuration?.witness) return baseMs;
-  const { timing, witness } = configuration;
-  const skewMs = suspicionTimeoutOf(timing) - suspicionTimeoutOf({ profile: 'default', values: {} });
-  const spareMs = (witness.watchdog?.timeoutMs ?? Infinity) - shortestWatchdogMs(witness.location.timeoutMs, timing);
-  return baseMs + Math.max(0, Math.min(skewMs, spareMs));
+  return baseMs === 0 || !configuration ? baseMs : baseMs + detectionExcessMs(configuration.timing);
 }
 
 function defaultDelayMs(member: Member): number {
