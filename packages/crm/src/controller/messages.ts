@@ -121,7 +121,7 @@ export const Summary = Type.Object({
   /** The member cannot trust its replica: see `sync/integrity.ts`. */
   hasFault: Type.Boolean(),
   /** Present if the arbitration terms name a witness; see `witness/terms.ts`. */
-  witness: Type.Optional(Type.Object({ hasCastingVote: Type.Boolean() })),
+  witness: Type.Optional(Type.Object({ hasCastingVote: Type.Boolean(), generation: Count })),
 });
 export type Summary = Static<typeof Summary>;
 

@@ -272,7 +272,9 @@ export class Replica {
       ...this.#startupBlockers,
       featureLevel: this.#environment.featureLevel,
       hasFault: this.integrity.fault !== null,
-      ...(usesWitness(state) && { witness: { hasCastingVote: hasCastingVote(state, name) } }),
+      ...(usesWitness(state) && {
+        witness: { hasCastingVote: hasCastingVote(state, name), generation: state.arbitration?.generation ?? 0 },
+      }),
       requiredLevel: requiredFeatureLevel(state, this.#environment),
       alertedOutsidePrimary: state.alerting.incidents
         .filter(({ isAlerted, isAlertedOutsidePrimary }) => isAlertedOutsidePrimary || (isAlerted && canBeOverruled))

@@ -173,6 +173,19 @@ function agreed(
 }
 
 /**
+ * Orders two nodes that each have the casting vote, which only `nyxctl recover` causes. If each was recovered in turn,
+ * their ring sequence numbers are unrelated. The later one is still running, or wrote the witness's record last.
+ */
+function compareSurvivors(left: Summary, right: Summary): number {
+  if (!left.witness?.hasCastingVote || !right.witness?.hasCastingVote) return 0;
+  return (
+    Number(left.cameFrom !== null) - Number(right.cameFrom !== null) ||
+    left.component.recoveries - right.component.recoveries ||
+    left.witness.generation - right.witness.generation
+  );
+}
+
+/**
  * Selects the source. It prefers a bootstrapped replica, then the latest record, then a live replica (which knows what
  * is running), then one without a fault, then the one that applied the most messages in that primary partition.
  */
@@ -180,6 +193,7 @@ function latestReplica(summaries: readonly Summary[]): Summary | null {
   const ranked = [...summaries].sort(
     (left, right) =>
       Number(right.bootstrap !== null) - Number(left.bootstrap !== null) ||
+      compareSurvivors(right, left) ||
       compareComponents(right.component, left.component) ||
       Number(right.cameFrom !== null) - Number(left.cameFrom !== null) ||
       Number(left.hasFault) - Number(right.hasFault) ||
