@@ -259,6 +259,10 @@ const REFUSALS = {
     code: 'NYX_CLUSTER_SERVICE_STOPS',
     message: `${resources.join(', ')} would have no node to run on without the vote of ${nodes.join(' and ')}`,
   }),
+  'no-handover': ({ resources, nodes }: { resources: Names; nodes: Names }) => ({
+    code: 'NYX_CLUSTER_SERVICE_STOPS',
+    message: `${resources.join(', ')} would stop: the other node cannot continue alone while the state cannot be written on ${nodes.join(' and ')}`,
+  }),
 
   // Fencing and failover tests
   'fencing-unconfirmed': ({ name, confirm }: With<'name' | 'confirm'>) => ({

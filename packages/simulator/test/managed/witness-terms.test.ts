@@ -66,6 +66,35 @@ describe('a recovery', () => {
     recover(scene, STANDBY, HOLDER);
     expect(arbitrationOn(scene, STANDBY)?.terms.watchdogs).toEqual({});
   });
+
+  it.each([
+    ['keeps running', false],
+    ['reboots', true],
+  ])('of each node in turn continues with the state of the later one, which %s', (_, reboots) => {
+    const scene = started();
+    const repair = scene.cluster.witness.fail('down');
+    scene.kill(STANDBY);
+    // Each restart raises the ring sequence number, which orders the replicas of other clusters.
+    for (let count = 0; count < 3; count++) {
+      scene.restartRing(HOLDER, 100);
+      scene.runFor(AFTERMATH_MS);
+    }
+    recover(scene, HOLDER, STANDBY);
+    repair();
+    scene.runFor(AFTERMATH_MS);
+    scene.kill(HOLDER);
+    scene.boot(STANDBY);
+    recover(scene, STANDBY, HOLDER);
+    const text = configured({ witness: { ...WITNESS, watchdogMs: 7000 } });
+    expect(scene.ask(STANDBY, { type: 'configure', document: text, origin: 'nyx.yaml' }).refusal).toBeUndefined();
+    if (reboots) {
+      scene.kill(STANDBY);
+      scene.boot(STANDBY);
+    }
+    scene.boot(HOLDER);
+    scene.runFor(AFTERMATH_MS);
+    expect(scene.core(HOLDER).state.committed.document).toBe(text);
+  });
 });
 
 it('a node that shuts down hands over the casting vote', () => {
@@ -77,6 +106,19 @@ it('a node that shuts down hands over the casting vote', () => {
   scene.runFor(AFTERMATH_MS);
   expect(scene.host(HOLDER).manager).toBeNull();
   scene.expectService(STANDBY);
+});
+
+it.each([HOLDER, STANDBY])('a shutdown is refused if %s cannot store the handover of the casting vote', (node) => {
+  const scene = started();
+  scene.cluster.witness.fail('down');
+  scene.runUntil(() => arbitrationOn(scene, HOLDER)?.terms.castingVote === HOLDER);
+  scene.settle();
+  scene.host(node).disk.condition = 'full';
+  scene.ask(HOLDER, { type: 'restart', resource: 'web' });
+  scene.runFor(AFTERMATH_MS);
+  const { refusal } = scene.ask(HOLDER, { type: 'leave', stopServices: false });
+  expect(refusal?.message).toContain(`cannot be written on ${node}`);
+  scene.expectService(HOLDER);
 });
 
 it('a node withdraws its reported watchdog before it arms another one', () => {

@@ -10,6 +10,7 @@ import { wouldHaveQuorum } from '../authority/authority.ts';
 import { isLeaving, isOnline } from '../nodes/node-machine.ts';
 import { activityOf, primitivesActiveOn } from '../planning/activity.ts';
 import { onlineNames } from '../state/cluster-state.ts';
+import { couldContinue } from '../witness/terms.ts';
 import type { ApplyContext } from './context.ts';
 
 /**
@@ -41,11 +42,20 @@ export function lastVoteRefusal(context: ApplyContext, configuration: ClusterCon
   return serviceStopRefusal(context, configuration, 'last-vote', [sender]);
 }
 
+/** Refuses the sender's shutdown if its peer needs new arbitration terms that a disk cannot store, or returns `null`. */
+export function handoverRefusal(context: ApplyContext, configuration: ClusterConfiguration): Refusal | null {
+  const { state, sender } = context;
+  const peer = onlineNames(state).find((name) => name !== sender);
+  const unwritable = state.nodes.filter(({ diskError }) => diskError !== null).map(({ name }) => name);
+  if (peer === undefined || couldContinue(state, peer) || unwritable.length === 0) return null;
+  return serviceStopRefusal(context, configuration, 'no-handover', unwritable);
+}
+
 /** Returns a refusal that lists all running managed resources, or `null` if there are none. */
 function serviceStopRefusal(
   { state, writer, partitionRole }: ApplyContext,
   configuration: ClusterConfiguration,
-  code: 'last-node-standby' | 'last-node-leave' | 'last-vote',
+  code: 'last-node-standby' | 'last-node-leave' | 'last-vote' | 'no-handover',
   nodes: readonly string[],
 ): Refusal | null {
   if (partitionRole !== 'primary') return null;

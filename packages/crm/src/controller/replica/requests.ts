@@ -31,7 +31,7 @@ import { type ApplyContext, type RequestOutcome, refuseCommand } from './context
 import { trustDevicesAgain } from './device-checks.ts';
 import { decideFailoverTest, recordFailoverTest } from './failover-tests.ts';
 import { decideFence } from './fence-requests.ts';
-import { lastNodeRefusal, lastVoteRefusal } from './last-node.ts';
+import { handoverRefusal, lastNodeRefusal, lastVoteRefusal } from './last-node.ts';
 import { locationsBeforeCommand } from './locations.ts';
 import { primitivesNamed, unknownNode, unknownResource, unknownTicket } from './names.ts';
 import { markConfirmedOff, pendingAbsentNodes } from './presence.ts';
@@ -233,7 +233,8 @@ function decideRecover(context: ApplyContext, confirm: readonly string[]): Reque
 const shutdownRefusal = (context: ApplyContext, configuration: ClusterConfiguration): Refusal | null =>
   peerRestartRefusal(context.state, context.sender, context.writer.epochMs) ??
   lastNodeRefusal(context, configuration, [context.sender], 'leave') ??
-  lastVoteRefusal(context, configuration);
+  lastVoteRefusal(context, configuration) ??
+  handoverRefusal(context, configuration);
 
 function decideLeave({ state, sender, consequences }: ApplyContext): RequestOutcome {
   const node = findNode(state, sender);
