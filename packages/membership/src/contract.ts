@@ -287,7 +287,10 @@ export interface WatchdogOrders {
   arm(settings: WatchdogSettings): Promise<WatchdogGuarantee>;
   /** Withdraws the order, if there is one. A watchdog that the ring's own configuration names stays armed. */
   disarm(): Promise<void>;
-  /** Irrevocably stops feeding the armed device. With `isTest`, the ring also measures the time until the reset. */
+  /**
+   * Stops feeding the armed device, which no client can undo. With `isTest`, the ring also measures the time until the
+   * reset. It may be repeated. If the host survives three timeouts, the feeding resumes, and `reset` and `arm` reject.
+   */
   reset(isTest: boolean): Promise<void>;
   /** How long the named peer has certainly had no answer to its heartbeats: at most the time since the ring started. */
   silentMs(peer: string): Promise<number>;

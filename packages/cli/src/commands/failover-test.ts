@@ -245,7 +245,9 @@ async function carryOut(context: CommandContext, plan: Plan, timeoutMs: number):
     if (givenUp)
       throw failure(
         givenUp.message,
-        'A real failover would fail too. Fix the fence device, run nyxctl cleanup, and repeat the test.',
+        plan.usesWatchdog
+          ? `A real failover from ${node} needs an operator until its watchdog works. Check nyxctl witness status, and repeat the test.`
+          : 'A real failover would fail too. Fix the fence device, run nyxctl cleanup, and repeat the test.',
       );
     const blocked = outcome.blocked.find(({ wasBefore }) => !wasBefore);
     if (blocked)

@@ -1,6 +1,6 @@
-/** Stores the manager's watchdog order until the next boot, and the measured reset time on disk. */
+/** Stores the manager's watchdog order until the next boot, and the results of resets on disk. */
 import { renameSync, rmSync, writeFileSync } from 'node:fs';
-import { rm } from 'node:fs/promises';
+import { access, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { NyxError } from '@nyx/foundation';
@@ -29,6 +29,9 @@ export class WatchdogStore {
   readonly #measurementPath: string;
   /** Read once, because the running ring must not wait for a disk. */
   #measurement: string;
+  readonly #failurePath: string;
+  /** The device that failed to reset this host. `mayBeDeleted` is false until the file exists, and during a check of it. */
+  #failure: { readonly device: string; mayBeDeleted: boolean } | null;
 
   constructor(options: { readonly self: string; readonly runDirectory: string; readonly stateDirectory: string }) {
     this.#node = options.self;
@@ -37,6 +40,34 @@ export class WatchdogStore {
     // The previous process ended before the reset, so its last sample says nothing about the watchdog.
     if (this.loadOrder()?.isReset) rmSync(this.#measurementPath, { force: true });
     this.#measurement = readIfThere(this.#measurementPath) ?? '';
+    this.#failurePath = join(options.stateDirectory, 'watchdog-failed');
+    const device = readIfThere(this.#failurePath);
+    this.#failure = device === null ? null : { device: device.trim(), mayBeDeleted: true };
+  }
+
+  /** Records that the device did not reset the host. If this rejects, only this process knows of the failure. */
+  async saveFailure(device: string): Promise<void> {
+    const failure = { device, mayBeDeleted: false };
+    this.#failure = failure;
+    await replaceFile(this.#failurePath, `${device}\n`);
+    failure.mayBeDeleted = true;
+  }
+
+  /** Throws if the device has failed. It looks for the file in the background, so a later call notices its deletion. */
+  refuseFailed(device: string): void {
+    const failure = this.#failure;
+    if (failure?.device !== device) return;
+    if (failure.mayBeDeleted) {
+      failure.mayBeDeleted = false;
+      access(this.#failurePath)
+        .catch(({ code }: NodeJS.ErrnoException) => {
+          if (code === 'ENOENT' && this.#failure === failure) this.#failure = null;
+        })
+        .finally(() => {
+          failure.mayBeDeleted = true;
+        });
+    }
+    throw new Error(`${device} did not reset the host; repair or replace it, then delete ${this.#failurePath}`);
   }
 
   /** Throws `NYX_RING_STATE_UNUSABLE` if the file is unreadable or damaged. */
@@ -80,6 +111,7 @@ export class WatchdogStore {
         await delay(SAMPLE_INTERVAL_MS, null, { signal });
       }
     } finally {
+      this.#measurement = '';
       await replaceFile(this.#measurementPath, '').catch(() => rm(this.#measurementPath, { force: true }));
     }
   }

@@ -2,7 +2,7 @@
  * Tests watchdog feeding in virtual time: no stall, crash or restart may delay the reset beyond the time that peers
  * wait.
  */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { silentLog } from '@nyx/foundation';
@@ -38,7 +38,7 @@ class Host implements WatchdogDevice {
   isConfigured = true;
   canStop = true;
   unhealthy: WatchdogFacts['unhealthy'] = [];
-  readonly #directory = mkdtempSync(join(scratch, 'host-'));
+  readonly directory = mkdtempSync(join(scratch, 'host-'));
   readonly #countdownMs: number;
   #isOpen = false;
 
@@ -90,7 +90,7 @@ class Host implements WatchdogDevice {
     const ring = new Watchdog({
       device: this.isConfigured ? this : null,
       host: { prepare: () => Promise.resolve(), device: () => this, withDeadline: null },
-      store: new WatchdogStore({ self: 'one', runDirectory: this.#directory, stateDirectory: this.#directory }),
+      store: new WatchdogStore({ self: 'one', runDirectory: this.directory, stateDirectory: this.directory }),
       detectionMs,
       hasBeenQuorate: true,
       clock: { nowMs: () => Date.now() },
@@ -240,4 +240,27 @@ it('nothing revokes an order to reset', async () => {
   expect(() => next.disarm()).toThrow('about to reset');
   await expect(next.arm(SETTINGS)).rejects.toThrow('about to reset');
   expect(fateOf(host)).toBe('reset');
+});
+
+it('a device that ignores an order to reset is refused until an operator deletes the record of that', async () => {
+  const host = Object.assign(new Host(100 * TERMS.watchdogTimeoutMs), { isConfigured: false });
+  const ring = host.startRing();
+  await ring.arm(SETTINGS);
+  ring.reset(false);
+  vi.advanceTimersByTime(2.5 * TERMS.watchdogTimeoutMs);
+  expect(() => ring.disarm()).toThrow('about to reset');
+  vi.advanceTimersByTime(TERMS.watchdogTimeoutMs);
+  expect(ring.view().state).toBe('fed');
+  expect(() => ring.reset(false)).toThrow('did not reset the host');
+  await expect(ring.arm(SETTINGS)).rejects.toThrow('did not reset the host');
+  ring.disarm();
+  expect(fateOf(host)).toBe('disarmed');
+
+  const record = join(host.directory, 'watchdog-failed');
+  await vi.waitUntil(() => existsSync(record), 60_000);
+  host.kill(ring);
+  const next = host.startRing();
+  await expect(next.arm(SETTINGS)).rejects.toThrow(`delete ${record}`);
+  rmSync(record);
+  await vi.waitFor(() => next.arm(SETTINGS), 60_000);
 });

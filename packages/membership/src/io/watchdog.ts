@@ -64,6 +64,7 @@ export class Watchdog {
   readonly #owner: WatchdogOwner;
   readonly #core: WatchdogCore;
   readonly #ending = new AbortController();
+  #measuring = new AbortController();
   #timer: NodeJS.Timeout | null = null;
   #order: StoredOrder | null;
   #device: WatchdogDevice | null;
@@ -100,6 +101,7 @@ export class Watchdog {
     const previous = this.#order;
     if (!previous) await host.prepare(device);
     this.#refuseAfterReset();
+    store.refuseFailed(device);
     const order = previous ?? { device, timeoutMs, detectionMs, isReset: false };
     if (order.device !== device || order.timeoutMs !== timeoutMs)
       throw new Error(`${order.device} is already armed with a timeout of ${order.timeoutMs} ms`);
@@ -137,11 +139,14 @@ export class Watchdog {
     const { store, log } = this.#owner;
     if (!this.#order) throw new Error('the watchdog is not armed');
     if (this.#order.isReset) return;
-    this.#setOrder({ ...this.#order, isReset: true });
+    store.refuseFailed(this.#order.device);
+    // The next ring process may not open the device, so it could not learn the timeout that the driver uses.
+    this.#setOrder({ ...this.#order, timeoutMs: (this.#opened ?? this.#order).timeoutMs, isReset: true });
     this.#check();
     if (!isTest || !this.#opened) return;
+    this.#measuring = new AbortController();
     store
-      .measure(this.#opened, () => this.view().fedMsAgo ?? 0, this.#ending.signal)
+      .measure(this.#opened, () => this.view().fedMsAgo ?? 0, this.#measuring.signal)
       .catch((error: unknown) =>
         log.log('warn', 'cannot measure the reset time of the watchdog', { reason: String(error) }),
       );
@@ -160,6 +165,7 @@ export class Watchdog {
   end(isGraceful: boolean): void {
     this.#perform(this.#core.step({ type: 'end', isGraceful, nowMs: this.#owner.clock.nowMs() }));
     this.#ending.abort();
+    this.#measuring.abort();
     this.#checkAfter(null);
   }
 
@@ -172,6 +178,17 @@ export class Watchdog {
     if (order !== this.#order) this.#owner.store.saveOrder(order);
     this.#order = order;
     this.#core.step({ type: 'order', order });
+  }
+
+  #recordFailure(order: StoredOrder): void {
+    const { store, log } = this.#owner;
+    log.log('error', 'the watchdog did not reset this host, and is no longer trusted', { device: order.device });
+    this.#measuring.abort();
+    store
+      .saveFailure(order.device)
+      .catch((error: unknown) => log.log('error', 'cannot store that the watchdog failed', { reason: String(error) }));
+    this.#order = { ...order, isReset: false };
+    store.saveOrder(this.#order);
   }
 
   #check(): void {
@@ -238,7 +255,8 @@ export class Watchdog {
     if (effects.rememberQuorate) this.#owner.rememberQuorate();
     this.#checkAfter(effects.againMs);
     try {
-      if (effects.device === 'open') this.#open(device);
+      if (effects.hasFailedToReset && this.#order) this.#recordFailure(this.#order);
+      else if (effects.device === 'open') this.#open(device);
       else if (effects.device === 'feed') this.#feed(device);
       else if (effects.device === 'disarm') this.#stop(device);
     } catch (error) {

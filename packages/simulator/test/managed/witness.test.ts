@@ -50,6 +50,24 @@ describe('the holder fails', () => {
     awaitService(scene, STANDBY, 1300);
   });
 
+  it('the standby does not rely on a watchdog that has failed a failover test', () => {
+    const scene = started();
+    scene.host(HOLDER).watchdog.slowness = 1000;
+    scene.runFor(1000);
+    expect(scene.ask(STANDBY, { type: 'test-failover', node: HOLDER }).refusal).toBeUndefined();
+    scene.runFor(AFTERMATH_MS);
+    expect(scene.core(STANDBY).status()).toMatchObject({
+      witness: { state: 'degraded', reason: expect.stringContaining('did not reset the host') },
+      lastFailoverTest: { failure: expect.stringContaining('did not reset the host') },
+      fencing: { pending: [] },
+    });
+    expect(scene.cluster.watchdogs.isArmed(scene.host(HOLDER))).toBe(false);
+    expect(outages(scene)).toEqual([]);
+    scene.cluster.stall(scene.host(HOLDER), 60_000, false);
+    scene.runFor(AFTERMATH_MS);
+    expect(scene.log).not.toContain(`promote ${DATA} ${STANDBY}`);
+  });
+
   it('a frozen holder is fenced without a fence race', () => {
     const scene = started({ fencing: 'devices' }, { deviceMs: 20 });
     scene.cluster.stall(scene.host(HOLDER), 60_000, false);

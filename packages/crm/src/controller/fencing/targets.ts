@@ -122,6 +122,8 @@ export function chooseDevice(view: TargetView, target: string, attempt: number):
   const device = devices[(attempt - 1) % Math.max(1, devices.length)];
   if (!device && candidates[0]) return problemOf(candidates[0]) ?? '';
   if (!device) {
+    const error = view.state.arbitration?.reports[target]?.watchdogError;
+    if (error) return phrase('watchdog-failed', { node: target, error });
     // A node that never joined was not seen to stop responding, so the time of its watchdog reset is unknown.
     const awaitsWatchdog =
       selfFencingMs(view.state, target) !== null ||

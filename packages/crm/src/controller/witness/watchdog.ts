@@ -14,7 +14,7 @@ type Settings = ArmedWatchdog['settings'];
 /** `unagreed`: the members of this epoch have not agreed yet. `contending`: the peer is absent and this node has not won. */
 export type Situation = 'unagreed' | 'together' | 'contending' | 'alone';
 
-const RETRY_MS = { arm: 5000, disarm: 200 } as const;
+const RETRY_MS = { arm: 5000, disarm: 200, reset: 1000 } as const;
 
 export class WatchdogControl {
   /** True once this node has been told to shut down. It gets no more operations. */
@@ -51,9 +51,7 @@ export class WatchdogControl {
       yield until(() => this.#wanted() !== 'unchanged' && !isSame(this.#wanted(), current()));
       const wanted = this.#wanted();
       if (wanted === 'reset') {
-        const isTest = failoverTestOf(this.#member.replica.state, this.#member.self.name) !== undefined;
-        if ((yield { kind: 'reset', isTest }).kind === 'done') return;
-        yield pause(RETRY_MS.arm);
+        yield* this.#reset();
         continue;
       }
       // The ring refuses other settings while it is armed.
@@ -68,6 +66,20 @@ export class WatchdogControl {
         this.#device = answer.kind === 'armed' ? answer.watchdog : 'disarmed';
         if (isSame(current(), wanted)) this.#error = null;
       }
+    }
+  }
+
+  /** Returns only if the watchdog fails to reset the host. The next report then withdraws it. */
+  *#reset(): Steps {
+    const isTest = failoverTestOf(this.#member.replica.state, this.#member.self.name) !== undefined;
+    for (;;) {
+      const answer = yield { kind: 'reset', isTest };
+      if (answer.kind === 'failed') {
+        this.#device = 'unknown';
+        this.#error = answer.reason;
+      }
+      yield pause(RETRY_MS.reset);
+      if (answer.kind === 'failed') return;
     }
   }
 

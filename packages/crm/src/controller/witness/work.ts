@@ -18,7 +18,7 @@ export type WitnessRequest =
   | { readonly kind: 'arm'; readonly settings: ArmedWatchdog['settings'] }
   /** Answered by `done`, also if no watchdog was armed. */
   | { readonly kind: 'disarm' }
-  /** Stops feeding the armed watchdog for good, so that it resets the host. Answered by `done`. */
+  /** Stops feeding the armed watchdog. Answered by `done`, or by `failed` once the host's reset is overdue. */
   | { readonly kind: 'reset'; readonly isTest: boolean }
   /** Asks the ring when it last heard the peer. Answered by `silence`. */
   | { readonly kind: 'ask-silence'; readonly peer: string };

@@ -34,11 +34,14 @@ const ORDERED_FEED_MS = 200;
 const RECOVERY_MS = 30_000;
 /** Under an order, a feed must complete within this time after the detection time, or the process is killed. */
 export const FEED_GRACE_MS = 150;
+/** A device has failed if its host outlives an order to reset by this many timeouts. Some devices need two. */
+const RESET_TIMEOUTS_MAX = 3;
 
 /** The manager's order to feed the watchdog only while a peer answers. */
 export interface WatchdogOrder {
   readonly detectionMs: number;
-  /** If true, the watchdog is never fed again. */
+  readonly timeoutMs: number;
+  /** If true, the watchdog is not fed again, unless it fails to reset the host. */
   readonly isReset: boolean;
 }
 
@@ -63,7 +66,7 @@ export type WatchdogInput =
   | { readonly type: 'check'; readonly facts: WatchdogFacts; readonly nowMs: number }
   /** The node became quorate. This is a separate input because quorum can be gained and lost between two checks. */
   | { readonly type: 'quorate' }
-  /** Gives or withdraws the order. It is ignored after an order to reset. */
+  /** Gives or withdraws the order. It is ignored during an order to reset. */
   | { readonly type: 'order'; readonly order: WatchdogOrder | null }
   /**
    * The ring process is exiting. `isGraceful` is true for a graceful shutdown, after which the node needs no fencing.
@@ -82,6 +85,8 @@ export interface WatchdogEffects {
   readonly rememberQuorate: boolean;
   /** A change to log: the reason why feeding stopped, or `null` if it resumed. */
   readonly starvedReason?: string | null;
+  /** The host has outlived an order to reset. The order continues as an ordinary one. */
+  readonly hasFailedToReset?: true;
   /** Milliseconds until the next check, or `null` for no further check. */
   readonly againMs: number | null;
 }
@@ -92,6 +97,7 @@ export class WatchdogCore {
   readonly #detectionMs: number;
   readonly #isConfigured: boolean;
   #order: WatchdogOrder | null = null;
+  #resetOrderedAtMs: number | null = null;
   #healthyAtMs: number | null = null;
   /** The device's timeout, or `null` while the device is not open. */
   #timeoutMs: number | null = null;
@@ -135,7 +141,7 @@ export class WatchdogCore {
         return { ...NOTHING, rememberQuorate };
       }
       case 'check':
-        return this.#check(input.facts, input.nowMs);
+        return this.#checkReset(input.nowMs) ?? this.#check(input.facts, input.nowMs);
       case 'end':
         if (this.#order) return NOTHING;
         return this.#unusableFor === null && input.isGraceful ? { ...NOTHING, device: 'disarm' } : NOTHING;
@@ -174,6 +180,16 @@ export class WatchdogCore {
     this.#starvedFor = null;
     this.#healthyAtMs = null;
     return { ...NOTHING, device: 'disarm' };
+  }
+
+  /** Ends an overdue order to reset, so that the device cannot reset the host at some unexpected later time. */
+  #checkReset(nowMs: number): WatchdogEffects | null {
+    if (!this.#order?.isReset) return null;
+    this.#resetOrderedAtMs ??= nowMs;
+    if (nowMs - this.#resetOrderedAtMs <= RESET_TIMEOUTS_MAX * this.#order.timeoutMs) return null;
+    this.#resetOrderedAtMs = null;
+    this.#order = { ...this.#order, isReset: false };
+    return { ...NOTHING, hasFailedToReset: true, againMs: 0 };
   }
 
   #terms(watchdogTimeoutMs: number): GuardTerms {

@@ -30,15 +30,17 @@ const SOCKET_MS = 0.3;
 /** An order makes these irrelevant. */
 const UNUSED_FACTS = { isOperational: true, quorate: true, twoNode: true, runsResources: true, answeredMs: 0 };
 
-function orderedCore(): WatchdogCore {
+function orderedCore({ timeoutMs }: Settings): WatchdogCore {
   const core = new WatchdogCore(DETECTION_MS, false, false);
-  core.step({ type: 'order', order: { detectionMs: DETECTION_MS, isReset: false } });
+  core.step({ type: 'order', order: { detectionMs: DETECTION_MS, timeoutMs, isReset: false } });
   return core;
 }
 
 export class WitnessWatchdogs {
   readonly #cluster: Surroundings;
   readonly #armed = new Map<ManagedHost, Armed>();
+  /** The hosts that have outlived an order to reset. */
+  readonly #failed = new Set<ManagedHost>();
   readonly #ringStartedMs = new Map<ManagedHost, number>();
 
   constructor(cluster: Surroundings) {
@@ -56,7 +58,7 @@ export class WitnessWatchdogs {
   onRingStart(host: ManagedHost): void {
     this.#ringStartedMs.set(host, this.#cluster.queue.nowMs);
     const armed = this.#armed.get(host);
-    if (armed) this.#keepFeeding(host, armed, orderedCore(), 0);
+    if (armed) this.#keepFeeding(host, armed, orderedCore(armed.settings), 0);
   }
 
   request(host: ManagedHost, work: WatchdogWork, answer: (answer: WitnessAnswer) => void): void {
@@ -82,6 +84,8 @@ export class WitnessWatchdogs {
     const armed = this.#armed.get(host);
     if (work.kind === 'ask-silence') return { kind: 'silence', silentMs: this.#contact(host).silentMs };
     if (armed?.isResetOrdered && work.kind !== 'reset') return { kind: 'failed', reason: 'the host is being reset' };
+    if (this.#failed.has(host) && work.kind !== 'disarm')
+      return { kind: 'failed', reason: 'it did not reset the host' };
     if (work.kind === 'arm') return this.#arm(host, work.settings);
     if (work.kind === 'reset') {
       if (!armed) return { kind: 'failed', reason: 'no watchdog is armed' };
@@ -99,7 +103,7 @@ export class WitnessWatchdogs {
       this.#armed.set(host, armed);
       this.#cluster.say(`${host.name} arms its watchdog`);
       this.#feed(host, armed);
-      this.#keepFeeding(host, armed, orderedCore(), 0);
+      this.#keepFeeding(host, armed, orderedCore(settings), 0);
     }
     if (this.#armed.get(host)?.settings.timeoutMs !== timeoutMs)
       return { kind: 'failed', reason: 'the watchdog is armed with other settings' };
@@ -123,11 +127,16 @@ export class WitnessWatchdogs {
   #keepFeeding(host: ManagedHost, armed: Armed, core: WatchdogCore, delayMs: number): void {
     this.#inRing(host, delayMs / host.watchdog.clockRate, () => {
       if (this.#armed.get(host) !== armed) return;
-      if (armed.isResetOrdered) core.step({ type: 'order', order: { detectionMs: DETECTION_MS, isReset: true } });
+      if (armed.isResetOrdered)
+        core.step({ type: 'order', order: { ...armed.settings, detectionMs: DETECTION_MS, isReset: true } });
       const nowMs = host.ring.clockMs;
       const unhealthy = host.answers ? [] : [{ name: 'manager', reason: 'it does not answer' }];
       const facts = { ...UNUSED_FACTS, unhealthy, peerAnsweredMs: this.#contact(host).answeredMs };
       const effects = core.step({ type: 'check', facts, nowMs });
+      if (effects.hasFailedToReset) {
+        armed.isResetOrdered = false;
+        this.#failed.add(host);
+      }
       if (effects.device !== 'nothing') this.#feed(host, armed);
       const { againMs } =
         effects.device === 'open' ? core.step({ type: 'opened', timeoutMs: armed.settings.timeoutMs, nowMs }) : effects;
