@@ -115,9 +115,6 @@ importers:
       '@nyx/scheduler':
         specifier: workspace:*
         version: link:../scheduler
-      '@nyx/witness':
-        specifier: workspace:*
-        version: link:../witness
       diff:
         specifier: 9.0.0
         version: 9.0.0

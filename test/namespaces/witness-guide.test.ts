@@ -18,6 +18,7 @@ if (reason !== null) process.stderr.write(`the test of the witness guide is skip
 
 /** For a busy machine. The watchdog timeout then defaults to 10 s. */
 const TIMEOUT = '--request-timeout 8s';
+const SECRET = '/etc/nyx/secrets/witness';
 const HAS_ADDRESS = 'ip address | grep -q 192.168.2.235/';
 
 /** Gives the host a model watchdog in this and every later boot. nyxd accepts one only if the lab's socket exists. */
@@ -44,11 +45,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the witness guide', () => {
   const closers: (() => void)[] = [];
   const third = () => site().hosts[2] as SystemdHost;
 
-  async function addOnBoth(line: string, credentials: string): Promise<void> {
-    const command = `echo '${credentials}' | ${line} ${TIMEOUT}`;
-    expect((await site().first.run(command)).stderr).toContain('run the same command on nyx-secondary');
-    expect(await site().second.must(command)).toMatch(/State +ready/);
-  }
+  const adding = (line: string, credentials: string): string => `echo '${credentials}' | ${line} ${TIMEOUT}`;
 
   beforeAll(async () => {
     await installUnconfigured(site());
@@ -71,9 +68,31 @@ describe.skipIf(!canMakeNodes || reason !== null)('the witness guide', () => {
       '192.168.2.10': '192.168.2.123',
       FINGERPRINT: fingerprint,
     });
-    expect((await first.run(`echo wrong | ${add} ${TIMEOUT}`)).status).not.toBe(0);
-    await first.must('test ! -e /etc/nyx/secrets/witness');
-    await addOnBoth(add, token);
+    const expectRefusal = async (credentials: string, message: RegExp): Promise<void> => {
+      expect((await first.run(adding(add, credentials))).stderr.replaceAll(/\s+/g, ' ')).toMatch(message);
+      await first.must(`test ! -e ${SECRET} && ! grep ^witness: /etc/nyx/nyx.yaml`);
+    };
+    await expectRefusal('wrong', /Check the credentials/);
+    await second.must('ip route add prohibit 192.168.2.123');
+    await expectRefusal(token, /nyx-secondary cannot use it: .* is unreachable/);
+    await second.must(`ip route del prohibit 192.168.2.123 && echo other | install -D -m 600 /dev/stdin ${SECRET}`);
+    await expectRefusal(token, /nyx-secondary cannot use it: .* different content/);
+    await second.must(`grep -x other ${SECRET} && ln -sf /etc/nyx/target ${SECRET}`);
+    await expectRefusal(token, /nyx-secondary cannot use it/);
+    await second.must('test ! -e /etc/nyx/target && rm -r /etc/nyx/secrets && systemctl stop nyxd');
+    await expectRefusal(token, /nyx-secondary is offline/);
+    await second.must('systemctl start nyxd');
+    await untilStatus(
+      second,
+      'both nodes online',
+      ({ nodes, settled }) => settled && nodes.every(({ state }) => state === 'online'),
+    );
+    expect(await first.must(adding(add, token))).toMatch(/State +ready/);
+    for (const host of [first, second]) {
+      expect(await host.must(`stat -c %a ${SECRET}`)).toBe('600');
+      expect(await host.must(`grep -rlF -e '${token}' /etc/nyx /var/lib/nyx /run/nyx; true`)).toBe(SECRET);
+      expect(await host.must('journalctl -u nyxd')).not.toContain(token);
+    }
     await first.must('nyxctl resource add address ocf:heartbeat:IPaddr2 ip=192.168.2.235 cidr_netmask=24 --group site');
     await first.until(HAS_ADDRESS);
     expect((await first.until(pages.take('nyxctl witness status'))).match(/watchdog armed/g)).toHaveLength(2);
@@ -114,7 +133,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the witness guide', () => {
       ...{ address: '192.168.2.10', port, directory: join(site().shared, product) },
       spawn: (command) => site().spawnIn(CLIENT_NAME, command, { stdio: 'pipe' }),
     });
-    await addOnBoth(line.replace(url, server.url), server.credentials);
+    expect(await site().second.must(adding(line.replace(url, server.url), server.credentials))).toMatch(/State +ready/);
   });
 
   it('removes the only protection only with --unfenced', async () => {

@@ -2,11 +2,11 @@
  * Reads and installs the files that make a host a cluster node: the configuration, the cluster key and the secrets.
  * Installation is all-or-nothing and never overwrites a file.
  */
-import { chmodSync, existsSync, linkSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { chmodSync, existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { SECRETS_DIRECTORY } from '@nyx/crm/configuration';
 import { isIdentifier, NyxError } from '@nyx/foundation';
-import { replaceFile } from '@nyx/foundation/files';
+import { createFile } from '@nyx/foundation/files';
 
 export const CONFIGURATION_FILE = '/etc/nyx/nyx.yaml';
 export const KEY_FILE = '/etc/nyx/cluster.key';
@@ -66,12 +66,9 @@ const isSame = ({ path, text }: FileToInstall): boolean =>
   existsSync(path) && withoutLastBreak(readFileSync(path, 'utf8')) === withoutLastBreak(text);
 
 async function installFile({ path, text }: FileToInstall): Promise<void> {
-  const beside = `${path}.laid`;
   mkdirSync(dirname(path), { recursive: true, mode: path.startsWith(SECRETS_DIRECTORY) ? 0o700 : 0o755 });
   try {
-    await replaceFile(beside, text);
-    // Unlike rename, link fails if the target exists.
-    linkSync(beside, path);
+    await createFile(path, text);
   } catch (cause) {
     if ((cause as NodeJS.ErrnoException).code !== 'EEXIST') {
       throw new NyxError('NYX_CLI_FILE_NOT_WRITTEN', `Cannot write ${path}: ${(cause as Error).message}.`, {
@@ -81,8 +78,6 @@ async function installFile({ path, text }: FileToInstall): Promise<void> {
     throw new NyxError('NYX_CLI_FILE_EXISTS', `${path} already exists with different content.`, {
       remedy: `If the file is not needed, move it aside and run the command again: mv ${path} ${path}.old`,
     });
-  } finally {
-    rmSync(beside, { force: true });
   }
 }
 

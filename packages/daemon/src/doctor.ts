@@ -1,9 +1,9 @@
-/** Connects this node to the cluster-wide checks of `nyxctl doctor`. See `packages/doctor`. */
+/** Connects this node to the cluster-wide checks of `nyxctl doctor` and `nyxctl witness add`. See `packages/doctor`. */
 import { hostname } from 'node:os';
 import type { Agents } from '@nyx/agents';
 import { VERSION } from '@nyx/api';
 import type { RunningManager } from '@nyx/crm';
-import { Examiner, secretsIn } from '@nyx/doctor';
+import { Examiner, secretsIn, serveWitnessSetup } from '@nyx/doctor';
 import type { Log } from '@nyx/foundation';
 import type { RingClient } from '@nyx/membership/client';
 import { wallClock } from './clocks.ts';
@@ -21,6 +21,9 @@ export interface DoctorParts {
 
 /** Starts the doctor service, which from then on answers check requests from other nodes. */
 export function startDoctor({ ring, manager, agents, options, local, log }: DoctorParts): Promise<Examiner> {
+  serveWitnessSetup(ring, options.secretsDirectory, log).catch((error: unknown) =>
+    log.log('debug', 'this node stopped answering nyxctl witness add', { reason: String(error) }),
+  );
   // Until the cluster is bootstrapped there is no committed configuration, so use the local file.
   const document = (): string => manager.configurationDocument().document || local.document;
   return Examiner.begin({

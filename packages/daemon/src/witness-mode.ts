@@ -65,7 +65,7 @@ async function createToken(
 
   ${token}
 
-Run this command on both nodes of the cluster, and enter the token when asked:
+Run this command on either node of the cluster, and enter the token when asked:
 
   nyxctl witness add ${url} --fingerprint ${fingerprint}`;
 }

@@ -9,3 +9,4 @@ export { hostFiles } from './io/host-files.ts';
 export { agentsBy } from './io/known-agents.ts';
 export { secretsIn } from './io/secrets.ts';
 export { witnessFacts } from './io/witness-facts.ts';
+export { prepareWitness, serveWitnessSetup } from './io/witness-setup.ts';

@@ -14,7 +14,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   api: ['@nyx/foundation*', '@nyx/crm/contract'],
   doctor: [
     '@nyx/witness',
-    '@nyx/foundation',
+    '@nyx/foundation*',
     '@nyx/agents/contract',
     '@nyx/crm/configuration',
     '@nyx/crm/contract',
@@ -47,8 +47,6 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     '@nyx/agents',
     '@nyx/doctor',
     '@nyx/report',
-    // `nyxctl` imports this to test a store before it becomes the witness.
-    '@nyx/witness',
     // `nyxctl` imports this to describe agent exit codes.
     '@nyx/agents/contract',
   ],

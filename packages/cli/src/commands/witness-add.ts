@@ -1,4 +1,4 @@
-/** `witness add`: tests a store, keeps its credentials as a secret of this node, and makes it the cluster's witness. */
+/** `witness add`: tests a store, keeps its credentials as a secret on both nodes, and makes it the cluster's witness. */
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import {
@@ -13,13 +13,11 @@ import {
   type WitnessLocation,
   witnessEntry,
 } from '@nyx/crm/configuration';
-import { isNyxError, printable } from '@nyx/foundation';
-import { openWitness, proveStore } from '@nyx/witness';
+import { prepareWitness } from '@nyx/doctor';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { durationOption } from '../duration-option.ts';
-import { EXIT } from '../exit-code.ts';
 import { readInputFile } from '../input-file.ts';
-import { installFiles, readOwn, secretFiles } from '../node-files.ts';
+import { readOwn } from '../node-files.ts';
 import { WATCHDOG_LIMITS, WITNESS_PRICE } from '../protection.ts';
 import { hangingText } from '../screens/text.ts';
 import { UsageError } from '../usage-error.ts';
@@ -109,7 +107,7 @@ export const witnessAdd: Command = {
   details: [
     'Asks for the credentials, or reads them from standard input, and tests that the store does compare-and-swap. Then ' +
       'replaces any earlier witness and fencing: unfenced, and waits until the witness is in effect. No service is interrupted.',
-    'Each node stores its own secrets. If the other node lacks the credentials, run the same command there to finish.',
+    'Run it as root on either node, while both are online. Both nodes test the store and then save the credentials.',
     WITNESS_PRICE,
     WATCHDOG_LIMITS,
   ],
@@ -124,20 +122,12 @@ export const witnessAdd: Command = {
     parsedConfiguration(editDocument(current.document, editsFor(requested, configuration)));
     const credentials = await readCredentials(context, options, requested.location);
     const location = { ...requested.location, ...(credentials === null && { secret: null }) };
-    const { seenBy } = await context.api().status();
-    const store = openWitness(location, credentials);
-    await proveStore(store, `${configuration.cluster}-setup-${seenBy}`).finally(() => store.close());
-    terminal.print('The witness passed the compare-and-swap test.');
-    if (credentials !== null) await installFiles(secretFiles({ [secretName(options)]: credentials }));
+    const { cluster, nodes } = configuration;
+    await context.withRing((ring) => prepareWitness(ring, { cluster, nodes, location, credentials }));
+    terminal.print('The witness passed the compare-and-swap test on both nodes.');
     for (const text of [WITNESS_PRICE, ...(requested.watchdog ? [WATCHDOG_LIMITS] : [])])
       for (const line of hangingText('Note: ', text, terminal.columns)) terminal.print(line);
     const edits = editsFor({ ...requested, location }, configuration);
-    return changeWitness(context, options, { verb: 'add', current, edits }).catch((error) => {
-      if (!isNyxError(error) || error.code !== 'NYX_HOST_SECRET_MISSING') throw error;
-      const peer = printable(configuration.nodes.find(({ name }) => name !== seenBy)?.name ?? '');
-      terminal.note(`The witness is not added yet, because ${peer} needs the credentials too.`);
-      terminal.note(`To finish, run the same command on ${peer}.`);
-      return EXIT.refused;
-    });
+    return changeWitness(context, options, { verb: 'add', current, edits });
   },
 };

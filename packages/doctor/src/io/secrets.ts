@@ -1,9 +1,15 @@
-/** Reads secrets. Each secret is a file that only root can read. It is read on every use and never cached. */
-import { readFile, stat } from 'node:fs/promises';
-import { join } from 'node:path';
+/** Reads and adds secrets. Each secret is a file that only root can read. It is read on every use and never cached. */
+import { access, constants, lstat, mkdir, readFile, stat } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
 import { isIdentifier, NyxError } from '@nyx/foundation';
+import { createFile } from '@nyx/foundation/files';
 
 const GROUP_AND_OTHERS = 0o077;
+
+function secretPath(directory: string, name: string): string {
+  if (!isIdentifier(name)) throw new NyxError('NYX_HOST_SECRET_MISSING', `"${name}" is not a valid secret name`);
+  return join(directory, name);
+}
 
 /**
  * Returns a function that reads a secret from `directory`. The value is the file's text without a trailing newline. The
@@ -11,10 +17,7 @@ const GROUP_AND_OTHERS = 0o077;
  */
 export function secretsIn(directory: string): (name: string) => Promise<string> {
   return async (name) => {
-    if (!isIdentifier(name)) {
-      throw new NyxError('NYX_HOST_SECRET_MISSING', `"${name}" is not a valid secret name`);
-    }
-    const path = join(directory, name);
+    const path = secretPath(directory, name);
     const facts = await stat(path).catch((cause: unknown) => {
       throw new NyxError('NYX_HOST_SECRET_MISSING', `The secret "${name}" was not found at ${path}`, {
         data: { path },
@@ -29,4 +32,39 @@ export function secretsIn(directory: string): (name: string) => Promise<string> 
     }
     return (await readFile(path, 'utf8')).replace(/\r?\n$/, '');
   };
+}
+
+const exists = async (path: string): Promise<boolean> => (await lstat(path).catch(() => null)) !== null;
+
+const notWritten =
+  (path: string) =>
+  (cause: NodeJS.ErrnoException): never => {
+    throw new NyxError('NYX_WITNESS_NOT_ADDED', `${path} cannot be written (${cause.code})`, {
+      remedy: 'Make the directory writable on that node, or put the credentials in that file yourself, with mode 0600.',
+    });
+  };
+
+/**
+ * Resolves to true if the secret can be created, and to false if it already has this value. Otherwise rejects with a `NyxError`.
+ * Writes nothing.
+ */
+export async function checkNewSecret(directory: string, name: string, value: string): Promise<boolean> {
+  const path = secretPath(directory, name);
+  if (!(await exists(path))) {
+    await access((await exists(directory)) ? directory : dirname(directory), constants.W_OK).catch(notWritten(path));
+    return true;
+  }
+  if ((await secretsIn(directory)(name)).trim() === value) return false;
+  throw new NyxError('NYX_WITNESS_NOT_ADDED', `${path} already exists with different content`, {
+    remedy: 'Pass --secret with a new name. Or delete the file on that node, if it is not in use.',
+  });
+}
+
+/** Like {@link checkNewSecret}, but also creates the secret. Never replaces a file or writes through a link at its path. */
+export async function addSecret(directory: string, name: string, value: string): Promise<boolean> {
+  if (!(await checkNewSecret(directory, name, value))) return false;
+  const path = secretPath(directory, name);
+  await mkdir(directory, { recursive: true, mode: 0o700 }).catch(notWritten(path));
+  await createFile(path, value).catch(notWritten(path));
+  return true;
 }

@@ -34,12 +34,17 @@ export async function witnessFacts(
   };
 }
 
-async function proofError(host: Host, location: WitnessLocation, key: string): Promise<WitnessFacts['error']> {
+/** Runs the compare-and-swap test on the scratch record `key`. Rejects with a `NYX_WITNESS_` error. */
+export async function proveWitness(location: WitnessLocation, credentials: string | null, key: string): Promise<void> {
   // Loaded on demand, so that a cluster without a witness does not keep the clients in memory.
   const { openWitness, proveStore } = await import('@nyx/witness');
+  const store = openWitness(location, credentials);
+  await proveStore(store, key).finally(() => store.close());
+}
+
+async function proofError(host: Host, location: WitnessLocation, key: string): Promise<WitnessFacts['error']> {
   try {
-    const store = openWitness(location, location.secret === null ? null : await host.resolveSecret(location.secret));
-    await proveStore(store, key).finally(() => store.close());
+    await proveWitness(location, location.secret === null ? null : await host.resolveSecret(location.secret), key);
     return null;
   } catch (error) {
     if (!isNyxError(error)) throw error;

@@ -26,6 +26,10 @@ export const WITNESS_ERRORS = {
     meaning: 'The store does not implement compare-and-swap correctly, so both nodes could win.',
     remedy: 'Upgrade the store, or use another one.',
   },
+  NYX_WITNESS_NOT_ADDED: {
+    meaning: 'A node could not test the new witness or store its credentials. The configuration is unchanged.',
+    remedy: 'Check with nyxctl status that both nodes are online, and run the command again.',
+  },
   NYX_WITNESS_SERVER_FAILED: {
     meaning: 'The witness server could not start, or could not change its tokens.',
     remedy: 'Check the state directory, its owner and the port. See: nyxd witness --help',

@@ -1,2 +1,2 @@
 /** Durable file writes, for I/O code outside the deterministic cores. */
-export { replaceFile } from './replace-file.ts';
+export { createFile, replaceFile } from './replace-file.ts';

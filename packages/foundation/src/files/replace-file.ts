@@ -1,7 +1,8 @@
 /**
  * Writes small files so that they survive a power failure: write a temporary file, fsync, rename, fsync the directory.
  */
-import { open, rename, rm } from 'node:fs/promises';
+import { randomUUID } from 'node:crypto';
+import { link, open, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 
 /** File mode that allows only the owner to read and write. */
@@ -26,6 +27,26 @@ export async function replaceFile(path: string, text: string, mode: number = PRI
   } finally {
     await file.close();
   }
+  await syncDirectoryOf(path);
+}
+
+/**
+ * Atomically creates a file that only its owner can read. Rejects with the file system's error, which is `EEXIST` if anything
+ * is at `path`. A symbolic link there is never followed.
+ */
+export async function createFile(path: string, text: string): Promise<void> {
+  const temporary = `${path}.${randomUUID()}`;
+  try {
+    await writeFile(temporary, text, { flag: 'wx', mode: PRIVATE, flush: true });
+    // Unlike rename, link fails if the target exists.
+    await link(temporary, path);
+  } finally {
+    await rm(temporary, { force: true });
+  }
+  await syncDirectoryOf(path);
+}
+
+async function syncDirectoryOf(path: string): Promise<void> {
   const directory = await open(dirname(path), 'r');
   try {
     await directory.sync();
