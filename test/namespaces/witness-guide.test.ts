@@ -107,11 +107,6 @@ describe.skipIf(!canMakeNodes || reason !== null)('the witness guide', () => {
 
   it('tests a failover with a reset by the watchdog', async () => {
     const { first, second } = site();
-    await untilStatus(
-      second,
-      'readiness for a takeover',
-      ({ takeoverGaps, settled }) => settled && takeoverGaps?.length === 0,
-    );
     expect(await second.must('nyxctl failover test --yes')).toContain('The watchdog reset nyx-primary.');
     expect(resets).toEqual([first.name]);
     await first.until('nyxctl witness status');

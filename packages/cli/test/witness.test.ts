@@ -54,3 +54,16 @@ it('fails with the reason if a watchdog cannot be armed', async () => {
   expect(stdout).toMatch(/beta +watchdog cannot be armed: the device is busy/);
   expect(code).toBe(EXIT.failed);
 });
+
+it.each([
+  ['Software Watchdog', true],
+  ['iTCO_wdt', false],
+])('warns only about softdog, and still succeeds: %s', async (driver, isWarned) => {
+  const watchdog = { armed: true, driver, timeoutMs: 3000, error: null };
+  bed.service.show({
+    witness: { ...WITNESS, state: 'ready', nodes: [{ name: 'beta', problem: null, watchdog, takeoverMs: 7000 }] },
+  });
+  const { code, stdout } = await bed.ask('witness', 'status');
+  expect(/Warning +The watchdog of beta is softdog/.test(stdout)).toBe(isWarned);
+  expect(code).toBe(EXIT.done);
+});

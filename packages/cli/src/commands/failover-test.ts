@@ -22,6 +22,8 @@ import { UsageError } from '../usage-error.ts';
 
 /** The default timeout of a failover test. The failover takes seconds, but the fenced host can take minutes to boot. */
 const TIMEOUT_MS = 600_000;
+/** How long the command waits for the DC to determine whether a takeover is possible. */
+const TAKEOVER_CHECK_MS = 30_000;
 const PROBE_INTERVAL_MS = 100;
 /** URLs to try on a floating address if no service URL is given. */
 const DEFAULT_URLS = ['http://HOST/', 'https://HOST/', 'tcp://HOST:22'] as const;
@@ -94,6 +96,19 @@ function chosenNode(status: StatusView, given: string | undefined): string {
   if (others.length > 0)
     throw new UsageError(`Services are running on ${listed(holders)}.`, 'Specify the node to power off.');
   return only;
+}
+
+/** The DC checks the takeover about a second after the witness has become ready, and refuses a test until then. */
+async function statusAfterTakeoverCheck(context: CommandContext): Promise<StatusView> {
+  const deadlineMs = performance.now() + TAKEOVER_CHECK_MS;
+  for (;;) {
+    const status = await context.api().status();
+    const { witness, settled, takeoverGaps, resources } = status;
+    const isUnchecked = takeoverGaps === null && resources.some(({ activeOn }) => activeOn.length > 0);
+    const isPending = witness?.state === 'changing' || (witness?.state === 'ready' && (!settled || isUnchecked));
+    if (!isPending || performance.now() > deadlineMs) return status;
+    await pause(PROBE_INTERVAL_MS, undefined, { signal: context.signal });
+  }
 }
 
 /** Throws if the cluster would refuse the test, so that the user is not asked to confirm it first. */
@@ -326,7 +341,7 @@ export const failoverTest: Command = {
   examples: ['nyxctl failover test', 'nyxctl failover test --yes --ask http://192.168.2.235/'],
   async run(context, [given], options): Promise<ExitCode> {
     const api = context.api();
-    const status = await api.status();
+    const status = await statusAfterTakeoverCheck(context);
     const node = chosenNode(status, given);
     checkTestPossible(status, node, context.program);
     const services = servicesOn(status, node);

@@ -58,6 +58,11 @@ describe('the verdict', () => {
     [statuses.lostUnfencedStatus(), 'bad', 'nyx-service may be down; nyx-secondary is lost and cannot be fenced'],
     [statuses.witnessStatus('ready'), 'good', 'all is well'],
     [statuses.witnessStatus('unusable'), 'warn', 'the witness is unusable'],
+    [
+      { ...statuses.witnessStatus('ready'), nodes: withNode({ state: 'fenced' }).nodes },
+      'warn',
+      'nyx-secondary counts as fenced and has not rejoined',
+    ],
     [statuses.unfencedStatus(), 'warn', 'fencing is disabled'],
     [statuses.divergedStatus(), 'warn', '1 warning'],
   ])('%#: %s %s', (status, level, text) => {

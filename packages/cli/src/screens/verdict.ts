@@ -105,6 +105,9 @@ function warningVerdict(status: StatusView): Verdict | null {
     return warn(`${nameOrCount(unmanaged)} ${isAre(unmanaged)} unmanaged and will not be recovered`);
   const absent = status.nodes.filter((node) => ['fenced', 'left', 'never-seen', 'joining'].includes(node.state));
   const [first] = absent;
+  // With a witness, the node may only have stopped its resources.
+  if (status.witness && absent.length === 1 && first?.state === 'fenced')
+    return warn(`${first.name} counts as fenced and has not rejoined`);
   if (absent.length === 1 && first) return warn(ABSENCE[first.state]?.(first.name) ?? `${first.name} is absent`);
   if (absent.length > 1) return warn(`${counted(absent.length, 'node')} absent`);
   const claim = status.overrides.find(({ kind }) => kind === 'promotion');

@@ -1,5 +1,5 @@
 /** The output of `witness status`, which the other `witness` commands also end with. */
-import type { StatusView } from '@nyx/crm/contract';
+import { isSoftdog, type StatusView } from '@nyx/crm/contract';
 import { listed, printable } from '@nyx/foundation';
 import type { Terminal } from '../terminal.ts';
 import { hangingText, spokenDuration, widest } from './text.ts';
@@ -14,6 +14,13 @@ function watchdogWords({ watchdog, takeoverMs }: Witness['nodes'][number]): stri
   return takeoverMs === null ? armed : `${armed}; counts as fenced after ${spokenDuration(takeoverMs)}`;
 }
 
+/** This is not a warning of the cluster status: many hosts have no other watchdog, and a permanent warning would hide new ones. */
+function softdogRows(nodes: Witness['nodes']): string[][] {
+  const names = nodes.filter(({ watchdog }) => isSoftdog(watchdog?.driver ?? null)).map(({ name }) => name);
+  const text = `The watchdog of ${listed(names)} is softdog, which cannot reset a host whose kernel has stopped. Prefer a hardware watchdog.`;
+  return names.length === 0 ? [] : [['Warning', text]];
+}
+
 export function witnessScreen(witness: Witness, { columns }: Terminal): readonly string[] {
   const { url, backend, state, reason, recorded, generation, castingVote, nodes } = witness;
   const rows = [
@@ -22,6 +29,7 @@ export function witnessScreen(witness: Witness, { columns }: Terminal): readonly
     ['Record', recorded.length === 0 ? 'not written yet' : `${listed(recorded)}, generation ${generation}`],
     ...(castingVote === null ? [] : [['Casting vote', castingVote]]),
     ...nodes.flatMap((node) => [[node.name, watchdogWords(node)], ...(node.problem ? [['', node.problem]] : [])]),
+    ...softdogRows(nodes),
   ];
   const width = widest(rows.map(([label = '']) => label));
   return rows.flatMap(([label = '', text = '']) => hangingText(`${label.padEnd(width)}  `, printable(text), columns));

@@ -1,7 +1,7 @@
 /** The events of the witness and of self-fencing with two nodes. */
 import { formatDuration } from '@nyx/foundation';
 import { type Phrase, renderPhrase } from './phrases.ts';
-import { event, type With } from './template.ts';
+import { event, type Names, type With } from './template.ts';
 
 export const WITNESS_EVENTS = {
   'witness-won': event<With<'node'>>('quorum', ({ node }) => `the witness has recorded that ${node} continues alone`),
@@ -21,6 +21,11 @@ export const WITNESS_EVENTS = {
   'self-reset-ordered': event<With<'target'>>(
     'fencing-started',
     ({ target }) => `${target} has no fence device, so it stops feeding its watchdog, which resets it`,
+  ),
+  'takeover-waits': event<{ awaited: 'witness' | 'watchdog'; waiting: Names; blocked: Names }>(
+    'settled',
+    ({ awaited, waiting, blocked }) =>
+      `the takeover of ${waiting.join(', ')} is waiting for ${awaited === 'witness' ? 'a win at the witness' : "the lost node's watchdog"}${blocked.length === 0 ? '' : `; blocked: ${blocked.join(', ')}`}`,
   ),
   'self-fenced': event<With<'target'> & { silentMs: number }>(
     'fencing-succeeded',

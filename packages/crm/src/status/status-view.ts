@@ -5,6 +5,7 @@
 
 import type { NodeState, NodeStatus, StatusView } from '../contract/status-view.ts';
 import type { WitnessStatus } from '../contract/witness-status.ts';
+import { isRuledOutWhenReady } from '../controller/alerts/readiness.ts';
 import { listFailures } from '../controller/instances/failures.ts';
 import { knownNodes } from '../controller/instances/queries.ts';
 import { findNode, isInStandby, type NodeRecord, versionOf } from '../controller/state/cluster-state.ts';
@@ -20,7 +21,7 @@ import { standingByOnFail } from './standby-on-fail.ts';
 import type { StatusInput } from './view-input.ts';
 import { describeNodeWaitWithRemedy } from './waits.ts';
 import { warningsOf } from './warnings.ts';
-import { witnessStatus } from './witness-status.ts';
+import { describeSelfFenced, witnessStatus } from './witness-status.ts';
 import { witnessWarnings } from './witness-warnings.ts';
 
 const MANAGER_STATES = {
@@ -81,7 +82,9 @@ function takeoverGaps({ state, isCurrent }: StatusInput, witness: WitnessStatus 
   const gaps = isCurrent ? state.alerting.takeoverGaps : null;
   // The DC updates the gaps a second after a change. Until then, they must not contradict the state of the witness.
   const isOutdated =
-    gaps?.length === 0 && usesWitness(state) && witness?.state !== 'ready' && witness?.state !== 'degraded';
+    witness?.state === 'ready'
+      ? gaps?.some(({ why }) => isRuledOutWhenReady(why))
+      : gaps?.length === 0 && usesWitness(state) && witness?.state !== 'degraded';
   return gaps === null || isOutdated ? null : gaps.map((gap) => ({ ...gap, why: renderPhrase(gap.why) }));
 }
 
@@ -129,7 +132,7 @@ function nodeStatuses(input: StatusInput): NodeStatus[] {
       standby: !isConfigured || isInStandby(input.state, name),
       dc: input.isCurrent && input.state.dc === name,
       links: input.links.filter((link) => link.peer === name).map((link) => ({ ...link, peer: link.peer as string })),
-      pending: describeNodeWaitWithRemedy(input, name, record),
+      pending: describeNodeWaitWithRemedy(input, name, record) ?? describeSelfFenced(input, record),
     };
   });
 }

@@ -101,3 +101,12 @@ export function describeWitnessWait(input: StatusInput, { name }: NodeRecord): s
     ? `${name} is not fenced, because ${self.name} has nothing to take over from it that requires fencing`
     : null;
 }
+
+/** Qualifies the state `fenced` of a node that no device or operator is known to have confirmed. Otherwise returns `null`. */
+export function describeSelfFenced({ state, isCurrent }: StatusInput, node: NodeRecord | undefined): string | null {
+  if (!isCurrent || !usesWitness(state) || node?.condition !== 'fenced') return null;
+  const entry = state.journal.findLast(({ seq }) => seq === node.conditionSeq);
+  // The event may have left the journal. The text is true of any fenced node that has not rejoined.
+  if (entry && !('code' in entry && entry.code === 'self-fenced')) return null;
+  return `${node.name} has not rejoined. It has stopped its exclusive resources, but may still be up and running unpromoted clone instances`;
+}

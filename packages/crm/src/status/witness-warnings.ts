@@ -1,7 +1,7 @@
 /** The warnings about the witness and its watchdogs. `waits.ts` has the warning of a node that cannot continue alone. */
 import { listed } from '@nyx/foundation';
 import type { Warning } from '../contract/status-view.ts';
-import { isSoftdog, type WitnessStatus } from '../contract/witness-status.ts';
+import type { WitnessStatus } from '../contract/witness-status.ts';
 import { withoutWitness } from '../controller/alerts/readiness.ts';
 import { isOnline } from '../controller/nodes/node-machine.ts';
 import { mayTakeOver } from '../controller/state/overrides.ts';
@@ -12,7 +12,6 @@ import type { StatusInput } from './view-input.ts';
 export const witnessWarnings = (input: StatusInput, witness: WitnessStatus): Warning[] => [
   ...stateWarnings(input, witness),
   ...stuckWarnings(input, witness),
-  ...softdogWarnings(witness),
 ];
 
 function stateWarnings(input: StatusInput, witness: WitnessStatus): Warning[] {
@@ -53,10 +52,4 @@ function stuckWarnings({ state, isCurrent }: StatusInput, witness: WitnessStatus
   if (!isCurrent || !isChangeDue || nodes.length === 0) return [];
   const message = `the arbitration terms cannot change, because ${listed(nodes)} cannot store them: if a node fails now, its peer may be unable to continue`;
   return [warning('NYX_CLUSTER_WITNESS_STUCK', message)];
-}
-
-function softdogWarnings({ nodes }: WitnessStatus): Warning[] {
-  const names = nodes.filter(({ watchdog }) => isSoftdog(watchdog?.driver ?? null)).map(({ name }) => name);
-  const message = `the watchdog of ${listed(names)} is softdog, which cannot reset a host whose kernel has stopped`;
-  return names.length === 0 ? [] : [warning('NYX_CLUSTER_SOFTDOG', message)];
 }

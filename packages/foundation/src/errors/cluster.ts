@@ -205,11 +205,6 @@ export const CLUSTER_ERRORS = {
     remedy:
       'Give the node a working watchdog (witness.watchdog) or fence device. Without either, failover from it needs an operator. To check the host, run: nyxctl doctor',
   },
-  NYX_CLUSTER_SOFTDOG: {
-    meaning: "A node fences itself with the kernel's software watchdog, which needs a running kernel.",
-    remedy:
-      'Use a hardware watchdog if the host has one. For a virtual machine, prefer fencing through the hypervisor.',
-  },
   NYX_CLUSTER_FENCING_FAILS: {
     meaning: 'Failover is blocked, because a lost node could not be fenced yet.',
     remedy:

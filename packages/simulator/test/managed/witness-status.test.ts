@@ -49,6 +49,22 @@ describe('the status with a witness', () => {
       Array(2).fill({ watchdog: { armed: false }, takeoverMs: null }),
     );
     scene.expectService('node-2');
+    expect(reach(scene, 'node-2', 'won').nodes[0]?.pending).toContain('may still be up');
+    const { journal } = scene.core('node-2').state;
+    const idle = journal
+      .slice(journal.findLastIndex(({ kind }) => kind === 'node-lost'))
+      .filter(({ kind }) => kind === 'settled');
+    expect(idle.pop()).toMatchObject({ code: 'cluster-settled', parameters: { blocked: [] } });
+    expect(idle.at(-1)).toMatchObject({ parameters: { awaited: 'watchdog' } });
+    for (const entry of idle) expect(entry).toMatchObject({ code: 'takeover-waits', parameters: { blocked: [] } });
+  });
+
+  it('shows no outdated takeover gap once the witness is ready', () => {
+    const scene = Scene.started({ document: documentWith({ witness: { ...WITNESS, isDisarmed: true } }) });
+    expect(reach(scene, 'node-2', 'disarmed', 3000).takeoverGaps).toHaveLength(1);
+    scene.submit('node-1', { type: 'configure', document: documentWith({}), origin: 'test' });
+    expect(reach(scene, 'node-2', 'ready').takeoverGaps).toBeNull();
+    expect(reach(scene, 'node-2', 'ready', 3000).takeoverGaps).toEqual([]);
   });
 
   it('survives a power cut as soon as it reports ready after a join', () => {
@@ -94,6 +110,7 @@ describe('the status with a witness', () => {
     scene.expectService('node-2');
     scene.cluster.witness.repair();
     expect(reach(scene, 'node-2', 'won').warnings).toEqual([]);
+    expect(JSON.stringify(reach(scene, 'node-2', 'won'))).not.toContain('may still be up');
   });
 
   it('tells a node that boots alone that its disk is outdated', () => {

@@ -6,7 +6,7 @@ import {
   levelDefect,
   weakRequirementOf,
 } from '../../configuration/index.ts';
-import { type Phrase, phrase } from '../../reporting/phrases.ts';
+import { hasPhraseCode, type Phrase, phrase } from '../../reporting/phrases.ts';
 import { instanceNames } from '../instances/queries.ts';
 import { type ClusterState, type ConfiguredState, isNodeOnline } from '../state/cluster-state.ts';
 import { mayTakeOver } from '../state/overrides.ts';
@@ -50,6 +50,18 @@ export function arbitrationObstacle(state: ClusterState, survivor: string): Phra
   if (problem) return phrase('witness-problem', { nodes: [survivor], problem });
   return couldContinue(state, survivor) ? null : phrase('witness-not-recorded');
 }
+
+const OBSTACLES = [
+  'no-device-or-watchdog',
+  'no-usable-device',
+  'devices-broken',
+  'only-casting-vote',
+  'witness-problem',
+  'witness-not-recorded',
+] as const;
+
+/** Whether the reason comes from {@link fencingObstacle} or {@link arbitrationObstacle}. A ready witness has neither. */
+export const isRuledOutWhenReady = (reason: Phrase): boolean => OBSTACLES.some((code) => hasPhraseCode(reason, code));
 
 export interface WitnessReadiness {
   readonly state: 'ready' | 'changing' | 'degraded' | 'unusable' | 'disarmed';

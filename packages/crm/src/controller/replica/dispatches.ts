@@ -1,5 +1,7 @@
 /** Applies the DC's decisions about a transition: the operations that it dispatches, and its end. */
 
+import type { ClusterEvent } from '../../reporting/catalog.ts';
+import { hasPhraseCode } from '../../reporting/phrases.ts';
 import { clearFailures, instanceRecord, sendEvent } from '../instances/instance.ts';
 import { suspectUnprobed } from '../instances/launch-failures.ts';
 import { beginOperation, cancelMonitor } from '../instances/operations.ts';
@@ -59,9 +61,27 @@ export function applySettled(context: ApplyContext, settled: MessageOf<'settled'
   for (const instance of state.instances) instance.needsStopNotification = false;
   if (context.configuration) dropRemovedResources(state, context.configuration);
   writeEntry(state, context.writer, {
-    code: 'cluster-settled',
-    parameters: { blocked: settled.blocked.map(({ resource }) => resource) },
+    ...settledEvent(settled.blocked),
     cause,
     data: { version: versionOf(state), blocked: settled.blocked.length },
   });
+}
+
+const WAITS = [
+  ['watchdog', 'on-self-fencing-node'],
+  ['witness', 'on-peer-without-win'],
+] as const;
+
+/** The DC is also idle in the middle of a normal failover with a witness. "Blocked" would suggest that an operator must act. */
+function settledEvent(stopped: MessageOf<'settled'>['blocked']): ClusterEvent {
+  const all = stopped.map(({ resource }) => resource);
+  for (const [awaited, code] of WAITS) {
+    const waiting = stopped.filter(({ why }) => hasPhraseCode(why, code)).map(({ resource }) => resource);
+    if (waiting.length === 0) continue;
+    return {
+      code: 'takeover-waits',
+      parameters: { awaited, waiting, blocked: all.filter((id) => !waiting.includes(id)) },
+    };
+  }
+  return { code: 'cluster-settled', parameters: { blocked: all } };
 }
