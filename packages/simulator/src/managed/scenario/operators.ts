@@ -9,6 +9,8 @@ import { drawSetting, fencesOnFailure, RARE_SETTINGS, type RareSetting } from '.
 import { drawVotes } from './changing-votes.ts';
 import { otherWitness } from './witness-faults.ts';
 
+const WIDE_AREA_WATCHDOG_MS = 30_000;
+
 export type OperatorAct =
   | 'standby'
   | 'unstandby'
@@ -61,14 +63,23 @@ export class Operators {
 
   /** Returns the command that makes `setting` the only rarely used setting of the configuration. */
   withSetting(setting: RareSetting): ClusterCommand {
-    return this.#configure({ ...this.#latest, stickiness: this.#latest.stickiness + 1, settings: [setting] });
+    return this.#change({ settings: [setting] });
   }
 
   /** Returns a command that adds, removes, replaces, disarms or arms the witness. */
   withOtherWitness(random: SeededRandom): ClusterCommand {
     const witness = otherWitness(this.#latest, random);
     this.#cluster.say(`the witness is to become ${JSON.stringify(witness)}`);
-    return this.#configure({ ...this.#latest, stickiness: this.#latest.stickiness + 1, witness });
+    return this.#change({ witness });
+  }
+
+  /** Once the timing has been set, a ring may be slow, so the operator also chooses a long watchdog timeout. */
+  #change(change: Partial<DocumentTerms>): ClusterCommand {
+    const terms = { ...this.#latest, stickiness: this.#latest.stickiness + 1, ...change };
+    const { witness, settings } = terms;
+    if (!witness?.watchdogMs || !settings?.some(({ document }) => document?.startsWith('timing:')))
+      return this.#configure(terms);
+    return this.#configure({ ...terms, witness: { ...witness, watchdogMs: WIDE_AREA_WATCHDOG_MS } });
   }
 
   /** True if the cluster has a witness, or may get one. */

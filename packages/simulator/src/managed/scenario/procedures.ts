@@ -38,8 +38,7 @@ export class Procedures {
   /** Advances the simulation through one procedure after another. The last one begins before `untilMs`. */
   perform(untilMs: number): void {
     const procedures: Readonly<Record<string, (host: ManagedHost) => void>> = {
-      // The slow timing needs a longer watchdog timeout than these clusters have.
-      ...(!this.#operators.knowsWitness && { 'change the timing': () => this.#changeTiming() }),
+      'change the timing': () => this.#changeTiming(),
       'restart with an unwritable disk': (host) => this.#restartWithoutDisk(host),
       'rolling upgrade': () => this.#upgrade(),
       reboot: (host) => this.#reboot(host),
@@ -49,6 +48,7 @@ export class Procedures {
       'restart all nodes at once': () => this.#inMaintenance([], () => this.#restartAll()),
       ...(this.#operators.knowsWitness && {
         'change the witness': () => this.#command(this.#operators.withOtherWitness(this.#random)),
+        'work on a node while the witness is down': (host) => this.#workWithoutWitness(host),
         'work on the witness server': () => {
           this.#cluster.say(disturbStore(this.#cluster, this.#random));
           this.#run(6000);
@@ -79,10 +79,20 @@ export class Procedures {
     this.#await('the witness is ready', () => describeUnreadyWitness(this.#cluster) === null);
   }
 
+  /** Waits for the fallback first, because losing the witness and the peer at the same moment stops the resources. */
+  #workWithoutWitness(host: ManagedHost): void {
+    const { witness, hosts } = this.#cluster;
+    this.#awaitWitness();
+    witness.fail(this.#random.pick(['down', 'cut'] as const), this.#random.pick([null, ...hosts])?.name ?? null);
+    this.#await('the witness no longer decides', () => {
+      const terms = host.manager?.core.state.arbitration?.terms;
+      return !terms?.witness || terms.castingVote !== null;
+    });
+    this.#random.pick([this.#restart, this.#reboot, this.#patch, this.#upgrade]).call(this, host);
+    witness.repair();
+  }
+
   #restartWithoutDisk(host: ManagedHost): void {
-    // A node that cannot write cannot give up the casting vote. That is a documented limit of the witness.
-    if (this.#operators.knowsWitness) this.#awaitWitness();
-    if (host.manager?.core.configuration?.witness?.isDisarmed) return;
     host.disk.condition = this.#random.pick(['full', 'read-only'] as const);
     this.#cluster.say(`the disk of ${host.name} is ${host.disk.condition}`);
     for (const each of [host, this.#random.pick(this.#cluster.hosts)]) {
@@ -136,9 +146,19 @@ export class Procedures {
     if (refusal === null || host.ring.body?.membership.view().configuration.members.length === 1) {
       this.#run(this.#random.unit() * 500);
       this.#cluster.crashRing(host);
-    } else this.#stop(host);
+    } else if (this.#operators.knowsWitness) this.#stopAfterHandover(host);
+    else this.#stop(host);
     this.#run(100 + this.#random.unit() * 4000);
     this.#cluster.startRing(host);
+  }
+
+  /** Repairs the disks if the shutdown is refused, because a forced one would leave the peer unable to continue. */
+  #stopAfterHandover(host: ManagedHost): void {
+    if (this.#send(host, { type: 'leave', stopServices: false }, () => false) === null)
+      return this.#await(`${host.name} has shut down`, () => !host.ring.isUp);
+    for (const { disk } of this.#cluster.hosts) disk.condition = 'well';
+    this.#await('the disks are writable', () => !host.manager?.core.state.nodes.some(({ diskError }) => diskError));
+    this.#stop(host);
   }
 
   /** `systemctl stop nyxd`. */

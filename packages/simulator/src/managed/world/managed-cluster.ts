@@ -322,6 +322,7 @@ export class ManagedCluster implements Checker {
       ring,
       disk,
       now: () => ({ nowMs: host.ring.clockMs, epochMs: EPOCH_START_MS + this.queue.nowMs + host.clockSkewMs }),
+      witnessClockRate: () => host.watchdog.clockRate,
       silence: (names) => this.#silence(host, names),
       nameOf: nameOfNode,
       runAgent: (work) => this.#runAgent(host, self(), work),

@@ -47,7 +47,7 @@ export class ManagedHost {
     slowness: 2,
     /** True if each feed reaches the device as late as the ring's promise allows. */
     feedsLate: true,
-    /** The rate of the device's timer, and of the clock that measures the peer's silence. */
+    /** The rate of the device's timer, of the clock that measures the peer's silence, and of the witness procedures. */
     clockRate: 1,
   };
 

@@ -28,6 +28,8 @@ export interface ManagerPorts {
   readonly disk: StateWriter;
   /** Reads the host's monotonic clock and wall clock. */
   readonly now: () => { readonly nowMs: number; readonly epochMs: number };
+  /** The rate of the timers of the witness procedures, which race against the watchdogs. */
+  readonly witnessClockRate: () => number;
   /** Returns, by node name, how long ago each newly lost node was last heard from. */
   readonly silence: (names: readonly string[]) => Readonly<Record<string, number>>;
   readonly nameOf: (id: number) => string;
@@ -251,7 +253,8 @@ export class ManagerProcess {
   #arm(id: string, delayMs: number): void {
     const timer = {};
     this.#timers.set(id, timer);
-    this.#ports.queue.after(delayMs, () => {
+    const rate = id.startsWith('witness/') ? this.#ports.witnessClockRate() : 1;
+    this.#ports.queue.after(delayMs / rate, () => {
       if (this.#timers.get(id) !== timer) return;
       if (this.#stalledSinceMs === null) this.#fire(id);
       else this.#due.push(id);

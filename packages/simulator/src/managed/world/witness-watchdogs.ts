@@ -4,6 +4,7 @@
  */
 import type { WitnessAnswer, WitnessWork } from '@nyx/crm/core';
 import { FEED_GRACE_MS, WatchdogCore } from '@nyx/membership/core/guard/watchdog-core';
+import { SUSPICION_CAP_FACTOR } from '@nyx/membership/core/links/stall-meter';
 import type { ClusterWorld } from '../../world/cluster-world.ts';
 import type { EventQueue } from '../../world/event-queue.ts';
 import type { ManagedHost } from './managed-host.ts';
@@ -21,18 +22,19 @@ interface Surroundings {
 
 interface Armed {
   readonly settings: Settings;
+  /** Fixed when the watchdog is armed, even if the ring restarts with another timing. */
+  readonly detectionMs: number;
   firesAtMs: number;
   isResetOrdered: boolean;
 }
 
-const DETECTION_MS = 700;
 const SOCKET_MS = 0.3;
 /** An order makes these irrelevant. */
 const UNUSED_FACTS = { isOperational: true, quorate: true, twoNode: true, runsResources: true, answeredMs: 0 };
 
-function orderedCore({ timeoutMs }: Settings): WatchdogCore {
-  const core = new WatchdogCore(DETECTION_MS, false, false);
-  core.step({ type: 'order', order: { detectionMs: DETECTION_MS, timeoutMs, isReset: false } });
+function orderedCore({ detectionMs, settings: { timeoutMs } }: Armed): WatchdogCore {
+  const core = new WatchdogCore(detectionMs, false, false);
+  core.step({ type: 'order', order: { detectionMs, timeoutMs, isReset: false } });
   return core;
 }
 
@@ -58,7 +60,7 @@ export class WitnessWatchdogs {
   onRingStart(host: ManagedHost): void {
     this.#ringStartedMs.set(host, this.#cluster.queue.nowMs);
     const armed = this.#armed.get(host);
-    if (armed) this.#keepFeeding(host, armed, orderedCore(armed.settings), 0);
+    if (armed) this.#keepFeeding(host, armed, orderedCore(armed), 0);
   }
 
   request(host: ManagedHost, work: WatchdogWork, answer: (answer: WitnessAnswer) => void): void {
@@ -96,18 +98,21 @@ export class WitnessWatchdogs {
 
   #arm(host: ManagedHost, settings: Settings): WitnessAnswer {
     const { timeoutMs } = settings;
+    const { ring } = this.#cluster;
+    const { suspicionTimeoutMs } = ring.settings.startedTimings.get(host.id)?.links ?? ring.scenario.modeledLinks;
+    const detectionMs = this.#armed.get(host)?.detectionMs ?? SUSPICION_CAP_FACTOR * suspicionTimeoutMs;
     if (!this.#armed.has(host)) {
       if (host.watchdog.isMissing) return { kind: 'failed', reason: `${settings.device} does not exist` };
-      if (this.#contact(host).answeredMs > DETECTION_MS) return { kind: 'failed', reason: 'the peer does not answer' };
-      const armed = { settings, firesAtMs: 0, isResetOrdered: false };
+      if (this.#contact(host).answeredMs > detectionMs) return { kind: 'failed', reason: 'the peer does not answer' };
+      const armed = { settings, detectionMs, firesAtMs: 0, isResetOrdered: false };
       this.#armed.set(host, armed);
       this.#cluster.say(`${host.name} arms its watchdog`);
       this.#feed(host, armed);
-      this.#keepFeeding(host, armed, orderedCore(settings), 0);
+      this.#keepFeeding(host, armed, orderedCore(armed), 0);
     }
     if (this.#armed.get(host)?.settings.timeoutMs !== timeoutMs)
       return { kind: 'failed', reason: 'the watchdog is armed with other settings' };
-    const lastFeedWithinMs = DETECTION_MS + FEED_GRACE_MS;
+    const lastFeedWithinMs = detectionMs + FEED_GRACE_MS;
     return { kind: 'armed', watchdog: { settings, driver: 'simulated', timeoutMs, lastFeedWithinMs } };
   }
 
@@ -128,7 +133,7 @@ export class WitnessWatchdogs {
     this.#inRing(host, delayMs / host.watchdog.clockRate, () => {
       if (this.#armed.get(host) !== armed) return;
       if (armed.isResetOrdered)
-        core.step({ type: 'order', order: { ...armed.settings, detectionMs: DETECTION_MS, isReset: true } });
+        core.step({ type: 'order', order: { ...armed.settings, detectionMs: armed.detectionMs, isReset: true } });
       const nowMs = host.ring.clockMs;
       const unhealthy = host.answers ? [] : [{ name: 'manager', reason: 'it does not answer' }];
       const facts = { ...UNUSED_FACTS, unhealthy, peerAnsweredMs: this.#contact(host).answeredMs };
@@ -147,7 +152,7 @@ export class WitnessWatchdogs {
   #feed(host: ManagedHost, armed: Armed): void {
     const { queue } = this.#cluster;
     const { slowness, feedsLate, clockRate } = host.watchdog;
-    const lateMs = feedsLate ? DETECTION_MS + FEED_GRACE_MS - this.#contact(host).answeredMs : 0;
+    const lateMs = feedsLate ? armed.detectionMs + FEED_GRACE_MS - this.#contact(host).answeredMs : 0;
     const atMs = queue.nowMs + (Math.max(0, lateMs) + slowness * armed.settings.timeoutMs) / clockRate;
     armed.firesAtMs = atMs;
     queue.at(atMs, () => {

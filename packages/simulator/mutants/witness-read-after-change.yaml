@@ -1,0 +1,8 @@
+description: The DC swaps a version of the record that it has read after the change of the terms.
+caught-by: --script packages/simulator/test/clusters/witness-win-during-change.txt
+edits:
+  - file: packages/crm/src/controller/witness/together.ts
+    find: |
+      reading, replica.memberNames
+    replace: |
+      (yield* read(member, location)) ?? reading, replica.memberNames
