@@ -292,8 +292,11 @@ export interface WatchdogOrders {
    * reset. It may be repeated. If the host survives three timeouts, the feeding resumes, and `reset` and `arm` reject.
    */
   reset(isTest: boolean): Promise<void>;
-  /** How long the named peer has certainly had no answer to its heartbeats: at most the time since the ring started. */
-  silentMs(peer: string): Promise<number>;
+  /**
+   * How long the named peer has certainly had no answer to its heartbeats: at most the time since the ring started. If
+   * that is less than `enforceMs` and the peer is not a member, the ring ignores its heartbeats for the remaining time.
+   */
+  silentMs(peer: string, enforceMs: number): Promise<number>;
 }
 
 /** State of this node's watchdog device. */

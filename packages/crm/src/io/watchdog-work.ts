@@ -17,7 +17,7 @@ export async function performWatchdogWork(ring: RingClient, work: WatchdogWork):
         await ring.watchdog.reset(work.isTest);
         return { kind: 'done' };
       case 'ask-silence':
-        return { kind: 'silence', silentMs: await ring.watchdog.silentMs(work.peer) };
+        return { kind: 'silence', silentMs: await ring.watchdog.silentMs(work.peer, work.enforceMs) };
     }
   } catch (error) {
     return { kind: 'failed', reason: error instanceof Error ? error.message : String(error) };

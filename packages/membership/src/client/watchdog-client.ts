@@ -15,5 +15,5 @@ export const createWatchdogClient = (ask: Ask): WatchdogOrders => ({
   },
   disarm: async () => void (await ask({ type: 'disarm' }, 'done')),
   reset: async (isTest) => void (await ask({ type: 'reset', isTest }, 'done')),
-  silentMs: async (peer) => (await ask({ type: 'ask-silence', peer }, 'silent-for')).silentMs,
+  silentMs: async (peer, enforceMs) => (await ask({ type: 'ask-silence', peer, enforceMs }, 'silent-for')).silentMs,
 });

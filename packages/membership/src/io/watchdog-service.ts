@@ -5,11 +5,11 @@ import type { Watchdog } from './watchdog.ts';
 
 export class WatchdogService {
   readonly #watchdog: Watchdog;
-  readonly #silentMs: (peer: string) => number | null;
+  readonly #silentMs: (peer: string, enforceMs: number) => number | null;
   #previous: Promise<unknown> = Promise.resolve();
 
   /** `silentMs` returns how long the named peer has had no answer, or `null` if there is no such peer. */
-  constructor(watchdog: Watchdog, silentMs: (peer: string) => number | null) {
+  constructor(watchdog: Watchdog, silentMs: (peer: string, enforceMs: number) => number | null) {
     this.#watchdog = watchdog;
     this.#silentMs = silentMs;
   }
@@ -34,7 +34,7 @@ export class WatchdogService {
         this.#watchdog.reset(operation.isTest);
         return { type: 'done' };
       case 'ask-silence': {
-        const silentMs = this.#silentMs(operation.peer);
+        const silentMs = this.#silentMs(operation.peer, operation.enforceMs);
         if (silentMs === null) throw new Error(`${operation.peer} is not a peer of this node`);
         return { type: 'silent-for', silentMs };
       }

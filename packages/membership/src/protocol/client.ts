@@ -52,7 +52,7 @@ const WatchdogRequest = message({
     arm: [1, message({ device: [1, string], timeoutMs: [2, uint32] })],
     disarm: [2, Nothing],
     reset: [3, message({ isTest: [1, bool] })],
-    'ask-silence': [4, message({ peer: [1, string] })],
+    'ask-silence': [4, message({ peer: [1, string], enforceMs: [2, uint32] })],
   }),
 });
 

@@ -113,7 +113,11 @@ export function* awaitSelfFencing(member: Member): Steps {
     mayTakeOver(replica.state, replica.configuration);
   for (;;) {
     yield until(isNeeded);
-    const answer = yield { kind: 'ask-silence', peer: peer.name };
+    const { nowMs } = member.step();
+    member.waitingSinceMs ??= nowMs;
+    // At first the peer may rejoin. But over a link that is too lossy for that, each heartbeat would restart the wait.
+    const enforceMs = nowMs - member.waitingSinceMs > waitMs / 2 ? waitMs : 0;
+    const answer = yield { kind: 'ask-silence', peer: peer.name, enforceMs };
     const silentMs = answer.kind === 'silence' ? Math.floor(answer.silentMs) : null;
     if (silentMs !== null && silentMs >= waitMs)
       return sendStep(member, { kind: 'self-fenced', target: peer.name, silentMs });

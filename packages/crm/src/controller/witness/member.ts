@@ -27,6 +27,8 @@ export interface Member extends MemberParts {
   health: WitnessHealth | null;
   /** Why this node, having lost its peer, cannot continue. `null` while it may still win in time. */
   defeat: Phrase | null;
+  /** When this node began to wait for its peer's watchdog. It outlasts epochs, which a flapping link keeps ending. */
+  waitingSinceMs: number | null;
 }
 
 export const uniqueId = ({ self, startId, nextId }: Member): string => `${self.name}-${startId}-${nextId()}`;

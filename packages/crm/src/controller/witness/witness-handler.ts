@@ -43,7 +43,7 @@ export class WitnessHandler {
   constructor(parts: MemberParts) {
     let count = 0;
     const nextId = (): number => ++count;
-    this.#member = { ...parts, nextId, health: null, defeat: null };
+    this.#member = { ...parts, nextId, health: null, defeat: null, waitingSinceMs: null };
     this.#watchdog = new WatchdogControl(this.#member, () => this.#situation);
     const named = (name: string): Procedure => new Procedure(name, nextId);
     this.#procedures = {
@@ -104,6 +104,7 @@ export class WitnessHandler {
     if (runsFor === this.#runsFor) return;
     this.#runsFor = runsFor;
     this.#member.defeat = null;
+    if (this.#situation === 'together') this.#member.waitingSinceMs = null;
     const steps = this.#steps();
     first.run(steps[0] ?? null, effects);
     second.run(steps[1] ?? null, effects);

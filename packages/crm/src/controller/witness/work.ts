@@ -20,8 +20,8 @@ export type WitnessRequest =
   | { readonly kind: 'disarm' }
   /** Stops feeding the armed watchdog. Answered by `done`, or by `failed` once the host's reset is overdue. */
   | { readonly kind: 'reset'; readonly isTest: boolean }
-  /** Asks the ring when it last heard the peer. Answered by `silence`. */
-  | { readonly kind: 'ask-silence'; readonly peer: string };
+  /** Asks the ring when it last heard the peer, and to ignore the peer until that is `enforceMs` ago. Answered by `silence`. */
+  | { readonly kind: 'ask-silence'; readonly peer: string; readonly enforceMs: number };
 
 export type WitnessWork = WitnessRequest & { readonly id: number };
 

@@ -206,9 +206,9 @@ export class LinksCore {
     return this.#peers.find((peer) => peer.id === node)?.heardAtMs ?? Number.POSITIVE_INFINITY;
   }
 
-  /** Returns how long the named peer has had no answer to its heartbeats, or `null` if there is no such peer. */
-  unansweredMs(name: string, nowMs: number): number | null {
-    return this.#peers.find(({ node }) => node.name === name)?.unansweredMs(nowMs) ?? null;
+  /** See {@link PeerLinks.enforceSilence}. Returns `null` if there is no such peer. */
+  enforceSilence(name: string, forMs: number, nowMs: number): number | null {
+    return this.#peers.find(({ node }) => node.name === name)?.enforceSilence(forMs, nowMs) ?? null;
   }
 
   /** Returns the send time of the newest heartbeat that `node` has answered, or negative infinity. */
@@ -248,7 +248,7 @@ export class LinksCore {
         this.#onHello(peer, message, header.session, { link, counter: header.counter }, nowMs);
         break;
       case 'heartbeat':
-        this.#onHeartbeat(peer, message, link, nowMs);
+        if (nowMs >= peer.ignoredUntilMs) this.#onHeartbeat(peer, message, link, nowMs);
         break;
       case 'fragment':
       case 'fragments':

@@ -99,7 +99,8 @@ describe('a peer', () => {
 });
 
 describe('the time for which a peer has had no answer', () => {
-  const unansweredMs = (world: LinksWorld) => world.at(0).core.unansweredMs(world.at(1).node.name, world.nowMs) ?? 0;
+  const unansweredMs = (world: LinksWorld, enforceMs = 0) =>
+    world.at(0).core.enforceSilence(world.at(1).node.name, enforceMs, world.nowMs) ?? 0;
 
   it.each([[[]], [[0]], [[0, 1]]])(
     'grows if the peer receives nothing and sends on the links %j',
@@ -113,6 +114,17 @@ describe('the time for which a peer has had no answer', () => {
       expect(unansweredMs(world)).toBeLessThan(suspicionTimeoutMs);
     },
   );
+
+  it('can be enforced although heartbeats arrive, which ends without another request', () => {
+    const world = together();
+    const peerWaitedMs = () => world.nowMs - world.at(1).core.answeredSentAtMs(world.at(0).node.id);
+    unansweredMs(world, 8000);
+    world.run(8000);
+    expect(unansweredMs(world, 9000)).toBeGreaterThanOrEqual(8000);
+    expect(peerWaitedMs()).toBeGreaterThanOrEqual(8000);
+    world.run(5000);
+    expect(peerWaitedMs()).toBeLessThan(suspicionTimeoutMs);
+  });
 
   it('never exceeds what the peer has experienced since the nodes were last connected', () => {
     const phase = fc.record({ paths: fc.subarray(['1/0', '1/1', '2/0', '2/1']), ms: fc.nat(1500) });
