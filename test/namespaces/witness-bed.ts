@@ -76,15 +76,20 @@ export class WitnessBed {
     return (await outputOf(this.session, node, 'ip', '-4', 'address')).includes(SERVICE_ADDRESS);
   }
 
-  async cutLinks(node: string): Promise<void> {
+  async cutLinks(node: string, percent = 100, oneWay = false): Promise<void> {
     await this.session.lab.request({
       command: 'fault',
       node,
       peer: null,
       networks: ['link-0', 'link-1'],
-      percent: 100,
-      oneWay: false,
+      percent,
+      oneWay,
     });
+  }
+
+  /** Keeps the node's model watchdog from firing until it is armed again, by giving it a timeout that Nyx does not know. */
+  async disableWatchdog(node: string): Promise<void> {
+    await outputOf(this.session, node, 'sh', '-c', 'echo 86400 >/dev/watchdog');
   }
 
   /** Runs a script on the Nyx witness server, with the path of the cluster's record in `$record`. */

@@ -3,8 +3,10 @@
  * against each backend. Each row starts from a ready witness, and the cluster must return to that without an operator.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
+import { AddressWatch } from '../../tools/lab/address-watch.ts';
+import { nodeOf, PAGE_RESOURCE } from '../../tools/lab/cluster-session.ts';
 import { hasStoreProduct } from '../../tools/lab/store-server.ts';
-import { outputOf } from './bed.ts';
+import { otherThan, outputOf } from './bed.ts';
 import { canMakeNodes } from './permission.ts';
 import { isFullMatrix, useWitnessBed, type WitnessBed } from './witness-bed.ts';
 
@@ -197,9 +199,41 @@ const OPERATIONS: Rows = {
   },
 };
 
+const PARTIAL_FAILURES: Rows = {
+  'the standby takes over from an active node that can send but not receive': async (bed, active, standby) => {
+    await bed.witness.partitionFrom([active]);
+    await bed.cutLinks(standby, 100, true);
+    await bed.untilServedBy(standby);
+  },
+  'the standby takes over although a few heartbeats still arrive': async (bed, active, standby) => {
+    await bed.witness.partitionFrom([active]);
+    await bed.cutLinks(active, 93);
+    await bed.untilServedBy(standby);
+  },
+  'a watchdog that fails the failover test is withdrawn': (bed, active, standby) =>
+    bed.withoutOutage([active, standby], async () => {
+      await bed.disableWatchdog(active);
+      await bed.until(
+        standby,
+        'a possible takeover',
+        ({ settled, takeoverGaps }) => settled && takeoverGaps?.length === 0,
+      );
+      const test = await bed.session.nyxctl(standby, 'failover', 'test', '--yes');
+      expect(test).toMatchObject({ status: 1, stderr: expect.stringContaining('/watchdog-failed') });
+      const { witness } = await bed.untilWitness(standby, 'degraded', 'did not reset the host');
+      expect(witness?.nodes.find(({ name }) => name === active)?.takeoverMs).toBeNull();
+      await outputOf(bed.session, active, 'rm', '/var/lib/nyx/ring/watchdog-failed');
+      await bed.repair();
+    }),
+};
+
 const WITH_DEVICES: Rows = {
   'the standby takes over when the device reports the active node as off': takeOver,
   'the device fences a hung active node': takeOverFromHung,
+  'the device fences a paused virtual machine': async (bed, active, standby) => {
+    await bed.disableWatchdog(active);
+    await takeOverFromHung(bed, active, standby);
+  },
   'cutting all links powers off no node': outlastPartition,
   'the devices decide while the witness is lost': async (bed, active, standby) => {
     await bed.witness.server.kill();
@@ -217,6 +251,7 @@ const FULL_MATRIX = [
   ['S3', 'seaweedfs', 'witness', { ...BASIC, ...MAIN }],
   ['double failures', 'nyx', 'witness', DOUBLE_FAILURES],
   ['operations', 'nyx', 'witness', OPERATIONS],
+  ['partial failures', 'nyx', 'witness', PARTIAL_FAILURES],
   ['fence devices', 'nyx', 'both', WITH_DEVICES],
 ] as const;
 
@@ -239,6 +274,25 @@ for (const [title, product, protection, rows] of isFullMatrix
       it(name, () =>
         bed().withRoles((active, standby) => strike(bed(), active, standby).finally(() => bed().repair())),
       );
+
+    // This is the documented limit of a watchdog, so it cannot be a row: rows fail if both nodes have the address.
+    if (rows === PARTIAL_FAILURES)
+      it('a paused virtual machine keeps the service during the takeover, until it has rejoined', async () => {
+        const { session } = bed();
+        const active = await session.activeNode();
+        const standby = otherThan(session, active);
+        const { boots } = await session.lab.machine(active);
+        const addresses = await AddressWatch.begin(session);
+        await bed().disableWatchdog(active);
+        await session.lab.request({ command: 'pause', node: active });
+        await bed().until(standby, 'the takeover', (status) => nodeOf(status, PAGE_RESOURCE) === standby);
+        await session.lab.request({ command: 'resume', node: active });
+        await bed().untilWitness(standby, 'ready');
+        await bed().repair();
+        expect(await addresses.overlaps()).not.toEqual([]);
+        expect(await bed().hasAddress(active)).toBe(!(await bed().hasAddress(standby)));
+        expect(await session.lab.machine(active)).toMatchObject({ boots });
+      });
 
     it('removing the witness causes no outage and no reset', () =>
       withoutOutage(async () => {

@@ -149,7 +149,8 @@ export class ClusterSession {
 }
 
 /** Returns the node that runs the resource, or null if the resource is not started or there is no status. */
-function nodeOf(status: StatusView | null, resource: string): string | null {
+/** Returns the node on which the resource is started, or `null`. */
+export function nodeOf(status: StatusView | null, resource: string): string | null {
   const found = status?.resources.find(({ id }) => id === resource);
   return found?.state === 'started' ? found.node : null;
 }
