@@ -58,7 +58,10 @@ function nodeOf(input: StatusInput, name: string): WitnessStatus['nodes'][number
   const isOnline = isCurrent && isNodeOnline(state, name);
   const problem = isSelf ? witness?.health?.problem : isOnline && report?.witness?.problem;
   // A node sends no reports while it is alone, and the last report of a peer that is down or has won says nothing about it now.
-  const isAwaited = findNode(state, name)?.condition === 'lost' && !witness?.defeat;
+  const isAwaited =
+    ['lost', 'manager-gone'].includes(findNode(state, name)?.condition ?? '') &&
+    selfFencingMs(state, name) !== null &&
+    !witness?.defeat;
   const isReportValid = isSelf ? !witness?.isWatchdogDisarmed : isOnline || isAwaited;
   const armed = isCurrent && isReportValid ? (report?.watchdog ?? null) : null;
   const watchdog = {

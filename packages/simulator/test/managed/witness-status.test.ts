@@ -67,6 +67,21 @@ describe('the status with a witness', () => {
     expect(reach(scene, 'node-2', 'ready', 3000).takeoverGaps).toEqual([]);
   });
 
+  it('shows the watchdog of a peer as armed while its manager restarts', () => {
+    const scene = started();
+    scene.restartManager('node-1', 10_000);
+    expect(reach(scene, 'node-2', 'won').witness?.nodes[0]?.watchdog?.armed).toBe(true);
+  });
+
+  it('does not show the watchdog of a lost peer as armed if its promise was ending', () => {
+    const scene = started();
+    const changed = documentWith({ witness: { ...WITNESS, watchdogMs: 6000 } });
+    scene.ask('node-1', { type: 'configure', document: changed, origin: 'test' });
+    scene.runUntil(() => scene.core('node-2').status().witness?.nodes[0]?.takeoverMs === null);
+    scene.kill('node-1');
+    expect(reach(scene, 'node-2', 'won').witness?.nodes[0]?.watchdog?.armed).toBe(false);
+  });
+
   it('survives a power cut as soon as it reports ready after a join', () => {
     const scene = started();
     scene.lose('node-2');
