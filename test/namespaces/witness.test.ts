@@ -210,6 +210,18 @@ const PARTIAL_FAILURES: Rows = {
     await bed.cutLinks(active, 93);
     await bed.untilServedBy(standby);
   },
+  'the standby takes over from a node that reboots with a broken manager': async (bed, active, standby) => {
+    const shell = (script: string) => outputOf(bed.session, active, 'sh', '-ec', script);
+    const program = await shell("ps -eo args | grep -om1 '/[^ ]*nyx-manage[r].js'");
+    await bed.session.lab.kill(active);
+    await bed.cutLinks(active);
+    await bed.untilWitness(standby, 'won');
+    await bed.session.lab.start(active);
+    await shell(`mount --bind /dev/null ${program}`);
+    await shell("pkill -9 -f 'nyx-manage[r].js' || true");
+    await bed.session.lab.heal();
+    await bed.untilServedBy(standby).finally(() => shell(`umount ${program}`));
+  },
   'a watchdog that fails the failover test is withdrawn': (bed, active, standby) =>
     bed.withoutOutage([active, standby], async () => {
       await bed.disableWatchdog(active);

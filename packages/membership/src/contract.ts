@@ -294,7 +294,7 @@ export interface WatchdogOrders {
   reset(isTest: boolean): Promise<void>;
   /**
    * How long the named peer has certainly had no answer to its heartbeats: at most the time since the ring started. If
-   * that is less than `enforceMs` and the peer is not a member, the ring ignores its heartbeats for the remaining time.
+   * that is less than `enforceMs`, the ring ignores the peer's heartbeats for the remaining time.
    */
   silentMs(peer: string, enforceMs: number): Promise<number>;
 }

@@ -343,11 +343,9 @@ class Ring implements RunningRing {
       status: () => this.status(),
       supervision: this.#supervision,
       registry: this.#registry,
-      watchdog: new WatchdogService(this.#watchdog, (peer, enforceMs) => {
-        // The peer may have rejoined since the client asked.
-        const isMember = this.#core.ring.view().configuration.members.some(({ name }) => name === peer);
-        return this.#core.links.enforceSilence(peer, isMember ? 0 : enforceMs, this.#setup.clock.nowMs());
-      }),
+      watchdog: new WatchdogService(this.#watchdog, (peer, enforceMs) =>
+        this.#core.links.enforceSilence(peer, enforceMs, this.#setup.clock.nowMs()),
+      ),
       budget: this.#queries,
       messageBytesMax: DEFAULT_RING_LIMITS.messageBytesMax,
       occupied: (occupied) => {

@@ -115,7 +115,7 @@ export function* awaitSelfFencing(member: Member): Steps {
     yield until(isNeeded);
     const { nowMs } = member.step();
     member.waitingSinceMs ??= nowMs;
-    // At first the peer may rejoin. But over a link that is too lossy for that, each heartbeat would restart the wait.
+    // At first the peer may rejoin. But if a lossy link or a broken manager prevents that, each heartbeat would restart the wait.
     const enforceMs = nowMs - member.waitingSinceMs > waitMs / 2 ? waitMs : 0;
     const answer = yield { kind: 'ask-silence', peer: peer.name, enforceMs };
     const silentMs = answer.kind === 'silence' ? Math.floor(answer.silentMs) : null;
