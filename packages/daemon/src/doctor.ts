@@ -41,6 +41,7 @@ export function startDoctor({ ring, manager, agents, options, local, log }: Doct
     lastFailoverTest: () => manager.status().lastFailoverTest,
     unmeasuredDevices: () =>
       manager.status().fencing.devices.flatMap(({ id, lastOffMs }) => (lastOffMs === null ? [id] : [])),
+    witnessNodes: () => manager.status().witness?.nodes,
     wallClock,
     log,
   });

@@ -311,6 +311,19 @@ it('does not require fence devices if watchdog self-fencing is enabled', () => {
   expect(findings.map(({ kind }) => kind)).not.toContain('not-fenced');
 });
 
+it('warns about a watchdog that could not be armed, but not about one that the witness has disarmed', () => {
+  const unarmed = examined((cluster) => {
+    withWitness({})(cluster);
+    if (cluster.beta.ring) cluster.beta.ring.watchdogTrouble = 'no watchdog is configured';
+  });
+  expect(judge(unarmed).findings).toEqual([]);
+  const watchdog = { armed: false, driver: null, timeoutMs: null, error: 'the device is busy' };
+  const witnessNodes = [{ name: 'beta', problem: null, takeoverMs: null, watchdog }];
+  expect(judge({ ...unarmed, witnessNodes }).findings).toMatchObject([
+    { message: 'beta has no usable watchdog: the device is busy', commands: [] },
+  ]);
+});
+
 it('accepts a witness with watchdogs in place of fence devices, unless a watchdog is missing', () => {
   expect(judge(examined(withWitness({}))).findings).toEqual([]);
   expect(judge(examined(withWitness({ watchdog: { exists: false, driver: null } }))).findings).toMatchObject([

@@ -97,7 +97,10 @@ const notFenced: FindingKind = {
       {
         nodes: names,
         message: `no fence device is configured for ${listed(names)}: ${consequence}`,
-        remedy: 'Add a fence device for each node, such as its BMC. See: nyxctl fence add --help',
+        remedy:
+          nodes.length === 2 && !configuration.witness
+            ? 'Add a fence device for each node, such as its BMC, or a witness. See: nyxctl fence add --help, nyxctl witness add --help'
+            : 'Add a fence device for each node, such as its BMC. See: nyxctl fence add --help',
         commands: [],
       },
     ];
@@ -123,20 +126,23 @@ const watchdogUnusable: FindingKind = {
   commands: {
     untriedBecause: 'automated tests cannot try the suggested command, because they may not load kernel modules',
   },
-  look: ({ configuration, hosts }) =>
-    hosts
-      .filter(
-        ({ facts }) =>
-          (configuration?.watchdog || configuration?.witness?.watchdog) &&
-          (facts.ring?.watchdogTrouble || facts.witness?.watchdog?.exists === false),
-      )
-      .map(({ node, facts }) => ({
+  look: ({ configuration, hosts, witnessNodes }) =>
+    hosts.flatMap(({ node, facts }) => {
+      const missing =
+        facts.witness?.watchdog?.exists === false && `${configuration?.witness?.watchdog?.device} does not exist`;
+      // A witness disarms the watchdog on purpose, for example after a win. Only the manager knows whether arming failed.
+      const armingError = witnessNodes?.find(({ name }) => name === node)?.watchdog?.error;
+      const problem = (configuration?.watchdog && facts.ring?.watchdogTrouble) || missing;
+      if (!problem && !armingError) return [];
+      return {
         nodes: [node],
-        message: `${node} has no usable watchdog: ${facts.ring?.watchdogTrouble || `${configuration?.witness?.watchdog?.device} does not exist`}`,
-        remedy:
-          "Load the hardware watchdog's driver, or else softdog. Add the module to /etc/modules so that it loads at boot.",
-        commands: [{ node, command: 'modprobe softdog' }],
-      })),
+        message: `${node} has no usable watchdog: ${problem || armingError}`,
+        remedy: problem
+          ? "Load the hardware watchdog's driver, or else softdog. Add the module to /etc/modules so that it loads at boot."
+          : 'Repair the watchdog, and make sure that no other program uses it.',
+        commands: problem ? [{ node, command: 'modprobe softdog' }] : [],
+      };
+    }),
 };
 
 const watchdogUnused: FindingKind = {

@@ -1,6 +1,6 @@
 /** Defines a kind of finding: how it is detected in the host facts, its message, and the commands that fix it. */
 import type { ClusterConfiguration } from '@nyx/crm/configuration';
-import type { FailoverTestResult, HostFinding } from '@nyx/crm/contract';
+import type { FailoverTestResult, HostFinding, WitnessStatus } from '@nyx/crm/contract';
 import type { HostFacts } from './facts.ts';
 
 /** A host that has reported its facts. */
@@ -32,6 +32,8 @@ export interface Examined {
   readonly lastFailoverTest: FailoverTestResult | null | undefined;
   /** The fence devices that have never powered a host off. */
   readonly unmeasuredDevices: readonly string[];
+  /** Undefined if the cluster has no witness or is not running. */
+  readonly witnessNodes?: WitnessStatus['nodes'] | undefined;
 }
 
 export type Occurrence = Pick<HostFinding, 'nodes' | 'message' | 'remedy' | 'commands'>;

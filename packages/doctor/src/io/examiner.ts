@@ -9,7 +9,7 @@
 
 import { randomUUID } from 'node:crypto';
 import { type ClusterConfiguration, readConfiguration } from '@nyx/crm/configuration';
-import type { DeviceTest, Doctor, Examination, FailoverTestResult, TestReport } from '@nyx/crm/contract';
+import type { DeviceTest, Doctor, Examination, FailoverTestResult, TestReport, WitnessStatus } from '@nyx/crm/contract';
 import type { Log, WallClock } from '@nyx/foundation';
 import { within } from '@nyx/foundation';
 import type { GroupHandle, GroupMember, RingClient } from '@nyx/membership/client';
@@ -54,6 +54,7 @@ export interface ExaminerOptions {
   readonly document: () => string;
   readonly lastFailoverTest: () => FailoverTestResult | null;
   readonly unmeasuredDevices: () => readonly string[];
+  readonly witnessNodes?: () => WitnessStatus['nodes'] | undefined;
   readonly wallClock: WallClock;
   readonly log: Log;
 }
@@ -138,7 +139,7 @@ export class Examiner implements Doctor {
   }
 
   async #examine(): Promise<Examination> {
-    const { ring, lastFailoverTest, unmeasuredDevices, wallClock, look } = this.#options;
+    const { ring, lastFailoverTest, unmeasuredDevices, witnessNodes, wallClock, look } = this.#options;
     const hosts = await this.#hosts();
     const configuration = this.configuration();
     const status = await within(ring.status(), RING_LIMIT_MS);
@@ -156,6 +157,7 @@ export class Examiner implements Doctor {
         silent,
         lastFailoverTest: lastFailoverTest(),
         unmeasuredDevices: unmeasuredDevices(),
+        witnessNodes: witnessNodes?.(),
       }),
     };
   }
