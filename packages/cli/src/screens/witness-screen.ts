@@ -26,9 +26,17 @@ export function witnessScreen(witness: Witness, { columns }: Terminal): readonly
   const rows = [
     ['Witness', `${url} (${backend})`],
     ['State', `${state}: ${reason}`],
-    ['Record', recorded.length === 0 ? 'not written yet' : `${listed(recorded)}, generation ${generation}`],
+    [
+      'Record',
+      recorded.length === 0
+        ? 'will be written when the witness is next used'
+        : `${listed(recorded)}, generation ${generation}`,
+    ],
     ...(castingVote === null ? [] : [['Casting vote', castingVote]]),
-    ...nodes.flatMap((node) => [[node.name, watchdogWords(node)], ...(node.problem ? [['', node.problem]] : [])]),
+    ...nodes.flatMap((node) => [
+      [node.name, watchdogWords(node)],
+      ...(node.problem && !reason.includes(node.problem) ? [['', node.problem]] : []),
+    ]),
     ...softdogRows(nodes),
   ];
   const width = widest(rows.map(([label = '']) => label));

@@ -106,7 +106,7 @@ export const english = {
     power: (devices: readonly string[]) => `Can be fenced by ${list(devices)}`,
     powerBroken: (devices: readonly string[]) => `${list(devices)} ${devices.length === 1 ? 'is' : 'are'} not working`,
     powerUnknown: (devices: readonly string[]) => `Status of ${list(devices)} is unknown`,
-    watchdog: (time: string) => `Fenced by its watchdog after ${time}`,
+    watchdog: (time: string) => `Watchdog armed: takeover after ${time}`,
     watchdogIdle: 'Watchdog not armed',
     noPower: 'Cannot be fenced',
     link: (number: number) => `link ${number}`,

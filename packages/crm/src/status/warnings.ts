@@ -200,6 +200,8 @@ function missingDeviceWarnings({ state, configuration }: StatusInput): Warning[]
     return [];
   // The state of the witness says whether a watchdog replaces the device.
   if (configuration.witness) return [];
+  const protection =
+    configuration.nodes.length === 2 ? 'a witness (nyxctl witness add) or a fence device' : 'a fence device';
   return state.nodes
     .filter(({ name }) => !pendingFencing(state).some(({ target }) => target === name))
     .filter((node) => isOnline(node) && devicesFor(configuration, node.name).length === 0)
@@ -207,7 +209,7 @@ function missingDeviceWarnings({ state, configuration }: StatusInput): Warning[]
       warning(
         'NYX_CLUSTER_NO_FENCE_DEVICE',
         `${name} has no fence device: if it fails, failover is blocked until an operator confirms that it is powered off`,
-        `Add a fence device, for example: nyxctl fence add power-${name} fence_ipmilan targets=[${name}] ip=ADDRESS`,
+        `Add ${protection}, for example: nyxctl fence add power-${name} fence_ipmilan targets=[${name}] ip=ADDRESS`,
       ),
     );
 }

@@ -26,6 +26,8 @@ export function openWitness(location: StoreLocation, credentials: string | null)
   const { read, swap, discard } = PROTOCOLS[location.backend](connections, credentials?.trim() ?? null, location);
   const unreachable = (detail: string): NyxError =>
     new NyxError('NYX_WITNESS_UNREACHABLE', `the witness at ${connections.host} is unreachable (${detail})`);
+  const connectionError = ({ code, name, syscall }: NodeJS.ErrnoException): NyxError =>
+    unreachable(syscall === 'getaddrinfo' ? `its host name cannot be resolved: ${code}` : (code ?? name));
   const limited = <Result>(call: (deadline: AbortSignal) => Promise<Result>): Promise<Result> =>
     new Promise((resolve, reject) => {
       const deadline = new AbortController();
@@ -35,7 +37,7 @@ export function openWitness(location: StoreLocation, credentials: string | null)
       }, location.timeoutMs);
       call(deadline.signal)
         .finally(() => clearTimeout(timer))
-        .then(resolve, (error) => reject(isNyxError(error) ? error : unreachable(error.code ?? error.name)));
+        .then(resolve, (error) => reject(isNyxError(error) ? error : connectionError(error)));
     });
   return {
     read: (key) => limited((deadline) => read(key, deadline)),
