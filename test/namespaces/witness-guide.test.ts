@@ -64,7 +64,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the witness guide', () => {
     await third().must('systemctl enable --now nyx-witness');
     await third().until('curl --silent --insecure https://192.168.2.123:2225');
     const { token, fingerprint } = JSON.parse(await third().must('nyxd witness token web --json'));
-    const add = pages.take('nyxctl witness add https://192.168.2.10:2225 --fingerprint FINGERPRINT', {
+    const add = pages.take('nyxctl witness add https://192.168.2.10:2225 --store-fingerprint FINGERPRINT', {
       '192.168.2.10': '192.168.2.123',
       FINGERPRINT: fingerprint,
     });

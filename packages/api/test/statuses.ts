@@ -343,7 +343,7 @@ export const witnessStatus = (state: 'ready' | 'unusable' | 'disarmed' = 'ready'
       nodes: ['nyx-primary', 'nyx-secondary'].map((name, index) => ({
         name,
         problem: state === 'unusable' && index === 1 ? 'the witness is unreachable' : null,
-        watchdog: { armed: state !== 'disarmed', driver: 'iTCO_wdt', timeoutMs: 3000, error: null },
+        watchdog: { armed: state !== 'disarmed', driver: 'iTCO_wdt', timeoutMs: 3000, tested: false, error: null },
         takeoverMs: state === 'disarmed' ? null : 7480,
       })),
     },

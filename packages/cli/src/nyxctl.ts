@@ -66,10 +66,7 @@ async function runCommand(argv: readonly string[], terminal: Terminal, signal: A
   const { positionals, options } = splitCommandLine(found.rest, { ...GLOBAL_OPTIONS, ...command.options });
   if (options.has('help')) return showHelp(terminal, words, command);
   checkArgumentCount(words, command, positionals);
-  // The `--fingerprint` of `witness add` is that of the witness, and says nothing about the connection to the API.
-  const isOwn = (name: string): boolean => name === 'fingerprint' && name in command.options && !options.has('url');
-  const connection = { ...options, value: (name: string) => (isOwn(name) ? null : options.value(name)) };
-  return command.run(await buildContext(terminal, connection, signal), positionals, options);
+  return command.run(await buildContext(terminal, options, signal), positionals, options);
 }
 
 /** Returns a pointer to the most relevant help for this command line. */

@@ -85,7 +85,7 @@ describe('failover test', () => {
     };
     expect(await bed.ask('failover', 'test', '--yes', '--both', '--ask', url)).toMatchObject({
       code: 0,
-      stdout: expect.stringContaining('Failover in the other direction, to nyx-primary, was not tested'),
+      stdout: expect.stringContaining('Failover in the other direction, to nyx-primary, was not part of this test'),
     });
     expect(bed.service.commands.map(({ type }) => type)).toEqual(['test-failover', 'report-failover-test', 'move']);
   });

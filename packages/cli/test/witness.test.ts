@@ -25,7 +25,7 @@ afterEach(() => bed.remove());
 
 it.each([
   ['add https://w --backend consul', 'Unknown backend'],
-  ['add https://w --fingerprint 12', 'not a SHA-256 fingerprint'],
+  ['add https://w --store-fingerprint 12', 'not a SHA-256 fingerprint'],
   ['add https://me:hunter2@w', 'contains credentials'],
   ['add https://w --request-timeout 5s --watchdog-timeout 4s', 'to 7s'],
   ['add https://w --secret absent', 'needs credentials'],
@@ -47,7 +47,7 @@ it.each([
 });
 
 it('fails with the reason if a watchdog cannot be armed', async () => {
-  const watchdog = { armed: false, driver: null, timeoutMs: null, error: 'the device is busy' };
+  const watchdog = { armed: false, driver: null, timeoutMs: null, tested: false, error: 'the device is busy' };
   const nodes = [{ name: 'beta', problem: null, watchdog, takeoverMs: null }];
   bed.service.show({ witness: { ...WITNESS, state: 'degraded', nodes } });
   const { code, stdout } = await bed.ask('witness', 'arm');
@@ -59,7 +59,7 @@ it.each([
   ['Software Watchdog', true],
   ['iTCO_wdt', false],
 ])('warns only about softdog, and still succeeds: %s', async (driver, isWarned) => {
-  const watchdog = { armed: true, driver, timeoutMs: 3000, error: null };
+  const watchdog = { armed: true, driver, timeoutMs: 3000, tested: false, error: null };
   bed.service.show({
     witness: { ...WITNESS, state: 'ready', nodes: [{ name: 'beta', problem: null, watchdog, takeoverMs: 7000 }] },
   });

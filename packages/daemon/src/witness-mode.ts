@@ -67,7 +67,7 @@ async function createToken(
 
 Run this command on either node of the cluster, and enter the token when asked:
 
-  nyxctl witness add ${url} --fingerprint ${fingerprint}`;
+  nyxctl witness add ${url} --store-fingerprint ${fingerprint}`;
 }
 
 /** Runs a token command, and returns its output. */

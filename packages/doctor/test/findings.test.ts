@@ -134,6 +134,10 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
   'witness-fails': withWitness({
     error: { message: 'the witness accepted a write with a stale version', remedy: 'Use another store.' },
   }),
+  'witness-disarmed': (cluster) => {
+    withWitness({})(cluster);
+    cluster.document = cluster.document.replace('watchdog: {}', '$&, disarmed: true');
+  },
   'witness-on-node': withWitness({ addresses: ['192.168.2.1'] }),
   'witness-on-floating-address': withWitness({ addresses: ['192.168.2.100'] }),
   'watchdog-is-softdog': withWitness({ watchdog: { exists: true, driver: 'Software Watchdog' } }),
@@ -317,7 +321,7 @@ it('warns about a watchdog that could not be armed, but not about one that the w
     if (cluster.beta.ring) cluster.beta.ring.watchdogTrouble = 'no watchdog is configured';
   });
   expect(judge(unarmed).findings).toEqual([]);
-  const watchdog = { armed: false, driver: null, timeoutMs: null, error: 'the device is busy' };
+  const watchdog = { armed: false, driver: null, timeoutMs: null, tested: false, error: 'the device is busy' };
   const witnessNodes = [{ name: 'beta', problem: null, takeoverMs: null, watchdog }];
   expect(judge({ ...unarmed, witnessNodes }).findings).toMatchObject([
     { message: 'beta has no usable watchdog: the device is busy', commands: [] },

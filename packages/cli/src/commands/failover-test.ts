@@ -311,7 +311,7 @@ function printResult({ terminal, program }: CommandContext, findings: FailoverTe
   terminal.print(
     dim(
       rejoined
-        ? `Failover in the other direction, to ${node}, was not tested. To test it while another node runs the services, run on ${node}: nyxctl failover test`
+        ? `Failover in the other direction, to ${node}, was not part of this test. To test it while another node runs the services, run on ${node}: nyxctl failover test`
         : `Next: ${program} status`,
     ),
   );

@@ -43,7 +43,7 @@ function requestedWitness(url: string, options: GivenOptions, { timing }: Cluste
     location: {
       ...defaults.location,
       secret: secretName(options),
-      fingerprint: options.value('fingerprint'),
+      fingerprint: options.value('store-fingerprint'),
       caFile: caFile && resolve(caFile),
       region: options.value('region'),
       timeoutMs,
@@ -93,7 +93,7 @@ export const witnessAdd: Command = {
   argumentCount: [1, 1],
   options: {
     backend: { value: 'KIND', help: 'Kind of store: nyx (default), etcd or s3' },
-    fingerprint: { value: 'SHA256', help: 'Accept only the certificate with this fingerprint' },
+    'store-fingerprint': { value: 'SHA256', help: 'Accept only the certificate with this fingerprint' },
     'ca-file': { value: 'FILE', help: 'CA certificate of the store, at this path on both nodes' },
     region: { value: 'REGION', help: 'S3 region (default: us-east-1)' },
     'credentials-file': { value: 'FILE', help: 'Read the credentials from this file' },

@@ -10,7 +10,7 @@ function watchdogWords({ watchdog, takeoverMs }: Witness['nodes'][number]): stri
   if (watchdog === null) return 'no watchdog';
   if (watchdog.error !== null) return `watchdog cannot be armed: ${watchdog.error}`;
   if (!watchdog.armed) return 'watchdog not armed';
-  const armed = `watchdog armed (${watchdog.driver}, ${spokenDuration(watchdog.timeoutMs ?? 0)})`;
+  const armed = `watchdog armed (${watchdog.driver}, ${spokenDuration(watchdog.timeoutMs ?? 0)}, ${watchdog.tested ? 'tested' : 'never tested'})`;
   return takeoverMs === null ? armed : `${armed}; counts as fenced after ${spokenDuration(takeoverMs)}`;
 }
 

@@ -28,6 +28,7 @@ const WitnessNode = Type.Object({
         armed: Type.Boolean(),
         driver: Nullable(Type.String()),
         timeoutMs: Nullable(Type.Number({ description: 'The timeout that the driver uses.' })),
+        tested: Type.Boolean({ description: 'A failover test has seen this armed watchdog reset its host.' }),
         error: Nullable(Type.String({ description: 'Why the watchdog could not be armed.' })),
       },
       { description: 'Null if no watchdog is configured. For a lost node, the report on which its peer relies.' },

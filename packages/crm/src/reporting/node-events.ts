@@ -37,7 +37,8 @@ export const NODE_EVENTS = {
   ),
   'manager-exited': event<OfNode>(
     'node-lost',
-    ({ node }) => `the cluster manager on ${node} exited; the node still responds and its resources keep running`,
+    ({ node }) =>
+      `the cluster manager on ${node} is not running; the node responds, and its resources may still be active`,
   ),
   'manager-overdue': event<{ node: string; waitedMs: number }>(
     'node-lost',

@@ -16,7 +16,7 @@ export const WITNESS_EVENTS = {
   ),
   'arbitration-by-fencing': event<Record<never, never>>(
     'quorum',
-    () => 'no witness is in use: if the nodes lose contact, a node must fence its peer to continue',
+    () => 'no witness is in use: if the nodes lose contact, only the `fencing` configuration applies',
   ),
   'self-reset-ordered': event<With<'target'>>(
     'fencing-started',

@@ -68,6 +68,7 @@ function nodeOf(input: StatusInput, name: string): WitnessStatus['nodes'][number
     armed: armed !== null,
     driver: armed?.driver ?? null,
     timeoutMs: armed?.timeoutMs ?? null,
+    tested: armed?.measuredResetMs !== undefined,
     error: report?.watchdogError ?? null,
   };
   return {

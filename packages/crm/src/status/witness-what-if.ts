@@ -45,8 +45,11 @@ export function whatIfQuestion(
   const named = assumptions.map((text) => NODE_LOST.exec(text)?.[1]);
   const lost = onlineNames(state).find((name) => named.includes(name));
   const survivor = onlineNames(state).find((name) => !named.includes(name));
-  if (!lost || !survivor)
-    return isDown ? { ...plain, complete: (answer) => noted(answer, describeFallback(view)) } : plain;
+  if (!lost || !survivor) {
+    const complete = (answer: WhatIfAnswer): WhatIfAnswer =>
+      sparedNodes(view).reduce(withoutFencing, isDown ? noted(answer, describeFallback(view)) : answer);
+    return { ...plain, complete };
+  }
   if (!usesWitness(state))
     return {
       ...plain,
@@ -75,6 +78,13 @@ export function whatIfQuestion(
       : noted(withoutFencing(answer, lost), `${wins}. ${lost} runs nothing that requires fencing`);
   return { ...plain, complete };
 }
+
+/** The absent nodes that no device will fence. */
+const sparedNodes = (view: ConfiguredState): readonly string[] =>
+  view.configuration.nodes
+    .map(({ name }) => name)
+    .filter((name) => usesWitness(view.state) && !onlineNames(view.state).includes(name))
+    .filter((name) => devicesFor(view.configuration, name).length === 0 || !mayRunExclusive(view, name));
 
 function withoutFencing(answer: WhatIfAnswer, target: string): WhatIfAnswer {
   const kept = answer.summary.map(({ fenceOperation, node }) => fenceOperation === null || node !== target);

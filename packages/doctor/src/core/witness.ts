@@ -58,6 +58,16 @@ const witnessOnFloatingAddress: FindingKind = {
       })),
 };
 
+const witnessDisarmed: FindingKind = {
+  severity: 'warning',
+  commands: 'none',
+  look({ configuration }) {
+    const message = 'the witness is disarmed: services do not fail over from the node with the casting vote';
+    const remedy = 'When the planned work is done, run: nyxctl witness arm';
+    return configuration?.witness?.isDisarmed ? [{ nodes: [], message, remedy, commands: [] }] : [];
+  },
+};
+
 /** One warning for all hosts whose watchdog has the same weakness. */
 const weakWatchdog = (
   applies: (witness: NonNullable<HostFacts['witness']>) => boolean,
@@ -76,6 +86,7 @@ const weakWatchdog = (
 
 export const WITNESS_FINDINGS = {
   'witness-fails': witnessFails,
+  'witness-disarmed': witnessDisarmed,
   'witness-on-node': witnessOnNode,
   'witness-on-floating-address': witnessOnFloatingAddress,
   'watchdog-is-softdog': weakWatchdog(

@@ -236,6 +236,9 @@ describe('what-if with a witness', () => {
       witness: expect.stringContaining('only node-1 can continue'),
     });
     expect(ask(scene, 'node node-2 lost').changes).toEqual([]);
+    scene.kill('node-2');
+    scene.runUntil(() => scene.core('node-1').status().witness?.state === 'won');
+    expect(ask(scene, 'node node-2 lost').changes).toEqual([]);
     expect(() => ask(Scene.started(), 'witness down')).toThrow('the cluster has no witness');
   });
 });
