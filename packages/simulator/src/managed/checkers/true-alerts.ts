@@ -26,6 +26,7 @@ export class AlertsAreTrue implements ManagedChecker {
   readonly #read = new Map<string, Reading>();
   /** The last alert about each service, and about redundancy. */
   readonly #last = new Map<string, Reading>();
+  readonly #recoveryLoggedMs = new Map<string, number>();
   /** The committed configurations, by the sequence number of their event. */
   readonly #documents = new Map<number, string>();
   /**
@@ -46,6 +47,8 @@ export class AlertsAreTrue implements ManagedChecker {
   onStep(host: ManagedHost, input: InputBody, effects: Effects): void {
     const committed = effects.journal.findLast(({ kind }) => kind === 'configuration');
     if (committed && host.manager) this.#documents.set(committed.seq, host.manager.core.state.committed.document);
+    for (const { kind } of effects.journal)
+      if (kind.endsWith('-back')) this.#recoveryLoggedMs.set(kind, this.#cluster.queue.nowMs);
     if (input.type === 'group') this.#changedMs = this.#cluster.queue.nowMs;
     if (input.type !== 'operation-ended' && input.type !== 'recurring-report') return;
     for (const resource of host.agents?.active ?? []) {
@@ -91,6 +94,12 @@ export class AlertsAreTrue implements ManagedChecker {
     for (const service of services) this.#last.set(service, reading);
   }
 
+  /** True if the run ends so soon after the recovery was logged that its alert cannot have arrived. */
+  #isOnItsWay(subject: string): boolean {
+    const loggedMs = this.#recoveryLoggedMs.get(subject === 'redundancy' ? 'redundancy-back' : 'service-back');
+    return loggedMs !== undefined && this.#cluster.queue.nowMs - loggedMs <= ON_ITS_WAY_MS;
+  }
+
   atRest(): void {
     const state = this.#cluster.hosts.find(({ manager }) => manager !== null)?.manager?.core.state;
     for (const [subject, { event, seq }] of this.#last) {
@@ -103,7 +112,7 @@ export class AlertsAreTrue implements ManagedChecker {
       const hasOpenIncident =
         state?.alerting.incidents.some((incident) => (incident.subject ?? 'redundancy') === subject) ?? false;
       this.evaluations++;
-      if ((event === 'service-down' || event === 'redundancy-lost') && !hasOpenIncident)
+      if ((event === 'service-down' || event === 'redundancy-lost') && !hasOpenIncident && !this.#isOnItsWay(subject))
         throw new Violation(
           this.property,
           `the last alert about ${subject} was ${event}, and no recovery alert is pending`,
