@@ -67,7 +67,8 @@ export class NoNeedlessFencing implements ManagedChecker {
    */
   onStep(host: ManagedHost, { type }: InputBody, { witness }: Effects): void {
     if (type === 'membership') this.#noteCompany(host);
-    if (!witness.some(({ kind }) => kind === 'reset')) return;
+    // The manager repeats an order only to learn whether the reset is overdue.
+    if (!witness.some(({ kind }) => kind === 'reset') || this.#cluster.watchdogs.isResetOrdered(host)) return;
     for (const peer of this.#cluster.hosts)
       if (peer !== host) this.onFencing(peer, { target: host.name, action: 'off' });
   }

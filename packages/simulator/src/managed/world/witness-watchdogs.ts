@@ -53,6 +53,10 @@ export class WitnessWatchdogs {
     return this.#armed.has(host);
   }
 
+  isResetOrdered(host: ManagedHost): boolean {
+    return this.#armed.get(host)?.isResetOrdered ?? false;
+  }
+
   onPowerLoss(host: ManagedHost): void {
     this.#armed.delete(host);
   }
