@@ -11,16 +11,21 @@ const DIRECTORY = '/srv/nyx/lines';
 const GO_ON = '/run/write-lines';
 
 /** Runs `fault` while writing, and then checks that the active machine has every acknowledged line. */
-export async function whileWriting([holder, other]: Pair, name: string, fault: () => Promise<void>): Promise<void> {
+export async function whileWriting(
+  [holder, other]: Pair,
+  name: string,
+  fault: () => Promise<void>,
+  { pauseSeconds, linesBefore } = { pauseSeconds: 1, linesBefore: 3 },
+): Promise<void> {
   const file = `${DIRECTORY}/${name}`;
   await holder.must(`mkdir -p ${DIRECTORY} && : >${file} && sync -f ${file} && touch ${GO_ON}`);
   const writer = holder.run(
-    `n=1; while [ -e ${GO_ON} ] && echo $n >>${file} && sync ${file}; do echo $n; n=$((n + 1)); sleep 1; done`,
+    `n=1; while [ -e ${GO_ON} ] && echo $n >>${file} && sync ${file}; do echo $n; n=$((n + 1)); sleep ${pauseSeconds}; done`,
   );
   await until(
     'the writer has started',
     DEADLINE_MS,
-    async () => (await holder.run(`grep -x 3 ${file}`)).stdout || null,
+    async () => (await holder.run(`grep -x ${linesBefore} ${file}`)).stdout || null,
   );
   await fault();
   await holder.must(`rm -f ${GO_ON}`);
