@@ -96,6 +96,8 @@ export class NoNeedlessReset implements ManagedChecker {
     if (!manager || !answers || !hasTakenPart) return false;
     if (this.#cluster.hosts.every(({ id }) => manager.sees(id))) return false;
     if (continuesByWitness(manager.core)) return true;
+    const operations = manager.core.state.instances.flatMap(({ pending }) => pending);
+    if (operations.some(({ migration }) => migration?.target === name)) return false;
     const own = manager.core.state.instances.filter(({ node }) => node === name);
     const isKnown =
       own.length > 0 &&
