@@ -243,3 +243,16 @@ describe.each(['none', 'devices'] as const)('planned work with fencing: %s', (fe
     expect([...outages(scene), ...scene.fenced], scene.trace()).toEqual([]);
   });
 });
+
+it('a clone that was removed while its node counted as fenced is stopped when the node rejoins', () => {
+  const scene = started();
+  scene.cut(STANDBY);
+  scene.runFor(AFTERMATH_MS);
+  const text = configured({ resources: GROUP });
+  expect(scene.ask(HOLDER, { type: 'configure', document: text, origin: 'nyx.yaml' }).refusal).toBeUndefined();
+  scene.runFor(AFTERMATH_MS);
+  expect(scene.host(STANDBY).agents?.active).toContain(DATA);
+  scene.heal();
+  scene.runFor(AFTERMATH_MS);
+  expect(scene.host(STANDBY).agents?.active).not.toContain(DATA);
+});

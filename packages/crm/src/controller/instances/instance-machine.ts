@@ -107,7 +107,7 @@ export const instanceMachine = createMachine({
     fabricFenced: {
       id: 'fabricFenced',
       description:
-        'May be running, but its node has lost access to shared data. Counts as stopped until the node rejoins.',
+        'May be running, but its node has lost access to shared data, or has lost at the witness. Counts as stopped until the node rejoins.',
     },
   },
 });

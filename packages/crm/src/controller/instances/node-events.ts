@@ -1,5 +1,6 @@
 /** Applies what happens to a node to the instances on it. */
 import type { ClusterState } from '../state/cluster-state.ts';
+import { usesWitness } from '../witness/terms.ts';
 import { endOnFailPolicies, type Instance, instancesOn, sendEvent } from './instance.ts';
 import { mayRun } from './queries.ts';
 
@@ -10,14 +11,17 @@ export function reprobeNode(state: ClusterState, node: string): void {
 
 /**
  * The node has been fenced, so its resources count as stopped. After fabric fencing they keep running, and their start
- * parameters are kept so that they can be stopped when the node rejoins.
+ * parameters are kept so that they can be stopped when the node rejoins. The same applies to clone instances with a witness,
+ * because a node that runs nothing exclusive is not reset.
  */
 export function endInstancesOn(state: ClusterState, node: string, isFabricFenced: boolean): void {
   const runsElsewhere = ({ resource }: Instance): boolean =>
     state.instances.some((other) => other.resource === resource && other.node !== node && mayRun(other));
   for (const instance of instancesOn(state, node)) {
     instance.needsStopNotification ||= mayRun(instance) && runsElsewhere(instance);
-    sendEvent(instance, isFabricFenced && instance.startedWith !== null ? 'NODE_FABRIC_FENCED' : 'NODE_FENCED');
+    const { startedWith } = instance;
+    const maySurvive = startedWith !== null && (isFabricFenced || (usesWitness(state) && startedWith.clone !== null));
+    sendEvent(instance, maySurvive ? 'NODE_FABRIC_FENCED' : 'NODE_FENCED');
   }
 }
 
