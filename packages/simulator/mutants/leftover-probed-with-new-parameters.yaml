@@ -5,6 +5,6 @@ caught-by: --script packages/simulator/test/clusters/fabric-fenced-node-keeps-ol
 edits:
   - file: packages/crm/src/controller/instances/node-events.ts
     find: |
-      isFabricFenced && instance.startedWith !== null
+      maySurvive ?
     replace: |
-      false
+      false ?
