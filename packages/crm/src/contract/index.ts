@@ -57,5 +57,5 @@ export {
   TakeoverGap,
   Warning,
 } from './status-view.ts';
-export { TokenScope, User, type UserCredentials, type UserDirectory, UserName } from './users.ts';
+export { hasRole, Role, TokenScope, User, type UserCredentials, type UserDirectory, UserName } from './users.ts';
 export { isSoftdog, WitnessStatus } from './witness-status.ts';

@@ -10,6 +10,21 @@ export const TokenScope = Type.Union([
 ]);
 export type TokenScope = Static<typeof TokenScope>;
 
+export const Role = Type.Union([
+  Type.Literal('viewer', { description: 'Reads the status, the history and the configuration without its secrets.' }),
+  Type.Literal('operator', {
+    description: 'Also starts, stops and moves resources, and uses standby and maintenance.',
+  }),
+  Type.Literal('administrator', { description: 'May do everything. Equal to root on every node.' }),
+]);
+export type Role = Static<typeof Role>;
+
+const RANKS: Readonly<Record<Role, number>> = { viewer: 1, operator: 2, administrator: 3 };
+
+/** True if `actual` has every permission of `needed`. A caller without a role has none. */
+export const hasRole = (actual: Role | null | undefined, needed: Role): boolean =>
+  actual !== null && actual !== undefined && RANKS[actual] >= RANKS[needed];
+
 export const UserName = Type.String({ pattern: '^[A-Za-z0-9][A-Za-z0-9_.-]{0,63}$' });
 
 const USER = { name: UserName, scope: TokenScope };
