@@ -175,20 +175,34 @@ export const SignInCode = Type.Object(
 );
 export type SignInCode = Static<typeof SignInCode>;
 
+export const KeyAndChain = Type.Object(
+  {
+    keyPem: Type.String({ maxLength: 65_536, description: 'The unencrypted private key, as PEM.' }),
+    certificatePem: Type.String({ maxLength: 65_536, description: 'The certificate followed by its issuers, as PEM.' }),
+  },
+  { additionalProperties: false },
+);
+export type KeyAndChain = Static<typeof KeyAndChain>;
+
 export const CertificateView = Type.Object(
   {
     fingerprint: Nullable(
       Type.String({
         description:
-          "The fingerprint that clients pin: the SHA-256 of the cluster's CA certificate or of a custom certificate, " +
+          "The fingerprint that clients pin: the SHA-256 of the cluster's CA certificate, " +
           'in hexadecimal with colons. Null without a TLS listener.',
       }),
     ),
     expires: Nullable(Type.String({ format: 'date-time', description: "When this node's certificate expires." })),
-    authority: Nullable(
-      Type.String({
-        description: "The cluster's CA certificate as PEM; null if the node uses a custom certificate.",
-      }),
+    authority: Nullable(Type.String({ description: "The cluster's CA certificate as PEM." })),
+    node: Type.Optional(
+      Type.Object(
+        { issuer: Type.Enum(['cluster', 'site']), fingerprint: Type.String() },
+        {
+          additionalProperties: false,
+          description: 'The certificate that this node presents to browsers, with its SHA-256 fingerprint.',
+        },
+      ),
     ),
     address: Nullable(Type.String({ description: 'The address of the TLS listener, such as `0.0.0.0:2224`.' })),
     names: Type.Optional(

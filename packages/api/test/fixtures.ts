@@ -83,6 +83,7 @@ export const localApi = (service: ScriptedCluster, volumes: readonly ReplicatedV
       authority: null,
       address: '0.0.0.0:2224',
     }),
+    setSiteCertificate: async () => {},
     warnings: () => [],
   });
 

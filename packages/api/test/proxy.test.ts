@@ -6,7 +6,7 @@ import { text } from 'node:stream/consumers';
 import { connect } from 'node:tls';
 import { silentLog } from '@nyx/foundation';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { currentCertificate } from '../src/io/certificate.ts';
+import { NodeCertificates } from '../src/io/certificate.ts';
 import type { Listener } from '../src/io/listener.ts';
 import { startProxy } from '../src/io/proxy-thread.ts';
 import { openTokenStore, type TokenStore } from '../src/io/token-store.ts';
@@ -41,7 +41,8 @@ async function start(program: URL): Promise<Listener> {
   const place = { ...systemPorts, directory: directory.path, issuerProgram: ISSUER_PROGRAM };
   const task = {
     bind: { host: '127.0.0.1', port: 0 },
-    certificate: await currentCertificate(place, CERTIFICATE_SOURCE, false),
+    certificate: (await new NodeCertificates({ ...place, certificateSource: async () => CERTIFICATE_SOURCE }).load())
+      .tls,
     socketPath: join(directory.path, 'api.sock'),
     consoleDirectory: '',
   };

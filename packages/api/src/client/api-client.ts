@@ -42,6 +42,7 @@ import type {
   CurrentConfiguration,
   EventList,
   FailoverTestReport,
+  KeyAndChain,
   NotedAttribute,
   SessionView,
   SignInCode,
@@ -142,6 +143,8 @@ export interface ApiClient {
   /** Adds this host to the cluster. The endpoint's token must be the secret of an invitation. */
   join(newcomer: JoiningNode): Promise<NodeFiles>;
   certificate(): Promise<CertificateView>;
+  /** Installs a site certificate on the node, or removes it if `site` is null. */
+  setSiteCertificate(site: KeyAndChain | null): Promise<CertificateView>;
   tokens(): Promise<TokenSummary[]>;
   createToken(name: string, scope: TokenScope): Promise<CreatedToken>;
   revokeToken(name: string): Promise<void>;
@@ -346,5 +349,6 @@ export function createApiClient(endpoint: Endpoint, reason = ''): ApiClient {
         timeoutMs: ANNOUNCEMENT_TIMEOUT_MS,
       }) as Promise<CommandAnswer>,
     certificate: () => ask('/api/v1/certificate'),
+    setSiteCertificate: (site) => question(site === null ? 'DELETE' : 'PUT', '/api/v1/certificate', site ?? undefined),
   };
 }

@@ -11,6 +11,7 @@ import { ERROR_CATALOGUE, NyxError, type NyxErrorCode } from '@nyx/foundation';
 import { request as sendRequest } from '../node-http.ts';
 import { CALLER_HEADER } from '../proxy/messages.ts';
 import type { Problem } from '../schemas.ts';
+import { CLUSTER_SERVER_NAME } from '../server-name.ts';
 
 /**
  * The address of the API. Over the socket, `user` is the name recorded in the event log. Over TLS, `fingerprint` is the
@@ -54,7 +55,7 @@ const normalizeFingerprint = (text: string): string =>
 /** Returns the CA certificate that signed `certificate`, if the server sent it. */
 function authorityOf(certificate: X509Certificate): X509Certificate | null {
   const issuer = certificate.issuerCertificate;
-  return issuer && certificate.checkIssued(issuer) && certificate.verify(issuer.publicKey) ? issuer : null;
+  return issuer?.ca && certificate.checkIssued(issuer) && certificate.verify(issuer.publicKey) ? issuer : null;
 }
 
 const whereIs = (endpoint: Endpoint): string => ('socketPath' in endpoint ? endpoint.socketPath : endpoint.url);
@@ -89,8 +90,11 @@ function unreachable(endpoint: Endpoint, cause: unknown): NyxError {
   });
 }
 
-/** Opens a connection to the API. Over TLS, it resolves only after the fingerprint has matched. */
-function connect(endpoint: Endpoint, signal: AbortSignal): Promise<Socket> {
+/**
+ * Opens a connection to the API. Over TLS, it asks for the certificate from the cluster's CA or for that of the URL's
+ * host, and resolves only after the fingerprint has matched.
+ */
+function connectFor(wanted: 'cluster' | 'host', endpoint: Endpoint, signal: AbortSignal): Promise<Socket> {
   return new Promise((resolve, reject) => {
     const open = (): Socket => {
       if ('socketPath' in endpoint) {
@@ -99,10 +103,11 @@ function connect(endpoint: Endpoint, signal: AbortSignal): Promise<Socket> {
       }
       const { hostname, port } = new URL(endpoint.url);
       const host = hostname.replace(/^\[|\]$/g, '');
+      const servername = wanted === 'cluster' ? CLUSTER_SERVER_NAME : host;
       const socket = process.getBuiltinModule('node:tls').connect({
         host,
         port: port === '' ? DEFAULT_PORT : Number(port),
-        ...(isIP(host) === 0 ? { servername: host } : {}),
+        ...(isIP(servername) === 0 ? { servername } : {}),
         rejectUnauthorized: false,
         minVersion: 'TLSv1.2',
       });
@@ -127,6 +132,16 @@ function connect(endpoint: Endpoint, signal: AbortSignal): Promise<Socket> {
     socket.once('close', () => signal.removeEventListener('abort', abort));
     socket.once('error', (cause) => reject(unreachable(endpoint, cause)));
   });
+}
+
+/** Opens a connection to the API. A fingerprint that is not that of the CA may be that of the site certificate. */
+async function connect(endpoint: Endpoint, signal: AbortSignal): Promise<Socket> {
+  try {
+    return await connectFor('cluster', endpoint, signal);
+  } catch (error) {
+    if (!(error instanceof NyxError && error.code === 'NYX_API_CERTIFICATE_MISMATCH')) throw error;
+    return connectFor('host', endpoint, signal).catch(() => Promise.reject(error));
+  }
 }
 
 /** Returns the headers that identify the caller. Header values must be ASCII. */

@@ -19,10 +19,10 @@ export const authoritySeed = (secret: AuthoritySecret): Uint8Array => derived(se
 
 /**
  * Returns the serial number of the CA certificate in hexadecimal. It identifies the CA without generating the
- * certificate.
+ * certificate. Change the label whenever the certificate's contents change, so that nodes replace their stored copy.
  */
 export function authoritySerial(secret: AuthoritySecret): string {
-  const digits = Buffer.from(derived(secret, 'serial number', 15)).toString('hex');
+  const digits = Buffer.from(derived(secret, 'serial number 2', 15)).toString('hex');
   // The fixed first byte keeps the certificate's serial number positive and avoids leading zeros, which some programs
   // drop.
   return `4e${digits}`.toUpperCase();

@@ -10,6 +10,7 @@ import { createServer as createPlainServer } from '../node-http.ts';
 import type { ConnectionSlots } from '../proxy/connection-slots.ts';
 import { problemOf } from '../server/problem.ts';
 import type { TlsCertificate } from './certificate.ts';
+import { present } from './secure-context.ts';
 import { isMissing } from './stored-file.ts';
 
 export interface Listener {
@@ -143,9 +144,6 @@ const REASON_OF_ERRNO: Readonly<Record<string, string>> = {
   EACCES: 'this user is not permitted to use that port',
 };
 
-const secureContext = ({ keyPem, certificatePem }: TlsCertificate) =>
-  ({ key: keyPem, cert: certificatePem, minVersion: 'TLSv1.2' }) as const;
-
 /**
  * Listens with TLS for HTTP/2 and HTTP/1.1. Each connection takes one connection slot. Throws `NYX_API_LISTENER_DOWN`
  * if the address cannot be used.
@@ -160,12 +158,12 @@ export async function listenWithTls(
   handle: RequestListener,
 ): Promise<TlsListener> {
   const server = createSecureServer({
-    ...secureContext(certificate),
     handshakeTimeout: HANDSHAKE_TIMEOUT_MS,
     allowHTTP1: true,
     maxSessionMemory: SESSION_MEGABYTES_MAX,
     settings: { maxConcurrentStreams: STREAMS_MAX },
   });
+  present(server, certificate);
   Object.assign(server, SERVER_TIMEOUTS);
   // The casts are safe: Node.js's HTTP/2 compatibility API is designed to be used like the HTTP/1.1 one.
   server.on('request', (request, response) => handle(request as never, response as never));
@@ -213,6 +211,6 @@ export async function listenWithTls(
   return {
     address: shown(port),
     close: () => closing(server, endIdle, endAll),
-    renew: (other) => server.setSecureContext(secureContext(other)),
+    renew: (other) => present(server, other),
   };
 }

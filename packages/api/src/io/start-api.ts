@@ -6,11 +6,17 @@
  */
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import type { ClusterService, Doctor, Equipment, Registry, ReplicatedVolume, Warning } from '@nyx/crm/contract';
 import { isNyxError, type Log, NyxError, type Random, type WallClock } from '@nyx/foundation';
 import type { CertificateView } from '../schemas.ts';
 import { createApi } from '../server/create-api.ts';
-import { type CertificateSource, currentCertificate, type ServerCertificate } from './certificate.ts';
+import {
+  type CertificateSource,
+  NodeCertificates,
+  type ServerCertificate,
+  type TlsCertificate,
+} from './certificate.ts';
 import { type InvitationStore, openInvitationStore } from './invitation-store.ts';
 import { listenOnSocket, type TlsListener } from './listener.ts';
 import { openOutageStore } from './outage-store.ts';
@@ -52,9 +58,8 @@ export interface StartedApi {
   readonly socketPath: string;
   certificate(): CertificateView;
   /**
-   * Switches to a new certificate for new connections if needed: a month before expiry, when the node has a new name or
-   * address, when the cluster key has changed, or when the operator has installed a custom certificate. Call this
-   * periodically. Never rejects.
+   * Switches to a new certificate for new connections if needed: a month before expiry, when the cluster key has
+   * changed, or when the files of the site certificate have changed. Call this periodically. Never rejects.
    */
   renewCertificate(): Promise<void>;
   /** Returns warnings about the API itself. They also appear in the status. */
@@ -94,7 +99,6 @@ const knownCallers = (...stores: readonly KnownCallers[]): KnownCallers => ({
 class ApiParts {
   readonly #warnings: Warning[] = [];
   certificate: CertificateView = { fingerprint: null, expires: null, authority: null, address: null };
-  names: CertificateSource['names'] = [];
 
   get warnings(): readonly Warning[] {
     return this.#warnings;
@@ -128,21 +132,11 @@ class TlsPart {
     this.#log = log;
   }
 
-  /**
-   * Warns about unusable certificate files while the previous certificate is still in use, because the next start would
-   * have no TLS.
-   */
-  get warnings(): readonly Warning[] {
-    const renewalError = this.#renewalError;
-    if (!isNyxError(renewalError) || renewalError.code !== 'NYX_API_STORED_FILE_INVALID') return [];
-    return [{ code: renewalError.code, message: renewalError.message, remedy: renewalError.remedy }];
-  }
-
   /** Starts the TLS listener. On failure, adds a warning to the status. */
-  async start(listen: (certificate: ServerCertificate) => Promise<TlsListener>): Promise<void> {
+  async start(listen: (certificate: TlsCertificate) => Promise<TlsListener>): Promise<void> {
     try {
       const certificate = await this.#loadCertificate();
-      this.#listener = await listen(certificate);
+      this.#listener = await listen(certificate.tls);
       this.#publish(certificate, this.#listener.address);
     } catch (error) {
       this.#parts.warn(error, this.#log);
@@ -162,8 +156,8 @@ class TlsPart {
     try {
       const certificate = await this.#loadCertificate();
       this.#renewalError = null;
-      if (certificate.certificatePem === this.#shown?.certificatePem) return;
-      this.#listener.renew(certificate);
+      if (isDeepStrictEqual(certificate, this.#shown)) return;
+      if (!isDeepStrictEqual(certificate.tls, this.#shown?.tls)) this.#listener.renew(certificate.tls);
       this.#publish(certificate, this.#listener.address);
     } catch (error) {
       const reason = (error as Error).message;
@@ -174,9 +168,9 @@ class TlsPart {
   }
 
   #publish(certificate: ServerCertificate, address: string): void {
-    const { fingerprint, expires, authorityPem: authority } = certificate;
+    const { fingerprint, expires } = certificate.view;
     this.#shown = certificate;
-    this.#parts.certificate = { fingerprint, expires, authority, address };
+    this.#parts.certificate = { ...certificate.view, address };
     this.#log.log('info', 'The API is listening', { address, fingerprint, expires });
   }
 
@@ -207,15 +201,9 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
   const invitations = await opened(() => openInvitationStore(join(directory, 'invitations.json'), options));
   const outages = await openOutageStore(join(directory, 'outages.json'), service, log);
   const sessions = new Sessions(options);
-  // Assume that clients have pinned this node's certificate if API tokens exist or their store is unreadable.
-  const isPinned = (): boolean => tokens.stored().length > 0 || parts.warnings.length > 0;
-  const loadCertificate = async (): Promise<ServerCertificate> => {
-    const source = await options.certificateSource();
-    parts.names = source.names;
-    return currentCertificate({ ...options, directory }, source, isPinned());
-  };
-  const tls = new TlsPart(loadCertificate, parts, log);
-  const warnings = (): readonly Warning[] => [...parts.warnings, ...tls.warnings];
+  const certificates = new NodeCertificates({ ...options, directory });
+  const tls = new TlsPart(() => certificates.load(), parts, log);
+  const warnings = (): readonly Warning[] => [...parts.warnings, ...certificates.warnings];
   const tlsTried = Promise.withResolvers<void>();
   const app = await createApi({
     ...options,
@@ -227,8 +215,9 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
     certificate: async () => {
       await tlsTried.promise;
       await tls.renew();
-      return { ...parts.certificate, names: [...parts.names] };
+      return parts.certificate;
     },
+    setSiteCertificate: (site) => certificates.setSite(site),
     warnings,
   });
   const socket = await listenOnSocket(socketPath, (request, response) => app.routing(request, response));

@@ -1,4 +1,5 @@
-/** Writes the API's small files so that they survive a power failure intact. */
+/** Reads the API's small files, and writes them so that they survive a power failure intact. */
+import { readFile } from 'node:fs/promises';
 import { NyxError } from '@nyx/foundation';
 import { replaceFile } from '@nyx/foundation/files';
 
@@ -9,6 +10,17 @@ export async function writeStoredFile(path: string, text: string): Promise<void>
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
     throw new NyxError('NYX_API_NOT_STORED', `${path} cannot be written: ${reason}`, { cause: error });
+  }
+}
+
+/** Returns the text of a file, or `null` if it does not exist. Throws `NYX_API_STORED_FILE_INVALID`. */
+export async function readStoredFile(path: string): Promise<string | null> {
+  try {
+    return await readFile(path, 'utf8');
+  } catch (cause) {
+    if (isMissing(cause)) return null;
+    const message = `${path} cannot be read: ${(cause as Error).message}.`;
+    throw new NyxError('NYX_API_STORED_FILE_INVALID', message, { cause });
   }
 }
 

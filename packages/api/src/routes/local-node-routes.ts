@@ -1,10 +1,10 @@
-/** Routes that act on the local node: leave the cluster, announce a restart, and get the TLS certificate. */
+/** Routes that act on the local node: leave the cluster and announce a restart. */
 import { RESTART_WITHIN_MAX_MS, RESTART_WITHIN_MIN_MS } from '@nyx/crm/contract';
 import { Type } from 'typebox';
 import { ChangeQuery, COMMAND_RESPONSES, executeCommand, optionalBody, StopServices } from '../server/command-route.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
-export const localNodeRoutes: RoutePlugin = async (app, { service, certificate }) => {
+export const localNodeRoutes: RoutePlugin = async (app, { service }) => {
   app.post(
     '/leave',
     {
@@ -44,18 +44,5 @@ export const localNodeRoutes: RoutePlugin = async (app, { service, certificate }
     },
     async ({ body, query }, reply) =>
       executeCommand(service, { type: 'announce-restart', withinMs: body.withinMs }, query, reply),
-  );
-
-  app.get(
-    '/certificate',
-    {
-      schema: {
-        operationId: 'getCertificate',
-        summary: 'Get the TLS fingerprint of this node',
-        tags: ['this node'],
-        response: { 200: Type.Ref('CertificateView') },
-      },
-    },
-    async () => certificate(),
   );
 };

@@ -14,9 +14,9 @@ declare module 'fastify' {
 
 /**
  * Fields that are not sanitized. The configuration parser rejects control characters itself, with their position, and
- * passwords are never displayed.
+ * passwords and PEM texts are never displayed.
  */
-const KEPT_AS_GIVEN: readonly string[] = ['document', 'password', 'old', 'new'];
+const KEPT_AS_GIVEN: readonly string[] = ['document', 'password', 'old', 'new', 'keyPem', 'certificatePem'];
 
 function cleaned(value: unknown): unknown {
   if (typeof value === 'string') return printable(value);

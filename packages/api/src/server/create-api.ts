@@ -9,6 +9,7 @@ import * as contract from '@nyx/crm/contract';
 import { type Log, NyxError, nearestWord } from '@nyx/foundation';
 import fastify, { type FastifyInstance, type FastifyRequest } from 'fastify';
 import { BODY_BYTES_MAX } from '../proxy/messages.ts';
+import { certificateRoutes } from '../routes/certificate-routes.ts';
 import { configurationRoutes } from '../routes/configuration-routes.ts';
 import { doctorRoutes } from '../routes/doctor-routes.ts';
 import { agentRoutes, testRoutes } from '../routes/equipment-routes.ts';
@@ -130,6 +131,7 @@ const ROUTE_PLUGINS = [
   simulationRoutes,
   explanationRoutes,
   localNodeRoutes,
+  certificateRoutes,
   ringRoutes,
   registryReadRoutes,
   registryWriteRoutes,

@@ -45,6 +45,7 @@ const STATUS_OF_CODE: Partial<Record<NyxErrorCode, number>> = {
   NYX_CLUSTER_QUERY_TOO_COSTLY: 422,
   // Not 409: a client must not conclude that nothing was changed.
   NYX_CLUSTER_OUTCOME_UNKNOWN: 504,
+  NYX_API_CERTIFICATE_INVALID: 422,
   NYX_API_INTERNAL: 500,
   NYX_API_NOT_STORED: 507,
   NYX_API_STORED_FILE_INVALID: 500,

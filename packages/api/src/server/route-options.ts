@@ -13,7 +13,7 @@ import type {
 import type { InvitationStore } from '../io/invitation-store.ts';
 import type { Sessions } from '../io/sessions.ts';
 import type { TokenStore } from '../io/token-store.ts';
-import type { CertificateView } from '../schemas.ts';
+import type { CertificateView, KeyAndChain } from '../schemas.ts';
 
 /** The dependencies of the routes. Each route uses only some of them. */
 export interface RouteOptions {
@@ -33,6 +33,8 @@ export interface RouteOptions {
   readonly streams: Set<ServerResponse>;
   /** Returns the TLS listener's current certificate and address. Waits until the listener has started or failed. */
   readonly certificate: () => Promise<CertificateView>;
+  /** Installs or removes the site certificate. The next call of `certificate` puts the change into effect. */
+  readonly setSiteCertificate: (site: KeyAndChain | null) => Promise<void>;
   /** Returns warnings about the API itself, for the status. */
   readonly warnings: () => readonly Warning[];
 }

@@ -16,8 +16,16 @@ export const API_ERRORS = {
   },
   NYX_API_CERTIFICATE_MISMATCH: {
     meaning:
-      "The server's certificate does not match the given fingerprint. The fingerprint also changes when the cluster key is replaced.",
+      "The server's certificate does not match the given fingerprint. The fingerprint also changes when the cluster key is replaced, and with the upgrade to a CA with name constraints.",
     remedy: 'Compare the given fingerprint with the one shown on the node itself: nyxctl token fingerprint',
+  },
+  NYX_API_CERTIFICATE_INVALID: {
+    meaning: 'A site certificate or its key is unusable. The node keeps its previous certificate.',
+    remedy: 'Install a valid certificate: nyxctl certificate install --cert FILE --key FILE',
+  },
+  NYX_API_CERTIFICATE_EXPIRING: {
+    meaning: "The node's site certificate expires soon or has expired. Nyx does not renew a site certificate.",
+    remedy: 'Install a renewed certificate: nyxctl certificate install --cert FILE --key FILE',
   },
   NYX_API_INVALID_REQUEST: {
     meaning: 'The API request is not valid.',

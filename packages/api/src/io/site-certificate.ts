@@ -1,0 +1,113 @@
+/**
+ * Checks and stores the site certificate: a certificate for the node's real names that an administrator has installed.
+ *
+ * Nyx writes the chain and its key into `certificate.pem` together, so that one rename replaces both. If that file has
+ * no key, because an administrator put it there, the key is in `key.pem`.
+ */
+import { createPrivateKey, X509Certificate } from 'node:crypto';
+import { rm, stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import { NyxError } from '@nyx/foundation';
+import type { KeyAndChain } from '../schemas.ts';
+import { readStoredFile, writeStoredFile } from './stored-file.ts';
+
+const CERTIFICATE_FILE = 'certificate.pem';
+const KEY_FILE = 'key.pem';
+/** The extended key usage `serverAuth` (RFC 5280, section 4.2.1.12). */
+const SERVER_AUTHENTICATION = '1.3.6.1.5.5.7.3.1';
+
+/** Returns the certificates of a PEM text in order, ignoring other content. Throws if one is malformed. */
+export const certificatesIn = (pem: string): X509Certificate[] =>
+  pem
+    .split(/(?=-----BEGIN )/)
+    .filter((block) => block.startsWith('-----BEGIN CERTIFICATE-----'))
+    .map((block) => new X509Certificate(block));
+
+const rejection = (message: string, remedy: string): NyxError =>
+  new NyxError('NYX_API_CERTIFICATE_INVALID', message, { remedy });
+
+function parsed<Value>(parse: () => Value, message: string, remedy: string): Value {
+  try {
+    return parse();
+  } catch {
+    throw rejection(message, remedy);
+  }
+}
+
+/** Returns only the key and the certificates of the given texts. Throws if a TLS server cannot use them. */
+function normalize({ keyPem, certificatePem }: KeyAndChain): KeyAndChain {
+  const [leaf, chain] = parsed(
+    () => [new X509Certificate(certificatePem), certificatesIn(certificatePem)] as const,
+    'The certificate is incomplete or not in PEM format.',
+    "Use a PEM file with the node's certificate, followed by its intermediate certificates.",
+  );
+  const key = parsed(
+    () => createPrivateKey(keyPem),
+    'The private key is encrypted or not in PEM format.',
+    'Convert the key with: openssl pkey -in FILE -out NEW_FILE',
+  );
+  if (!leaf.checkPrivateKey(key)) {
+    throw rejection(
+      'The private key does not match the first certificate.',
+      "Use the key of this certificate, and put the node's certificate before the intermediate certificates.",
+    );
+  }
+  const site = { keyPem: String(key.export({ type: 'pkcs8', format: 'pem' })), certificatePem: chain.join('') };
+  parsed(
+    () => process.getBuiltinModule('node:tls').createSecureContext({ key: site.keyPem, cert: site.certificatePem }),
+    'The certificate has a key or signature that is too weak or unsuitable for TLS.',
+    'Request a certificate with an ECDSA key, or an RSA key of at least 2048 bits.',
+  );
+  return site;
+}
+
+/** Throws if clients would reject the chain whichever CAs they trust. The site's root CA is unknown to Nyx. */
+function checkChain(chain: readonly X509Certificate[], nowMs: number): void {
+  for (const [index, certificate] of chain.entries()) {
+    const { validFromDate: from, validToDate: to, keyUsage } = certificate;
+    if (nowMs < from.getTime() || nowMs > to.getTime()) {
+      throw rejection(
+        `Certificate ${index + 1} of the chain is valid only from ${from.toISOString()} to ${to.toISOString()}.`,
+        "Use a current certificate, or correct this host's clock.",
+      );
+    }
+    if (index === 0 && keyUsage?.includes(SERVER_AUTHENTICATION) === false) {
+      throw rejection('The certificate is not valid for TLS servers.', 'Request one with the key usage serverAuth.');
+    }
+    const issuer = chain[index + 1];
+    if (issuer !== undefined && !(certificate.checkIssued(issuer) && certificate.verify(issuer.publicKey))) {
+      throw rejection(
+        `Certificate ${index + 1} of the chain was not issued by certificate ${index + 2}.`,
+        'Order the chain so that each certificate is followed by its issuer.',
+      );
+    }
+  }
+}
+
+/**
+ * Atomically installs a site certificate, or removes it if `site` is null. Throws `NYX_API_CERTIFICATE_INVALID` or
+ * `NYX_API_NOT_STORED`, and then leaves the installed one unchanged.
+ */
+export async function storeSiteCertificate(directory: string, site: KeyAndChain | null, nowMs: number): Promise<void> {
+  const path = join(directory, CERTIFICATE_FILE);
+  if (site === null) await rm(path, { force: true });
+  else {
+    const { keyPem, certificatePem } = normalize(site);
+    checkChain(certificatesIn(certificatePem), nowMs);
+    await writeStoredFile(path, certificatePem + keyPem);
+  }
+  await rm(join(directory, KEY_FILE), { force: true });
+}
+
+/** Returns the installed site certificate, even if it has expired, or `null`. Throws if its files are unusable. */
+export async function readSiteCertificate(directory: string): Promise<KeyAndChain | null> {
+  const path = join(directory, CERTIFICATE_FILE);
+  const certificatePem = await readStoredFile(path);
+  if (certificatePem === null) return null;
+  const keyPath = certificatePem.includes('PRIVATE KEY-----') ? path : join(directory, KEY_FILE);
+  const keyPem = keyPath === path ? certificatePem : await readStoredFile(keyPath);
+  if (keyPem === null) throw new Error(`Its key ${keyPath} is missing.`);
+  const mode = (await stat(keyPath)).mode & 0o777;
+  if ((mode & 0o077) !== 0) throw new Error(`${keyPath} is accessible to other users (mode ${mode.toString(8)}).`);
+  return normalize({ keyPem, certificatePem });
+}
