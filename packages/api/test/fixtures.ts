@@ -77,6 +77,7 @@ export const localApi = (service: ScriptedCluster, volumes: readonly ReplicatedV
     invitations: emptyInvitations(),
     sessions: new Sessions({ service, log: silentLog, ...systemPorts }),
     log: silentLog,
+    ...systemPorts,
     certificate: async () => ({
       fingerprint: FINGERPRINT,
       expires: '2027-01-01T00:00:00.000Z',

@@ -55,8 +55,8 @@ function expectDescribed(
   expect(validate.errors ?? []).toEqual([]);
 }
 
-/** The headers that the proxy adds for a signed-in user. */
-const OF_ALICE = { 'nyx-caller': 'alice', 'nyx-scope': 'read', 'nyx-session-expires': '2026-01-01T12:00:00.000Z' };
+/** The headers of a remote request. The tests keep the token of the latest session here. */
+const OF_ALICE = { 'nyx-client-address': '192.0.2.1', authorization: '' };
 
 const GOOD: readonly (InjectOptions & { method: 'GET' | 'POST' | 'PUT' | 'DELETE'; url: string })[] = [
   { method: 'GET', url: '/api/v1/status' },
@@ -195,6 +195,8 @@ describe('responses', () => {
   it.each(GOOD)('$method $url succeeds and matches the document', async (request) => {
     const response = await app.inject(request);
     expect(response.statusCode, response.body).toBeLessThan(300);
+    const session = /nyxs_[^"]+/.exec(response.body);
+    if (session) OF_ALICE.authorization = `Bearer ${session[0]}`;
     expectDescribed(request, response);
   });
 
@@ -203,7 +205,7 @@ describe('responses', () => {
     const url = `${request.url}${request.url.includes('?') ? '&' : '?'}unheard=1`;
     const payload = { ...(request.payload as object | undefined), unheard: 1 };
     for (const mistaken of [{ ...request, url }, ...(request.method === 'GET' ? [] : [{ ...request, payload }])]) {
-      const response = await app.inject(mistaken);
+      const response = await app.inject({ ...mistaken, headers: {} });
       expect([response.statusCode, response.json().detail]).toEqual([400, expect.stringContaining('key "unheard"')]);
     }
     expect(service.commands.length).toBe(before);

@@ -1,4 +1,4 @@
 /** The entry point of the proxy thread in tests. */
 import { serveProxy } from '../src/proxy/index.ts';
 
-await serveProxy({ nowMs: () => performance.now() }, { epochMs: () => Date.now() });
+await serveProxy();

@@ -9,22 +9,27 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { NodeCertificates } from '../src/io/certificate.ts';
 import type { Listener } from '../src/io/listener.ts';
 import { startProxy } from '../src/io/proxy-thread.ts';
-import { openTokenStore, type TokenStore } from '../src/io/token-store.ts';
 import { CERTIFICATE_SOURCE, ISSUER_PROGRAM, PROXY_PROGRAM, systemPorts, temporaryDirectory } from './fixtures.ts';
 
 let directory: ReturnType<typeof temporaryDirectory>;
-let tokens: TokenStore;
 let manager: Server;
 /** The complete requests that the manager received. */
 let heard: unknown[];
 let proxy: Listener | null;
 beforeEach(async () => {
   directory = temporaryDirectory();
-  tokens = await openTokenStore(join(directory.path, 'tokens.json'), systemPorts);
   heard = [];
   proxy = null;
   manager = createServer(async (request, response) => {
     const { method, url, headers } = request;
+    if (url === '/caller') {
+      const isValid = headers.authorization === 'Bearer nyx_valid';
+      const answer = isValid
+        ? { name: 'alice', isAdmin: false }
+        : { code: 'NYX_API_UNAUTHENTICATED', detail: 'Unknown.' };
+      response.writeHead(isValid ? 200 : 401).end(JSON.stringify(answer));
+      return;
+    }
     heard.push({ method, url, headers, body: await text(request) });
     response.end('done');
   });
@@ -46,7 +51,7 @@ async function start(program: URL): Promise<Listener> {
     socketPath: join(directory.path, 'api.sock'),
     consoleDirectory: '',
   };
-  proxy = await startProxy(program, task, tokens, silentLog);
+  proxy = await startProxy(program, task, silentLog);
   return proxy;
 }
 
@@ -64,9 +69,8 @@ const requestOf = (head: readonly string[], body = ''): string =>
   ['POST /api/v1/leave HTTP/1.1', 'Host: x', 'Connection: close', ...head, '', body].join('\r\n');
 
 describe('the manager', () => {
-  it('receives only complete, authenticated requests, with caller headers that only the proxy can set', async () => {
-    const { token } = await tokens.create('monitoring', 'read');
-    const authorization = `Authorization: Bearer ${token}`;
+  it('receives only complete, authenticated requests, with the true address of the client', async () => {
+    const authorization = 'Authorization: Bearer nyx_valid';
     const listener = await start(PROXY_PROGRAM);
     expect(await answerTo(listener, requestOf([]))).toContain('401 Unauthorized');
     expect(await answerTo(listener, requestOf(['Authorization: Bearer nyx_guess']))).toContain('401 Unauthorized');
@@ -74,7 +78,7 @@ describe('the manager', () => {
     await answerTo(listener, requestOf([authorization]).replace('Connection: close', 'X: y').repeat(50));
     expect(heard).toEqual([]);
 
-    const forged = ['Nyx-Scope: admin', 'Nyx-Caller: root', 'Cookie: large', 'Transfer-Encoding: chunked'];
+    const forged = ['Nyx-Client-Address: 192.0.2.1', 'Nyx-Caller: root', 'Cookie: large', 'Transfer-Encoding: chunked'];
     const answer = await answerTo(listener, requestOf([authorization, ...forged], '2\r\n{}\r\n0\r\n\r\n'));
     expect(answer).toMatch(/^HTTP\/1.1 200 OK.*done/s);
     expect(heard).toEqual([
@@ -83,28 +87,13 @@ describe('the manager', () => {
         url: '/api/v1/leave',
         headers: {
           host: 'localhost',
-          connection: 'close',
+          connection: 'keep-alive',
           'content-length': '2',
-          'nyx-caller': 'monitoring',
-          'nyx-scope': 'read',
+          authorization: 'Bearer nyx_valid',
+          'nyx-client-address': '127.0.0.1',
         },
         body: '{}',
       },
     ]);
-  });
-});
-
-describe('a proxy that exits', () => {
-  it('is restarted with the current tokens and does not block token changes', async () => {
-    // This fake proxy exits on its first message. It reports the number of tokens that it was started with in place of
-    // its listening address, so that the test can read that number.
-    const program = `
-      import { parentPort, workerData } from 'node:worker_threads';
-      parentPort.once('message', () => process.exit());
-      parentPort.postMessage({ type: 'listening', address: 'tokens: ' + workerData.tokens.length });`;
-    const listener = await start(new URL(`data:text/javascript,${encodeURIComponent(program)}`));
-    expect(listener.address).toBe('tokens: 0');
-    await tokens.create('alice', 'admin');
-    await expect.poll(() => listener.address, { timeout: 20_000 }).toBe('tokens: 1');
   });
 });

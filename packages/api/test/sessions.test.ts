@@ -97,10 +97,9 @@ describe('a session', () => {
   it('expires after twelve hours, while the password stays valid', async () => {
     let epochMs = Date.now();
     const { api, anonymous } = await signInBed({ wallClock: { epochMs: () => epochMs } });
-    epochMs -= 12 * 3_600_000 + 1000;
     const { token } = await anonymous.signIn({ name: 'alice', password: PASSWORD });
+    epochMs += 12 * 3_600_000;
     await expect(clientOf(api, token).status()).rejects.toMatchObject(OVER);
-    epochMs += 60_000;
     const later = await anonymous.signIn({ name: 'alice', password: PASSWORD });
     expect(await clientOf(api, later.token).session()).toMatchObject({ expires: later.expires });
   });
@@ -200,13 +199,14 @@ describe('a password', () => {
       socket.write(lines.join('\r\n'));
       return (await text(socket)).slice(0, 'HTTP/1.1 400'.length);
     };
-    expect(await answerTo('/api/v1/session/password')).toBe('HTTP/1.1 403');
+    for (let attempt = 0; attempt < 10; attempt++)
+      expect(await answerTo('/api/v1/session/password')).toBe('HTTP/1.1 403');
     for (const disguised of [
       '/api/v1/%73ession/password',
       'http://x/api/v1/session/password',
       '/api/v1/session/password#',
     ])
-      expect(await answerTo(disguised), disguised).toBe('HTTP/1.1 400');
+      expect(await answerTo(disguised), disguised).toBe('HTTP/1.1 429');
   });
 
   it('can be changed with the old password, which ends all sessions except the new one', async () => {

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { openTokenStore } from '../src/index.ts';
-import { tokenOf } from '../src/proxy/token-guard.ts';
+import { digestOfSecret } from '../src/io/list-file.ts';
 import { systemPorts } from './fixtures.ts';
 
 it('rejects a token that cannot be stored, with the reason, and allows a retry', async () => {
@@ -20,6 +20,6 @@ it('rejects a token that cannot be stored, with the reason, and allows a retry',
   expect(tokens.list()).toEqual([]);
   rmSync(`${path}.new`, { recursive: true });
   const { token } = await tokens.create('alice', 'read');
-  expect(tokenOf(token, tokens.stored())?.name).toBe('alice');
+  expect(tokens.stored().find(({ sha256 }) => sha256 === digestOfSecret(token))?.name).toBe('alice');
   rmSync(directory, { recursive: true });
 });

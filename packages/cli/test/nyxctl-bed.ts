@@ -162,6 +162,7 @@ export function nyxctlBed(): NyxctlBed {
         registry: noRegistry,
         certificateSource: async () => CERTIFICATE_SOURCE,
         log: silentLog,
+        clock: { nowMs: () => performance.now() },
         wallClock: { epochMs: () => Date.now() },
         random: {
           bytes: (count) => new Uint8Array(randomBytes(count)),

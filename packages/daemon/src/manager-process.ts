@@ -103,6 +103,7 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
     equipment: equipmentOf({ manager, agents, examiner, resolveSecret: secretsIn(options.secretsDirectory) }),
     certificateSource: () => certificateSource(local, network),
     log,
+    clock: monotonicClock,
     wallClock,
     random: cryptographicRandom,
     tls: { host: '::', port: local.settings.ports.api },

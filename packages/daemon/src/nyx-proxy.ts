@@ -1,5 +1,4 @@
 /** Worker thread of the manager that accepts TLS connections for the REST API. */
 import { serveProxy } from '@nyx/api/proxy';
-import { monotonicClock, wallClock } from './clocks.ts';
 
-await serveProxy(monotonicClock, wallClock);
+await serveProxy();

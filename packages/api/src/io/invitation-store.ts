@@ -7,7 +7,6 @@
 import { NyxError, type Random, type WallClock } from '@nyx/foundation';
 import { type Static, Type } from 'typebox';
 import { INVITATION_SECRET_BYTES } from '../invitation.ts';
-import type { KnownCaller } from '../proxy/messages.ts';
 import { digestOfSecret, openListFile } from './list-file.ts';
 
 const VALID_MS = 3_600_000;
@@ -30,7 +29,7 @@ const StoredInvitation = Type.Object({
 });
 
 export interface InvitationStore {
-  stored(): readonly KnownCaller[];
+  stored(): readonly Static<typeof StoredInvitation>[];
   /** Creates an invitation, and resolves once it is on disk and usable. `by` is the inviting user. */
   create(by: string): Promise<{ readonly secret: string; readonly expires: string }>;
   /**
@@ -52,7 +51,7 @@ export async function openInvitationStore(
   const { entries, change, onChange } = await openListFile(path, form);
   const drawn = (count: number): Buffer => Buffer.from(random.bytes(count));
   return {
-    stored: () => entries().map(({ name, sha256 }) => ({ name, scope: 'join', sha256 })),
+    stored: entries,
     async create(by) {
       const secret = drawn(INVITATION_SECRET_BYTES).toString('base64url');
       const nowMs = wallClock.epochMs();

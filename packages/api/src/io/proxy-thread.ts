@@ -5,18 +5,9 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 import { type Log, NyxError } from '@nyx/foundation';
-import type { KnownCaller, MessageFromProxy, MessageToProxy, ProxyTask } from '../proxy/messages.ts';
+import type { MessageFromProxy, MessageToProxy, ProxyTask } from '../proxy/messages.ts';
 import type { TlsCertificate } from './certificate.ts';
 import type { TlsListener } from './listener.ts';
-
-/**
- * The credentials that grant access. `onChange` calls its listener after each change, and the change resolves only
- * after all listeners have finished.
- */
-export interface KnownCallers {
-  stored(): readonly KnownCaller[];
-  onChange(listener: () => Promise<void>): void;
-}
 
 /** The proxy's heap limit. It covers connection state; buffers for data in transit are outside the heap. */
 const HEAP_MEGABYTES = 256;
@@ -28,21 +19,16 @@ const RESTART_AFTER_MS = 1000;
  */
 class ProxyThread implements TlsListener {
   readonly #program: URL;
-  #task: Omit<ProxyTask, 'tokens'>;
-  readonly #tokens: KnownCallers;
+  #task: ProxyTask;
   readonly #log: Log;
   #thread: Worker | null = null;
-  /** The callbacks waiting for the thread to acknowledge token updates, in the order the updates were sent. */
-  #pendingAcks: (() => void)[] = [];
   #isClosed = false;
   address = '';
 
-  constructor(program: URL, task: Omit<ProxyTask, 'tokens'>, tokens: KnownCallers, log: Log) {
+  constructor(program: URL, task: ProxyTask, log: Log) {
     this.#program = program;
     this.#task = task;
-    this.#tokens = tokens;
     this.#log = log;
-    tokens.onChange(() => this.#sendTokens());
   }
 
   /** Starts the thread, and resolves once it is listening. */
@@ -51,7 +37,7 @@ class ProxyThread implements TlsListener {
     const thread = new Worker(this.#program, {
       name: 'proxy',
       execArgv: [],
-      workerData: { ...this.#task, tokens: this.#tokens.stored() } satisfies ProxyTask,
+      workerData: { ...this.#task } satisfies ProxyTask,
       resourceLimits: { maxOldGenerationSizeMb: HEAP_MEGABYTES },
     });
     // Store the thread handle before the thread listens. Token updates are then queued for the thread, so it does not
@@ -60,8 +46,7 @@ class ProxyThread implements TlsListener {
     let isListening = false;
     let reason = 'the proxy thread exited';
     thread.on('message', (message: MessageFromProxy) => {
-      if (message.type === 'tokens-taken') this.#pendingAcks.shift()?.();
-      else if (message.type === 'not-listening') reject(new NyxError('NYX_API_LISTENER_DOWN', message.reason));
+      if (message.type === 'not-listening') reject(new NyxError('NYX_API_LISTENER_DOWN', message.reason));
       else {
         isListening = true;
         this.address = message.address;
@@ -73,7 +58,6 @@ class ProxyThread implements TlsListener {
     });
     thread.once('exit', () => {
       this.#thread = null;
-      for (const acknowledge of this.#pendingAcks.splice(0)) acknowledge();
       reject(new NyxError('NYX_API_LISTENER_DOWN', `The API is not reachable remotely: ${reason}.`));
       if (isListening && !this.#isClosed) void this.#restart(reason);
     });
@@ -85,15 +69,6 @@ class ProxyThread implements TlsListener {
     await delay(RESTART_AFTER_MS, undefined, { ref: false });
     if (this.#isClosed) return;
     await this.begin().catch((error: Error) => this.#restart(error.message));
-  }
-
-  /** Sends the current tokens to the proxy, and resolves once the proxy accepts only those. */
-  async #sendTokens(): Promise<void> {
-    if (this.#thread === null) return;
-    const { promise, resolve } = Promise.withResolvers<void>();
-    this.#pendingAcks.push(resolve);
-    this.#thread.postMessage({ type: 'tokens', tokens: this.#tokens.stored() } satisfies MessageToProxy);
-    await promise;
   }
 
   renew(certificate: TlsCertificate): void {
@@ -114,11 +89,11 @@ class ProxyThread implements TlsListener {
 /** Starts `program`, which calls `serveProxy`. Throws `NYX_API_LISTENER_DOWN` if the proxy cannot listen. */
 export async function startProxy(
   program: URL,
-  task: Omit<ProxyTask, 'tokens'>,
-  tokens: KnownCallers,
+  task: ProxyTask,
+
   log: Log,
 ): Promise<TlsListener> {
-  const proxy = new ProxyThread(program, task, tokens, log);
+  const proxy = new ProxyThread(program, task, log);
   await proxy.begin();
   return proxy;
 }

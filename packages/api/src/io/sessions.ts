@@ -5,10 +5,11 @@
  * `session-token.ts`.
  */
 import type { ClusterService, UserCredentials } from '@nyx/crm/contract';
-import { type Log, NyxError, type Random, type WallClock } from '@nyx/foundation';
-import type { KnownCaller } from '../proxy/messages.ts';
+import { type Log, type MonotonicClock, NyxError, type Random, type WallClock } from '@nyx/foundation';
+import { PasswordLimit } from '../access/failure-limits.ts';
+import type { Authenticator, Principal } from '../access/principal.ts';
 import type { CreatedSession, SignInCode, TokenScope } from '../schemas.ts';
-import { formatSessionToken } from '../session-token.ts';
+import { formatSessionToken, readSessionToken } from '../session-token.ts';
 import { digestOfSecret } from './list-file.ts';
 import { Passwords } from './passwords.ts';
 
@@ -22,42 +23,37 @@ const CODES_MAX = 64;
 export interface SessionOptions {
   readonly service: Pick<ClusterService, 'users'>;
   readonly log: Log;
+  readonly clock: MonotonicClock;
   readonly random: Random;
   readonly wallClock: WallClock;
 }
 
-export class Sessions {
+export class Sessions implements Authenticator {
   readonly #options: SessionOptions;
   readonly #passwords: Passwords;
   /** The outstanding sign-in codes, keyed by digest. */
   readonly #codes = new Map<string, { readonly name: string; readonly endMs: number }>();
-  readonly #listeners: (() => Promise<void>)[] = [];
-  #propagation: Promise<unknown> = Promise.resolve();
+  readonly #limit: PasswordLimit;
 
   constructor(options: SessionOptions) {
     this.#options = options;
     this.#passwords = new Passwords(options.random);
-    options.service.users.onChange(() => {
-      this.#propagation = Promise.all(this.#listeners.map((listener) => listener()));
-    });
+    this.#limit = new PasswordLimit(options.clock);
   }
 
-  /** Returns the users in the form that the proxy needs to verify their sessions. */
-  stored(): readonly KnownCaller[] {
-    return this.#users.map(({ name, scope, sessionSecret }) => ({ name, scope, sessionSecret }));
+  authenticate(token: string): Principal | null {
+    const session = readSessionToken(token, this.#users, this.#nowMs);
+    if (session === null) return null;
+    return {
+      user: session.user.name,
+      role: session.user.scope === 'admin' ? 'administrator' : 'viewer',
+      credential: { kind: 'session', id: digestOfSecret(token).slice(0, 8) },
+      expires: new Date(session.endMs).toISOString(),
+    };
   }
 
-  /** Calls `listener` after each change to the users. */
-  onChange(listener: () => Promise<void>): void {
-    this.#listeners.push(listener);
-  }
-
-  /**
-   * Resolves once the proxy has applied the latest change to the users, so that revoked sessions are rejected on this
-   * node.
-   */
-  async propagated(): Promise<void> {
-    await this.#propagation;
+  onChange(listener: () => void): void {
+    this.#options.service.users.onChange(listener);
   }
 
   get #users(): readonly UserCredentials[] {
@@ -86,9 +82,10 @@ export class Sessions {
    * Signs in by password. Rejects with `NYX_API_SIGN_IN_FAILED`, which does not reveal whether the user exists, or with
    * `NYX_API_SIGN_IN_BUSY`.
    */
-  async signIn(name: string, password: string): Promise<CreatedSession> {
+  async signIn(name: string, password: string, address: string | null): Promise<CreatedSession> {
     const user = this.#users.find((each) => each.name === name);
-    if ((await this.isPasswordOf(user, password)) && user) return this.#completeSignIn(user, 'password');
+    if ((await this.isPasswordOf(user, password, address)) && user)
+      return this.#completeSignIn(user, 'password', address);
     // Log failed sign-ins only for known users, because an unknown name may be a password typed into the wrong field.
     // The sign-in rate limit keeps these lines from flooding the log.
     if (user) this.#options.log.log('warn', 'Sign-in failed: wrong password', { name: user.name });
@@ -99,24 +96,25 @@ export class Sessions {
    * True if the password is the user's. Without a user, takes the same time and returns false. Rejects with
    * `NYX_API_SIGN_IN_BUSY`.
    */
-  isPasswordOf(user: UserCredentials | undefined, password: string): Promise<boolean> {
-    return this.#passwords.matches(password, user?.passwordDigest ?? null);
+  isPasswordOf(user: UserCredentials | undefined, password: string, address: string | null): Promise<boolean> {
+    return this.#limit.check(address, () => this.#passwords.matches(password, user?.passwordDigest ?? null));
   }
 
   /** Signs in with a one-time code and invalidates the code. Throws `NYX_API_SIGN_IN_FAILED`. */
-  signInByCode(code: string): CreatedSession {
+  signInByCode(code: string, address: string | null): CreatedSession {
     const key = digestOfSecret(code);
     const known = this.#codes.get(key);
     this.#codes.delete(key);
     const user = this.#users.find(({ name }) => name === known?.name);
-    if (known && user && known.endMs > this.#nowMs) return this.#completeSignIn(user, 'code');
+    if (known && user && known.endMs > this.#nowMs) return this.#completeSignIn(user, 'code', address);
     throw new NyxError(
       'NYX_API_SIGN_IN_FAILED',
       'The sign-in code was already used, has expired, or was issued by another node.',
     );
   }
 
-  #completeSignIn(user: UserCredentials, shown: 'password' | 'code'): CreatedSession {
+  #completeSignIn(user: UserCredentials, shown: 'password' | 'code', address: string | null): CreatedSession {
+    this.#limit.noteSignIn(address);
     this.#options.log.log('info', 'User signed in', { name: user.name, shown });
     return this.begin(user);
   }

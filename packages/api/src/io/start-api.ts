@@ -5,11 +5,12 @@
  * use, invalid certificate), the node keeps running without it and the status shows a warning with the reason.
  */
 import { mkdir } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { ClusterService, Doctor, Equipment, Registry, ReplicatedVolume, Warning } from '@nyx/crm/contract';
-import { isNyxError, type Log, NyxError, type Random, type WallClock } from '@nyx/foundation';
+import { isNyxError, type Log, type MonotonicClock, NyxError, type Random, type WallClock } from '@nyx/foundation';
 import type { CertificateView } from '../schemas.ts';
+import { asRemote } from '../server/access.ts';
 import { createApi } from '../server/create-api.ts';
 import {
   type CertificateSource,
@@ -20,7 +21,7 @@ import {
 import { type InvitationStore, openInvitationStore } from './invitation-store.ts';
 import { listenOnSocket, type TlsListener } from './listener.ts';
 import { openOutageStore } from './outage-store.ts';
-import { type KnownCallers, startProxy } from './proxy-thread.ts';
+import { startProxy } from './proxy-thread.ts';
 import { Sessions } from './sessions.ts';
 import { openTokenStore, type TokenStore } from './token-store.ts';
 
@@ -35,6 +36,7 @@ export interface StartApiOptions {
   /** Returns the current inputs for the TLS listener's certificate. */
   readonly certificateSource: () => Promise<CertificateSource>;
   readonly log: Log;
+  readonly clock: MonotonicClock;
   readonly wallClock: WallClock;
   readonly random: Random;
   /** The path of the API's Unix socket; `/run/nyx/api.sock` by default. */
@@ -87,14 +89,6 @@ function unusable(reason: NyxError): TokenStore & InvitationStore {
     onChange: () => {},
   };
 }
-
-/** Combines the credentials of several stores. */
-const knownCallers = (...stores: readonly KnownCallers[]): KnownCallers => ({
-  stored: () => stores.flatMap((store) => store.stored()),
-  onChange: (listener) => {
-    for (const store of stores) store.onChange(listener);
-  },
-});
 
 class ApiParts {
   readonly #warnings: Warning[] = [];
@@ -222,19 +216,22 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
   });
   const socket = await listenOnSocket(socketPath, (request, response) => app.routing(request, response));
   log.log('info', 'The API is listening', { address: socketPath });
+  const remote = await listenOnSocket(
+    join(dirname(socketPath), 'listener', basename(socketPath)),
+    asRemote(app.routing),
+  );
   const bind = options.tls === undefined ? { host: '::', port: API_PORT } : options.tls;
   if (bind !== null) {
-    const callers = knownCallers(tokens, invitations, sessions);
     const { consoleDirectory = '' } = options;
     await tls.start((certificate) =>
-      startProxy(options.proxyProgram, { bind, certificate, socketPath, consoleDirectory }, callers, log),
+      startProxy(options.proxyProgram, { bind, certificate, socketPath: remote.address, consoleDirectory }, log),
     );
   }
   tlsTried.resolve();
   const close = async (): Promise<void> => {
     // Close Fastify before the listeners: it ends the event streams cleanly, so that clients notice the shutdown.
     await app.close();
-    await Promise.all([socket.close(), tls.close(), outages.close()]);
+    await Promise.all([socket.close(), remote.close(), tls.close(), outages.close()]);
   };
   let closed: Promise<void> | null = null;
   return {

@@ -64,10 +64,9 @@ export class RequestBodies {
   }
 
   #refusal(caller: string | null, bodyBytes: number, moreBytes: number): NyxError | null {
-    if (caller === null) {
-      const detail = 'The body of an unauthenticated request exceeds 16 KiB.';
-      return bodyBytes > BODY_BYTES_MAX ? new NyxError('NYX_API_BODY_TOO_LARGE', detail) : null;
-    }
+    if (bodyBytes <= BODY_BYTES_MAX) return null;
+    if (caller === null)
+      return new NyxError('NYX_API_BODY_TOO_LARGE', 'The body of an unauthenticated request exceeds 16 KiB.');
     if (bodyBytes > CONFIGURATION_BYTES_MAX)
       return new NyxError('NYX_API_BODY_TOO_LARGE', 'The request body exceeds 1 MiB.');
     if ((this.#heldBytes.get(caller) ?? 0) + moreBytes <= CALLER_BYTES_MAX) return null;

@@ -1,7 +1,8 @@
 /** Tests which client is evicted when all slots are taken. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { ConnectionSlots, clientNetworkOf } from './connection-slots.ts';
+import { clientNetworkOf } from '../access/client-address.ts';
+import { ConnectionSlots } from './connection-slots.ts';
 
 const COUNT = 8;
 
@@ -13,7 +14,7 @@ function room() {
     const connection = { destroy: () => left.push(token ?? remoteAddress) };
     slots.take(connection, remoteAddress);
     if (token !== null) {
-      slots.identify(connection, { name: token, scope: token.startsWith('admin') ? 'admin' : 'read' });
+      slots.identify(connection, { name: token, isAdmin: token.startsWith('admin') });
     }
     return connection;
   };

@@ -7,7 +7,8 @@
  * slots.
  */
 import type { Socket } from 'node:net';
-import type { KnownCaller } from './messages.ts';
+import { clientNetworkOf } from '../access/client-address.ts';
+import type { Caller } from './messages.ts';
 
 /** An object that occupies a slot and is destroyed on eviction: a connection, or the HTTP/2 stream of a request. */
 interface Destroyable {
@@ -22,20 +23,6 @@ interface Slot {
   client: string;
   isAdmin: boolean;
   readonly occupant: Destroyable;
-}
-
-/**
- * Returns the unit by which clients are counted: an IPv4 address, or the /64 network of an IPv6 address, since one
- * client can use all addresses in it.
- */
-export function clientNetworkOf(address: string): string {
-  if (!address.includes(':') || address.includes('.')) return address;
-  const [beforeZeros = ''] = address.split('::', 1);
-  return `${beforeZeros
-    .split(':')
-    .slice(0, 4)
-    .join(':')
-    .replace(/(:0)+$/, '')}::/64`;
 }
 
 export class ConnectionSlots<Occupant extends Destroyable> {
@@ -61,11 +48,11 @@ export class ConnectionSlots<Occupant extends Destroyable> {
    * After a client has authenticated, counts its connection or request slot against its token instead of its IP
    * address.
    */
-  identify(occupant: Occupant, token: Pick<KnownCaller, 'name' | 'scope'>): void {
+  identify(occupant: Occupant, caller: Caller): void {
     const slot = this.#taken.get(this.#keyOf(occupant));
     if (slot === undefined) return;
-    slot.client = `token ${token.name}`;
-    slot.isAdmin = token.scope === 'admin';
+    slot.client = `token ${caller.name}`;
+    slot.isAdmin = caller.isAdmin;
   }
 
   leave(occupant: Occupant): void {

@@ -2,22 +2,20 @@
  * Tracks the remote requests in progress and forwards them to the manager.
  *
  * A request is forwarded only after it has arrived completely, as a new HTTP request with only the headers that the API
- * reads. A slow client therefore cannot make the manager wait, and a client cannot forge the headers that identify the
- * caller.
+ * reads. A slow client therefore cannot make the manager wait.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Http2ServerRequest } from 'node:http2';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { isNyxError, NyxError } from '@nyx/foundation';
+import { PUBLIC_ROUTES } from '../access/public-routes.ts';
 import { REQUEST_TIMEOUT_MS } from '../io/listener.ts';
-import { request as sendRequest } from '../node-http.ts';
 import { pathOf, problemHeaders, problemOf } from '../server/problem.ts';
 import { RequestBodies, sendBody, WriteQueue } from './bodies.ts';
 import { ConnectionSlots } from './connection-slots.ts';
-import { CALLER_HEADER, SCOPE_HEADER, SESSION_HEADER } from './messages.ts';
 import type { Pages } from './pages.ts';
-import type { AdmittedCaller, TokenGuard } from './token-guard.ts';
+import { type Exchange, Upstream } from './upstream.ts';
 
 /** The maximum number of concurrent requests, including event streams. */
 const REQUESTS = 256;
@@ -29,21 +27,14 @@ const HEADER_BYTES_MAX = 16 * 1024;
 /** How long the body of a request without a valid token may take to arrive. */
 const ANONYMOUS_TIMEOUT_MS = 5000;
 
-/** The client headers that are forwarded to the API. */
-const HEADERS_READ = ['accept', 'content-type', 'last-event-id'] as const;
+/** The name under which all requests share one memory limit until their tokens are verified. */
+const UNVERIFIED = 'the group of unverified clients';
 
 type Carrier = Pick<Duplex, 'destroyed' | 'destroy'>;
 
 /** Returns the object to destroy in order to abort a request: its HTTP/2 stream or its connection. */
 const carrierOf = (request: IncomingMessage | Http2ServerRequest): Carrier =>
   'stream' in request ? request.stream : request.socket;
-
-interface Exchange {
-  readonly request: IncomingMessage;
-  readonly response: ServerResponse;
-  /** The authenticated caller; `null` if the route needs no token. */
-  readonly token: AdmittedCaller | null;
-}
 
 /** Aborts a request whose body has not arrived in time, whether the body is being used or discarded. */
 function limitArrival(request: IncomingMessage, timeoutMs: number): NodeJS.Timeout {
@@ -53,7 +44,7 @@ function limitArrival(request: IncomingMessage, timeoutMs: number): NodeJS.Timeo
   return timer;
 }
 
-function answerProblem({ request, response }: Pick<Exchange, 'request' | 'response'>, error: NyxError): void {
+function answerProblem({ request, response }: Exchange, error: NyxError): void {
   if (response.headersSent) {
     response.destroy();
     return;
@@ -67,8 +58,7 @@ function answerProblem({ request, response }: Pick<Exchange, 'request' | 'respon
 }
 
 export class Exchanges {
-  readonly #socketPath: string;
-  readonly #guard: TokenGuard;
+  readonly #upstream: Upstream;
   readonly #pages: Pages;
   readonly #connections: Pick<ConnectionSlots<Socket>, 'identify'>;
   /**
@@ -78,18 +68,11 @@ export class Exchanges {
   readonly #slots = new ConnectionSlots<Carrier>(REQUESTS, (carrier) => carrier);
   readonly #bodies = new RequestBodies();
   readonly #anonymousQueues = new WeakMap<object, WriteQueue>();
-  readonly #inProgress = new Set<Exchange>();
   /** The streams and connections with a request whose response is not complete yet. */
   readonly #busy = new WeakSet<Carrier>();
 
-  constructor(
-    socketPath: string,
-    guard: TokenGuard,
-    pages: Pages,
-    connections: Pick<ConnectionSlots<Socket>, 'identify'>,
-  ) {
-    this.#socketPath = socketPath;
-    this.#guard = guard;
+  constructor(socketPath: string, pages: Pages, connections: Pick<ConnectionSlots<Socket>, 'identify'>) {
+    this.#upstream = new Upstream(socketPath);
     this.#pages = pages;
     this.#connections = connections;
   }
@@ -115,30 +98,18 @@ export class Exchanges {
     const arrival = limitArrival(request, ANONYMOUS_TIMEOUT_MS);
     if (this.#pages.answer(request, response, this.#anonymousQueue(request))) return;
     try {
-      const exchange = this.#begin(request, response);
-      if (exchange.token !== null) {
-        clearTimeout(arrival);
-        limitArrival(request, REQUEST_TIMEOUT_MS);
-      }
-      const body = await this.#bodies.read(request, response, exchange.token?.name ?? null);
+      const exchange = { request, response };
+      const isPublic = PUBLIC_ROUTES.includes(routeOf(request));
+      const body = await (isPublic ? this.#readPublic(exchange) : this.#readAuthenticated(exchange, arrival));
       if (carrier.destroyed) return;
-      // Check the token again, because it may have been revoked while the body was arriving.
-      this.#guard.admit(request);
-      await this.#forward(exchange, body);
+      const answer = await this.#upstream.forward(exchange, body);
+      const { connection: _, 'keep-alive': __, 'transfer-encoding': ___, ...headers } = answer.headers;
+      response.writeHead(answer.statusCode ?? 500, headers);
+      void sendBody(response, answer, isPublic ? this.#anonymousQueue(request) : new WriteQueue());
     } catch (error) {
       if (carrier.destroyed) return;
       const unreachable = () => new NyxError('NYX_API_UNREACHABLE', 'The manager is not responding.', { cause: error });
       answerProblem({ request, response }, isNyxError(error) ? error : unreachable());
-    }
-  }
-
-  /**
-   * Aborts the GET requests, especially event streams, of revoked tokens and expired sessions. Requests that change
-   * something still get their response, even the one that revoked the token.
-   */
-  endRevoked(): void {
-    for (const { request } of this.#inProgress) {
-      if (request.method === 'GET' && !this.#guard.isStillAdmitted(request)) carrierOf(request).destroy();
     }
   }
 
@@ -154,59 +125,35 @@ export class Exchanges {
     return queue;
   }
 
-  #begin(request: IncomingMessage, response: ServerResponse): Exchange {
-    const { socket, url = '', method = '' } = request;
-    // Reject a method that is not uppercase. HTTP/2 allows `put`, but Node.js would forward it as `PUT`, and the
-    // manager would get a different request than the one that was authenticated.
-    if (method !== method.toUpperCase())
-      throw new NyxError('NYX_API_INVALID_REQUEST', 'The HTTP method must be in uppercase.');
-    if (/[^\x21-\x7e]/.test(url))
-      throw new NyxError('NYX_API_INVALID_REQUEST', 'The path contains characters that are not allowed in a URL.');
-    const token = this.#guard.admit(request);
-    if (token !== null) {
-      this.#connections.identify(socket, token);
-      this.#slots.identify(carrierOf(request), token);
-    }
-    const exchange = { request, response, token };
-    this.#inProgress.add(exchange);
-    response.once('close', () => this.#inProgress.delete(exchange));
-    return exchange;
+  async #readPublic(exchange: Exchange): Promise<Buffer> {
+    const body = await this.#bodies.read(exchange.request, exchange.response, null);
+    await this.#upstream.unverifiedTurn(exchange);
+    return body;
   }
 
-  /** Forwards the request to the manager, and resolves once the response has started. */
-  #forward({ request, response, token }: Exchange, body: Buffer): Promise<void> {
-    const read = HEADERS_READ.flatMap((name) => {
-      const value = request.headers[name];
-      return value === undefined ? [] : [[name, value] as const];
-    });
-    const queue = token === null ? this.#anonymousQueue(request) : new WriteQueue();
-    const noteStatus = this.#guard.limitPasswordAttempt(request, body);
-    return new Promise((resolve, reject) => {
-      const onward = sendRequest({
-        socketPath: this.#socketPath,
-        agent: false,
-        method: request.method,
-        path: request.url,
-        headers: {
-          ...Object.fromEntries(read),
-          host: 'localhost',
-          connection: 'close',
-          'content-length': String(body.length),
-          [CALLER_HEADER]: token?.name ?? 'nobody',
-          [SCOPE_HEADER]: token?.scope ?? 'open',
-          ...(token?.expires ? { [SESSION_HEADER]: token.expires } : {}),
-        },
-      });
-      onward.on('error', reject);
-      response.once('close', () => onward.destroy());
-      onward.once('response', (answer) => {
-        noteStatus(answer.statusCode ?? 500);
-        const { connection: _, 'keep-alive': __, 'transfer-encoding': ___, ...headers } = answer.headers;
-        response.writeHead(answer.statusCode ?? 500, headers);
-        void sendBody(response, answer, queue);
-        resolve();
-      });
-      onward.end(body);
-    });
+  /** Resolves with the body once it is complete and the token is verified. */
+  async #readAuthenticated(exchange: Exchange, arrival: NodeJS.Timeout): Promise<Buffer> {
+    const { request, response } = exchange;
+    const known = this.#upstream.knownCaller(request);
+    // Read during the verification. A paused HTTP/2 request would retain the whole buffer behind each of its chunks.
+    const body = this.#bodies.read(request, response, known?.name ?? UNVERIFIED);
+    // A refused body is reported after the verification, so that the client's next attempt counts as verified.
+    body.catch(() => {});
+    const caller = known ?? (await this.#upstream.verify(exchange));
+    this.#connections.identify(request.socket, caller);
+    this.#slots.identify(carrierOf(request), caller);
+    clearTimeout(arrival);
+    if (!request.readableEnded && !carrierOf(request).destroyed) limitArrival(request, REQUEST_TIMEOUT_MS);
+    return body;
   }
+}
+
+/** Returns the method and path. Throws `NYX_API_INVALID_REQUEST` if they cannot be forwarded unchanged. */
+function routeOf({ url = '', method = '' }: IncomingMessage): string {
+  // HTTP/2 allows `put`, but Node.js would forward it as `PUT`.
+  if (method !== method.toUpperCase())
+    throw new NyxError('NYX_API_INVALID_REQUEST', 'The HTTP method must be in uppercase.');
+  if (/[^\x21-\x7e]/.test(url))
+    throw new NyxError('NYX_API_INVALID_REQUEST', 'The path contains characters that are not allowed in a URL.');
+  return `${method} ${pathOf(url)}`;
 }

@@ -98,9 +98,6 @@ function checkRoute(app: App, service: ClusterService): void {
     '/configuration/check',
     {
       bodyLimit: CONFIGURATION_BYTES_MAX,
-      // Read scope is enough for this route. It changes nothing, and uses POST only because the configuration is sent
-      // in the body.
-      config: { scope: 'read' },
       schema: {
         operationId: 'checkConfiguration',
         summary: 'Validate a configuration without applying it',
@@ -125,7 +122,6 @@ function planRoute(app: App, service: ClusterService): void {
     '/configuration/plan',
     {
       bodyLimit: CONFIGURATION_BYTES_MAX,
-      config: { scope: 'read' },
       schema: {
         operationId: 'planConfiguration',
         summary: 'Preview which resources a configuration would stop, start and move',

@@ -6,7 +6,7 @@ export const doctorRoutes: RoutePlugin = async (app, { doctor }) => {
   app.post(
     '/doctor',
     {
-      // Requires admin scope although it changes nothing: repeated calls could keep a fence device too busy to fence.
+      // Needs an administrator although it changes nothing: repeated calls could keep a fence device too busy to fence.
       schema: {
         operationId: 'examineHosts',
         summary: 'Check all hosts for problems and suggest fixes',

@@ -1,6 +1,5 @@
 /**
- * `why`, `why-not` and `what-if`: explanations of the scheduler's decisions. They change nothing, so read scope is
- * enough.
+ * `why`, `why-not` and `what-if`: explanations of the scheduler's decisions. They change nothing.
  */
 import type { WhatIfAnswer, WhyAnswer, WhyNotAnswer } from '@nyx/crm/contract';
 import { Type } from 'typebox';
@@ -56,13 +55,12 @@ export const explanationRoutes: RoutePlugin = async (app, { service }) => {
   app.post(
     '/what-if',
     {
-      config: { scope: 'read' },
       schema: {
         operationId: 'whatIf',
         summary: 'Predict what the cluster would do under given assumptions',
         description:
           'Assumptions are phrases such as `node nyx-primary down`; `nyxctl what-if --help` lists the forms. ' +
-          'Changes nothing, so read scope is enough.',
+          'Changes nothing.',
         tags: ['reasons'],
         body: Type.Object(
           {

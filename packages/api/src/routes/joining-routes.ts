@@ -3,7 +3,7 @@ import { JoiningNode, type NodeFiles } from '@nyx/crm/contract';
 import { NyxError } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { formatInvitation } from '../invitation.ts';
-import { isForwarded } from '../server/access.ts';
+import { isForwarded, principalOf } from '../server/access.ts';
 import type { RouteOptions, RoutePlugin } from '../server/route-options.ts';
 
 /** A version number that never matches a real configuration. */
@@ -63,7 +63,6 @@ export const joiningRoutes: RoutePlugin = async (app, { service, invitations, ce
   app.post(
     '/join',
     {
-      config: { scope: 'join' },
       schema: {
         operationId: 'joinCluster',
         summary: 'Add a host to the cluster, and return the configuration, cluster key and secrets that it needs',
@@ -78,7 +77,7 @@ export const joiningRoutes: RoutePlugin = async (app, { service, invitations, ce
     async (request, reply) => {
       const { body, caller } = request;
       reply.header('cache-control', 'no-store');
-      if (isForwarded(request)) return admitInvited({ service, invitations }, caller, body);
+      if (isForwarded(request)) return admitInvited({ service, invitations }, principalOf(request).credential.id, body);
       return service.admit(body, { by: caller, reason: `invited ${body.name}` });
     },
   );

@@ -1,6 +1,7 @@
 /** Routes at the well-known root paths: the health check, metrics and the OpenAPI document. */
 import { NodeState, ResourceState } from '@nyx/crm/contract';
 import { Type } from 'typebox';
+import { CALLER_PATH, type Caller } from '../proxy/messages.ts';
 import { EventCounts, formatMetrics } from '../server/metrics.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
@@ -50,6 +51,12 @@ export const rootRoutes: RoutePlugin = async (app, { service, certificate, volum
         states,
       });
     },
+  );
+
+  app.get(
+    CALLER_PATH,
+    { schema: { hide: true } },
+    async ({ caller, principal }): Promise<Caller> => ({ name: caller, isAdmin: principal?.role === 'administrator' }),
   );
 
   let description: string | null = null;

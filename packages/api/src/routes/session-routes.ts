@@ -6,7 +6,6 @@ import type { Sessions } from '../io/sessions.ts';
 import { type CreatedSession, NewPassword, PresentedPassword, type SessionView, UserName } from '../schemas.ts';
 import { sessionOf } from '../server/access.ts';
 import { optionalBody } from '../server/command-route.ts';
-import { pathOf } from '../server/problem.ts';
 import type { RouteOptions, RoutePlugin } from '../server/route-options.ts';
 
 /** The default user for a sign-in code. `nyxctl passwd` creates this user by default. */
@@ -21,27 +20,20 @@ function signedIn(request: FastifyRequest): string {
   throw new NyxError('NYX_API_NOT_SIGNED_IN', `The caller ${name} is not a signed-in user.`);
 }
 
-/**
- * Rejects alternative spellings of the path, such as `%73` for `s`. The router would accept them, but the proxy would
- * not recognize the path, so an attacker could bypass its limit on wrong passwords.
- */
-async function refuseDisguised({ url, routeOptions }: FastifyRequest): Promise<void> {
-  if (pathOf(url) === routeOptions.url) return;
-  throw new NyxError(
-    'NYX_API_INVALID_REQUEST',
-    `The request path must be exactly ${routeOptions.url}; other spellings of it are refused.`,
-  );
-}
-
 interface SignIn {
   readonly name?: string;
   readonly password?: string;
   readonly code?: string;
 }
 
-async function signIn(sessions: Sessions, { name, password, code }: SignIn): Promise<CreatedSession> {
-  if (code !== undefined && name === undefined && password === undefined) return sessions.signInByCode(code);
-  if (code === undefined && name !== undefined && password !== undefined) return sessions.signIn(name, password);
+async function signIn(
+  sessions: Sessions,
+  { name, password, code }: SignIn,
+  address: string | null,
+): Promise<CreatedSession> {
+  if (code !== undefined && name === undefined && password === undefined) return sessions.signInByCode(code, address);
+  if (code === undefined && name !== undefined && password !== undefined)
+    return sessions.signIn(name, password, address);
   throw new NyxError(
     'NYX_API_INVALID_REQUEST',
     'A sign-in request must contain either "name" and "password", or only "code".',
@@ -56,7 +48,6 @@ function signInRoutes(app: App, { sessions }: RouteOptions): void {
   app.post(
     '/session',
     {
-      onRequest: refuseDisguised,
       schema: {
         operationId: 'signIn',
         summary: 'Sign in as a cluster user',
@@ -75,8 +66,8 @@ function signInRoutes(app: App, { sessions }: RouteOptions): void {
         response: { 201: Created },
       },
     },
-    async ({ body }, reply) => {
-      const session = await signIn(sessions, body);
+    async ({ body, clientAddress }, reply) => {
+      const session = await signIn(sessions, body, clientAddress);
       reply.code(201).header('cache-control', 'no-store');
       return session;
     },
@@ -126,7 +117,6 @@ function ownRoutes(app: App, { service, sessions }: RouteOptions): void {
   app.delete(
     '/session',
     {
-      config: { scope: 'read' },
       schema: {
         operationId: 'signOut',
         summary: "Revoke all of the caller's sessions on every node",
@@ -138,7 +128,6 @@ function ownRoutes(app: App, { service, sessions }: RouteOptions): void {
       const name = signedIn(request);
       const sessionSecret = sessions.newSecret();
       await service.submit({ type: 'end-sessions', name, sessionSecret }, { by: name, reason: '' });
-      await sessions.propagated();
       reply.code(204);
       return null;
     },
@@ -147,8 +136,6 @@ function ownRoutes(app: App, { service, sessions }: RouteOptions): void {
   app.put(
     '/session/password',
     {
-      onRequest: refuseDisguised,
-      config: { scope: 'read' },
       schema: {
         operationId: 'changePassword',
         summary: "Change the caller's password",
@@ -162,12 +149,11 @@ function ownRoutes(app: App, { service, sessions }: RouteOptions): void {
     async (request, reply) => {
       const before = sessions.user(signedIn(request));
       // A wrong old password fails only this request. The session is still valid, so the user stays signed in.
-      if (!(await sessions.isPasswordOf(before, request.body.old)))
+      if (!(await sessions.isPasswordOf(before, request.body.old, request.clientAddress)))
         throw new NyxError('NYX_API_WRONG_PASSWORD', 'The old password is wrong.');
       const { name, scope, sessionSecret: replaces } = before;
       const user = await sessions.credentials(name, request.body.new, scope);
       await service.submit({ type: 'put-user', user, replaces }, { by: name, reason: '' });
-      await sessions.propagated();
       reply.header('cache-control', 'no-store');
       return sessions.begin(user);
     },

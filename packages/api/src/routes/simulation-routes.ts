@@ -1,4 +1,4 @@
-/** `simulate` and `plan`: dry runs. They change nothing, so read scope is enough. */
+/** `simulate` and `plan`: dry runs. They change nothing. */
 import { CommandPlan, PlannedCommand, type Simulation, SimulationRequest } from '@nyx/crm/contract';
 import { Type } from 'typebox';
 import type { RoutePlugin } from '../server/route-options.ts';
@@ -11,13 +11,12 @@ export const simulationRoutes: RoutePlugin = async (app, { service }) => {
     '/simulate',
     {
       bodyLimit: REQUEST_BYTES_MAX,
-      config: { scope: 'read' },
       schema: {
         operationId: 'simulate',
         summary: 'Simulate changes to nodes, operations, tickets or attributes',
         description:
           "Runs the scheduler on this node's view of the cluster with the assumed changes. With `run`, simulates the resulting " +
-          'plans until no actions are left. Changes nothing, so read scope is enough.',
+          'plans until no actions are left. Changes nothing.',
         tags: ['simulation'],
         body: SimulationRequest,
         response: { 200: Type.Unsafe<Simulation>(Type.Ref('Simulation')) },
@@ -29,7 +28,6 @@ export const simulationRoutes: RoutePlugin = async (app, { service }) => {
   app.post(
     '/plan',
     {
-      config: { scope: 'read' },
       schema: {
         operationId: 'planCommand',
         summary: 'Preview the effect of a start, stop, restart, maintenance or recover command',

@@ -7,7 +7,6 @@ export const tokenRoutes: RoutePlugin = async (app, { tokens }) => {
   app.get(
     '/tokens',
     {
-      config: { scope: 'admin' },
       schema: {
         operationId: 'listTokens',
         summary: 'List the API tokens of this node, without their secrets',

@@ -46,17 +46,11 @@ function endingRoutes(app: App, sessions: Sessions, change: Change): void {
 }
 
 export const userRoutes: RoutePlugin = async (app, { service, sessions }) => {
-  /** Runs the command, and responds only after the sessions that it revokes have stopped working. */
-  const change: Change = async (command, query, reply) => {
-    const answer = await executeCommand(service, command, query, reply);
-    await sessions.propagated();
-    return answer;
-  };
+  const change: Change = (command, query, reply) => executeCommand(service, command, query, reply);
 
   app.get(
     '/users',
     {
-      config: { scope: 'admin' },
       schema: {
         operationId: 'listUsers',
         summary: 'List the cluster users',

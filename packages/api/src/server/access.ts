@@ -1,84 +1,154 @@
 /**
- * Authorizes API requests.
+ * Authenticates and authorizes API requests.
  *
- * Only root can connect to the manager's socket, so a direct request there may do anything. A request forwarded by the
- * proxy carries the caller's name and scope: `read` allows queries, and `admin` also allows changes.
+ * Only root can connect to the manager's own socket, so a request there may do anything. The listener has a separate
+ * socket and is not trusted: identity and role come from the bearer token alone.
  */
-import { type Log, NyxError, printable } from '@nyx/foundation';
+import type { RequestListener, ServerResponse } from 'node:http';
+import { isIP } from 'node:net';
+import { type Log, type MonotonicClock, NyxError, printable } from '@nyx/foundation';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
-import { CALLER_HEADER, type KnownCaller, SCOPE_HEADER, SESSION_HEADER } from '../proxy/messages.ts';
+import { bearerTokenOf, missingTokenError } from '../access/bearer-token.ts';
+import { CLIENT_ADDRESS_HEADER, clientNetworkOf } from '../access/client-address.ts';
+import { FailureLimit } from '../access/failure-limits.ts';
+import { type Authenticator, describePrincipal, type Principal } from '../access/principal.ts';
+import { type Access, accessOf, authorize } from '../access/route-table.ts';
+import { CALLER_HEADER } from '../proxy/messages.ts';
 import type { SessionView } from '../schemas.ts';
+import { isSessionToken } from '../session-token.ts';
 import { pathOf } from './problem.ts';
 
 declare module 'fastify' {
-  interface FastifyContextConfig {
-    /**
-     * The scope that the route requires. Defaults to `read` for GET and `admin` otherwise. `join` requires an
-     * invitation instead of a token.
-     */
-    scope?: KnownCaller['scope'];
-  }
   interface FastifyRequest {
-    /**
-     * The caller: the name of a token or cluster user. On the Unix socket it is the unverified user name that the
-     * client gave, or `the local socket`. On routes without authentication it is `nobody`.
-     */
+    /** `null` for a remote request to a public route, and if authentication has failed. */
+    principal: Principal | null;
+    /** The client's IP address as the listener reports it, or `unknown`. `null` on root's socket. */
+    clientAddress: string | null;
+    /** The principal as the event log names it. */
     caller: string;
   }
 }
 
-const LOCAL_CALLER = 'the local socket';
-const CALLER_MAX = 64;
+const LOCAL_USER = 'the local socket';
+const LOCAL_USER_LENGTH_MAX = 64;
+/** An event stream outlives the expiry of its credential by at most this time. */
+const EXPIRY_CHECK_MS = 5000;
 
-const scopeNeeded = ({ method, routeOptions }: FastifyRequest): KnownCaller['scope'] =>
-  routeOptions.config?.scope ?? (method === 'GET' ? 'read' : 'admin');
+/** Wraps the handler of the listener's socket, so that no request there can pass as root's. */
+export const asRemote =
+  (handle: RequestListener): RequestListener =>
+  (request, response) => {
+    request.headers[CLIENT_ADDRESS_HEADER] ??= '';
+    handle(request, response);
+  };
 
-/** True if the request is a remote one, forwarded by the proxy. */
 export const isForwarded = ({ headers }: Pick<FastifyRequest, 'headers'>): boolean =>
-  headers[SCOPE_HEADER] !== undefined;
+  headers[CLIENT_ADDRESS_HEADER] !== undefined;
+
+/** Returns the request's principal. Throws `NYX_API_UNAUTHENTICATED` on a public route. */
+export function principalOf({ principal }: Pick<FastifyRequest, 'principal'>): Principal {
+  if (principal === null) throw missingTokenError();
+  return principal;
+}
 
 /** Returns the caller's name and scope, and the session's expiry time if the caller has signed in. */
-export function sessionOf({ headers, caller }: Pick<FastifyRequest, 'headers' | 'caller'>): SessionView {
-  const expires = headers[SESSION_HEADER];
+export function sessionOf(request: Pick<FastifyRequest, 'principal'>): SessionView {
+  const { user, role, credential, expires } = principalOf(request);
   return {
-    name: caller,
-    scope: headers[SCOPE_HEADER] === 'read' ? 'read' : 'admin',
-    expires: expires === undefined ? null : String(expires),
+    name: credential.kind === 'token' ? credential.id : user,
+    scope: role === 'administrator' ? 'admin' : 'read',
+    expires: credential.kind === 'session' ? expires : null,
   };
 }
 
-function checkScope(request: FastifyRequest): void {
-  const given = request.headers[SCOPE_HEADER];
-  const needed = scopeNeeded(request);
-  if (given === needed || (needed !== 'join' && (given === 'open' || given === 'admin'))) return;
-  const { caller } = request;
-  if (given === 'join' || needed === 'join') {
-    const detail =
-      given === 'join' ? 'An invitation can only be used to join the cluster.' : 'This request requires an invitation.';
-    throw new NyxError('NYX_API_FORBIDDEN', detail, { remedy: 'Join with: nyxctl join ADDRESS' });
-  }
-  throw new NyxError('NYX_API_FORBIDDEN', `${caller} has read-only access, but this request makes a change.`, {
-    data: { token: caller },
-  });
+/** An unknown route needs a role too, because searching for a similar route takes time. */
+export const accessOfRequest = ({ method, routeOptions: { url } }: FastifyRequest): Access =>
+  url === undefined ? 'viewer' : accessOf(method, url);
+
+function clientAddressOf({ headers }: FastifyRequest): string {
+  const [address = ''] = String(headers[CLIENT_ADDRESS_HEADER]).split('%', 1);
+  return isIP(address) === 0 ? 'unknown' : address.replace(/^::ffff:(?=\d+\.)/, '');
 }
 
-const isAnonymous = ({ headers }: FastifyRequest): boolean => headers[SCOPE_HEADER] === 'open';
+function localPrincipal({ headers }: FastifyRequest): Principal {
+  const user = printable(String(headers[CALLER_HEADER] ?? LOCAL_USER)).slice(0, LOCAL_USER_LENGTH_MAX);
+  return { user, role: 'administrator', credential: { kind: 'socket', id: '' }, expires: null };
+}
 
-/**
- * Authorizes each request before its body is read, and logs change requests with their caller. The query string is not
- * logged, because careless clients put their token there. Requests open to unauthenticated or read-only callers are not
- * logged either, or those callers could flood the log.
- */
-export function guardAccess(app: FastifyInstance, log: Log): void {
-  app.decorateRequest('caller', LOCAL_CALLER);
-  app.addHook('onRequest', async (request) => {
-    const name = request.headers[CALLER_HEADER];
-    if (name !== undefined) request.caller = printable(String(name)).slice(0, CALLER_MAX);
-    if (isForwarded(request)) checkScope(request);
+function identify(request: FastifyRequest, principal: Principal): void {
+  request.principal = principal;
+  request.caller = describePrincipal(principal);
+}
+
+class RemoteAccess {
+  readonly #authenticator: Authenticator;
+  readonly #wrongTokens: FailureLimit;
+  /** The bearer token of each GET request in progress. */
+  readonly #reads = new Map<ServerResponse, { readonly token: string; readonly role: Principal['role'] }>();
+
+  constructor(authenticator: Authenticator, clock: MonotonicClock) {
+    this.#authenticator = authenticator;
+    this.#wrongTokens = new FailureLimit(clock, 'tokens');
+  }
+
+  /** Sets the request's principal, and throws unless the principal may call the route. */
+  admit(request: FastifyRequest, response: ServerResponse): void {
+    const access = accessOfRequest(request);
+    if (access === 'public') return;
+    const token = bearerTokenOf(request.headers);
+    const principal = this.#authenticator.authenticate(token) ?? this.#reject(token, request);
+    identify(request, principal);
+    authorize(principal, access);
+    if (request.method !== 'GET' || response.destroyed) return;
+    this.#reads.set(response, { token, role: principal.role });
+    response.once('close', () => this.#reads.delete(response));
+  }
+
+  /**
+   * Aborts the GET requests, especially event streams, whose credential has ended or changed its role. Other requests
+   * still get their response, even the one that revoked its own credential.
+   */
+  endRevoked(): void {
+    for (const [response, { token, role }] of this.#reads)
+      if (this.#authenticator.authenticate(token)?.role !== role) response.destroy();
+  }
+
+  #reject(token: string, { clientAddress }: FastifyRequest): never {
+    // A console tab that was left open sends its expired session many times, so that does not count as guessing.
+    if (isSessionToken(token))
+      throw new NyxError('NYX_API_UNAUTHENTICATED', 'The session has ended.', { remedy: 'Sign in again.' });
+    const network = clientNetworkOf(clientAddress ?? '');
+    this.#wrongTokens.throwIfBlocked(network);
+    this.#wrongTokens.countFailure(network);
+    throw new NyxError('NYX_API_UNAUTHENTICATED', 'The token is unknown, has expired or was revoked.');
+  }
+}
+
+/** Authorizes each request before its body is read. A route that the route table lacks fails to register. */
+export function guardAccess(
+  app: FastifyInstance,
+  authenticator: Authenticator,
+  { clock, log }: { readonly clock: MonotonicClock; readonly log: Log },
+): void {
+  const remote = new RemoteAccess(authenticator, clock);
+  authenticator.onChange(() => remote.endRevoked());
+  const expiryCheck = setInterval(() => remote.endRevoked(), EXPIRY_CHECK_MS).unref();
+  app.addHook('onClose', async () => clearInterval(expiryCheck));
+  app.decorateRequest('principal', null);
+  app.decorateRequest('clientAddress', null);
+  app.decorateRequest('caller', 'an anonymous client');
+  app.addHook('onRoute', ({ method, url }) => void accessOf(String(method), url));
+  app.addHook('onRequest', async (request, reply) => {
+    if (!isForwarded(request)) return identify(request, localPrincipal(request));
+    request.clientAddress = clientAddressOf(request);
+    remote.admit(request, reply.raw);
   });
-  app.addHook('preValidation', async (request) => {
+  app.addHook('preValidation', async (request, reply) => {
     const { caller, method, url } = request;
-    if (method === 'GET' || isAnonymous(request) || scopeNeeded(request) === 'read') return;
-    log.log('info', 'Change requested', { by: caller, method, path: pathOf(url) });
+    if (method === 'GET') return;
+    // The credential may have been revoked while the body was arriving.
+    if (isForwarded(request)) remote.admit(request, reply.raw);
+    if (!['public', 'viewer'].includes(accessOfRequest(request)))
+      log.log('info', 'Change requested', { by: caller, method, path: pathOf(url) });
   });
 }

@@ -6,8 +6,9 @@
 import swagger from '@fastify/swagger';
 import { type TypeBoxTypeProvider, TypeBoxValidatorCompiler } from '@fastify/type-provider-typebox';
 import * as contract from '@nyx/crm/contract';
-import { type Log, NyxError, nearestWord } from '@nyx/foundation';
+import { type Log, type MonotonicClock, NyxError, nearestWord } from '@nyx/foundation';
 import fastify, { type FastifyInstance, type FastifyRequest } from 'fastify';
+import { authenticatorOf } from '../access/authenticator.ts';
 import { BODY_BYTES_MAX } from '../proxy/messages.ts';
 import { certificateRoutes } from '../routes/certificate-routes.ts';
 import { configurationRoutes } from '../routes/configuration-routes.ts';
@@ -43,6 +44,7 @@ import type { RouteOptions } from './route-options.ts';
 
 export interface ApiOptions extends Omit<RouteOptions, 'streams'> {
   readonly log: Log;
+  readonly clock: MonotonicClock;
 }
 
 /** The maximum number of top-level keys in a body, far more than any route takes. */
@@ -236,8 +238,8 @@ export async function createApi(options: ApiOptions): Promise<FastifyInstance> {
       });
     }),
   );
-  guardAccess(app, log);
   throttleRemoteRequests(app);
+  guardAccess(app, authenticatorOf(options), options);
   app.addHook('preValidation', async ({ body }) => refuseManyKeys(body));
   app.addHook('preValidation', async (request) => refuseUndescribed(request));
   cleanCallerTexts(app);

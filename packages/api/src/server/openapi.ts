@@ -3,7 +3,7 @@
  * common to all operations, and media types other than JSON.
  */
 import type { FastifyDynamicSwaggerOptions } from '@fastify/swagger';
-import { OPEN_PATHS } from '../proxy/token-guard.ts';
+import { accessOf } from '../access/route-table.ts';
 import { VERSION } from '../version.ts';
 
 export const OPENAPI_BASE: NonNullable<FastifyDynamicSwaggerOptions['openapi']> = {
@@ -98,9 +98,10 @@ function completeOperation(operation: Operation): void {
 export function completeDocument<Document extends object>(document: Document): Document {
   const { paths = {} } = document as { paths?: Record<string, Record<string, Operation>> };
   for (const [path, operations] of Object.entries(paths)) {
-    for (const operation of Object.values(operations)) {
+    for (const [method, operation] of Object.entries(operations)) {
       completeOperation(operation);
-      if (OPEN_PATHS.includes(path) || operation.operationId === 'signIn') operation.security = [];
+      const access = accessOf(method.toUpperCase(), path.replaceAll(/\{(\w+)\}/g, ':$1'));
+      operation.security = access === 'public' ? [] : [{ token: [access === 'viewer or peer' ? 'viewer' : access] }];
     }
   }
   return document;

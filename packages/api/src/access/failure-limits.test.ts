@@ -1,12 +1,11 @@
 /** Tests the rate limit for wrong tokens: when it starts, when it ends, and that its memory is bounded. */
-import type { IncomingMessage } from 'node:http';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { FailureLimit, TokenGuard } from './token-guard.ts';
+import { FailureLimit, PasswordLimit } from './failure-limits.ts';
 
 const limitAt = () => {
   const clock = { ms: 0, nowMs: () => clock.ms };
-  return { clock, limit: new FailureLimit(clock) };
+  return { clock, limit: new FailureLimit(clock, 'tokens') };
 };
 const fail = (limit: FailureLimit, address: string, count: number) => {
   for (let index = 0; index < count; index++) limit.countFailure(address);
@@ -48,48 +47,39 @@ describe('the failure limit', () => {
 });
 
 describe('the password rate limit', () => {
-  const PASSWORD = '{"name":"alice","password":"a guess"}';
-
   function guarded() {
     const { clock } = limitAt();
-    const guard = new TokenGuard([], clock, { epochMs: () => 0 });
-    /**
-     * Simulates a sign-in attempt from test network number `network`, to which the manager responds with the HTTP
-     * `status`.
-     */
-    const signIn = (network: number, status: number, body = PASSWORD): void => {
-      const request = { method: 'POST', url: '/api/v1/session', socket: { remoteAddress: `2001:db8:${network}::1` } };
-      guard.limitPasswordAttempt(request as IncomingMessage, Buffer.from(body))(status);
+    const limit = new PasswordLimit(clock);
+    const signIn = async (network: number, password: 'right' | 'wrong'): Promise<void> => {
+      const address = `2001:db8:${network}::1`;
+      if (await limit.check(address, async () => password === 'right')) limit.noteSignIn(address);
     };
     return { clock, signIn };
   }
 
-  it('allows thirty guesses a minute across all networks, without blocking sign-in codes or known addresses', () => {
+  it('allows thirty guesses a minute across all networks, without blocking known addresses', async () => {
     const { clock, signIn } = guarded();
-    signIn(100, 201);
-    for (let network = 1; network <= 30; network++) signIn(network, 401);
-    signIn(31, 401, '{"code":"made-up"}');
-    for (const body of [PASSWORD, PASSWORD.replace('{', '{"code":"x",')])
-      expect(() => signIn(31, 201, body)).toThrow('Too many');
-    signIn(100, 201);
-    signIn(32, 201, '{"code":"of-a-link"}');
+    await signIn(100, 'right');
+    for (let network = 1; network <= 30; network++) await signIn(network, 'wrong');
+    await expect(signIn(31, 'right')).rejects.toThrow('Too many');
+    await signIn(100, 'right');
     clock.ms = 60_000;
-    signIn(31, 201);
+    await signIn(31, 'right');
   });
 
-  it('allows no extra guesses to a user who first signs in from each network', () => {
+  it('allows no extra guesses to a user who first signs in from each network', async () => {
     const { signIn } = guarded();
-    for (let network = 1; network <= 31; network++) signIn(network, 201);
-    for (let network = 1; network <= 30; network++) signIn(network, 401);
-    expect(() => signIn(31, 401)).toThrow('Too many');
+    for (let network = 1; network <= 31; network++) await signIn(network, 'right');
+    for (let network = 1; network <= 30; network++) await signIn(network, 'wrong');
+    await expect(signIn(31, 'wrong')).rejects.toThrow('Too many');
   });
 
-  it('starts the minute at the first wrong password, not at a correct one', () => {
+  it('starts the minute at the first wrong password, not at a correct one', async () => {
     const { clock, signIn } = guarded();
-    signIn(1, 201);
+    await signIn(1, 'right');
     clock.ms = 59_000;
-    for (let count = 0; count < 10; count++) signIn(1, 401);
+    for (let count = 0; count < 10; count++) await signIn(1, 'wrong');
     clock.ms = 61_000;
-    expect(() => signIn(1, 401)).toThrow('Too many');
+    await expect(signIn(1, 'wrong')).rejects.toThrow('Too many');
   });
 });

@@ -1,0 +1,27 @@
+/** The identity behind an API request. The manager derives it from the request's credential alone. */
+import type { Role } from '@nyx/crm/contract';
+
+export interface Principal {
+  /**
+   * The user who owns the credential. On root's socket it is the unverified name that the client gave, and for a peer's
+   * credential it is the name of that node.
+   */
+  readonly user: string;
+  /** `null` for invitations and peers, which may call only the routes that name their kind. */
+  readonly role: Role | null;
+  /** `id` tells the credentials of one kind apart. It is not secret. */
+  readonly credential: { readonly kind: 'socket' | 'session' | 'token' | 'invitation' | 'node'; readonly id: string };
+  /** When the credential expires, in ISO 8601; `null` if it does not. */
+  readonly expires: string | null;
+}
+
+export interface Authenticator {
+  /** Returns the principal of a bearer token, or `null` if the token is unknown, expired or revoked. */
+  authenticate(secret: string): Principal | null;
+  /** Calls `listener` whenever a credential may have been revoked. */
+  onChange(listener: () => void): void;
+}
+
+/** Names a principal in the event log. A token is never mistaken for the user who has the same name. */
+export const describePrincipal = ({ user, credential: { kind, id } }: Principal): string =>
+  kind === 'token' || kind === 'invitation' ? `${user} with ${kind} ${id}` : user;

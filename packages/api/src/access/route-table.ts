@@ -1,0 +1,126 @@
+/**
+ * Decides which remote clients may call each route.
+ *
+ * A viewer changes nothing but their own password. An operator directs the configured resources, but cannot choose the code
+ * that runs, read a secret, or override fencing and quorum. Every other route needs an administrator.
+ */
+
+import { hasRole, type Role } from '@nyx/crm/contract';
+import { assert, NyxError } from '@nyx/foundation';
+import { describePrincipal, type Principal } from './principal.ts';
+import { PUBLIC_ROUTES } from './public-routes.ts';
+
+/** The lowest role that may call a route, or the kind of credential that the route takes instead. */
+export type Access = Role | 'public' | 'authenticated' | 'invitation' | 'viewer or peer';
+
+export const ROUTE_TABLE: Readonly<Record<string, Access>> = {
+  ...Object.fromEntries(PUBLIC_ROUTES.map((route) => [route, 'public'])),
+  'GET /caller': 'authenticated',
+
+  'POST /api/v1/join': 'invitation',
+
+  'GET /api/v1/status': 'viewer or peer',
+  'GET /api/v1/certificate': 'viewer or peer',
+
+  'GET /metrics': 'viewer',
+  'GET /api/v1/live': 'viewer',
+  'GET /api/v1/views': 'viewer',
+  'GET /api/v1/addresses': 'viewer',
+  'GET /api/v1/status/trends': 'viewer',
+  'GET /api/v1/nodes': 'viewer',
+  'GET /api/v1/attributes': 'viewer',
+  'GET /api/v1/resources': 'viewer',
+  'GET /api/v1/resources/:id/why': 'viewer',
+  'GET /api/v1/resources/:id/why-not': 'viewer',
+  'GET /api/v1/events': 'viewer',
+  'GET /api/v1/outages': 'viewer',
+  'GET /api/v1/recovery': 'viewer',
+  'GET /api/v1/configuration': 'viewer',
+  'GET /api/v1/configuration/versions': 'viewer',
+  'GET /api/v1/configuration/versions/:version': 'viewer',
+  'GET /api/v1/agents': 'viewer',
+  'GET /api/v1/agents/:id': 'viewer',
+  'GET /api/v1/alerts': 'viewer',
+  'GET /api/v1/ring': 'viewer',
+  'GET /api/v1/ring/trends': 'viewer',
+  'GET /api/v1/registry': 'viewer',
+  'GET /api/v1/registry/:key': 'viewer',
+  'GET /api/v1/session': 'viewer',
+  'DELETE /api/v1/session': 'viewer',
+  'PUT /api/v1/session/password': 'viewer',
+  'POST /api/v1/configuration/check': 'viewer',
+  'POST /api/v1/configuration/plan': 'viewer',
+  'POST /api/v1/what-if': 'viewer',
+  'POST /api/v1/simulate': 'viewer',
+  'POST /api/v1/plan': 'viewer',
+
+  'POST /api/v1/nodes/standby': 'operator',
+  'POST /api/v1/nodes/unstandby': 'operator',
+  'POST /api/v1/nodes/:name/standby': 'operator',
+  'POST /api/v1/nodes/:name/unstandby': 'operator',
+  'POST /api/v1/resources/:id/move': 'operator',
+  'POST /api/v1/resources/:id/start': 'operator',
+  'POST /api/v1/resources/:id/stop': 'operator',
+  'POST /api/v1/resources/:id/restart': 'operator',
+  'POST /api/v1/resources/:id/cleanup': 'operator',
+  'POST /api/v1/cleanup': 'operator',
+  'POST /api/v1/maintenance': 'operator',
+
+  'PUT /api/v1/configuration': 'administrator',
+  'POST /api/v1/nodes/:name/fence': 'administrator',
+  'POST /api/v1/recovery': 'administrator',
+  'POST /api/v1/nodes/:name/failover-test': 'administrator',
+  'PUT /api/v1/nodes/:name/failover-test/result': 'administrator',
+  'POST /api/v1/doctor': 'administrator',
+  'POST /api/v1/fence-devices/:id/test': 'administrator',
+  'POST /api/v1/alerts/:id/test': 'administrator',
+  'POST /api/v1/tickets/:ticket': 'administrator',
+  'POST /api/v1/leave': 'administrator',
+  'POST /api/v1/announce-restart': 'administrator',
+  'POST /api/v1/ring/rotate-key': 'administrator',
+  'POST /api/v1/ring/reload': 'administrator',
+  'PUT /api/v1/ring/expected-votes': 'administrator',
+  'PUT /api/v1/registry/:key': 'administrator',
+  'POST /api/v1/registry/:key/increment': 'administrator',
+  'DELETE /api/v1/registry/:key': 'administrator',
+  'PUT /api/v1/certificate': 'administrator',
+  'DELETE /api/v1/certificate': 'administrator',
+  'POST /api/v1/invitations': 'administrator',
+  'POST /api/v1/session/codes': 'administrator',
+  'GET /api/v1/tokens': 'administrator',
+  'POST /api/v1/tokens': 'administrator',
+  'DELETE /api/v1/tokens/:name': 'administrator',
+  'GET /api/v1/users': 'administrator',
+  'PUT /api/v1/users/:name': 'administrator',
+  'DELETE /api/v1/users/:name': 'administrator',
+  'DELETE /api/v1/users/:name/sessions': 'administrator',
+};
+
+/** `pattern` is the path as it was registered, such as `/api/v1/nodes/:name/fence`. It must be in the table. */
+export function accessOf(method: string, pattern: string): Access {
+  const access = ROUTE_TABLE[`${method} ${pattern}`];
+  assert(access !== undefined, `the route table has no entry for ${method} ${pattern}`);
+  return access;
+}
+
+/** Throws `NYX_API_FORBIDDEN` unless the principal has the access. */
+export function authorize(principal: Principal, access: Access): void {
+  const { role, credential } = principal;
+  if (access === 'public' || access === 'authenticated') return;
+  if (access === 'invitation' || credential.kind === 'invitation') {
+    if (access === credential.kind) return;
+    const detail =
+      access === 'invitation'
+        ? 'This request requires an invitation.'
+        : 'An invitation can only be used to join the cluster.';
+    throw new NyxError('NYX_API_FORBIDDEN', detail, { remedy: 'Join with: nyxctl join ADDRESS' });
+  }
+  if (access === 'viewer or peer' && credential.kind === 'node') return;
+  const needed = access === 'viewer or peer' ? 'viewer' : access;
+  if (hasRole(role, needed)) return;
+  throw new NyxError(
+    'NYX_API_FORBIDDEN',
+    `This request needs the role ${needed}, but ${describePrincipal(principal)} has the role ${role ?? 'peer'}.`,
+    { data: { needed } },
+  );
+}
