@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { ReplicatedVolume } from '@nyx/crm/contract';
 import { NyxError, type Random, silentLog } from '@nyx/foundation';
+import { SessionKeys } from '../src/access/session-keys.ts';
 import { createApi, type StartApiOptions, type StartedApi, startApi, type TokenStore } from '../src/index.ts';
 import type { InvitationStore } from '../src/io/invitation-store.ts';
 import { Sessions } from '../src/io/sessions.ts';
@@ -16,11 +17,12 @@ const systemRandom: Random = {
   below: (bound) => randomBytes(6).readUIntBE(0, 6) % bound,
 };
 
-/** The real clocks and random source, as a manager uses them. */
+/** The real clocks and random source, as a manager uses them, and a fixed cluster key. */
 export const systemPorts = {
   clock: { nowMs: () => performance.now() },
   wallClock: { epochMs: () => Date.now() },
   random: systemRandom,
+  clusterKey: (): Uint8Array => CERTIFICATE_SOURCE.clusterKey,
 };
 
 /** The test entry points of the proxy thread and the certificate issuer thread. */
@@ -75,7 +77,16 @@ export const localApi = (service: ScriptedCluster, volumes: readonly ReplicatedV
     outages: () => [...service.eventsAfter(0)],
     tokens: emptyTokens(),
     invitations: emptyInvitations(),
-    sessions: new Sessions({ service, log: silentLog, ...systemPorts }),
+    sessions: new Sessions({
+      service,
+      sessionKeys: new SessionKeys(
+        () => service.status(),
+        null,
+        async () => {},
+      ),
+      log: silentLog,
+      ...systemPorts,
+    }),
     log: silentLog,
     ...systemPorts,
     certificate: async () => ({

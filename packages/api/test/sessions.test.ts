@@ -1,5 +1,6 @@
 /** Tests sign-in and sessions: their permissions, their validity across nodes, and when they end. */
 import { once } from 'node:events';
+import { cpSync } from 'node:fs';
 import { connect as connectHttp2 } from 'node:http2';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
@@ -102,6 +103,33 @@ describe('a session', () => {
     await expect(clientOf(api, token).status()).rejects.toMatchObject(OVER);
     const later = await anonymous.signIn({ name: 'alice', password: PASSWORD });
     expect(await clientOf(api, later.token).session()).toMatchObject({ expires: later.expires });
+  });
+
+  it('ends when the cluster key changes', async () => {
+    const key = new Uint8Array(32);
+    const { signIn } = await signInBed({ clusterKey: () => key });
+    const alice = await signIn('alice');
+    await alice.status();
+    key.fill(1);
+    await expect(alice.status()).rejects.toMatchObject(OVER);
+    await (await signIn('alice')).status();
+  });
+
+  it('cannot be forged from the stored state and the cluster key', async () => {
+    const { api, bed } = await signInBed();
+    const thief = apiBed(bed.service);
+    closing.push(() => thief.remove());
+    cpSync(join(bed.directory, 'lib'), join(thief.directory, 'lib'), { recursive: true });
+    const { token } = await clientOf(await thief.start(), '').signIn({ name: 'alice', password: PASSWORD });
+    await expect(clientOf(api, token).status()).rejects.toMatchObject(OVER);
+  });
+
+  it('is not valid for years if the clock was wrong at the sign-in', async () => {
+    let epochMs = Date.now();
+    const { signIn } = await signInBed({ wallClock: { epochMs: () => epochMs } });
+    const alice = await signIn('alice');
+    epochMs -= 24 * 3_600_000;
+    await expect(alice.status()).rejects.toMatchObject(OVER);
   });
 
   it('cannot be forged for another user or extended', async () => {
@@ -300,6 +328,11 @@ describe('on two nodes', () => {
       });
       closing.push(() => api.close());
       apis.set(name, api);
+      bed
+        .node(name)
+        .client?.join('nyx.sessions')
+        .then(api.shareSessions)
+        .catch(() => {});
     };
     const ready = (): Promise<void> => reached(isReady, () => bed.describe());
     await ready();

@@ -161,6 +161,7 @@ export function nyxctlBed(): NyxctlBed {
         volumes: async () => [],
         registry: noRegistry,
         certificateSource: async () => CERTIFICATE_SOURCE,
+        clusterKey: () => CERTIFICATE_SOURCE.clusterKey,
         log: silentLog,
         clock: { nowMs: () => performance.now() },
         wallClock: { epochMs: () => Date.now() },

@@ -102,6 +102,7 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
     doctor: examiner,
     equipment: equipmentOf({ manager, agents, examiner, resolveSecret: secretsIn(options.secretsDirectory) }),
     certificateSource: () => certificateSource(local, network),
+    clusterKey: currentKeyIn(local.settings.keyFile),
     log,
     clock: monotonicClock,
     wallClock,
@@ -114,6 +115,11 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
     directory: join(stateDirectory, 'api'),
   });
   setInterval(() => void api.renewCertificate(), CERTIFICATE_CHECK_INTERVAL_MS).unref();
+  // A lost ring connection ends the manager below.
+  ring
+    .join('nyx.sessions')
+    .then(api.shareSessions)
+    .catch(() => {});
   const end = await firstEnd(manager, ring);
   log.log(end.kind === 'left' ? 'info' : 'warn', 'the manager is exiting', { kind: end.kind, reason: end.reason });
   clearInterval(beat);
@@ -174,6 +180,22 @@ async function certificateSource({ settings }: LocalConfiguration, network: Netw
   const [clusterKey] = readKeyFile(keyFile);
   assert(clusterKey !== undefined, 'a valid key file must contain at least one key');
   return { cluster, clusterKey, names: await namesOfHost(self, network.watched) };
+}
+
+/**
+ * Returns a function that reads the cluster key, which the ring process may replace at any time. While the file is
+ * unreadable, the ring keeps its key, and so does this function.
+ */
+function currentKeyIn(keyFile: string): () => Uint8Array {
+  let key = cryptographicRandom.bytes(32);
+  return () => {
+    try {
+      key = readKeyFile(keyFile)[0] ?? key;
+    } catch {
+      // The renewal of the certificate reports the error.
+    }
+    return key;
+  };
 }
 
 async function processesOf(log: Log): Promise<Pick<AgentsOptions, 'processes'>> {

@@ -1,26 +1,32 @@
 /**
  * Signs users in, by password or by a one-time code that this node has issued.
  *
- * Sessions are not stored. A session token is self-contained and is verified with the user's session secret; see
- * `session-token.ts`.
+ * Sessions are not stored. A session token is self-contained; see `session-token.ts`.
  */
 import type { ClusterService, UserCredentials } from '@nyx/crm/contract';
 import { type Log, type MonotonicClock, NyxError, type Random, type WallClock } from '@nyx/foundation';
 import { PasswordLimit } from '../access/failure-limits.ts';
 import type { Authenticator, Principal } from '../access/principal.ts';
 import type { CreatedSession, SignInCode, TokenScope } from '../schemas.ts';
-import { formatSessionToken, readSessionToken } from '../session-token.ts';
+import {
+  formatPeerToken,
+  formatSessionToken,
+  readPeerToken,
+  readSessionToken,
+  SESSION_MS,
+  type TokenKeys,
+} from '../session-token.ts';
 import { digestOfSecret } from './list-file.ts';
 import { Passwords } from './passwords.ts';
 
-const SESSION_MS = 12 * 3_600_000;
+const SESSION_ID_BYTES = 6;
 const SESSION_SECRET_BYTES = 32;
 const CODE_MS = 5 * 60_000;
 const CODE_BYTES = 16;
 /** The maximum number of outstanding sign-in codes. The oldest is dropped first. */
 const CODES_MAX = 64;
 
-export interface SessionOptions {
+export interface SessionOptions extends TokenKeys {
   readonly service: Pick<ClusterService, 'users'>;
   readonly log: Log;
   readonly clock: MonotonicClock;
@@ -42,13 +48,15 @@ export class Sessions implements Authenticator {
   }
 
   authenticate(token: string): Principal | null {
-    const session = readSessionToken(token, this.#users, this.#nowMs);
+    const node = readPeerToken(token, this.#options, this.#nowMs);
+    if (node !== null) return { user: node, role: null, credential: { kind: 'node', id: node }, expires: null };
+    const session = readSessionToken(token, this.#users, this.#options, this.#nowMs);
     if (session === null) return null;
     return {
       user: session.user.name,
       role: session.user.scope === 'admin' ? 'administrator' : 'viewer',
-      credential: { kind: 'session', id: digestOfSecret(token).slice(0, 8) },
-      expires: new Date(session.endMs).toISOString(),
+      credential: { kind: 'session', id: session.id },
+      expires: new Date(session.endS * 1000).toISOString(),
     };
   }
 
@@ -70,12 +78,9 @@ export class Sessions implements Authenticator {
     });
   }
 
-  /**
-   * Returns a user in whose name this node can query its peers' APIs, preferring a read-only user. `null` if there are
-   * no users.
-   */
-  anyUser(): UserCredentials | null {
-    return this.#users.find(({ scope }) => scope === 'read') ?? this.#users[0] ?? null;
+  /** Returns a token with which this node, named `node`, may read the status of its peers. */
+  peerToken(node: string): string {
+    return formatPeerToken(node, Math.floor((this.#nowMs + SESSION_MS) / 1000), this.#options);
   }
 
   /**
@@ -124,7 +129,12 @@ export class Sessions implements Authenticator {
     // The token stores the expiry time in whole seconds.
     const endMs = Math.floor((this.#nowMs + SESSION_MS) / 1000) * 1000;
     const { name, scope } = user;
-    return { token: formatSessionToken(user, endMs), name, scope, expires: new Date(endMs).toISOString() };
+    return {
+      token: formatSessionToken({ user, id: this.#drawn(SESSION_ID_BYTES), endS: endMs / 1000 }, this.#options),
+      name,
+      scope,
+      expires: new Date(endMs).toISOString(),
+    };
   }
 
   /** Creates a one-time code for signing in as the user on this node. Throws `NYX_CLUSTER_UNKNOWN_USER`. */

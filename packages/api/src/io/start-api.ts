@@ -9,6 +9,7 @@ import { basename, dirname, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { ClusterService, Doctor, Equipment, Registry, ReplicatedVolume, Warning } from '@nyx/crm/contract';
 import { isNyxError, type Log, type MonotonicClock, NyxError, type Random, type WallClock } from '@nyx/foundation';
+import { type KeyGroup, SessionKeys } from '../access/session-keys.ts';
 import type { CertificateView } from '../schemas.ts';
 import { asRemote } from '../server/access.ts';
 import { createApi } from '../server/create-api.ts';
@@ -35,6 +36,8 @@ export interface StartApiOptions {
   readonly registry: () => Promise<Registry>;
   /** Returns the current inputs for the TLS listener's certificate. */
   readonly certificateSource: () => Promise<CertificateSource>;
+  /** Returns the current cluster key. Called for each request of a session, and must not throw. */
+  readonly clusterKey: () => Uint8Array;
   readonly log: Log;
   readonly clock: MonotonicClock;
   readonly wallClock: WallClock;
@@ -66,6 +69,8 @@ export interface StartedApi {
   renewCertificate(): Promise<void>;
   /** Returns warnings about the API itself. They also appear in the status. */
   warnings(): readonly Warning[];
+  /** Makes sessions valid on all nodes in the group. Runs until the ring connection is lost, and then rejects. */
+  shareSessions(group: KeyGroup): Promise<void>;
   /** Ends all requests and streams, stops listening and removes the socket. */
   close(): Promise<void>;
 }
@@ -194,7 +199,8 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
   const tokens = await opened(() => openTokenStore(join(directory, 'tokens.json'), options));
   const invitations = await opened(() => openInvitationStore(join(directory, 'invitations.json'), options));
   const outages = await openOutageStore(join(directory, 'outages.json'), service, log);
-  const sessions = new Sessions(options);
+  const sessionKeys = await SessionKeys.open(join(directory, 'session-keys.json'), service, log);
+  const sessions = new Sessions({ ...options, sessionKeys });
   const certificates = new NodeCertificates({ ...options, directory });
   const tls = new TlsPart(() => certificates.load(), parts, log);
   const warnings = (): readonly Warning[] => [...parts.warnings, ...certificates.warnings];
@@ -239,6 +245,7 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
     certificate: () => parts.certificate,
     renewCertificate: () => tls.renew(),
     warnings,
+    shareSessions: (group) => sessionKeys.exchange(group),
     close: () => {
       closed ??= close();
       return closed;

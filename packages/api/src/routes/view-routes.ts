@@ -10,6 +10,8 @@ import { PeerAddresses, type PeerView } from '../schemas.ts';
 import type { RouteOptions, RoutePlugin } from '../server/route-options.ts';
 
 const ANSWER_MS = 2000;
+/** A peer's listener is not trusted, and this node connects to every host that the listener reports. */
+const REPORTED_HOSTS_MAX = 16;
 const VIEWS_VALID_MS = 1000;
 const ADDRESSES_VALID_MS = 60_000;
 
@@ -24,19 +26,14 @@ const hostsOf = ({ name, links }: NodeStatus, reported: ReportedHosts): string[]
 
 async function viewOf(
   peer: NodeStatus,
-  { sessions, certificate }: RouteOptions,
+  { service, sessions, certificate }: RouteOptions,
   reported: ReportedHosts,
 ): Promise<PeerView> {
   const { fingerprint, address, names: own = [] } = await certificate();
-  // Query the peers in the name of any cluster user, because user sessions are valid on every node. This grants nothing
-  // extra: a caller with read access here may also read the peers' status.
-  const user = sessions.anyUser();
   const unavailable = (reason: string): PeerView => ({ node: peer.name, status: null, reason });
   if (fingerprint === null || address === null)
     return unavailable('this node has no TLS listener, so it cannot query its peers');
-  if (user === null)
-    return unavailable('this node needs a cluster user account to sign in to its peers, and none exists');
-  const { token } = sessions.begin(user);
+  const token = sessions.peerToken(service.status().seenBy);
   const port = address.slice(address.lastIndexOf(':') + 1);
   const asked = hostsOf(peer, reported).map(async (host) => {
     const client = createApiClient({ url: urlOf(host, port), token, fingerprint });
@@ -51,7 +48,7 @@ async function viewOf(
     // Drop names that this host also has (loopback and floating addresses), because they do not identify the peer.
     reported.set(
       peer.name,
-      names.filter((name) => !own.includes(name)),
+      names.filter((name) => typeof name === 'string' && !own.includes(name)).slice(0, REPORTED_HOSTS_MAX),
     );
   });
   await Promise.race([learned.catch(() => {}), new Promise((resolve) => setTimeout(resolve, ANSWER_MS))]);
