@@ -55,9 +55,9 @@ describe.skipIf(!canMakeNodes)('a cluster that is reconfigured while it runs', (
         second,
         'sh',
         '-c',
-        'echo "$0" >/tmp/trusted.pem; curl -s --cacert /tmp/trusted.pem "$1" || echo refused',
+        'echo "$0" >/tmp/trusted.pem; curl -s --cacert /tmp/trusted.pem --connect-to "::$1:" https://nyx.invalid:2224/healthz || echo refused',
         trusted,
-        `https://${host}:2224/healthz`,
+        host,
       );
     for (const host of ['12.0.1.1', '10.77.1.1', '192.168.2.235', 'localhost']) {
       expect(await ask(authority, host)).toContain('ok');

@@ -257,10 +257,24 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     const token = (await type('nyxctl token create prometheus --scope read')).trim();
     await says('nyxctl certificate', 'BEGIN CERTIFICATE');
     await type('nyxctl certificate > nyx-authority.pem');
-    const scrape = `curl -sSf --cacert nyx-authority.pem -H 'Authorization: Bearer ${token}' https://${PRIMARY}:2224/metrics`;
+    const scrape = `curl -sSf --cacert nyx-authority.pem -H 'Authorization: Bearer ${token}' --connect-to ::${PRIMARY}: https://nyx.invalid:2224/metrics`;
     expect(await shell(scrape)).toContain('nyx_');
     await type('nyxctl token revoke NAME', { NAME: 'alice' });
     expect((await type('nyxctl token list')).match(/alice|prometheus/g)).toEqual(['prometheus']);
+  });
+
+  it('install a different site certificate on each node, and remove it', async () => {
+    const request = 'openssl req -x509 -newkey rsa:2048 -nodes -keyout privkey.pem -out fullchain.pem';
+    const visit = `curl -s --cacert fullchain.pem https://${PRIMARY}:2224/healthz || echo refused`;
+    for (const node of [SECONDARY, PRIMARY]) {
+      await shell(`${request} -subj /CN=${node} -addext subjectAltName=DNS:${node}`, node);
+      await type('nyxctl certificate install --cert fullchain.pem --key privkey.pem', {}, node);
+    }
+    expect(await shell(visit)).toContain('ok');
+    const views = await shell('curl -sSf --unix-socket /run/nyx/api.sock http://localhost/api/v1/views');
+    expect(JSON.parse(views)).toMatchObject([{ status: { seenBy: SECONDARY } }]);
+    for (const node of [SECONDARY, PRIMARY]) await type('nyxctl certificate remove', {}, node);
+    expect(await shell(visit)).toContain('refused');
   });
 
   it('install bash completion', async () => {

@@ -39,6 +39,7 @@ const NEEDS: readonly Need[] = [
   { package: 'procps', programs: ['ps', 'pgrep'] },
   { package: 'psmisc', programs: ['fuser'] },
   { package: 'curl', programs: ['curl'] },
+  { package: 'openssl', programs: ['openssl'] },
   { package: 'hostname', programs: ['hostname'] },
 ];
 

@@ -1,15 +1,15 @@
 /** Tests a node's certificate: its issuer, when it is replaced, and that pinned clients keep working. */
-import { generateKeyPairSync, webcrypto, X509Certificate } from 'node:crypto';
+import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import type { AddressInfo } from 'node:net';
+import { chmodSync, existsSync, mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { connect, createServer, type Server, type TLSSocket } from 'node:tls';
-import * as x509 from '@peculiar/x509';
+import { connect, type TLSSocket } from 'node:tls';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createApiClient } from '../src/client/index.ts';
 import type { CertificateSource } from '../src/io/certificate.ts';
+import type { KeyAndChain } from '../src/schemas.ts';
 import { type ApiBed, apiBed, CERTIFICATE_SOURCE, systemPorts } from './fixtures.ts';
+import { createCertificate, type Request } from './openssl.ts';
 
 const DAY_MS = 86_400_000;
 
@@ -52,35 +52,24 @@ async function shownAt(address: string | null): Promise<X509Certificate> {
   return certificate;
 }
 
-/** Installs a self-signed certificate as the node's custom certificate. */
-async function layOwnCertificate(validDays: number): Promise<string> {
-  const algorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
-  const keys = await webcrypto.subtle.generateKey(algorithm, true, ['sign', 'verify']);
-  const names = [
-    { type: 'dns', value: 'nyx-primary' },
-    { type: 'dns', value: 'localhost' },
-    { type: 'ip', value: '127.0.0.1' },
-  ] as const;
-  const certificate = await x509.X509CertificateGenerator.createSelfSigned({
-    name: 'CN=nyx-primary',
-    keys,
-    signingAlgorithm: algorithm,
-    notBefore: new Date(Date.now() - DAY_MS),
-    notAfter: new Date(Date.now() + validDays * DAY_MS),
-    extensions: [new x509.SubjectAlternativeNameExtension([...names])],
-  });
-  const key = Buffer.from(await webcrypto.subtle.exportKey('pkcs8', keys.privateKey));
-  mkdirSync(join(bed.directory, 'lib'), { recursive: true });
-  writeFileSync(fileOf('key.pem'), x509.PemConverter.encode(key, 'PRIVATE KEY'), { mode: 0o600 });
-  writeFileSync(fileOf('certificate.pem'), certificate.toString('pem'));
-  return new X509Certificate(certificate.toString('pem')).fingerprint256;
+const create = (request: Request = {}): KeyAndChain => createCertificate(bed.directory, request);
+const fingerprintOf = ({ certificatePem }: KeyAndChain): string => new X509Certificate(certificatePem).fingerprint256;
+const warningCodes = async (): Promise<string[]> => (await local().status()).warnings.map(({ code }) => code);
+const CA = ['basicConstraints=critical,CA:TRUE'];
+
+/** Writes the files of a site certificate as a configuration management tool does. */
+function writeSiteFiles(site = create()): KeyAndChain {
+  mkdirSync(fileOf(''), { recursive: true });
+  writeFileSync(fileOf('key.pem'), site.keyPem, { mode: 0o600 });
+  writeFileSync(fileOf('certificate.pem'), site.certificatePem);
+  return site;
 }
 
 describe('the cluster CA', () => {
-  it('is the same on every node and in every release, because operators import it', async () => {
+  it('is the same on every node and in every release, because clients pin it', async () => {
     const { fingerprint } = (await start()).certificate();
     expect(fingerprint).toBe(
-      '0C:82:4F:F4:3F:D6:46:B3:AE:D2:47:E3:59:A8:2F:06:01:DC:C5:2A:A7:62:C9:18:81:96:03:2C:4F:AD:A6:68',
+      '0E:17:9C:DC:3A:18:57:F0:A3:3E:4D:61:70:F8:C2:F2:AE:F9:AC:9F:D3:3A:67:BF:37:89:B7:D1:BD:56:7B:5D',
     );
     rmSync(fileOf('issued.pem'));
     source = { ...CERTIFICATE_SOURCE, names: ['nyx-secondary'] };
@@ -90,13 +79,11 @@ describe('the cluster CA', () => {
     ).toBe(fingerprint);
   });
 
-  it('certifies exactly the names and addresses of the node', async () => {
-    const { authority, address } = (await start()).certificate();
-    for (const name of ['nyx-primary', 'localhost']) (await connectTo(address, authority, name)).destroy();
-    (await connectTo(address, authority)).destroy();
-    await expect(connectTo(address, authority, 'nyx-secondary')).rejects.toMatchObject({
-      code: 'ERR_TLS_CERT_ALTNAME_INVALID',
-    });
+  it('certifies only the reserved name, and reveals no host name or address', async () => {
+    const { authority, address, node } = (await start()).certificate();
+    (await connectTo(address, authority, 'nyx.invalid')).destroy();
+    const { subject, subjectAltName, fingerprint256 } = await shownAt(address);
+    expect([subject, subjectAltName, fingerprint256]).toEqual(['', 'DNS:nyx.invalid', node?.fingerprint]);
   });
 
   it('changes with the cluster key, after which the old CA no longer verifies the node', async () => {
@@ -107,54 +94,12 @@ describe('the cluster CA', () => {
     expect(api.certificate().fingerprint).not.toBe(fingerprint);
     await expect
       .poll(() =>
-        connectTo(address, authority).then(
+        connectTo(address, authority, 'nyx.invalid').then(
           () => 'trusted',
           () => 'refused',
         ),
       )
       .toBe('refused');
-  });
-});
-
-/**
- * Starts a server with a forged certificate that names the CA as its issuer and is sent with the real CA certificate.
- */
-async function impostor(authority: string): Promise<Server> {
-  const algorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
-  const keys = await webcrypto.subtle.generateKey(algorithm, true, ['sign', 'verify']);
-  const real = new x509.X509Certificate(authority);
-  const forged = await x509.X509CertificateGenerator.create({
-    subject: 'CN=nyx-primary',
-    issuer: real.subject,
-    publicKey: keys.publicKey,
-    signingKey: keys.privateKey,
-    signingAlgorithm: algorithm,
-    extensions: [await x509.AuthorityKeyIdentifierExtension.create(real.publicKey)],
-  });
-  const key = x509.PemConverter.encode(await webcrypto.subtle.exportKey('pkcs8', keys.privateKey), 'PRIVATE KEY');
-  const server = createServer({ key, cert: `${forged.toString('pem')}\n${authority}` });
-  server.listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  return server;
-}
-
-describe('a client that has pinned the CA', () => {
-  it('sends nothing to a server that presents the CA certificate but was not signed by it', async () => {
-    const { authority, fingerprint } = (await start()).certificate();
-    const server = await impostor(authority ?? '');
-    const heard: Buffer[] = [];
-    server.on('secureConnection', (socket) => socket.on('data', (bytes) => heard.push(bytes)));
-    const { port } = server.address() as AddressInfo;
-    const shown = await shownAt(`127.0.0.1:${port}`);
-    expect(shown.issuerCertificate?.fingerprint256).toBe(fingerprint);
-    const client = createApiClient({
-      url: `https://127.0.0.1:${port}`,
-      token: 'secret',
-      fingerprint: fingerprint ?? '',
-    });
-    await expect(client.status()).rejects.toMatchObject({ code: 'NYX_API_CERTIFICATE_MISMATCH' });
-    expect(heard).toEqual([]);
-    server.close();
   });
 });
 
@@ -168,20 +113,7 @@ describe("a node's certificate", () => {
     expect(statSync(fileOf('issued.pem')).mode & 0o777).toBe(0o600);
   });
 
-  it.each([
-    [
-      'a month before it expires',
-      () => {
-        passedMs = 370 * DAY_MS;
-      },
-    ],
-    [
-      'when the node gets another address',
-      () => {
-        source = { ...source, names: [...source.names, '192.168.2.235'] };
-      },
-    ],
-  ])('is renewed %s, without closing connections', async (_, happen) => {
+  it('is renewed a month before it expires, without closing connections', async () => {
     const api = await start();
     const { address, fingerprint } = api.certificate();
     const before = await shownAt(address);
@@ -193,7 +125,7 @@ describe("a node's certificate", () => {
     bed.service.append('command', 'before');
     expect(await events.next()).toMatchObject({ done: false });
 
-    happen();
+    passedMs = 370 * DAY_MS;
     await api.renewCertificate();
     await expect.poll(async () => (await shownAt(address)).fingerprint256).not.toBe(before.fingerprint256);
     bed.service.append('command', 'after');
@@ -211,62 +143,97 @@ describe("a node's certificate", () => {
   });
 });
 
-describe('a custom certificate', () => {
-  it('is used without a restart and is not replaced', async () => {
-    const api = await start();
-    const { address } = api.certificate();
-    const own = await layOwnCertificate(100);
-    await api.renewCertificate();
-    await expect.poll(async () => (await shownAt(address)).fingerprint256).toBe(own);
-    expect(api.certificate()).toMatchObject({ fingerprint: own, authority: null });
-    const { token } = await local().createToken('reader', 'read');
-    const reader = createApiClient({ url: `https://${address}`, token, fingerprint: own });
-    expect(await reader.status()).toMatchObject({ cluster: 'nyx' });
-  });
-
-  it.each([
-    ['is broken', 'no certificate'],
-    ['belongs to another key', null],
-  ])('that %s disables only the TLS listener', async (_, text) => {
-    await layOwnCertificate(100);
-    if (text !== null) writeFileSync(fileOf('certificate.pem'), text);
-    else {
-      const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
-      writeFileSync(fileOf('key.pem'), privateKey.export({ type: 'pkcs8', format: 'pem' }));
+describe('a site certificate', () => {
+  it("is served with its chain, while clients of the cluster's CA are unaffected, until it is removed", async () => {
+    const before = (await start()).certificate();
+    const { address, authority, fingerprint } = before;
+    const root = create({ subject: '/CN=Root', extensions: CA });
+    const site = create({ key: 'rsa:2048', issuer: create({ subject: '/CN=Issuing', extensions: CA, issuer: root }) });
+    const view = await local().setSiteCertificate(site);
+    expect(view).toMatchObject({ authority, fingerprint, node: { issuer: 'site', fingerprint: fingerprintOf(site) } });
+    (await connectTo(address, root.certificatePem, 'alpha.example.com')).destroy();
+    expect(await local().setSiteCertificate(site)).toEqual(view);
+    expect(statSync(fileOf('certificate.pem')).mode & 0o777).toBe(0o600);
+    for (const pin of [fingerprint ?? '', fingerprintOf(site)]) {
+      const client = createApiClient({ url: `https://${address}`, token: 'wrong', fingerprint: pin });
+      await expect(client.status()).rejects.toMatchObject({ code: 'NYX_API_UNAUTHENTICATED' });
     }
+    // A client that prefers RSA must not get the site certificate for the reserved name.
+    const prefersRsa = { sigalgs: 'RSA-PSS+SHA256:ECDSA+SHA256', ca: authority ?? '', servername: 'nyx.invalid' };
+    for (const maxVersion of ['TLSv1.2', 'TLSv1.3'] as const) {
+      const socket = connect(Number(address?.split(':')[1]), '127.0.0.1', { ...prefersRsa, maxVersion });
+      await once(socket, 'secureConnect');
+      socket.destroy();
+    }
+    expect(await local().setSiteCertificate(null)).toEqual(before);
+    expect((await shownAt(address)).fingerprint256).toBe(before.node?.fingerprint);
+  });
+
+  it('is rejected if clients could not use it, and the installed one stays', async () => {
     await start();
-    expect((await local().status()).warnings).toMatchObject([{ code: 'NYX_API_STORED_FILE_INVALID' }]);
+    const [good, other] = [create(), create()];
+    const { node } = await local().setSiteCertificate(good);
+    const cases: [reason: string, site: KeyAndChain, days?: number][] = [
+      ['not in PEM', { ...other, certificatePem: '' }],
+      ['incomplete', { ...other, certificatePem: other.certificatePem + good.certificatePem.slice(0, 200) }],
+      ['private key is encrypted or not', { ...other, keyPem: other.certificatePem }],
+      ['does not match', { ...other, keyPem: good.keyPem }],
+      ['was not issued by', { ...other, certificatePem: other.certificatePem + good.certificatePem }],
+      ['too weak', create({ key: 'rsa:512' })],
+      ['not valid for TLS servers', create({ extensions: ['extendedKeyUsage=clientAuth'] })],
+      ['1 of the chain is valid only', other, 91],
+      ['1 of the chain is valid only', other, -1],
+      ['2 of the chain is valid only', create({ issuer: create({ subject: '/CN=CA', extensions: CA, days: 1 }) }), 2],
+    ];
+    for (const [reason, site, days = 0] of cases) {
+      passedMs = days * DAY_MS;
+      const expected = { code: 'NYX_API_CERTIFICATE_INVALID', message: expect.stringContaining(reason) };
+      await expect(local().setSiteCertificate(site)).rejects.toMatchObject(expected);
+    }
+    expect(await local().certificate()).toMatchObject({ node });
   });
 
-  it('that breaks later leaves the previous one in use, with a warning until it is fixed', async () => {
+  it('causes a warning before and after it expires, but not before a renewal is due', async () => {
     const api = await start();
-    const before = api.certificate();
-    writeFileSync(fileOf('certificate.pem'), 'half a certifi');
-    await api.renewCertificate();
-    expect(api.certificate()).toEqual(before);
-    expect((await local().status()).warnings).toMatchObject([{ code: 'NYX_API_STORED_FILE_INVALID' }]);
-    rmSync(fileOf('certificate.pem'));
-    await api.renewCertificate();
-    expect((await local().status()).warnings).toEqual([]);
+    for (const [days, ageDays, isWarned] of [
+      [90, 75, false],
+      [90, 77, true],
+      [90, 91, true],
+      [6, 4, false],
+      [6, 5, true],
+    ] as const) {
+      passedMs = 0;
+      await local().setSiteCertificate(create({ days }));
+      passedMs = ageDays * DAY_MS;
+      await api.renewCertificate();
+      expect(await warningCodes()).toEqual(isWarned ? ['NYX_API_CERTIFICATE_EXPIRING'] : []);
+    }
   });
-});
 
-describe('a pinned certificate from an earlier Nyx version', () => {
-  it('is kept while any token exists, and replaced afterwards', async () => {
-    const pinned = await layOwnCertificate(7305);
-    const first = await bed.start({ tls: null });
-    const { token } = await local().createToken('old', 'admin');
-    await first.close();
+  it('in two files stays in use, with a warning while they are unusable, until another is installed', async () => {
+    const site = writeSiteFiles();
     const api = await start();
-    const { address } = api.certificate();
-    const reader = createApiClient({ url: `https://${address}`, token, fingerprint: pinned });
-    expect(await reader.status()).toMatchObject({ cluster: 'nyx' });
-    await api.renewCertificate();
-    expect(api.certificate().fingerprint).toBe(pinned);
+    for (const damage of [
+      () => writeFileSync(fileOf('certificate.pem'), 'half a certifi'),
+      () => writeFileSync(fileOf('key.pem'), create().keyPem),
+      () => rmSync(fileOf('key.pem')),
+      () => chmodSync(fileOf('key.pem'), 0o644),
+    ]) {
+      writeSiteFiles(site);
+      damage();
+      await api.renewCertificate();
+      expect(await warningCodes()).toEqual(['NYX_API_CERTIFICATE_INVALID']);
+      expect((await shownAt(api.certificate().address)).fingerprint256).toBe(fingerprintOf(site));
+    }
+    await local().setSiteCertificate(create());
+    expect(await warningCodes()).toEqual([]);
+    expect(existsSync(fileOf('key.pem'))).toBe(false);
+  });
 
-    await local().revokeToken('old');
-    await api.renewCertificate();
-    expect(api.certificate().authority).toContain('BEGIN CERTIFICATE');
-    expect(existsSync(fileOf('certificate.pem'))).toBe(false);
+  it("that is unusable at startup is replaced by the certificate from the cluster's CA", async () => {
+    writeSiteFiles({ keyPem: '', certificatePem: '' });
+    const { address } = (await start()).certificate();
+    expect((await shownAt(address)).subjectAltName).toBe('DNS:nyx.invalid');
+    expect(await warningCodes()).toEqual(['NYX_API_CERTIFICATE_INVALID']);
   });
 });

@@ -132,6 +132,8 @@ const GOOD: readonly (InjectOptions & { method: 'GET' | 'POST' | 'PUT' | 'DELETE
   { method: 'GET', url: '/api/v1/registry' },
   { method: 'DELETE', url: '/api/v1/registry/app.runs' },
   { method: 'GET', url: '/api/v1/certificate' },
+  { method: 'PUT', url: '/api/v1/certificate', payload: { keyPem: 'key', certificatePem: 'chain' } },
+  { method: 'DELETE', url: '/api/v1/certificate' },
   { method: 'GET', url: '/api/v1/tokens' },
   { method: 'POST', url: '/api/v1/tokens', payload: { name: 'monitoring', scope: 'read' } },
   { method: 'DELETE', url: '/api/v1/tokens/monitoring' },

@@ -2,6 +2,7 @@
  * The table of all commands. Each command's module is imported on demand, so that running one command does not load the
  * dependencies of the others.
  */
+import { CERTIFICATE_ENTRIES } from './certificate-command-table.ts';
 import type { Command } from './command.ts';
 import { REGISTRY_SECTION } from './registry-command-table.ts';
 import { WITNESS_SECTION } from './witness-command-table.ts';
@@ -451,11 +452,7 @@ export const COMMANDS: readonly { readonly heading: string; readonly entries: re
         summary: 'Show the certificate fingerprint for --fingerprint',
         load: async () => (await import('./commands/token.ts')).tokenFingerprint,
       },
-      {
-        words: 'certificate',
-        summary: "Print the cluster's CA certificate",
-        load: async () => (await import('./commands/certificate.ts')).certificate,
-      },
+      ...CERTIFICATE_ENTRIES,
     ],
   },
   {

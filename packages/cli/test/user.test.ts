@@ -53,8 +53,8 @@ describe('console', () => {
     const [, code = ''] = /^https:\/\/nyx-primary:\d+\/#code=([\w-]+)\n$/.exec(stdout) ?? [];
     expect(await api().signIn({ code })).toMatchObject({ name: 'hacluster' });
     await expect(api().signIn({ code })).rejects.toMatchObject({ code: 'NYX_API_SIGN_IN_FAILED' });
-    const { fingerprint } = await api().certificate();
-    expect(stderr.replaceAll(/\s/g, '')).toContain(fingerprint);
+    const { node } = await api().certificate();
+    expect(stderr.replaceAll(/\s/g, '')).toContain(node?.fingerprint);
     const unknown = await bed.ask('console', 'mallory');
     expect(unknown).toMatchObject({ code: 4, stderr: expect.stringContaining('nyxctl passwd mallory') });
   });

@@ -174,7 +174,7 @@ function linksOf({ settings: { self, nodes } }: LocalConfiguration): WatchedAddr
   return { floating: [], linkAddresses: addresses(true), peerAddresses: addresses(false) };
 }
 
-/** Returns what this node's TLS certificate is generated from: the current cluster key and the node's current names. */
+/** Returns the current cluster key, from which the CA is derived, and the node's current names. */
 async function certificateSource({ settings }: LocalConfiguration, network: NetworkEvidence) {
   const { cluster, keyFile, self } = settings;
   const [clusterKey] = readKeyFile(keyFile);

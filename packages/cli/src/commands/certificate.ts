@@ -1,6 +1,9 @@
-/** `certificate`: prints the certificate of the CA that signs the node certificates, so that clients can trust it. */
+/** `certificate`: prints the cluster's CA certificate, and installs or removes the node's site certificate. */
+
 import type { Command } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
+import { readInputFile } from '../input-file.ts';
+import { UsageError } from '../usage-error.ts';
 
 export const certificate: Command = {
   summary: "Print the cluster's CA certificate",
@@ -8,30 +11,62 @@ export const certificate: Command = {
   argumentCount: [0, 0],
   options: { json: { help: "Print as JSON, with the fingerprint and the expiry date of this node's certificate" } },
   details: [
-    "The certificate goes to stdout and all other output to stderr. Import it into the administrators' browsers, or pass it to " +
-      'Prometheus or curl. All nodes share one CA. `nyxctl key rotate` replaces it.',
+    'The certificate goes to stdout and all other output to stderr. Pass it to Prometheus or curl, together with the server name ' +
+      'nyx.invalid. Do not import it into a browser or a system trust store. All nodes share one CA. `nyxctl key rotate` replaces it.',
   ],
   examples: ['nyxctl certificate > nyx-authority.pem'],
   async run(context, _given, options) {
     const { terminal } = context;
-    const { authority, fingerprint, expires, address } = await context.api().certificate();
+    const { authority, fingerprint, expires, address, node } = await context.api().certificate();
     if (options.has('json')) {
-      terminal.print(JSON.stringify({ authority, fingerprint, expires, address }, null, 2));
+      terminal.print(JSON.stringify({ authority, fingerprint, expires, address, node }, null, 2));
       return EXIT.done;
     }
-    if (fingerprint === null) {
-      terminal.note("This node's API is not listening for remote clients. For the reason, run: nyxctl status");
-      return EXIT.failed;
-    }
     if (authority === null) {
-      terminal.note(
-        'This node uses its own certificate, /var/lib/nyx/api/certificate.pem. If you remove that file, the node uses a certificate from ' +
-          "the cluster's CA instead. That changes the fingerprint, which clients may have pinned.",
-      );
+      terminal.note("This node has no certificate from the cluster's CA. For the reason, run: nyxctl status");
       return EXIT.failed;
     }
     terminal.print(authority.trimEnd());
     terminal.note(`SHA-256 ${fingerprint}`);
+    return EXIT.done;
+  },
+};
+
+export const certificateInstall: Command = {
+  summary: "Install or renew this node's site certificate",
+  argumentsUsage: '',
+  argumentCount: [0, 0],
+  options: {
+    cert: { value: 'FILE', help: 'The certificate, followed by its intermediate certificates (PEM)' },
+    key: { value: 'FILE', help: 'The unencrypted private key (PEM)' },
+  },
+  details: [
+    'A site certificate comes from a CA that your browsers trust. The node checks the key, the order of the chain and the dates, ' +
+      'stores a copy, and uses it for new connections. If a check fails, nothing changes.',
+    "Run the command on each node, and again after each renewal. Clients that use the cluster's CA are not affected.",
+  ],
+  examples: ['nyxctl certificate install --cert fullchain.pem --key privkey.pem'],
+  async run(context, _given, options) {
+    const [chainFile, keyFile] = [options.value('cert'), options.value('key')];
+    if (chainFile === null || keyFile === null) throw new UsageError('Both --cert and --key are required.');
+    const site = { certificatePem: readInputFile(chainFile), keyPem: readInputFile(keyFile) };
+    const { expires } = await context.api().setSiteCertificate(site);
+    context.terminal.print('The site certificate is installed on this node.');
+    if (expires !== null) context.terminal.print(`It expires at ${expires}.`);
+    return EXIT.done;
+  },
+};
+
+export const certificateRemove: Command = {
+  summary: "Remove this node's site certificate",
+  argumentsUsage: '',
+  argumentCount: [0, 0],
+  options: {},
+  details: ["Deletes the node's copy of the certificate and its key. Browsers then show a warning for this node."],
+  examples: ['nyxctl certificate remove'],
+  async run(context) {
+    await context.api().setSiteCertificate(null);
+    context.terminal.print("This node now uses only the certificate from the cluster's CA.");
     return EXIT.done;
   },
 };

@@ -11,20 +11,21 @@ export const consoleLink: Command = {
   options: { json: { help: 'Print as JSON' } },
   details: [
     `The link signs in as USER (default: ${USER_DEFAULT}). It works once and expires after five minutes. Anyone who has the link can use it.`,
-    "The browser shows a warning until it trusts the cluster's CA certificate, which nyxctl certificate prints. The fingerprint " +
-      "shown here is the CA's; the browser lists the CA as the issuer of the node's certificate.",
+    'The browser shows a warning unless the node has a site certificate (nyxctl certificate install). Before you continue, ' +
+      "compare the certificate's fingerprint in the browser with the one shown here.",
   ],
   examples: ['nyxctl console', 'nyxctl console alice'],
   async run(context, [name = USER_DEFAULT], options) {
     const { terminal } = context;
     const api = context.api();
-    const [{ seenBy }, { fingerprint, address, authority }] = [await api.status(), await api.certificate()];
-    if (fingerprint === null || address === null) {
+    const [{ seenBy }, { node, address }] = [await api.status(), await api.certificate()];
+    if (node === undefined || address === null) {
       throw new NyxError(
         'NYX_API_LISTENER_DOWN',
         "This node's API is not listening for remote clients, so a browser cannot connect.",
       );
     }
+    const { fingerprint } = node;
     const { code, expires } = await api.createSignInCode(name);
     const url = `https://${seenBy}:${address.slice(address.lastIndexOf(':') + 1)}/#code=${code}`;
     if (options.has('json')) {
@@ -35,8 +36,7 @@ export const consoleLink: Command = {
     terminal.note(
       `This link signs in as ${name}. It works once and expires at ${new Date(expires).toTimeString().slice(0, 5)}.`,
     );
-    const whose = authority === null ? 'certificate' : 'CA certificate';
-    terminal.note(`If the browser warns, verify the SHA-256 fingerprint of the ${whose}:`);
+    terminal.note('If the browser warns, verify the SHA-256 fingerprint of the certificate:');
     for (const half of [fingerprint.slice(0, 48), fingerprint.slice(48)]) terminal.note(`  ${half}`);
     return EXIT.done;
   },

@@ -94,8 +94,7 @@ export const tokenFingerprint: Command = {
   argumentCount: [0, 0],
   options: JSON_OPTION,
   details: [
-    "Pass the fingerprint to nyxctl --fingerprint on another host. It is the fingerprint of the cluster's CA certificate, unless " +
-      'this node has been given its own certificate.',
+    "Pass the fingerprint to nyxctl --fingerprint on another host. It is the fingerprint of the cluster's CA certificate.",
   ],
   examples: [],
   async run(context, _given, options) {

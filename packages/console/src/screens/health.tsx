@@ -117,15 +117,18 @@ function Access() {
 
 function Certificate() {
   const t = texts().health;
-  const { expires, authority, fingerprint } = useLatest<CertificateView>('certificate', RARELY_MS) ?? {};
+  const { expires, node } = useLatest<CertificateView>('certificate', RARELY_MS) ?? {};
   if (!expires) return null;
   const row = (
-    <CardRow name={t.expires(moment(expires, minuteMs.value))} detail={authority ? t.renewed : t.notRenewed}>
-      <code>{fingerprint}</code>
+    <CardRow
+      name={t.expires(moment(expires, minuteMs.value))}
+      detail={node?.issuer === 'cluster' ? t.renewed : t.notRenewed}
+    >
+      <code>{node?.fingerprint}</code>
     </CardRow>
   );
   return (
-    <Card title={t.certificate} command="nyxctl certificate" empty="">
+    <Card title={t.certificate} command="nyxctl certificate --json" empty="">
       {[row]}
     </Card>
   );

@@ -1,4 +1,4 @@
-/** Tests the list of names and addresses in a host's TLS certificate. */
+/** Tests the list of names and addresses that a host reports to its peers. */
 import { hostname } from 'node:os';
 import { expect, test } from 'vitest';
 import { namesOfHost } from './names-of-host.ts';
