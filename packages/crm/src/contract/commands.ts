@@ -26,6 +26,11 @@ export const Requester = Type.Object({
     maxLength: 1000,
     description: 'The reason that the requester gave for the change; may be empty.',
   }),
+  isSelfService: Type.Optional(
+    Type.Boolean({
+      description: 'A user changes their own credentials. The audit trail records that, and the event log does not.',
+    }),
+  ),
 });
 export type Requester = Static<typeof Requester>;
 

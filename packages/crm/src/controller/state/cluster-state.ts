@@ -85,7 +85,7 @@ const Entry = Type.Unsafe<StoredEntry>(
 export const Proposal = ReadonlyFields({
   commandId: Text,
   author: Text,
-  requester: ReadonlyFields({ by: Text, reason: Text }),
+  requester: ReadonlyFields({ by: Text, reason: Text, isSelfService: Type.Optional(Flag) }),
   at: Text,
   ring: Text,
   kind: OneOf('bootstrap', 'configuration', 'attributes'),
@@ -136,6 +136,8 @@ export const NodeRecord = Type.Object({
   boot: TextOrNull,
   /** The highest feature level that it supported when it last took part; null if that is unknown. */
   featureLevel: NumOrNull,
+  /** The last configuration version that it is known to have on disk. Absent below feature level 4. */
+  storedVersion: Type.Optional(Num),
   /**
    * A majority of disks record it as a member, so any later primary partition fences it before taking over its
    * resources.
@@ -224,7 +226,7 @@ const DivergenceRecord = ReadonlyFields({ node: Text, versions: Phrase, file: Te
 export const CommittedState = Type.Object({
   bootstrap: Nullable(BootstrapRecord),
   version: Nullable(ConfigurationVersion),
-  /** Oldest first, the head last; at most {@link LINEAGE_MAX}. */
+  /** Oldest first, the head last: the last {@link LINEAGE_MAX} versions, and those that absent nodes may have. */
   lineage: Type.Array(LineageEntry),
   document: Text,
   documentDigest: Text,

@@ -3,6 +3,7 @@
  */
 
 import type { LineageEntry } from '../messages.ts';
+import { featureLevelRefusal } from '../sync/feature-level.ts';
 import {
   type ClusterState,
   type ConfigurationVersion,
@@ -24,6 +25,28 @@ function contentDigest(digest: Digest, { document, attributes, overrides, users 
   return digest(JSON.stringify([document, sorted, overrides, ...(users === undefined ? [] : [users])]));
 }
 
+/** A node's own head differs from its `storedVersion` by the proposals that were pending when it left. */
+const PENDING_MARGIN = 16;
+
+const tracksStoredVersions = (state: ClusterState): boolean => featureLevelRefusal(state, 4) === null;
+
+/** Records that these nodes have the current version on disk. A node without such a record starts with this version too. */
+export function noteStoredVersion(state: ClusterState, names: readonly string[]): void {
+  if (!tracksStoredVersions(state)) return;
+  for (const node of state.nodes) {
+    if (node.storedVersion === undefined || names.includes(node.name)) node.storedVersion = versionOf(state);
+  }
+}
+
+/** Drops old versions, except those that prove that a returning node is only behind. */
+function trimLineage(state: ClusterState): void {
+  const stored = tracksStoredVersions(state) ? state.nodes.flatMap((node) => node.storedVersion ?? []) : [];
+  state.committed.lineage = state.committed.lineage.filter(
+    ({ sequence }, index, all) =>
+      index >= all.length - LINEAGE_MAX || stored.some((version) => Math.abs(version - sequence) <= PENDING_MARGIN),
+  );
+}
+
 /** Commits a proposal, which becomes the head of the lineage. */
 export function commitVersion(state: ClusterState, proposal: Proposal, digest: Digest): ConfigurationVersion {
   const { committed } = state;
@@ -41,7 +64,8 @@ export function commitVersion(state: ClusterState, proposal: Proposal, digest: D
   };
   committed.version = version;
   committed.lineage.push({ sequence, digest: version.digest });
-  if (committed.lineage.length > LINEAGE_MAX) committed.lineage.splice(0, committed.lineage.length - LINEAGE_MAX);
+  noteStoredVersion(state, proposal.durableOn);
+  trimLineage(state);
   if (proposal.origin !== null) {
     const { at, origin, requester } = proposal;
     replaceDocument(committed, proposal.document, { version: sequence, at, origin, ...requester });
@@ -55,8 +79,8 @@ export function commitVersion(state: ClusterState, proposal: Proposal, digest: D
 }
 
 /**
- * How `theirs` relates to `ours`: equal, an ancestor, a descendant, or diverged. A lineage keeps only {@link
- * LINEAGE_MAX} versions, so one that is further behind than that counts as diverged.
+ * How `theirs` relates to `ours`: equal, an ancestor, a descendant, or diverged. Only a digest proves ancestry, so a
+ * head that the other lineage has dropped counts as diverged.
  */
 export function compareLineage(
   ours: readonly LineageEntry[],
@@ -70,6 +94,6 @@ export function compareLineage(
   return 'diverged';
 }
 
-/** The versions of `theirs` that `ours` does not have, oldest first. */
+/** The versions of `theirs` after the last one that it shares with `ours`, oldest first. */
 export const missingVersions = (ours: readonly LineageEntry[], theirs: readonly LineageEntry[]): LineageEntry[] =>
-  theirs.filter((entry) => !ours.some((known) => known.digest === entry.digest));
+  theirs.slice(theirs.findLastIndex((entry) => ours.some((known) => known.digest === entry.digest)) + 1);
