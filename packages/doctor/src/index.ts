@@ -5,6 +5,7 @@
 export { FINDING_KINDS } from './core/findings.ts';
 export { examineAlone } from './io/examine-alone.ts';
 export { DOCTOR_GROUP, Examiner } from './io/examiner.ts';
+export { GroupSurvey } from './io/group-survey.ts';
 export { hostFiles } from './io/host-files.ts';
 export { agentsBy } from './io/known-agents.ts';
 export { secretsIn } from './io/secrets.ts';

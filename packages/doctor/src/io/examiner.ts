@@ -7,45 +7,32 @@
  * the same moment. That moment is used to compare their clocks.
  */
 
-import { randomUUID } from 'node:crypto';
 import { type ClusterConfiguration, readConfiguration } from '@nyx/crm/configuration';
 import type { DeviceTest, Doctor, Examination, FailoverTestResult, TestReport, WitnessStatus } from '@nyx/crm/contract';
 import type { Log, WallClock } from '@nyx/foundation';
 import { within } from '@nyx/foundation';
-import type { GroupHandle, GroupMember, RingClient } from '@nyx/membership/client';
-import { type Static, Type } from 'typebox';
-import { Compile } from 'typebox/compile';
+import type { GroupHandle, RingClient } from '@nyx/membership/client';
+import { Type } from 'typebox';
 import { deviceReport, deviceTest } from '../core/device-report.ts';
 import { HostFacts } from '../core/facts.ts';
 import type { ExaminedHost, SilentNode } from '../core/finding-kind.ts';
 import { judge } from '../core/findings.ts';
 import { collectHostFacts, type HostCheckContext, type Intent } from './collect-host-facts.ts';
+import { GroupSurvey } from './group-survey.ts';
 
 export const DOCTOR_GROUP = 'nyx.doctor';
 /** How long to wait for all hosts to reply. It exceeds the timeout of any single check on a host. */
 const ANSWERS_LIMIT_MS = 30_000;
 const RING_LIMIT_MS = 5000;
 
-/** The JSON messages of the group. A member that does not know the format does not reply. */
-const Message = Type.Union([
-  Type.Object({ format: Type.Literal(1), type: Type.Literal('look'), question: Type.String() }),
-  Type.Object({
-    format: Type.Literal(1),
-    type: Type.Literal('seen'),
-    question: Type.String(),
-    /** The wall-clock time at which the request arrived. */
-    clockMs: Type.Number(),
-    facts: HostFacts,
-  }),
-]);
-type Message = Static<typeof Message>;
-type Question = {
-  /** The replies, by node ID. */
-  readonly answers: Map<number, Pick<ExaminedHost, 'facts' | 'clockMs'>>;
-  readonly all: PromiseWithResolvers<void>;
-};
-
-const isMessage = Compile(Message);
+const Question = Type.Object({});
+const Answer = Type.Object({
+  /** The wall-clock time at which the request arrived. */
+  clockMs: Type.Number(),
+  facts: HostFacts,
+});
+/** The replies, by node ID. */
+type Answers = Map<number, Pick<ExaminedHost, 'facts' | 'clockMs'>>;
 
 export interface ExaminerOptions {
   readonly ring: RingClient;
@@ -67,9 +54,7 @@ export function intentOf(document: string): Intent {
 
 export class Examiner implements Doctor {
   readonly #options: ExaminerOptions;
-  readonly #group: GroupHandle;
-  #members: readonly GroupMember[] = [];
-  #question: (Question & { readonly id: string }) | null = null;
+  readonly #survey: GroupSurvey<typeof Question, typeof Answer>;
   #looking: Promise<HostFacts> | null = null;
   #read = intentOf('');
   #asking: Promise<readonly ExaminedHost[]> | null = null;
@@ -77,8 +62,13 @@ export class Examiner implements Doctor {
 
   private constructor(options: ExaminerOptions, group: GroupHandle) {
     this.#options = options;
-    this.#group = group;
-    void this.#follow();
+    this.#survey = new GroupSurvey(group, {
+      command: 'nyxctl doctor',
+      question: Question,
+      answer: Answer,
+      respond: async () => ({ clockMs: options.wallClock.epochMs(), facts: await this.#look() }),
+      log: options.log,
+    });
   }
 
   /** Joins the process group and starts replying to requests. Rejects if the ring connection is lost. */
@@ -125,17 +115,14 @@ export class Examiner implements Doctor {
   }
 
   async #askHosts(): Promise<readonly ExaminedHost[]> {
-    const question = { id: randomUUID(), answers: new Map(), all: Promise.withResolvers<void>() } as const;
-    this.#question = question;
-    await within(this.#send({ format: 1, type: 'look', question: question.id }), RING_LIMIT_MS);
+    const asked = this.#survey.ask({}, ANSWERS_LIMIT_MS);
     // A network that drops large packets also blocks the replies, including this node's own. Collect the local facts
     // directly, so that this node can still report the problem.
     const own = this.#look();
-    await within(question.all.promise, ANSWERS_LIMIT_MS);
-    this.#question = null;
-    const { node } = this.#group.self;
-    if (!question.answers.has(node)) question.answers.set(node, { facts: await own, clockMs: null });
-    return hostsOf(question.answers, this.configuration());
+    const answers: Answers = await asked;
+    const { node } = this.#survey;
+    if (!answers.has(node)) answers.set(node, { facts: await own, clockMs: null });
+    return hostsOf(answers, this.configuration());
   }
 
   async #examine(): Promise<Examination> {
@@ -162,46 +149,6 @@ export class Examiner implements Doctor {
     };
   }
 
-  #send(message: Message): Promise<void> {
-    return this.#group.multicast(new TextEncoder().encode(JSON.stringify(message)));
-  }
-
-  /** Processes group events until the ring connection closes, which also ends the manager. */
-  async #follow(): Promise<void> {
-    try {
-      for await (const event of this.#group.events) {
-        if (event.type === 'message') this.#take(event.sender, event.payload);
-        else if (event.kind === 'regular') this.#members = event.members;
-        this.#settle();
-      }
-    } catch (error) {
-      this.#options.log.log('debug', 'this node stopped answering nyxctl doctor requests from the cluster', {
-        reason: String(error),
-      });
-    }
-    this.#question?.all.resolve();
-  }
-
-  #take(sender: GroupMember, payload: Uint8Array): void {
-    const message = readMessage(payload);
-    if (message === null) {
-      this.#options.log.log('warn', 'cannot parse a doctor message; the sender may run a different Nyx version', {
-        node: sender.node,
-      });
-    } else if (message.type === 'look') void this.#answer(message.question);
-    else if (message.question === this.#question?.id) this.#question.answers.set(sender.node, message);
-  }
-
-  async #answer(question: string): Promise<void> {
-    const { wallClock, log } = this.#options;
-    const clockMs = wallClock.epochMs();
-    try {
-      await this.#send({ format: 1, type: 'seen', question, clockMs, facts: await this.#look() });
-    } catch (error) {
-      log.log('warn', "could not send this host's nyxctl doctor results to the other nodes", { reason: String(error) });
-    }
-  }
-
   #look(): Promise<HostFacts> {
     const { look, ring } = this.#options;
     this.#looking ??= collectHostFacts({ ...look, ringStatus: () => ring.status() }, this.#intent()).finally(() => {
@@ -209,26 +156,10 @@ export class Examiner implements Doctor {
     });
     return this.#looking;
   }
-
-  /** Completes the pending request once all current members have replied. */
-  #settle(): void {
-    const question = this.#question;
-    if (question && this.#members.length > 0 && this.#members.every(({ node }) => question.answers.has(node)))
-      question.all.resolve();
-  }
-}
-
-function readMessage(payload: Uint8Array): Message | null {
-  try {
-    const message: unknown = JSON.parse(new TextDecoder().decode(payload));
-    return isMessage.Check(message) ? (message as Message) : null;
-  } catch {
-    return null;
-  }
 }
 
 /** Returns the replies in the order of the configuration's node list. */
-function hostsOf(answers: Question['answers'], configuration: ClusterConfiguration | null): readonly ExaminedHost[] {
+function hostsOf(answers: Answers, configuration: ClusterConfiguration | null): readonly ExaminedHost[] {
   const order = configuration?.nodes.map(({ id }): number => id) ?? [];
   return [...answers]
     .toSorted(([one], [other]) => order.indexOf(one) - order.indexOf(other))
