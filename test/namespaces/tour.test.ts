@@ -294,6 +294,18 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     await says('nyxctl reload', 'No changes');
   });
 
+  it('show the audit trail of both nodes', async () => {
+    await shell(
+      `export SUDO_USER=alice; nyxctl backup - >/dev/null; nyxctl --socket /run/none reload; ! nyxctl standby nowhere`,
+      SECONDARY,
+    );
+    await says('nyxctl audit', /rotateKey: ok .* on nyx-primary/);
+    await says('nyxctl audit --failed --since 1h', /NYX_API_UNKNOWN_NODE +alice \(socket\) on nyx-secondary/);
+    const { records, missingNodes } = JSON.parse(await type('nyxctl audit --user alice --json'));
+    expect(records.slice(-3, -1)).toMatchObject([{ action: 'backup' }, { action: 'reloadFiles', node: SECONDARY }]);
+    expect(missingNodes).toEqual([]);
+  });
+
   it('set the expected votes with majority quorum', async () => {
     await type('nyxctl node add nyx-third id=3 links=[12.0.1.3,10.77.1.3]', { 'id=3': 'id=4 votes=0' });
     for (const node of cluster().nodes) await expect.poll(() => shell('nyxctl quorum', node)).not.toContain('two-node');
@@ -321,6 +333,7 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     await lab.kill(dead);
     await expect.poll(() => type('nyxctl recover', {}, survivor)).toContain(`nyxctl recover --confirm=${dead}`);
     await type(line, here, survivor);
+    expect(await shell('nyxctl audit 2>&1', survivor)).toContain(`${dead} did not answer`);
     expect(await cluster().activeNode()).toBe(survivor);
     await lab.request({ command: 'fencing', works: true });
     await cluster().bringBack(dead);

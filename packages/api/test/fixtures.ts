@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import type { ReplicatedVolume } from '@nyx/crm/contract';
 import { NyxError, type Random, silentLog } from '@nyx/foundation';
 import { SessionKeys } from '../src/access/session-keys.ts';
+import { AuditTrail } from '../src/audit/audit-trail.ts';
 import { createApi, type StartApiOptions, type StartedApi, startApi, type TokenStore } from '../src/index.ts';
 import type { InvitationStore } from '../src/io/invitation-store.ts';
 import { Sessions } from '../src/io/sessions.ts';
@@ -74,6 +75,8 @@ export const localApi = (service: ScriptedCluster, volumes: readonly ReplicatedV
     equipment: scriptedEquipment,
     volumes: async () => volumes,
     registry,
+    // The directory cannot exist, so these tests leave no files behind.
+    audit: new AuditTrail({ directory: '/dev/null/audit', node: 'nyx-primary', log: silentLog, ...systemPorts }),
     outages: () => [...service.eventsAfter(0)],
     tokens: emptyTokens(),
     invitations: emptyInvitations(),
@@ -84,7 +87,6 @@ export const localApi = (service: ScriptedCluster, volumes: readonly ReplicatedV
         null,
         async () => {},
       ),
-      log: silentLog,
       ...systemPorts,
     }),
     log: silentLog,

@@ -5,7 +5,6 @@ import { connect as connectHttp2 } from 'node:http2';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { connect } from 'node:tls';
-import { silentLog } from '@nyx/foundation';
 import { afterEach, describe, expect, it } from 'vitest';
 import { document } from '../../crm/test/controller/two-nodes.ts';
 import { ManagerBed, reached } from '../../crm/test/io/managers-on-rings.ts';
@@ -262,20 +261,6 @@ describe('a password', () => {
   });
 });
 
-describe('the log', () => {
-  it('records sign-ins and wrong passwords, but no other unauthenticated or read-only requests', async () => {
-    const lines: string[] = [];
-    const { anonymous, signIn } = await signInBed({
-      log: { ...silentLog, log: (_, message) => void lines.push(message) },
-    });
-    lines.length = 0;
-    for (const body of [{} as never, { code: '' }, { name: '', password: '' }, { name: 'bob', password: 'a guess' }])
-      await expect(anonymous.signIn(body)).rejects.toThrow();
-    await (await signIn('bob')).checkConfiguration('a: 1', 'x');
-    expect(lines).toEqual(['Sign-in failed: wrong password', 'User signed in']);
-  });
-});
-
 describe('a sign-in code', () => {
   it('works once, within five minutes, and only while its user exists', async () => {
     let epochMs = Date.now();
@@ -388,7 +373,8 @@ describe('on two nodes', () => {
     ];
     const logs = NAMES.map((name) => bed.node(name).log.lines);
     const said = JSON.stringify([await Promise.all(answers), logs]);
-    expect(said).toContain('alice was signed out of all sessions');
+    expect(said).toContain('signOut');
+    expect(said).not.toContain('alice was signed out');
     for (const secret of ['argon2id', passwordDigest?.slice(-20), sessionSecret, PASSWORD, token, again.token])
       expect(said).not.toContain(secret);
   });

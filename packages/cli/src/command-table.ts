@@ -33,6 +33,11 @@ export const COMMANDS: readonly { readonly heading: string; readonly entries: re
         load: async () => (await import('./commands/events.ts')).outagesCommand,
       },
       {
+        words: 'audit',
+        summary: 'Show changes, sign-ins and refused requests',
+        load: async () => (await import('./commands/audit.ts')).auditCommand,
+      },
+      {
         words: 'doctor',
         summary: 'Check the hosts for problems and suggest fixes',
         load: async () => (await import('./commands/doctor.ts')).doctor,

@@ -47,7 +47,7 @@ function remoteEndpoint(url: string, options: GivenOptions, terminal: Terminal):
 }
 
 /** Returns the name of the logged-in user, even under sudo. */
-function userName(): string {
+export function userName(): string {
   const { SUDO_USER } = process.env;
   if (SUDO_USER !== undefined) return SUDO_USER;
   try {

@@ -5,8 +5,8 @@
  * lines is logged with the next line that fits.
  */
 import type { Log, LogLevel } from '@nyx/foundation';
+import { RotatingFile } from '@nyx/foundation/files';
 import { destination, type Logger, pino, stdTimeFunctions } from 'pino';
-import { RotatingFile } from './report/rotating-file.ts';
 
 export type LogFormat = 'readable' | 'json';
 

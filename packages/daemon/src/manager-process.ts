@@ -16,6 +16,7 @@ import { assert, isNyxError, type Log } from '@nyx/foundation';
 import { connectRing, type Registry, type RingClient } from '@nyx/membership/client';
 import { readKeyFile } from '@nyx/membership/key-file';
 import { describeAgentBy } from './agent-ports.ts';
+import { auditSurvey } from './audit-survey.ts';
 import { checkBootstrapFile } from './bootstrap-file.ts';
 import { cryptographicRandom, monotonicClock, wallClock } from './clocks.ts';
 import { layOutPrograms } from './cluster-programs.ts';
@@ -100,6 +101,7 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
     volumes: () => disks.volumes(),
     registry: registryOnDemand(join(runDirectory, 'ring.sock')),
     doctor: examiner,
+    shareAuditTrail: auditSurvey(ring, log),
     equipment: equipmentOf({ manager, agents, examiner, resolveSecret: secretsIn(options.secretsDirectory) }),
     certificateSource: () => certificateSource(local, network),
     clusterKey: currentKeyIn(local.settings.keyFile),

@@ -18,5 +18,3 @@ export const recordFiles = (stateDirectory: string) => ({
   ring: join(stateDirectory, 'log', 'nyxd.log'),
   manager: join(stateDirectory, 'log', 'nyx-manager.log'),
 });
-
-export const previousFileOf = (path: string): string => `${path}.1`;

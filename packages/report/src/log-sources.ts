@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { createInterface } from 'node:readline';
-import { previousFileOf } from './contract.ts';
+import { previousFileOf } from '@nyx/foundation/files';
 import type { LogRecord, TimeRange } from './part.ts';
 
 /** A report contains at most this much of each log. The newest records are kept. */

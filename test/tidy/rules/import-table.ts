@@ -22,7 +22,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     '@nyx/membership/key-file',
   ],
   report: [
-    '@nyx/foundation',
+    '@nyx/foundation*',
     '@nyx/api/client',
     '@nyx/crm/contract',
     '@nyx/crm/stored-cluster',
@@ -32,6 +32,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   console: ['@nyx/foundation/printable'],
   cli: [
     '@nyx/foundation*',
+    '@nyx/api/audit-file',
     '@nyx/api/client',
     '@nyx/membership/client',
     // `nyxctl` imports these for commands that work without a cluster: generating a key, validating a file, planning
@@ -51,8 +52,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     '@nyx/agents/contract',
   ],
   daemon: [
-    '@nyx/foundation',
-    '@nyx/foundation/service',
+    '@nyx/foundation*',
     '@nyx/membership*',
     '@nyx/scheduler',
     '@nyx/agents',

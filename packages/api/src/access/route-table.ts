@@ -71,6 +71,8 @@ export const ROUTE_TABLE: Readonly<Record<string, Access>> = {
   'POST /api/v1/recovery': 'administrator',
   'POST /api/v1/nodes/:name/failover-test': 'administrator',
   'PUT /api/v1/nodes/:name/failover-test/result': 'administrator',
+  'GET /api/v1/audit': 'administrator',
+  'POST /api/v1/audit': 'administrator',
   'POST /api/v1/doctor': 'administrator',
   'POST /api/v1/fence-devices/:id/test': 'administrator',
   'POST /api/v1/alerts/:id/test': 'administrator',

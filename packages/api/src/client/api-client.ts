@@ -49,6 +49,7 @@ import type {
   TokenScope,
   TokenSummary,
 } from '../schemas.ts';
+import { type AuditCalls, auditCalls } from './audit-calls.ts';
 import { messagesOfStream } from './event-stream.ts';
 import { withCurrentNames } from './older-status.ts';
 import { registryCalls } from './registry-calls.ts';
@@ -133,6 +134,7 @@ export interface ApiClient {
   ring(): ReturnType<RingOperations['status']>;
   /** The registry of the node that serves the request. */
   readonly registry: Registry;
+  readonly audit: AuditCalls;
   /** Replaces the cluster key on all nodes. May take up to a minute. */
   rotateKey(): Promise<RingReport>;
   /** Makes the node that serves the request reload keys, nodes and links from its files. */
@@ -299,6 +301,7 @@ export function createApiClient(endpoint: Endpoint, reason = ''): ApiClient {
   return {
     ...ringCalls(transport),
     registry: registryCalls(transport),
+    audit: auditCalls(transport),
     ...accessCalls(transport),
     ...userCalls(transport, change),
     status: () => ask<StatusView>('/api/v1/status', { timeoutMs: STATUS_TIMEOUT_MS }).then(withCurrentNames),

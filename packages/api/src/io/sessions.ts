@@ -4,7 +4,7 @@
  * Sessions are not stored. A session token is self-contained; see `session-token.ts`.
  */
 import type { ClusterService, UserCredentials } from '@nyx/crm/contract';
-import { type Log, type MonotonicClock, NyxError, type Random, type WallClock } from '@nyx/foundation';
+import { type MonotonicClock, NyxError, type Random, type WallClock } from '@nyx/foundation';
 import { PasswordLimit } from '../access/failure-limits.ts';
 import type { Authenticator, Principal } from '../access/principal.ts';
 import type { CreatedSession, SignInCode, TokenScope } from '../schemas.ts';
@@ -28,7 +28,6 @@ const CODES_MAX = 64;
 
 export interface SessionOptions extends TokenKeys {
   readonly service: Pick<ClusterService, 'users'>;
-  readonly log: Log;
   readonly clock: MonotonicClock;
   readonly random: Random;
   readonly wallClock: WallClock;
@@ -89,11 +88,7 @@ export class Sessions implements Authenticator {
    */
   async signIn(name: string, password: string, address: string | null): Promise<CreatedSession> {
     const user = this.#users.find((each) => each.name === name);
-    if ((await this.isPasswordOf(user, password, address)) && user)
-      return this.#completeSignIn(user, 'password', address);
-    // Log failed sign-ins only for known users, because an unknown name may be a password typed into the wrong field.
-    // The sign-in rate limit keeps these lines from flooding the log.
-    if (user) this.#options.log.log('warn', 'Sign-in failed: wrong password', { name: user.name });
+    if ((await this.isPasswordOf(user, password, address)) && user) return this.#completeSignIn(user, address);
     throw new NyxError('NYX_API_SIGN_IN_FAILED', 'The user name or password is wrong.');
   }
 
@@ -111,16 +106,15 @@ export class Sessions implements Authenticator {
     const known = this.#codes.get(key);
     this.#codes.delete(key);
     const user = this.#users.find(({ name }) => name === known?.name);
-    if (known && user && known.endMs > this.#nowMs) return this.#completeSignIn(user, 'code', address);
+    if (known && user && known.endMs > this.#nowMs) return this.#completeSignIn(user, address);
     throw new NyxError(
       'NYX_API_SIGN_IN_FAILED',
       'The sign-in code was already used, has expired, or was issued by another node.',
     );
   }
 
-  #completeSignIn(user: UserCredentials, shown: 'password' | 'code', address: string | null): CreatedSession {
+  #completeSignIn(user: UserCredentials, address: string | null): CreatedSession {
     this.#limit.noteSignIn(address);
-    this.#options.log.log('info', 'User signed in', { name: user.name, shown });
     return this.begin(user);
   }
 

@@ -10,9 +10,11 @@ import { isDeepStrictEqual } from 'node:util';
 import type { ClusterService, Doctor, Equipment, Registry, ReplicatedVolume, Warning } from '@nyx/crm/contract';
 import { isNyxError, type Log, type MonotonicClock, NyxError, type Random, type WallClock } from '@nyx/foundation';
 import { type KeyGroup, SessionKeys } from '../access/session-keys.ts';
+import { AuditTrail } from '../audit/audit-trail.ts';
 import type { CertificateView } from '../schemas.ts';
 import { asRemote } from '../server/access.ts';
 import { createApi } from '../server/create-api.ts';
+import type { RouteOptions } from '../server/route-options.ts';
 import {
   type CertificateSource,
   NodeCertificates,
@@ -28,6 +30,8 @@ import { openTokenStore, type TokenStore } from './token-store.ts';
 
 export interface StartApiOptions {
   readonly service: ClusterService;
+  /** Offers this node's audit records to its peers, and returns the function that asks for theirs. */
+  readonly shareAuditTrail?: (read: AuditTrail['read']) => Promise<RouteOptions['askAuditTrails']>;
   readonly doctor: Doctor;
   readonly equipment: Equipment;
   /** Returns this host's replicated volumes, for the metrics. */
@@ -198,15 +202,18 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
   };
   const tokens = await opened(() => openTokenStore(join(directory, 'tokens.json'), options));
   const invitations = await opened(() => openInvitationStore(join(directory, 'invitations.json'), options));
+  const audit = new AuditTrail({ ...options, directory: join(directory, 'audit'), node: service.status().seenBy });
   const outages = await openOutageStore(join(directory, 'outages.json'), service, log);
   const sessionKeys = await SessionKeys.open(join(directory, 'session-keys.json'), service, log);
   const sessions = new Sessions({ ...options, sessionKeys });
   const certificates = new NodeCertificates({ ...options, directory });
   const tls = new TlsPart(() => certificates.load(), parts, log);
-  const warnings = (): readonly Warning[] => [...parts.warnings, ...certificates.warnings];
+  const warnings = (): readonly Warning[] => [...parts.warnings, ...certificates.warnings, ...audit.warnings()];
   const tlsTried = Promise.withResolvers<void>();
   const app = await createApi({
     ...options,
+    audit,
+    askAuditTrails: await options.shareAuditTrail?.((query) => audit.read(query)),
     outages: outages.entries,
     tokens,
     invitations,
@@ -238,6 +245,7 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
     // Close Fastify before the listeners: it ends the event streams cleanly, so that clients notice the shutdown.
     await app.close();
     await Promise.all([socket.close(), remote.close(), tls.close(), outages.close()]);
+    await audit.close();
   };
   let closed: Promise<void> | null = null;
   return {

@@ -7,6 +7,7 @@ import { type CreatedSession, NewPassword, PresentedPassword, type SessionView, 
 import { sessionOf } from '../server/access.ts';
 import { optionalBody } from '../server/command-route.ts';
 import type { RouteOptions, RoutePlugin } from '../server/route-options.ts';
+import { selfService } from '../server/self-service.ts';
 
 /** The default user for a sign-in code. `nyxctl passwd` creates this user by default. */
 const USER_DEFAULT = 'hacluster';
@@ -100,7 +101,8 @@ function signInRoutes(app: App, { sessions }: RouteOptions): void {
   );
 }
 
-function ownRoutes(app: App, { service, sessions }: RouteOptions): void {
+function ownRoutes(app: App, { service, sessions, clock }: RouteOptions): void {
+  const submit = selfService({ service, clock });
   app.get(
     '/session',
     {
@@ -127,7 +129,7 @@ function ownRoutes(app: App, { service, sessions }: RouteOptions): void {
     async (request, reply) => {
       const name = signedIn(request);
       const sessionSecret = sessions.newSecret();
-      await service.submit({ type: 'end-sessions', name, sessionSecret }, { by: name, reason: '' });
+      await submit(name, { type: 'end-sessions', name, sessionSecret });
       reply.code(204);
       return null;
     },
@@ -153,7 +155,7 @@ function ownRoutes(app: App, { service, sessions }: RouteOptions): void {
         throw new NyxError('NYX_API_WRONG_PASSWORD', 'The old password is wrong.');
       const { name, scope, sessionSecret: replaces } = before;
       const user = await sessions.credentials(name, request.body.new, scope);
-      await service.submit({ type: 'put-user', user, replaces }, { by: name, reason: '' });
+      await submit(name, { type: 'put-user', user, replaces });
       reply.header('cache-control', 'no-store');
       return sessions.begin(user);
     },

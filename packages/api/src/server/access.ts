@@ -6,7 +6,7 @@
  */
 import type { RequestListener, ServerResponse } from 'node:http';
 import { isIP } from 'node:net';
-import { type Log, type MonotonicClock, NyxError, printable } from '@nyx/foundation';
+import { type MonotonicClock, NyxError, printable } from '@nyx/foundation';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { bearerTokenOf, missingTokenError } from '../access/bearer-token.ts';
 import { CLIENT_ADDRESS_HEADER, clientNetworkOf } from '../access/client-address.ts';
@@ -16,7 +16,6 @@ import { type Access, accessOf, authorize } from '../access/route-table.ts';
 import { CALLER_HEADER } from '../proxy/messages.ts';
 import type { SessionView } from '../schemas.ts';
 import { isSessionToken } from '../session-token.ts';
-import { pathOf } from './problem.ts';
 
 declare module 'fastify' {
   interface FastifyRequest {
@@ -128,7 +127,7 @@ class RemoteAccess {
 export function guardAccess(
   app: FastifyInstance,
   authenticator: Authenticator,
-  { clock, log }: { readonly clock: MonotonicClock; readonly log: Log },
+  { clock }: { readonly clock: MonotonicClock },
 ): void {
   const remote = new RemoteAccess(authenticator, clock);
   authenticator.onChange(() => remote.endRevoked());
@@ -144,11 +143,8 @@ export function guardAccess(
     remote.admit(request, reply.raw);
   });
   app.addHook('preValidation', async (request, reply) => {
-    const { caller, method, url } = request;
-    if (method === 'GET') return;
+    if (request.method === 'GET') return;
     // The credential may have been revoked while the body was arriving.
     if (isForwarded(request)) remote.admit(request, reply.raw);
-    if (!['public', 'viewer'].includes(accessOfRequest(request)))
-      log.log('info', 'Change requested', { by: caller, method, path: pathOf(url) });
   });
 }

@@ -6,10 +6,12 @@
 import swagger from '@fastify/swagger';
 import { type TypeBoxTypeProvider, TypeBoxValidatorCompiler } from '@fastify/type-provider-typebox';
 import * as contract from '@nyx/crm/contract';
-import { type Log, type MonotonicClock, NyxError, nearestWord } from '@nyx/foundation';
+import { type Log, NyxError, nearestWord } from '@nyx/foundation';
 import fastify, { type FastifyInstance, type FastifyRequest } from 'fastify';
 import { authenticatorOf } from '../access/authenticator.ts';
+import { auditRequests } from '../audit/audit-requests.ts';
 import { BODY_BYTES_MAX } from '../proxy/messages.ts';
+import { auditRoutes } from '../routes/audit-routes.ts';
 import { certificateRoutes } from '../routes/certificate-routes.ts';
 import { configurationRoutes } from '../routes/configuration-routes.ts';
 import { doctorRoutes } from '../routes/doctor-routes.ts';
@@ -39,12 +41,12 @@ import { guardAccess, isForwarded } from './access.ts';
 import { cleanCallerTexts } from './caller-texts.ts';
 import { completeDocument, OPENAPI_BASE } from './openapi.ts';
 import { pathOf, sendProblem } from './problem.ts';
+import { rateLimit } from './rate-limit.ts';
 import { RequestThrottle } from './request-throttle.ts';
 import type { RouteOptions } from './route-options.ts';
 
 export interface ApiOptions extends Omit<RouteOptions, 'streams'> {
   readonly log: Log;
-  readonly clock: MonotonicClock;
 }
 
 /** The maximum number of top-level keys in a body, far more than any route takes. */
@@ -141,6 +143,7 @@ const ROUTE_PLUGINS = [
   tokenRoutes,
   sessionRoutes,
   userRoutes,
+  auditRoutes,
   joiningRoutes,
 ];
 
@@ -228,8 +231,11 @@ export async function createApi(options: ApiOptions): Promise<FastifyInstance> {
   // Skip schema-based serialization. This package builds all responses and tests them against the OpenAPI document, so
   // nothing needs filtering.
   app.setSerializerCompiler(() => JSON.stringify);
+  // A client that has found a way to cause an internal error must not be able to flood the log with it.
+  const faultWaitMs = rateLimit(options.clock, 3, 600_000);
   app.setErrorHandler((error, request, reply) =>
     sendProblem(error, request, reply, (fault) => {
+      if (faultWaitMs(request.routeOptions.url ?? '') > 0) return;
       const text = fault instanceof Error ? (fault.stack ?? fault.message) : String(fault);
       log.log('error', 'A request failed with an internal error', {
         method: request.method,
@@ -239,7 +245,9 @@ export async function createApi(options: ApiOptions): Promise<FastifyInstance> {
     }),
   );
   throttleRemoteRequests(app);
-  guardAccess(app, authenticatorOf(options), options);
+  const authenticator = authenticatorOf(options);
+  guardAccess(app, authenticator, options);
+  auditRequests(app, authenticator, options);
   app.addHook('preValidation', async ({ body }) => refuseManyKeys(body));
   app.addHook('preValidation', async (request) => refuseUndescribed(request));
   cleanCallerTexts(app);

@@ -1,15 +1,19 @@
 import type { ServerResponse } from 'node:http';
 import type { FastifyPluginAsyncTypebox } from '@fastify/type-provider-typebox';
 import type {
+  AuditQuery,
   ClusterService,
   Doctor,
   Equipment,
   JournalEntry,
+  NodeAuditRecords,
   Registry,
   ReplicatedVolume,
   StatusView,
   Warning,
 } from '@nyx/crm/contract';
+import type { MonotonicClock } from '@nyx/foundation';
+import type { AuditTrail } from '../audit/audit-trail.ts';
 import type { InvitationStore } from '../io/invitation-store.ts';
 import type { Sessions } from '../io/sessions.ts';
 import type { TokenStore } from '../io/token-store.ts';
@@ -18,6 +22,12 @@ import type { CertificateView, KeyAndChain } from '../schemas.ts';
 /** The dependencies of the routes. Each route uses only some of them. */
 export interface RouteOptions {
   readonly service: ClusterService;
+  readonly clock: MonotonicClock;
+  readonly audit: AuditTrail;
+  /** Returns the audit records of the nodes that answer within `limitMs`, by node ID. Never rejects. */
+  readonly askAuditTrails?:
+    | ((query: AuditQuery, limitMs: number) => Promise<ReadonlyMap<number, NodeAuditRecords>>)
+    | undefined;
   readonly doctor: Doctor;
   readonly equipment: Equipment;
   /** Returns the event log entries about outages, including those that the event log has already discarded. */

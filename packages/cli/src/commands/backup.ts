@@ -17,6 +17,7 @@ import type { Command, CommandContext } from '../command.ts';
 import { durationOption } from '../duration-option.ts';
 import { EXIT } from '../exit-code.ts';
 import { readInputFile } from '../input-file.ts';
+import { audited } from '../local-audit.ts';
 import {
   CONFIGURATION_FILE,
   installFiles,
@@ -108,8 +109,10 @@ export const backup: Command = {
     const names = Object.keys(secrets);
     const kept: Backup = { format: FORMAT, document, key: readOwn(read.configuration.keyFile), secrets, held };
     const text = `${JSON.stringify(kept, null, 2)}\n`;
-    if (path === '-') process.stdout.write(text);
-    else await installFiles([{ path, text }]);
+    await audited(context, 'backup', async () => {
+      if (path === '-') process.stdout.write(text);
+      else await installFiles([{ path, text }]);
+    });
     const { terminal } = context;
     const parts = [
       'the configuration',

@@ -9,14 +9,18 @@ import { isNyxError } from '@nyx/foundation';
 import type { RingClient } from '@nyx/membership/client';
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
+import { audited } from '../local-audit.ts';
 import { UsageError } from '../usage-error.ts';
 
 type Operations = Pick<RingOperations, 'rotateKey' | 'reload' | 'expectVotes'>;
 
-const operationsOf = (ring: RingClient): Operations => ({
-  rotateKey: async () => ({ done: [...(await ring.rotateKey())] }),
-  reload: async () => ({ done: [...(await ring.reloadFiles())] }),
-  expectVotes: async (votes) => ({ votes, committed: await ring.expectVotes(votes) }),
+const operationsOf = (context: CommandContext, ring: RingClient): Operations => ({
+  rotateKey: async () => ({ done: [...(await audited(context, 'rotateKey', () => ring.rotateKey()))] }),
+  reload: async () => ({ done: [...(await audited(context, 'reloadFiles', () => ring.reloadFiles()))] }),
+  expectVotes: async (votes) => ({
+    votes,
+    committed: await audited(context, 'expectVotes', () => ring.expectVotes(votes)),
+  }),
 });
 
 async function askOfRing<Answer>(
@@ -28,7 +32,7 @@ async function askOfRing<Answer>(
   } catch (error) {
     if (context.isRemote || !isNyxError(error) || error.code !== 'NYX_API_UNREACHABLE') throw error;
     context.terminal.note('The manager is not responding. Sending the request directly to the ring process.');
-    return context.withRing((ring) => ask(operationsOf(ring)));
+    return context.withRing((ring) => ask(operationsOf(context, ring)));
   }
 }
 

@@ -4,7 +4,7 @@ import { access, lstat, open, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { SECRETS_DIRECTORY } from '@nyx/crm/configuration';
 import { DOCTOR_GROUP } from '@nyx/doctor';
-import { NyxError, parseDurationMs, within } from '@nyx/foundation';
+import { NyxError, within } from '@nyx/foundation';
 import { connectRing, DEFAULT_RING_SOCKET } from '@nyx/membership/client';
 import {
   COLLECTION_MS_MAX,
@@ -26,7 +26,7 @@ import { CONFIGURATION_FILE, ownDocument, STATE_DIRECTORY } from '../node-files.
 import { examinationLines } from '../screens/examination-lines.ts';
 import { statusScreen } from '../screens/status-screen.ts';
 import { plainStyles } from '../terminal.ts';
-import { timeOfText } from '../time-of-text.ts';
+import { timeOption } from '../time-of-text.ts';
 import { UsageError } from '../usage-error.ts';
 
 const RANGE_DEFAULT_MS = 24 * 3_600_000;
@@ -37,18 +37,6 @@ const PATHS: NodePaths = {
   runDirectory: dirname(DEFAULT_RING_SOCKET),
   secretsDirectory: SECRETS_DIRECTORY,
 };
-
-function timeOption(options: GivenOptions, name: string): number | null {
-  const text = options.value(name);
-  if (text === null) return null;
-  const agoMs = parseDurationMs(text);
-  const epochMs = agoMs === null ? timeOfText(text) : Date.now() - agoMs;
-  if (epochMs !== null) return Math.max(0, epochMs);
-  throw new UsageError(
-    `Invalid value for --${name}: ${text}.`,
-    'Use a duration (2h), or a time in UTC (03:00, "2026-12-24 03:00").',
-  );
-}
 
 function rangeOption(options: GivenOptions): TimeRange {
   const untilMs = timeOption(options, 'until');

@@ -17,6 +17,7 @@ import { prepareWitness } from '@nyx/doctor';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { durationOption } from '../duration-option.ts';
 import { readInputFile } from '../input-file.ts';
+import { audited } from '../local-audit.ts';
 import { readOwn } from '../node-files.ts';
 import { WATCHDOG_LIMITS, WITNESS_PRICE } from '../protection.ts';
 import { hangingText } from '../screens/text.ts';
@@ -123,7 +124,9 @@ export const witnessAdd: Command = {
     const credentials = await readCredentials(context, options, requested.location);
     const location = { ...requested.location, ...(credentials === null && { secret: null }) };
     const { cluster, nodes } = configuration;
-    await context.withRing((ring) => prepareWitness(ring, { cluster, nodes, location, credentials }));
+    await audited(context, 'prepareWitness', () =>
+      context.withRing((ring) => prepareWitness(ring, { cluster, nodes, location, credentials })),
+    );
     terminal.print('The witness passed the compare-and-swap test on both nodes.');
     for (const text of [WITNESS_PRICE, ...(requested.watchdog ? [WATCHDOG_LIMITS] : [])])
       for (const line of hangingText('Note: ', text, terminal.columns)) terminal.print(line);

@@ -1,7 +1,8 @@
 /** The black box: records the ring's last protocol steps in files, so that they outlive a crash of nyxd. */
+
+import { RotatingFile } from '@nyx/foundation/files';
 import type { ProtocolStep } from '@nyx/membership';
 import { recordFiles } from '@nyx/report/contract';
-import { RotatingFile } from './rotating-file.ts';
 
 const FILE_BYTES_MAX = 262_144;
 const WINDOW_MS = 10_000;

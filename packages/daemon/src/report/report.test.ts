@@ -3,14 +3,14 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { nodeId, nodeName, silentLog } from '@nyx/foundation';
+import { previousFileOf, RotatingFile } from '@nyx/foundation/files';
 import { generateKey, startRing, TIMING_PROFILES } from '@nyx/membership';
 import { connectRing } from '@nyx/membership/client';
 import { requestParts } from '@nyx/report';
-import { COLLECTION_MS_MAX, previousFileOf, REPORT_GROUP, recordFiles } from '@nyx/report/contract';
+import { COLLECTION_MS_MAX, REPORT_GROUP, recordFiles } from '@nyx/report/contract';
 import { expect, onTestFinished, test } from 'vitest';
 import { BlackBox } from './black-box.ts';
 import { serveReports } from './collector-starter.ts';
-import { RotatingFile } from './rotating-file.ts';
 
 function temporaryDirectory(): string {
   const directory = mkdtempSync(join(tmpdir(), 'nyx-report-'));

@@ -87,6 +87,15 @@ export const API_ERRORS = {
     meaning: 'The invitation has expired or has already been used.',
     remedy: 'Create a new invitation on a cluster node: nyxctl invite',
   },
+  NYX_API_TOO_MANY_CHANGES: {
+    meaning: 'A user has changed their password or signed out too often in the last hour.',
+    remedy: 'Wait for the time given in the response, or ask an administrator to set the password or end the sessions.',
+  },
+  NYX_API_AUDIT_NOT_STORED: {
+    meaning: "A node cannot write its audit trail. Requests still work, but only the node's log records them.",
+    remedy:
+      'Free up space on the disk of /var/lib/nyx, or repair the disk. The missing records are in the log: journalctl -u nyxd',
+  },
   NYX_API_TOO_MANY_FAILURES: {
     meaning:
       'Too many requests with a wrong token or password came from this client address, or from all clients combined.',

@@ -1,0 +1,58 @@
+/** Selects the parts of a request and its response that an audit record may contain. */
+import type { ClusterService } from '@nyx/crm/contract';
+import type { FastifyRequest } from 'fastify';
+
+/** Fields of the path and the body. No other field is recorded, so a new route cannot leak a secret by default. */
+const REQUEST_FIELDS =
+  'name id user role node nodes resources confirm ticket state on stopServices votes version'.split(' ');
+/** The identity of a credential that the request has created. */
+const RESPONSE_FIELDS = ['id', 'name', 'user', 'role', 'expires'];
+const LIST_LENGTH_MAX = 32;
+
+export const fieldOf = (value: unknown, field: string): unknown =>
+  typeof value === 'object' && value !== null ? (value as Record<string, unknown>)[field] : undefined;
+
+function knownNames(service: ClusterService): readonly unknown[] {
+  const { nodes, resources } = service.status();
+  return [
+    ...[...nodes, ...service.users.known()].map(({ name }) => name),
+    ...resources.flatMap(({ id, group }) => [id, group]),
+    ...['viewer', 'operator', 'administrator'],
+  ];
+}
+
+function pick(source: unknown, fields: readonly string[], mayShow: (value: unknown) => boolean = () => true) {
+  const textOf = (value: unknown): string =>
+    typeof value === 'boolean' || (typeof value !== 'object' && mayShow(value)) ? String(value) : '?';
+  const picked: Record<string, string> = {};
+  for (const field of fields) {
+    const value = fieldOf(source, field) ?? [];
+    const values = Array.isArray(value) ? value.slice(0, LIST_LENGTH_MAX) : [value];
+    if (values.length > 0) picked[field] = values.map(textOf).join();
+  }
+  return picked;
+}
+
+function requested({ params, body }: FastifyRequest, mayShow?: (value: unknown) => boolean) {
+  // In a path, `key` is the name of a registry entry. In a body it could be a secret.
+  return { ...pick(body, REQUEST_FIELDS, mayShow), ...pick(params, [...REQUEST_FIELDS, 'key'], mayShow) };
+}
+
+/**
+ * Returns the object of a request that has not succeeded. A name that the cluster does not know becomes `?`, because it may
+ * be a password or a token in the wrong place.
+ */
+export function attemptedObject(request: FastifyRequest, service: ClusterService): Record<string, string> {
+  let known: readonly unknown[] | undefined;
+  return requested(request, (value) => {
+    known ??= knownNames(service);
+    return known.includes(value);
+  });
+}
+
+/** Returns the object of a successful request, with the configuration version that it has led to. */
+export const affectedObject = (request: FastifyRequest, response: unknown): Record<string, string> => ({
+  ...requested(request),
+  ...pick(response, RESPONSE_FIELDS),
+  ...pick(fieldOf(response, 'acceptance'), ['version']),
+});

@@ -1,0 +1,146 @@
+/** Tests which requests the audit trail records, and what a record may contain. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { AuditListing } from '@nyx/crm/contract';
+import { NyxError, silentLog } from '@nyx/foundation';
+import { expect, it, onTestFinished } from 'vitest';
+import { ROUTE_TABLE } from '../src/access/route-table.ts';
+import { createApiClient } from '../src/client/index.ts';
+import { request } from '../src/node-http.ts';
+import { apiBed } from './fixtures.ts';
+
+const PASSWORD = 'a-secret-password';
+const ADDRESS = '192.0.2.7';
+
+async function auditBed() {
+  const bed = apiBed();
+  onTestFinished(() => bed.remove());
+  const logged: unknown[] = [];
+  const clock = { ms: 0, nowMs: () => clock.ms };
+  await bed.start({
+    tls: null,
+    clock,
+    log: { ...silentLog, log: (_, message, fields) => void logged.push({ message, ...fields }) },
+  });
+  const { socketPath } = bed;
+  const local = createApiClient({ socketPath, user: 'root' });
+  await local.putUser('alice', PASSWORD, 'admin');
+  await local.putUser('vera', PASSWORD, 'read');
+  const call = (route: string, token: string, body?: object, signal?: AbortSignal) =>
+    new Promise<Record<string, string>>((resolve, reject) => {
+      const [method, path] = route.split(' ');
+      const headers = {
+        'nyx-client-address': ADDRESS,
+        authorization: `Bearer ${token}`,
+        ...(body && { 'content-type': 'application/json' }),
+      };
+      request({ socketPath, method, path, headers, signal }, async (response) =>
+        resolve(JSON.parse((await response.toArray()).join('') || '{}')),
+      )
+        .on('error', reject)
+        .end(JSON.stringify(body));
+    });
+  const signIn = async (name: string, password = PASSWORD) =>
+    (await call('POST /api/v1/session', '', { name, password })).token ?? '';
+  const records = async () => (await local.audit.list({ limit: 1000 })).records;
+  return { ...bed, local, logged, clock, call, signIn, records };
+}
+
+const total = (records: AuditListing['records']): number => records.reduce((sum, { count }) => sum + count, 0);
+
+it('records each change and each refusal of every route once, without text that may be a secret', async () => {
+  const { call, signIn, records, logged, service } = await auditBed();
+  // Unlike a real cluster, the scripted one would accept unknown names.
+  service.refusal = new NyxError('NYX_CLUSTER_UNKNOWN_USER', `There is no ${PASSWORD}.`);
+  const [alice, vera] = [await signIn('alice'), await signIn('vera')];
+  const routes = Object.entries(ROUTE_TABLE).filter(([, access]) => access !== 'public');
+  const callers = [
+    { token: PASSWORD, routes },
+    { token: vera, routes: routes.filter(([, access]) => ['operator', 'administrator'].includes(access)) },
+    { token: alice, routes: routes.filter(([route, access]) => !route.startsWith('GET') && access !== 'viewer') },
+  ];
+  let expected = total(await records());
+  for (const { token, routes } of callers) {
+    for (const [route] of routes) {
+      const body = /^P/.test(route) ? { name: PASSWORD, password: PASSWORD, nodes: [PASSWORD] } : undefined;
+      await call(route.replace(/:\w+/g, PASSWORD), token, body);
+      expect(total(await records()), route).toBe(++expected);
+    }
+  }
+  await call('GET /api/v1/status', vera);
+  await call('POST /api/v1/configuration/check', vera, { document: 'a: 1' });
+  expect(total(await records())).toBe(expected);
+  const everything = JSON.stringify([await records(), logged]);
+  for (const secret of [PASSWORD, alice, vera]) expect(everything).not.toContain(secret);
+});
+
+it('names the user, the credential, the address and the object, in the log too', async () => {
+  const { call, signIn, records, logged, local } = await auditBed();
+  await signIn('alice', 'a wrong guess');
+  await signIn(PASSWORD);
+  const alice = await signIn('alice');
+  const { token = '' } = await call('POST /api/v1/tokens', alice, { name: 'vera', scope: 'admin' });
+  await call('POST /api/v1/nodes/nyx-primary/standby', token);
+  await call('POST /api/v1/audit', alice, { action: 'backup', result: 'ok' });
+  await local.audit.record({ action: 'backup', result: 'ok' });
+  const all = (await records()).slice(2);
+  const failed = { action: 'signIn', credential: null, address: ADDRESS, result: 'NYX_API_SIGN_IN_FAILED' };
+  expect(all).toMatchObject([
+    { ...failed, user: 'alice', node: 'nyx-primary' },
+    { ...failed, user: null },
+    { action: 'signIn', user: 'alice', credential: { kind: 'session' }, result: 'ok' },
+    { action: 'createToken', user: 'alice', credential: all[2]?.credential, object: { name: 'vera' } },
+    { action: 'standbyNode', credential: { kind: 'token', id: 'vera' }, object: { name: 'nyx-primary' } },
+    { action: 'recordLocalAction', result: 'NYX_API_INVALID_REQUEST' },
+    { action: 'backup', user: 'root', address: null, result: 'ok' },
+  ]);
+  for (const { id, address, result } of all)
+    expect(logged).toContainEqual(expect.objectContaining({ message: 'audit', id, address, result }));
+  expect(JSON.stringify([all, logged])).not.toContain(token);
+  expect(await local.audit.list({ user: 'alice', failed: true, limit: 1 })).toEqual({
+    records: [all[5]],
+    isTruncated: true,
+    missingNodes: ['nyx-secondary'],
+  });
+});
+
+it('stores a change while it runs, and its result although the client has disconnected', async () => {
+  const { call, signIn, records, service, directory } = await auditBed();
+  const settled = Promise.withResolvers<typeof service.outcome>();
+  const client = new AbortController();
+  service.settle = () => {
+    client.abort();
+    return settled.promise;
+  };
+  await expect(call('POST /api/v1/leave?wait=settled', await signIn('alice'), {}, client.signal)).rejects.toThrow();
+  const file = join(directory, 'lib/audit/administrator.jsonl');
+  await expect.poll(() => readFileSync(file, 'utf8')).toContain('leaveCluster');
+  const results = async () =>
+    (await records()).filter(({ action }) => action === 'leaveCluster').map(({ result }) => result);
+  expect(await results()).toEqual(['started']);
+  settled.resolve(service.outcome);
+  await expect.poll(results).toEqual(['ok']);
+});
+
+it("limits a user's own changes for an hour, and marks them as self-service", async () => {
+  const { call, signIn, service, clock } = await auditBed();
+  const signOut = async (name: string) => (await call('DELETE /api/v1/session', await signIn(name))).code;
+  for (let count = 0; count < 10; count++) expect(await signOut('vera')).toBeUndefined();
+  expect(await signOut('vera')).toBe('NYX_API_TOO_MANY_CHANGES');
+  expect(await signOut('alice')).toBeUndefined();
+  await call('PUT /api/v1/session/password', await signIn('vera'), { old: PASSWORD, new: PASSWORD });
+  clock.ms += 3_600_000;
+  expect(await signOut('vera')).toBeUndefined();
+  expect(service.requesters.slice(2).map(({ isSelfService }) => isSelfService)).toEqual(Array(13).fill(true));
+});
+
+it('logs only the first few internal errors of a route', async () => {
+  const { call, signIn, service, logged } = await auditBed();
+  const vera = await signIn('vera');
+  service.configurationHistory = () => {
+    throw new Error('a bug');
+  };
+  logged.length = 0;
+  for (let count = 0; count < 10; count++) await call('GET /api/v1/configuration/versions', vera);
+  expect(logged).toHaveLength(3);
+});
