@@ -3,14 +3,7 @@
  */
 
 import type { LineageEntry } from '../messages.ts';
-import { featureLevelRefusal } from '../sync/feature-level.ts';
-import {
-  type ClusterState,
-  type ConfigurationVersion,
-  LINEAGE_MAX,
-  type Proposal,
-  versionOf,
-} from './cluster-state.ts';
+import { type ClusterState, type ConfigurationVersion, type Proposal, versionOf } from './cluster-state.ts';
 import { replaceDocument } from './document-revisions.ts';
 
 /** A collision-resistant digest of a text. The shell supplies SHA-256 in hexadecimal. */
@@ -23,28 +16,6 @@ export type Digest = (text: string) => string;
 function contentDigest(digest: Digest, { document, attributes, overrides, users }: Proposal): string {
   const sorted = Object.entries(attributes).sort(([left], [right]) => (left < right ? -1 : 1));
   return digest(JSON.stringify([document, sorted, overrides, ...(users === undefined ? [] : [users])]));
-}
-
-/** A node's own head differs from its `storedVersion` by the proposals that were pending when it left. */
-const PENDING_MARGIN = 16;
-
-const tracksStoredVersions = (state: ClusterState): boolean => featureLevelRefusal(state, 4) === null;
-
-/** Records that these nodes have the current version on disk. A node without such a record starts with this version too. */
-export function noteStoredVersion(state: ClusterState, names: readonly string[]): void {
-  if (!tracksStoredVersions(state)) return;
-  for (const node of state.nodes) {
-    if (node.storedVersion === undefined || names.includes(node.name)) node.storedVersion = versionOf(state);
-  }
-}
-
-/** Drops old versions, except those that prove that a returning node is only behind. */
-function trimLineage(state: ClusterState): void {
-  const stored = tracksStoredVersions(state) ? state.nodes.flatMap((node) => node.storedVersion ?? []) : [];
-  state.committed.lineage = state.committed.lineage.filter(
-    ({ sequence }, index, all) =>
-      index >= all.length - LINEAGE_MAX || stored.some((version) => Math.abs(version - sequence) <= PENDING_MARGIN),
-  );
 }
 
 /** Commits a proposal, which becomes the head of the lineage. */
@@ -64,8 +35,6 @@ export function commitVersion(state: ClusterState, proposal: Proposal, digest: D
   };
   committed.version = version;
   committed.lineage.push({ sequence, digest: version.digest });
-  noteStoredVersion(state, proposal.durableOn);
-  trimLineage(state);
   if (proposal.origin !== null) {
     const { at, origin, requester } = proposal;
     replaceDocument(committed, proposal.document, { version: sequence, at, origin, ...requester });
