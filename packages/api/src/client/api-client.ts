@@ -212,6 +212,15 @@ const inspectionCalls = (
   outages: () => question('GET', '/api/v1/outages'),
 });
 
+const localNodeCalls = (transport: Transport, change: Change): Pick<ApiClient, 'leave' | 'announceRestart'> => ({
+  leave: (stopServices, wait) => change('/api/v1/leave', { stopServices }, wait),
+  announceRestart: (withinMs) =>
+    transport.request('POST', '/api/v1/announce-restart', {
+      body: { withinMs },
+      timeoutMs: ANNOUNCEMENT_TIMEOUT_MS,
+    }) as Promise<CommandAnswer>,
+});
+
 function ringCalls(transport: Transport): Pick<ApiClient, 'ring' | 'rotateKey' | 'reload' | 'expectVotes'> {
   const demand = <Answer>(method: string, path: string, body?: unknown): Promise<Answer> =>
     transport.request(method, path, { body, timeoutMs: RING_TIMEOUT_MS }) as Promise<Answer>;
@@ -345,12 +354,7 @@ export function createApiClient(endpoint: Endpoint, reason = ''): ApiClient {
     ticket: (ticket, state, wait) => change(`/api/v1/tickets/${segment(ticket)}`, { state }, wait),
     cleanup: (resource, node, wait) =>
       change(resource === null ? '/api/v1/cleanup' : `/api/v1/resources/${segment(resource)}/cleanup`, { node }, wait),
-    leave: (stopServices, wait) => change('/api/v1/leave', { stopServices }, wait),
-    announceRestart: (withinMs) =>
-      transport.request('POST', '/api/v1/announce-restart', {
-        body: { withinMs },
-        timeoutMs: ANNOUNCEMENT_TIMEOUT_MS,
-      }) as Promise<CommandAnswer>,
+    ...localNodeCalls(transport, change),
     certificate: () => ask('/api/v1/certificate'),
     setSiteCertificate: (site) => question(site === null ? 'DELETE' : 'PUT', '/api/v1/certificate', site ?? undefined),
   };
