@@ -26,6 +26,11 @@ describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
   const property = (name: string, unit: string): Promise<string> =>
     host.must(`systemctl show --value --property=${name} ${unit}`);
   const install = (version: string): string => `dpkg --install /mnt/shared/nyx-${version}.deb`;
+  /** Returns the process ID of the listener, once the console and the API answer. */
+  const servingListener = async (): Promise<string> => {
+    await host.until('curl -fsSk --fail-early https://127.0.0.1:2224/ https://127.0.0.1:2224/healthz >/dev/null');
+    return property('MainPID', 'nyx-listener.service');
+  };
 
   beforeAll(async () => {
     const built = currentPackage();
@@ -83,13 +88,30 @@ describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
       systemctl start nyxd.service`);
     await host.until('systemctl is-active web.service');
     const [daemon, web] = [await property('MainPID', 'nyxd.service'), await property('MainPID', 'web.service')];
+    const listener = await servingListener();
     // The later version lacks a program that the running manager loads on demand. Skip the package's own checks, which
     // would make the manager load it in time.
     await host.must(`NYX_UPGRADE_ALONE=1 ${install('later')}`);
     expect(await property('MainPID', 'nyxd.service')).not.toBe(daemon);
+    await host.until(`test ! -e /proc/${listener}`);
+    await servingListener();
     expect(await property('NeedDaemonReload', 'nyxd.service')).toBe('no');
     await host.until(`nyxctl status --json | grep -q '"state": "started"'`);
     expect(await property('MainPID', 'web.service')).toBe(web);
+  });
+
+  it('runs the listener as a hardened unit, and warns while that unit is stopped', async () => {
+    const pid = await servingListener();
+    expect(await host.must("pgrep -f 'nyx-[l]istener.js'")).toBe(pid);
+    expect(await host.must(`ps -o user:20= ${pid}`)).toBe('nyx-listener');
+    expect(await host.must(`ls -A /proc/${pid}/root/etc/nyx; ls -A /proc/${pid}/root/var/lib/nyx`)).toBe('');
+    // The threshold is in tenths.
+    await host.must('systemd-analyze security --offline=true --threshold=20 /lib/systemd/system/nyx-listener.service');
+    await host.must('systemctl stop nyx-listener');
+    await host.until('nyxctl status --json | grep -q NYX_API_LISTENER_DOWN');
+    await host.must('systemctl start nyx-listener');
+    await servingListener();
+    await host.until('! nyxctl status --json | grep -q NYX_API_LISTENER_DOWN');
   });
 
   it('upgrades an incompatible build only in maintenance mode, while resources keep running', async () => {
@@ -107,6 +129,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
   it('stops its resources even if nyxd is stopped right after a restart', async () => {
     await host.must('systemctl restart nyxd.service && systemctl stop nyxd.service');
     expect(await property('Result', 'nyxd.service')).toBe('success');
+    await host.until('systemctl is-active nyx-listener | grep -x inactive');
     expect(await property('ActiveState', 'web.service')).toBe('inactive');
     await host.must('systemctl start nyxd.service');
     await host.until(`nyxctl status --json | grep -q '"state": "started"'`);

@@ -4,6 +4,7 @@ import { DEFAULT_RING_PORT, formatKeyFile, generateKey } from '@nyx/membership';
 import { describe, expect, it } from 'vitest';
 import { waitFor } from '../../tools/lab/deadline.ts';
 import { logLinesOf, sendFlood, udpSocketsOf } from '../../tools/lab/flood.ts';
+import { SERVICE_ADDRESS } from '../../tools/lab/topology.ts';
 import { DEADLINE_MS, otherThan, outputOf, useCluster } from './bed.ts';
 import { canMakeNodes } from './permission.ts';
 
@@ -23,6 +24,13 @@ socket.close();
 
 describe.skipIf(!canMakeNodes)('a cluster that gets unauthenticated traffic', () => {
   const cluster = useCluster();
+  const shell = (node: string, script: string) => outputOf(cluster(), node, 'sh', '-c', script);
+  const listenerOn = (node: string): Promise<string> =>
+    waitFor('a listener that answers', DEADLINE_MS, () =>
+      shell(node, "curl -sk -o /dev/null https://localhost:2224/healthz && pgrep -f 'nyx-[l]istener'").catch(
+        () => null,
+      ),
+    );
 
   it('keeps running while random datagrams arrive at its ring ports', async () => {
     const session = cluster();
@@ -100,6 +108,68 @@ describe.skipIf(!canMakeNodes)('a cluster that gets unauthenticated traffic', ()
     ).toBe(3);
     await said('revoke', 'admin');
     expect(await from('admin', fingerprint, 'status')).toBe(4);
+  });
+
+  it('serves the API from a process without privileges', async () => {
+    const pid = await listenerOn('nyx-primary');
+    const status = await shell('nyx-primary', `cat /proc/${pid}/task/*/status`);
+    const values = (field: string) =>
+      [...new Set(status.match(new RegExp(`(?<=^${field}:\\t).*`, 'gm')))].join().trim();
+    expect(['CapPrm', 'NoNewPrivs', 'Seccomp'].map(values)).toEqual(['0'.repeat(16), '1', '2']);
+    // A lab in a user namespace has only one user.
+    if (process.getuid?.() !== 0) return;
+    const [uid, gid] = ['Uid', 'Gid'].map((field) => Number(/^(\d+)(\t\1){3}$/.exec(values(field))?.[1] ?? 0));
+    for (const id of [uid, gid]) expect([0, 65_534]).not.toContain(id);
+    expect(values('Groups')).toBe('');
+    const accessible = (user: string) =>
+      shell(
+        'nyx-primary',
+        `cd /run/nyx/listener; for access in '-r /etc/nyx/cluster.key' '-r /var/lib/nyx/api' '-r /proc/${pid}/mem' \\
+          '-w ../api.sock' '-w .' '-w api.sock' '-w control.sock'; do
+          if setpriv ${user} --clear-groups test $access; then echo "$access"; fi; done`,
+      );
+    expect(await accessible(`--reuid=${uid} --regid=${gid}`)).toBe('-w api.sock\n-w control.sock');
+    expect(await accessible('--reuid=65534 --regid=65534')).toBe('');
+  });
+
+  it('changes the addresses of the listener without a restart', async () => {
+    const session = cluster();
+    const node = await session.activeNode();
+    const { document } = await session.lab.api(node).configuration();
+    const apply = (line: string) =>
+      outputOf(
+        session,
+        node,
+        'sh',
+        '-c',
+        'echo "$0" >/tmp/next.yaml; nyxctl config apply /tmp/next.yaml --yes',
+        `${document}\n${line}`,
+      );
+    const answers = async (host: string) =>
+      (await session.lab.exec('client', ['curl', '-sk', `https://${host}:2224/healthz`])).status === 0;
+    const reachable = () =>
+      expect.poll(() => Promise.all([node, SERVICE_ADDRESS].map(answers)), { timeout: DEADLINE_MS });
+    await apply('listener: { exclude-floating: true }');
+    await reachable().toEqual([true, false]);
+    await apply('listener: { addresses: none }');
+    await reachable().toEqual([false, false]);
+    await expect
+      .poll(async () => (await session.nyxctl(node, 'invite')).stderr, { timeout: DEADLINE_MS })
+      .toContain('listener.addresses');
+    await apply('');
+    await reachable().toEqual([true, true]);
+  });
+
+  it('fails over while the listener is stopped, and replaces a killed listener', async () => {
+    const session = cluster();
+    const active = await session.activeNode();
+    const survivor = otherThan(session, active);
+    const pid = await listenerOn(survivor);
+    await shell(survivor, `kill -STOP ${pid}`);
+    expect((await session.measureTakeover(active)).takeover).toMatchObject({ ok: true, to: survivor });
+    await session.lab.exec(survivor, ['kill', '-KILL', pid]);
+    await session.bringBack(active);
+    expect(await listenerOn(survivor)).not.toBe(pid);
   });
 
   it('rejects and reports a node with the wrong key, and admits it with the right key', async () => {

@@ -1,6 +1,6 @@
+export type { ListenerLaunch } from './io/listener-process.ts';
 export {
   API_DIRECTORY,
-  API_PORT,
   API_SOCKET_PATH,
   type StartApiOptions,
   type StartedApi,

@@ -190,7 +190,7 @@ export const CertificateView = Type.Object(
       Type.String({
         description:
           "The fingerprint that clients pin: the SHA-256 of the cluster's CA certificate, " +
-          'in hexadecimal with colons. Null without a TLS listener.',
+          'in hexadecimal with colons. Null without a certificate.',
       }),
     ),
     expires: Nullable(Type.String({ format: 'date-time', description: "When this node's certificate expires." })),
@@ -204,7 +204,11 @@ export const CertificateView = Type.Object(
         },
       ),
     ),
-    address: Nullable(Type.String({ description: 'The address of the TLS listener, such as `0.0.0.0:2224`.' })),
+    address: Nullable(
+      Type.String({
+        description: "The listener's first address, such as `[::]:2224`. Null while it is down or disabled.",
+      }),
+    ),
     names: Type.Optional(
       Type.Array(Type.String(), {
         description: 'The names and addresses of this host, including floating addresses that may fail over to it.',

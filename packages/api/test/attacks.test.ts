@@ -21,7 +21,7 @@ let token = '';
 beforeAll(async () => {
   mkdirSync(join(bed.directory, 'console'));
   writeFileSync(join(bed.directory, 'console', 'index.html'), '<title>Nyx</title>');
-  const api = await bed.start({ log, tls: { host: '::', port: 0 } });
+  const api = await bed.start({ log, tls: () => ({ hosts: ['::'], port: 0 }) });
   port = api.certificate().address?.split(':').at(-1) ?? '';
   ({ token } = await createApiClient({ socketPath: bed.socketPath }).createToken('monitoring', 'read'));
 });

@@ -26,8 +26,8 @@ export const systemPorts = {
   clusterKey: (): Uint8Array => CERTIFICATE_SOURCE.clusterKey,
 };
 
-/** The test entry points of the proxy thread and the certificate issuer thread. */
-export const PROXY_PROGRAM = new URL('./proxy-program.ts', import.meta.url);
+/** The test entry points of the listener and the certificate issuer thread. */
+export const TEST_LISTENER = { program: new URL('./listener-program.ts', import.meta.url), account: null };
 export const ISSUER_PROGRAM = new URL('./issuer-program.ts', import.meta.url);
 
 /** The inputs for the test node's certificate. */
@@ -131,13 +131,14 @@ export function apiBed(service = new ScriptedCluster()): ApiBed {
         ...systemPorts,
         socketPath,
         directory: join(directory.path, 'lib'),
-        tls: { host: '127.0.0.1', port: 0 },
-        proxyProgram: PROXY_PROGRAM,
+        tls: () => ({ hosts: ['127.0.0.1'], port: 0 }),
+        listener: TEST_LISTENER,
         consoleDirectory: join(directory.path, 'console'),
         issuerProgram: ISSUER_PROGRAM,
         ...change,
       });
       started.push(api);
+      await api.listenerStarted;
       return api;
     },
     async remove() {

@@ -86,19 +86,6 @@ describe('the socket', () => {
     await fc.assert(fc.asyncProperty(fc.uint8Array({ minLength: 1, maxLength: 200 }), send), { numRuns: 50 });
     expect(await local().status()).toMatchObject({ cluster: 'nyx' });
   });
-
-  it('works when the TLS listener cannot start, and the status shows a warning', async () => {
-    const other = apiBed();
-    try {
-      const { address } = (await other.start()).certificate();
-      const port = Number(address?.split(':')[1]);
-      const api = await bed.start({ tls: { host: '127.0.0.1', port } });
-      expect(api.certificate().address).toBeNull();
-      expect((await local().status()).warnings).toMatchObject([{ code: 'NYX_API_LISTENER_DOWN' }]);
-    } finally {
-      await other.remove();
-    }
-  });
 });
 
 describe('a token', () => {

@@ -16,8 +16,8 @@ import {
   CERTIFICATE_SOURCE,
   ISSUER_PROGRAM,
   noRegistry,
-  PROXY_PROGRAM,
   systemPorts,
+  TEST_LISTENER,
 } from './fixtures.ts';
 import { scriptedEquipment } from './scripted-equipment.ts';
 
@@ -305,13 +305,14 @@ describe('on two nodes', () => {
         ...systemPorts,
         socketPath: join(bed.directory, `${name}.sock`),
         directory: join(bed.directory, `api-${name}`),
-        tls: { host: '127.0.0.1', port: 0 },
-        proxyProgram: PROXY_PROGRAM,
+        tls: () => ({ hosts: ['127.0.0.1'], port: 0 }),
+        listener: TEST_LISTENER,
         issuerProgram: ISSUER_PROGRAM,
         volumes: async () => [],
         registry: noRegistry,
       });
       closing.push(() => api.close());
+      await api.listenerStarted;
       apis.set(name, api);
       bed
         .node(name)

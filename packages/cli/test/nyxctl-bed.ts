@@ -13,9 +13,9 @@ import {
   CERTIFICATE_SOURCE,
   ISSUER_PROGRAM,
   noRegistry,
-  PROXY_PROGRAM,
   ScriptedCluster,
   scriptedEquipment,
+  TEST_LISTENER,
 } from '@nyx/api/testing';
 import { silentLog } from '@nyx/foundation';
 import { nyxctl } from '../src/nyxctl.ts';
@@ -172,11 +172,12 @@ export function nyxctlBed(): NyxctlBed {
         socketPath,
         directory: join(directory, 'lib'),
         tls: null,
-        proxyProgram: PROXY_PROGRAM,
+        listener: TEST_LISTENER,
         issuerProgram: ISSUER_PROGRAM,
         ...change,
       });
       started.push(api);
+      await api.listenerStarted;
       return api;
     },
     run,

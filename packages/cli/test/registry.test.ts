@@ -22,7 +22,7 @@ beforeAll(async () => {
   const socketPath = join(bed.directory, 'remote.sock');
   const api = await bed.startApi({
     socketPath,
-    tls: { host: '127.0.0.1', port: 0 },
+    tls: () => ({ hosts: ['127.0.0.1'], port: 0 }),
     registry: () => ringAvailable.then(() => registry),
   });
   local = createApiClient({ socketPath, user: 'root' });

@@ -6,7 +6,7 @@ import { nyxctlBed } from './nyxctl-bed.ts';
 const bed = nyxctlBed();
 const api = () => createApiClient({ socketPath: bed.socketPath });
 const signIn = (name: string, password: string) => api().signIn({ name, password });
-beforeAll(() => bed.startApi({ tls: { host: '127.0.0.1', port: 0 } }));
+beforeAll(() => bed.startApi({ tls: () => ({ hosts: ['127.0.0.1'], port: 0 }) }));
 afterAll(() => bed.remove());
 
 describe('passwd', () => {
@@ -50,7 +50,7 @@ describe('console', () => {
   it('prints a one-time sign-in link and the certificate fingerprint', async () => {
     await bed.pipe('correct horse', 'passwd');
     const { stdout, stderr } = await bed.ask('console');
-    const [, code = ''] = /^https:\/\/nyx-primary:\d+\/#code=([\w-]+)\n$/.exec(stdout) ?? [];
+    const [, code = ''] = /^https:\/\/127.0.0.1:\d+\/#code=([\w-]+)\n$/.exec(stdout) ?? [];
     expect(await api().signIn({ code })).toMatchObject({ name: 'hacluster' });
     await expect(api().signIn({ code })).rejects.toMatchObject({ code: 'NYX_API_SIGN_IN_FAILED' });
     const { node } = await api().certificate();

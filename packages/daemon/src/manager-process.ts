@@ -11,6 +11,7 @@ import { fileURLToPath } from 'node:url';
 import { type AgentsOptions, createAgents } from '@nyx/agents';
 import { startApi } from '@nyx/api';
 import { listenForPrograms, type ManagerEnd, type RunningManager, startManager, type WatchedAddresses } from '@nyx/crm';
+import { listenAddresses } from '@nyx/crm/configuration';
 import { agentsBy, secretsIn } from '@nyx/doctor';
 import { assert, isNyxError, type Log } from '@nyx/foundation';
 import { connectRing, type Registry, type RingClient } from '@nyx/membership/client';
@@ -25,10 +26,11 @@ import { DrbdWatch } from './disk/drbd-watch.ts';
 import { startDoctor } from './doctor.ts';
 import { equipmentOf } from './equipment.ts';
 import { lightProcesses } from './kernel/light-processes.ts';
+import { listenerLaunch } from './listener-launch.ts';
 import { type LocalConfiguration, managerStateIn } from './local-configuration.ts';
 import { leaveOnStop } from './manager-leave.ts';
 import { ClientWatch } from './network/client-watch.ts';
-import { namesOfHost } from './network/names-of-host.ts';
+import { addressesOfHost, namesOfHost } from './network/names-of-host.ts';
 import { NetworkEvidence } from './network/network-evidence.ts';
 import {
   MANAGER_CANNOT_LEAVE_STATUS,
@@ -109,8 +111,8 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
     clock: monotonicClock,
     wallClock,
     random: cryptographicRandom,
-    tls: { host: '::', port: local.settings.ports.api },
-    proxyProgram: new URL('./nyx-proxy.ts', import.meta.url),
+    tls: () => listenAddressesOf(manager, local),
+    listener: await listenerLaunch(runDirectory, log),
     consoleDirectory: consoleDirectory(),
     issuerProgram: new URL('./nyx-issuer.ts', import.meta.url),
     socketPath: join(runDirectory, 'api.sock'),
@@ -159,6 +161,12 @@ function registryOnDemand(socketPath: string): () => Promise<Registry> {
     return (await connection).registry;
   };
 }
+
+/** The addresses follow the committed configuration. The port is a node-local setting, which changes with a restart. */
+const listenAddressesOf = (manager: RunningManager, local: LocalConfiguration) => ({
+  ...listenAddresses(manager.configuration() ?? local.configuration, addressesOfHost),
+  port: local.settings.ports.api,
+});
 
 /** Returns the directory of the web console: the installed one, or else the build in the source tree. */
 const consoleDirectory = (): string =>

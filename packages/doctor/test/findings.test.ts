@@ -315,6 +315,18 @@ it('does not require fence devices if watchdog self-fencing is enabled', () => {
   expect(findings.map(({ kind }) => kind)).not.toContain('not-fenced');
 });
 
+it.each([
+  ['none', []],
+  ['[192.168.0.0/16]', []],
+  ['[12.0.1.0/24]', ['api-unreachable']],
+])('reports a closed API port only on an address that is configured to listen: %s', (addresses, kinds) => {
+  const closed = examined(({ alpha }) => {
+    of(alpha.peers).api = 'refused';
+  });
+  const configuration = configurationOf(`${DOCUMENT}listener: { addresses: ${addresses} }`);
+  expect(judge({ ...closed, configuration }).findings.map(({ kind }) => kind)).toEqual(kinds);
+});
+
 it('warns about a watchdog that could not be armed, but not about one that the witness has disarmed', () => {
   const unarmed = examined((cluster) => {
     withWitness({})(cluster);

@@ -62,7 +62,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     '@nyx/report/contract',
     '@nyx/api',
     '@nyx/api/issuer',
-    '@nyx/api/proxy',
+    '@nyx/api/listener',
     '@nyx/witness*',
   ],
   simulator: ['@nyx/foundation', '@nyx/membership/core/*', '@nyx/scheduler', '@nyx/crm*'],

@@ -8,8 +8,8 @@ import type { X509Certificate } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import { connect as connectPlain, isIP, type Socket } from 'node:net';
 import { ERROR_CATALOGUE, NyxError, type NyxErrorCode } from '@nyx/foundation';
+import { CALLER_HEADER } from '../listener/messages.ts';
 import { request as sendRequest } from '../node-http.ts';
-import { CALLER_HEADER } from '../proxy/messages.ts';
 import type { Problem } from '../schemas.ts';
 import { CLUSTER_SERVER_NAME } from '../server-name.ts';
 

@@ -2,7 +2,7 @@
 import type { ClusterService, ConfigurationChange, FileAccess } from '@nyx/crm/contract';
 import type { FastifyRequest } from 'fastify';
 import { Type } from 'typebox';
-import { CONFIGURATION_BYTES_MAX } from '../proxy/messages.ts';
+import { CONFIGURATION_BYTES_MAX } from '../listener/messages.ts';
 import { sessionOf } from '../server/access.ts';
 import { ChangeQuery, COMMAND_RESPONSES, executeCommand } from '../server/command-route.ts';
 import type { RoutePlugin } from '../server/route-options.ts';

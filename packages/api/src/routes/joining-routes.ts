@@ -47,8 +47,8 @@ export const joiningRoutes: RoutePlugin = async (app, { service, invitations, ce
       },
     },
     async ({ caller }, reply) => {
-      const { fingerprint } = await certificate();
-      if (fingerprint === null) {
+      const { fingerprint, address } = await certificate();
+      if (fingerprint === null || address === null) {
         throw new NyxError(
           'NYX_API_LISTENER_DOWN',
           'Cannot create an invitation, because the API of this node is not reachable from other hosts.',

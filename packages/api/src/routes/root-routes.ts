@@ -1,7 +1,7 @@
 /** Routes at the well-known root paths: the health check, metrics and the OpenAPI document. */
 import { NodeState, ResourceState } from '@nyx/crm/contract';
 import { Type } from 'typebox';
-import { CALLER_PATH, type Caller } from '../proxy/messages.ts';
+import { CALLER_PATH, type Caller } from '../listener/messages.ts';
 import { EventCounts, formatMetrics } from '../server/metrics.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 

@@ -35,10 +35,7 @@ class StatusFeed {
   }
 
   follow(reader: () => void): () => void {
-    this.#stop ??= this.#options.service.onStatus(() => {
-      this.#hasChanged = true;
-      if (this.#timer === null) this.#publish();
-    });
+    this.#stop ??= this.#subscribe();
     this.#readers.add(reader);
     return () => {
       this.#readers.delete(reader);
@@ -46,6 +43,17 @@ class StatusFeed {
       this.#stop?.();
       this.#stop = null;
       this.#text = null;
+    };
+  }
+
+  #subscribe(): () => void {
+    const onChange = (): void => {
+      this.#hasChanged = true;
+      if (this.#timer === null) this.#publish();
+    };
+    const stops = [this.#options.service.onStatus(onChange), this.#options.onWarnings?.(onChange)];
+    return () => {
+      for (const stop of stops) stop?.();
     };
   }
 

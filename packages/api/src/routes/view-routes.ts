@@ -32,7 +32,7 @@ async function viewOf(
   const { fingerprint, address, names: own = [] } = await certificate();
   const unavailable = (reason: string): PeerView => ({ node: peer.name, status: null, reason });
   if (fingerprint === null || address === null)
-    return unavailable('this node has no TLS listener, so it cannot query its peers');
+    return unavailable('the listener of this node is down or disabled, so the node does not query its peers');
   const token = sessions.peerToken(service.status().seenBy);
   const port = address.slice(address.lastIndexOf(':') + 1);
   const asked = hostsOf(peer, reported).map(async (host) => {

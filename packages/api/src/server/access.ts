@@ -13,7 +13,7 @@ import { CLIENT_ADDRESS_HEADER, clientNetworkOf } from '../access/client-address
 import { FailureLimit } from '../access/failure-limits.ts';
 import { type Authenticator, describePrincipal, type Principal } from '../access/principal.ts';
 import { type Access, accessOf, authorize } from '../access/route-table.ts';
-import { CALLER_HEADER } from '../proxy/messages.ts';
+import { CALLER_HEADER } from '../listener/messages.ts';
 import type { SessionView } from '../schemas.ts';
 import { isSessionToken } from '../session-token.ts';
 

@@ -10,7 +10,7 @@ import { type Log, NyxError, nearestWord } from '@nyx/foundation';
 import fastify, { type FastifyInstance, type FastifyRequest } from 'fastify';
 import { authenticatorOf } from '../access/authenticator.ts';
 import { auditRequests } from '../audit/audit-requests.ts';
-import { BODY_BYTES_MAX } from '../proxy/messages.ts';
+import { BODY_BYTES_MAX } from '../listener/messages.ts';
 import { auditRoutes } from '../routes/audit-routes.ts';
 import { certificateRoutes } from '../routes/certificate-routes.ts';
 import { configurationRoutes } from '../routes/configuration-routes.ts';

@@ -47,6 +47,8 @@ export interface RouteOptions {
   readonly setSiteCertificate: (site: KeyAndChain | null) => Promise<void>;
   /** Returns warnings about the API itself, for the status. */
   readonly warnings: () => readonly Warning[];
+  /** Calls `observer` when those warnings change, until the returned function is called. */
+  readonly onWarnings?: (observer: () => void) => () => void;
 }
 
 /** A Fastify plugin with the routes of one REST resource. */

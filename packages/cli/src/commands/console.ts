@@ -2,6 +2,7 @@
 import { NyxError } from '@nyx/foundation';
 import type { Command } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
+import { restrictedHostOf } from '../listener-address.ts';
 import { USER_DEFAULT } from './user.ts';
 
 export const consoleLink: Command = {
@@ -27,7 +28,7 @@ export const consoleLink: Command = {
     }
     const { fingerprint } = node;
     const { code, expires } = await api.createSignInCode(name);
-    const url = `https://${seenBy}:${address.slice(address.lastIndexOf(':') + 1)}/#code=${code}`;
+    const url = `https://${restrictedHostOf({ address }) ?? seenBy}:${address.slice(address.lastIndexOf(':') + 1)}/#code=${code}`;
     if (options.has('json')) {
       terminal.print(JSON.stringify({ url, expires, fingerprint }, null, 2));
       return EXIT.done;

@@ -2,6 +2,7 @@
 import { hostname } from 'node:os';
 import type { Command } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
+import { restrictedHostOf } from '../listener-address.ts';
 
 const timeOf = (at: string): string => new Date(at).toTimeString().slice(0, 5);
 
@@ -30,10 +31,12 @@ export const invite: Command = {
 };
 
 /**
- * Returns an address at which the new host can reach this node. Uses a link address, because the new host must be on
+ * Returns an address at which the new host can reach this node. Prefers a link address, because the new host must be on
  * that network anyway.
  */
 async function ownAddress(context: Parameters<Command['run']>[0]): Promise<string> {
+  const restricted = restrictedHostOf(await context.api().certificate());
+  if (restricted !== null) return restricted.replaceAll(/[[\]]/g, '');
   const { nodes, seenBy } = await context.api().status();
   const [link] = nodes.flatMap(({ links }) => links);
   if (link) return link.localAddress;

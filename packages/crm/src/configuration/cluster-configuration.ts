@@ -44,6 +44,13 @@ export type TimingName =
   | 'consensusTimeoutMs'
   | 'mergeIntervalMs';
 
+/** The addresses on which the nodes serve remote API clients. */
+interface ListenerConfiguration {
+  /** A list contains IP addresses and networks. */
+  readonly addresses: 'all' | 'none' | readonly string[];
+  readonly excludesFloating: boolean;
+}
+
 /** The ports that the nodes listen on. */
 export interface PortConfiguration {
   /** The UDP port of the first link. Each further link uses the next port. */
@@ -419,6 +426,7 @@ export interface ClusterConfiguration {
   /** The settings of the multicast transport, or `null` for unicast. */
   readonly multicast: MulticastOptions | null;
   readonly ports: PortConfiguration;
+  readonly listener?: ListenerConfiguration;
   readonly timing: TimingConfiguration;
   readonly quorum: QuorumConfiguration;
   /** `null` if no watchdog is configured. */

@@ -8,10 +8,11 @@ import { type Static, type TSchema, Type } from 'typebox';
 import { AlertSchema } from './alert-schema.ts';
 import { Constraint } from './constraint-schema.ts';
 import { LIMITS } from './limits.ts';
+import { ListenerSchema } from './listener-schema.ts';
 import { meta } from './meta-schema.ts';
 import { Placement } from './placement-schema.ts';
 import { Duration, Entries, Mapping, OneOf, ParameterText, Text, VerbatimText } from './schema-vocabulary.ts';
-import { NODE_LINKS_MAX, Port, TransportSchema } from './transport-schema.ts';
+import { NODE_LINKS_MAX, PortsSchema, TransportSchema } from './transport-schema.ts';
 import { WitnessSchema } from './witness.ts';
 
 const SECOND = 1000;
@@ -419,17 +420,8 @@ export const DocumentSchema = Mapping({
     ),
   ),
   transport: Type.Optional(TransportSchema),
-  ports: Type.Optional(
-    Mapping(
-      {
-        ring: Type.Optional(
-          Port('The UDP port of the first link. Each further link uses the next port. Default: 5405.'),
-        ),
-        api: Type.Optional(Port('The TCP port of the API and the web console. Default: 2224.')),
-      },
-      { description: 'The ports for cluster communication and for the API.' },
-    ),
-  ),
+  ports: Type.Optional(PortsSchema),
+  listener: Type.Optional(ListenerSchema),
   timing: Type.Optional(Timing),
   quorum: Type.Optional(Mapping(Quorum.properties, { description: 'The rules for when a partition has quorum.' })),
   watchdog: Type.Optional(

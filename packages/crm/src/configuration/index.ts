@@ -72,6 +72,7 @@ export {
   withoutNumber,
 } from './instances.ts';
 export { parseAddress } from './ip-address.ts';
+export { isListenAddress, listenAddresses } from './listen-addresses.ts';
 export { changedNodeIds, keepsLinks, type LocalPart, localDifferences, mayFollow } from './local-differences.ts';
 export { localPartOf } from './local-part.ts';
 export { type LocalSettings, nodeOfHost, settingsOfHost } from './local-settings.ts';

@@ -23,6 +23,16 @@ export function parseAddress(text: string): IpAddress | null {
   return { family: 'IPv6', canonical, usable: !unspecified && !multicast };
 }
 
+/** Parses `ADDRESS/PREFIX`, or a host address as a network of one address. Returns `null` for anything else. */
+export function parseNetwork(text: string): { readonly address: string; readonly prefix: number } | null {
+  const [, address = '', length] = /^([^/]+)(?:\/(\d{1,3}))?$/.exec(text) ?? [];
+  const parsed = parseAddress(address);
+  if (parsed === null || (length === undefined && !parsed.usable)) return null;
+  const bits = parsed.family === 'IPv4' ? 32 : 128;
+  const prefix = Number(length ?? bits);
+  return prefix <= bits ? { address, prefix } : null;
+}
+
 /** True for a multicast address. IPv6 groups with interface-local or link-local scope need a zone, so they are not. */
 export function isMulticastGroup(text: string): boolean {
   const [ipv4 = 0] = parseIpv4(text) ?? [];

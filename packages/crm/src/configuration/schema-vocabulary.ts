@@ -24,6 +24,8 @@ export type TextForm =
   | 'secret-name'
   | 'duration'
   | 'address'
+  /** An IP address with an optional prefix length. */
+  | 'network'
   | 'multicast-group'
   | 'path'
   | 'service-address'

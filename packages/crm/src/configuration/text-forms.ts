@@ -11,7 +11,7 @@ import {
 import { SERVICE_ADDRESS_WORDS, serviceAddress } from '@nyx/foundation/service';
 import { type Condition, readCondition } from '@nyx/scheduler/rules';
 import type { InstanceRole } from './cluster-configuration.ts';
-import { isMulticastGroup, parseAddress } from './ip-address.ts';
+import { isMulticastGroup, parseAddress, parseNetwork } from './ip-address.ts';
 import type { DocumentProblem } from './problem.ts';
 import type { SchemaRule, TextForm } from './schema-vocabulary.ts';
 
@@ -36,6 +36,7 @@ export const FORM_WORDS: Readonly<Record<TextForm, string>> = {
   'secret-name': 'the name of a file in /etc/nyx/secrets: letters, digits, `_`, `.` and `-`',
   duration: 'a duration: a number and one of the units ms, s, min, h, d, such as `10s`',
   address: 'an IPv4 or IPv6 address, such as `12.0.1.1`',
+  network: 'an IP address or a network, such as `10.0.0.5` or `10.0.0.0/24`',
   'multicast-group': 'an IPv4 multicast address, or an IPv6 one with more than link-local scope',
   path: 'an absolute file path',
   'service-address': SERVICE_ADDRESS_WORDS,
@@ -51,6 +52,8 @@ export function formProblem(text: string, rule: SchemaRule, name: string): Docum
       return durationProblem(text, rule, name);
     case 'address':
       return addressProblem(text, name);
+    case 'network':
+      return parseNetwork(text) ? null : networkProblem(text, name);
     case 'multicast-group':
       return isMulticastGroup(text) ? null : groupProblem(text, name);
     case 'agent':
@@ -261,6 +264,13 @@ function malformedDuration(text: string, name: string): DocumentProblem {
     remedy: suggestions === '' ? 'Write a number and a unit without a space, such as `10s`.' : `Write ${suggestions}.`,
   };
 }
+
+const networkProblem = (text: string, name: string): DocumentProblem => ({
+  code: 'NYX_CONFIG_ADDRESS',
+  message: `${name} cannot be ${quoted(text)}`,
+  allowed: FORM_WORDS.network,
+  remedy: "Write a node's IP address, or a network with its prefix length. `0.0.0.0/0` matches all IPv4 addresses.",
+});
 
 const groupProblem = (text: string, name: string): DocumentProblem => ({
   code: 'NYX_CONFIG_ADDRESS',

@@ -80,6 +80,12 @@ export function toConfiguration(document: DocumentValue): ClusterConfiguration {
     linkPolicy: document['link-policy'] ?? 'passive',
     multicast: multicast(document.transport),
     ports: { ring: document.ports?.ring ?? PORTS.ring, api: document.ports?.api ?? PORTS.api },
+    ...(document.listener && {
+      listener: {
+        addresses: document.listener.addresses ?? 'all',
+        excludesFloating: document.listener['exclude-floating'] ?? false,
+      },
+    }),
     timing: timing(document.timing ?? 'default'),
     quorum: quorum(document),
     watchdog: watchdog(document.watchdog),

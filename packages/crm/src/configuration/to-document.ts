@@ -50,7 +50,7 @@ export type DocumentPart =
 type DocumentMapping = { readonly [key: string]: DocumentPart };
 
 export function toDocument(configuration: ClusterConfiguration): DocumentMapping {
-  const { cluster, nodes, keyFile, linkPolicy, ports, timing, quorum, maintenance } = configuration;
+  const { cluster, nodes, keyFile, linkPolicy, ports, listener, timing, quorum, maintenance } = configuration;
   return entries({
     cluster,
     nodes: Object.fromEntries(nodes.map((node) => [node.name, nodeEntry(node)])),
@@ -58,6 +58,14 @@ export function toDocument(configuration: ClusterConfiguration): DocumentMapping
     'link-policy': unless('passive', linkPolicy),
     transport: transportEntry(configuration.multicast),
     ports: filled(entries({ ring: unless(PORTS.ring, ports.ring), api: unless(PORTS.api, ports.api) })),
+    listener: listener
+      ? filled(
+          entries({
+            addresses: listener.addresses === 'all' ? null : listener.addresses,
+            'exclude-floating': unless(false, listener.excludesFloating),
+          }),
+        )
+      : null,
     timing: timingEntry(timing),
     quorum: { 'two-node': quorum.twoNode, 'wait-for-all': quorum.waitForAll },
     watchdog: watchdogEntry(configuration.watchdog),

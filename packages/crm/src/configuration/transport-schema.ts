@@ -1,4 +1,4 @@
-/** The schema of the `transport` key, and the limits for links and ports that it shares with other keys. */
+/** The schemas of the `ports` and `transport` keys, and the limits for links and ports. */
 import { Type } from 'typebox';
 import { Mapping, Text } from './schema-vocabulary.ts';
 
@@ -7,7 +7,15 @@ export const NODE_LINKS_MAX = 8;
 export const PORT_MAX = 65_535 - NODE_LINKS_MAX;
 export const TTL_MAX = 255;
 
-export const Port = (description: string) => Type.Integer({ minimum: 1, maximum: PORT_MAX, description });
+const Port = (description: string) => Type.Integer({ minimum: 1, maximum: PORT_MAX, description });
+
+export const PortsSchema = Mapping(
+  {
+    ring: Type.Optional(Port('The UDP port of the first link. Each further link uses the next port. Default: 5405.')),
+    api: Type.Optional(Port('The TCP port of the API and the web console. Default: 2224.')),
+  },
+  { description: 'The ports for cluster communication and for the API.' },
+);
 
 const nyx = { since: 2 };
 

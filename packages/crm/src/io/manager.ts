@@ -8,7 +8,7 @@ import { type MonotonicClock, NyxError, type WallClock } from '@nyx/foundation';
 import type { RingClient } from '@nyx/membership/client';
 import type { ClusterModel, Schedule } from '@nyx/scheduler';
 import type { ProgramAnswer, ProgramCall } from '../agent-programs/program-call.ts';
-import type { KnownAgents } from '../configuration/index.ts';
+import type { ClusterConfiguration, KnownAgents } from '../configuration/index.ts';
 import type { ClusterService, FileAccess } from '../contract/cluster-service.ts';
 import type {
   ClusterCommand,
@@ -86,6 +86,8 @@ export interface ManagerEnd {
 export interface RunningManager extends ClusterService {
   /** Resolves when the manager has stopped. The caller should then exit the process. */
   readonly ended: Promise<ManagerEnd>;
+  /** Returns the committed configuration, or `null` before the cluster is bootstrapped. */
+  configuration(): ClusterConfiguration | null;
   /** Runs a Pacemaker-compatible command for an agent (`docs/reference/agent-programs.md`). Never rejects. */
   answerProgram(call: ProgramCall): Promise<ProgramAnswer>;
   /** Records the result of a manual fence device test as a health check, on all members. */
@@ -349,6 +351,8 @@ class Manager implements RunningManager {
     this.#eventListeners.add(listener);
     return () => this.#eventListeners.delete(listener);
   }
+
+  configuration = (): ClusterConfiguration | null => this.#core.configuration;
 
   configurationDocument(): { readonly version: number; readonly digest: string; readonly document: string } {
     return this.#core.configurationDocument();

@@ -57,8 +57,11 @@ export interface CLibrary {
   waitpid(pid: number, status: Int32Array, options: number): number;
   timer_create(clock: number, event: Int32Array, timer: BigInt64Array): number;
   timer_settime(timer: bigint, flags: number, setting: BigInt64Array, previous: null): number;
+  prctl(option: number, first: number, second: number, third: number, fourth: number): number;
+  getrlimit(resource: number, limits: BigUint64Array): number;
+  setrlimit(resource: number, limits: BigUint64Array): number;
   /** Makes a system call with integer arguments, for which older versions of glibc have no function. */
-  syscall(call: number, first: number, second: number, third: number): number;
+  syscall(call: number, first: number, second: number, third: number | bigint): number;
   /** Returns the address of `bytes`, for a pointer inside a structure. */
   addressOf(bytes: Uint8Array): bigint;
   /** Returns the symbolic name of an errno value, such as `ECONNREFUSED`. */
@@ -96,6 +99,9 @@ const PROTOTYPES = {
   waitpid: 'int waitpid(int pid, _Out_ int32_t *status, int options)',
   timer_create: 'int timer_create(int clock, const int32_t *event, _Out_ int64_t *timer)',
   timer_settime: 'int timer_settime(int64_t timer, int flags, const int64_t *setting, void *previous)',
+  prctl: 'int prctl(int option, long first, long second, long third, long fourth)',
+  getrlimit: 'int getrlimit(int resource, _Out_ uint64_t *limits)',
+  setrlimit: 'int setrlimit(int resource, const uint64_t *limits)',
   syscall: 'long syscall(long call, long first, long second, long third)',
 } as const;
 

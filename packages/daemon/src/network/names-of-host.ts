@@ -19,6 +19,14 @@ async function lookUpNameWithDomain(): Promise<string | null> {
   }
 }
 
+/** Returns the IP addresses of the interfaces that are up. */
+export const addressesOfHost = (): readonly string[] =>
+  Object.values(networkInterfaces())
+    .flatMap((entries) => entries ?? [])
+    // Skip link-local addresses, which are not used in URLs.
+    .filter(({ scopeid }) => !scopeid)
+    .map(({ address }) => address);
+
 /**
  * Returns the host's names and addresses without duplicates, starting with the node name. The FQDN is looked up once
  * per process.
@@ -27,13 +35,8 @@ export async function namesOfHost(
   node: string,
   { floating, linkAddresses }: Pick<WatchedAddresses, 'floating' | 'linkAddresses'>,
 ): Promise<readonly string[]> {
-  const here = Object.values(networkInterfaces())
-    .flatMap((entries) => entries ?? [])
-    // Skip link-local addresses, which are not used in URLs.
-    .filter(({ scopeid }) => !scopeid)
-    .map(({ address }) => address);
   nameWithDomain ??= lookUpNameWithDomain();
   const names = [node, hostname(), await nameWithDomain, 'localhost', '127.0.0.1', '::1'];
-  const addresses = [...linkAddresses, ...floating.map(({ address }) => address), ...here];
+  const addresses = [...linkAddresses, ...floating.map(({ address }) => address), ...addressesOfHost()];
   return [...new Set([...names, ...addresses])].filter((name) => name !== null && name !== '') as string[];
 }

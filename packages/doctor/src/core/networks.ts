@@ -1,5 +1,6 @@
 /** Findings about the network links between the hosts. */
 
+import { isListenAddress } from '@nyx/crm/configuration';
 import { listed } from '@nyx/foundation';
 import type { PeerAddress } from './facts.ts';
 import type { Examined, ExaminedHost, FindingKind, Occurrence } from './finding-kind.ts';
@@ -141,12 +142,13 @@ const apiUnreachable: FindingKind = {
   severity: 'warning',
   commands: 'tried',
   look(examined) {
-    const port = examined.configuration?.ports.api ?? 0;
+    const { configuration } = examined;
+    const port = configuration?.ports.api ?? 0;
     // Report an unreachable API port only for peers that replied to the doctor's request, because only their API is
     // known to be running.
-    const closed = ways(examined).filter(
-      ({ peer }) => peer.api !== 'open' && peer.answers === true && hostOf(examined, peer.node),
-    );
+    const closed = ways(examined)
+      .filter(({ peer }) => !configuration || isListenAddress(configuration, peer.address))
+      .filter(({ peer }) => peer.api !== 'open' && peer.answers === true && hostOf(examined, peer.node));
     const targets = [...new Set(closed.map(({ peer }) => peer.node))];
     return targets.map((target) => {
       const from = closed.filter(({ peer }) => peer.node === target);
@@ -156,7 +158,7 @@ const apiUnreachable: FindingKind = {
       return {
         nodes: sources,
         message: `${listed(sources)} cannot reach the API of ${target} at TCP port ${port}: ${what}`,
-        remedy: isSilent ? KEEP_RULES : `On ${target}, check which process uses the port: ss -ltnp 'sport = :${port}'`,
+        remedy: isSilent ? KEEP_RULES : `For the reason, run on ${target}: nyxctl status`,
         commands: isSilent ? acceptAt(hostOf(examined, target), `tcp dport ${port}`) : [],
       };
     });

@@ -122,8 +122,10 @@ export const API_ERRORS = {
     remedy: 'Find the process that holds the API socket with: ss -xlp src /run/nyx/api.sock',
   },
   NYX_API_LISTENER_DOWN: {
-    meaning: 'The REST API is not reachable from other hosts, because its TLS listener could not start.',
-    remedy: 'Fix the cause that the message names, then restart the service: systemctl restart nyxd',
+    meaning:
+      'The REST API is not reachable from other hosts, because the listener is down, disabled or cannot use an address.',
+    remedy:
+      'Check the warnings of nyxctl status, and listener.addresses in the configuration. Nyx retries without a restart.',
   },
   NYX_API_NOT_STORED: {
     meaning: 'The REST API could not write one of its files, so nothing was changed.',

@@ -14,6 +14,7 @@ const DELIVERY = 'only the code that delivers an alert reads it, and the simulat
  */
 export const IRRELEVANT: Readonly<Record<string, string>> = {
   'link-policy': IN_RING_SIMULATION,
+  listener: 'the simulator has no REST API',
   transport: IN_RING_SIMULATION,
   timing: IN_RING_SIMULATION,
   ports: 'simulated hosts have no sockets',

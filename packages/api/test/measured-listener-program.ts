@@ -1,10 +1,8 @@
-/** A proxy that reports on request how many bytes its thread retains, buffers included. */
+/** A listener that reports on request how many bytes it retains, buffers included. */
 import { Session } from 'node:inspector/promises';
-import { BroadcastChannel } from 'node:worker_threads';
-import './proxy-program.ts';
+import { createServer } from 'node:net';
 
-const channel = new BroadcastChannel('memory of the proxy');
-channel.onmessage = async () => {
+createServer(async (socket) => {
   const inspector = new Session();
   inspector.connect();
   // Collect garbage twice: the second collection waits until the buffers found by the first one are freed.
@@ -12,6 +10,6 @@ channel.onmessage = async () => {
   await inspector.post('HeapProfiler.collectGarbage');
   inspector.disconnect();
   const { heapUsed, external } = process.memoryUsage();
-  channel.postMessage(heapUsed + external);
-};
-channel.unref();
+  socket.end(String(heapUsed + external));
+}).listen('memory.sock');
+await import('./listener-program.ts');

@@ -1,5 +1,4 @@
-/** The messages and headers exchanged between the manager and its proxy thread. */
-import type { TlsCertificate } from '../io/certificate.ts';
+/** The routes, headers and size limits that the manager and the listener share. */
 
 /** The route at which the manager verifies a bearer token for the listener, and answers with a {@link Caller}. */
 export const CALLER_PATH = '/caller';
@@ -9,24 +8,6 @@ export interface Caller {
   readonly name: string;
   readonly isAdmin: boolean;
 }
-
-/** The input of the proxy thread. */
-export interface ProxyTask {
-  readonly bind: { readonly host: string; readonly port: number };
-  readonly certificate: TlsCertificate;
-  /** The manager's Unix socket for remote requests. */
-  readonly socketPath: string;
-  /** The directory of the web console's files; empty if there is no console. */
-  readonly consoleDirectory: string;
-}
-
-export type MessageToProxy =
-  | { readonly type: 'certificate'; readonly certificate: TlsCertificate }
-  | { readonly type: 'close' };
-
-export type MessageFromProxy =
-  | { readonly type: 'listening'; readonly address: string }
-  | { readonly type: 'not-listening'; readonly reason: string };
 
 /** The header with which a client on root's socket names its user. Remote requests cannot use it. */
 export const CALLER_HEADER = 'nyx-caller';

@@ -10,7 +10,7 @@ import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { isNyxError, NyxError } from '@nyx/foundation';
 import { PUBLIC_ROUTES } from '../access/public-routes.ts';
-import { REQUEST_TIMEOUT_MS } from '../io/listener.ts';
+import { REQUEST_TIMEOUT_MS } from '../io/servers.ts';
 import { pathOf, problemHeaders, problemOf } from '../server/problem.ts';
 import { RequestBodies, sendBody, WriteQueue } from './bodies.ts';
 import { ConnectionSlots } from './connection-slots.ts';

@@ -1,27 +1,25 @@
-/** The API's two listeners: a Unix socket for root, and TLS for clients with a token. */
+/** The API's HTTP servers: on Unix sockets in the manager, and with TLS in the listener. */
 
 import { mkdir, unlink } from 'node:fs/promises';
 import type { RequestListener } from 'node:http';
 import { createSecureServer, type ServerHttp2Session } from 'node:http2';
-import { type AddressInfo, connect, isIPv6, type Server as NetServer, type Socket } from 'node:net';
+import { type AddressInfo, connect, type Server as NetServer, type Socket } from 'node:net';
 import { dirname } from 'node:path';
-import { NyxError, type NyxErrorCode } from '@nyx/foundation';
+import { NyxError } from '@nyx/foundation';
+import type { ConnectionSlots } from '../listener/connection-slots.ts';
 import { createServer as createPlainServer } from '../node-http.ts';
-import type { ConnectionSlots } from '../proxy/connection-slots.ts';
 import { problemOf } from '../server/problem.ts';
 import type { TlsCertificate } from './certificate.ts';
 import { present } from './secure-context.ts';
 import { isMissing } from './stored-file.ts';
 
-export interface Listener {
-  /** The path of the socket, or `address:port`. */
-  readonly address: string;
+export interface RunningServer {
   /** Closes all connections, stops listening, and removes the socket file if there is one. */
   close(): Promise<void>;
 }
 
-/** The listener for remote clients. */
-export interface TlsListener extends Listener {
+export interface TlsServer extends RunningServer {
+  readonly port: number;
   /** Uses a different certificate for new connections. */
   renew(certificate: TlsCertificate): void;
 }
@@ -115,11 +113,9 @@ async function removeStaleSocket(path: string): Promise<void> {
  * Listens on a Unix socket that only this user can connect to; the file is created with mode 0600. A stale socket from
  * a dead process is removed. Throws `NYX_API_SOCKET_IN_USE` if another process is listening on it.
  */
-export async function listenOnSocket(path: string, handle: RequestListener): Promise<Listener> {
+export async function bindSocket(server: AnyServer, path: string): Promise<void> {
   await mkdir(dirname(path), { recursive: true, mode: 0o755 });
   await removeStaleSocket(path);
-  const server = createPlainServer(SERVER_TIMEOUTS, handle);
-  answerGarbage(server);
   await listening(server, () => {
     // `listen` creates the socket file synchronously, so the temporary umask affects no other file.
     const before = process.umask(0o177);
@@ -129,23 +125,29 @@ export async function listenOnSocket(path: string, handle: RequestListener): Pro
       process.umask(before);
     }
   });
+}
+
+/** Serves HTTP on a socket that {@link bindSocket} creates. Connections beyond `connectionsMax` are closed at once. */
+export async function listenOnSocket(
+  path: string,
+  handle: RequestListener,
+  connectionsMax = Infinity,
+): Promise<RunningServer> {
+  const server = createPlainServer(SERVER_TIMEOUTS, handle);
+  server.maxConnections = connectionsMax;
+  answerGarbage(server);
+  await bindSocket(server, path);
   const close = () =>
     closing(
       server,
       () => server.closeIdleConnections(),
       () => server.closeAllConnections(),
     );
-  return { address: path, close };
+  return { close };
 }
 
-const REASON_OF_ERRNO: Readonly<Record<string, string>> = {
-  EADDRINUSE: 'the port is already in use',
-  EADDRNOTAVAIL: 'this host does not have that address',
-  EACCES: 'this user is not permitted to use that port',
-};
-
 /**
- * Listens with TLS for HTTP/2 and HTTP/1.1. Each connection takes one connection slot. Throws `NYX_API_LISTENER_DOWN`
+ * Listens with TLS for HTTP/2 and HTTP/1.1. Each connection takes one connection slot. Throws the system's error
  * if the address cannot be used.
  *
  * HTTP/2 is needed because a browser opens at most six HTTP/1.1 connections and each console tab keeps one open, so a
@@ -156,7 +158,7 @@ export async function listenWithTls(
   certificate: TlsCertificate,
   slots: Pick<ConnectionSlots<Socket>, 'take' | 'leave'>,
   handle: RequestListener,
-): Promise<TlsListener> {
+): Promise<TlsServer> {
   const server = createSecureServer({
     handshakeTimeout: HANDSHAKE_TIMEOUT_MS,
     allowHTTP1: true,
@@ -191,16 +193,8 @@ export async function listenWithTls(
   // A failed TLS handshake affects only that client.
   server.on('tlsClientError', (_error, socket) => socket.destroy());
   answerGarbage(server);
-  const shown = (port: number) => `${isIPv6(bind.host) ? `[${bind.host}]` : bind.host}:${port}`;
-  try {
-    // Without a host, Node.js listens on IPv6 and IPv4, or only on IPv4 if the kernel has no IPv6.
-    await listening(server, () => server.listen(bind.host === '::' ? { port: bind.port } : bind));
-  } catch (cause) {
-    const errno = (cause as NodeJS.ErrnoException).code ?? '';
-    const because = REASON_OF_ERRNO[errno] ?? (cause as Error).message;
-    const code: NyxErrorCode = 'NYX_API_LISTENER_DOWN';
-    throw new NyxError(code, `The API cannot listen on ${shown(bind.port)}: ${because}.`, { cause, data: { errno } });
-  }
+  // Without a host, Node.js listens on IPv6 and IPv4, or only on IPv4 if the kernel has no IPv6.
+  await listening(server, () => server.listen(bind.host === '::' ? { port: bind.port } : bind));
   const { port } = server.address() as AddressInfo;
   const endIdle = (): void => {
     for (const session of sessions) session.close();
@@ -209,7 +203,7 @@ export async function listenWithTls(
     for (const connection of connections) connection.destroy();
   };
   return {
-    address: shown(port),
+    port,
     close: () => closing(server, endIdle, endAll),
     renew: (other) => present(server, other),
   };

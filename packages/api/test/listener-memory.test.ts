@@ -1,13 +1,13 @@
 /**
- * Tests how much memory clients can make the proxy retain. The tests write HTTP/2 frames (RFC 9113) by hand, because no
+ * Tests how much memory clients can make the listener retain. The tests write HTTP/2 frames (RFC 9113) by hand, because no
  * library would send them this way.
  */
 import { once } from 'node:events';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { connect as connectHttp2 } from 'node:http2';
+import { createConnection } from 'node:net';
 import { join } from 'node:path';
 import { connect, type TLSSocket } from 'node:tls';
-import { BroadcastChannel } from 'node:worker_threads';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { createApiClient } from '../src/client/index.ts';
 import { apiBed } from './fixtures.ts';
@@ -19,7 +19,6 @@ const INITIAL_WINDOW_SIZE = 4;
 const PING_PAYLOAD = Buffer.from('all read');
 
 const bed = apiBed();
-const channel = new BroadcastChannel('memory of the proxy');
 const clients: { destroy(): void }[] = [];
 let port = 0;
 let idleBytes = 0;
@@ -28,7 +27,9 @@ let authorization = '';
 beforeAll(async () => {
   mkdirSync(join(bed.directory, 'console'));
   writeFileSync(join(bed.directory, 'console', 'index.html'), Buffer.alloc(MIB));
-  const api = await bed.start({ proxyProgram: new URL('./measured-proxy-program.ts', import.meta.url) });
+  const api = await bed.start({
+    listener: { program: new URL('./measured-listener-program.ts', import.meta.url), account: null },
+  });
   port = Number(api.certificate().address?.split(':').at(-1));
   authorization = `Bearer ${(await createApiClient({ socketPath: bed.socketPath }).createToken('stolen', 'read')).token}`;
   await ask(route('GET', '/healthz'), '');
@@ -38,14 +39,12 @@ afterEach(() => {
   for (const client of clients.splice(0)) client.destroy();
 });
 afterAll(async () => {
-  channel.close();
   await bed.remove();
 });
 
 async function retainedBytes(): Promise<number> {
-  channel.postMessage('measure');
-  const [{ data }] = await once(channel, 'message');
-  return data;
+  const [data] = await once(createConnection(join(bed.socketPath, '../listener/memory.sock')), 'data');
+  return Number(String(data));
 }
 
 function frame(type: number, flags: number, stream: number, payload: Buffer): Buffer {
@@ -67,7 +66,7 @@ const fields = (headers: Record<string, string>): Buffer =>
 const route = (method: string, path: string) => ({ ':method': method, ':scheme': 'https', ':path': path });
 
 /**
- * Opens an HTTP/2 connection with a zero flow-control window, so that the proxy cannot send response bodies and no
+ * Opens an HTTP/2 connection with a zero flow-control window, so that the listener cannot send response bodies and no
  * stream ends.
  */
 async function open(): Promise<TLSSocket> {
@@ -79,7 +78,7 @@ async function open(): Promise<TLSSocket> {
   return socket;
 }
 
-/** Resolves when the proxy has read everything that was written, or has closed the connection. */
+/** Resolves when the listener has read everything that was written, or has closed the connection. */
 function drained(socket: TLSSocket): Promise<void> {
   socket.write(frame(FRAME.ping, 0, 0, PING_PAYLOAD));
   return new Promise((resolve) => {
@@ -114,7 +113,7 @@ it('responses without a token wait for each other on a connection, and continue 
   other.on('data', (bytes: Buffer) => {
     receivedBytes += bytes.length;
   });
-  // Wait for many round trips. If the proxy did not queue its writes, the second response would arrive completely in
+  // Wait for many round trips. If the listener did not queue its writes, the second response would arrive completely in
   // this time.
   for (let count = 0; count < 50; count++) await new Promise((resolve) => session.ping(resolve));
   expect(receivedBytes).toBeLessThan(MIB / 2);
@@ -125,7 +124,7 @@ it('responses without a token wait for each other on a connection, and continue 
 });
 
 /**
- * Returns the response status, or `null` if the proxy resets the stream. If `isWhole` is false, the request body never
+ * Returns the response status, or `null` if the listener resets the stream. If `isWhole` is false, the request body never
  * ends.
  */
 function ask(headers: Record<string, string>, body: string | Buffer, isWhole = true): Promise<number | null> {

@@ -1,8 +1,8 @@
 /**
- * Reads request bodies and writes response bodies with a fixed bound on the memory that a client can make the proxy
+ * Reads request bodies and writes response bodies with a fixed bound on the memory that a client can make the listener
  * retain.
  *
- * The proxy shares its process with the manager, and its heap limit does not cover buffers. The number of requests is
+ * A listener that reaches its memory limit is restarted, which disconnects all clients. The number of requests is
  * limited in `connection-slots.ts`.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
@@ -11,7 +11,7 @@ import { NyxError } from '@nyx/foundation';
 import { BODY_BYTES_MAX, CONFIGURATION_BYTES_MAX } from './messages.ts';
 
 /**
- * The limit on the total size of the request bodies that the proxy buffers for one token or user. Without it, even a
+ * The limit on the total size of the request bodies that the listener buffers for one token or user. Without it, even a
  * read-only token could occupy 1 MiB in each of 256 requests.
  */
 const CALLER_BYTES_MAX = 16 * CONFIGURATION_BYTES_MAX;

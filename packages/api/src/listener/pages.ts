@@ -1,5 +1,5 @@
 /**
- * Serves the web console's static files. They contain no cluster data, so they need no authentication. The proxy reads
+ * Serves the web console's static files. They contain no cluster data, so they need no authentication. The listener reads
  * them once and serves them from memory without involving the manager.
  */
 import { readdirSync, readFileSync } from 'node:fs';

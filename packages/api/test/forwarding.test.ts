@@ -1,25 +1,24 @@
-/** Tests which remote requests the proxy forwards to the manager, and what happens when the proxy exits. */
+/** Tests which remote requests the listener forwards to the manager. */
 import { once } from 'node:events';
 import { createServer, type Server } from 'node:http';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { connect } from 'node:tls';
-import { silentLog } from '@nyx/foundation';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { NodeCertificates } from '../src/io/certificate.ts';
-import type { Listener } from '../src/io/listener.ts';
-import { startProxy } from '../src/io/proxy-thread.ts';
-import { CERTIFICATE_SOURCE, ISSUER_PROGRAM, PROXY_PROGRAM, systemPorts, temporaryDirectory } from './fixtures.ts';
+import { Pages } from '../src/listener/pages.ts';
+import { TlsServers } from '../src/listener/serve-listener.ts';
+import { CERTIFICATE_SOURCE, ISSUER_PROGRAM, systemPorts, temporaryDirectory } from './fixtures.ts';
 
 let directory: ReturnType<typeof temporaryDirectory>;
 let manager: Server;
 /** The complete requests that the manager received. */
 let heard: unknown[];
-let proxy: Listener | null;
+let servers: TlsServers;
 beforeEach(async () => {
   directory = temporaryDirectory();
   heard = [];
-  proxy = null;
+  servers = new TlsServers(join(directory.path, 'api.sock'), new Pages(''));
   manager = createServer(async (request, response) => {
     const { method, url, headers } = request;
     if (url === '/caller') {
@@ -37,28 +36,22 @@ beforeEach(async () => {
   await once(manager, 'listening');
 });
 afterEach(async () => {
-  await proxy?.close();
+  await servers.apply(null);
   manager.close();
   directory.remove();
 });
 
-async function start(program: URL): Promise<Listener> {
+/** Returns the listener's port. */
+async function start(): Promise<number> {
   const place = { ...systemPorts, directory: directory.path, issuerProgram: ISSUER_PROGRAM };
-  const task = {
-    bind: { host: '127.0.0.1', port: 0 },
-    certificate: (await new NodeCertificates({ ...place, certificateSource: async () => CERTIFICATE_SOURCE }).load())
-      .tls,
-    socketPath: join(directory.path, 'api.sock'),
-    consoleDirectory: '',
-  };
-  proxy = await startProxy(program, task, silentLog);
-  return proxy;
+  const { tls } = await new NodeCertificates({ ...place, certificateSource: async () => CERTIFICATE_SOURCE }).load();
+  const [port] = await servers.apply({ hosts: ['127.0.0.1'], port: 0, certificate: tls });
+  return Number(port);
 }
 
 /** Sends `bytes` and returns the whole response. With `leave`, the client closes its side right after sending. */
-async function answerTo({ address }: Listener, bytes: string, andThen: 'listen' | 'leave' = 'listen'): Promise<string> {
-  const [host = '', port] = address.split(':');
-  const socket = connect({ host, port: Number(port), rejectUnauthorized: false });
+async function answerTo(port: number, bytes: string, andThen: 'listen' | 'leave' = 'listen'): Promise<string> {
+  const socket = connect({ host: '127.0.0.1', port, rejectUnauthorized: false });
   socket.on('error', () => {});
   socket.write(bytes);
   if (andThen === 'leave') socket.end();
@@ -71,15 +64,15 @@ const requestOf = (head: readonly string[], body = ''): string =>
 describe('the manager', () => {
   it('receives only complete, authenticated requests, with the true address of the client', async () => {
     const authorization = 'Authorization: Bearer nyx_valid';
-    const listener = await start(PROXY_PROGRAM);
-    expect(await answerTo(listener, requestOf([]))).toContain('401 Unauthorized');
-    expect(await answerTo(listener, requestOf(['Authorization: Bearer nyx_guess']))).toContain('401 Unauthorized');
-    await answerTo(listener, requestOf([authorization, 'Content-Length: 9'], 'half'), 'leave');
-    await answerTo(listener, requestOf([authorization]).replace('Connection: close', 'X: y').repeat(50));
+    const port = await start();
+    expect(await answerTo(port, requestOf([]))).toContain('401 Unauthorized');
+    expect(await answerTo(port, requestOf(['Authorization: Bearer nyx_guess']))).toContain('401 Unauthorized');
+    await answerTo(port, requestOf([authorization, 'Content-Length: 9'], 'half'), 'leave');
+    await answerTo(port, requestOf([authorization]).replace('Connection: close', 'X: y').repeat(50));
     expect(heard).toEqual([]);
 
     const forged = ['Nyx-Client-Address: 192.0.2.1', 'Nyx-Caller: root', 'Cookie: large', 'Transfer-Encoding: chunked'];
-    const answer = await answerTo(listener, requestOf([authorization, ...forged], '2\r\n{}\r\n0\r\n\r\n'));
+    const answer = await answerTo(port, requestOf([authorization, ...forged], '2\r\n{}\r\n0\r\n\r\n'));
     expect(answer).toMatch(/^HTTP\/1.1 200 OK.*done/s);
     expect(heard).toEqual([
       {

@@ -1,0 +1,53 @@
+/** The two Unix sockets that the manager offers to the listener, with limits that hold if the listener is hostile. */
+import { chmod, chown, mkdir } from 'node:fs/promises';
+import type { RequestListener } from 'node:http';
+import { createServer, type Socket } from 'node:net';
+import { join } from 'node:path';
+import { CONTROL_SOCKET, REQUEST_SOCKET } from '../listener/control-protocol.ts';
+import { bindSocket, listenOnSocket, type RunningServer } from './servers.ts';
+
+/** A listener needs one connection for each of its 256 requests, and more while aborted ones are being closed. */
+const CONNECTIONS_MAX = 512;
+
+/** Pipelining would put any number of requests in progress on one connection. */
+const withoutPipelining =
+  (handle: RequestListener): RequestListener =>
+  (request, response) => {
+    // Node.js gives a response its socket only when all earlier responses are finished.
+    if (response.socket === null) request.socket.destroy();
+    else handle(request, response);
+  };
+
+/** Creates the sockets. Only this user and the group `gid` can connect, and the group cannot change the directory. */
+export async function openListenerSockets(
+  directory: string,
+  gid: number | null,
+  handlers: { readonly request: RequestListener; readonly control: (socket: Socket) => void },
+): Promise<RunningServer> {
+  const share = async (name: string, mode: number): Promise<void> => {
+    if (gid === null) return;
+    await chown(join(directory, name), -1, gid);
+    await chmod(join(directory, name), mode);
+  };
+  await mkdir(directory, { recursive: true, mode: 0o700 });
+  await share('.', 0o750);
+  const requests = await listenOnSocket(
+    join(directory, REQUEST_SOCKET),
+    withoutPipelining(handlers.request),
+    CONNECTIONS_MAX,
+  );
+  const control = createServer(handlers.control);
+  const close = (): Promise<void> => {
+    control.close();
+    return requests.close();
+  };
+  try {
+    await share(REQUEST_SOCKET, 0o660);
+    await bindSocket(control, join(directory, CONTROL_SOCKET));
+    await share(CONTROL_SOCKET, 0o660);
+  } catch (error) {
+    await close();
+    throw error;
+  }
+  return { close };
+}

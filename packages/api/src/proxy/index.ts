@@ -1,2 +1,0 @@
-/** The entry point of the proxy thread. */
-export { serveProxy } from './serve-proxy.ts';

@@ -1,4 +1,0 @@
-/** The entry point of the proxy thread in tests. */
-import { serveProxy } from '../src/proxy/index.ts';
-
-await serveProxy();
