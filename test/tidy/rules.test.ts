@@ -69,6 +69,10 @@ const CAUGHT: readonly Case[] = [
   ['blocking-io', 'a file read by an agent', AGENT, "import { readFile } from 'node:fs/promises';"],
   ['blocking-io', 'a synchronous call', 'packages/agents/src/io/host-files.ts', 'fs.statSync(path);'],
   ['blocking-io', 'a synchronous child process', 'packages/agents/src/io/pipe-pool.ts', "execFileSync('mkfifo');"],
+  ['file-creation', 'a renamed writer', SHELL, "import { writeFile as put } from 'node:fs/promises';"],
+  ['file-creation', 'the whole module', SHELL, "import * as fs from 'node:fs';"],
+  ['file-creation', 'a dynamic import', SHELL, "import('node:fs');"],
+  ['file-creation', 'an open for writing', SHELL, "import { openSync } from 'node:fs'; openSync(path, 'a');"],
   ['sizes', 'a long function', SHELL, `const a = 1;\nfunction f() {\n${lines(70)}}\n`, 2],
   ['sizes', 'a long arrow function', SHELL, `const f = () => {\n${lines(69)}};\n`],
   ['sizes', 'a long file', SHELL, lines(501), 501],
@@ -160,6 +164,7 @@ const ACCEPTED: readonly Case[] = [
     'packages/agents/src/io/kernel-files.ts',
     'readFileSync(path);',
   ],
+  ['file-creation', 'an open for reading', SHELL, "import { openSync } from 'node:fs'; openSync(path, 'r');"],
   ['sizes', 'a function of 70 lines', SHELL, `function f() {\n${lines(68)}}\n`],
   ['sizes', 'a long test', TEST, `test('x', () => {\n${lines(600)}});\n`],
   [

@@ -90,7 +90,7 @@ export async function submitDraft(
   context: CommandContext,
   options: GivenOptions,
   change: ConfigurationChange,
-  taken: (answer: CommandAnswer) => void = () => {},
+  taken: (answer: CommandAnswer) => void | Promise<void> = () => {},
 ): Promise<ExitCode> {
   let agreed = change;
   const confirm = confirmPrompt(context, options);
@@ -109,7 +109,7 @@ export async function submitDraft(
   return runChange(context, options, {
     async ask(wait) {
       const answer = await context.api().configure(agreed, wait);
-      taken(answer);
+      await taken(answer);
       return answer;
     },
     next: 'status',

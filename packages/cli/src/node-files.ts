@@ -2,11 +2,12 @@
  * Reads and installs the files that make a host a cluster node: the configuration, the cluster key and the secrets.
  * Installation is all-or-nothing and never overwrites a file.
  */
-import { chmodSync, existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
+
+import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { SECRETS_DIRECTORY } from '@nyx/crm/configuration';
 import { isIdentifier, NyxError } from '@nyx/foundation';
-import { createFile } from '@nyx/foundation/files';
+import { createDirectories, createFile, ensureOwnDirectory, isOwnFile, openForUpdate } from '@nyx/foundation/files';
 
 export const CONFIGURATION_FILE = '/etc/nyx/nyx.yaml';
 export const KEY_FILE = '/etc/nyx/cluster.key';
@@ -62,12 +63,22 @@ export function refuseFormerNode(): void {
  */
 const withoutLastBreak = (text: string): string => text.replace(/\r?\n$/, '');
 
-const isSame = ({ path, text }: FileToInstall): boolean =>
-  existsSync(path) && withoutLastBreak(readFileSync(path, 'utf8')) === withoutLastBreak(text);
+/** Returns true, and makes the file private, if it already exists with this content and is not another user's. */
+async function adoptFile({ path, text }: FileToInstall): Promise<boolean> {
+  const file = (await isOwnFile(path)) && (await openForUpdate(path).catch(() => null));
+  if (!file) return false;
+  try {
+    if (withoutLastBreak(await file.readFile('utf8')) !== withoutLastBreak(text)) return false;
+    await file.chmod(0o600);
+    return true;
+  } finally {
+    await file.close();
+  }
+}
 
 async function installFile({ path, text }: FileToInstall): Promise<void> {
-  mkdirSync(dirname(path), { recursive: true, mode: path.startsWith(SECRETS_DIRECTORY) ? 0o700 : 0o755 });
   try {
+    await (path.startsWith(SECRETS_DIRECTORY) ? ensureOwnDirectory : createDirectories)(dirname(path));
     await createFile(path, text);
   } catch (cause) {
     if ((cause as NodeJS.ErrnoException).code !== 'EEXIST') {
@@ -75,7 +86,7 @@ async function installFile({ path, text }: FileToInstall): Promise<void> {
         cause,
       });
     }
-    throw new NyxError('NYX_CLI_FILE_EXISTS', `${path} already exists with different content.`, {
+    throw new NyxError('NYX_CLI_FILE_EXISTS', `${path} already exists with different content or another owner.`, {
       remedy: `If the file is not needed, move it aside and run the command again: mv ${path} ${path}.old`,
     });
   }
@@ -89,10 +100,7 @@ export async function installFiles(files: readonly FileToInstall[]): Promise<voi
   const laid: string[] = [];
   try {
     for (const file of files) {
-      if (isSame(file)) {
-        chmodSync(file.path, 0o600);
-        continue;
-      }
+      if (await adoptFile(file)) continue;
       await installFile(file);
       laid.push(file.path);
     }

@@ -2,10 +2,12 @@
  * Creates the directory in which resource agents find Pacemaker's command-line tools. Each tool is a symlink to
  * `call-manager`, which forwards the call to the manager. Pacemaker tools installed on the host are not touched.
  */
-import { mkdir, rename, rm, symlink } from 'node:fs/promises';
+
+import { rename, rm, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { PROGRAM_NAMES } from '@nyx/crm';
+import { ensureOwnDirectory } from '@nyx/foundation/files';
 
 const CALL_MANAGER = fileURLToPath(new URL('../programs/call-manager', import.meta.url));
 
@@ -14,7 +16,7 @@ const SYSTEM_PROGRAMS = ['clvmd', 'cmirrord', 'lvmconf', 'sm-notify'];
 
 /** Creates the symlinks. Each link is replaced atomically, so a running agent never finds one missing. */
 export async function layOutPrograms(directory: string): Promise<void> {
-  await mkdir(directory, { recursive: true, mode: 0o755 });
+  await ensureOwnDirectory(directory, 0o755);
   const targets = [
     ...PROGRAM_NAMES.map((name) => [name, CALL_MANAGER] as const),
     ...SYSTEM_PROGRAMS.map((name) => [name, `/usr/sbin/${name}`] as const),

@@ -3,6 +3,7 @@ import type { RepositoryFile } from '../source-file.ts';
 import type { Violation } from '../violation.ts';
 import { blockingIo } from './blocking-io.ts';
 import { coreRule } from './core-rule.ts';
+import { fileCreation } from './file-creation.ts';
 import { fileNames } from './file-names.ts';
 import { importCycles } from './import-cycles.ts';
 import { importTable } from './import-table.ts';
@@ -22,6 +23,7 @@ export const RULES: Readonly<Record<string, Rule>> = {
   'import-table': importTable,
   'core-rule': coreRule,
   'blocking-io': blockingIo,
+  'file-creation': fileCreation,
   'message-catalog': messageCatalog,
   sizes,
   words,

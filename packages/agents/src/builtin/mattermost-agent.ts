@@ -5,8 +5,10 @@
  * directory, which a reboot clears. If the message cannot be delivered, the start still succeeds and reports this in
  * its exit reason, unless the parameter `undelivered` is `fail`.
  */
-import { mkdir, rm, stat, writeFile } from 'node:fs/promises';
+
+import { rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import { ensureOwnDirectory, replaceFile } from '@nyx/foundation/files';
 import type { AgentMetadata, ParameterDescription } from '../core/agent-metadata.ts';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
 import type { BuiltinAnswer, BuiltinCall, DescribedAgent } from './builtin-agent.ts';
@@ -113,8 +115,8 @@ async function start(call: BuiltinCall): Promise<BuiltinAnswer> {
   const exitReason = delivery.delivered ? '' : `the message was not delivered: ${delivery.reason}`;
   call.signal.throwIfAborted();
   if (!delivery.delivered && undelivered === 'fail') return { exitCode: OCF_EXIT.genericError, exitReason };
-  await mkdir(call.stateDirectory, { recursive: true, mode: 0o700 });
-  await writeFile(markerPath(call), `${exitReason}\n`);
+  await ensureOwnDirectory(call.stateDirectory);
+  await replaceFile(markerPath(call), `${exitReason}\n`, { isDurable: false });
   return { exitCode: OCF_EXIT.success, exitReason };
 }
 

@@ -2,9 +2,11 @@
  * Finds the directory in which this process may create cgroups: below its own cgroup in the cgroup2 hierarchy
  * (cgroups(7)). systemd delegates that subtree to the service.
  */
-import { mkdirSync, readFileSync } from 'node:fs';
+
+import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { createControlGroup } from '@nyx/foundation/files';
 
 /** The cgroup directory, or the reason why it is unavailable. */
 export type ControlGroupRoot = { readonly directory: string } | { readonly missing: string };
@@ -50,7 +52,7 @@ export function makeControlGroupRoot(name: string): ControlGroupRoot {
     directory = join(mountPoint, own, name);
     // Do not create parents: another mount may hide the hierarchy, and the result would then be an ordinary directory
     // and not a cgroup.
-    mkdirSync(directory);
+    createControlGroup(directory);
     return { directory };
   } catch (error) {
     const { code = String(error) } = error as NodeJS.ErrnoException;

@@ -6,8 +6,10 @@
  * state and start agents. File calls therefore share one thread and device calls another, so two threads always stay
  * free.
  */
+
 import { constants, type Stats } from 'node:fs';
-import { mkdir, open, readdir, readFile, realpath, stat } from 'node:fs/promises';
+import { open, readdir, readFile, realpath, stat } from 'node:fs/promises';
+import { createDirectories } from '@nyx/foundation/files';
 
 /** How long a file call may take before the file system counts as hung. */
 const FILE_CALL_MS = 2000;
@@ -75,7 +77,7 @@ export const listDirectory = (path: string): Promise<string[] | null> => fileCal
 
 /** Creates the directory and its parents. Returns true if the directory exists afterwards. */
 export const ensureDirectory = async (path: string): Promise<boolean> =>
-  (await fileCall(path, (each) => mkdir(each, { recursive: true }).then(() => true))) ?? false;
+  (await fileCall(path, (each) => createDirectories(each).then(() => true))) ?? false;
 
 /** Returns the arguments or environment of a process; empty if the process has exited or is not readable. */
 export const readProcessStrings = async (pid: number, file: 'cmdline' | 'environ'): Promise<readonly string[]> =>

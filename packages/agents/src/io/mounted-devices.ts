@@ -6,7 +6,9 @@
  * from a disk that the host uses itself, such as a local `/dev/sdb1` on a node that never runs the resource. The record
  * is stored under `/run`, so like the mounts it survives a manager restart but not a reboot.
  */
-import { readFileSync, renameSync, writeFileSync } from 'node:fs';
+
+import { readFileSync } from 'node:fs';
+import { replaceFileSync } from '@nyx/foundation/files';
 import type { Mount } from './mount-table.ts';
 
 const FORMAT = 1;
@@ -65,8 +67,7 @@ export class MountedDevices {
 
   #store(): void {
     try {
-      writeFileSync(`${this.#path}.new`, JSON.stringify({ format: FORMAT, mounts: Object.fromEntries(this.#mounts) }));
-      renameSync(`${this.#path}.new`, this.#path);
+      replaceFileSync(this.#path, JSON.stringify({ format: FORMAT, mounts: Object.fromEntries(this.#mounts) }));
     } catch {
       // A full /run must not fail the operation. After a restart, the manager rediscovers existing mounts through its
       // probes.

@@ -8,9 +8,11 @@
  *
  * The record of an interrupted operation lists the killed processes, and is kept until all of them have exited.
  */
+
 import { randomUUID } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { ensureOwnDirectorySync, replaceFileSync } from '@nyx/foundation/files';
 import type { LeftoverOperation, OperationRequest } from '../contract.ts';
 import {
   findSessionLeader,
@@ -86,11 +88,7 @@ function killGroup(pid: number): readonly KilledProcess[] {
     .map(({ pid: member, startTicks }) => ({ pid: member, startTicks }));
 }
 
-function writeStored(path: string, stored: StoredOperation): void {
-  // Write and rename, so that a reader never sees a partial record even if this process crashes.
-  writeFileSync(`${path}.new`, JSON.stringify(stored), { mode: 0o600 });
-  renameSync(`${path}.new`, path);
-}
+const writeStored = (path: string, stored: StoredOperation): void => replaceFileSync(path, JSON.stringify(stored));
 
 /** Thrown if an operation's record cannot be written. No process may be started without a record. */
 export class RecordNotWritten extends Error {
@@ -111,8 +109,6 @@ export class RunRecord {
     try {
       writeStored(this.#path, this.#stored);
     } catch (cause) {
-      // A full file system still accepts the empty file, and every retry would leave another one.
-      if (existsSync(`${this.#path}.new`)) rmSync(`${this.#path}.new`);
       const { code = String(cause) } = cause as NodeJS.ErrnoException;
       throw new RecordNotWritten(`cannot write to ${directory} (${code})`, { cause });
     }
@@ -140,7 +136,7 @@ export class OperationRecords {
 
   constructor(directory: string) {
     this.#directory = directory;
-    mkdirSync(directory, { recursive: true, mode: 0o700 });
+    ensureOwnDirectorySync(directory);
   }
 
   /** Records that `request` is about to run. Throws {@link RecordNotWritten} if that fails. */

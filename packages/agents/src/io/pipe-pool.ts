@@ -6,12 +6,14 @@
  * unlinked as soon as both ends are open, so a daemon left running by one agent never shares a pipe with a later
  * operation.
  */
+
 import { execFile } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
-import { closeSync, constants, mkdirSync, openSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { closeSync, constants, openSync, readdirSync, rmSync } from 'node:fs';
 import { rmdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { ensureOwnDirectorySync, openPipeForWriting, replaceFileSync } from '@nyx/foundation/files';
 import type { HostProcesses, Pipe } from './start-process.ts';
 
 const BATCH_COUNT = 16;
@@ -28,7 +30,7 @@ export class PipePool {
   constructor(directory: string, openPipe: HostProcesses['openPipe'] | null) {
     this.#directory = directory;
     this.#openPipe = openPipe;
-    mkdirSync(directory, { recursive: true, mode: 0o700 });
+    ensureOwnDirectorySync(directory);
     for (const name of readdirSync(directory)) rmSync(join(directory, name), { force: true });
   }
 
@@ -39,7 +41,7 @@ export class PipePool {
     try {
       const readFd = openSync(path, constants.O_RDONLY | constants.O_NONBLOCK);
       try {
-        return { readFd, writeFd: openSync(path, constants.O_WRONLY) };
+        return { readFd, writeFd: openPipeForWriting(path) };
       } catch (error) {
         closeSync(readFd);
         throw error;
@@ -56,7 +58,7 @@ export class PipePool {
   openInput(input: string): number {
     const path = this.#freshPath();
     try {
-      writeFileSync(path, input, { mode: 0o600, flag: 'wx' });
+      replaceFileSync(path, input);
       return openSync(path, constants.O_RDONLY);
     } finally {
       rmSync(path, { force: true });

@@ -6,9 +6,11 @@
  * an empty cgroup, which gives no information. The cgroups survive a manager restart; the new manager finds them by
  * resource name and watches them again.
  */
-import { type FSWatcher, mkdirSync, readdirSync, readFileSync, rmdirSync, watch } from 'node:fs';
+
+import { type FSWatcher, readdirSync, readFileSync, rmdirSync, watch } from 'node:fs';
 import { join } from 'node:path';
 import { printable } from '@nyx/foundation';
+import { createControlGroup } from '@nyx/foundation/files';
 import type { DeathDetection, OperationRequest } from '../contract.ts';
 import type { GroupProcess } from './cgroup-verification.ts';
 import type { ControlGroupRoot } from './control-group-root.ts';
@@ -68,7 +70,7 @@ export class ResourceGroups implements AgentGroups {
     const directory = this.#directory(resource);
     if (directory === null) return null;
     try {
-      mkdirSync(directory, { recursive: true });
+      createControlGroup(directory, { recursive: true });
       return join(directory, 'cgroup.procs');
     } catch {
       // The cgroup could not be set up. The resource starts without one, so only its monitor can detect a failure.

@@ -5,9 +5,11 @@
  * or libc. Units keep running during that time, so a missing reply says nothing about them. Every request is retried
  * until systemd replies or the timeout expires.
  */
-import { access, mkdir, rm, rmdir, writeFile } from 'node:fs/promises';
+
+import { access, rm, rmdir } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { ensureOwnDirectory, replaceFile } from '@nyx/foundation/files';
 import { errorSummaryLine } from '../core/error-summary-line.ts';
 import { printableTail } from '../core/printable-text.ts';
 import { isSystemdAnswer } from '../core/systemctl-answer.ts';
@@ -132,8 +134,8 @@ export class SystemdUnits {
   async take(unit: string, state: UnitState): Promise<void> {
     const path = dropInPath(unit);
     if (state.dropIns.includes(path) && (await exists(path))) return;
-    await mkdir(dirname(path), { recursive: true });
-    await writeFile(path, dropInText(unit));
+    await ensureOwnDirectory(dirname(path), 0o755);
+    await replaceFile(path, dropInText(unit), { mode: 0o644, isDurable: false });
     await this.#reread(unit, (dropIns) => dropIns.includes(path));
   }
 

@@ -1,11 +1,13 @@
 /**
  * `edit`: opens the current configuration in an editor, and reopens it until the result is valid or the user gives up.
  */
+
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { NyxError } from '@nyx/foundation';
+import { createFile } from '@nyx/foundation/files';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { DRAFT_OPTIONS, previewUnlessBusy, submitDraft } from '../draft.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
@@ -68,7 +70,7 @@ export const edit: Command = {
     const { document: before, version } = await context.api().configuration();
     const directory = mkdtempSync(join(tmpdir(), 'nyx-edit-'));
     const path = join(directory, 'nyx.yaml');
-    writeFileSync(path, before, { mode: 0o600 });
+    await createFile(path, before);
     let isTaken = false;
     try {
       return await editUntilDone(context, options, { path, before, version }, () => {

@@ -2,10 +2,12 @@
  * `import`: converts a Pacemaker cluster's configuration to a Nyx configuration, and reports how each setting was
  * handled.
  */
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ImportedCluster } from '@nyx/crm/import';
 import { NyxError } from '@nyx/foundation';
+import { createFile, ensureOwnDirectory, replaceFile } from '@nyx/foundation/files';
 import type { Command, GivenOptions } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
 import { COROSYNC_CONF, outputOf, readRunningCib } from '../host-pacemaker.ts';
@@ -49,12 +51,13 @@ async function readSource(named: string | undefined, options: GivenOptions): Pro
   return { cib: await readRunningCib(remedy), corosync: beside };
 }
 
-function write(directory: string, { document, secrets }: ImportedCluster, report: string): void {
+async function write(directory: string, { document, secrets }: ImportedCluster, report: string): Promise<void> {
   try {
-    mkdirSync(join(directory, 'secrets'), { recursive: true, mode: 0o700 });
-    writeFileSync(join(directory, 'nyx.yaml'), document);
-    writeFileSync(join(directory, 'report.txt'), report);
-    for (const [name, value] of secrets) writeFileSync(join(directory, 'secrets', name), value, { mode: 0o600 });
+    await ensureOwnDirectory(directory);
+    await ensureOwnDirectory(join(directory, 'secrets'));
+    for (const [name, value] of secrets) await replaceFile(join(directory, 'secrets', name), value);
+    await replaceFile(join(directory, 'report.txt'), report);
+    await createFile(join(directory, 'nyx.yaml'), document);
   } catch (cause) {
     throw new NyxError('NYX_CLI_FILE_NOT_WRITTEN', `Cannot write ${directory}: ${(cause as Error).message}.`, {
       cause,
@@ -100,7 +103,7 @@ export const importCommand: Command = {
       beside: options.has('beside'),
       nowMs: Date.now(),
     });
-    write(directory, imported, `${importLines(imported, directory, plainStyles).join('\n')}\n`);
+    await write(directory, imported, `${importLines(imported, directory, plainStyles).join('\n')}\n`);
     const { isComplete, account, validationErrors, failures } = imported;
     if (options.has('json')) {
       const errors = validationErrors.map(({ line, message, remedy }) => ({ line, message, remedy }));

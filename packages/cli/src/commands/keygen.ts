@@ -1,7 +1,8 @@
 /** `keygen`: generates the cluster key that all nodes share. The key is written to a file and never printed. */
-import { closeSync, fsyncSync, mkdirSync, openSync, renameSync, writeFileSync } from 'node:fs';
+
 import { dirname, resolve } from 'node:path';
 import { NyxError } from '@nyx/foundation';
+import { createDirectories, createFile, replaceFile } from '@nyx/foundation/files';
 import { formatKeyFile, generateKey } from '@nyx/membership/key-file';
 import type { Command } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
@@ -9,28 +10,10 @@ import { UsageError } from '../usage-error.ts';
 
 const KEY_FILE = '/etc/nyx/cluster.key';
 
-function writePrivate(path: string, flags: 'wx' | 'w', text: string): void {
-  const descriptor = openSync(path, flags, 0o600);
+async function writeKeyFile(path: string, force: boolean): Promise<void> {
   try {
-    writeFileSync(descriptor, text);
-    fsyncSync(descriptor);
-  } finally {
-    closeSync(descriptor);
-  }
-}
-
-function writeKeyFile(path: string, force: boolean): void {
-  const text = formatKeyFile([generateKey()]);
-  try {
-    mkdirSync(dirname(path), { recursive: true, mode: 0o755 });
-    if (!force) {
-      writePrivate(path, 'wx', text);
-      return;
-    }
-    // Write a new file and rename it. Overwriting in place would keep the old file's permissions, and would lose the
-    // old key if the disk is full.
-    writePrivate(`${path}.${process.pid}.new`, 'wx', text);
-    renameSync(`${path}.${process.pid}.new`, path);
+    await createDirectories(dirname(path));
+    await (force ? replaceFile : createFile)(path, formatKeyFile([generateKey()]));
   } catch (cause) {
     if ((cause as NodeJS.ErrnoException).code === 'EEXIST') {
       throw new NyxError('NYX_CLI_FILE_EXISTS', `${path} already exists, and nodes may be using that key.`, {
@@ -60,7 +43,7 @@ export const keygen: Command = {
     const out = options.value('out');
     if (named !== undefined && out !== null) throw new UsageError('Specify either FILE or --out, not both.');
     const path = named ?? out ?? KEY_FILE;
-    writeKeyFile(path, options.has('force'));
+    await writeKeyFile(path, options.has('force'));
     context.terminal.print(`Wrote a new cluster key to ${path}, readable only by its owner.`);
     const copy = `ssh root@NODE install -D -m 0600 /dev/stdin ${resolve(path)} < ${path}`;
     context.terminal.print(context.terminal.styles.dim(`Next, copy the key to every node, for example: ${copy}`));

@@ -2,8 +2,9 @@
  * `replicate`: sets up a DRBD volume on one disk of each of two hosts, and configures the cluster to mount it on the
  * node that runs the service.
  */
+
 import { execFile } from 'node:child_process';
-import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
+import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { promisify } from 'node:util';
@@ -15,6 +16,7 @@ import {
   replicatedDisks,
 } from '@nyx/crm/configuration';
 import { assert, NyxError } from '@nyx/foundation';
+import { createDirectories, replaceFile } from '@nyx/foundation/files';
 import type { Command, CommandContext } from '../command.ts';
 import { DRAFT_OPTIONS, submitDraft } from '../draft.ts';
 import { EXIT } from '../exit-code.ts';
@@ -45,11 +47,11 @@ const hostOf = ({ terminal }: CommandContext): DiskHost => ({
     return Object.fromEntries(names.map((name, index) => [name.slice(0, -SUFFIX.length), texts[index] ?? '']));
   },
   async writeResourceFile(name, text) {
-    await mkdir(RESOURCES, { recursive: true });
-    await writeFile(join(RESOURCES, name + SUFFIX), text);
+    await createDirectories(RESOURCES);
+    await replaceFile(join(RESOURCES, name + SUFFIX), text, { mode: 0o644 });
   },
   async setKernel(setting, value) {
-    await writeFile(KERNEL_SETTINGS, `# Written by nyxctl replicate.\n${setting} = ${value}\n`);
+    await replaceFile(KERNEL_SETTINGS, `# Written by nyxctl replicate.\n${setting} = ${value}\n`, { mode: 0o644 });
     await this.run('sysctl', ['--quiet', `--load=${KERNEL_SETTINGS}`]);
   },
   pause: () => pause(LOOK_EVERY_MS),
@@ -184,7 +186,7 @@ export const replicate: Command = {
     const service = options.value('for');
     if (service !== null) requireService(document, service);
     const host = hostOf(context);
-    await mkdir(directory, { recursive: true });
+    await createDirectories(directory);
     // Ignore a failure to disable the DRBD unit: if the unit does not exist, it cannot start DRBD at boot either.
     await host.run('systemctl', ['disable', '--quiet', 'drbd.service']).catch(() => {});
     const overwrite = options.has('overwrite');

@@ -1,10 +1,12 @@
 /** `report`: writes a support bundle with the data of all reachable nodes. See `packages/report`. */
+
 import { constants } from 'node:fs';
-import { access, lstat, open, rm } from 'node:fs/promises';
+import { access, lstat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { SECRETS_DIRECTORY } from '@nyx/crm/configuration';
 import { DOCTOR_GROUP } from '@nyx/doctor';
 import { NyxError, within } from '@nyx/foundation';
+import { createFile } from '@nyx/foundation/files';
 import { connectRing, DEFAULT_RING_SOCKET } from '@nyx/membership/client';
 import {
   COLLECTION_MS_MAX,
@@ -101,16 +103,7 @@ async function writeNewFile(path: string, content: () => Promise<Uint8Array>): P
   if (await lstat(path).catch(() => null))
     throw new NyxError('NYX_CLI_FILE_EXISTS', `${path} already exists.`, { remedy: 'Choose another file name.' });
   await access(dirname(path), constants.W_OK).catch(notWritten);
-  const bytes = await content();
-  const file = await open(path, 'wx', 0o600).catch(notWritten);
-  try {
-    await file.writeFile(bytes);
-  } catch (cause) {
-    await rm(path, { force: true });
-    notWritten(cause as Error);
-  } finally {
-    await file.close();
-  }
+  await createFile(path, await content()).catch(notWritten);
 }
 
 export const reportCommand: Command = {

@@ -5,10 +5,11 @@
  * The file may be invalid or half written at any time, so it is parsed in the query worker and never on the main
  * thread.
  */
+
 import { type StatsListener, unwatchFile, watchFile } from 'node:fs';
-import { readFile, realpath, stat } from 'node:fs/promises';
+import { readFile, stat } from 'node:fs/promises';
 import type { Log } from '@nyx/foundation';
-import { replaceFile } from '@nyx/foundation/files';
+import { replaceFile, trustedRealPath } from '@nyx/foundation/files';
 import { splitVersionComment, withVersion } from '../configuration/index.ts';
 import type { KeptDocument } from '../controller/state/document-revisions.ts';
 
@@ -88,12 +89,12 @@ export class LocalFile {
     if (!(await mayFollow(document, current.document))) return 'stays';
     const next = { document: current.document, version: current.documentRevision.version };
     // The path may be a symbolic link. Replace its target, not the link.
-    const target = await realpath(path);
+    const target = await trustedRealPath(path);
     const mode = (await stat(target)).mode & PERMISSION_BITS;
     // If the operator changed only comments or layout in the local file, save a backup before overwriting it, so that
     // those edits can be recovered.
-    if (!isEarlierRevision) await replaceFile(`${target}.before`, text, mode);
-    await replaceFile(target, version === null ? next.document : withVersion(next), mode);
+    if (!isEarlierRevision) await replaceFile(`${target}.before`, text, { mode });
+    await replaceFile(target, version === null ? next.document : withVersion(next), { mode });
     log.log('info', 'updated the local configuration file to the current version', { path, version: next.version });
     await this.#read();
     return 'followed';

@@ -1,7 +1,9 @@
 /** Loads what the manager needs at startup: the local configuration file, the stored state and the boot ID. */
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
+
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Log, NyxError, type Random } from '@nyx/foundation';
+import { ensureOwnDirectory, replaceFile } from '@nyx/foundation/files';
 import { type LocalSettings, settingsOfHost } from '../configuration/index.ts';
 import type { ClusterState } from '../controller/state/cluster-state.ts';
 import { readDocument } from './environment.ts';
@@ -75,8 +77,8 @@ async function nameOfBoot({ runDirectory, random, log }: OriginOptions): Promise
   if (kept.startsWith(ofKernel)) return kept;
   const name = ofKernel + Buffer.from(random.bytes(8)).toString('hex');
   try {
-    await mkdir(runDirectory, { recursive: true });
-    await writeFile(path, `${name}\n`);
+    await ensureOwnDirectory(runDirectory, 0o755);
+    await replaceFile(path, `${name}\n`, { isDurable: false });
   } catch (error) {
     log.log(
       'warn',

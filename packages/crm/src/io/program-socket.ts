@@ -6,10 +6,12 @@
  * contains these strings: format version, the calling agent's resource, command name, arguments. The response is the
  * exit code (32 bits), stdout and stderr.
  */
-import { mkdir, rm } from 'node:fs/promises';
+
+import { rm } from 'node:fs/promises';
 import { createServer, type Server, type Socket } from 'node:net';
 import { dirname } from 'node:path';
 import type { Log } from '@nyx/foundation';
+import { ensureOwnDirectory } from '@nyx/foundation/files';
 import type { ProgramAnswer, ProgramCall } from '../agent-programs/program-call.ts';
 
 const FORMAT = '1';
@@ -29,7 +31,7 @@ export async function listenForPrograms(
   answer: (call: ProgramCall) => Promise<ProgramAnswer>,
   log: Log,
 ): Promise<ProgramSocket> {
-  await mkdir(dirname(path), { recursive: true, mode: 0o755 });
+  await ensureOwnDirectory(dirname(path), 0o755);
   await rm(path, { force: true });
   const connections = new Set<Socket>();
   const server = createServer({ allowHalfOpen: true }, (socket) => {

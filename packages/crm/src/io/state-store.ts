@@ -4,8 +4,9 @@
  * truncated.
  */
 
-import { type FileHandle, mkdir, open, readFile, rename, writeFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { type FileHandle, readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { ensureOwnDirectory, openForUpdate, replaceFile } from '@nyx/foundation/files';
 import type { StoredEntry } from '../reporting/catalog.ts';
 import { type LogWrite, type Recovered, StateLog, unreadable } from './state-log.ts';
 
@@ -44,25 +45,15 @@ export class StateStore {
   /** Opens the log for writing, and creates it if necessary. */
   async #writable(): Promise<FileHandle> {
     if (this.#file) return this.#file;
-    if (this.#hasLog) {
-      this.#file = await open(this.#path, 'r+');
-      // Truncate a partial record left by a crash, so that it is never mistaken for a valid one.
-      await this.#file.truncate(this.#log.sizeBytes);
-      return this.#file;
+    if (!this.#hasLog) {
+      await ensureOwnDirectory(this.#directory);
+      await replaceFile(this.#path, StateLog.header());
+      this.#hasLog = true;
     }
-    await mkdir(this.#directory, { recursive: true, mode: 0o700 });
-    const file = await open(this.#path, 'w', 0o600);
-    try {
-      await writeAll(file, { bytes: StateLog.header(), atByte: 0 });
-      await file.sync();
-      await syncDirectory(this.#directory);
-    } catch (error) {
-      await file.close();
-      throw error;
-    }
-    this.#hasLog = true;
-    this.#file = file;
-    return file;
+    this.#file = await openForUpdate(this.#path);
+    // Truncate a partial record left by a crash, so that it is never mistaken for a valid one.
+    await this.#file.truncate(this.#log.sizeBytes);
+    return this.#file;
   }
 
   /** Resolves once the state is flushed to disk. Calls must not overlap. */
@@ -86,28 +77,19 @@ export class StateStore {
 
   /** Atomically replaces the log with a new file. */
   async #replaceBy(bytes: Buffer): Promise<void> {
-    const temporary = `${this.#path}.new`;
-    const file = await open(temporary, 'w', 0o600);
-    try {
-      await file.writeFile(bytes);
-      await file.sync();
-    } finally {
-      await file.close();
-    }
-    await rename(temporary, this.#path);
-    await syncDirectory(this.#directory);
+    await replaceFile(this.#path, bytes);
     await this.#file?.close();
-    this.#file = await open(this.#path, 'r+');
+    this.#file = await openForUpdate(this.#path);
     this.#log.replaced(bytes);
   }
 
   /** Saves a diverged configuration history. Returns the path of the saved configuration file. */
   async writeDiverged(name: string, text: string, document: string): Promise<string> {
     const directory = join(this.#directory, 'diverged');
-    await mkdir(directory, { recursive: true, mode: 0o700 });
+    await ensureOwnDirectory(directory);
     const path = join(directory, name);
-    await writeDurably(`${path}.json`, text);
-    await writeDurably(path, document);
+    await replaceFile(`${path}.json`, text);
+    await replaceFile(path, document);
     return path;
   }
 
@@ -123,19 +105,5 @@ async function writeAll(file: FileHandle, { bytes, atByte }: LogWrite): Promise<
     const { bytesWritten } = await file.write(bytes, done, bytes.length - done, atByte + done);
     if (bytesWritten === 0) throw new Error(`only ${done} of ${bytes.length} bytes could be written`);
     done += bytesWritten;
-  }
-}
-
-async function writeDurably(path: string, text: string): Promise<void> {
-  await writeFile(path, text, { mode: 0o600, flush: true });
-  await syncDirectory(dirname(path));
-}
-
-async function syncDirectory(directory: string): Promise<void> {
-  const handle = await open(directory, 'r');
-  try {
-    await handle.sync();
-  } finally {
-    await handle.close();
   }
 }

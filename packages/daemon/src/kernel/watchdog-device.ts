@@ -7,21 +7,13 @@
  * Linux also feeds the watchdog when its timeout is set and when it is closed without `V`. Some drivers feed it on
  * open.
  */
+
 import { execFile } from 'node:child_process';
-import {
-  closeSync,
-  constants,
-  existsSync,
-  openSync,
-  readFileSync,
-  readlinkSync,
-  realpathSync,
-  statSync,
-  writeSync,
-} from 'node:fs';
+import { closeSync, existsSync, readFileSync, readlinkSync, realpathSync, statSync, writeSync } from 'node:fs';
 import { basename } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { promisify } from 'node:util';
+import { openDeviceForWriting } from '@nyx/foundation/files';
 import type { WatchdogDevice, WatchdogHost, WatchdogSettings } from '@nyx/membership';
 import { errorText } from './availability.ts';
 import { type CLibrary, cLibrary } from './c-library.ts';
@@ -98,7 +90,7 @@ class KernelWatchdog implements WatchdogDevice {
     // A regular file at this path (left by a stray shell redirection, for example) would never reset the host.
     if (!isModel && !statSync(path).isCharacterDevice()) throw new Error(`${path} is not a character device`);
     const inherited = this.#fd ?? this.#keeper?.take() ?? null;
-    this.#fd = inherited ?? openSync(path, constants.O_WRONLY | constants.O_NONBLOCK);
+    this.#fd = inherited ?? openDeviceForWriting(path);
     if (isModel) {
       this.#write(`${this.#seconds}\n`);
       return { timeoutMs: this.#seconds * SECOND_MS, driver: 'Nyx lab model' };

@@ -3,9 +3,11 @@
  * its last descriptor is closed, so without the keeper the death of a stalled ring process would be a late feed. The
  * device can be open only once, so the next ring process copies the descriptor from the keeper.
  */
+
 import { spawn } from 'node:child_process';
-import { closeSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { closeSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { replaceFileSync } from '@nyx/foundation/files';
 import type { CLibrary } from './c-library.ts';
 
 /** These system calls (Linux 5.6) have the same numbers on all architectures. */
@@ -46,7 +48,7 @@ export class WatchdogKeeper {
     keeper.on('error', () => {}).unref();
     let copy: number | null = null;
     try {
-      writeFileSync(this.#pidFile, `${keeper.pid}\n`, { mode: 0o600 });
+      replaceFileSync(this.#pidFile, `${keeper.pid}\n`);
       copy = this.take();
     } finally {
       if (copy !== null) closeSync(copy);

@@ -1,8 +1,9 @@
 /** Reads and adds secrets. Each secret is a file that only root can read. It is read on every use and never cached. */
-import { access, constants, lstat, mkdir, readFile, stat } from 'node:fs/promises';
+
+import { access, constants, lstat, readFile, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { isIdentifier, NyxError } from '@nyx/foundation';
-import { createFile } from '@nyx/foundation/files';
+import { createFile, ensureOwnDirectory } from '@nyx/foundation/files';
 
 const GROUP_AND_OTHERS = 0o077;
 
@@ -64,7 +65,7 @@ export async function checkNewSecret(directory: string, name: string, value: str
 export async function addSecret(directory: string, name: string, value: string): Promise<boolean> {
   if (!(await checkNewSecret(directory, name, value))) return false;
   const path = secretPath(directory, name);
-  await mkdir(directory, { recursive: true, mode: 0o700 }).catch(notWritten(path));
+  await ensureOwnDirectory(directory).catch(notWritten(path));
   await createFile(path, value).catch(notWritten(path));
   return true;
 }

@@ -1,3 +1,15 @@
-/** Durable file writes, for I/O code outside the deterministic cores. */
-export { createFile, replaceFile } from './replace-file.ts';
+/**
+ * The only way in which Nyx creates files and directories. Root writes them, sometimes where another user has prepared a
+ * name (CWE-59, CWE-377). The repository rule `file-creation` rejects the corresponding functions of `node:fs` elsewhere.
+ */
+export { createControlGroup, openDeviceForWriting, openPipeForWriting } from './kernel-interfaces.ts';
 export { previousFileOf, RotatingFile } from './rotating-file.ts';
+export {
+  createDirectories,
+  ensureOwnDirectory,
+  ensureOwnDirectorySync,
+  isOwnFile,
+  openForUpdate,
+  trustedRealPath,
+} from './trusted-path.ts';
+export { createFile, replaceFile, replaceFileSync, syncDirectory } from './write-file.ts';

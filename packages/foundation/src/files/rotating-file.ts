@@ -1,7 +1,8 @@
 /** A log file of bounded size whose writer never waits for the disk. */
 import { closeSync, constants, openSync, writeFileSync } from 'node:fs';
-import { appendFile, lstat, mkdir, rename } from 'node:fs/promises';
+import { appendFile, lstat, rename } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { ensureOwnDirectory } from './trusted-path.ts';
 
 /** While the disk is slow, text beyond this length is dropped. */
 const PENDING_MAX = 262_144;
@@ -79,7 +80,7 @@ export class RotatingFile {
 
   async #makeRoom(): Promise<void> {
     const file = await lstat(this.#path).catch(() => null);
-    if (file === null) await mkdir(dirname(this.#path), { recursive: true, mode: 0o700 });
+    if (file === null) await ensureOwnDirectory(dirname(this.#path));
     else if (file.size >= this.#bytesMax) await rename(this.#path, previousFileOf(this.#path));
   }
 }

@@ -4,8 +4,10 @@
  * It survives the process, so it is still there after a crash and restart. The run directory is in memory, so the
  * synchronous writes never block on a disk and take effect in call order.
  */
-import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+
+import { readFileSync, rmSync } from 'node:fs';
 import { type Log, NyxError } from '@nyx/foundation';
+import { replaceFileSync } from '@nyx/foundation/files';
 
 export class BootMark {
   readonly #path: string;
@@ -30,8 +32,7 @@ export class BootMark {
   /** Sets the flag. A failure is logged with `consequence`, which describes the effect on the next start. */
   set(consequence: string): void {
     try {
-      writeFileSync(`${this.#path}.new`, this.#text, { mode: 0o600 });
-      renameSync(`${this.#path}.new`, this.#path);
+      replaceFileSync(this.#path, this.#text);
     } catch (error) {
       this.#log.log('warn', `cannot write a state file in the run directory; ${consequence}`, {
         path: this.#path,

@@ -1,8 +1,10 @@
 /** The Unix socket on which the ring serves local clients. Only the socket's owner can connect. */
-import { chmodSync, lstatSync, mkdirSync, unlinkSync } from 'node:fs';
+
+import { lstatSync, unlinkSync } from 'node:fs';
 import { connect, createServer, type Server } from 'node:net';
 import { dirname } from 'node:path';
 import { NyxError } from '@nyx/foundation';
+import { ensureOwnDirectory } from '@nyx/foundation/files';
 import { ClientConnection, type ConnectionOwner } from './client-connection.ts';
 
 const SOCKET_MODE = 0o600;
@@ -35,10 +37,9 @@ export class ClientServer {
   /** Starts listening, replacing a stale socket file if there is one. Throws `NYX_RING_SOCKET_UNUSABLE`. */
   async listen(): Promise<void> {
     try {
-      mkdirSync(dirname(this.#path), { recursive: true, mode: DIRECTORY_MODE });
+      await ensureOwnDirectory(dirname(this.#path), DIRECTORY_MODE);
       await removeStale(this.#path);
       await this.#bind();
-      chmodSync(this.#path, SOCKET_MODE);
     } catch (cause) {
       if (cause instanceof NyxError) throw cause;
       throw new NyxError('NYX_RING_SOCKET_UNUSABLE', `Cannot open the socket ${this.#path}.`, {
@@ -53,7 +54,7 @@ export class ClientServer {
     this.#server.once('error', reject);
     // Node.js binds synchronously, so the temporary umask gives the socket the right mode from the start and affects no
     // other file.
-    const formerMask = process.umask(0o177);
+    const formerMask = process.umask(0o777 & ~SOCKET_MODE);
     this.#server.listen(this.#path, resolve);
     process.umask(formerMask);
     return promise;

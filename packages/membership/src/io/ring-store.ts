@@ -6,12 +6,12 @@
  * leaves the old or the new version. The ring never blocks on these writes: a failed write is retried, and the
  * wall clock stands in for a reservation that cannot be written (see `sequence-reservation.ts`).
  */
-import { mkdirSync } from 'node:fs';
+
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { formatDuration, type Log, NyxError, type WallClock } from '@nyx/foundation';
-import { replaceFile } from '@nyx/foundation/files';
+import { ensureOwnDirectorySync, replaceFile } from '@nyx/foundation/files';
 import type { SetVotes } from '../core/quorum/expected-votes.ts';
 import { highestAtRequest, reservedByClock, usedBeforeStart } from '../core/ring/sequence-reservation.ts';
 import { BootMark, readIfThere } from './boot-mark.ts';
@@ -237,8 +237,11 @@ const describeError = (error: unknown): string => (error as NodeJS.ErrnoExceptio
 
 function makeDirectory(path: string, mode: number): void {
   try {
-    mkdirSync(path, { recursive: true, mode });
+    ensureOwnDirectorySync(path, mode);
   } catch (cause) {
-    throw new NyxError('NYX_RING_STATE_UNUSABLE', `Cannot create the directory ${path}.`, { data: { path }, cause });
+    throw new NyxError('NYX_RING_STATE_UNUSABLE', `Cannot use the directory ${path}: ${(cause as Error).message}.`, {
+      data: { path },
+      cause,
+    });
   }
 }

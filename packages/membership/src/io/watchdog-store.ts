@@ -1,10 +1,11 @@
 /** Stores the manager's watchdog order until the next boot, and the results of resets on disk. */
-import { renameSync, rmSync, writeFileSync } from 'node:fs';
+
+import { rmSync } from 'node:fs';
 import { access, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { NyxError } from '@nyx/foundation';
-import { replaceFile } from '@nyx/foundation/files';
+import { replaceFile, replaceFileSync } from '@nyx/foundation/files';
 import type { WatchdogSettings } from '../contract.ts';
 import type { WatchdogOrder } from '../core/guard/watchdog-core.ts';
 import { bootId, readIfThere } from './boot-mark.ts';
@@ -85,8 +86,7 @@ export class WatchdogStore {
   saveOrder(order: StoredOrder | null): void {
     if (order) {
       const line = `${order.detectionMs} ${order.timeoutMs} ${order.isReset} ${order.device}\n`;
-      writeFileSync(`${this.#orderPath}.new`, this.#orderHeader + line, { mode: 0o600 });
-      renameSync(`${this.#orderPath}.new`, this.#orderPath);
+      replaceFileSync(this.#orderPath, this.#orderHeader + line);
     } else rmSync(this.#orderPath, { force: true });
   }
 

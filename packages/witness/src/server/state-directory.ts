@@ -1,10 +1,10 @@
 /** Ownership, locking and durable changes of the witness server's state directory. */
+
 import { spawnSync } from 'node:child_process';
-import { randomUUID } from 'node:crypto';
-import { type FileHandle, link, mkdir, open, readFile, rm, stat } from 'node:fs/promises';
+import { type FileHandle, readFile, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { NyxError } from '@nyx/foundation';
-import { replaceFile } from '@nyx/foundation/files';
+import { createDirectories, createFile, openForUpdate, syncDirectory, trustedRealPath } from '@nyx/foundation/files';
 
 /** Returns a rejection handler that turns the system error `code` into `value`. */
 export const onErrno =
@@ -17,27 +17,15 @@ export const onErrno =
 export const readOptionalFile = (path: string): Promise<string | null> =>
   readFile(path, 'utf8').catch(onErrno('ENOENT', null));
 
-/** Makes the creation or removal of `path` durable. */
-export async function syncParent(path: string): Promise<void> {
-  const parent = await open(dirname(path), 'r');
-  await parent.sync().finally(() => parent.close());
-}
-
 export async function createDurableDirectory(path: string): Promise<void> {
-  if (await mkdir(path, { recursive: true, mode: 0o700 })) await syncParent(path);
+  if (await stat(path).catch(onErrno('ENOENT', null))) return;
+  await createDirectories(path, 0o700);
+  await syncDirectory(dirname(path));
 }
 
 /** Creates a complete file atomically. Returns false, and changes nothing, if it exists. */
-export async function createFileOnce(path: string, text: string): Promise<boolean> {
-  const draft = `${path}.${randomUUID()}`;
-  await replaceFile(draft, text);
-  try {
-    return await link(draft, path).then(() => true, onErrno('EEXIST', false));
-  } finally {
-    await rm(draft);
-    await syncParent(path);
-  }
-}
+export const createFileOnce = (path: string, text: string): Promise<boolean> =>
+  createFile(path, text).then(() => true, onErrno('EEXIST', false));
 
 /**
  * Makes `directory` the working directory, creating it if needed. A root process becomes the directory's owner, so that the
@@ -46,7 +34,7 @@ export async function createFileOnce(path: string, text: string): Promise<boolea
  */
 export async function enterStateDirectory(directory: string): Promise<void> {
   await createDurableDirectory(directory);
-  process.chdir(directory);
+  process.chdir(await trustedRealPath(directory));
   const { uid, gid } = await stat('.');
   if (process.getuid?.() !== 0 || uid === 0) return;
   process.setgroups?.([]);
@@ -56,7 +44,9 @@ export async function enterStateDirectory(directory: string): Promise<void> {
 
 /** Excludes other servers until the returned file is closed or this process ends. Two servers could each grant a win. */
 export async function lockStateDirectory(directory: string): Promise<FileHandle> {
-  const file = await open(join(directory, 'lock'), 'a', 0o600);
+  const path = join(directory, 'lock');
+  if (!(await stat(path).catch(onErrno('ENOENT', null)))) await createFileOnce(path, '');
+  const file = await openForUpdate(path);
   // Node.js has no flock(2). The lock belongs to the open file, so it outlives the program that takes it.
   const { status } = spawnSync('flock', ['-n', '3'], { stdio: ['ignore', 'ignore', 'ignore', file.fd] });
   if (status === 0) return file;

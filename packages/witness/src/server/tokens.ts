@@ -1,9 +1,11 @@
 /** One token per cluster, of the form NAME.SECRET. Only its digest is stored. Changes apply to a running server at once. */
+
 import { hash, randomBytes } from 'node:crypto';
 import { readdir, unlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { NyxError } from '@nyx/foundation';
-import { createDurableDirectory, createFileOnce, onErrno, readOptionalFile, syncParent } from './state-directory.ts';
+import { syncDirectory } from '@nyx/foundation/files';
+import { createDurableDirectory, createFileOnce, onErrno, readOptionalFile } from './state-directory.ts';
 
 const NAME = /^[A-Za-z0-9][\w-]{0,62}$/;
 const refusal = (message: string, remedy: string) => new NyxError('NYX_WITNESS_SERVER_FAILED', message, { remedy });
@@ -35,7 +37,7 @@ export class ClusterTokens {
     if (!(await this.list()).includes(name))
       throw refusal(`the cluster ${name} has no token`, 'See: nyxd witness list');
     await unlink(join(this.#directory, name));
-    await syncParent(join(this.#directory, name));
+    await syncDirectory(this.#directory);
   }
 
   /** Returns the name of the token's cluster, or `null`. The time of comparing digests reveals nothing about a token. */
