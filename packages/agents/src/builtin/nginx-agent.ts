@@ -6,7 +6,7 @@
  */
 import { basename, dirname, isAbsolute, join, matchesGlob, resolve } from 'node:path';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
-import { listDirectory, readProcessStrings, readSmallFile } from '../io/host-files.ts';
+import { canonicalPath, listDirectory, readProcessStrings, readSmallFile } from '../io/host-files.ts';
 import { readKernelFile, readKernelLink } from '../io/kernel-files.ts';
 import { processIds } from '../io/process-identity.ts';
 import {
@@ -28,8 +28,13 @@ const PREFIX = '/usr/share/nginx';
 const PID_FILE_MS = 5000;
 /** The maximum number of files to search for the `pid` directive. */
 const FILES_MAX = 200;
+/** The maximum total size of those files. They are parsed on the manager's main thread. */
+const CHARACTERS_MAX = 2 << 20;
 
 const WILDCARD = /[*?[]/;
+/** Each further star multiplies the time to match a name. Parentheses would be taken as an extended glob. */
+const isCostly = (pattern: string): boolean =>
+  pattern.length > 255 || pattern.includes('(') || pattern.split('*').length > 3;
 
 /** Returns the argument of each single-argument use of `directive`. Runs in linear time on any input. */
 const argumentsOf = (directive: string, configuration: string): readonly string[] =>
@@ -49,8 +54,8 @@ export function pidFileIn(configuration: string): string | null {
 async function filesMatching(pattern: string): Promise<readonly string[]> {
   if (!WILDCARD.test(pattern)) return [pattern];
   const directory = dirname(pattern);
-  const names = (await listDirectory(directory)) ?? [];
-  if (WILDCARD.test(directory) || names.length > FILES_MAX)
+  const names = (await listDirectory(directory, FILES_MAX + 1)) ?? [];
+  if (WILDCARD.test(directory) || isCostly(basename(pattern)) || names.length > FILES_MAX)
     throw new UnusualHostState(`the include pattern ${pattern} may match too many files to read`);
   return names.filter((name) => matchesGlob(name, basename(pattern))).map((name) => join(directory, name));
 }
@@ -58,16 +63,23 @@ async function filesMatching(pattern: string): Promise<readonly string[]> {
 /** Returns the pid file set in the configuration `file` or in its includes; `null` if `file` does not exist. */
 async function pidFileOf(file: string): Promise<string | null> {
   const files = new Set([file]);
+  const patterns = new Set<string>();
+  let characterCount = 0;
   for (const each of files) {
     const read = await readSmallFile(each);
     if (read === null && each === file) return null;
     if (read?.text === null)
       throw new UnusualHostState(`the nginx configuration file ${each} is too large or is not a regular file`);
+    characterCount += read?.text.length ?? 0;
+    if (characterCount > CHARACTERS_MAX) throw new UnusualHostState(`the files that ${file} includes are too large`);
     const pidFile = pidFileIn(read?.text ?? '');
     if (pidFile !== null) return pidFile;
     for (const pattern of new Set(argumentsOf('include', read?.text ?? ''))) {
+      if (patterns.has(pattern)) continue;
+      patterns.add(pattern);
       for (const included of await filesMatching(resolve(dirname(file), pattern))) files.add(included);
-      if (files.size > FILES_MAX) throw new UnusualHostState(`${file} includes more than ${FILES_MAX} files`);
+      if (Math.max(files.size, patterns.size) > FILES_MAX)
+        throw new UnusualHostState(`${file} includes more than ${FILES_MAX} files`);
     }
   }
   return PID_FILE;
@@ -78,25 +90,39 @@ function isNginx(pid: number): boolean {
   return name === 'nginx' && state !== 'Z' && state !== 'X';
 }
 
+const configurationOf = ({ parameters }: BuiltinCall): string => parameters.configfile || CONFIGURATION;
+
+/** Returns the words of the command line; none for a process in a container, where the same path is a different file. */
+async function commandWords(pid: number): Promise<readonly string[]> {
+  if (readKernelLink(`/proc/${pid}/ns/pid`) !== readKernelLink('/proc/self/ns/pid')) return [];
+  return (await readProcessStrings(pid, 'cmdline')).flatMap((each) => each.split(' '));
+}
+
 /**
  * Returns the pid in the pid file if it belongs to a running nginx, or `null`. As in the OCF script, a FIFO or device
- * counts as no pid file.
+ * counts as no pid file. A file that the service's user controls could name any nginx on the host, so that process must
+ * also be in the resource's cgroup or use its configuration.
  */
-async function runningAs(pidFile: string): Promise<number | null> {
-  const pid = Number((await readSmallFile(pidFile))?.text?.trim());
-  return Number.isInteger(pid) && pid > 1 && isNginx(pid) ? pid : null;
+async function runningAs(pidFile: string, call: BuiltinCall): Promise<number | null> {
+  const read = await readSmallFile(pidFile);
+  const pid = Number(read?.text?.trim());
+  if (!Number.isInteger(pid) || pid <= 1 || !isNginx(pid)) return null;
+  if (read?.isTrusted || call.programs.groupProcesses().some((each) => each.pid === pid)) return pid;
+  const title = (await commandWords(pid)).join(' ');
+  const used = / -c ?(\S+)/.exec(title)?.[1] ?? (title.startsWith('nginx: master') ? CONFIGURATION : null);
+  const real = used && (await canonicalPath(resolve(PREFIX, used)));
+  return real && real === (await canonicalPath(configurationOf(call))) ? pid : null;
 }
 
 /**
  * Returns the pid of an nginx process whose command line names the configuration file, or `null`. The title "master
- * process" is not required, because a starting nginx sets it last. Processes in containers are skipped, because the
- * same path is a different file there.
+ * process" is not required, because a starting nginx sets it last. Processes of other users are skipped: any user could
+ * keep starting processes with this title, until the stop timed out and the node was fenced.
  */
 async function startedWith(file: string): Promise<number | null> {
-  const namespace = readKernelLink('/proc/self/ns/pid');
   for (const pid of processIds().filter(isNginx)) {
-    if (readKernelLink(`/proc/${pid}/ns/pid`) !== namespace) continue;
-    const words = (await readProcessStrings(pid, 'cmdline')).flatMap((each) => each.split(' '));
+    if (!readKernelFile(`/proc/${pid}/status`).includes(`\nUid:\t${process.getuid?.()}\t`)) continue;
+    const words = await commandWords(pid);
     if (words.includes(PROGRAM) && words.includes(file)) return pid;
   }
   return null;
@@ -104,14 +130,14 @@ async function startedWith(file: string): Promise<number | null> {
 
 async function start(file: string, pidFile: string | null, call: BuiltinCall): Promise<BuiltinAnswer> {
   if (pidFile === null) throw new UnusualHostState(`the configuration file ${file} does not exist`);
-  if ((await runningAs(pidFile)) !== null) return SUCCESS;
+  if ((await runningAs(pidFile, call)) !== null) return SUCCESS;
   const { programs, signal } = call;
   const started = await programs.runAsResource(PROGRAM, '-c', file);
   if (started.exitCode !== 0) {
     const tested = await programs.run(PROGRAM, '-t', '-q', '-c', file);
     return ocfAnswer(tested.exitCode === 0 ? OCF_EXIT.genericError : OCF_EXIT.notInstalled, started.errorLine);
   }
-  if (await pollUntil(async () => (await runningAs(pidFile)) !== null, PID_FILE_MS, signal)) return SUCCESS;
+  if (await pollUntil(async () => (await runningAs(pidFile, call)) !== null, PID_FILE_MS, signal)) return SUCCESS;
   return ocfAnswer(OCF_EXIT.genericError, `nginx started, but its process ID was not found in the pid file ${pidFile}`);
 }
 
@@ -135,7 +161,7 @@ async function terminate(pid: number, { signal, timeoutMs }: BuiltinCall): Promi
 }
 
 async function stop(file: string, pidFile: string | null, call: BuiltinCall): Promise<BuiltinAnswer> {
-  const pid = pidFile === null ? null : await runningAs(pidFile);
+  const pid = pidFile === null ? null : await runningAs(pidFile, call);
   const isInGroup = call.programs.groupProcesses().some((each) => each.pid === pid);
   if (pid !== null) await terminate(pid, call);
   // If nginx ran in the resource's cgroup, report success now: any processes that remain in the cgroup are killed after
@@ -150,10 +176,10 @@ async function stop(file: string, pidFile: string | null, call: BuiltinCall): Pr
 
 export const nginxAgent: BuiltinAgent = {
   async run(call) {
-    const file = call.parameters.configfile || CONFIGURATION;
+    const file = configurationOf(call);
     const pidFile = await pidFileOf(file);
     if (call.action === 'start') return start(file, pidFile, call);
     if (call.action === 'stop') return stop(file, pidFile, call);
-    return pidFile !== null && (await runningAs(pidFile)) !== null ? SUCCESS : ocfAnswer(OCF_EXIT.notRunning);
+    return pidFile !== null && (await runningAs(pidFile, call)) !== null ? SUCCESS : ocfAnswer(OCF_EXIT.notRunning);
   },
 };

@@ -8,8 +8,8 @@
  */
 
 import { constants, type Stats } from 'node:fs';
-import { open, readdir, readFile, realpath, stat } from 'node:fs/promises';
-import { createDirectories } from '@nyx/foundation/files';
+import { open, opendir, readFile, readlink, realpath, stat } from 'node:fs/promises';
+import { createDirectories, trustedRealPath } from '@nyx/foundation/files';
 
 /** How long a file call may take before the file system counts as hung. */
 const FILE_CALL_MS = 2000;
@@ -72,8 +72,13 @@ export const fileStatus = (path: string): Promise<Stats | null> => fileCall(path
 /** Returns the path with symbolic links resolved, or `null` if it does not exist. */
 export const canonicalPath = (path: string): Promise<string | null> => fileCall(path, (each) => realpath(each));
 
-/** Returns the names in the directory, or `null` if it cannot be read. */
-export const listDirectory = (path: string): Promise<string[] | null> => fileCall(path, (each) => readdir(each));
+/** Returns at most `countMax` names from the directory, or `null` if it cannot be read. */
+export const listDirectory = (path: string, countMax: number): Promise<string[] | null> =>
+  fileCall(path, async () => {
+    const names: string[] = [];
+    for await (const { name } of await opendir(path)) if (names.push(name) >= countMax) break;
+    return names.sort();
+  });
 
 /** Creates the directory and its parents. Returns true if the directory exists afterwards. */
 export const ensureDirectory = async (path: string): Promise<boolean> =>
@@ -83,12 +88,18 @@ export const ensureDirectory = async (path: string): Promise<boolean> =>
 export const readProcessStrings = async (pid: number, file: 'cmdline' | 'environ'): Promise<readonly string[]> =>
   (await fileCall(`/proc/${pid}/${file}`, (path) => readFile(path, 'utf8')))?.split('\0') ?? [];
 
+interface SmallFile {
+  readonly text: string | null;
+  /** True if no other user can have written the file or linked it to the path. */
+  readonly isTrusted?: boolean;
+}
+
 /**
  * Reads a regular file of at most 1 MiB. Returns `null` if the path does not exist. Any other kind of file gives
  * `{ text: null }` and is never opened: opening a FIFO blocks, and opening a device has side effects (a symbolic link
  * to `/dev/watchdog` would arm the watchdog).
  */
-export const readSmallFile = (path: string): Promise<{ readonly text: string | null } | null> =>
+export const readSmallFile = (path: string): Promise<SmallFile | null> =>
   fileCall(path, async () => {
     const reference = await open(path, O_PATH);
     try {
@@ -98,7 +109,13 @@ export const readSmallFile = (path: string): Promise<{ readonly text: string | n
       // replaced.
       const file = await open(`/proc/self/fd/${reference.fd}`, constants.O_RDONLY | constants.O_NONBLOCK);
       const { buffer, bytesRead } = await file.read(Buffer.alloc(status.size)).finally(() => file.close());
-      return { text: buffer.toString('utf8', 0, bytesRead) };
+      const realPath = await readlink(`/proc/self/fd/${reference.fd}`);
+      const isTrusted =
+        status.uid === process.geteuid?.() &&
+        status.nlink === 1 &&
+        (status.mode & (constants.S_IWGRP | constants.S_IWOTH)) === 0 &&
+        (realPath === path || realPath === (await trustedRealPath(path).catch(() => null)));
+      return { text: buffer.toString('utf8', 0, bytesRead), isTrusted };
     } catch {
       return { text: null };
     } finally {
