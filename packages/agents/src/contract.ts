@@ -422,4 +422,5 @@ export interface AlertSender {
   send(delivery: AlertDelivery): Promise<Delivery>;
 }
 
+export { exposingIpmiParameters } from './core/ipmi-password.ts';
 export { describeOcfExit } from './core/ocf-exit-code.ts';

@@ -215,6 +215,12 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
   'fencing-slow': ({ beta }) => {
     of(beta.devices).durationMs = 6200;
   },
+  'bmc-password-exposed': (cluster) => {
+    cluster.document = DOCUMENT.replace('10.0.9.1', '10.0.9.1, password: { secret: bmc }, use_sudo: "1"').replace(
+      '10.0.9.2',
+      '10.0.9.2, password: { secret: bmc }, ipmitool_path: /usr/bin/ipmitool',
+    );
+  },
   'watchdog-unused': ({ alpha }) => {
     alpha.hasWatchdogDevice = true;
   },

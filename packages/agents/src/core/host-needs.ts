@@ -7,6 +7,7 @@
  */
 import { NyxError, parseAgentName } from '@nyx/foundation';
 import type { NeededProgram } from '../contract.ts';
+import { IPMI_AGENTS } from './ipmi-password.ts';
 
 export interface HostNeeds {
   /** The systemd units that would start the same service outside the cluster. */
@@ -53,7 +54,7 @@ const RESOURCE_AGENTS: Readonly<Record<string, HostNeeds>> = {
 };
 
 const FENCE_AGENTS: readonly (readonly [agents: RegExp, needs: HostNeeds])[] = [
-  [/^fence_(ipmilan(plus)?|idrac|ilo[345]|imm)$/, needs([], ['ipmitool', 'ipmitool'])],
+  [IPMI_AGENTS, needs([], ['ipmitool', 'ipmitool'])],
   [/_snmp$|^fence_(cisco_mds|emerson|ibmblade|ifmib|intelmodular|ipdu|lindypdu)$/, needs([], ['snmpget', 'snmp'])],
   [/_ssh$|^fence_(virsh|vbox)$/, needs([], ['ssh', 'openssh-client'])],
   [/^fence_scsi$/, needs([], ['sg_persist', 'sg3-utils'])],

@@ -10,8 +10,10 @@ import { OUTPUT_TAIL_MAX } from '../contract.ts';
 import type { AgentMetadata } from '../core/agent-metadata.ts';
 import { errorSummaryLine } from '../core/error-summary-line.ts';
 import { fenceInput, fencePower, fenceSucceeded } from '../core/fence-protocol.ts';
+import { type FenceInvocation, hideIpmiPassword } from '../core/ipmi-password.ts';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
 import { printableTail } from '../core/printable-text.ts';
+import { CALL_IPMITOOL } from '../helper-programs.ts';
 import { secretValues } from './agent-class.ts';
 import { agentBaseEnvironment } from './agent-environment.ts';
 import { type AgentFile, findFenceAgent } from './agent-files.ts';
@@ -141,26 +143,38 @@ export class NodeFenceExecutor implements FenceExecutor {
   }
 
   async #perform(request: FenceRequest, running: Running): Promise<Ending> {
-    const { searchPath, reader, surroundings } = this.#parts;
+    const { searchPath, reader, surroundings, log } = this.#parts;
     const deadlineMs = surroundings.clock.nowMs() + request.timeoutMs;
     const file = await findFenceAgent(searchPath, request.agent);
     if ('missing' in file) return ending('not-installed', file.missing, 'NYX_AGENT_NOT_INSTALLED');
     const metadata = await within(reader.read(request.agent, file), request.timeoutMs * METADATA_SHARE);
-    const remainingMs = deadlineMs - surroundings.clock.nowMs();
-    return remainingMs <= 0
-      ? ending('timed-out', `${request.agent} timed out after ${request.timeoutMs} ms`)
-      : this.#runOnce(request, file, metadata, remainingMs, running);
+    const run = (invocation: FenceInvocation): Promise<Ending> =>
+      this.#runOnce(request, { file, metadata, ...invocation }, deadlineMs - surroundings.clock.nowMs(), running);
+    const marker = surroundings.pipes.freshPath();
+    const hidden = hideIpmiPassword(request, metadata, { wrapper: CALL_IPMITOOL, marker });
+    if (hidden !== null) {
+      const result = await run(hidden);
+      const hasRunIpmitool = surroundings.pipes.remove(marker);
+      if (hasRunIpmitool || result.status !== 'done' || fenceSucceeded(request.action, result.exitCode)) return result;
+      // Another version of the agent may call ipmitool differently. Hiding the password must not prevent fencing.
+      log.log('warn', `${request.agent} failed before it ran ipmitool; retrying without hiding the BMC password`, {
+        device: request.device,
+      });
+    }
+    return run({ parameters: request.parameters, environment: {} });
   }
 
   async #runOnce(
     request: FenceRequest,
-    file: AgentFile,
-    metadata: AgentMetadata | null,
+    invocation: FenceInvocation & { readonly file: AgentFile; readonly metadata: AgentMetadata | null },
     timeoutMs: number,
     running: Running,
   ): Promise<Ending> {
-    const { environment, records, surroundings } = this.#parts;
-    const input = fenceInput(request, metadata);
+    if (timeoutMs <= 0) return ending('timed-out', `${request.agent} timed out after ${request.timeoutMs} ms`);
+    const { records, surroundings } = this.#parts;
+    const { file, metadata, parameters } = invocation;
+    const environment = { ...this.#parts.environment, ...invocation.environment };
+    const input = fenceInput({ ...request, parameters }, metadata);
     if ('refused' in input) return ending('error', input.refused, 'NYX_AGENT_PARAMETER_INVALID');
     if (running.isCancelled) return ending('cancelled', 'the fencing action was canceled');
     const { operationId, device, agent, action } = request;

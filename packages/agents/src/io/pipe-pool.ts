@@ -9,7 +9,7 @@
 
 import { execFile } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
-import { closeSync, constants, openSync, readdirSync, rmSync } from 'node:fs';
+import { closeSync, constants, existsSync, openSync, readdirSync, rmSync } from 'node:fs';
 import { rmdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -56,7 +56,7 @@ export class PipePool {
    * not a pipe, because a script that reopens a pipe through `/dev/stdin` would wait forever for a writer.
    */
   openInput(input: string): number {
-    const path = this.#freshPath();
+    const path = this.freshPath();
     try {
       replaceFileSync(path, input);
       return openSync(path, constants.O_RDONLY);
@@ -82,8 +82,15 @@ export class PipePool {
    * Returns a random path. A counter could collide with a `mkfifo` that a killed manager left running in this
    * directory.
    */
-  #freshPath(): string {
+  freshPath(): string {
     return join(this.#directory, randomUUID());
+  }
+
+  /** Removes the file that a child may have created at a {@link freshPath}. Returns true if it existed. */
+  remove(path: string): boolean {
+    const wasCreated = existsSync(path);
+    rmSync(path, { force: true });
+    return wasCreated;
   }
 
   async #take(): Promise<string> {
@@ -107,7 +114,7 @@ export class PipePool {
   }
 
   async #makeBatch(): Promise<void> {
-    const paths = Array.from({ length: BATCH_COUNT }, () => this.#freshPath());
+    const paths = Array.from({ length: BATCH_COUNT }, () => this.freshPath());
     await promisify(execFile)('mkfifo', ['-m', '600', ...paths]);
     this.#ready.push(...paths);
   }

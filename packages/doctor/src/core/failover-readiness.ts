@@ -3,6 +3,7 @@
  * been tested.
  */
 
+import { exposingIpmiParameters } from '@nyx/agents/contract';
 import { DRBD_HANDLER_REMEDY, deviceDefects, powerLevels, writeSecret } from '@nyx/crm/configuration';
 import { listed } from '@nyx/foundation';
 import { isFalselyOff } from './device-report.ts';
@@ -74,6 +75,22 @@ const fencingSlow: FindingKind = {
           commands: [],
         })),
     ),
+};
+
+const bmcPasswordExposed: FindingKind = {
+  severity: 'hint',
+  commands: 'none',
+  look: ({ configuration }) =>
+    (configuration?.fencing.devices ?? []).flatMap(({ id, agent, parameters }) => {
+      const causes = exposingIpmiParameters(agent, parameters);
+      if (causes.length === 0) return [];
+      return {
+        nodes: [],
+        message: `local users can read the BMC password or key of ${id} in the command line of ipmitool, because the device sets ${listed(causes)}`,
+        remedy: `Remove ${listed(causes)} if possible. Otherwise mount /proc with hidepid=invisible, and use a BMC account that can only control power.`,
+        commands: [],
+      };
+    }),
 };
 
 const notFenced: FindingKind = {
@@ -270,6 +287,7 @@ export const FAILOVER_READINESS = {
   'disk-nearly-full': diskNearlyFull,
   'failover-test-failed': failoverTestFailed,
   'fencing-slow': fencingSlow,
+  'bmc-password-exposed': bmcPasswordExposed,
   'watchdog-unused': watchdogUnused,
   'failover-untested': failoverUntested,
   'fencing-unmeasured': fencingUnmeasured,
