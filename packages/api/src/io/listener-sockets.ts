@@ -1,8 +1,9 @@
 /** The two Unix sockets that the manager offers to the listener, with limits that hold if the listener is hostile. */
-import { chmod, chown, mkdir } from 'node:fs/promises';
+
 import type { RequestListener } from 'node:http';
 import { createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
+import { ensureOwnDirectory, shareWithGroup } from '@nyx/foundation/files';
 import { CONTROL_SOCKET, REQUEST_SOCKET } from '../listener/control-protocol.ts';
 import { bindSocket, listenOnSocket, type RunningServer } from './servers.ts';
 
@@ -25,11 +26,9 @@ export async function openListenerSockets(
   handlers: { readonly request: RequestListener; readonly control: (socket: Socket) => void },
 ): Promise<RunningServer> {
   const share = async (name: string, mode: number): Promise<void> => {
-    if (gid === null) return;
-    await chown(join(directory, name), -1, gid);
-    await chmod(join(directory, name), mode);
+    if (gid !== null) await shareWithGroup(join(directory, name), gid, mode);
   };
-  await mkdir(directory, { recursive: true, mode: 0o700 });
+  await ensureOwnDirectory(directory);
   await share('.', 0o750);
   const requests = await listenOnSocket(
     join(directory, REQUEST_SOCKET),

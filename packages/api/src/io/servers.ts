@@ -1,11 +1,12 @@
 /** The API's HTTP servers: on Unix sockets in the manager, and with TLS in the listener. */
 
-import { mkdir, unlink } from 'node:fs/promises';
+import { unlink } from 'node:fs/promises';
 import type { RequestListener } from 'node:http';
 import { createSecureServer, type ServerHttp2Session } from 'node:http2';
 import { type AddressInfo, connect, type Server as NetServer, type Socket } from 'node:net';
 import { dirname } from 'node:path';
 import { NyxError } from '@nyx/foundation';
+import { ensureOwnDirectory } from '@nyx/foundation/files';
 import type { ConnectionSlots } from '../listener/connection-slots.ts';
 import { createServer as createPlainServer } from '../node-http.ts';
 import { problemOf } from '../server/problem.ts';
@@ -114,7 +115,7 @@ async function removeStaleSocket(path: string): Promise<void> {
  * a dead process is removed. Throws `NYX_API_SOCKET_IN_USE` if another process is listening on it.
  */
 export async function bindSocket(server: AnyServer, path: string): Promise<void> {
-  await mkdir(dirname(path), { recursive: true, mode: 0o755 });
+  await ensureOwnDirectory(dirname(path), 0o755);
   await removeStaleSocket(path);
   await listening(server, () => {
     // `listen` creates the socket file synchronously, so the temporary umask affects no other file.

@@ -4,10 +4,11 @@
  * The Unix socket is the local operator's only access, so startup fails without it. If the TLS listener fails (port in
  * use, invalid certificate), the node keeps running without it and the status shows a warning with the reason.
  */
-import { mkdir } from 'node:fs/promises';
+
 import { basename, dirname, join } from 'node:path';
 import type { ClusterService, Doctor, Equipment, Registry, ReplicatedVolume, Warning } from '@nyx/crm/contract';
 import { isNyxError, type Log, type MonotonicClock, NyxError, type Random, type WallClock } from '@nyx/foundation';
+import { ensureOwnDirectory } from '@nyx/foundation/files';
 import { type KeyGroup, SessionKeys } from '../access/session-keys.ts';
 import { AuditTrail } from '../audit/audit-trail.ts';
 import type { CertificateView } from '../schemas.ts';
@@ -119,7 +120,7 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
   // An unusable file disables only its own store, and does not stop the API from starting.
   const opened = async <Store>(open: () => Promise<Store>): Promise<Store | ReturnType<typeof unusable>> => {
     try {
-      await mkdir(directory, { recursive: true, mode: 0o700 });
+      await ensureOwnDirectory(directory);
       return await open();
     } catch (error) {
       return unusable(parts.warn(error, log));

@@ -2,10 +2,12 @@
  * Removes the listener's privileges in two steps: one before Node.js starts, and one after the program is loaded.
  * Every function throws if the kernel refuses a restriction, so the listener never serves without it.
  */
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+
+import { readdirSync, readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { getPriority, setPriority } from 'node:os';
 import { assert } from '@nyx/foundation';
+import { setOomScoreAdjustment } from '@nyx/foundation/files';
 import { type CLibrary, cLibrary } from './c-library.ts';
 import { allowOnlyServing, forbidIoUring } from './system-call-filter.ts';
 
@@ -52,7 +54,7 @@ function lowerLimit(library: CLibrary, name: keyof typeof RESOURCES, value: numb
 export async function executeRestricted({ account }: Confinement, flag: string): Promise<never> {
   assert(process.execve && process.getuid, 'the listener must run on Linux');
   const library = await cLibrary();
-  writeFileSync('/proc/self/oom_score_adj', '1000');
+  setOomScoreAdjustment(1000);
   if (account === null && process.getuid() === 0) setOption(library, 'SECUREBITS', NO_ROOT);
   setOption(library, 'NO_NEW_PRIVS', 1);
   forbidIoUring(library);

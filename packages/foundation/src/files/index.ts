@@ -2,7 +2,12 @@
  * The only way in which Nyx creates files and directories. Root writes them, sometimes where another user has prepared a
  * name (CWE-59, CWE-377). The repository rule `file-creation` rejects the corresponding functions of `node:fs` elsewhere.
  */
-export { createControlGroup, openDeviceForWriting, openPipeForWriting } from './kernel-interfaces.ts';
+export {
+  createControlGroup,
+  openDeviceForWriting,
+  openPipeForWriting,
+  setOomScoreAdjustment,
+} from './kernel-interfaces.ts';
 export { previousFileOf, RotatingFile } from './rotating-file.ts';
 export {
   createDirectories,
@@ -10,6 +15,7 @@ export {
   ensureOwnDirectorySync,
   isOwnFile,
   openForUpdate,
+  shareWithGroup,
   trustedRealPath,
 } from './trusted-path.ts';
 export { createFile, replaceFile, replaceFileSync, syncDirectory } from './write-file.ts';

@@ -6,7 +6,7 @@
  * Node.js lacks. A name that is swapped after its check therefore has no effect.
  */
 import { constants, lstatSync, mkdirSync, readlinkSync, type Stats, statSync } from 'node:fs';
-import { type FileHandle, mkdir, open, readlink, stat } from 'node:fs/promises';
+import { chmod, chown, type FileHandle, mkdir, open, readlink, stat } from 'node:fs/promises';
 import { dirname, isAbsolute, join } from 'node:path';
 
 /** The open(2) flag for a descriptor that only refers to a file. Node.js has no constant for it. */
@@ -113,6 +113,10 @@ export function ensureOwnDirectorySync(path: string, mode = 0o700): void {
   mkdirSync(path, { recursive: true, mode });
   for (const status of [lstatSync(join(path, '.')), statSync(path)]) requireTrustedOwner(path, status);
 }
+
+/** Sets the group and mode of a socket or directory, which cannot be created with a group. */
+export const shareWithGroup = (path: string, gid: number, mode: number): Promise<void> =>
+  withTrustedPath(path, (file) => chown(file, -1, gid).then(() => chmod(file, mode)));
 
 /** A second name is harmless where only root could have created it, for example with `cp -al`. */
 const isPlainFile = async (reference: string, status: Stats): Promise<boolean> =>
