@@ -57,6 +57,7 @@ export interface CLibrary {
   waitpid(pid: number, status: Int32Array, options: number): number;
   timer_create(clock: number, event: Int32Array, timer: BigInt64Array): number;
   timer_settime(timer: bigint, flags: number, setting: BigInt64Array, previous: null): number;
+  mallopt(parameter: number, value: number): number;
   prctl(option: number, first: number, second: number, third: number, fourth: number): number;
   getrlimit(resource: number, limits: BigUint64Array): number;
   setrlimit(resource: number, limits: BigUint64Array): number;
@@ -99,6 +100,7 @@ const PROTOTYPES = {
   waitpid: 'int waitpid(int pid, _Out_ int32_t *status, int options)',
   timer_create: 'int timer_create(int clock, const int32_t *event, _Out_ int64_t *timer)',
   timer_settime: 'int timer_settime(int64_t timer, int flags, const int64_t *setting, void *previous)',
+  mallopt: 'int mallopt(int parameter, int value)',
   prctl: 'int prctl(int option, long first, long second, long third, long fourth)',
   getrlimit: 'int getrlimit(int resource, _Out_ uint64_t *limits)',
   setrlimit: 'int setrlimit(int resource, const uint64_t *limits)',
