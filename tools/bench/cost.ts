@@ -30,6 +30,7 @@ const TICK_MS = 10;
 /** The `pgrep` arguments that select the processes of each daemon. */
 const PROCESSES = {
   ring: "-of 'nyxd[.]js'",
+  listener: "-of 'nyx-listener[.]js'",
   manager: "-of 'nyx-manager[.]js'",
   corosync: '-x corosync',
   pacemaker: '^pacemaker',
@@ -100,8 +101,12 @@ async function idleOf(session: ClusterSession, daemon: Daemon) {
 }
 
 async function idleOfNyx(session: ClusterSession) {
-  const [ring, manager] = await Promise.all([idleOf(session, 'ring'), idleOf(session, 'manager')]);
-  return { ring, manager };
+  const [ring, manager, listener] = await Promise.all([
+    idleOf(session, 'ring'),
+    idleOf(session, 'manager'),
+    idleOf(session, 'listener'),
+  ]);
+  return { ring, manager, listener };
 }
 
 const idleBesidePacemaker = (nyx: ClusterSession, count: number) =>

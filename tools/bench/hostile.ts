@@ -44,6 +44,8 @@ async function runAttack(directory: LabDirectory, seconds: number): Promise<bool
   const victim = await session.activeNode();
   const idleFailoverMs = await failoverMs(session, victim);
   await session.bringBack(victim);
+  // This request waits for the start of the listener.
+  await session.lab.api(victim).certificate();
   const [managers, listeners] = [new Set<number>(), new Set<number>()];
   const startMs = performance.now();
   const elapsedSeconds = () => Math.round((performance.now() - startMs) / 1000);
