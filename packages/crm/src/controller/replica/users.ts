@@ -8,7 +8,7 @@ import type { ClusterState, Proposal } from '../state/cluster-state.ts';
 const USER_COMMANDS = ['put-user', 'remove-user', 'end-sessions'] as const;
 type UserCommand = Extract<ClusterCommand, { type: (typeof USER_COMMANDS)[number] }>;
 
-/** The number is limited because all users are in every state snapshot and in the memory of every proxy. */
+/** The number is limited because all users are in every state snapshot. */
 const USERS_MAX = 256;
 
 export const isUserCommand = (command: ClusterCommand): command is UserCommand =>
