@@ -114,9 +114,9 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     await page.getByRole('button', { name: 'Sign in' }).click();
   };
 
-  it('accepts the right password on any node, and shows a read-only user no actions', async () => {
+  it('accepts the right password on any node, and offers only the actions of the role', async () => {
     const [first = '', second = ''] = cluster().nodes;
-    await cluster().lab.exec(first, ['nyxctl', 'passwd', 'alice', '--scope', 'read'], 'correct horse battery\n');
+    await cluster().lab.exec(first, ['nyxctl', 'passwd', 'alice', '--role', 'viewer'], 'correct horse battery\n');
     const page = await visitor.open(await visitor.browse(), second);
     await tryWith(page, 'a wrong guess');
     await page.getByRole('alert').waitFor();
@@ -128,6 +128,13 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     await page.getByText('alice', { exact: true }).click();
     await page.getByRole('button', { name: 'Sign out', exact: true }).click();
     await page.getByLabel('Password').waitFor();
+    await cluster().lab.api(second).setRole('alice', 'operator');
+    await tryWith(page, 'correct horse battery');
+    await page.getByRole('button', { name: 'Stop' }).waitFor();
+    await goTo(page, `#/cluster/node/${first}`);
+    const panel = page.getByRole('complementary');
+    await panel.getByRole('button', { name: 'standby' }).waitFor();
+    expect(await panel.getByRole('button', { name: 'Fence' }).count()).toBe(0);
   });
 
   it.each(LOOKS)('has no accessibility violation, console error or horizontal overflow: %s', async (_, options) => {

@@ -62,14 +62,14 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster created on unconfig
     expect(await beta.must(FILES)).toBe(await on('nyx-primary').must(FILES));
     expect(await webProcess()).toBe(web);
     const used = await on('nyx-3').run(join);
-    expect(used.stderr).toContain('The invitation was already used by nyx-secondary.');
+    expect(used.stderr).toContain('invitation was already used by nyx-secondary');
     expect(used.status).toBe(4);
   });
 
   it('accepts a new node through any member, and all members add it automatically', async () => {
     const web = await webProcess();
     const join = pages.take('nyxctl join ADDRESS', { ADDRESS: '10.77.1.2' });
-    expect(await on('nyx-3').must(`echo ${await invite('nyx-secondary')} | ${join}`)).toMatch(
+    expect(await on('nyx-3').must(`echo ${await invite('nyx-primary')} | ${join}`)).toMatch(
       /nyx-primary, nyx-secondary and nyx-3 are connected over \d links\./,
     );
     await untilOnline(3);
@@ -83,11 +83,13 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster created on unconfig
       'nyx-3 is still a member',
     );
     await gamma.must('systemctl disable --now nyxd');
+    const earlier = await invite('nyx-primary');
     const removed = await alpha.must(pages.take('nyxctl remove beta', { beta: 'nyx-3' }));
     await alpha.until("nyxctl quorum | grep -q '2 of 2'");
     await on('nyx-secondary').until('! grep -q nyx-3 /etc/nyx/nyx.yaml');
     const forget = /reset it: (.*)$/m.exec(removed)?.[1] ?? 'false';
     await gamma.must(forget);
+    expect((await gamma.run(`echo ${earlier} | nyxctl join 10.77.1.1`)).stderr).toContain('does not recognize');
     await gamma.must(`echo ${await invite('nyx-primary')} | nyxctl join 10.77.1.1`);
     await untilOnline(3);
     expect(await gamma.must(FILES)).toContain('nyx-3: { id: 4,');

@@ -238,23 +238,32 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
   it('add, sign out and delete users', async () => {
     const setPassword = (line: string, here: Words = {}) => shell(`echo 'long enough' | ${pages.take(line, here)}`);
     await setPassword('nyxctl passwd');
-    await setPassword('nyxctl passwd alice --scope read');
+    await setPassword('nyxctl passwd alice --role viewer');
     await setPassword('nyxctl passwd [USER]', { '[USER]': 'bob' });
     await says('nyxctl console', 'https://nyx-primary:2224/');
     await says('nyxctl console [USER]', 'https://nyx-primary:2224/', { '[USER]': 'bob' });
     await type('nyxctl user sign-out USER', { USER: 'alice' });
-    await type('nyxctl user sign-out NAME', { NAME: 'bob' });
     await type('nyxctl user remove USER', { USER: 'bob' });
-    await says('nyxctl user list', /\nhacluster +admin\nalice +read\n$/);
+    await type('nyxctl user role alice operator');
+    await says('nyxctl user list', /\nhacluster +administrator .*\nalice +operator .*\n$/);
+    await type('(umask 077; nyxctl token create deploy --user alice --role operator --expires 90d > deploy.token)');
+    await says('nyxctl user remove USER', 'Revoked tokens: deploy', { USER: 'alice' });
+  });
+
+  it('withdraw an invitation that another node has created', async () => {
+    const { id } = JSON.parse(await shell('nyxctl invite --json', SECONDARY));
+    await says('nyxctl invitation list', id);
+    await type('nyxctl invitation withdraw ID', { ID: id });
+    await says('nyxctl invitation list', 'no invitations');
   });
 
   it('give a remote client access with a token', async () => {
-    await type('(umask 077; nyxctl token create alice --scope admin > alice.token)');
+    await type('(umask 077; nyxctl token create alice --role administrator > alice.token)');
     const fingerprint = (await type('nyxctl token fingerprint')).split(' ')[0] ?? '';
     await shell(`echo ${(await shell('cat alice.token')).trim()} >alice.token`, CLIENT_NAME);
     const line = 'nyxctl status --url https://nyx-primary:2224 --token-file alice.token --fingerprint 667C8F7C…';
     expect(await type(line, { '667C8F7C…': fingerprint }, CLIENT_NAME)).toContain('res_nginx');
-    const token = (await type('nyxctl token create prometheus --scope read')).trim();
+    const token = (await type('nyxctl token create prometheus --role viewer')).trim();
     await says('nyxctl certificate', 'BEGIN CERTIFICATE');
     await type('nyxctl certificate > nyx-authority.pem');
     const scrape = `curl -sSf --cacert nyx-authority.pem -H 'Authorization: Bearer ${token}' --connect-to ::${PRIMARY}: https://nyx.invalid:2224/metrics`;

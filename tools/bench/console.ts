@@ -143,7 +143,7 @@ async function processorUse({ lab }: ClusterSession, node: string): Promise<{ ma
  * stream.
  */
 async function useWithPages(session: ClusterSession, visitor: Visitor, node: string) {
-  const { token } = await session.lab.api(node).createToken('pages', 'read');
+  const { token } = await session.lab.api(node).createToken('pages', 'viewer');
   const url = await visitor.urlOf(node);
   const browsers = Array.from({ length: PAGES }, () => connect(url, { rejectUnauthorized: false }));
   for (const browser of browsers) {

@@ -6,6 +6,5 @@ export {
   type StartedApi,
   startApi,
 } from './io/start-api.ts';
-export { openTokenStore, type TokenStore } from './io/token-store.ts';
 export { type ApiOptions, createApi } from './server/create-api.ts';
 export { VERSION } from './version.ts';

@@ -8,7 +8,8 @@ import {
   type CommandAcceptance,
   type CommandOutcome,
   type JournalEntry,
-  TokenScope,
+  Role,
+  TokenName,
   UserName,
 } from '@nyx/crm/contract';
 import { type Static, Type } from 'typebox';
@@ -103,29 +104,42 @@ export const CurrentConfiguration = Type.Object(
 );
 export type CurrentConfiguration = Static<typeof CurrentConfiguration>;
 
-export { TokenScope, UserName };
+export { TokenName, UserName };
 
-export const TokenName = Type.String({ pattern: '^[A-Za-z0-9][A-Za-z0-9_.-]{0,63}$' });
+const TOKEN = {
+  name: TokenName,
+  user: UserName,
+  role: Role,
+  created: Type.String({ format: 'date-time' }),
+  expires: Nullable(Type.String({ format: 'date-time' })),
+};
 
-export const TokenSummary = Type.Object(
-  { name: TokenName, scope: TokenScope, created: Type.String({ format: 'date-time' }) },
-  { $id: 'TokenSummary', additionalProperties: false },
-);
+export const TokenSummary = Type.Object(TOKEN, { $id: 'TokenSummary', additionalProperties: false });
 export type TokenSummary = Static<typeof TokenSummary>;
 
 export const CreatedToken = Type.Object(
   {
-    name: TokenName,
-    scope: TokenScope,
-    created: Type.String({ format: 'date-time' }),
+    ...TOKEN,
     token: Type.String({ description: "The token's secret. It is shown only once and is not stored." }),
   },
   { $id: 'CreatedToken', additionalProperties: false },
 );
 export type CreatedToken = Static<typeof CreatedToken>;
 
+export const InvitationSummary = Type.Object(
+  {
+    id: Type.String(),
+    user: Type.String({ description: 'The user who created the invitation.' }),
+    expires: Type.String({ format: 'date-time' }),
+    node: Nullable(Type.String({ description: 'The host that has used the invitation.' })),
+  },
+  { $id: 'InvitationSummary', additionalProperties: false },
+);
+export type InvitationSummary = Static<typeof InvitationSummary>;
+
 export const CreatedInvitation = Type.Object(
   {
+    id: Type.String({ description: 'Names the invitation in lists and in the audit trail. It is not secret.' }),
     invitation: Type.String({
       description: 'The invitation for `nyxctl join`. It is shown only once and is not stored.',
     }),
@@ -144,7 +158,7 @@ export const CreatedSession = Type.Object(
   {
     token: Type.String({ description: 'The token for `Authorization: Bearer TOKEN`, valid on every node.' }),
     name: UserName,
-    scope: TokenScope,
+    role: Role,
     expires: Type.String({ format: 'date-time' }),
   },
   { $id: 'CreatedSession', additionalProperties: false },
@@ -155,13 +169,13 @@ export const SessionView = Type.Object(
   {
     name: Type.String({
       description:
-        "The name of the user or token. For a request on the Unix socket, the client's self-declared name, which is not verified.",
+        "The signed-in user, or the token's owner. For a request on the Unix socket, the client's self-declared name, which is not verified.",
     }),
-    scope: TokenScope,
+    role: Role,
     expires: Nullable(
       Type.String({
         format: 'date-time',
-        description: 'When the session expires; null for an API token or the Unix socket.',
+        description: 'When the session or token expires; null if it does not.',
       }),
     ),
   },

@@ -23,7 +23,7 @@ beforeAll(async () => {
   writeFileSync(join(bed.directory, 'console', 'index.html'), '<title>Nyx</title>');
   const api = await bed.start({ log, tls: () => ({ hosts: ['::'], port: 0 }) });
   port = api.certificate().address?.split(':').at(-1) ?? '';
-  ({ token } = await createApiClient({ socketPath: bed.socketPath }).createToken('monitoring', 'read'));
+  ({ token } = await createApiClient({ socketPath: bed.socketPath }).createToken('monitoring', 'viewer'));
 });
 afterAll(async () => {
   for (const browser of browsers) browser.destroy();
@@ -72,7 +72,7 @@ it.each([
 );
 
 it('ignores a token in a URL or cookie, and never repeats it in responses or logs', async () => {
-  const { token } = await createApiClient({ socketPath: bed.socketPath }).createToken('careless', 'admin');
+  const { token } = await createApiClient({ socketPath: bed.socketPath }).createToken('careless', 'administrator');
   const answers = [
     await ask('GET', `/api/v1/status?access_token=${token}`),
     await ask('GET', '/api/v1/status', { cookie: `token=${token}` }),
@@ -103,5 +103,5 @@ it('rejects a read-only token on every route that changes the cluster', async ()
     'POST what-if',
     'PUT session/password',
   ]);
-  expect(bed.service.commands).toEqual([]);
+  expect(bed.service.commands.filter(({ type }) => type !== 'create-token')).toEqual([]);
 });

@@ -24,8 +24,8 @@ async function auditBed() {
   });
   const { socketPath } = bed;
   const local = createApiClient({ socketPath, user: 'root' });
-  await local.putUser('alice', PASSWORD, 'admin');
-  await local.putUser('vera', PASSWORD, 'read');
+  await local.putUser('alice', PASSWORD, 'administrator');
+  await local.putUser('vera', PASSWORD, 'viewer');
   const call = (route: string, token: string, body?: object, signal?: AbortSignal) =>
     new Promise<Record<string, string>>((resolve, reject) => {
       const [method, path] = route.split(' ');

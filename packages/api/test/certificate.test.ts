@@ -119,7 +119,7 @@ describe("a node's certificate", () => {
     const before = await shownAt(address);
     await api.renewCertificate();
     expect((await shownAt(address)).fingerprint256).toBe(before.fingerprint256);
-    const { token } = await local().createToken('reader', 'read');
+    const { token } = await local().createToken('reader', 'viewer');
     const reader = createApiClient({ url: `https://${address}`, token, fingerprint: fingerprint ?? '' });
     const events = reader.followEvents(0)[Symbol.asyncIterator]();
     bed.service.append('command', 'before');

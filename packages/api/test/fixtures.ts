@@ -5,10 +5,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { ReplicatedVolume } from '@nyx/crm/contract';
 import { NyxError, type Random, silentLog } from '@nyx/foundation';
+import { Invitations } from '../src/access/invitations.ts';
 import { SessionKeys } from '../src/access/session-keys.ts';
+import { Tokens } from '../src/access/tokens.ts';
 import { AuditTrail } from '../src/audit/audit-trail.ts';
-import { createApi, type StartApiOptions, type StartedApi, startApi, type TokenStore } from '../src/index.ts';
-import type { InvitationStore } from '../src/io/invitation-store.ts';
+import { createApi, type StartApiOptions, type StartedApi, startApi } from '../src/index.ts';
 import { Sessions } from '../src/io/sessions.ts';
 import { ScriptedCluster } from './scripted-cluster.ts';
 import { scriptedEquipment } from './scripted-equipment.ts';
@@ -45,23 +46,19 @@ export function temporaryDirectory(): { readonly path: string; remove(): void } 
 
 const FINGERPRINT = Array.from({ length: 32 }, () => 'A7').join(':');
 
-/** An empty token store, for tests that use no tokens. */
-const emptyTokens = (): TokenStore => ({
-  list: () => [],
-  stored: () => [],
-  create: async (name, scope) => ({ name, scope, created: new Date(0).toISOString(), token: 'nyx_none' }),
-  revoke: async () => {},
-  onChange: () => {},
-});
-
-/** An empty invitation store, for tests that use no invitations. */
-const emptyInvitations = (): InvitationStore => ({
-  stored: () => [],
-  create: async () => ({ secret: Buffer.alloc(16).toString('base64url'), expires: new Date(0).toISOString() }),
-  use: async () => ({ by: 'nobody' }),
-  noteGiven: async () => {},
-  onChange: () => {},
-});
+function credentialStores(service: ScriptedCluster) {
+  const sessions = new Sessions({
+    service,
+    sessionKeys: new SessionKeys(
+      () => service.status(),
+      null,
+      async () => {},
+    ),
+    ...systemPorts,
+  });
+  const options = { service, sessions, ...systemPorts };
+  return { sessions, tokens: new Tokens(options), invitations: new Invitations(options) };
+}
 
 /** The registry option for tests that run no ring process. */
 export const noRegistry: StartApiOptions['registry'] = () =>
@@ -78,17 +75,7 @@ export const localApi = (service: ScriptedCluster, volumes: readonly ReplicatedV
     // The directory cannot exist, so these tests leave no files behind.
     audit: new AuditTrail({ directory: '/dev/null/audit', node: 'nyx-primary', log: silentLog, ...systemPorts }),
     outages: () => [...service.eventsAfter(0)],
-    tokens: emptyTokens(),
-    invitations: emptyInvitations(),
-    sessions: new Sessions({
-      service,
-      sessionKeys: new SessionKeys(
-        () => service.status(),
-        null,
-        async () => {},
-      ),
-      ...systemPorts,
-    }),
+    ...credentialStores(service),
     log: silentLog,
     ...systemPorts,
     certificate: async () => ({

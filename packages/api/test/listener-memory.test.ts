@@ -31,7 +31,7 @@ beforeAll(async () => {
     listener: { program: new URL('./measured-listener-program.ts', import.meta.url), account: null },
   });
   port = Number(api.certificate().address?.split(':').at(-1));
-  authorization = `Bearer ${(await createApiClient({ socketPath: bed.socketPath }).createToken('stolen', 'read')).token}`;
+  authorization = `Bearer ${(await createApiClient({ socketPath: bed.socketPath }).createToken('stolen', 'viewer')).token}`;
   await ask(route('GET', '/healthz'), '');
   idleBytes = await retainedBytes();
 });

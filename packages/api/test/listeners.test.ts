@@ -5,13 +5,11 @@ import { connect as connectHttp2 } from 'node:http2';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { connect as connectTls } from 'node:tls';
-import { NyxError } from '@nyx/foundation';
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createApiClient, parseInvitation } from '../src/client/index.ts';
 import { formatInvitation } from '../src/invitation.ts';
-import { openInvitationStore } from '../src/io/invitation-store.ts';
-import { type ApiBed, apiBed, systemPorts } from './fixtures.ts';
+import { type ApiBed, apiBed } from './fixtures.ts';
 
 let bed: ApiBed;
 beforeEach(() => {
@@ -21,12 +19,13 @@ afterEach(() => bed.remove());
 
 const local = () => createApiClient({ socketPath: bed.socketPath });
 
-/** Starts an API and creates one token of each scope. */
+/** Starts an API and creates an administrator's and a viewer's token. */
 async function remoteBed() {
   const api = await bed.start();
   const { fingerprint, address } = api.certificate();
-  const admin = await local().createToken('alice', 'admin');
-  const read = await local().createToken('monitoring', 'read');
+  const admin = await local().createToken('alice', 'administrator');
+  const read = await local().createToken('monitoring', 'viewer');
+  bed.service.commands.length = 0;
   const remote = (token: string, shown = fingerprint ?? '') =>
     createApiClient({ url: `https://${address}`, token, fingerprint: shown });
   return { api, fingerprint: fingerprint ?? '', address: address ?? '', admin, read, remote };
@@ -89,7 +88,7 @@ describe('the socket', () => {
 });
 
 describe('a token', () => {
-  it('with scope admin can make changes, and with scope read can only query', async () => {
+  it('of an administrator can make changes, and of a viewer can only query', async () => {
     const { admin, read, remote } = await remoteBed();
     await remote(admin.token).standby(['nyx-primary'], false, null);
     expect(bed.service.commands).toHaveLength(1);
@@ -98,7 +97,7 @@ describe('a token', () => {
     for (const refused of [
       () => remote(read.token).standby(['nyx-primary'], false, null),
       () => remote(read.token).tokens(),
-      () => remote(read.token).createToken('more', 'admin'),
+      () => remote(read.token).createToken('more', 'administrator'),
     ]) {
       await expect(refused()).rejects.toMatchObject({ code: 'NYX_API_FORBIDDEN', data: { status: 403 } });
     }
@@ -119,16 +118,14 @@ describe('a token', () => {
     const again = await bed.start();
     expect(again.certificate().fingerprint).toBe(fingerprint);
     const remote = createApiClient({ url: `https://${again.certificate().address}`, token: admin.token, fingerprint });
-    expect(await remote.tokens()).toMatchObject([{ name: 'alice', scope: 'admin' }, { name: 'monitoring' }]);
+    expect(await remote.tokens()).toMatchObject([{ name: 'alice', role: 'administrator' }, { name: 'monitoring' }]);
     expect(JSON.stringify(await remote.tokens())).not.toContain('sha256');
-    const path = join(bed.directory, 'lib', 'tokens.json');
-    expect(readFileSync(path, 'utf8')).not.toContain(admin.token);
-    expect(statSync(path).mode & 0o777).toBe(0o600);
+    expect(JSON.stringify(bed.service.users.grants())).not.toContain(admin.token);
   });
 
   it('must have a unique name', async () => {
     await remoteBed();
-    await expect(local().createToken('alice', 'read')).rejects.toMatchObject({ code: 'NYX_API_TOKEN_EXISTS' });
+    await expect(local().createToken('alice', 'viewer')).rejects.toMatchObject({ code: 'NYX_API_TOKEN_EXISTS' });
   });
 
   it('is rate limited after many wrong guesses, while a valid token still works', async () => {
@@ -153,13 +150,16 @@ describe('a token', () => {
 
   it('that is revoked ends its own streams immediately, and no others', async () => {
     const { admin, read, remote } = await remoteBed();
-    const [revoked, other] = [read, admin].map(({ token }) => remote(token).followEvents(0)[Symbol.asyncIterator]());
+    const { seq } = bed.service.append('settled', 'Earlier.');
+    const [revoked, other] = [read, admin].map(({ token }) => remote(token).followEvents(seq)[Symbol.asyncIterator]());
     bed.service.append('settled', 'Before.');
     expect([await revoked?.next(), await other?.next()]).toMatchObject([{ done: false }, { done: false }]);
     await local().revokeToken('monitoring');
-    bed.service.append('settled', 'After.');
     await expect(revoked?.next()).rejects.toMatchObject({ code: 'NYX_API_UNREACHABLE' });
-    expect(await other?.next()).toMatchObject({ done: false, value: { entry: { message: 'After.' } } });
+    expect(await other?.next()).toMatchObject({
+      done: false,
+      value: { entry: { message: 'Asked for: revoke-token.' } },
+    });
     await other?.return?.();
   });
 
@@ -178,7 +178,7 @@ describe('a token', () => {
     socket.write(body);
     const [answer] = await once(socket, 'data');
     expect(String(answer)).toContain('401 Unauthorized');
-    expect(bed.service.commands).toEqual([]);
+    expect(bed.service.commands).toMatchObject([{ type: 'revoke-token' }]);
     socket.destroy();
   });
 });
@@ -265,7 +265,7 @@ describe('a damaged tokens file', () => {
     writeFileSync(path, text);
     await bed.start();
     expect((await local().status()).warnings).toMatchObject([{ code: 'NYX_API_STORED_FILE_INVALID' }]);
-    await expect(local().createToken('bob', 'read')).rejects.toMatchObject({ code: 'NYX_API_STORED_FILE_INVALID' });
+    await local().createToken('bob', 'viewer');
     expect(readFileSync(path, 'utf8')).toBe(text);
   });
 });
@@ -274,8 +274,8 @@ describe('an invitation', () => {
   const newcomer = { name: 'gamma', addresses: ['10.77.1.3/24'] };
 
   /** Starts an API, creates an invitation, and returns a client that uses it. */
-  async function invitingBed(change: Parameters<ApiBed['start']>[0] = {}) {
-    const { address } = (await bed.start(change)).certificate();
+  async function invitingBed() {
+    const { address } = (await bed.start()).certificate();
     const { invitation } = await local().invite();
     const bearer = (text: string) => {
       const { fingerprint, secret } = parseInvitation(text);
@@ -291,41 +291,20 @@ describe('an invitation', () => {
     expect(bed.service.newcomers[0]).toMatchObject({ newcomer, requester: { reason: 'invited gamma' } });
     await expect(invited.join({ ...newcomer, name: 'delta' })).rejects.toMatchObject({
       code: 'NYX_API_INVITATION_OVER',
-      message: 'The invitation was already used by gamma.',
+      message: expect.stringContaining('already used by gamma'),
     });
-  });
-
-  /** Simulates a new configuration version, as after the removal of a node. */
-  function changeConfiguration(): void {
-    const later = bed.service
-      .configurationHistory()
-      .map((revision) => ({ ...revision, version: revision.version + 1 }));
-    bed.service.configurationHistory = () => later;
-  }
-
-  it('does not readmit a host that may have been removed since', async () => {
-    const { invited } = await invitingBed();
-    await invited.join(newcomer);
-    changeConfiguration();
-    await expect(invited.join(newcomer)).rejects.toMatchObject({ code: 'NYX_API_INVITATION_OVER' });
-    expect(bed.service.newcomers).toHaveLength(1);
-  });
-
-  it('stays valid for a host that was refused until the old node of that name was removed', async () => {
-    const { invited } = await invitingBed();
-    bed.service.refusal = new NyxError('NYX_CLUSTER_NODE_EXISTS', 'gamma is a node of this cluster already');
-    await expect(invited.join(newcomer)).rejects.toMatchObject({ code: 'NYX_CLUSTER_NODE_EXISTS' });
-    bed.service.refusal = null;
-    changeConfiguration();
-    expect(await invited.join(newcomer)).toMatchObject({ cluster: 'nyx' });
   });
 
   it('allows only joining, and a token does not allow joining', async () => {
     const { invited, bearer, invitation } = await invitingBed();
-    const { token } = await local().createToken('alice', 'admin');
+    const { token } = await local().createToken('alice', 'administrator');
     const { fingerprint } = parseInvitation(invitation);
     const admin = bearer(formatInvitation({ fingerprint, secret: Buffer.alloc(16).toString('base64url') }));
-    for (const asked of [() => invited.status(), () => invited.invite(), () => invited.createToken('x', 'admin')]) {
+    for (const asked of [
+      () => invited.status(),
+      () => invited.invite(),
+      () => invited.createToken('x', 'administrator'),
+    ]) {
       await expect(asked()).rejects.toMatchObject({ code: 'NYX_API_FORBIDDEN' });
     }
     await expect(admin.join(newcomer)).rejects.toMatchObject({ code: 'NYX_API_UNAUTHENTICATED' });
@@ -333,20 +312,6 @@ describe('an invitation', () => {
     const withToken = createApiClient({ url: `https://${address}`, token, fingerprint });
     await expect(withToken.join(newcomer)).rejects.toMatchObject({ code: 'NYX_API_FORBIDDEN' });
     expect(bed.service.newcomers).toEqual([]);
-  });
-
-  it('expires after an hour, is stored only as a digest, and survives a restart', async () => {
-    let epochMs = Date.UTC(2026, 0, 1);
-    const wallClock = { epochMs: () => epochMs };
-    const { invitation } = await invitingBed({ wallClock });
-    const path = join(bed.directory, 'lib', 'invitations.json');
-    expect(readFileSync(path, 'utf8')).not.toContain(parseInvitation(invitation).secret);
-    expect(statSync(path).mode & 0o777).toBe(0o600);
-    const store = await openInvitationStore(path, { ...systemPorts, wallClock });
-    const [{ name } = { name: '' }] = store.stored();
-    expect(await store.use(name, 'gamma')).toMatchObject({ by: expect.any(String) });
-    epochMs += 3_600_000;
-    await expect(store.use(name, 'gamma')).rejects.toMatchObject({ code: 'NYX_API_INVITATION_OVER' });
   });
 
   it('is rejected if it is truncated or altered', () => {

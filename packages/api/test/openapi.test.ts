@@ -57,6 +57,7 @@ function expectDescribed(
 
 /** The headers of a remote request. The tests keep the token of the latest session here. */
 const OF_ALICE = { 'nyx-client-address': '192.0.2.1', authorization: '' };
+const WITHDRAWAL = { method: 'DELETE' as const, url: '/api/v1/invitations/ID' };
 
 const GOOD: readonly (InjectOptions & { method: 'GET' | 'POST' | 'PUT' | 'DELETE'; url: string })[] = [
   { method: 'GET', url: '/api/v1/status' },
@@ -87,6 +88,8 @@ const GOOD: readonly (InjectOptions & { method: 'GET' | 'POST' | 'PUT' | 'DELETE
   },
   { method: 'POST', url: '/api/v1/plan', payload: { type: 'restart', resource: 'res_ip' } },
   { method: 'POST', url: '/api/v1/invitations' },
+  { method: 'GET', url: '/api/v1/invitations' },
+  WITHDRAWAL,
   { method: 'POST', url: '/api/v1/join', payload: { name: 'gamma', addresses: ['10.77.1.3/24'] } },
   { method: 'GET', url: '/api/v1/resources/res_ip/why' },
   { method: 'GET', url: '/api/v1/resources/res_ip/why-not?node=nyx-secondary' },
@@ -200,6 +203,7 @@ describe('responses', () => {
     const response = await app.inject(request);
     expect(response.statusCode, response.body).toBeLessThan(300);
     const session = /nyxs_[^"]+/.exec(response.body);
+    if (response.body.includes('nyxi_')) WITHDRAWAL.url = `/api/v1/invitations/${response.json().id}`;
     if (session) OF_ALICE.authorization = `Bearer ${session[0]}`;
     expectDescribed(request, response);
   });

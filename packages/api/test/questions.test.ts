@@ -36,7 +36,7 @@ afterEach(async () => {
 async function callers(change: Parameters<ApiBed['start']>[0] = {}) {
   const { fingerprint, address } = (await bed.start(change)).certificate();
   const local = createApiClient({ socketPath: bed.socketPath });
-  const { token } = await local.createToken('reader', 'read');
+  const { token } = await local.createToken('reader', 'viewer');
   const reader = createApiClient({ url: `https://${address}`, token, fingerprint: fingerprint ?? '' });
   return { local, reader };
 }

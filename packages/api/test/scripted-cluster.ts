@@ -27,14 +27,15 @@ import type {
   Simulation,
   SimulationRequest,
   StatusView,
-  UserCredentials,
-  UserDirectory,
   WhatIfAnswer,
   WhyAnswer,
   WhyNotAnswer,
 } from '@nyx/crm/contract';
 import { NyxError } from '@nyx/foundation';
 import { simulate, whatIf, why, whyNot } from '@nyx/scheduler';
+import { accessAfter, isAccessCommand } from '../../crm/src/controller/replica/users.ts';
+import { emptyState } from '../../crm/src/controller/state/cluster-state.ts';
+import { ClusterUsers } from '../../crm/src/io/cluster-users.ts';
 import { monitoringOf } from './monitoring.ts';
 import { nothingPending } from './recoveries.ts';
 import { ringStatus } from './ring-status.ts';
@@ -52,15 +53,8 @@ export class ScriptedCluster implements ClusterService, Doctor {
     reload: () => this.#report('reload'),
     expectVotes: (votes) => this.#expectVotes(votes),
   };
-  #users: readonly UserCredentials[] = [];
-  readonly #userListeners = new Set<() => void>();
-  readonly users: UserDirectory = {
-    known: () => this.#users,
-    onChange: (listener) => {
-      this.#userListeners.add(listener);
-      return () => this.#userListeners.delete(listener);
-    },
-  };
+  readonly #state = emptyState();
+  readonly users = new ClusterUsers(this.#state.committed);
   /** Whether the fake cluster reports that all members stored a change of the expected votes before the timeout. */
   durable = true;
   /** The submitted commands, in order. */
@@ -225,23 +219,18 @@ export class ScriptedCluster implements ClusterService, Doctor {
     if (this.refusal !== null) throw this.refusal;
     this.commands.push(command);
     this.requesters.push(requester);
-    const { seq } = this.append('command', `Asked for: ${command.type}.`);
     this.#changeUsers(command);
+    const { seq } = this.append('command', `Asked for: ${command.type}.`);
     this.onCommand(command);
     return { seq, version: 5, summary: `Asked for: ${command.type}.` };
   }
 
   /** Applies user commands as a real cluster does, because the sign-in tests depend on them. */
   #changeUsers(command: ClusterCommand): void {
-    const others = (name: string) => this.#users.filter((user) => user.name !== name);
-    const { type } = command;
-    if (type === 'put-user') this.#users = [...others(command.user.name), command.user];
-    else if (type === 'remove-user') this.#users = others(command.name);
-    else if (type === 'end-sessions') {
-      const { name, sessionSecret } = command;
-      this.#users = this.#users.map((user) => (user.name === name ? { ...user, sessionSecret } : user));
-    } else return;
-    for (const listener of this.#userListeners) listener();
+    if (!isAccessCommand(command)) return;
+    const change = accessAfter(this.#state, command);
+    if ('code' in change) throw new NyxError(change.code, change.message, change);
+    this.users.take(Object.assign(this.#state.committed, change));
   }
 
   async admit(newcomer: JoiningNode, requester: Requester): Promise<NodeFiles> {

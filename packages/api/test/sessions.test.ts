@@ -43,8 +43,8 @@ async function signInBed(change: Parameters<ApiBed['start']>[0] = {}) {
   closing.push(() => bed.remove());
   const api = await bed.start(change);
   const local = createApiClient({ socketPath: bed.socketPath, user: 'root' });
-  await local.putUser('alice', PASSWORD, 'admin');
-  await local.putUser('bob', PASSWORD, 'read');
+  await local.putUser('alice', PASSWORD, 'administrator');
+  await local.putUser('bob', PASSWORD, 'viewer');
   const anonymous = clientOf(api, '');
   const signIn = async (name: string, password = PASSWORD): Promise<ApiClient> =>
     clientOf(api, (await anonymous.signIn({ name, password })).token);
@@ -52,10 +52,10 @@ async function signInBed(change: Parameters<ApiBed['start']>[0] = {}) {
 }
 
 describe('a session', () => {
-  it("has its user's scope and makes changes in that user's name", async () => {
+  it("has its user's role and makes changes in that user's name", async () => {
     const { bed, signIn } = await signInBed();
     const [alice, bob] = [await signIn('alice'), await signIn('bob')];
-    expect(await alice.session()).toMatchObject({ name: 'alice', scope: 'admin', expires: expect.any(String) });
+    expect(await alice.session()).toMatchObject({ name: 'alice', role: 'administrator', expires: expect.any(String) });
     await alice.move('res_ip', null, null);
     expect(bed.service.requesters.at(-1)).toEqual({ by: 'alice', reason: '' });
     expect(await bob.status()).toMatchObject({ cluster: 'nyx' });
@@ -63,10 +63,10 @@ describe('a session', () => {
     for (const refused of [
       () => bob.move('res_ip', null, null),
       () => bob.users(),
-      () => bob.putUser('bob', OTHER, 'admin'),
+      () => bob.putUser('bob', OTHER, 'administrator'),
       () => bob.endSessions('alice'),
       () => bob.createSignInCode('alice'),
-      () => bob.createToken('more', 'admin'),
+      () => bob.createToken('more', 'administrator'),
     ]) {
       await expect(refused()).rejects.toMatchObject({ code: 'NYX_API_FORBIDDEN' });
     }
@@ -149,9 +149,9 @@ describe('a session', () => {
 
   it('is not granted to an API token with the same name as a user', async () => {
     const { api, local } = await signInBed();
-    const { token } = await local.createToken('alice', 'read');
+    const { token } = await local.createToken('alice', 'viewer');
     const client = clientOf(api, token);
-    expect(await client.session()).toEqual({ name: 'alice', scope: 'read', expires: null });
+    expect(await client.session()).toEqual({ name: 'hacluster', role: 'viewer', expires: null });
     await expect(client.signOut()).rejects.toMatchObject({ code: 'NYX_API_NOT_SIGNED_IN' });
     await expect(client.changePassword({ old: PASSWORD, new: OTHER })).rejects.toMatchObject({
       code: 'NYX_API_NOT_SIGNED_IN',
@@ -248,14 +248,14 @@ describe('a password', () => {
     });
     const { token } = await one.changePassword({ old: PASSWORD, new: OTHER });
     for (const ended of [one, other]) await expect(ended.status()).rejects.toMatchObject(OVER);
-    expect(await clientOf(api, token).session()).toMatchObject({ name: 'bob', scope: 'read' });
+    expect(await clientOf(api, token).session()).toMatchObject({ name: 'bob', role: 'viewer' });
     await expect(signIn('bob')).rejects.toMatchObject(FAILED);
     expect(await (await signIn('bob', OTHER)).session()).toMatchObject({ name: 'bob' });
   });
 
   it('is compared after Unicode normalization, and is not sanitized', async () => {
     const { local, signIn } = await signInBed();
-    await local.putUser('carol', 'pa\u00dfw\u00f6rter\u0007', 'read');
+    await local.putUser('carol', 'pa\u00dfw\u00f6rter\u0007', 'viewer');
     expect(await (await signIn('carol', 'pa\u00dfwo\u0308rter\u0007')).session()).toMatchObject({ name: 'carol' });
     await expect(signIn('carol', 'pa\u00dfw\u00f6rter')).rejects.toMatchObject(FAILED);
   });
@@ -337,14 +337,16 @@ describe('on two nodes', () => {
 
   it('a session from one node is valid on the other, survives restarts, and can be ended on either', async () => {
     const { bed, at, local, restart } = await twoNodes();
-    await local.putUser('alice', PASSWORD, 'admin');
+    await local.putUser('alice', PASSWORD, 'administrator');
     const { token } = await at('alpha').signIn({ name: 'alice', password: PASSWORD });
-    expect(await at('beta', token).session()).toMatchObject({ name: 'alice', scope: 'admin' });
+    expect(await at('beta', token).session()).toMatchObject({ name: 'alice', role: 'administrator' });
     await at('beta', token).unstandby(['alpha'], null);
     const { events } = await at('alpha', token).events(0);
     expect(events.find(({ message }) => message.startsWith('alpha is no longer in standby'))?.data.by).toBe('alice');
 
+    const created = await at('alpha', token).createToken('deploy', 'operator');
     for (const name of NAMES) await restart(name);
+    expect(await at('beta', created.token).session()).toMatchObject({ name: 'alice', role: 'operator' });
     for (const name of NAMES) expect(await at(name, token).session()).toMatchObject({ name: 'alice' });
 
     const stream = at('alpha', token).followEvents(0)[Symbol.asyncIterator]();
@@ -376,7 +378,15 @@ describe('on two nodes', () => {
     const said = JSON.stringify([await Promise.all(answers), logs]);
     expect(said).toContain('signOut');
     expect(said).not.toContain('alice was signed out');
-    for (const secret of ['argon2id', passwordDigest?.slice(-20), sessionSecret, PASSWORD, token, again.token])
+    for (const secret of [
+      'argon2id',
+      passwordDigest?.slice(-20),
+      sessionSecret,
+      PASSWORD,
+      token,
+      again.token,
+      created.token,
+    ])
       expect(said).not.toContain(secret);
   });
 });

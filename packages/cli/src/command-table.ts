@@ -2,6 +2,7 @@
  * The table of all commands. Each command's module is imported on demand, so that running one command does not load the
  * dependencies of the others.
  */
+import { ACCESS_ENTRIES } from './access-command-table.ts';
 import { CERTIFICATE_ENTRIES } from './certificate-command-table.ts';
 import type { Command } from './command.ts';
 import { REGISTRY_SECTION } from './registry-command-table.ts';
@@ -358,6 +359,16 @@ export const COMMANDS: readonly { readonly heading: string; readonly entries: re
         load: async () => (await import('./commands/invite.ts')).invite,
       },
       {
+        words: 'invitation list',
+        summary: 'List invitations',
+        load: async () => (await import('./commands/invite.ts')).invitationList,
+      },
+      {
+        words: 'invitation withdraw',
+        summary: 'Withdraw an invitation',
+        load: async () => (await import('./commands/invite.ts')).invitationWithdraw,
+      },
+      {
         words: 'join',
         summary: 'Join this host to an existing cluster',
         load: async () => (await import('./commands/join.ts')).join,
@@ -417,46 +428,7 @@ export const COMMANDS: readonly { readonly heading: string; readonly entries: re
         summary: 'Print the bash completion script',
         load: async () => (await import('./commands/completion.ts')).completion,
       },
-      {
-        words: 'passwd',
-        summary: "Create a user or change a user's password",
-        load: async () => (await import('./commands/user.ts')).passwd,
-      },
-      {
-        words: 'user list',
-        summary: 'List users',
-        load: async () => (await import('./commands/user.ts')).userList,
-      },
-      {
-        words: 'user remove',
-        summary: 'Delete a user',
-        load: async () => (await import('./commands/user.ts')).userRemove,
-      },
-      {
-        words: 'user sign-out',
-        summary: 'End all sessions of a user',
-        load: async () => (await import('./commands/user.ts')).userSignOut,
-      },
-      {
-        words: 'token create',
-        summary: 'Create a token for remote API access',
-        load: async () => (await import('./commands/token.ts')).tokenCreate,
-      },
-      {
-        words: 'token list',
-        summary: "List this node's API tokens",
-        load: async () => (await import('./commands/token.ts')).tokenList,
-      },
-      {
-        words: 'token revoke',
-        summary: 'Revoke an API token',
-        load: async () => (await import('./commands/token.ts')).tokenRevoke,
-      },
-      {
-        words: 'token fingerprint',
-        summary: 'Show the certificate fingerprint for --fingerprint',
-        load: async () => (await import('./commands/token.ts')).tokenFingerprint,
-      },
+      ...ACCESS_ENTRIES,
       ...CERTIFICATE_ENTRIES,
     ],
   },

@@ -47,7 +47,8 @@ async function argumentsOf(command: Command, place: Place, written: string): Pro
   if (expectedValue !== undefined) return wordsFor(expectedValue, place);
   const [, option] = /^(--.+)=/.exec(written) ?? [];
   if (option) return (await wordsFor(valueAfter(option) ?? '', place)).map((word) => `${option}=${word}`);
-  if (written.startsWith('-')) return Object.keys(options).map((name) => `--${name}`);
+  if (written.startsWith('-'))
+    return Object.entries(options).flatMap(([name, { isHidden }]) => (isHidden ? [] : `--${name}`));
   const given = place.given.filter((word, index) => !word.startsWith('-') && !valueAfter(place.given[index - 1]));
   const usages = command.argumentsUsage.split(' ');
   const usage = usages[given.length] ?? usages.findLast((each) => each.includes('...')) ?? '';
@@ -105,7 +106,8 @@ const WORDS: Readonly<Record<string, (place: Place) => Promise<Words>>> = {
   USER: async ({ api }) => (await api().users()).map(({ name }) => name),
   VERSION: async ({ api }) => (await api().configurationHistory()).map(({ version }) => String(version)),
   AGENT: agents,
-  SCOPE: async () => ['read', 'admin'],
+  ROLE: async () => (await import('@nyx/crm/contract')).ROLES,
+  INVITATION: async ({ api }) => (await api().invitations()).map(({ id }) => id),
   KIND: async () => ['mattermost', 'webhook', 'mail', 'ocf'],
   KEY: keys,
   'KEY=VALUE': async (place) =>

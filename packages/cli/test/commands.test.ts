@@ -606,7 +606,7 @@ describe('remote access', () => {
 
 describe('requests to the ring process', () => {
   it.each([
-    [['key', 'rotate'], 'rotate-key', 'It was asked to rotate-key.\n'],
+    [['key', 'rotate'], 'rotate-key', expect.stringMatching(/^It was asked to rotate-key.\nAll sessions/)],
     [['reload'], 'reload', 'It was asked to reload.\n'],
     [['votes', 'expect', '5'], 'expect-votes 5', 'Expected votes set to 5 and saved on every current member.\n'],
   ])('%j goes through the API', async (words, asked, stdout) => {

@@ -62,8 +62,8 @@ describe('completion', () => {
     [['simulate', '--op-fail', ''], []],
     [['config', 'restore', ''], ['4']],
     [
-      ['passwd', '--scope', ''],
-      ['read', 'admin'],
+      ['passwd', '--role', ''],
+      ['viewer', 'operator', 'administrator'],
     ],
     [
       ['agents', ''],

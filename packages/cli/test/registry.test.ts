@@ -37,7 +37,7 @@ afterAll(async () => {
 
 async function remoteOptions(): Promise<readonly string[]> {
   const file = join(bed.directory, 'token');
-  writeFileSync(file, (await local.createToken('writer', 'admin')).token, { mode: 0o600 });
+  writeFileSync(file, (await local.createToken('writer', 'administrator')).token, { mode: 0o600 });
   return ['--url', url, '--token-file', file, '--fingerprint', fingerprint];
 }
 
@@ -81,7 +81,7 @@ describe('nyxctl registry', () => {
 
 describe('the registry over REST', () => {
   it('lets a read-only user read and watch, but not write', async () => {
-    const { token } = await local.createToken('reader', 'read');
+    const { token } = await local.createToken('reader', 'viewer');
     const reader = createApiClient({ url, token, fingerprint }).registry;
     const watch = await reader.watch('job.');
     const entry = await registry.set('job.n', 'u8', 1);
@@ -118,7 +118,7 @@ describe('the registry over REST', () => {
   it.each(['list', 'watch'] as const)(
     'limits the %s requests of one caller, and serves other callers',
     async (call) => {
-      const { token } = await local.createToken(`greedy-${call}`, 'read');
+      const { token } = await local.createToken(`greedy-${call}`, 'viewer');
       const greedy = createApiClient({ url, token, fingerprint }).registry;
       const gate = Promise.withResolvers<void>();
       ringAvailable = gate.promise;

@@ -15,16 +15,16 @@ describe('passwd', () => {
     expect([code, stderr]).toEqual([0, '']);
     expect(stdout).toContain('console');
     expect(stdout).not.toContain('correct horse');
-    expect(await signIn('hacluster', 'correct horse')).toMatchObject({ scope: 'admin' });
+    expect(await signIn('hacluster', 'correct horse')).toMatchObject({ role: 'administrator' });
     const differing = await bed.answer(['battery staple', 'battery stable'], 'passwd');
     expect(differing).toMatchObject({ code: 2, stderr: expect.stringContaining('The passwords do not match') });
-    expect(await signIn('hacluster', 'correct horse')).toMatchObject({ scope: 'admin' });
+    expect(await signIn('hacluster', 'correct horse')).toMatchObject({ role: 'administrator' });
   });
 
-  it("reads one line from stdin and keeps an existing user's scope", async () => {
+  it("reads one line from stdin and keeps an existing user's role", async () => {
     expect(await bed.pipe('correct horse\n', 'passwd', 'alice', '--scope', 'read')).toMatchObject({ code: 0 });
     expect(await bed.pipe('battery staple\nmore\n', 'passwd', 'alice')).toMatchObject({ code: 0 });
-    expect(await signIn('alice', 'battery staple')).toMatchObject({ scope: 'read' });
+    expect(await signIn('alice', 'battery staple')).toMatchObject({ role: 'viewer' });
     expect(await bed.pipe('', 'passwd', 'alice')).toMatchObject({ code: 2 });
     const short = await bed.pipe('short\n', 'passwd', 'alice');
     expect(short).toMatchObject({ code: 2, stderr: expect.stringContaining('must have at least 10 characters') });
@@ -35,13 +35,17 @@ describe('passwd', () => {
 describe('user', () => {
   it('lists users, ends their sessions and deletes them', async () => {
     await bed.pipe('correct horse', 'passwd', 'bob', '--scope', 'read');
-    expect((await bed.ask('user', 'list')).stdout).toMatch(/^bob +read$/m);
+    expect((await bed.ask('user', 'list')).stdout).toMatch(/^bob +viewer /m);
     expect((await bed.ask('completion', '--', 'user', 'remove', 'bo')).stdout).toBe('bob\n');
     const secret = () => bed.service.users.known().find(({ name }) => name === 'bob')?.sessionSecret;
     const before = secret();
     expect(await bed.ask('user', 'sign-out', 'bob')).toMatchObject({ code: 0 });
     expect(secret()).not.toBe(before);
-    expect(await bed.ask('user', 'remove', 'bob')).toMatchObject({ code: 0 });
+    await bed.ask('user', 'role', 'bob', 'administrator');
+    expect(await signIn('bob', 'correct horse')).toMatchObject({ role: 'administrator' });
+    await bed.ask('token', 'create', 'deploy', '--user', 'bob', '--scope', 'operate', '--expires', '90d');
+    expect((await bed.ask('token', 'list')).stdout).toMatch(/^deploy +bob +operator .* UTC$/m);
+    expect((await bed.ask('user', 'remove', 'bob')).stdout).toMatch(/Revoked tokens: deploy\n.*key rotate/s);
     expect((await bed.ask('user', 'list')).stdout).not.toContain('bob');
   });
 });

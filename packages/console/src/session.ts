@@ -9,7 +9,7 @@ import { signal } from '@preact/signals';
 import { parseSanitized } from './model/sanitize.ts';
 import { texts } from './texts/index.ts';
 
-/** The session token, with its user name, scope and expiry time. */
+/** The session token, with its user name, role and expiry time. */
 type Session = CreatedSession;
 
 const KEY = 'nyx-session';

@@ -1,5 +1,5 @@
 /** The identity behind an API request. The manager derives it from the request's credential alone. */
-import type { Role } from '@nyx/crm/contract';
+import type { Requester, Role } from '@nyx/crm/contract';
 
 export interface Principal {
   /**
@@ -13,6 +13,8 @@ export interface Principal {
   readonly credential: { readonly kind: 'socket' | 'session' | 'token' | 'invitation' | 'node'; readonly id: string };
   /** When the credential expires, in ISO 8601; `null` if it does not. */
   readonly expires: string | null;
+  /** Identifies an API token even if its name is reused. */
+  readonly tokenDigest?: string;
 }
 
 export interface Authenticator {
@@ -25,3 +27,5 @@ export interface Authenticator {
 /** Names a principal in the event log. A token is never mistaken for the user who has the same name. */
 export const describePrincipal = ({ user, credential: { kind, id } }: Principal): string =>
   kind === 'token' || kind === 'invitation' ? `${user} with ${kind} ${id}` : user;
+
+export const requesterOf = (principal: Principal): Requester => ({ by: describePrincipal(principal), reason: '' });

@@ -23,6 +23,7 @@ import type {
   RevisionWithDocument,
   RingOperations,
   RingReport,
+  Role,
   Simulation,
   SimulationRequest,
   StatusView,
@@ -42,11 +43,11 @@ import type {
   CurrentConfiguration,
   EventList,
   FailoverTestReport,
+  InvitationSummary,
   KeyAndChain,
   NotedAttribute,
   SessionView,
   SignInCode,
-  TokenScope,
   TokenSummary,
 } from '../schemas.ts';
 import { type AuditCalls, auditCalls } from './audit-calls.ts';
@@ -142,18 +143,27 @@ export interface ApiClient {
   expectVotes(votes: number): Promise<ExpectedVotesReport>;
   /** Creates an invitation, valid for one hour, with which another host can join the cluster through `nyxctl join`. */
   invite(): Promise<CreatedInvitation>;
+  invitations(): Promise<InvitationSummary[]>;
+  withdrawInvitation(id: string): Promise<void>;
   /** Adds this host to the cluster. The endpoint's token must be the secret of an invitation. */
   join(newcomer: JoiningNode): Promise<NodeFiles>;
   certificate(): Promise<CertificateView>;
   /** Installs a site certificate on the node, or removes it if `site` is null. */
   setSiteCertificate(site: KeyAndChain | null): Promise<CertificateView>;
   tokens(): Promise<TokenSummary[]>;
-  createToken(name: string, scope: TokenScope): Promise<CreatedToken>;
+  /** `expiresIn` is a duration such as `90d`. Only root's socket may name another `user` as the owner. */
+  createToken(
+    name: string,
+    role: Role,
+    more?: { readonly user?: string | undefined; readonly expiresIn?: string | undefined },
+  ): Promise<CreatedToken>;
   revokeToken(name: string): Promise<void>;
   /** Returns the cluster's users. */
   users(): Promise<User[]>;
-  /** Creates the user or sets a new password and scope, and ends the user's sessions. */
-  putUser(name: string, password: string, scope: TokenScope): Promise<CommandAnswer>;
+  /** Creates the user or sets a new password and role, and ends the user's sessions. */
+  putUser(name: string, password: string, role: Role): Promise<CommandAnswer>;
+  /** Changes the role of an existing user, and ends the user's sessions. */
+  setRole(name: string, role: Role): Promise<CommandAnswer>;
   removeUser(name: string): Promise<CommandAnswer>;
   endSessions(name: string): Promise<CommandAnswer>;
   /**
@@ -232,7 +242,10 @@ function ringCalls(transport: Transport): Pick<ApiClient, 'ring' | 'rotateKey' |
   };
 }
 
-type AccessCalls = Pick<ApiClient, 'invite' | 'join' | 'tokens' | 'createToken' | 'revokeToken'>;
+type AccessCalls = Pick<
+  ApiClient,
+  'invite' | 'invitations' | 'withdrawInvitation' | 'join' | 'tokens' | 'createToken' | 'revokeToken'
+>;
 
 /** The calls that grant access: invitations for hosts, and API tokens for clients. */
 function accessCalls(transport: Transport): AccessCalls {
@@ -240,11 +253,15 @@ function accessCalls(transport: Transport): AccessCalls {
     transport.request('POST', path, { body, timeoutMs: ACCEPTANCE_TIMEOUT_MS }) as Promise<Answer>;
   return {
     invite: () => post('/api/v1/invitations'),
+    invitations: () => transport.request('GET', '/api/v1/invitations', {}) as ReturnType<ApiClient['invitations']>,
+    withdrawInvitation: async (id) => {
+      await transport.request('DELETE', `/api/v1/invitations/${segment(id)}`, { timeoutMs: ACCEPTANCE_TIMEOUT_MS });
+    },
     join: (newcomer) => post('/api/v1/join', newcomer),
     tokens: () => transport.request('GET', '/api/v1/tokens', {}) as ReturnType<ApiClient['tokens']>,
-    createToken: (name, scope) => post('/api/v1/tokens', { name, scope }),
+    createToken: (name, role, more) => post('/api/v1/tokens', { name, role, ...more }),
     revokeToken: async (name) => {
-      await transport.request('DELETE', `/api/v1/tokens/${segment(name)}`, {});
+      await transport.request('DELETE', `/api/v1/tokens/${segment(name)}`, { timeoutMs: ACCEPTANCE_TIMEOUT_MS });
     },
   };
 }
@@ -253,6 +270,7 @@ type UserCalls = Pick<
   ApiClient,
   | 'users'
   | 'putUser'
+  | 'setRole'
   | 'removeUser'
   | 'endSessions'
   | 'createSignInCode'
@@ -268,7 +286,8 @@ function userCalls(transport: Transport, change: Change): UserCalls {
   const pathOf = (name: string): string => `/api/v1/users/${segment(name)}`;
   return {
     users: () => call('GET', '/api/v1/users'),
-    putUser: (name, password, scope) => change(pathOf(name), { password, scope }, null, 'PUT'),
+    putUser: (name, password, role) => change(pathOf(name), { password, role }, null, 'PUT'),
+    setRole: (name, role) => change(pathOf(name), { role }, null, 'PUT'),
     removeUser: (name) => change(pathOf(name), undefined, null, 'DELETE'),
     endSessions: (name) => change(`${pathOf(name)}/sessions`, undefined, null, 'DELETE'),
     createSignInCode: (name) => call('POST', '/api/v1/session/codes', { name }),

@@ -14,7 +14,6 @@ export type {
   PeerAddresses,
   PeerView,
   SessionView,
-  TokenScope,
   TokenSummary,
 } from '../schemas.ts';
 export { VERSION } from '../version.ts';

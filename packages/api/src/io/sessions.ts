@@ -3,11 +3,11 @@
  *
  * Sessions are not stored. A session token is self-contained; see `session-token.ts`.
  */
-import type { ClusterService, UserCredentials } from '@nyx/crm/contract';
+import { type ClusterService, type Role, roleOf, scopeOf, type UserCredentials } from '@nyx/crm/contract';
 import { type MonotonicClock, NyxError, type Random, type WallClock } from '@nyx/foundation';
 import { PasswordLimit } from '../access/failure-limits.ts';
 import type { Authenticator, Principal } from '../access/principal.ts';
-import type { CreatedSession, SignInCode, TokenScope } from '../schemas.ts';
+import type { CreatedSession, SignInCode } from '../schemas.ts';
 import {
   formatPeerToken,
   formatSessionToken,
@@ -36,8 +36,8 @@ export interface SessionOptions extends TokenKeys {
 export class Sessions implements Authenticator {
   readonly #options: SessionOptions;
   readonly #passwords: Passwords;
-  /** The outstanding sign-in codes, keyed by digest. */
-  readonly #codes = new Map<string, { readonly name: string; readonly endMs: number }>();
+  /** The outstanding sign-in codes, keyed by digest. Each holds a session, so that it ends with the user's sessions. */
+  readonly #codes = new Map<string, { readonly session: string; readonly endMs: number }>();
   readonly #limit: PasswordLimit;
 
   constructor(options: SessionOptions) {
@@ -53,7 +53,7 @@ export class Sessions implements Authenticator {
     if (session === null) return null;
     return {
       user: session.user.name,
-      role: session.user.scope === 'admin' ? 'administrator' : 'viewer',
+      role: roleOf(session.user),
       credential: { kind: 'session', id: session.id },
       expires: new Date(session.endS * 1000).toISOString(),
     };
@@ -97,7 +97,7 @@ export class Sessions implements Authenticator {
    * `NYX_API_SIGN_IN_BUSY`.
    */
   isPasswordOf(user: UserCredentials | undefined, password: string, address: string | null): Promise<boolean> {
-    return this.#limit.check(address, () => this.#passwords.matches(password, user?.passwordDigest ?? null));
+    return this.#limit.check(address, () => this.#passwords.matches(password, user?.passwordDigest || null));
   }
 
   /** Signs in with a one-time code and invalidates the code. Throws `NYX_API_SIGN_IN_FAILED`. */
@@ -105,7 +105,7 @@ export class Sessions implements Authenticator {
     const key = digestOfSecret(code);
     const known = this.#codes.get(key);
     this.#codes.delete(key);
-    const user = this.#users.find(({ name }) => name === known?.name);
+    const user = known && readSessionToken(known.session, this.#users, this.#options, this.#nowMs)?.user;
     if (known && user && known.endMs > this.#nowMs) return this.#completeSignIn(user, address);
     throw new NyxError(
       'NYX_API_SIGN_IN_FAILED',
@@ -122,21 +122,20 @@ export class Sessions implements Authenticator {
   begin(user: UserCredentials): CreatedSession {
     // The token stores the expiry time in whole seconds.
     const endMs = Math.floor((this.#nowMs + SESSION_MS) / 1000) * 1000;
-    const { name, scope } = user;
     return {
       token: formatSessionToken({ user, id: this.#drawn(SESSION_ID_BYTES), endS: endMs / 1000 }, this.#options),
-      name,
-      scope,
+      name: user.name,
+      role: roleOf(user),
       expires: new Date(endMs).toISOString(),
     };
   }
 
   /** Creates a one-time code for signing in as the user on this node. Throws `NYX_CLUSTER_UNKNOWN_USER`. */
   createCode(name: string): SignInCode {
-    this.user(name);
+    const session = this.begin(this.user(name)).token;
     const code = this.#drawn(CODE_BYTES);
     const endMs = this.#nowMs + CODE_MS;
-    this.#codes.set(digestOfSecret(code), { name, endMs });
+    this.#codes.set(digestOfSecret(code), { session, endMs });
     const [oldest] = this.#codes.keys();
     if (this.#codes.size > CODES_MAX && oldest !== undefined) this.#codes.delete(oldest);
     return { code, expires: new Date(endMs).toISOString() };
@@ -146,9 +145,9 @@ export class Sessions implements Authenticator {
    * Returns the credentials to store for a user with this password. They have a new session secret, which invalidates
    * existing sessions.
    */
-  async credentials(name: string, password: string, scope: TokenScope): Promise<UserCredentials> {
+  async credentials(name: string, password: string, role: Role): Promise<UserCredentials> {
     const passwordDigest = await this.#passwords.digestOf(password);
-    return { name, scope, passwordDigest, sessionSecret: this.newSecret() };
+    return { name, scope: scopeOf(role), passwordDigest, sessionSecret: this.newSecret() };
   }
 
   /** Returns a new session secret. Replacing a user's secret ends all of that user's sessions. */

@@ -9,19 +9,20 @@ import { basename, dirname, join } from 'node:path';
 import type { ClusterService, Doctor, Equipment, Registry, ReplicatedVolume, Warning } from '@nyx/crm/contract';
 import { isNyxError, type Log, type MonotonicClock, NyxError, type Random, type WallClock } from '@nyx/foundation';
 import { ensureOwnDirectory } from '@nyx/foundation/files';
+import { Invitations } from '../access/invitations.ts';
 import { type KeyGroup, SessionKeys } from '../access/session-keys.ts';
+import { Tokens } from '../access/tokens.ts';
 import { AuditTrail } from '../audit/audit-trail.ts';
 import type { CertificateView } from '../schemas.ts';
 import { asRemote } from '../server/access.ts';
 import { createApi } from '../server/create-api.ts';
 import type { RouteOptions } from '../server/route-options.ts';
 import { type CertificateSource, NodeCertificates } from './certificate.ts';
-import { type InvitationStore, openInvitationStore } from './invitation-store.ts';
+import { openLegacyTokens } from './legacy-tokens.ts';
 import { openOutageStore } from './outage-store.ts';
 import { RemoteAccess, type RemoteAccessOptions } from './remote-access.ts';
 import { listenOnSocket } from './servers.ts';
 import { Sessions } from './sessions.ts';
-import { openTokenStore, type TokenStore } from './token-store.ts';
 
 export interface StartApiOptions extends RemoteAccessOptions {
   readonly service: ClusterService;
@@ -42,7 +43,7 @@ export interface StartApiOptions extends RemoteAccessOptions {
   readonly random: Random;
   /** The path of the API's Unix socket; `/run/nyx/api.sock` by default. */
   readonly socketPath?: string;
-  /** The directory for the certificate and the tokens; `/var/lib/nyx/api` by default. */
+  /** The directory for the certificate and the API's other files; `/var/lib/nyx/api` by default. */
   readonly directory?: string;
   /** The entry point of the thread that issues this node's certificate. It calls `serveIssue`. */
   readonly issuerProgram: URL;
@@ -68,22 +69,6 @@ export interface StartedApi {
 
 export const API_SOCKET_PATH = '/run/nyx/api.sock';
 export const API_DIRECTORY = '/var/lib/nyx/api';
-
-/** A placeholder for a store whose file cannot be read. It is empty, and rejects every change with `reason`. */
-function unusable(reason: NyxError): TokenStore & InvitationStore {
-  const refuse = async (): Promise<never> => {
-    throw reason;
-  };
-  return {
-    list: () => [],
-    stored: () => [],
-    create: refuse,
-    revoke: refuse,
-    use: refuse,
-    noteGiven: refuse,
-    onChange: () => {},
-  };
-}
 
 class ApiParts {
   readonly #warnings: Warning[] = [];
@@ -117,21 +102,16 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
   const directory = options.directory ?? API_DIRECTORY;
   const socketPath = options.socketPath ?? API_SOCKET_PATH;
   const parts = new ApiParts();
-  // An unusable file disables only its own store, and does not stop the API from starting.
-  const opened = async <Store>(open: () => Promise<Store>): Promise<Store | ReturnType<typeof unusable>> => {
-    try {
-      await ensureOwnDirectory(directory);
-      return await open();
-    } catch (error) {
-      return unusable(parts.warn(error, log));
-    }
-  };
-  const tokens = await opened(() => openTokenStore(join(directory, 'tokens.json'), options));
-  const invitations = await opened(() => openInvitationStore(join(directory, 'invitations.json'), options));
+  // An unusable directory or file does not stop the API from starting.
+  const warn = (error: unknown): undefined => void parts.warn(error, log);
+  const isOwn = await ensureOwnDirectory(directory).then(() => true, warn);
   const audit = new AuditTrail({ ...options, directory: join(directory, 'audit'), node: service.status().seenBy });
   const outages = await openOutageStore(join(directory, 'outages.json'), service, log);
   const sessionKeys = await SessionKeys.open(join(directory, 'session-keys.json'), service, log);
   const sessions = new Sessions({ ...options, sessionKeys });
+  const legacy = isOwn
+    ? await openLegacyTokens(join(directory, 'tokens.json'), service, sessions).catch(warn)
+    : undefined;
   const certificates = new NodeCertificates({ ...options, directory });
   const remote = new RemoteAccess(options, listenerDirectoryOf(socketPath), () => certificates.load());
   const warnings = (): readonly Warning[] => [
@@ -145,8 +125,8 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
     audit,
     askAuditTrails: await options.shareAuditTrail?.((query) => audit.read(query)),
     outages: outages.entries,
-    tokens,
-    invitations,
+    tokens: new Tokens({ ...options, sessions, legacy }),
+    invitations: new Invitations(options),
     sessions,
     // A request on the Unix socket can arrive early, so wait until the TLS listener has started or failed.
     certificate: async () => {
@@ -164,6 +144,7 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
   const close = async (): Promise<void> => {
     // Close Fastify before the listeners: it ends the event streams cleanly, so that clients notice the shutdown.
     await app.close();
+    legacy?.close();
     await Promise.all([socket.close(), remote.close(), outages.close()]);
     await audit.close();
   };

@@ -3,7 +3,7 @@ import type { ClusterService, ConfigurationChange, FileAccess } from '@nyx/crm/c
 import type { FastifyRequest } from 'fastify';
 import { Type } from 'typebox';
 import { CONFIGURATION_BYTES_MAX } from '../listener/messages.ts';
-import { sessionOf } from '../server/access.ts';
+import { principalOf } from '../server/access.ts';
 import { ChangeQuery, COMMAND_RESPONSES, executeCommand } from '../server/command-route.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
@@ -91,7 +91,7 @@ function applyRoute(app: App, service: ClusterService): void {
  * existence, size and permissions of any file on the host.
  */
 const fileAccessOf = (request: FastifyRequest): FileAccess =>
-  sessionOf(request).scope === 'admin' ? 'with-files' : 'without-files';
+  principalOf(request).role === 'administrator' ? 'with-files' : 'without-files';
 
 function checkRoute(app: App, service: ClusterService): void {
   app.post(

@@ -1,24 +1,24 @@
 /** Routes under `session`: sign in, sign out, get the caller's identity, and change the caller's password. */
+
+import { roleOf } from '@nyx/crm/contract';
 import { NyxError } from '@nyx/foundation';
 import type { FastifyRequest } from 'fastify';
 import { Type } from 'typebox';
+import { ownerFor } from '../access/tokens.ts';
 import type { Sessions } from '../io/sessions.ts';
 import { type CreatedSession, NewPassword, PresentedPassword, type SessionView, UserName } from '../schemas.ts';
-import { sessionOf } from '../server/access.ts';
+import { isForwarded, principalOf } from '../server/access.ts';
 import { optionalBody } from '../server/command-route.ts';
 import type { RouteOptions, RoutePlugin } from '../server/route-options.ts';
 import { selfService } from '../server/self-service.ts';
-
-/** The default user for a sign-in code. `nyxctl passwd` creates this user by default. */
-const USER_DEFAULT = 'hacluster';
 
 type App = Parameters<RoutePlugin>[0];
 
 /** Returns the name of the signed-in user. Throws `NYX_API_NOT_SIGNED_IN` if the caller has no user session. */
 function signedIn(request: FastifyRequest): string {
-  const { name, expires } = sessionOf(request);
-  if (expires !== null) return name;
-  throw new NyxError('NYX_API_NOT_SIGNED_IN', `The caller ${name} is not a signed-in user.`);
+  const { user, credential } = principalOf(request);
+  if (credential.kind === 'session') return user;
+  throw new NyxError('NYX_API_NOT_SIGNED_IN', `The caller ${request.caller} is not a signed-in user.`);
 }
 
 interface SignIn {
@@ -80,7 +80,8 @@ function signInRoutes(app: App, { sessions }: RouteOptions): void {
       schema: {
         operationId: 'createSignInCode',
         summary: 'Create a one-time sign-in code for this node',
-        description: `The sign-in code is valid for five minutes. \`name\` is the user to sign in as; it defaults to the signed-in caller, or else to \`${USER_DEFAULT}\`.`,
+        description:
+          'The sign-in code is valid for five minutes. A remote caller needs a session, and gets a code for their own user. On the Unix socket, `name` selects the user and defaults to `hacluster`.',
         tags: ['users'],
         body: optionalBody(Type.Object({ name: Type.Optional(UserName) }, { additionalProperties: false })),
         response: {
@@ -91,10 +92,9 @@ function signInRoutes(app: App, { sessions }: RouteOptions): void {
       },
     },
     async (request, reply) => {
-      const principal = sessionOf(request);
-      const created = sessions.createCode(
-        request.body?.name ?? (principal.expires === null ? USER_DEFAULT : principal.name),
-      );
+      // A token gets no code, because the resulting session would outlive it.
+      if (isForwarded(request)) signedIn(request);
+      const created = sessions.createCode(ownerFor(principalOf(request), request.body?.name));
       reply.code(201).header('cache-control', 'no-store');
       return created;
     },
@@ -108,12 +108,15 @@ function ownRoutes(app: App, { service, sessions, clock }: RouteOptions): void {
     {
       schema: {
         operationId: 'getSession',
-        summary: "Get the caller's name and scope",
+        summary: "Get the caller's name and role",
         tags: ['users'],
         response: { 200: Type.Ref('SessionView') },
       },
     },
-    async (request): Promise<SessionView> => sessionOf(request),
+    async (request): Promise<SessionView> => {
+      const { user, role, expires } = principalOf(request);
+      return { name: user, role: role ?? 'viewer', expires };
+    },
   );
 
   app.delete(
@@ -153,8 +156,8 @@ function ownRoutes(app: App, { service, sessions, clock }: RouteOptions): void {
       // A wrong old password fails only this request. The session is still valid, so the user stays signed in.
       if (!(await sessions.isPasswordOf(before, request.body.old, request.clientAddress)))
         throw new NyxError('NYX_API_WRONG_PASSWORD', 'The old password is wrong.');
-      const { name, scope, sessionSecret: replaces } = before;
-      const user = await sessions.credentials(name, request.body.new, scope);
+      const { name, sessionSecret: replaces } = before;
+      const user = await sessions.credentials(name, request.body.new, roleOf(before));
       await submit(name, { type: 'put-user', user, replaces });
       reply.header('cache-control', 'no-store');
       return sessions.begin(user);

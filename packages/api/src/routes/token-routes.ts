@@ -1,7 +1,34 @@
-/** Routes under `tokens`: manage the tokens for remote access to this node's API. */
+/** Routes under `tokens`: manage the tokens for remote access to the API. */
+
+import { formatDuration, NyxError, parseDurationMs } from '@nyx/foundation';
 import { Type } from 'typebox';
-import { TokenName, TokenScope } from '../schemas.ts';
+import { TokenName, UserName } from '../schemas.ts';
+import { principalOf } from '../server/access.ts';
+import { ROLE_FIELDS, requestedRole } from '../server/role-field.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
+
+const LIFETIME_MAX_MS = 3650 * 86_400_000;
+
+const NewToken = Type.Object(
+  {
+    name: TokenName,
+    ...ROLE_FIELDS,
+    user: Type.Optional(UserName),
+    expiresIn: Type.Optional(
+      Type.String({ maxLength: 32, description: 'The lifetime, such as `90d`; unlimited by default.' }),
+    ),
+  },
+  { additionalProperties: false },
+);
+
+function lifetimeMsOf(expiresIn: string | undefined): number {
+  if (expiresIn === undefined) return Number.POSITIVE_INFINITY;
+  const lifetimeMs = parseDurationMs(expiresIn) ?? 0;
+  if (lifetimeMs > 0 && lifetimeMs <= LIFETIME_MAX_MS) return lifetimeMs;
+  throw new NyxError('NYX_API_INVALID_REQUEST', `Invalid token lifetime: ${expiresIn}.`, {
+    remedy: `Use a duration such as 12h or 90d, up to ${formatDuration(LIFETIME_MAX_MS)}.`,
+  });
+}
 
 export const tokenRoutes: RoutePlugin = async (app, { tokens }) => {
   app.get(
@@ -9,12 +36,12 @@ export const tokenRoutes: RoutePlugin = async (app, { tokens }) => {
     {
       schema: {
         operationId: 'listTokens',
-        summary: 'List the API tokens of this node, without their secrets',
+        summary: 'List the API tokens, without their secrets',
         tags: ['tokens'],
         response: { 200: Type.Array(Type.Ref('TokenSummary')) },
       },
     },
-    async () => [...tokens.list()],
+    async () => tokens.list(),
   );
 
   app.post(
@@ -23,8 +50,10 @@ export const tokenRoutes: RoutePlugin = async (app, { tokens }) => {
       schema: {
         operationId: 'createToken',
         summary: 'Create an API token',
+        description:
+          'The token belongs to the caller. On the Unix socket, `user` selects the owner and defaults to `hacluster`. A token that is created with another token ends with that token at the latest.',
         tags: ['tokens'],
-        body: Type.Object({ name: TokenName, scope: TokenScope }, { additionalProperties: false }),
+        body: NewToken,
         response: {
           201: Type.Ref('CreatedToken', {
             description: "The token's secret is shown only in this response and cannot be retrieved later.",
@@ -32,8 +61,10 @@ export const tokenRoutes: RoutePlugin = async (app, { tokens }) => {
         },
       },
     },
-    async ({ body }, reply) => {
-      const created = await tokens.create(body.name, body.scope);
+    async (request, reply) => {
+      const { name, user, expiresIn } = request.body;
+      const wanted = { name, user, role: requestedRole(request.body), lifetimeMs: lifetimeMsOf(expiresIn) };
+      const created = await tokens.create(principalOf(request), wanted);
       reply.code(201).header('cache-control', 'no-store');
       return created;
     },
@@ -50,8 +81,8 @@ export const tokenRoutes: RoutePlugin = async (app, { tokens }) => {
         response: { 204: Type.Null({ description: 'The token is no longer valid.' }) },
       },
     },
-    async ({ params }, reply) => {
-      await tokens.revoke(params.name);
+    async (request, reply) => {
+      await tokens.revoke(principalOf(request), request.params.name);
       reply.code(204);
       return null;
     },

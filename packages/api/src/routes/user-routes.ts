@@ -1,10 +1,16 @@
 /** Routes under `users`: manage the users who can sign in on any node. */
-import type { ClusterCommand } from '@nyx/crm/contract';
-import type { FastifyReply } from 'fastify';
+import { type ClusterCommand, roleOf, type User, type UserCredentials } from '@nyx/crm/contract';
+import { NyxError } from '@nyx/foundation';
+import type { FastifyReply, FastifyRequest } from 'fastify';
 import { Type } from 'typebox';
+import { authenticatorOf } from '../access/authenticator.ts';
+import { bearerTokenOf } from '../access/bearer-token.ts';
+import type { Authenticator } from '../access/principal.ts';
 import type { Sessions } from '../io/sessions.ts';
-import { type CommandAnswer, NewPassword, TokenScope, UserName } from '../schemas.ts';
+import { type CommandAnswer, NewPassword, UserName } from '../schemas.ts';
+import { isForwarded, principalOf } from '../server/access.ts';
 import { ChangeQuery, COMMAND_RESPONSES, executeCommand } from '../server/command-route.ts';
+import { ROLE_FIELDS, requestedRole } from '../server/role-field.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
 const Named = Type.Object({ name: Type.String() });
@@ -12,13 +18,29 @@ const Named = Type.Object({ name: Type.String() });
 type App = Parameters<RoutePlugin>[0];
 type Change = (command: ClusterCommand, query: ChangeQuery, reply: FastifyReply) => Promise<CommandAnswer>;
 
+const viewOf = ({ name, scope, passwordDigest, createdBy }: UserCredentials): User => ({
+  name,
+  role: roleOf({ scope }),
+  hasPassword: passwordDigest !== '',
+  ...(createdBy !== undefined && { createdBy }),
+});
+
+/** Authenticates the caller again, and returns their name. */
+function currentAdministrator(request: FastifyRequest, authenticator: Authenticator): string {
+  const principal = isForwarded(request)
+    ? authenticator.authenticate(bearerTokenOf(request.headers))
+    : principalOf(request);
+  if (principal?.role === 'administrator') return principal.user;
+  throw new NyxError('NYX_API_UNAUTHENTICATED', 'The session or token was revoked during the request.');
+}
+
 function endingRoutes(app: App, sessions: Sessions, change: Change): void {
   app.delete(
     '/users/:name',
     {
       schema: {
         operationId: 'removeUser',
-        summary: 'Delete a user and revoke their sessions',
+        summary: 'Delete a user with their sessions, tokens and invitations',
         tags: ['users'],
         params: Named,
         querystring: ChangeQuery,
@@ -45,7 +67,8 @@ function endingRoutes(app: App, sessions: Sessions, change: Change): void {
   );
 }
 
-export const userRoutes: RoutePlugin = async (app, { service, sessions }) => {
+export const userRoutes: RoutePlugin = async (app, options) => {
+  const { service, sessions } = options;
   const change: Change = (command, query, reply) => executeCommand(service, command, query, reply);
 
   app.get(
@@ -58,7 +81,7 @@ export const userRoutes: RoutePlugin = async (app, { service, sessions }) => {
         response: { 200: Type.Array(Type.Ref('User')) },
       },
     },
-    async () => service.users.known().map(({ name, scope }) => ({ name, scope })),
+    async () => service.users.known().map(viewOf),
   );
 
   app.put(
@@ -68,17 +91,27 @@ export const userRoutes: RoutePlugin = async (app, { service, sessions }) => {
         operationId: 'putUser',
         summary: 'Create or update a user on every node',
         description:
-          'If the user already exists, their password and scope are replaced and all their sessions are revoked.',
+          'Without `password`, only the role of an existing user changes. All sessions of the user are revoked.',
         tags: ['users'],
         params: Type.Object({ name: UserName }),
         querystring: ChangeQuery,
-        body: Type.Object({ password: NewPassword, scope: TokenScope }, { additionalProperties: false }),
+        body: Type.Object({ password: Type.Optional(NewPassword), ...ROLE_FIELDS }, { additionalProperties: false }),
         response: COMMAND_RESPONSES,
       },
     },
-    async ({ params, body, query }, reply) => {
-      const user = await sessions.credentials(params.name, body.password, body.scope);
-      return change({ type: 'put-user', user, replaces: null }, query, reply);
+    async (request, reply) => {
+      const {
+        params: { name },
+        body,
+        query,
+      } = request;
+      const role = requestedRole(body);
+      if (body.password === undefined)
+        return change({ type: 'set-role', name, role, sessionSecret: sessions.newSecret() }, query, reply);
+      const user = await sessions.credentials(name, body.password, role);
+      // Hashes wait in a queue. An administrator who was removed meanwhile must not create their user again.
+      const createdBy = currentAdministrator(request, authenticatorOf(options));
+      return change({ type: 'put-user', user, replaces: null, createdBy }, query, reply);
     },
   );
 

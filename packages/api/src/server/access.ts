@@ -14,7 +14,6 @@ import { FailureLimit } from '../access/failure-limits.ts';
 import { type Authenticator, describePrincipal, type Principal } from '../access/principal.ts';
 import { type Access, accessOf, authorize } from '../access/route-table.ts';
 import { CALLER_HEADER } from '../listener/messages.ts';
-import type { SessionView } from '../schemas.ts';
 import { isSessionToken } from '../session-token.ts';
 
 declare module 'fastify' {
@@ -48,16 +47,6 @@ export const isForwarded = ({ headers }: Pick<FastifyRequest, 'headers'>): boole
 export function principalOf({ principal }: Pick<FastifyRequest, 'principal'>): Principal {
   if (principal === null) throw missingTokenError();
   return principal;
-}
-
-/** Returns the caller's name and scope, and the session's expiry time if the caller has signed in. */
-export function sessionOf(request: Pick<FastifyRequest, 'principal'>): SessionView {
-  const { user, role, credential, expires } = principalOf(request);
-  return {
-    name: credential.kind === 'token' ? credential.id : user,
-    scope: role === 'administrator' ? 'admin' : 'read',
-    expires: credential.kind === 'session' ? expires : null,
-  };
 }
 
 /** An unknown route needs a role too, because searching for a similar route takes time. */

@@ -102,6 +102,7 @@ const SHARED_SCHEMAS = [
   schemas.TokenSummary,
   schemas.CreatedToken,
   schemas.CreatedInvitation,
+  schemas.InvitationSummary,
   contract.User,
   schemas.CreatedSession,
   schemas.SessionView,

@@ -34,7 +34,7 @@ export const OPENAPI_BASE: NonNullable<FastifyDynamicSwaggerOptions['openapi']> 
     },
     { name: 'registry', description: 'The in-memory keys of the node that serves the request.' },
     { name: 'users', description: 'Cluster user accounts, which are valid on every node.' },
-    { name: 'tokens', description: 'Tokens for remote access to the API of this node.' },
+    { name: 'tokens', description: 'Tokens for remote access to the API, which are valid on every node.' },
     { name: 'operation', description: 'Endpoints for monitoring tools and other programs.' },
   ],
   components: {

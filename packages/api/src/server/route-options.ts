@@ -13,10 +13,10 @@ import type {
   Warning,
 } from '@nyx/crm/contract';
 import type { MonotonicClock } from '@nyx/foundation';
+import type { Invitations } from '../access/invitations.ts';
+import type { Tokens } from '../access/tokens.ts';
 import type { AuditTrail } from '../audit/audit-trail.ts';
-import type { InvitationStore } from '../io/invitation-store.ts';
 import type { Sessions } from '../io/sessions.ts';
-import type { TokenStore } from '../io/token-store.ts';
 import type { CertificateView, KeyAndChain } from '../schemas.ts';
 
 /** The dependencies of the routes. Each route uses only some of them. */
@@ -36,8 +36,8 @@ export interface RouteOptions {
   readonly volumes: () => Promise<readonly ReplicatedVolume[]>;
   /** Returns the registry of this node's ring process. Rejects with `NYX_RING_UNREACHABLE`. */
   readonly registry: () => Promise<Registry>;
-  readonly tokens: TokenStore;
-  readonly invitations: InvitationStore;
+  readonly tokens: Tokens;
+  readonly invitations: Invitations;
   readonly sessions: Sessions;
   /** The open event streams, which are ended when the API closes. */
   readonly streams: Set<ServerResponse>;

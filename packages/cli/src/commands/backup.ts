@@ -95,8 +95,8 @@ export const backup: Command = {
   options: {},
   details: [
     'The backup contains the current configuration, the cluster key and the secrets. Anyone who can read it can impersonate a node, ' +
-      'so the file is readable only by its owner. Store it outside the cluster. API tokens (which belong to one node) and user ' +
-      'passwords are not included; set them again after a restore. Use - to write to stdout, for example to encrypt the backup.',
+      'so the file is readable only by its owner. Store it outside the cluster. Users and API tokens ' +
+      'are not included; create them again after a restore. Use - to write to stdout, for example to encrypt the backup.',
   ],
   examples: ['nyxctl backup web.nyx-backup', 'nyxctl backup - | gpg --symmetric > web.nyx-backup.gpg'],
   async run(context, [path = '']) {

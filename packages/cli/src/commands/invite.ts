@@ -1,8 +1,9 @@
-/** `invite`: creates a one-time invitation with which another host can join the cluster. */
+/** `invite` and `invitation`: manage the invitations with which other hosts can join the cluster. */
 import { hostname } from 'node:os';
 import type { Command } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
 import { restrictedHostOf } from '../listener-address.ts';
+import { formatTable } from '../screens/table.ts';
 
 const timeOf = (at: string): string => new Date(at).toTimeString().slice(0, 5);
 
@@ -23,9 +24,45 @@ export const invite: Command = {
       terminal.print(JSON.stringify(created, null, 2));
       return EXIT.done;
     }
-    terminal.note(`Invitation for one host, valid until ${timeOf(created.expires)}. It will not be shown again:`);
+    terminal.note(
+      `Invitation ${created.id} for one host, valid until ${timeOf(created.expires)}. It will not be shown again:`,
+    );
     terminal.print(created.invitation);
     terminal.note(terminal.noteStyles.dim(`Next, on the new host: nyxctl join ${await ownAddress(context)}`));
+    return EXIT.done;
+  },
+};
+
+export const invitationList: Command = {
+  summary: 'List invitations',
+  argumentsUsage: '',
+  argumentCount: [0, 0],
+  options: { json: { help: 'Print as JSON' } },
+  details: ['Invitations that have expired or were withdrawn are not listed.'],
+  examples: [],
+  async run(context, _given, options) {
+    const { terminal } = context;
+    const invitations = await context.api().invitations();
+    if (options.has('json')) terminal.print(JSON.stringify(invitations, null, 2));
+    else if (invitations.length === 0) terminal.print('There are no invitations.');
+    else {
+      const rows = invitations.map(({ id, user, expires, node }) => [id, user, timeOf(expires), node ?? '-']);
+      for (const line of formatTable(['ID', 'CREATED BY', 'EXPIRES', 'USED BY'], rows, terminal)) terminal.print(line);
+    }
+    return EXIT.done;
+  },
+};
+
+export const invitationWithdraw: Command = {
+  summary: 'Withdraw an invitation',
+  argumentsUsage: 'INVITATION',
+  argumentCount: [1, 1],
+  options: {},
+  details: ['INVITATION is an ID from nyxctl invitation list. A host that has already joined remains a node.'],
+  examples: ['nyxctl invitation withdraw 3fa85f64'],
+  async run(context, [id = '']) {
+    await context.api().withdrawInvitation(id);
+    context.terminal.print(`Withdrew invitation ${id}.`);
     return EXIT.done;
   },
 };

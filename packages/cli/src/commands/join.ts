@@ -66,11 +66,11 @@ function toJoinError(error: unknown, address: string): unknown {
   switch (error.code) {
     case 'NYX_API_UNAUTHENTICATED':
       return new NyxError('NYX_API_INVITATION_OVER', `${address} does not recognize this invitation.`, {
-        remedy: `An invitation is valid only on the node that created it. Use that node's address, or ${again}`,
+        remedy: `An invitation ends after an hour, when it is withdrawn, or when a node is removed. On a cluster node, ${again}`,
       });
     case 'NYX_API_CERTIFICATE_MISMATCH':
-      return new NyxError(error.code, `${address} is not the node that created this invitation.`, {
-        remedy: `Use the address of the node that created the invitation, or ${again}`,
+      return new NyxError(error.code, `${address} does not have the certificate that this invitation names.`, {
+        remedy: `Check the address. If the cluster key was rotated, ${again}`,
         data: error.data,
       });
     case 'NYX_API_UNREACHABLE':

@@ -40,6 +40,7 @@ function reportingCommand(
   description: Pick<Command, 'summary' | 'details' | 'examples'>,
   nothing: string,
   act: (operations: Operations) => Promise<RingReport>,
+  advice: readonly string[] = [],
 ): Command {
   return {
     ...description,
@@ -49,7 +50,9 @@ function reportingCommand(
     async run(context, _given, options) {
       const report = await askOfRing(context, act);
       if (options.has('json')) context.terminal.print(JSON.stringify(report, null, 2));
-      else for (const sentence of report.done.length === 0 ? [nothing] : report.done) context.terminal.print(sentence);
+      else
+        for (const sentence of report.done.length === 0 ? [nothing] : [...report.done, ...advice])
+          context.terminal.print(sentence);
       return EXIT.done;
     },
   };
@@ -66,6 +69,11 @@ export const keyRotate: Command = reportingCommand(
   },
   'Nothing to do.',
   (operations) => operations.rotateKey(),
+  [
+    'All sessions, sign-in links and invitations have ended.',
+    'Passwords, API tokens and secrets are still valid. If the old key was exposed, replace them too.',
+    'Remote clients need the new fingerprint: nyxctl token fingerprint',
+  ],
 );
 
 export const votesExpect: Command = {

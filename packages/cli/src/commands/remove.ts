@@ -74,9 +74,14 @@ export const remove: Command = {
     const code = await submitDraft(context, options, change);
     if (code !== EXIT.done || options.has('json')) return code;
     const { terminal } = context;
+    terminal.print('All sessions and invitations have ended, unless a remaining node runs an older release.');
     terminal.print(
-      `${name} still has the cluster key and the secrets. If the host leaves your control, change the secrets and run: nyxctl key rotate`,
+      `${name} still has the cluster key, the secrets and the password hashes. If the host leaves your control:`,
     );
+    terminal.print('  1. Replace the cluster key: nyxctl key rotate');
+    terminal.print('  2. Change the secrets, such as the passwords of fence devices.');
+    terminal.print('  3. Set a new password for every user: nyxctl passwd USER');
+    terminal.print(`  4. Replace the API tokens that clients have sent to ${name}: nyxctl token list`);
     // Warn unless the node left gracefully. If it last ran the cluster alone, it can restart the services from its
     // stored state when it finds its peer powered off, and the cluster can no longer fence it. The cluster guards
     // against such a node only while it can communicate with it.

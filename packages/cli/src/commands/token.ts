@@ -1,21 +1,25 @@
 /**
- * `token`: manages the tokens for remote access to this node's API, and shows the fingerprint with which clients verify
+ * `token`: manages the tokens for remote access to the API, and shows the fingerprint with which clients verify
  * the node.
  */
+
+import type { TokenSummary } from '@nyx/api/client';
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
-import { scopeOption } from '../scope-option.ts';
+import { roleOption, roleOptions } from '../role-option.ts';
 import { formatTable } from '../screens/table.ts';
 
 const JSON_OPTION = { json: { help: 'Print as JSON' } };
 
-async function printTokenUsage(context: CommandContext, name: string): Promise<void> {
+const expiryOf = (expires: string | null): string =>
+  expires === null ? 'never' : `${expires.slice(0, 16).replace('T', ' ')} UTC`;
+
+async function printTokenUsage(context: CommandContext, { name, user, role, expires }: TokenSummary): Promise<void> {
   const { terminal } = context;
   const { fingerprint } = await context.api().certificate();
   const { seenBy } = await context.api().status();
-  terminal.note(
-    `Created token ${name}. It is not stored and will not be shown again. Save it in a file with mode 0600.`,
-  );
+  terminal.note(`Created token ${name} (user: ${user}, role: ${role}, expires: ${expiryOf(expires)}).`);
+  terminal.note('It is not stored and will not be shown again. Save it in a file with mode 0600.');
   if (fingerprint === null) {
     terminal.note("This node's API is not listening for remote clients. For the reason, run: nyxctl status");
     return;
@@ -30,32 +34,37 @@ export const tokenCreate: Command = {
   argumentsUsage: 'NAME',
   argumentCount: [1, 1],
   options: {
-    scope: { value: 'SCOPE', help: 'read (default) or admin; only an admin token can make changes' },
+    ...roleOptions('viewer (default), operator or administrator'),
+    expires: { value: 'DURATION', help: 'Lifetime, such as 90d (default: unlimited)' },
+    user: { value: 'USER', help: 'Owner (default: hacluster; with --url, the caller)' },
     ...JSON_OPTION,
   },
   details: [
     'The token goes to stdout and all other output to stderr, so you can redirect the output to a token file. A token is ' +
-      'valid only on the node that created it.',
+      'valid on every node, never has a higher role than its owner, and is deleted with its owner.',
   ],
   examples: [
     '(umask 077; nyxctl token create monitoring > monitoring.token)',
-    'nyxctl token create alice --scope admin',
+    'nyxctl token create deploy --user alice --role operator --expires 90d',
   ],
   async run(context, [name = ''], options) {
-    const created = await context.api().createToken(name, scopeOption(options) ?? 'read');
+    const created = await context.api().createToken(name, roleOption(options) ?? 'viewer', {
+      user: options.value('user') ?? undefined,
+      expiresIn: options.value('expires') ?? undefined,
+    });
     if (options.has('json')) {
       const { fingerprint } = await context.api().certificate();
       context.terminal.print(JSON.stringify({ ...created, fingerprint }, null, 2));
       return EXIT.done;
     }
     context.terminal.print(created.token);
-    await printTokenUsage(context, name);
+    await printTokenUsage(context, created);
     return EXIT.done;
   },
 };
 
 export const tokenList: Command = {
-  summary: "List this node's API tokens",
+  summary: 'List API tokens',
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: JSON_OPTION,
@@ -65,10 +74,17 @@ export const tokenList: Command = {
     const { terminal } = context;
     const tokens = await context.api().tokens();
     if (options.has('json')) terminal.print(JSON.stringify(tokens, null, 2));
-    else if (tokens.length === 0) terminal.print('This node has no API tokens.');
+    else if (tokens.length === 0) terminal.print('There are no API tokens.');
     else {
-      const rows = tokens.map(({ name, scope, created }) => [name, scope, created.slice(0, 10)]);
-      for (const line of formatTable(['NAME', 'SCOPE', 'CREATED'], rows, terminal)) terminal.print(line);
+      const rows = tokens.map(({ name, user, role, created, expires }) => [
+        name,
+        user,
+        role,
+        created.slice(0, 10),
+        expiryOf(expires),
+      ]);
+      for (const line of formatTable(['NAME', 'USER', 'ROLE', 'CREATED', 'EXPIRES'], rows, terminal))
+        terminal.print(line);
     }
     return EXIT.done;
   },
@@ -79,7 +95,9 @@ export const tokenRevoke: Command = {
   argumentsUsage: 'NAME',
   argumentCount: [1, 1],
   options: {},
-  details: ['Requests that use the token are refused immediately.'],
+  details: [
+    'Requests that use the token are refused immediately. Tokens and invitations that were created with it end too.',
+  ],
   examples: ['nyxctl token revoke monitoring'],
   async run(context, [name = '']) {
     await context.api().revokeToken(name);

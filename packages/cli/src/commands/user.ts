@@ -2,7 +2,7 @@
 import { type ApiClient, PASSWORD_LENGTH_MIN } from '@nyx/api/client';
 import type { Command } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
-import { scopeOption } from '../scope-option.ts';
+import { parseRole, roleOption, roleOptions } from '../role-option.ts';
 import { formatTable } from '../screens/table.ts';
 import type { Terminal } from '../terminal.ts';
 import { UsageError } from '../usage-error.ts';
@@ -28,28 +28,26 @@ export const passwd: Command = {
   summary: "Create a user or change a user's password",
   argumentsUsage: '[USER]',
   argumentCount: [0, 1],
-  options: {
-    scope: { value: 'SCOPE', help: 'read or admin (default for a new user); only admin users can make changes' },
-  },
+  options: roleOptions('viewer, operator or administrator (default for a new user)'),
   details: [
     `Users are cluster-wide and separate from the hosts' accounts. USER defaults to ${USER_DEFAULT} and is created if needed. There is no default ` +
       'password. The command prompts for the password or reads one line from stdin; the minimum length is 10 characters. ' +
       "Changing the password ends the user's sessions.",
   ],
-  examples: ['nyxctl passwd', 'nyxctl passwd alice --scope read', 'pass show cluster | nyxctl passwd'],
+  examples: ['nyxctl passwd', 'nyxctl passwd alice --role viewer', 'pass show cluster | nyxctl passwd'],
   async run(context, [name = USER_DEFAULT], options) {
     const { terminal, program } = context;
     const api = context.api();
-    const scope = scopeOption(options) ?? (await scopeOf(api, name));
-    const { acceptance } = await api.putUser(name, await newPassword(terminal, name), scope);
+    const role = roleOption(options) ?? (await currentRole(api, name));
+    const { acceptance } = await api.putUser(name, await newPassword(terminal, name), role);
     terminal.print(acceptance.summary);
     terminal.print(terminal.styles.dim(`Next: ${program} console${name === USER_DEFAULT ? '' : ` ${name}`}`));
     return EXIT.done;
   },
 };
 
-const scopeOf = async (api: ApiClient, name: string) =>
-  (await api.users()).find((user) => user.name === name)?.scope ?? 'admin';
+const currentRole = async (api: ApiClient, name: string) =>
+  (await api.users()).find((user) => user.name === name)?.role ?? 'administrator';
 
 export const userList: Command = {
   summary: 'List users',
@@ -64,9 +62,33 @@ export const userList: Command = {
     if (options.has('json')) terminal.print(JSON.stringify(users, null, 2));
     else if (users.length === 0) terminal.print(`There are no users. To create one: ${program} passwd`);
     else {
-      const rows = users.map(({ name, scope }) => [name, scope]);
-      for (const line of formatTable(['NAME', 'SCOPE'], rows, terminal)) terminal.print(line);
+      const rows = users.map(({ name, role, hasPassword, createdBy }) => [
+        name,
+        role,
+        hasPassword ? 'set' : 'none',
+        createdBy ?? '-',
+      ]);
+      for (const line of formatTable(['NAME', 'ROLE', 'PASSWORD', 'CREATED BY'], rows, terminal)) terminal.print(line);
     }
+    return EXIT.done;
+  },
+};
+
+export const userRole: Command = {
+  summary: "Change a user's role",
+  argumentsUsage: 'USER ROLE',
+  argumentCount: [2, 2],
+  options: {},
+  details: [
+    'A viewer can only read. An operator can also start, stop, restart, move and clean up resources, and use standby and ' +
+      'maintenance mode. An administrator can do everything, and equals root on every node.',
+    "The password stays the same. The user's sessions end, and their tokens are limited to the new role.",
+  ],
+  examples: ['nyxctl user role alice operator'],
+  async run(context, [name = '', word = '']) {
+    const role = parseRole(word);
+    const { acceptance } = await context.api().setRole(name, role);
+    context.terminal.print(acceptance.summary);
     return EXIT.done;
   },
 };
@@ -76,11 +98,37 @@ export const userRemove: Command = {
   argumentsUsage: 'USER',
   argumentCount: [1, 1],
   options: {},
-  details: ["The user's sessions end immediately on all nodes."],
+  details: ["The user's sessions, tokens and invitations end immediately on all nodes."],
   examples: ['nyxctl user remove alice'],
   async run(context, [name = '']) {
-    const { acceptance } = await context.api().removeUser(name);
-    context.terminal.print(acceptance.summary);
+    const { terminal, program } = context;
+    const api = context.api();
+    // Read the lists first: callers who remove their own user cannot read them afterwards.
+    const [users, tokens, invitations] = await Promise.all([api.users(), api.tokens(), api.invitations()]);
+    const { acceptance } = await api.removeUser(name);
+    const printList = (label: string, names: readonly string[]): void => {
+      if (names.length > 0) terminal.print(`${label}: ${names.join(', ')}`);
+    };
+    const isOwn = ({ user }: { readonly user: string }): boolean => user === name;
+    const wasAdministrator = users.some((user) => user.name === name && user.role === 'administrator');
+    terminal.print(acceptance.summary);
+    terminal.print(`All sessions and sign-in links of ${name} have ended.`);
+    printList(
+      'Revoked tokens',
+      tokens.filter(isOwn).map((token) => token.name),
+    );
+    printList(
+      'Withdrawn invitations',
+      invitations.filter(isOwn).map(({ id }) => id),
+    );
+    const created = users.filter((user) => user.createdBy === name && user.name !== name).map((user) => user.name);
+    printList(`Users that ${name} created, which still have access`, created);
+    if (wasAdministrator) {
+      terminal.print(`${name} was an administrator, which equals root on every node. If you no longer trust ${name}:`);
+      terminal.print(`  1. Review their changes: ${program} audit`);
+      terminal.print('  2. Replace the passwords, tokens and secrets that they may know.');
+      terminal.print(`  3. Replace the cluster key: ${program} key rotate`);
+    }
     return EXIT.done;
   },
 };

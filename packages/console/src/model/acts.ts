@@ -2,7 +2,7 @@
  * The actions that an operator can take in the console, each with its API request, its dry run and its `nyxctl`
  * command.
  */
-import type { PlannedCommand } from '@nyx/crm/contract';
+import type { PlannedCommand, Role } from '@nyx/crm/contract';
 
 /**
  * How disruptive an action is. `light`: easily undone. `moving`: clients notice it. `grave`: causes a lasting outage,
@@ -35,6 +35,10 @@ export interface Act {
   /** The equivalent `nyxctl` command. */
   readonly command: string;
 }
+
+/** True if the API accepts the action from a user with this role. */
+export const isPermitted = ({ name }: Act, role: Role | undefined): boolean =>
+  role === 'administrator' || (role === 'operator' && name !== 'fence' && name !== 'confirm-off');
 
 const at = (collection: 'nodes' | 'resources', name: string, verb: string): string =>
   `${collection}/${encodeURIComponent(name)}/${verb}`;

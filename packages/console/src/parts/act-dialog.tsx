@@ -5,7 +5,7 @@
 import type { CommandAcceptance, CommandPlan, WhatIfAnswer } from '@nyx/crm/contract';
 import { signal } from '@preact/signals';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { Act } from '../model/acts.ts';
+import { type Act, isPermitted } from '../model/acts.ts';
 import { ApiError, post, session } from '../session.ts';
 import { texts } from '../texts/index.ts';
 
@@ -16,9 +16,9 @@ export const askFor = (act: Act): void => {
   asked.value = act;
 };
 
-/** A button that opens the confirmation dialog. Hidden from read-only users. */
+/** A button that opens the confirmation dialog. Hidden if the user's role does not permit the action. */
 export const ActButton = ({ act, words }: { readonly act: Act; readonly words?: string }) =>
-  session.value?.scope === 'admin' ? (
+  isPermitted(act, session.value?.role) ? (
     <button type="button" data-weight={act.weight} onClick={() => askFor(act)}>
       {words ?? texts().actWords(act)}
       {act.weight === 'light' ? '' : '…'}

@@ -28,7 +28,7 @@ function useTrial<Answer>(path: string, words: string) {
     </button>
   );
   const refusal = outcome.refusal === undefined ? null : <p data-tone="bad">{outcome.refusal}</p>;
-  return { button: session.value?.scope === 'admin' ? button : null, refusal, answer: outcome.answer };
+  return { button: session.value?.role === 'administrator' ? button : null, refusal, answer: outcome.answer };
 }
 
 function TestNow({ path, words }: { readonly path: string; readonly words: string }) {

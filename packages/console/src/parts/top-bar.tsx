@@ -23,7 +23,7 @@ function Own() {
     <details class="own">
       <summary>{own.name}</summary>
       <div class="sheet">
-        <p class="muted">{t.signedInAs(own.name, own.scope === 'admin')}</p>
+        <p class="muted">{t.signedInAs(own.name, texts().health.roles[own.role])}</p>
         <label>
           {t.lookLabel}
           <select value={look.value} onChange={({ currentTarget }) => setTheme(currentTarget.value as Look)}>

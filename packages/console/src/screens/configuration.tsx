@@ -175,7 +175,7 @@ function Follows({ draft, version, plan, revert }: FollowsProperties) {
         </p>
       )}
       {plan === null || plan instanceof ApiError ? null : <Consequences plan={plan} />}
-      {session.value?.scope !== 'admin' ? (
+      {session.value?.role !== 'administrator' ? (
         <p class="muted">{t.readOnly}</p>
       ) : (
         <div class="acts">

@@ -98,9 +98,9 @@ function Attributes() {
 
 function Access() {
   const t = texts().health;
-  const row = ({ name, scope }: User | TokenSummary) => (
-    <CardRow key={name} name={name}>
-      <span>{t.scopes[scope]}</span>
+  const row = (entry: User | TokenSummary) => (
+    <CardRow key={JSON.stringify(entry)} name={'user' in entry ? `${entry.name} (${entry.user})` : entry.name}>
+      <span>{t.roles[entry.role]}</span>
     </CardRow>
   );
   return (
@@ -167,13 +167,13 @@ export function HealthScreen({ status }: { readonly status: StatusView }) {
           {status.witness && <WitnessCard witness={status.witness} />}
           <DeviceCard status={status} />
           <AlertCard />
-          {session.value?.scope === 'admin' ? <HostCard /> : null}
+          {session.value?.role === 'administrator' ? <HostCard /> : null}
         </div>
         <div>
           <Metrics />
           <Stalls ring={ring} />
           <Attributes />
-          {session.value?.scope === 'admin' ? <Access /> : null}
+          {session.value?.role === 'administrator' ? <Access /> : null}
           <Certificate />
         </div>
       </div>

@@ -11,6 +11,7 @@ import type { ConfigurationCheck } from './configuration-check.ts';
 import type { ConfigurationRevision, RevisionWithDocument } from './configuration-history.ts';
 import type { CommandPlan, ConfigurationPlan } from './configuration-plan.ts';
 import type { WhatIfAnswer, WhyAnswer, WhyNotAnswer } from './explanation.ts';
+import type { UserDirectory } from './grants.ts';
 import type { JoiningNode, NodeFiles } from './joining.ts';
 import type { JournalEntry } from './journal.ts';
 import type { MonitoringView } from './monitoring-view.ts';
@@ -18,7 +19,6 @@ import type { Recovery } from './recovery.ts';
 import type { RingOperations } from './ring-operations.ts';
 import type { Simulation, SimulationRequest } from './simulation.ts';
 import type { StatusView } from './status-view.ts';
-import type { UserDirectory } from './users.ts';
 
 /**
  * Whether validation inspects the files that a configuration names (the default). A configuration can name any file on

@@ -7,7 +7,8 @@
  * for them.
  */
 import { type Static, Type } from 'typebox';
-import { EndSessions, PutUser, RemoveUser } from './users.ts';
+import { GrantCommand } from './grants.ts';
+import { EndSessions, PutUser, RemoveUser, SetRole } from './users.ts';
 
 /**
  * The allowed range, in milliseconds, of the time that a node may request for an announced restart. If the node dies
@@ -190,6 +191,8 @@ export const ClusterCommand = Type.Union(
     PutUser,
     RemoveUser,
     EndSessions,
+    SetRole,
+    ...GrantCommand.anyOf,
   ],
   { $id: 'ClusterCommand' },
 );

@@ -34,6 +34,7 @@ export {
   type WhyNotAnswer,
   WhyNotAnswerSchema,
 } from './explanation.ts';
+export { type StoredInvitation, type StoredToken, TokenName } from './grants.ts';
 export { JoiningNode, NodeFiles } from './joining.ts';
 export { JournalEntry, JournalKind } from './journal.ts';
 export type { MonitoredLocation, MonitoredNode, MonitoringView } from './monitoring-view.ts';
@@ -58,5 +59,5 @@ export {
   TakeoverGap,
   Warning,
 } from './status-view.ts';
-export { hasRole, Role, TokenScope, User, type UserCredentials, type UserDirectory, UserName } from './users.ts';
+export { hasRole, ROLES, Role, roleOf, Scope, scopeOf, User, type UserCredentials, UserName } from './users.ts';
 export { isSoftdog, WitnessStatus } from './witness-status.ts';

@@ -4,12 +4,6 @@
  */
 import { type Static, Type } from 'typebox';
 
-export const TokenScope = Type.Union([
-  Type.Literal('read', { description: 'Read-only access.' }),
-  Type.Literal('admin', { description: 'Read and write access.' }),
-]);
-export type TokenScope = Static<typeof TokenScope>;
-
 export const Role = Type.Union([
   Type.Literal('viewer', { description: 'Reads the status, the history and the configuration without its secrets.' }),
   Type.Literal('operator', {
@@ -19,28 +13,44 @@ export const Role = Type.Union([
 ]);
 export type Role = Static<typeof Role>;
 
-const RANKS: Readonly<Record<Role, number>> = { viewer: 1, operator: 2, administrator: 3 };
+/** From the fewest permissions to the most. */
+export const ROLES: readonly Role[] = ['viewer', 'operator', 'administrator'];
 
 /** True if `actual` has every permission of `needed`. A caller without a role has none. */
 export const hasRole = (actual: Role | null | undefined, needed: Role): boolean =>
-  actual !== null && actual !== undefined && RANKS[actual] >= RANKS[needed];
+  actual !== null && actual !== undefined && ROLES.indexOf(actual) >= ROLES.indexOf(needed);
 
 export const UserName = Type.String({ pattern: '^[A-Za-z0-9][A-Za-z0-9_.-]{0,63}$' });
 
-const USER = { name: UserName, scope: TokenScope };
+/** The older name of a role. User records keep it, because nodes below feature level 4 must derive the same state. */
+export const Scope = Type.Enum(['read', 'operate', 'admin'], { deprecated: true, description: 'Use `role` instead.' });
+export type Scope = Static<typeof Scope>;
 
-export const User = Type.Object(USER, { $id: 'User', additionalProperties: false });
+const SCOPES: Readonly<Record<Role, Scope>> = { viewer: 'read', operator: 'operate', administrator: 'admin' };
+
+export const scopeOf = (role: Role): Scope => SCOPES[role];
+export const roleOf = ({ scope }: { readonly scope: string }): Role =>
+  ROLES.find((role) => SCOPES[role] === scope) ?? 'viewer';
+
+const CreatedBy = Type.Optional(Type.String({ description: 'The user who created this user, if that is known.' }));
+
+export const User = Type.Object(
+  { name: UserName, role: Role, hasPassword: Type.Boolean(), createdBy: CreatedBy },
+  { $id: 'User', additionalProperties: false },
+);
 export type User = Static<typeof User>;
 
 /** 32 random bytes in base64url. */
-const SessionSecret = Type.String({ pattern: '^[A-Za-z0-9_-]{43}$' });
+export const SessionSecret = Type.String({ pattern: '^[A-Za-z0-9_-]{43}$' });
 
-/** The user record that every member stores. Only the name and scope ever appear in responses, logs or events. */
+/** The user record that every member stores. The digest and the marker never appear in responses, logs or events. */
 export const UserCredentials = Type.Object({
-  ...USER,
-  /** The Argon2id digest of the password, as a PHC string. */
+  name: UserName,
+  scope: Scope,
+  createdBy: CreatedBy,
+  /** The Argon2id digest of the password, as a PHC string. Empty if the user has no password. */
   passwordDigest: Type.String({ maxLength: 512 }),
-  /** The key that signs the user's session tokens. Replacing it revokes all existing sessions. */
+  /** The session marker, which the signature of each session covers. Replacing it revokes all existing sessions. */
   sessionSecret: SessionSecret,
 });
 export type UserCredentials = Static<typeof UserCredentials>;
@@ -49,6 +59,7 @@ export const PutUser = Type.Object(
   {
     type: Type.Literal('put-user'),
     user: UserCredentials,
+    createdBy: CreatedBy,
     replaces: Type.Union([Type.String(), Type.Null()], {
       description:
         "The user's expected session secret, to detect concurrent changes: the command is refused if the stored one differs. Null skips this check.",
@@ -64,10 +75,7 @@ export const EndSessions = Type.Object(
   { type: Type.Literal('end-sessions'), name: Type.String(), sessionSecret: SessionSecret },
   { description: 'Revoke the sessions of a user on all nodes. The user can sign in again.' },
 );
-
-/** The cluster users known to this node. */
-export interface UserDirectory {
-  known(): readonly UserCredentials[];
-  /** Calls `listener` after each change, before the requester gets a response. Returns a function that unsubscribes. */
-  onChange(listener: () => void): () => void;
-}
+export const SetRole = Type.Object(
+  { type: Type.Literal('set-role'), name: Type.String(), role: Role, sessionSecret: SessionSecret },
+  { description: "Change a user's role, and revoke their sessions." },
+);

@@ -25,7 +25,7 @@ import { locationsIn, withoutRetried } from './replica/locations.ts';
 import { primitivesNamed } from './replica/names.ts';
 import { decideMove, peerRestartRefusal } from './replica/requests.ts';
 import { type ConfiguredState, findNode, isNodeOnline, onlineNames, withCommitted } from './state/cluster-state.ts';
-import { COMMAND_LEVELS, featureLevelRefusal } from './sync/feature-level.ts';
+import { commandLevel, featureLevelRefusal } from './sync/feature-level.ts';
 import { selfFencingMs } from './witness/terms.ts';
 
 export interface SubmissionView extends Partition {
@@ -60,7 +60,7 @@ export function refusalBeforeSending(view: SubmissionView, command: ClusterComma
   if (!view.ready || !configuration)
     return { code: 'NYX_CLUSTER_NOT_READY', message: `cannot accept commands yet: ${view.reason}` };
   // An older member cannot decode an unknown command, so this check cannot wait until the command is delivered.
-  const tooNew = featureLevelRefusal(view.state, COMMAND_LEVELS[command.type]);
+  const tooNew = featureLevelRefusal(view.state, commandLevel(command));
   if (tooNew) return tooNew;
   // Quorum is local knowledge, so it is checked here. The partition's role is checked when the command is delivered.
   if (!view.quorate && command.type !== 'leave' && command.type !== 'recover') return commitRefusal(view);

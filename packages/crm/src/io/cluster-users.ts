@@ -1,16 +1,23 @@
-/** Exposes the cluster's users to the authentication code, and notifies it of changes. */
-import type { UserCredentials, UserDirectory } from '../contract/users.ts';
+/** Exposes the cluster's users and grants to the authentication code, and notifies it of changes. */
+import { type AccessState, type Grants, NO_GRANTS, type UserDirectory } from '../contract/grants.ts';
+import type { UserCredentials } from '../contract/users.ts';
 
 export class ClusterUsers implements UserDirectory {
   #users: readonly UserCredentials[];
+  #grants: Grants;
   readonly #listeners = new Set<() => void>();
 
-  constructor(users: readonly UserCredentials[]) {
+  constructor({ users, grants = NO_GRANTS }: AccessState) {
     this.#users = users;
+    this.#grants = grants;
   }
 
   known(): readonly UserCredentials[] {
     return this.#users;
+  }
+
+  grants(): Grants {
+    return this.#grants;
   }
 
   onChange(listener: () => void): () => void {
@@ -19,9 +26,10 @@ export class ClusterUsers implements UserDirectory {
   }
 
   /** Updates the user list. The list is immutable, so an identical reference means that nothing has changed. */
-  take(users: readonly UserCredentials[]): void {
-    if (users === this.#users) return;
+  take({ users, grants = NO_GRANTS }: AccessState): void {
+    if (users === this.#users && grants === this.#grants) return;
     this.#users = users;
+    this.#grants = grants;
     for (const listener of this.#listeners) listener();
   }
 }

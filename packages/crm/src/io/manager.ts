@@ -153,7 +153,7 @@ class Manager implements RunningManager {
       recovered,
       divergedDirectory: join(options.stateDirectory, 'diverged'),
     });
-    this.users = new ClusterUsers(this.#core.state.committed.users);
+    this.users = new ClusterUsers(this.#core.state.committed);
     const feed = (input: InputBody): void => this.#feed(input);
     this.#commands = new PendingCommands(startId, feed);
     this.#session = new RingSession(
@@ -239,7 +239,7 @@ class Manager implements RunningManager {
     for (const { id, incarnation } of effects.fenced) void this.#session.reportFenced(id, incarnation);
     for (const { id, incarnation } of effects.evicted) void this.#session.giveUp(id, incarnation);
     if (effects.endWaitForAll) void this.#session.endWaitForAll();
-    this.users.take(this.#core.state.committed.users);
+    this.users.take(this.#core.state.committed);
     for (const reply of effects.replies) this.#commands.take(reply);
     this.#programs.take(effects.attributesWritten);
     if (effects.alerts !== null) this.#alerts.setPending(effects.alerts);

@@ -27,7 +27,9 @@ export async function readStoredCluster(directory: string): Promise<StoredCluste
   return {
     events: state.journal.map(renderEntry),
     revisions: [...documentRevisions(state.committed)],
-    credentials: state.committed.users.flatMap((user) => [user.passwordDigest, user.sessionSecret]),
+    credentials: state.committed.users
+      .flatMap((user) => [user.passwordDigest, user.sessionSecret])
+      .filter((text) => text !== ''),
     model(epochMs, quorate) {
       const reading = readDocument(state.committed.document, path);
       if (!reading.ok) throw unreadable(`${path} contains no valid configuration`);

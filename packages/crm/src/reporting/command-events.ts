@@ -2,6 +2,7 @@
 import { formatDuration } from '@nyx/foundation';
 import type { Requester, TicketState } from '../contract/commands.ts';
 import type { JournalKind } from '../contract/journal.ts';
+import { roleOf } from '../contract/users.ts';
 import { describeRequester, type EventOf, event, isOrAre, type Names, type Template } from './template.ts';
 
 /** The parameters that the event of a command has in addition to those of its summary. */
@@ -32,7 +33,7 @@ const TICKET_STATES: Readonly<Record<TicketState, string>> = {
   active: 'no longer in standby',
 };
 
-const access = (scope: string): string => (scope === 'admin' ? 'admin access' : 'read-only access');
+const access = (scope: string): string => `the role ${roleOf({ scope })}`;
 
 export const COMMAND_EVENTS = {
   'cluster-created': command<{ node: string }>(
@@ -156,6 +157,19 @@ export const COMMAND_EVENTS = {
   ),
   'user-deleted': command<{ name: string }>(({ name }) => `user ${name} was deleted`),
   'user-signed-out': command<{ name: string }>(({ name }) => `user ${name} was signed out of all sessions`),
+  'user-role-changed': command<{ name: string; role: string }>(
+    ({ name, role }) => `user ${name} now has the role ${role}`,
+  ),
+  'token-created': command<{ name: string; user: string; role: string }>(
+    ({ name, user, role }) => `token ${name} was created for ${user} with the role ${role}`,
+  ),
+  'tokens-imported': command<{ count: number }>(
+    ({ count }) => `the API tokens of one node became valid on all nodes, ${count} in total`,
+  ),
+  'token-revoked': command<{ name: string }>(({ name }) => `token ${name} was revoked`),
+  'invitation-created': command<{ id: string }>(({ id }) => `invitation ${id} was created`),
+  'invitation-used': command<{ id: string; node: string }>(({ id, node }) => `invitation ${id} was used by ${node}`),
+  'invitation-withdrawn': command<{ id: string }>(({ id }) => `invitation ${id} was withdrawn`),
 };
 
 /** What an accepted command has changed. */

@@ -73,6 +73,34 @@ const REFUSALS = {
     message: `the cluster already has the maximum of ${max} users`,
   }),
 
+  // Tokens and invitations
+  'role-above-owner': ({ user, role, ownerRole }: With<'user' | 'role' | 'ownerRole'>) => ({
+    code: 'NYX_API_FORBIDDEN',
+    message: `a token of ${user} cannot have the role ${role}, because ${user} has the role ${ownerRole}`,
+    remedy: 'Choose a lower role with --role, or another owner with --user.',
+  }),
+  'token-exists': ({ name }: With<'name'>) => ({
+    code: 'NYX_API_TOKEN_EXISTS',
+    message: `the cluster already has a token named ${name}`,
+  }),
+  'too-many-tokens': ({ max }: { max: number }) => ({
+    code: 'NYX_API_TOKEN_EXISTS',
+    message: `the cluster already has the maximum of ${max} tokens`,
+    remedy: 'Revoke an unused token: nyxctl token revoke NAME',
+  }),
+  'unknown-token': ({ name }: With<'name'>) => ({
+    code: 'NYX_API_UNKNOWN_TOKEN',
+    message: `the cluster has no token named ${name}`,
+  }),
+  'unknown-invitation': ({ id }: With<'id'>) => ({
+    code: 'NYX_API_UNKNOWN_INVITATION',
+    message: `the cluster has no invitation ${id}`,
+  }),
+  'invitation-taken': ({ node }: With<'node'>) => ({
+    code: 'NYX_API_INVITATION_OVER',
+    message: `the invitation was already used by ${node}`,
+  }),
+
   // Configuration changes
   'cluster-not-created': () => ({
     code: 'NYX_CLUSTER_NOT_READY',

@@ -64,7 +64,7 @@ it('users are replicated, survive manager restarts and a total power loss, and t
     const shown = [manager.status(), manager.eventsAfter(0), manager.configurationDocument(), documents];
     return JSON.stringify([shown, bed.node(name).log.lines]);
   }).join('\n');
-  expect(said).toContain('user alice was created with admin access (version 2, by root)');
+  expect(said).toContain('user alice was created with the role administrator (version 2, by root)');
   expect(said).not.toMatch(/digest-of|a{43}|b{43}|c{43}|d{43}/);
 
   await Promise.all(NAMES.map((name) => bed.kill(name)));

@@ -48,11 +48,15 @@ export const API_ERRORS = {
     remedy: 'List the resources with: nyxctl status',
   },
   NYX_API_UNKNOWN_TOKEN: {
-    meaning: 'This node has no API token with this name.',
+    meaning: 'The cluster has no API token with this name.',
     remedy: 'List the tokens with: nyxctl token list',
   },
+  NYX_API_UNKNOWN_INVITATION: {
+    meaning: 'The cluster has no invitation with this ID.',
+    remedy: 'List the invitations with: nyxctl invitation list',
+  },
   NYX_API_TOKEN_EXISTS: {
-    meaning: 'This node already has an API token with this name.',
+    meaning: 'The cluster already has an API token with this name.',
     remedy: 'Choose another name, or revoke the old token first: nyxctl token revoke NAME',
   },
   NYX_API_UNAUTHENTICATED: {
@@ -76,15 +80,15 @@ export const API_ERRORS = {
     remedy: 'Sign in first. List the users with: nyxctl user list',
   },
   NYX_API_FORBIDDEN: {
-    meaning: 'This token or user has read-only access.',
-    remedy: 'Sign in as an admin user, or create an admin token: nyxctl token create NAME --scope admin',
+    meaning: 'The role of this user or token does not permit the request.',
+    remedy: 'Use a token or user with a higher role. To list their roles: nyxctl token list',
   },
   NYX_API_INVITATION_INVALID: {
     meaning: 'The invitation is malformed or incomplete.',
     remedy: 'Copy the whole invitation that nyxctl invite printed, from nyxi_ to the end of the line.',
   },
   NYX_API_INVITATION_OVER: {
-    meaning: 'The invitation has expired or has already been used.',
+    meaning: 'The invitation has expired, was withdrawn or has already been used.',
     remedy: 'Create a new invitation on a cluster node: nyxctl invite',
   },
   NYX_API_TOO_MANY_CHANGES: {

@@ -51,7 +51,7 @@ export const CLUSTER_ERRORS = {
   NYX_CLUSTER_NODE_EXISTS: {
     meaning: 'A node with this name has already joined the cluster.',
     remedy:
-      'To replace the existing node, run nyxctl leave on it, then run on a member: nyxctl remove NODE. Otherwise rename this host.',
+      'To replace the existing node, run nyxctl leave on it, then run on a member: nyxctl remove NODE. Then create a new invitation. Otherwise rename this host.',
   },
   NYX_CLUSTER_NO_COMMON_NETWORK: {
     meaning:

@@ -37,7 +37,7 @@ import { isOverrideCommand } from './overrides.ts';
 import { applyOverdue } from './presence.ts';
 import { applyRequest } from './requests.ts';
 import { applyUnfencing } from './unfencing.ts';
-import { isUserCommand } from './users.ts';
+import { isAccessCommand } from './users.ts';
 
 /** Applies `body`. The messages that synchronize the members are handled in `sync/` and change nothing here. */
 export function applyMessage(context: ApplyContext, body: MessageBody): void {
@@ -109,4 +109,6 @@ const HANDLERS: { readonly [Type in Applied]: (context: ApplyContext, body: Mess
 };
 
 const isVersioned = (command: ClusterCommand): boolean =>
-  ['configure', 'standby', 'unstandby'].includes(command.type) || isOverrideCommand(command) || isUserCommand(command);
+  ['configure', 'standby', 'unstandby'].includes(command.type) ||
+  isOverrideCommand(command) ||
+  isAccessCommand(command);

@@ -8,6 +8,7 @@
 
 import Type, { type Static } from 'typebox';
 import type { ClusterConfiguration } from '../../configuration/index.ts';
+import { Grants } from '../../contract/grants.ts';
 import { JournalKind } from '../../contract/journal.ts';
 import { Override } from '../../contract/overrides.ts';
 import { UserCredentials } from '../../contract/users.ts';
@@ -98,6 +99,7 @@ export const Proposal = ReadonlyFields({
   overrides: ReadonlyList(Override),
   /** Absent if the change leaves the users as they are. */
   users: Type.Optional(ReadonlyList(UserCredentials)),
+  grants: Type.Optional(Grants),
   /**
    * The change ends cluster-wide maintenance mode while a lost node may also be making decisions. That node is fenced
    * before the change is committed.
@@ -239,6 +241,8 @@ export const CommittedState = Type.Object({
   overrides: ReadonlyList(Override),
   /** The users who may sign in. Each change replaces the whole array. */
   users: ReadonlyList(UserCredentials),
+  /** Absent until the first token or invitation, which needs feature level 4. Each change replaces the whole object. */
+  grants: Type.Optional(Grants),
 });
 export type CommittedState = Static<typeof CommittedState>;
 

@@ -13,9 +13,9 @@ export type Digest = (text: string) => string;
  * The digest of a document and the data versioned with it. Showing it reveals no passwords, because the user records
  * contain random secrets.
  */
-function contentDigest(digest: Digest, { document, attributes, overrides, users }: Proposal): string {
+function contentDigest(digest: Digest, { document, attributes, overrides, users, grants }: Proposal): string {
   const sorted = Object.entries(attributes).sort(([left], [right]) => (left < right ? -1 : 1));
-  return digest(JSON.stringify([document, sorted, overrides, ...(users === undefined ? [] : [users])]));
+  return digest(JSON.stringify([document, sorted, overrides, ...[users, grants].filter((part) => part !== undefined)]));
 }
 
 /** Commits a proposal, which becomes the head of the lineage. */
@@ -43,6 +43,7 @@ export function commitVersion(state: ClusterState, proposal: Proposal, digest: D
   committed.attributes = proposal.attributes;
   committed.overrides = proposal.overrides;
   committed.users = proposal.users ?? committed.users;
+  if (proposal.grants) committed.grants = proposal.grants;
   committed.bootstrap ??= { digest: version.digest, author: proposal.author, documentDigest: proposal.documentDigest };
   return version;
 }

@@ -7,6 +7,8 @@
  */
 
 import type { ClusterCommand } from '../../contract/commands.ts';
+import { hasGrants } from '../../contract/grants.ts';
+import type { UserCredentials } from '../../contract/users.ts';
 import { phraseText } from '../../reporting/phrases.ts';
 import { type Refusal, refusalFor } from '../../reporting/refusals.ts';
 import type { Environment } from '../replica/context.ts';
@@ -16,7 +18,7 @@ import type { ClusterState } from '../state/cluster-state.ts';
 export const FEATURE_LEVEL = 4;
 
 /** The feature level that introduced each command. */
-export const COMMAND_LEVELS: Readonly<Record<ClusterCommand['type'], number>> = {
+const COMMAND_LEVELS: Readonly<Record<ClusterCommand['type'], number>> = {
   'announce-restart': 1,
   'claim-promotion': 1,
   cleanup: 1,
@@ -38,7 +40,20 @@ export const COMMAND_LEVELS: Readonly<Record<ClusterCommand['type'], number>> = 
   stop: 1,
   ticket: 1,
   unstandby: 1,
+  'set-role': 4,
+  'create-token': 4,
+  'import-tokens': 4,
+  'revoke-token': 4,
+  'create-invitation': 4,
+  'use-invitation': 4,
+  'withdraw-invitation': 4,
 };
+
+const userLevel = ({ scope }: UserCredentials): number => (scope === 'operate' ? 4 : 1);
+
+/** The feature level that a member needs in order to decode the command. */
+export const commandLevel = (command: ClusterCommand): number =>
+  command.type === 'put-user' ? userLevel(command.user) : COMMAND_LEVELS[command.type];
 
 /**
  * Returns the refusal of a change that needs `level`, or `null` if every node supports that level.
@@ -52,9 +67,11 @@ export function featureLevelRefusal({ nodes }: ClusterState, level: number): Ref
   return refusalFor('level-unsupported', { level, nodes: older.map(({ name }) => name) });
 }
 
-/** The feature level that a node needs in order to read the current and the proposed configurations of `state`. */
+/** The feature level that a node needs in order to read the current and the proposed versions of `state`. */
 export function requiredFeatureLevel(state: ClusterState, environment: Environment): number {
   const documents = state.committed.version === null ? state.proposals : [state.committed, ...state.proposals];
   const readings = documents.map(({ document }) => environment.readDocument(document, phraseText('current-document')));
-  return Math.max(1, ...readings.flatMap((reading) => (reading.ok ? [reading.featureLevel] : [])));
+  const usesGrants = hasGrants(state.committed.grants) || state.proposals.some(({ grants }) => grants !== undefined);
+  const access = [usesGrants ? 4 : 1, ...documents.flatMap(({ users = [] }) => users.map(userLevel))];
+  return Math.max(1, ...access, ...readings.flatMap((reading) => (reading.ok ? [reading.featureLevel] : [])));
 }

@@ -22,6 +22,13 @@ const NEEDS_ALL_DISKS: readonly string[] = [
   'put-user',
   'remove-user',
   'end-sessions',
+  'set-role',
+  'create-token',
+  'import-tokens',
+  'revoke-token',
+  'create-invitation',
+  'use-invitation',
+  'withdraw-invitation',
 ];
 /** Commands that are acknowledged once a majority has written them to disk (one node in a two-node cluster). */
 const NEEDS_MAJORITY_OF_DISKS: readonly string[] = ['move', 'cleanup', 'restart'];

@@ -1,0 +1,103 @@
+/**
+ * Creates, lists and authenticates invitations, each of which lets one host join through any node for an hour. The first
+ * host to use an invitation may use it again, so that an interrupted join can be resumed.
+ */
+import { createHmac } from 'node:crypto';
+import {
+  type ClusterService,
+  type JoiningNode,
+  type NodeFiles,
+  roleOf,
+  type StoredInvitation,
+} from '@nyx/crm/contract';
+import { NyxError, type Random, type WallClock } from '@nyx/foundation';
+import { INVITATION_SECRET_BYTES } from '../invitation.ts';
+import { digestOfSecret } from '../io/list-file.ts';
+import type { InvitationSummary } from '../schemas.ts';
+import { type Principal, requesterOf } from './principal.ts';
+import { limitedEndMs } from './tokens.ts';
+
+const VALID_MS = 3_600_000;
+const ID_BYTES = 4;
+
+interface InvitationOptions {
+  readonly service: Pick<ClusterService, 'users' | 'submit' | 'admit'>;
+  readonly clusterKey: () => Uint8Array;
+  readonly random: Random;
+  readonly wallClock: WallClock;
+}
+
+export class Invitations {
+  readonly #options: InvitationOptions;
+
+  constructor(options: InvitationOptions) {
+    this.#options = options;
+  }
+
+  /** The key can be rotated while the managers are down, so no command could end the invitations at that time. */
+  #keyId(): string {
+    return createHmac('sha256', this.#options.clusterKey()).update('nyx invitation').digest('base64url');
+  }
+
+  #valid(matches: (invitation: StoredInvitation) => boolean): StoredInvitation[] {
+    const { service, wallClock } = this.#options;
+    const { invitations } = service.users.grants();
+    return invitations.filter(
+      (each) => matches(each) && Date.parse(each.expires) > wallClock.epochMs() && each.keyId === this.#keyId(),
+    );
+  }
+
+  authenticate(secret: string): Principal | null {
+    const digest = digestOfSecret(secret);
+    const [invitation] = this.#valid(({ sha256 }) => sha256 === digest);
+    if (!invitation) return null;
+    const { user, id, expires } = invitation;
+    return { user, role: null, credential: { kind: 'invitation', id }, expires };
+  }
+
+  list(): InvitationSummary[] {
+    return this.#valid(() => true).map(({ id, user, expires, node }) => ({ id, user, expires, node }));
+  }
+
+  /** Resolves once the invitation is committed. Rejects with the cluster's refusal. */
+  async create(
+    creator: Principal,
+  ): Promise<{ readonly id: string; readonly secret: string; readonly expires: string }> {
+    const { service, random, wallClock } = this.#options;
+    const secret = Buffer.from(random.bytes(INVITATION_SECRET_BYTES)).toString('base64url');
+    const owner = service.users.known().find((user) => user.name === creator.user && roleOf(user) === 'administrator');
+    const nowMs = wallClock.epochMs();
+    const invitation = {
+      id: Buffer.from(random.bytes(ID_BYTES)).toString('hex'),
+      user: creator.user,
+      isOwned: owner !== undefined || creator.credential.kind !== 'socket',
+      created: new Date(nowMs).toISOString(),
+      expires: new Date(limitedEndMs(creator, nowMs + VALID_MS)).toISOString(),
+      sha256: digestOfSecret(secret),
+      parent: creator.tokenDigest ?? null,
+      keyId: this.#keyId(),
+      node: null,
+    };
+    const sessionSecret = owner?.sessionSecret ?? null;
+    await service.submit({ type: 'create-invitation', invitation, sessionSecret }, requesterOf(creator));
+    return { id: invitation.id, secret, expires: invitation.expires };
+  }
+
+  /** Adds the invited host. Rejects with `NYX_API_INVITATION_OVER` if the invitation has ended or another host has used it. */
+  async admit(invited: Principal, host: JoiningNode): Promise<NodeFiles> {
+    const { service } = this.#options;
+    const { id } = invited.credential;
+    const requireValid = (): StoredInvitation => {
+      const [invitation] = this.#valid((each) => each.id === id);
+      if (invitation) return invitation;
+      throw new NyxError('NYX_API_INVITATION_OVER', `The invitation ${id} ended while ${host.name} was joining.`);
+    };
+    const requester = { ...requesterOf(invited), reason: `invited ${host.name}` };
+    if (requireValid().node !== host.name)
+      await service.submit({ type: 'use-invitation', id, node: host.name }, requester);
+    const files = await service.admit(host, requester);
+    // The admission takes time, and the files may contain a key that was rotated meanwhile.
+    requireValid();
+    return files;
+  }
+}

@@ -1,0 +1,119 @@
+/** Creates, lists, revokes and authenticates API tokens. A token is 256 random bits, and is displayed only once. */
+import { type ClusterService, hasRole, type Role, roleOf, type StoredToken } from '@nyx/crm/contract';
+import { NyxError, type Random, type WallClock } from '@nyx/foundation';
+import type { LegacyTokens } from '../io/legacy-tokens.ts';
+import { digestOfSecret } from '../io/list-file.ts';
+import type { Sessions } from '../io/sessions.ts';
+import type { CreatedToken, TokenSummary } from '../schemas.ts';
+import { type Authenticator, type Principal, requesterOf } from './principal.ts';
+
+const TOKEN_PREFIX = 'nyx_';
+const TOKEN_BYTES = 32;
+const USER_DEFAULT = 'hacluster';
+
+interface TokenOptions {
+  readonly service: Pick<ClusterService, 'users' | 'submit'>;
+  readonly sessions: Sessions;
+  /** Absent if the node's file cannot be read. */
+  readonly legacy?: LegacyTokens | undefined;
+  readonly random: Random;
+  readonly wallClock: WallClock;
+}
+
+interface TokenRequest {
+  readonly name: string;
+  readonly role: Role;
+  readonly user: string | undefined;
+  /** `Infinity` for a token that does not expire. */
+  readonly lifetimeMs: number;
+}
+
+/** Returns the user for whom a credential is created. Throws `NYX_API_FORBIDDEN` if a remote caller names another user. */
+export function ownerFor({ user, credential }: Principal, named: string | undefined): string {
+  if (credential.kind === 'socket') return named ?? USER_DEFAULT;
+  if (named === undefined || named === user) return user;
+  throw new NyxError('NYX_API_FORBIDDEN', `${user} cannot create a credential for the user ${named}.`, {
+    remedy: 'Run the command as root on a node.',
+  });
+}
+
+/** Returns the expiry time of a new grant, which is never later than that of the token that creates it. */
+export const limitedEndMs = ({ credential, expires }: Principal, endMs: number): number =>
+  credential.kind === 'token' && expires !== null ? Math.min(endMs, Date.parse(expires)) : endMs;
+
+const summaryOf = ({ name, user, role, created, expires }: StoredToken): TokenSummary => ({
+  name,
+  user,
+  role,
+  created,
+  expires,
+});
+
+export class Tokens implements Authenticator {
+  readonly #options: TokenOptions;
+
+  constructor(options: TokenOptions) {
+    this.#options = options;
+  }
+
+  /** Returns the matching tokens, each limited to the current role of its owner. */
+  #effective(matches: (token: StoredToken) => boolean): StoredToken[] {
+    const { service, legacy } = this.#options;
+    const limited = (token: StoredToken): StoredToken[] => {
+      const owner = service.users.known().find(({ name }) => name === token.user);
+      if (!owner) return [];
+      return [hasRole(roleOf(owner), token.role) ? token : { ...token, role: roleOf(owner) }];
+    };
+    return [
+      ...service.users.grants().tokens.filter(matches).flatMap(limited),
+      ...(legacy?.pending() ?? []).filter(matches),
+    ];
+  }
+
+  authenticate(secret: string): Principal | null {
+    const tokenDigest = digestOfSecret(secret);
+    const [token] = this.#effective(({ sha256 }) => sha256 === tokenDigest);
+    if (!token) return null;
+    const { user, role, name, expires } = token;
+    if (expires !== null && Date.parse(expires) <= this.#options.wallClock.epochMs()) return null;
+    return { user, role, credential: { kind: 'token', id: name }, expires, tokenDigest };
+  }
+
+  onChange(listener: () => void): void {
+    this.#options.service.users.onChange(listener);
+    this.#options.legacy?.onChange(async () => listener());
+  }
+
+  /** Lists the tokens, including expired ones. */
+  list(): TokenSummary[] {
+    return this.#effective(() => true).map(summaryOf);
+  }
+
+  /** Resolves once the token is committed. Rejects with the cluster's refusal, such as `NYX_API_TOKEN_EXISTS`. */
+  async create(creator: Principal, { name, role, user: named, lifetimeMs }: TokenRequest): Promise<CreatedToken> {
+    const { service, sessions, random, wallClock } = this.#options;
+    const user = ownerFor(creator, named);
+    const createsOwner = creator.credential.kind === 'socket' && user === USER_DEFAULT;
+    const sessionSecret = createsOwner ? sessions.newSecret() : sessions.user(user).sessionSecret;
+    const secret = TOKEN_PREFIX + Buffer.from(random.bytes(TOKEN_BYTES)).toString('base64url');
+    const nowMs = wallClock.epochMs();
+    const endMs = limitedEndMs(creator, nowMs + lifetimeMs);
+    const token = {
+      name,
+      user,
+      role,
+      created: new Date(nowMs).toISOString(),
+      expires: Number.isFinite(endMs) ? new Date(endMs).toISOString() : null,
+      sha256: digestOfSecret(secret),
+      parent: creator.tokenDigest ?? null,
+    };
+    await service.submit({ type: 'create-token', token, sessionSecret, createsOwner }, requesterOf(creator));
+    return { ...summaryOf(token), token: secret };
+  }
+
+  /** Revokes the token and all grants that were created with it. Rejects with `NYX_API_UNKNOWN_TOKEN`. */
+  async revoke(caller: Principal, name: string): Promise<void> {
+    const { service, legacy } = this.#options;
+    if (!(await legacy?.revoke(name))) await service.submit({ type: 'revoke-token', name }, requesterOf(caller));
+  }
+}

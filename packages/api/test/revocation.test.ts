@@ -1,0 +1,133 @@
+/** Tests who owns a credential, and which events end it. The cluster's real rules decide each command. */
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { NyxError } from '@nyx/foundation';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { createApiClient, parseInvitation } from '../src/client/index.ts';
+import { digestOfSecret } from '../src/io/list-file.ts';
+import { apiBed } from './fixtures.ts';
+
+const PASSWORD = 'correct horse';
+const HOST = { name: 'gamma', addresses: ['10.77.1.3/24'] };
+const ENDED = { code: 'NYX_API_UNAUTHENTICATED' };
+const FORBIDDEN = { code: 'NYX_API_FORBIDDEN' };
+const DAY_MS = 86_400_000;
+
+async function started(bed = apiBed()) {
+  onTestFinished(() => bed.remove());
+  const world = { nowMs: Date.now(), key: new Uint8Array(32) };
+  const api = await bed.start({ wallClock: { epochMs: () => world.nowMs }, clusterKey: () => world.key });
+  const { address, fingerprint } = api.certificate();
+  const as = (token: string) => createApiClient({ url: `https://${address}`, token, fingerprint: fingerprint ?? '' });
+  return { bed, api, world, as, root: createApiClient({ socketPath: bed.socketPath, user: 'root' }) };
+}
+
+/** Gives the administrator alice one credential of each kind. The child and the invitation come from her token. */
+async function granted() {
+  const node = await started();
+  const { root, as } = node;
+  await root.putUser('alice', PASSWORD, 'administrator');
+  const session = as((await root.signIn({ name: 'alice', password: PASSWORD })).token);
+  const token = as((await session.createToken('parent', 'administrator', { expiresIn: '2d' })).token);
+  const child = as((await token.createToken('child', 'administrator')).token);
+  const { id, invitation } = await token.invite();
+  const { code } = await session.createSignInCode('alice');
+  const uses = {
+    session: () => session.users(),
+    code: () => root.signIn({ code }),
+    token: () => token.users(),
+    child: () => child.users(),
+    invitation: () => as(parseInvitation(invitation).secret).join(HOST),
+  };
+  return { ...node, session, token, id, uses };
+}
+
+it.each<[string, string, (node: Awaited<ReturnType<typeof granted>>) => unknown]>([
+  ['no change', 'session code token child invitation', () => {}],
+  ['a sign-out', 'token child invitation', ({ root }) => root.endSessions('alice')],
+  ['a new password', 'token child invitation', ({ root }) => root.putUser('alice', PASSWORD, 'administrator')],
+  ['a demotion', '', ({ root }) => root.setRole('alice', 'operator')],
+  ['a demotion with a password', '', ({ root }) => root.putUser('alice', PASSWORD, 'viewer')],
+  [
+    'a temporary demotion',
+    'token child',
+    ({ root }) => root.setRole('alice', 'viewer').then(() => root.setRole('alice', 'administrator')),
+  ],
+  [
+    'a new user of that name',
+    '',
+    ({ root }) => root.removeUser('alice').then(() => root.putUser('alice', PASSWORD, 'administrator')),
+  ],
+  ['a revocation', 'session code', ({ root }) => root.revokeToken('parent')],
+  ['a withdrawal', 'session code token child', ({ root, id }) => root.withdrawInvitation(id)],
+  ['a key rotation', 'token child', ({ world }) => world.key.fill(1)],
+  ['an hour', 'session token child', ({ world }) => Object.assign(world, { nowMs: world.nowMs + DAY_MS / 24 })],
+  ['two days', '', ({ world }) => Object.assign(world, { nowMs: world.nowMs + 2 * DAY_MS })],
+])('after %s, exactly these credentials keep their power: [%s]', async (_event, expected, happen) => {
+  const node = await granted();
+  await happen(node);
+  const results = await Promise.allSettled(Object.values(node.uses).map((use) => use()));
+  expect(
+    Object.keys(node.uses)
+      .filter((_, index) => results[index]?.status === 'fulfilled')
+      .join(' '),
+  ).toBe(expected);
+  expect(await node.root.invitations()).toHaveLength(expected.includes('invitation') ? 1 : 0);
+});
+
+it("creates no credential in a colleague's name, above its owner's role, or beyond a token's lifetime", async () => {
+  const { root, session, token, world } = await granted();
+  await token.putUser('bob', PASSWORD, 'operator');
+  await expect(session.createToken('x', 'viewer', { user: 'bob' })).rejects.toMatchObject(FORBIDDEN);
+  await expect(session.createSignInCode('bob')).rejects.toMatchObject(FORBIDDEN);
+  await expect(root.createToken('x', 'administrator', { user: 'bob' })).rejects.toMatchObject(FORBIDDEN);
+  await expect(token.createSignInCode('alice')).rejects.toMatchObject({ code: 'NYX_API_NOT_SIGNED_IN' });
+  world.nowMs += 2 * DAY_MS - 1000;
+  expect(Date.parse((await token.invite()).expires)).toBe(world.nowMs + 1000);
+  await root.putUser('bob', PASSWORD, 'operator');
+  expect((await root.users()).at(-1)).toEqual({ name: 'bob', role: 'operator', hasPassword: true, createdBy: 'alice' });
+});
+
+it('withholds the key if it is rotated during a join', async () => {
+  const { bed, world, uses } = await granted();
+  bed.service.onCommand = () => world.key.fill(1);
+  await expect(uses.invitation()).rejects.toMatchObject({ code: 'NYX_API_INVITATION_OVER' });
+});
+
+it('creates the default owner without a usable password', async () => {
+  const { root } = await started();
+  expect(await root.createToken('x', 'viewer')).toMatchObject({ user: 'hacluster', expires: null });
+  await expect(root.signIn({ name: 'hacluster', password: '' })).rejects.toMatchObject({
+    code: 'NYX_API_SIGN_IN_FAILED',
+  });
+});
+
+describe('a token of an older release', () => {
+  it('works before and after its import, and never returns once it is revoked', async () => {
+    const bed = apiBed();
+    const path = join(bed.directory, 'lib', 'tokens.json');
+    const tokens = ['early', 'late', 'kept'].map((name) => ({
+      name,
+      scope: 'read',
+      created: new Date(0),
+      sha256: digestOfSecret(name),
+    }));
+    mkdirSync(join(bed.directory, 'lib'));
+    writeFileSync(path, JSON.stringify({ formatVersion: 1, tokens }));
+    bed.service.refusal = new NyxError('NYX_CLUSTER_OLDER_MEMBER', 'beta is older');
+    const first = await started(bed);
+    expect(await first.as('early').session()).toMatchObject({ role: 'viewer' });
+    await first.root.revokeToken('early');
+    const beforeImport = readFileSync(path);
+    bed.service.refusal = null;
+    await first.root.revokeToken('late');
+    await first.api.close();
+
+    writeFileSync(path, beforeImport);
+    const { as, root } = await started(bed);
+    for (const name of ['early', 'late']) await expect(as(name).session()).rejects.toMatchObject(ENDED);
+    await expect.poll(() => readFileSync(path, 'utf8'), { timeout: 30_000 }).not.toContain('sha256');
+    expect(await as('kept').session()).toMatchObject({ name: 'legacy-tokens', role: 'viewer' });
+    expect(await root.tokens()).toMatchObject([{ name: 'kept' }]);
+  });
+});

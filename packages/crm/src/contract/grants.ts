@@ -1,0 +1,77 @@
+/** Grants: the API tokens and invitations of the cluster. Members store only the digests of their secrets. */
+import { type Static, Type } from 'typebox';
+import { Role, SessionSecret, type UserCredentials, UserName } from './users.ts';
+
+const Sha256 = Type.String({ pattern: '^[0-9a-f]{64}$' });
+const TextOrNull = Type.Union([Type.String(), Type.Null()]);
+
+export const TokenName = Type.String({ pattern: '^[A-Za-z0-9][A-Za-z0-9_.-]{0,63}$' });
+
+/** Times are in ISO 8601 and UTC. */
+const GRANT = {
+  sha256: Sha256,
+  created: Type.String(),
+  /** The digest of the token that created this grant. The grant is revoked with that token. */
+  parent: TextOrNull,
+};
+
+const StoredToken = Type.Object({ ...GRANT, name: TokenName, user: UserName, role: Role, expires: TextOrNull });
+export type StoredToken = Static<typeof StoredToken>;
+
+const StoredInvitation = Type.Object({
+  ...GRANT,
+  id: Type.String(),
+  user: Type.String(),
+  /** False if root created the invitation under a name that is not that of a cluster administrator. */
+  isOwned: Type.Boolean(),
+  expires: Type.String(),
+  /** Identifies the cluster key under which the invitation is valid. */
+  keyId: Type.String(),
+  /** The host that has used the invitation. */
+  node: TextOrNull,
+});
+export type StoredInvitation = Static<typeof StoredInvitation>;
+
+export const Grants = Type.Object({
+  tokens: Type.Array(StoredToken),
+  invitations: Type.Array(StoredInvitation),
+  /** The digests of all tokens ever imported from a node's file, so that an old file cannot undo a revocation. */
+  imported: Type.Array(Sha256),
+});
+export type Grants = Static<typeof Grants>;
+
+export const NO_GRANTS: Grants = { tokens: [], invitations: [], imported: [] };
+
+export const hasGrants = (grants: Grants | undefined): grants is Grants =>
+  grants !== undefined && grants.tokens.length + grants.invitations.length > 0;
+
+export const GrantCommand = Type.Union([
+  Type.Object({
+    type: Type.Literal('create-token'),
+    token: StoredToken,
+    /** The owner's expected session marker, so that a delayed command does not apply to a new user of that name. */
+    sessionSecret: SessionSecret,
+    /** Create a missing owner with that marker, as an administrator without a password. */
+    createsOwner: Type.Boolean(),
+  }),
+  Type.Object({ type: Type.Literal('import-tokens'), tokens: Type.Array(StoredToken), sessionSecret: SessionSecret }),
+  Type.Object({ type: Type.Literal('revoke-token'), name: Type.String() }),
+  Type.Object({ type: Type.Literal('create-invitation'), invitation: StoredInvitation, sessionSecret: TextOrNull }),
+  Type.Object({ type: Type.Literal('use-invitation'), id: Type.String(), node: Type.String() }),
+  Type.Object({ type: Type.Literal('withdraw-invitation'), id: Type.String() }),
+]);
+export type GrantCommand = Static<typeof GrantCommand>;
+
+/** The part of the versioned state that authentication reads. */
+export interface AccessState {
+  readonly users: readonly UserCredentials[];
+  readonly grants?: Grants;
+}
+
+/** The committed users and grants, as this node knows them. */
+export interface UserDirectory {
+  known(): readonly UserCredentials[];
+  grants(): Grants;
+  /** Calls `listener` after each change, before the requester gets a response. Returns a function that unsubscribes. */
+  onChange(listener: () => void): () => void;
+}
