@@ -7,6 +7,7 @@ import { isTest, moduleReferences, type RepositoryFile, walk } from '../source-f
 import type { Violation } from '../violation.ts';
 
 const RULE = 'blocking-io';
+const FILE_MODULES = /^((node:)?fs(\/promises)?|@nyx\/foundation\/files)$/;
 const AGENTS = 'packages/agents/src/';
 /** The part of the daemon that starts the agents' processes. */
 const PROCESS_STARTER = 'packages/daemon/src/kernel/light-processes.ts';
@@ -47,7 +48,7 @@ export function blockingIo({ path, source }: RepositoryFile): readonly Violation
   };
   const isInMemory = IN_MEMORY.has(path);
   for (const { specifier, offset, typeOnly } of moduleReferences(source)) {
-    if (typeOnly || isInMemory || ASYNCHRONOUS.has(path) || !/^(node:)?fs(\/promises)?$/.test(specifier)) continue;
+    if (typeOnly || isInMemory || ASYNCHRONOUS.has(path) || !FILE_MODULES.test(specifier)) continue;
     report(offset, `${specifier} can block the manager on a hung file system`);
   }
   walk(source.root, ({ type, name, start }) => {

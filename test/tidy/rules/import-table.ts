@@ -8,7 +8,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   foundation: [],
   membership: ['@nyx/foundation*'],
   scheduler: ['@nyx/foundation'],
-  agents: ['@nyx/foundation'],
+  agents: ['@nyx/foundation*'],
   witness: ['@nyx/foundation*'],
   crm: ['@nyx/foundation*', '@nyx/scheduler*', '@nyx/membership/client'],
   api: ['@nyx/foundation*', '@nyx/crm/contract'],

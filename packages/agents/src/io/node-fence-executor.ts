@@ -13,7 +13,7 @@ import { fenceInput, fencePower, fenceSucceeded } from '../core/fence-protocol.t
 import { type FenceInvocation, hideIpmiPassword } from '../core/ipmi-password.ts';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
 import { printableTail } from '../core/printable-text.ts';
-import { CALL_IPMITOOL } from '../helper-programs.ts';
+import { CALL_IPMITOOL } from '../program-paths.ts';
 import { secretValues } from './agent-class.ts';
 import { agentBaseEnvironment } from './agent-environment.ts';
 import { type AgentFile, findFenceAgent } from './agent-files.ts';

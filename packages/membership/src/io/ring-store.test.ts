@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { closeSync, mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { open } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { silentLog } from '@nyx/foundation';
@@ -47,15 +48,19 @@ describe('the ring store', () => {
     const { base } = newStore();
     const log = new KeptLog();
     const store = new RingStore({ stateDirectory: base, runDirectory: base, log });
-    // Opening a FIFO for writing blocks until it has a reader.
-    const fifo = join(base, 'ring-sequence.new');
+    // Opening a FIFO for writing blocks until it has a reader. These calls occupy all threads that do file I/O.
+    const fifo = join(base, 'fifo');
     execFileSync('mkfifo', [fifo]);
-    store.reserveRingSeq(64, () => {});
-    await expect.poll(() => log.lines).toEqual([expect.stringMatching(/^warn: .* is slow/)]);
-    store.close();
-    const reader = openSync(fifo, 'r+');
-    await expect.poll(() => log.lines.at(-1)).toMatch(/^error: cannot write/);
-    closeSync(reader);
+    const blocked = Array.from({ length: 64 }, () => open(fifo, 'w').then((file) => file.close()));
+    const written = new Promise((resolve) => store.reserveRingSeq(64, resolve));
+    try {
+      await expect.poll(() => log.lines).toEqual([expect.stringMatching(/^warn: .* is slow/)]);
+    } finally {
+      const reader = openSync(fifo, 'r+');
+      await Promise.all([...blocked, written]);
+      closeSync(reader);
+      store.close();
+    }
   });
 
   it('keeps the wait-for-all and quorate flags until a reboot or graceful shutdown', () => {
