@@ -6,6 +6,7 @@ import { waitFor } from '../../tools/lab/deadline.ts';
 import { logLinesOf, sendFlood, udpSocketsOf } from '../../tools/lab/flood.ts';
 import { SERVICE_ADDRESS } from '../../tools/lab/topology.ts';
 import { DEADLINE_MS, otherThan, outputOf, useCluster } from './bed.ts';
+import { testOperatorLimits } from './operator-limits.ts';
 import { canMakeNodes } from './permission.ts';
 
 /** Sends random datagrams of many sizes. Half of them start with a byte that could be a valid format version. */
@@ -192,4 +193,6 @@ describe.skipIf(!canMakeNodes)('a cluster that gets unauthenticated traffic', ()
     await session.bringBack(stranger);
     expect(await session.activeNode()).toBe(active);
   });
+
+  testOperatorLimits(cluster);
 });

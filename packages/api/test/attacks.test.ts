@@ -96,7 +96,6 @@ it('rejects a read-only token on every route that changes the cluster', async ()
   expect(open.sort()).toEqual([
     'DELETE session',
     'POST configuration/check',
-    'POST configuration/plan',
     'POST plan',
     'POST session',
     'POST simulate',

@@ -1,15 +1,14 @@
 /**
- * Tests, over real sockets, a read-only caller that sends endless queries, too many queries, or queries about the
+ * Tests, over real sockets, a read-only caller that sends endless queries, or queries about the
  * host's files.
  */
 
-import type { FileAccess } from '@nyx/crm/contract';
+import type { CheckScope } from '@nyx/crm/contract';
 import { QueryWorker } from '@nyx/crm/query-worker';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { queryHandlers } from '../../crm/src/query-worker/query-handlers.ts';
 import { createApiClient } from '../src/client/index.ts';
 import { type ApiBed, apiBed } from './fixtures.ts';
-import { scriptedEquipment } from './scripted-equipment.ts';
 
 /** A query worker for which checking the file `/endless` never returns. */
 const PROGRAM = new URL('../../crm/test/query-worker/worker-program.ts', import.meta.url);
@@ -33,8 +32,8 @@ afterEach(async () => {
   await bed.remove();
 });
 
-async function callers(change: Parameters<ApiBed['start']>[0] = {}) {
-  const { fingerprint, address } = (await bed.start(change)).certificate();
+async function callers() {
+  const { fingerprint, address } = (await bed.start()).certificate();
   const local = createApiClient({ socketPath: bed.socketPath });
   const { token } = await local.createToken('reader', 'viewer');
   const reader = createApiClient({ url: `https://${address}`, token, fingerprint: fingerprint ?? '' });
@@ -57,39 +56,14 @@ it('endless queries from a read-only user do not block the manager', async () =>
   expect(new Set(await Promise.all(hostile))).toEqual(new Set(['NYX_CLUSTER_NOT_READY']));
 });
 
-it("a read-only user cannot probe the host's files through a configuration check or plan", async () => {
+it("a read-only user cannot probe the host's files through a configuration check", async () => {
   const { check } = queryHandlers({ files: { inspect: () => null } });
-  bed.service.checkConfiguration = async (text, origin, _caller, sight?: FileAccess) =>
-    check(text, origin, null, sight);
-  bed.service.planConfiguration = async ({ document, origin }, _caller?: string, sight?: FileAccess) => ({
-    version: 1,
-    check: check(document, origin, null, sight),
-    refusal: null,
-    consequences: null,
-  });
+  bed.service.checkConfiguration = async (text, origin, _caller, scope?: CheckScope) =>
+    check(text, origin, null, scope);
   const { local, reader } = await callers();
   const document = ENDLESS.replace('/endless', '/root/diary');
   for (const client of [local, reader]) {
-    const answers = [
-      await client.checkConfiguration(document, 'x'),
-      await client.planConfiguration({ document, origin: 'x' }),
-    ];
-    for (const answer of answers) expect(JSON.stringify(answer).includes('KEY_FILE_MISSING')).toBe(client === local);
+    const answer = await client.checkConfiguration(document, 'x');
+    expect(JSON.stringify(answer).includes('KEY_FILE_MISSING')).toBe(client === local);
   }
-});
-
-it('a read-only user is limited to eight concurrent agent queries, without blocking other users', async () => {
-  const slow = Promise.withResolvers<void>();
-  const agents = () => {
-    asked += 1;
-    return slow.promise.then(scriptedEquipment.agents);
-  };
-  const { local, reader } = await callers({ equipment: { ...scriptedEquipment, agents } });
-  const open = Array.from({ length: 8 }, () => reader.agents());
-  await expect.poll(() => asked, { timeout: 20_000 }).toBe(8);
-  await expect(reader.manualOf('lsb:web')).rejects.toMatchObject({ code: 'NYX_CLUSTER_TOO_MANY_QUERIES' });
-  expect(await local.manualOf('lsb:web')).toMatchObject({ agent: 'lsb:web' });
-  slow.resolve();
-  await Promise.all(open);
-  expect(await reader.manualOf('lsb:web')).toMatchObject({ agent: 'lsb:web' });
 });

@@ -31,6 +31,7 @@ import type {
   WhyAnswer,
   WhyNotAnswer,
 } from '@nyx/crm/contract';
+import { redactDocument } from '@nyx/crm/redactor';
 import { NyxError } from '@nyx/foundation';
 import { simulate, whatIf, why, whyNot } from '@nyx/scheduler';
 import { accessAfter, isAccessCommand } from '../../crm/src/controller/replica/users.ts';
@@ -156,6 +157,10 @@ export class ScriptedCluster implements ClusterService, Doctor {
     const found = this.documents.find((revision) => revision.version <= version);
     if (found && version <= this.configurationDocument().version) return found;
     throw new NyxError('NYX_CLUSTER_UNKNOWN_VERSION', `the configuration of version ${version} is not kept`);
+  }
+
+  async redactDocument(document: string): Promise<string> {
+    return redactDocument(document);
   }
 
   async checkConfiguration(_document: string, _origin: string, _caller: string): Promise<ConfigurationCheck> {

@@ -74,20 +74,12 @@ async function testAlert(parts: EquipmentParts, id: string, by: string): Promise
 
 export function equipmentOf(parts: EquipmentParts): Equipment {
   const { agents, examiner } = parts;
-  // Agent queries spawn processes. Serialize them so that a read-only user cannot overload the host.
-  let last: Promise<unknown> = Promise.resolve();
-  const serialized = <Answer>(ask: () => Promise<Answer>): Promise<Answer> => {
-    const answer = last.then(ask);
-    last = answer.catch(() => {});
-    return answer;
-  };
   return {
-    agents: () =>
-      serialized(async () => ({
-        resourceAgents: [...(await agents.catalogue.listResourceAgents())],
-        fenceAgents: [...(await agents.catalogue.listFenceAgents())],
-      })),
-    manualOf: (agent) => serialized(() => manualOf(parts, agent)),
+    agents: async () => ({
+      resourceAgents: [...(await agents.catalogue.listResourceAgents())],
+      fenceAgents: [...(await agents.catalogue.listFenceAgents())],
+    }),
+    manualOf: (agent) => manualOf(parts, agent),
     testDevice: (id) => testDevice(parts, id),
     receivers: () =>
       (examiner.configuration()?.alerts ?? []).map(({ id, receiver, events }) => ({

@@ -23,5 +23,16 @@ export { listed } from './listed.ts';
 export { nearestWord } from './nearest.ts';
 export { type Log, type LogLevel, type MonotonicClock, type Random, silentLog, type WallClock } from './ports.ts';
 export { printable } from './printable.ts';
-export { isSecretName, isSecretParameter } from './secret-name.ts';
+export { KnownSecrets, replaceMatches } from './secrets/known-secrets.ts';
+export {
+  embeddedSecrets,
+  embeddedSecretValues,
+  hasSecret,
+  isSecretName,
+  isSecretParameter,
+  matchesIn,
+  REDACTED,
+  secretsInParameter,
+} from './secrets/recognition.ts';
+export { shared } from './shared.ts';
 export { within } from './within.ts';

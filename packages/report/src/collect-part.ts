@@ -9,6 +9,7 @@ import { arch, freemem, hostname, loadavg, release, uptime } from 'node:os';
 import { join } from 'node:path';
 import { type ApiClient, createApiClient, VERSION } from '@nyx/api/client';
 import type { Examination, StatusView } from '@nyx/crm/contract';
+import { Redactor } from '@nyx/crm/redactor';
 import { readStoredCluster, type StoredCluster } from '@nyx/crm/stored-cluster';
 import type { RingStatus } from '@nyx/membership/client';
 import { recordFiles } from './contract.ts';
@@ -22,7 +23,6 @@ import {
   type TimeRange,
   withTimeLimit,
 } from './part.ts';
-import { Redactor } from './redactor.ts';
 import { STATE_FILE, savedState } from './saved-state.ts';
 import { stepSentence } from './step-sentences.ts';
 

@@ -1,8 +1,8 @@
 import { readConfiguration } from '@nyx/crm/configuration';
 import { assumedModel } from '@nyx/crm/planning';
+import { Redactor } from '@nyx/crm/redactor';
 import { type ClusterModel, schedule } from '@nyx/scheduler';
 import { expect, test } from 'vitest';
-import { Redactor } from './redactor.ts';
 import { parseSavedState, savedState } from './saved-state.ts';
 
 function modelWith(password: string): ClusterModel {

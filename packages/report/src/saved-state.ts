@@ -1,6 +1,7 @@
 /** The saved state of a report: the scheduler's input without secrets. */
+
+import { mapStrings, type Redactor } from '@nyx/crm/redactor';
 import { type ClusterModel, withMaskedDigests } from '@nyx/scheduler';
-import { mapStrings, type Redactor } from './redactor.ts';
 
 export const STATE_FILE = 'state.json';
 const FORMAT = 'nyx-state 1';

@@ -25,6 +25,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     '@nyx/foundation*',
     '@nyx/api/client',
     '@nyx/crm/contract',
+    '@nyx/crm/redactor',
     '@nyx/crm/stored-cluster',
     '@nyx/membership/client',
     '@nyx/scheduler',

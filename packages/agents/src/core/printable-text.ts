@@ -2,6 +2,7 @@
  * Sanitizes agent output for display. For any input bytes, the result has a bounded length and contains no secrets, no
  * terminal escape sequences and no characters that change the text direction.
  */
+import { KnownSecrets, replaceMatches } from '@nyx/foundation';
 
 const ESCAPE_SEQUENCE = new RegExp(
   [
@@ -14,7 +15,6 @@ const ESCAPE_SEQUENCE = new RegExp(
 // Control characters, line separators, and bidirectional text controls.
 const CONTROL = /[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu;
 const PRINTABLE_CONTROL: ReadonlySet<string> = new Set(['\n', '\t']);
-const SECRET_LENGTH_MIN = 4;
 const BLANK = '********';
 const EXIT_REASON_PREFIX = 'ocf-exit-reason:';
 const EXIT_REASON_MAX = 300;
@@ -27,13 +27,14 @@ export const printableOutput = (text: string): string =>
     .replace(CONTROL, (mark) => (PRINTABLE_CONTROL.has(mark) ? mark : '\ufffd'));
 
 /**
- * Redacts every occurrence of `secrets` in `text`. Secrets shorter than four characters are not redacted, because they
- * would match too much ordinary text.
+ * Redacts `secrets` in `text`, also where they are encoded or truncated. Secrets shorter than four characters are not
+ * redacted, because they would match too much ordinary text.
  */
 export function withoutSecrets(text: string, secrets: readonly string[]): string {
-  // Redact the longest secret first, so that a secret that contains another is not left partly visible.
-  const ordered = secrets.filter((secret) => secret.length >= SECRET_LENGTH_MIN).sort((a, b) => b.length - a.length);
-  return ordered.reduce((result, secret) => result.replaceAll(secret, BLANK), text);
+  if (text === '' || secrets.length === 0) return text;
+  const known = new KnownSecrets();
+  for (const secret of secrets) known.add(secret);
+  return replaceMatches(text, known.findIn(text), BLANK);
 }
 
 /** Returns the last `charactersMax` characters of an agent's output, trimmed, printable and with `secrets` redacted. */

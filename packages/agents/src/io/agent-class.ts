@@ -4,11 +4,11 @@
  */
 
 import type { NyxErrorCode } from '@nyx/foundation';
-import { isSecretParameter } from '@nyx/foundation';
+import { secretsInParameter } from '@nyx/foundation';
 import type { OperationRequest, OperationResult, OperationStatus } from '../contract.ts';
 import { OUTPUT_TAIL_MAX } from '../contract.ts';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
-import { printableTail } from '../core/printable-text.ts';
+import { printableTail, withoutSecrets } from '../core/printable-text.ts';
 
 /** How one operation ended. It is combined with the request to form an `OperationResult`. */
 export interface RunOutcome {
@@ -66,9 +66,10 @@ export const secretValues = (request: {
   readonly parameters: Readonly<Record<string, string>>;
   readonly secretParameters?: readonly string[];
 }): string[] =>
-  Object.entries(request.parameters).flatMap(([name, value]) =>
-    request.secretParameters?.includes(name) || isSecretParameter(name, value) ? [value] : [],
-  );
+  Object.entries(request.parameters).flatMap(([name, value]) => [
+    ...(request.secretParameters?.includes(name) ? [value] : []),
+    ...secretsInParameter(name, value),
+  ]);
 
 export function operationResult(request: OperationRequest, outcome: RunOutcome, queuedMs: number): OperationResult {
   const { stdout, stderr, ...rest } = outcome;
@@ -80,6 +81,9 @@ export function operationResult(request: OperationRequest, outcome: RunOutcome, 
     action,
     intervalMs,
     ...rest,
+    // A built-in agent quotes the commands that failed, and a systemd unit its journal.
+    exitReason: withoutSecrets(rest.exitReason, secrets),
+    ...(rest.handedOver === undefined ? {} : { handedOver: withoutSecrets(rest.handedOver, secrets) }),
     stdoutTail: printableTail(stdout, OUTPUT_TAIL_MAX, secrets),
     stderrTail: printableTail(stderr, OUTPUT_TAIL_MAX, secrets),
     queuedMs,

@@ -1,7 +1,7 @@
 /** Delivers alerts from this host through HTTP, sendmail or an alert agent. */
-import type { Log } from '@nyx/foundation';
+import { embeddedSecretValues, type Log } from '@nyx/foundation';
 import { mattermostAlert } from '../builtin/mattermost-alert.ts';
-import { postJson } from '../builtin/post-json.ts';
+import { isWebhookAddress, postJson } from '../builtin/post-json.ts';
 import type { AlertAddress, AlertDelivery, AlertPayload, AlertSender, Delivery } from '../contract.ts';
 import { alertEnvironment } from '../core/alert-environment.ts';
 import { alertMail } from '../core/alert-mail.ts';
@@ -82,7 +82,14 @@ export class HostAlertSender implements AlertSender {
     const outcome = await this.#run({ file: program, args: [], environment, timeoutMs }, user);
     if (typeof outcome === 'string') return { delivered: false, reason: outcome };
     const { end, stderr } = outcome;
-    const errorLine = errorSummaryLine(printableTail(stderr, ERROR_CHARACTERS_MAX, Object.values(parameters)));
+    const values = Object.values(parameters);
+    // A recipient that is a URL may be a webhook.
+    const secrets = [
+      ...values,
+      ...[...values, recipient].flatMap(embeddedSecretValues),
+      ...(isWebhookAddress(recipient) ? [recipient] : []),
+    ];
+    const errorLine = errorSummaryLine(printableTail(stderr, ERROR_CHARACTERS_MAX, secrets));
     if (end.kind !== 'exited' || NOT_RUN.includes(end.exitCode))
       return { delivered: false, reason: failure(program, outcome, errorLine) };
     if (end.exitCode !== 0) {

@@ -39,7 +39,6 @@ export const ROUTE_TABLE: Readonly<Record<string, Access>> = {
   'GET /api/v1/configuration/versions': 'viewer',
   'GET /api/v1/configuration/versions/:version': 'viewer',
   'GET /api/v1/agents': 'viewer',
-  'GET /api/v1/agents/:id': 'viewer',
   'GET /api/v1/alerts': 'viewer',
   'GET /api/v1/ring': 'viewer',
   'GET /api/v1/ring/trends': 'viewer',
@@ -49,7 +48,6 @@ export const ROUTE_TABLE: Readonly<Record<string, Access>> = {
   'DELETE /api/v1/session': 'viewer',
   'PUT /api/v1/session/password': 'viewer',
   'POST /api/v1/configuration/check': 'viewer',
-  'POST /api/v1/configuration/plan': 'viewer',
   'POST /api/v1/what-if': 'viewer',
   'POST /api/v1/simulate': 'viewer',
   'POST /api/v1/plan': 'viewer',
@@ -67,6 +65,10 @@ export const ROUTE_TABLE: Readonly<Record<string, Access>> = {
   'POST /api/v1/maintenance': 'operator',
 
   'PUT /api/v1/configuration': 'administrator',
+  // A plan without a restart would confirm a guessed password.
+  'POST /api/v1/configuration/plan': 'administrator',
+  // Root runs the named program to read its metadata.
+  'GET /api/v1/agents/:id': 'administrator',
   'POST /api/v1/nodes/:name/fence': 'administrator',
   'POST /api/v1/recovery': 'administrator',
   'POST /api/v1/nodes/:name/failover-test': 'administrator',

@@ -1,10 +1,9 @@
 /** Routes under `configuration`: get the current configuration and its history; check, preview or apply a new one. */
-import type { ClusterService, ConfigurationChange, FileAccess } from '@nyx/crm/contract';
-import type { FastifyRequest } from 'fastify';
+import type { ClusterService, ConfigurationChange } from '@nyx/crm/contract';
 import { Type } from 'typebox';
 import { CONFIGURATION_BYTES_MAX } from '../listener/messages.ts';
-import { principalOf } from '../server/access.ts';
 import { ChangeQuery, COMMAND_RESPONSES, executeCommand } from '../server/command-route.ts';
+import { isAdministrator, visibleConfiguration } from '../server/redaction.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
 const YAML = 'application/yaml';
@@ -34,13 +33,13 @@ function showRoute(app: App, service: ClusterService): void {
       schema: {
         operationId: 'getConfiguration',
         summary: 'Get the current configuration',
-        description: `With \`Accept: ${YAML}\`, returns only the YAML file.`,
+        description: `With \`Accept: ${YAML}\`, returns only the YAML file. Only administrators see inline secrets, comments and the digest.`,
         tags: ['configuration'],
         response: { 200: Type.Ref('CurrentConfiguration') },
       },
     },
     async (request, reply) => {
-      const configuration = service.configurationDocument();
+      const configuration = await visibleConfiguration(service, request, service.configurationDocument());
       if (!(request.headers.accept ?? '').includes(YAML)) return configuration;
       reply.type(`${YAML}; charset=utf-8`).serializer((document: unknown) => String(document));
       return configuration.document as never;
@@ -86,13 +85,6 @@ function applyRoute(app: App, service: ClusterService): void {
   );
 }
 
-/**
- * Validation checks the files that a configuration names only for admin callers, because the result would reveal the
- * existence, size and permissions of any file on the host.
- */
-const fileAccessOf = (request: FastifyRequest): FileAccess =>
-  principalOf(request).role === 'administrator' ? 'with-files' : 'without-files';
-
 function checkRoute(app: App, service: ClusterService): void {
   app.post(
     '/configuration/check',
@@ -101,6 +93,7 @@ function checkRoute(app: App, service: ClusterService): void {
       schema: {
         operationId: 'checkConfiguration',
         summary: 'Validate a configuration without applying it',
+        description: "The host's agents and files are checked only for administrators.",
         tags: ['configuration'],
         querystring: Type.Object({ origin: Origin }, { additionalProperties: false }),
         body: Type.Object({ document: Document, origin: Origin }, { additionalProperties: false }),
@@ -112,7 +105,7 @@ function checkRoute(app: App, service: ClusterService): void {
         body.document,
         body.origin ?? query.origin ?? ORIGIN_DEFAULT,
         caller,
-        fileAccessOf(request),
+        isAdministrator(request) ? 'host' : 'document',
       ),
   );
 }
@@ -131,8 +124,7 @@ function planRoute(app: App, service: ClusterService): void {
         response: { 200: Type.Ref('ConfigurationPlan') },
       },
     },
-    async ({ body, query, caller }, { request }) =>
-      service.planConfiguration(changeOf(body, query), caller, fileAccessOf(request)),
+    async ({ body, query, caller }) => service.planConfiguration(changeOf(body, query), caller),
   );
 }
 
@@ -162,7 +154,7 @@ function historyRoutes(app: App, service: ClusterService): void {
         response: { 200: Type.Ref('RevisionWithDocument') },
       },
     },
-    async ({ params }) => service.configurationAt(params.version),
+    async (request) => visibleConfiguration(service, request, service.configurationAt(request.params.version)),
   );
 }
 

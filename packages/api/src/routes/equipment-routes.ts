@@ -2,20 +2,17 @@
  * Routes under `agents`, `fence-devices` and `alerts`: list agents and alert recipients, and test devices and alerts.
  */
 
+import { shared } from '@nyx/foundation';
 import { Type } from 'typebox';
-import { limitPerCaller } from '../server/caller-limit.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
 const params = Type.Object({ id: Type.String() });
 
-/**
- * The maximum number of pending agent queries per caller. Queries run one at a time, and count even after the caller
- * disconnects.
- */
-const OPEN_MAX = 8;
+/** Listing the agents runs `systemctl`. */
+const AGENTS_VALID_MS = 2000;
 
 export const agentRoutes: RoutePlugin = async (app, { equipment }) => {
-  const withinShare = limitPerCaller(OPEN_MAX, 'This caller has too many queries about installed agents in progress.');
+  const agents = shared(AGENTS_VALID_MS, () => equipment.agents());
 
   app.get(
     '/agents',
@@ -27,7 +24,7 @@ export const agentRoutes: RoutePlugin = async (app, { equipment }) => {
         response: { 200: Type.Ref('InstalledAgents') },
       },
     },
-    async ({ caller }) => withinShare(caller, () => equipment.agents()),
+    async () => agents(),
   );
 
   app.get(
@@ -41,7 +38,7 @@ export const agentRoutes: RoutePlugin = async (app, { equipment }) => {
         response: { 200: Type.Ref('AgentManual') },
       },
     },
-    async (request) => withinShare(request.caller, () => equipment.manualOf(request.params.id)),
+    async (request) => equipment.manualOf(request.params.id),
   );
 };
 

@@ -1,14 +1,19 @@
 /** Routes at the well-known root paths: the health check, metrics and the OpenAPI document. */
 import { NodeState, ResourceState } from '@nyx/crm/contract';
+import { shared } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { CALLER_PATH, type Caller } from '../listener/messages.ts';
 import { EventCounts, formatMetrics } from '../server/metrics.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
+/** Reading the volumes runs `drbdsetup`. */
+const VOLUMES_VALID_MS = 1000;
+
 const literals = (union: { anyOf: readonly { const: string }[] }): readonly string[] =>
   union.anyOf.map((member) => member.const);
 
 export const rootRoutes: RoutePlugin = async (app, { service, certificate, volumes }) => {
+  const recentVolumes = shared(VOLUMES_VALID_MS, volumes);
   const counts = new EventCounts();
   app.addHook(
     'onClose',
@@ -41,7 +46,7 @@ export const rootRoutes: RoutePlugin = async (app, { service, certificate, volum
     },
     async (_request, reply) => {
       reply.type('text/plain; version=0.0.4; charset=utf-8').serializer((text: unknown) => String(text));
-      const [{ expires }, replicated] = await Promise.all([certificate(), volumes()]);
+      const [{ expires }, replicated] = await Promise.all([certificate(), recentVolumes()]);
       return formatMetrics({
         status: service.status(),
         monitoring: service.monitoring(),

@@ -4,6 +4,7 @@
  * down. `GET addresses` lists those addresses.
  */
 import type { NodeStatus } from '@nyx/crm/contract';
+import { shared } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { createApiClient } from '../client/index.ts';
 import { PeerAddresses, type PeerView } from '../schemas.ts';
@@ -53,17 +54,6 @@ async function viewOf(
   });
   await Promise.race([learned.catch(() => {}), new Promise((resolve) => setTimeout(resolve, ANSWER_MS))]);
   return view;
-}
-
-/**
- * Caches the result of `seek`: concurrent callers, and callers within `validMs` after it completes, share one result.
- */
-function shared<Answer>(validMs: number, seek: () => Promise<Answer>): () => Promise<Answer> {
-  let latest: Promise<Answer> | null = null;
-  return () => {
-    latest ??= seek().finally(() => setTimeout(() => (latest = null), validMs).unref());
-    return latest;
-  };
 }
 
 export const viewRoutes: RoutePlugin = async (app, options) => {

@@ -42,6 +42,7 @@ import { cleanCallerTexts } from './caller-texts.ts';
 import { completeDocument, OPENAPI_BASE } from './openapi.ts';
 import { pathOf, sendProblem } from './problem.ts';
 import { rateLimit } from './rate-limit.ts';
+import { hideDigests } from './redaction.ts';
 import { RequestThrottle } from './request-throttle.ts';
 import type { RouteOptions } from './route-options.ts';
 
@@ -252,6 +253,7 @@ export async function createApi(options: ApiOptions): Promise<FastifyInstance> {
   app.addHook('preValidation', async ({ body }) => refuseManyKeys(body));
   app.addHook('preValidation', async (request) => refuseUndescribed(request));
   cleanCallerTexts(app);
+  hideDigests(app);
   app.addHook('onRoute', (route) => {
     if (route.method !== 'HEAD') known.set(route.url, [...(known.get(route.url) ?? []), ...[route.method].flat()]);
   });

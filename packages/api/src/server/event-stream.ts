@@ -6,6 +6,7 @@
  */
 import type { ServerResponse } from 'node:http';
 import type { FastifyReply, FastifyRequest } from 'fastify';
+import { visibleText } from './redaction.ts';
 
 const KEEP_ALIVE_MS = 15_000;
 
@@ -41,7 +42,7 @@ export function streamEvents(
     while (!raw.writableNeedDrain && !raw.writableEnded && !raw.destroyed) {
       const text = next();
       if (text === null) return;
-      raw.write(text);
+      raw.write(visibleText(reply.request, text));
     }
   };
   const keepAlive = setInterval(() => {

@@ -16,6 +16,7 @@ import { moment } from '../texts/times.ts';
 /** The delay between the last keystroke and the validation of the draft. */
 const PAUSE_MS = 500;
 const ORIGIN = 'the console';
+const isAdministrator = (): boolean => session.value?.role === 'administrator';
 
 interface Draft {
   readonly text: string;
@@ -168,14 +169,14 @@ function Follows({ draft, version, plan, revert }: FollowsProperties) {
       {isChanged && version !== undefined && draft.base !== version ? (
         <p class="refusal">{t.overtaken(draft.base)}</p>
       ) : null}
-      {isChanged && plan === null ? <p class="muted">{texts().page.loading}</p> : null}
+      {isChanged && plan === null && isAdministrator() ? <p class="muted">{texts().page.loading}</p> : null}
       {said === null ? null : (
         <p class="refusal">
           {said.message} {said.remedy}
         </p>
       )}
       {plan === null || plan instanceof ApiError ? null : <Consequences plan={plan} />}
-      {session.value?.role !== 'administrator' ? (
+      {!isAdministrator() ? (
         <p class="muted">{t.readOnly}</p>
       ) : (
         <div class="acts">
@@ -204,7 +205,7 @@ export function ConfigurationScreen({ status }: { readonly status: StatusView })
   const [current, setCurrent] = useState<CurrentConfiguration | null>(null);
   const draft = ownDraft();
   const { version, author } = status.configuration;
-  const plan = usePlan(draft?.text, status);
+  const plan = usePlan(isAdministrator() ? draft?.text : undefined, status);
   useEffect(() => {
     get<CurrentConfiguration>('configuration').then(setCurrent, () => {});
   }, [version]);

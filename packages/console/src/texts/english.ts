@@ -228,7 +228,7 @@ export const english = {
     required: 'required',
     keys: 'Ctrl+Space completes keys, agents and parameters. Press Escape, then Tab, to leave the editor.',
     interrupts: 'causes downtime',
-    readOnly: 'You can preview changes, but only an administrator can apply them.',
+    readOnly: 'Comments and inline secrets are hidden. Only an administrator can preview and apply changes.',
   },
   health: {
     quorum: 'Quorum',

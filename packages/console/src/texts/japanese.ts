@@ -223,7 +223,7 @@ export const japanese: Wording = {
     required: '必須',
     keys: 'Ctrl+Space でキー、エージェント、パラメータを補完します。Escape の後に Tab でエディタを抜けます。',
     interrupts: '中断あり',
-    readOnly: '閲覧とシミュレーションができます。設定を変更できるのは管理者だけです。',
+    readOnly: 'コメントと設定内のシークレットは表示されません。変更のプレビューと適用は管理者のみ実行できます。',
   },
   health: {
     quorum: 'クォーラム',

@@ -13,6 +13,9 @@ export interface ProblemList {
    * reported only once.
    */
   readsOften(place: Place): void;
+  /** Marks a secret. No problem quotes a source line that has a part of it. */
+  conceal(place: Place): void;
+  hasProblemAt(place: Place): boolean;
   /** True if at least one error, not just a warning, has been reported. */
   hasErrors(): boolean;
   /** Returns all problems sorted by position. Problems at the same position stay in reporting order. */
@@ -28,7 +31,9 @@ export function problemList(origin: string, text: string): ProblemList {
   const found: { readonly place: Place; readonly problem: DocumentProblem }[] = [];
   const counts = { error: 0, warning: 0 };
   let often: Place = { start: 0, end: 0 };
+  const concealed: Place[] = [];
   return {
+    conceal: (place) => void concealed.push(place),
     readsOften(place) {
       often = place;
     },
@@ -45,10 +50,11 @@ export function problemList(origin: string, text: string): ProblemList {
       counts[severity] += 1;
       if (counts.error === ERRORS_MAX) throw new TooManyErrors('the configuration has too many errors to report');
     },
+    hasProblemAt: ({ start }) => found.some(({ place }) => place.start === start),
     hasErrors: () => counts.error > 0,
     inOrder: () =>
       found
         .toSorted((left, right) => left.place.start - right.place.start)
-        .map(({ place, problem }) => configurationError(origin, text, place, problem)),
+        .map(({ place, problem }) => configurationError(origin, text, place, problem, concealed)),
   };
 }

@@ -10,6 +10,7 @@ import type { CheckContext } from './checks/check-context.ts';
 import { checkConstraints } from './checks/constraints.ts';
 import { checkDeviceDefects, checkFencing } from './checks/fencing.ts';
 import { checkHostFiles, secretUses } from './checks/host-files.ts';
+import { checkInlineSecrets, checkPlaceholders } from './checks/inline-secrets.ts';
 import { checkNodes } from './checks/nodes.ts';
 import { checkOldKeyNames } from './checks/old-key-names.ts';
 import { checkRequirements } from './checks/requirements.ts';
@@ -60,8 +61,8 @@ export function readConfiguration(
 
 /**
  * Like {@link readConfiguration}, for a configuration that is about to be applied or to create a cluster. It also
- * reports unsafe fence devices, unsafe `requires` values and old key names. A committed configuration is never read
- * this way, because a cluster must keep a configuration that an earlier release accepted.
+ * reports unsafe fence devices, unsafe `requires` values, redacted values and old key names. A committed
+ * configuration is never read this way, because a cluster must keep a configuration that an earlier release accepted.
  */
 export function readNewConfiguration(
   document: string | Uint8Array,
@@ -69,7 +70,7 @@ export function readNewConfiguration(
   surroundings: ValidationEnvironment = {},
 ): ReadConfigurationResult {
   const requirements = (context: CheckContext): void => checkRequirements(context, readStored);
-  const checks = [checkOldKeyNames, checkDeviceDefects, ...CHECKS, requirements, ...HOST_CHECKS];
+  const checks = [checkPlaceholders, checkOldKeyNames, checkDeviceDefects, ...CHECKS, requirements, ...HOST_CHECKS];
   return readWith(checks, document, origin, surroundings);
 }
 
@@ -120,6 +121,7 @@ const CHECKS: readonly ((context: CheckContext) => void)[] = [
   checkAlerts,
   checkClients,
   checkWitness,
+  checkInlineSecrets,
 ];
 
 const HOST_CHECKS: typeof CHECKS = [checkAgents, checkHostFiles];

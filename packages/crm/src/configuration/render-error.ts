@@ -1,29 +1,34 @@
 /** Formats a validation problem: position, message, the marked source line, the allowed values and the fix. */
 import type { ConfigurationError } from './configuration-error.ts';
-import { linePosition, type Place } from './document-text.ts';
+import { linePosition, lineStart, type Place } from './document-text.ts';
 import type { DocumentProblem } from './problem.ts';
 import { printableInPlace } from './text-forms.ts';
 
 /** A long source line is truncated to this many characters around the marker. */
 const SHOWN_MAX = 100;
 
-/** Builds the complete error for a problem at `place` in `text`. `origin` is the file name to display. */
+/**
+ * Builds the complete error for a problem at `place` in `text`. `origin` is the file name to display. The source line is
+ * omitted if it overlaps one of `concealed`.
+ */
 export function configurationError(
   origin: string,
   text: string,
   place: Place,
   problem: DocumentProblem,
+  concealed: readonly Place[] = [],
 ): ConfigurationError {
   const start = Math.min(place.start, text.length);
   const { line, column, lineText } = linePosition(text, start);
   const { severity = 'error', code, message, remedy } = problem;
   const gutter = String(line).length;
   const excerpt = markedLine(lineText, column, place.end - place.start);
+  const from = lineStart(text, start);
+  const isConcealed = concealed.some((secret) => secret.start <= from + lineText.length && secret.end > from);
   const rendered = [
     `${origin}:${line}:${column}: ${severity} ${code}`,
     `  ${message}`,
-    `  ${line} | ${excerpt.line}`,
-    `  ${' '.repeat(gutter)} | ${excerpt.mark}`,
+    ...(isConcealed ? [] : [`  ${line} | ${excerpt.line}`, `  ${' '.repeat(gutter)} | ${excerpt.mark}`]),
     ...(problem.allowed === undefined ? [] : [`  allowed: ${problem.allowed}`]),
     `  remedy:  ${remedy}`,
   ].join('\n');

@@ -21,10 +21,10 @@ import type { Simulation, SimulationRequest } from './simulation.ts';
 import type { StatusView } from './status-view.ts';
 
 /**
- * Whether validation inspects the files that a configuration names (the default). A configuration can name any file on
- * the host.
+ * `host`, the default, also validates against this host's files and agents and the stored configurations. `document` starts
+ * no program, inspects no file and compares with no stored secret, so it is safe for an untrusted document.
  */
-export type FileAccess = 'with-files' | 'without-files';
+export type CheckScope = 'host' | 'document';
 
 export interface ClusterQueries {
   status(): StatusView;
@@ -52,17 +52,14 @@ export interface ClusterQueries {
    * limits. Callers, identified by `caller`, are served in turn. Each query may reject with `NYX_CLUSTER_TOO_MANY_QUERIES`
    * or `NYX_CLUSTER_QUERY_TOO_COSTLY`.
    */
-  checkConfiguration(
-    document: string,
-    origin: string,
-    caller: string,
-    fileAccess?: FileAccess,
-  ): Promise<ConfigurationCheck>;
+  checkConfiguration(document: string, origin: string, caller: string, scope?: CheckScope): Promise<ConfigurationCheck>;
+  /** Returns a stored configuration without its secrets and comments. */
+  redactDocument(document: string, caller: string): Promise<string>;
   /**
    * Returns the actions that applying the configuration would cause. Changes nothing. Validation errors are returned in
    * the result. Rejects with `NYX_CLUSTER_NOT_READY` if this node has no cluster state yet.
    */
-  planConfiguration(change: ConfigurationChange, caller: string, fileAccess?: FileAccess): Promise<ConfigurationPlan>;
+  planConfiguration(change: ConfigurationChange, caller: string): Promise<ConfigurationPlan>;
   /**
    * Returns the actions that the command would cause. Changes nothing, and does not check whether absent nodes respond.
    * Rejects with the error that the real command would get, or with `NYX_CLUSTER_NOT_READY` if this node lacks the

@@ -1,6 +1,6 @@
 export type { Registry, RegistryEntry, RegistryType, RegistryWatch } from '@nyx/membership/client';
 export { AuditListing, AuditQuery, AuditRecord, LocalAction, NodeAuditRecords } from './audit.ts';
-export type { ClusterCommands, ClusterQueries, ClusterService, FileAccess } from './cluster-service.ts';
+export type { CheckScope, ClusterCommands, ClusterQueries, ClusterService } from './cluster-service.ts';
 export {
   ClusterCommand,
   CommandAcceptance,

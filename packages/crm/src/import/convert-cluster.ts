@@ -2,7 +2,7 @@
  * Converts a Pacemaker cluster to a Nyx configuration. If a setting is changed or unsupported, a decision is recorded
  * for its CIB element.
  */
-import { nodeId, nodeName } from '@nyx/foundation';
+import { hasSecret, nodeId, nodeName } from '@nyx/foundation';
 import { type ClusterModel, type ResourceModel, withPresentSettings, type XmlElement } from '@nyx/scheduler';
 import { DEFAULT_KEY_FILE } from '../configuration/checks/host-files.ts';
 import { DEFAULTS, PORTS } from '../configuration/defaults.ts';
@@ -33,8 +33,6 @@ const PACEMAKER_DEFAULTS = { stickiness: 0, migrationThreshold: null, failureTim
 const UNKNOWN_ADDRESS = '0.0.0.0';
 
 const NODE_ID_MAX = 65_535;
-/** Matches the names of parameters whose values are moved into secrets. */
-const SECRET = /passw|secret|token|community|login_key/i;
 
 /**
  * Converts the cluster. `beside` means that Nyx will start while Pacemaker is still running. `written` is the CIB's
@@ -107,7 +105,7 @@ function namesIn(
 const secretsInto =
   (secrets: Map<string, string>): ResourceConversion['parameter'] =>
   (resource, name, value) => {
-    if (!SECRET.test(name)) return value;
+    if (!hasSecret(name, value)) return value;
     const secret = `${resource}-${name}`.replaceAll(/[^A-Za-z0-9_.-]/g, '-');
     secrets.set(secret, value);
     return { secret };

@@ -1,5 +1,6 @@
 /** Looks up documents in the configuration history, which is ordered from newest to oldest. */
 import { NyxError } from '@nyx/foundation';
+import type { ClusterQueries } from '../contract/cluster-service.ts';
 import type { RevisionWithDocument } from '../contract/configuration-history.ts';
 import type { KeptDocument } from '../controller/state/document-revisions.ts';
 
@@ -18,4 +19,17 @@ export function revisionAt(history: readonly KeptDocument[], version: number, cu
     'NYX_CLUSTER_UNKNOWN_VERSION',
     `version ${version} is not in the configuration history; available versions: ${versions.join(', ')}`,
   );
+}
+
+const REDACTIONS_MAX = 4;
+
+/** Caches the latest results of `redact`, so that a client that polls the configuration needs no query worker. */
+export function cachedRedaction(redact: ClusterQueries['redactDocument']): ClusterQueries['redactDocument'] {
+  const known = new Map<string, string>();
+  return async (document, caller) => {
+    const redacted = known.get(document) ?? (await redact(document, caller));
+    known.set(document, redacted);
+    for (const old of [...known.keys()].slice(0, -REDACTIONS_MAX)) known.delete(old);
+    return redacted;
+  };
 }

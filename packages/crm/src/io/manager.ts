@@ -9,7 +9,7 @@ import type { RingClient } from '@nyx/membership/client';
 import type { ClusterModel, Schedule } from '@nyx/scheduler';
 import type { ProgramAnswer, ProgramCall } from '../agent-programs/program-call.ts';
 import type { ClusterConfiguration, KnownAgents } from '../configuration/index.ts';
-import type { ClusterService, FileAccess } from '../contract/cluster-service.ts';
+import type { CheckScope, ClusterService } from '../contract/cluster-service.ts';
 import type {
   ClusterCommand,
   CommandAcceptance,
@@ -41,7 +41,7 @@ import { AgentRunner, type AgentRunnerPorts } from './agent-work.ts';
 import { Alerts } from './alerts.ts';
 import { awaitOutcome } from './await-outcome.ts';
 import { ClusterUsers } from './cluster-users.ts';
-import { basisOf, revisionAt } from './configuration-history.ts';
+import { basisOf, cachedRedaction, revisionAt } from './configuration-history.ts';
 import { DiskWriter } from './disk-writer.ts';
 import { cachingEnvironment } from './environment.ts';
 import { keepWarm } from './keep-warm.ts';
@@ -50,7 +50,7 @@ import { LocalSync } from './local-sync.ts';
 import { type Origin, type OriginOptions, readOrigin } from './origin.ts';
 import { PendingCommands } from './pending-commands.ts';
 import { PromotionClaims } from './promotion-claims.ts';
-import { refuseUnlessSilent, withAnswers } from './recovery.ts';
+import { refuseUnlessSilent, sharedProbes, withAnswers } from './recovery.ts';
 import { ringOperations } from './ring-operations.ts';
 import { RingSession } from './ring-session.ts';
 import type { StateStore } from './state-store.ts';
@@ -127,7 +127,10 @@ class Manager implements RunningManager {
   readonly #statusListeners = new Set<(status: StatusView) => void>();
   readonly #eventListeners = new Set<(entry: JournalEntry) => void>();
   readonly #commands: PendingCommands;
-  #search: Promise<Recovery> | null = null;
+  readonly #probes = sharedProbes((addresses) => this.#options.network.answersOf(addresses));
+  readonly redactDocument = cachedRedaction((text, caller) =>
+    this.#queryWorker.ask(caller, 'redactDocument', () => [text]),
+  );
   readonly #self: Requester;
   readonly #coolDown: () => void;
   #planQueued = false;
@@ -374,24 +377,25 @@ class Manager implements RunningManager {
     document: string,
     origin: string,
     caller: string,
-    sight?: FileAccess,
+    scope?: CheckScope,
   ): Promise<ConfigurationCheck> {
+    if (scope === 'document') return this.#queryWorker.ask(caller, 'check', () => [document, origin, null, scope]);
     const agents = await this.#agentsNamed(document, caller);
     return this.#queryWorker.ask(caller, 'check', () => [
       document,
       origin,
       agents,
-      sight,
+      scope,
       basisOf(this.#revisions(), document),
     ]);
   }
 
-  async planConfiguration(change: ConfigurationChange, caller: string, sight?: FileAccess): Promise<ConfigurationPlan> {
+  async planConfiguration(change: ConfigurationChange, caller: string): Promise<ConfigurationPlan> {
     const [agents, stored] = [
       await this.#agentsNamed(change.document, caller),
       basisOf(this.#revisions(), change.document),
     ];
-    return this.#queryWorker.ask(caller, 'plan', () => [this.#core.dryRunBasis(), change, agents, sight, stored]);
+    return this.#queryWorker.ask(caller, 'plan', () => [this.#core.dryRunBasis(), change, agents, stored]);
   }
 
   planCommand(command: PlannedCommand, caller: string): Promise<CommandPlan> {
@@ -427,11 +431,7 @@ class Manager implements RunningManager {
   }
 
   recovery(): Promise<Recovery> {
-    // Concurrent callers share one round of probes, so that a read-only user cannot flood the network.
-    this.#search ??= withAnswers(this.#core.recovery(), this.#options.network).finally(() => {
-      this.#search = null;
-    });
-    return this.#search;
+    return withAnswers(this.#core.recovery(), this.#probes);
   }
 
   #modelNow(): ClusterModel {

@@ -2,11 +2,29 @@
  * Probes absent nodes before an operator confirms that they are powered off. A host whose cluster daemon or heartbeat
  * links have failed still answers from its kernel, and may still be running resources.
  */
-import { NyxError } from '@nyx/foundation';
+import { NyxError, shared } from '@nyx/foundation';
 import type { Recovery, UnconfirmedNode } from '../contract/recovery.ts';
 import type { NetworkEvidencePort } from '../ports.ts';
 
 type Network = Pick<NetworkEvidencePort, 'answersOf'>;
+
+const PROBE_VALID_MS = 1000;
+
+/**
+ * Shares the probes of each node among callers, because a probe starts `ping` and any viewer can request one. The results
+ * are for display only: a confirmation needs its own probe.
+ */
+export function sharedProbes(probe: Network['answersOf']): Network {
+  const probes = new Map<string, () => ReturnType<Network['answersOf']>>();
+  return {
+    answersOf(addresses) {
+      const key = JSON.stringify(addresses);
+      const latest = probes.get(key) ?? shared(PROBE_VALID_MS, () => probe(addresses));
+      probes.set(key, latest);
+      return latest();
+    },
+  };
+}
 
 /** Adds each absent node's probe result to the recovery status. A node that the ring still hears is not probed. */
 export async function withAnswers(recovery: Recovery, network: Network): Promise<Recovery> {

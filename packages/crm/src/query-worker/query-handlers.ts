@@ -14,7 +14,8 @@ import {
   secretsNamed,
   type ValidationEnvironment,
 } from '../configuration/index.ts';
-import type { FileAccess } from '../contract/cluster-service.ts';
+import { redactDocument } from '../configuration/redactor.ts';
+import type { CheckScope } from '../contract/cluster-service.ts';
 import type { ConfigurationChange, PlannedCommand } from '../contract/commands.ts';
 import type { ConfigurationCheck } from '../contract/configuration-check.ts';
 import type { CommandPlan, ConfigurationPlan } from '../contract/configuration-plan.ts';
@@ -62,10 +63,10 @@ export const queryHandlers = (surroundings: Omit<ValidationEnvironment, 'agents'
     document: string,
     origin: string,
     agents: KnownAgents | null,
-    sight?: FileAccess,
+    scope?: CheckScope,
     storedDocument = '',
   ) => {
-    const seen = { ...(sight === 'without-files' ? withoutFiles : surroundings), storedDocument };
+    const seen = { ...(scope === 'document' ? withoutFiles : surroundings), storedDocument };
     return checkDocument(document, origin, agents === null ? seen : { ...seen, agents });
   };
   return {
@@ -84,13 +85,8 @@ export const queryHandlers = (surroundings: Omit<ValidationEnvironment, 'agents'
       const [one, other] = [readDocument(before, ''), readDocument(after, '')];
       return one.ok && other.ok && mayFollow(one.configuration, other.configuration);
     },
-    plan: (
-      basis: DryRunBasis,
-      change: ConfigurationChange,
-      agents: KnownAgents | null,
-      sight?: FileAccess,
-      storedDocument = '',
-    ) => planOf(basis, change, check(change.document, change.origin, agents, sight, storedDocument)),
+    plan: (basis: DryRunBasis, change: ConfigurationChange, agents: KnownAgents | null, storedDocument = '') =>
+      planOf(basis, change, check(change.document, change.origin, agents, 'host', storedDocument)),
     planCommand,
     simulate(current: ClusterModel, request: SimulationRequest, basis: DryRunBasis) {
       const model = request.at === undefined ? current : { ...current, nowMs: Date.parse(request.at) };
@@ -102,6 +98,7 @@ export const queryHandlers = (surroundings: Omit<ValidationEnvironment, 'agents'
     whatIf,
     withJoiningNode,
     secretsNamed,
+    redactDocument,
   };
 };
 

@@ -1,4 +1,5 @@
 /** Builds the data that monitoring gets in addition to the status. A pure function of the same input. */
+import { hasSecret, REDACTED } from '@nyx/foundation';
 import { type ClusterConfiguration, placedPrimitives } from '../configuration/index.ts';
 import type { MonitoredLocation, MonitoredNode, MonitoringView } from '../contract/monitoring-view.ts';
 import { assessServices } from '../controller/alerts/services.ts';
@@ -38,7 +39,7 @@ function monitoredNode(
     votes,
     isMember: membership?.configuration.members.some((member) => member.name === name) ?? false,
     isLeaving: isLeaving(findNode(state, name)),
-    attributes: { ...attributes, ...Object.fromEntries(written) },
+    attributes: { ...withoutSecretValues(attributes), ...Object.fromEntries(written) },
   };
 }
 
@@ -58,3 +59,8 @@ const locations = ({ constraints }: ClusterConfiguration): readonly MonitoredLoc
     const { id, resource, nodes, role, score } = constraint;
     return typeof nodes === 'string' ? [{ constraint: id, resource, node: nodes, role, score }] : [];
   });
+
+const withoutSecretValues = (attributes: Readonly<Record<string, string>>): Record<string, string> =>
+  Object.fromEntries(
+    Object.entries(attributes).map(([name, value]) => [name, hasSecret(name, value) ? REDACTED : value]),
+  );

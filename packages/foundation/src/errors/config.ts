@@ -181,9 +181,14 @@ export const CONFIG_ERRORS = {
   },
   NYX_CONFIG_OPEN_PASSWORD: {
     meaning:
-      'The configuration contains a plain-text password. Every user and token with read access can see it, also in earlier versions.',
+      'The configuration contains a password, a webhook URL or another secret in plain text. It is hidden from viewers and operators, but stays in the configuration history and in every copy of the file.',
     remedy:
-      'Write `{ secret: NAME }`, and put the password into /etc/nyx/secrets/NAME on every node. If the configuration was already applied, change the password.',
+      'Write `{ secret: NAME }`, and put the value into /etc/nyx/secrets/NAME on every node. If the configuration was already applied, change the secret.',
+  },
+  NYX_CONFIG_REDACTED: {
+    meaning:
+      'A value contains the placeholder REDACTED. The file comes from a report, or was read by a viewer or an operator.',
+    remedy: 'Read the configuration as an administrator, or enter the real value.',
   },
   NYX_CONFIG_STARTED_AT_BOOT: {
     meaning: 'A service that the cluster manages is also started at boot, so it may run on two nodes.',

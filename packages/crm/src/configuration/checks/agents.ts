@@ -35,7 +35,6 @@ const onNodes = (use: object): AgentUse['parameters-on'] =>
 export function checkAgents(context: CheckContext): void {
   const { agents } = context.surroundings;
   for (const use of agentUses(context.document)) {
-    checkPasswords(context, use);
     if (!agents || !checkInstalled(context, use, agents)) continue;
     const description = agents.descriptions.get(use.agent);
     if (!description) continue;
@@ -44,27 +43,6 @@ export function checkAgents(context: CheckContext): void {
     checkBoot(context, use, description);
     checkPrograms(context, use, description);
     checkBuiltIn(context, use, description);
-  }
-}
-
-/**
- * Matches parameter names that end in `password` or `passwd`. It must not match `password_script`, which holds a
- * program path.
- */
-const PASSWORD = /passw(or)?d$/i;
-
-/** Warns about plaintext passwords: a read-only user who sees a fence device's password can power off nodes. */
-function checkPasswords({ places, problems }: CheckContext, { path, parameters = {} }: AgentUse): void {
-  for (const [name, value] of Object.entries(parameters)) {
-    if (!PASSWORD.test(name) || typeof value === 'object' || value === undefined) continue;
-    // Point the warning at the section's key instead of the password's line. Warnings quote their source line and are
-    // logged, so the password would leak.
-    problems.report(places.key(path.slice(0, 1)), {
-      severity: 'warning',
-      code: 'NYX_CONFIG_OPEN_PASSWORD',
-      message: `the parameter ${quoted(name)} of ${pathName(path)} is visible to every user who can read the configuration`,
-      remedy: `Write \`${name}: { secret: NAME }\`, and store the password in /etc/nyx/secrets/NAME on every node.`,
-    });
   }
 }
 

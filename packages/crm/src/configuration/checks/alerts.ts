@@ -72,7 +72,7 @@ function checkAddresses({ places, problems }: CheckContext, id: string, { to, we
   if (typeof webhook === 'string' && !/^https?:\/\/[^\s/]+/.test(webhook)) {
     problems.report(places.value(path), {
       code: 'NYX_CONFIG_WRONG_VALUE',
-      message: `${pathName(path)} cannot be ${quoted(webhook)}`,
+      message: `${pathName(path)} is not a URL`,
       allowed: 'a URL that begins with https:// or http://, or { secret: NAME }',
       remedy:
         "Enter the webhook's URL. Preferably store it in a secret, because anyone who knows the URL can post to it.",

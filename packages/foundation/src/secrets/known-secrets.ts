@@ -77,3 +77,13 @@ export class KnownSecrets {
     this.#fragments.set(head, (this.#fragments.get(head) ?? new Set<string>()).add(fragment));
   }
 }
+
+/** Replaces the matches with `placeholder`. Matches that overlap or touch become one placeholder. */
+export function replaceMatches(text: string, matches: readonly SecretMatch[], placeholder: string): string {
+  let [result, end] = ['', 0];
+  for (const { start, value } of matches.toSorted((one, other) => one.start - other.start)) {
+    if (start > end || end === 0) result += text.slice(end, start) + placeholder;
+    end = Math.max(end, start + value.length);
+  }
+  return result + text.slice(end);
+}
