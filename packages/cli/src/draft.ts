@@ -3,6 +3,7 @@
  * a terminal, as in a script, the change is applied without confirmation.
  */
 import type { CommandAnswer } from '@nyx/api/client';
+import { checkDocument } from '@nyx/crm/configuration';
 import type { ConfigurationChange, ConfigurationPlan } from '@nyx/crm/contract';
 import { isNyxError, type NyxErrorCode } from '@nyx/foundation';
 import { CHANGE_OPTIONS, runChange } from './change.ts';
@@ -73,6 +74,12 @@ function printPlan({ terminal }: CommandContext, plan: ConfigurationPlan): ExitC
   return exitCodeOfPlan(plan);
 }
 
+/** A change without confirmation shows no plan, and so none of its warnings. This one must not go unnoticed. */
+function warnAboutSecrets({ terminal }: CommandContext, { document, origin }: ConfigurationChange): void {
+  for (const { code, rendered } of checkDocument(document, origin, {}).problems)
+    if (code === 'NYX_CONFIG_OPEN_PASSWORD') terminal.note(`${rendered}\n`);
+}
+
 /**
  * Returns the function that asks the user to confirm a change, or `null` with `--yes`, with `--json` or without a
  * terminal.
@@ -109,6 +116,7 @@ export async function submitDraft(
   return runChange(context, options, {
     async ask(wait) {
       const answer = await context.api().configure(agreed, wait);
+      if (confirm === null) warnAboutSecrets(context, change);
       await taken(answer);
       return answer;
     },
