@@ -79,7 +79,7 @@ it('ignores a token in a URL or cookie, and never repeats it in responses or log
     await ask('POST', `/api/v1/cleanup?token=${token}`, { authorization: `Bearer ${token}` }),
   ];
   expect(answers.map(({ status }) => status)).toEqual([401, 401, 400]);
-  expect(logged.join()).toContain('/api/v1/cleanup');
+  expect(logged.join()).toContain('cleanupAll');
   expect(JSON.stringify([answers, logged])).not.toContain(token);
 });
 
