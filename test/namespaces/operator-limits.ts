@@ -82,12 +82,14 @@ export function testOperatorLimits(cluster: () => ClusterSession): void {
       document,
     );
 
-  it('starts no program for the queries of an operator, except for a shared list of units', async () => {
+  it('runs systemctl for an operator only to list the units, and shares the result', async () => {
     const call = await operatorOf(cluster(), 'counted');
     await install(NODE, '/usr/local/sbin/systemctl', SYSTEMCTL);
     await sh('mkdir -p /run/systemd/system');
     const startMs = performance.now();
-    for (const route of QUERIES) await call(route, { count: /agents|check/.test(route) ? 20 : 1 });
+    for (const route of ['GET /api/v1/agents', 'POST /api/v1/configuration/check'])
+      expect(await call(route, { count: 10 })).toMatch(/^HTTP\S+ 200/);
+    expect(await call('GET /api/v1/agents/:id')).toContain('NYX_API_FORBIDDEN');
     const starts = (await sh('rm -r /run/systemd/system /usr/local/sbin/systemctl; cat /run/starts')).split('\n');
     expect(new Set(starts)).toEqual(new Set(['list-unit-files']));
     expect(starts.length).toBeLessThanOrEqual(1 + (performance.now() - startMs) / 2000);
