@@ -5,38 +5,34 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, it, onTestFinished } from 'vitest';
 import { sharedProbes } from '../../crm/src/io/recovery.ts';
-import { DrbdWatch } from '../../daemon/src/disk/drbd-watch.ts';
 import { apiBed } from './fixtures.ts';
 
 const run = promisify(execFile);
 
-/** Returns a program, and a check that it has run at most once a second, apart from `ownStarts`. */
+/** Returns a program, and a check that it has run at most once a second. */
 function countedProgram() {
   const bed = apiBed();
   onTestFinished(() => bed.remove());
   const program = join(bed.directory, 'program');
-  writeFileSync(program, '#!/bin/sh\n[ "$2" = all ] || echo >>"$0.starts"\n', { mode: 0o755 });
+  writeFileSync(program, '#!/bin/sh\necho >>"$0.starts"\n', { mode: 0o755 });
   const startMs = performance.now();
-  const expectBounded = (ownStarts: number): void => {
-    const starts = readFileSync(`${program}.starts`).length - ownStarts;
+  const expectBounded = (): void => {
+    const starts = readFileSync(`${program}.starts`).length;
     expect(starts).toBeLessThanOrEqual(1 + (performance.now() - startMs) / 1000);
   };
   return { bed, program, expectBounded };
 }
 
-it('metrics requests share one run of drbdsetup', async () => {
+it('metrics requests share one query of the volumes', async () => {
   const { bed, program, expectBounded } = countedProgram();
-  const disks = new DrbdWatch(program);
-  disks.watch(['r0']);
-  onTestFinished(() => disks.watch([]));
-  await bed.start({ volumes: () => disks.volumes(), tls: null });
+  await bed.start({ volumes: () => run(program).then(() => []), tls: null });
   await run('curl', ['-sf', '--unix-socket', bed.socketPath, ...Array(30).fill('http://nyx/metrics')]);
-  expectBounded(1);
+  expectBounded();
 });
 
 it('recovery queries share one probe of an absent node', async () => {
   const { program, expectBounded } = countedProgram();
   const probes = sharedProbes(() => run(program).then(() => null));
   for (let count = 0; count < 30; count++) await probes.answersOf(['10.0.0.1']);
-  expectBounded(0);
+  expectBounded();
 });
