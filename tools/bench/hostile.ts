@@ -5,6 +5,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { assert } from '@nyx/foundation';
 import { ClusterSession } from '../lab/cluster-session.ts';
+import { DEADLINE_MS, waitFor } from '../lab/deadline.ts';
 import { layOutInstalled } from '../lab/installed-form.ts';
 import type { LabDirectory } from '../lab/lab-directory.ts';
 import { withOwnLab } from '../lab/ownership.ts';
@@ -44,8 +45,8 @@ async function runAttack(directory: LabDirectory, seconds: number): Promise<bool
   const victim = await session.activeNode();
   const idleFailoverMs = await failoverMs(session, victim);
   await session.bringBack(victim);
-  // This request waits for the start of the listener.
-  await session.lab.api(victim).certificate();
+  const api = session.lab.api(victim);
+  await waitFor('the listener', DEADLINE_MS, async () => (await api.certificate().catch(() => null))?.address ?? null);
   const [managers, listeners] = [new Set<number>(), new Set<number>()];
   const startMs = performance.now();
   const elapsedSeconds = () => Math.round((performance.now() - startMs) / 1000);
