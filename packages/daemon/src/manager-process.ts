@@ -8,8 +8,8 @@ import { existsSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { type AgentsOptions, createAgents } from '@nyx/agents';
-import { startApi } from '@nyx/api';
+import { type Agents, type AgentsOptions, createAgents } from '@nyx/agents';
+import { type StartedApi, startApi } from '@nyx/api';
 import { listenForPrograms, type ManagerEnd, type RunningManager, startManager, type WatchedAddresses } from '@nyx/crm';
 import { listenAddresses } from '@nyx/crm/configuration';
 import { agentsBy, secretsIn } from '@nyx/doctor';
@@ -97,6 +97,35 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
   });
   const programCalls = await listenForPrograms(programs.socket, (call) => manager.answerProgram(call), log);
   stopped.then(() => leave(manager, log));
+  const api = await serveApi({ ring, manager, agents, options, local, log, disks, network });
+  const end = await firstEnd(manager, ring);
+  log.log(end.kind === 'left' ? 'info' : 'warn', 'the manager is exiting', { kind: end.kind, reason: end.reason });
+  clearInterval(beat);
+  // Resources keep running. The next manager process discovers them.
+  await Promise.all([api.close(), programCalls.close()]);
+  return end.kind === 'left' ? MANAGER_LEFT_STATUS : 1;
+}
+
+interface ApiSources extends ManagerProcessOptions {
+  readonly ring: RingClient;
+  readonly manager: RunningManager;
+  readonly agents: Agents;
+  readonly disks: DrbdWatch;
+  readonly network: NetworkEvidence;
+}
+
+/** Starts the REST API with its listener, and the services that the APIs of other nodes query. */
+async function serveApi({
+  ring,
+  manager,
+  agents,
+  options,
+  local,
+  log,
+  disks,
+  network,
+}: ApiSources): Promise<StartedApi> {
+  const { runDirectory, stateDirectory } = options;
   const examiner = await startDoctor({ ring, manager, agents, options, local, log });
   const api = await startApi({
     service: manager,
@@ -119,17 +148,12 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
     directory: join(stateDirectory, 'api'),
   });
   setInterval(() => void api.renewCertificate(), CERTIFICATE_CHECK_INTERVAL_MS).unref();
-  // A lost ring connection ends the manager below.
+  // A lost ring connection ends the manager anyway.
   ring
     .join('nyx.sessions')
     .then(api.shareSessions)
     .catch(() => {});
-  const end = await firstEnd(manager, ring);
-  log.log(end.kind === 'left' ? 'info' : 'warn', 'the manager is exiting', { kind: end.kind, reason: end.reason });
-  clearInterval(beat);
-  // Resources keep running. The next manager process discovers them.
-  await Promise.all([api.close(), programCalls.close()]);
-  return end.kind === 'left' ? MANAGER_LEFT_STATUS : 1;
+  return api;
 }
 
 /**
