@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { waitFor } from '../../tools/lab/deadline.ts';
 import { logLinesOf, sendFlood, udpSocketsOf } from '../../tools/lab/flood.ts';
 import { SERVICE_ADDRESS } from '../../tools/lab/topology.ts';
+import { pageAt } from '../documentation/command-lines.ts';
 import { DEADLINE_MS, otherThan, outputOf, useCluster } from './bed.ts';
 import { testOperatorLimits } from './operator-limits.ts';
 import { canMakeNodes } from './permission.ts';
@@ -171,6 +172,20 @@ describe.skipIf(!canMakeNodes)('a cluster that gets unauthenticated traffic', ()
     await session.lab.exec(survivor, ['kill', '-KILL', pid]);
     await session.bringBack(active);
     expect(await listenerOn(survivor)).not.toBe(pid);
+  });
+
+  it('reaches its peer but not a stranger with the firewall rules of SECURITY.md', async () => {
+    const session = cluster();
+    const rules = /```nft\n(.*?)```/s.exec(pageAt('SECURITY.md'))?.[1] ?? '';
+    const health = (from: string, limitS: number) =>
+      outputOf(session, from, 'sh', '-c', `curl -sk -m ${limitS} https://192.168.2.121:2224/healthz || echo blocked`);
+    await expect.poll(() => health('client', 30), { timeout: DEADLINE_MS }).toContain('"ok"');
+    await outputOf(session, 'nyx-primary', 'sh', '-c', 'echo "$0" | nft -f -', rules);
+    expect(await health('client', 2)).toContain('blocked');
+    expect(await health('nyx-secondary', 30)).toContain('"ok"');
+    const links = async () => (await session.lab.api('nyx-primary').status()).nodes.flatMap((node) => node.links);
+    await expect.poll(links, { timeout: DEADLINE_MS }).toMatchObject([{ up: true }, { up: true }]);
+    await outputOf(session, 'nyx-primary', 'nft', 'delete table inet nyx');
   });
 
   it('rejects and reports a node with the wrong key, and admits it with the right key', async () => {

@@ -8,9 +8,9 @@ import {
   type CommandAcceptance,
   type CommandOutcome,
   type JournalEntry,
-  Role,
   TokenName,
   UserName,
+  UserRole,
 } from '@nyx/crm/contract';
 import { type Static, Type } from 'typebox';
 import { PASSWORD_LENGTH_MIN } from './password-length.ts';
@@ -109,7 +109,7 @@ export { TokenName, UserName };
 const TOKEN = {
   name: TokenName,
   user: UserName,
-  role: Role,
+  role: UserRole,
   created: Type.String({ format: 'date-time' }),
   expires: Nullable(Type.String({ format: 'date-time' })),
 };
@@ -158,7 +158,7 @@ export const CreatedSession = Type.Object(
   {
     token: Type.String({ description: 'The token for `Authorization: Bearer TOKEN`, valid on every node.' }),
     name: UserName,
-    role: Role,
+    role: UserRole,
     expires: Type.String({ format: 'date-time' }),
   },
   { $id: 'CreatedSession', additionalProperties: false },
@@ -171,7 +171,7 @@ export const SessionView = Type.Object(
       description:
         "The signed-in user, or the token's owner. For a request on the Unix socket, the client's self-declared name, which is not verified.",
     }),
-    role: Role,
+    role: UserRole,
     expires: Nullable(
       Type.String({
         format: 'date-time',

@@ -31,8 +31,10 @@ export interface TokenKeys {
   readonly clusterKey: () => Uint8Array;
 }
 
-const authenticationCode = ({ clusterKey }: TokenKeys, ...claims: readonly (string | number)[]): Buffer =>
-  createHmac('sha256', clusterKey()).update(JSON.stringify(claims)).digest();
+const authenticationCode = (
+  { clusterKey }: Pick<TokenKeys, 'clusterKey'>,
+  ...claims: readonly (string | number)[]
+): Buffer => createHmac('sha256', clusterKey()).update(JSON.stringify(claims)).digest();
 
 const signedBytes = ({ user, id, endS }: Session, keys: TokenKeys): Buffer =>
   authenticationCode(keys, 'nyx session', user.name, user.sessionSecret, id, endS);
@@ -63,7 +65,7 @@ export function readSessionToken<User extends Owner>(
 }
 
 /** A peer token needs only the cluster key, so it also works for a node that has restarted during a partition. */
-export const formatPeerToken = (node: string, endS: number, keys: TokenKeys): string =>
+export const formatPeerToken = (node: string, endS: number, keys: Pick<TokenKeys, 'clusterKey'>): string =>
   `nyxn_${endS}.${authenticationCode(keys, 'nyx peer', node, endS).toString('base64url')}.${node}`;
 
 /** Returns the name of the node, or `null` if the token is invalid or expired. */

@@ -1,5 +1,5 @@
 /** The identity behind an API request. The manager derives it from the request's credential alone. */
-import type { Requester, Role } from '@nyx/crm/contract';
+import type { Requester, UserRole } from '@nyx/crm/contract';
 
 export interface Principal {
   /**
@@ -8,7 +8,7 @@ export interface Principal {
    */
   readonly user: string;
   /** `null` for invitations and peers, which may call only the routes that name their kind. */
-  readonly role: Role | null;
+  readonly role: UserRole | null;
   /** `id` tells the credentials of one kind apart. It is not secret. */
   readonly credential: { readonly kind: 'socket' | 'session' | 'token' | 'invitation' | 'node'; readonly id: string };
   /** When the credential expires, in ISO 8601; `null` if it does not. */

@@ -5,13 +5,13 @@
  * that runs, read a secret, or override fencing and quorum. Every other route needs an administrator.
  */
 
-import { hasRole, type Role } from '@nyx/crm/contract';
+import { hasRole, type UserRole } from '@nyx/crm/contract';
 import { assert, NyxError } from '@nyx/foundation';
 import { describePrincipal, type Principal } from './principal.ts';
 import { PUBLIC_ROUTES } from './public-routes.ts';
 
 /** The lowest role that may call a route, or the kind of credential that the route takes instead. */
-export type Access = Role | 'public' | 'authenticated' | 'invitation' | 'viewer or peer';
+export type Access = UserRole | 'public' | 'authenticated' | 'invitation' | 'viewer or peer';
 
 export const ROUTE_TABLE: Readonly<Record<string, Access>> = {
   ...Object.fromEntries(PUBLIC_ROUTES.map((route) => [route, 'public'])),

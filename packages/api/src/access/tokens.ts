@@ -1,5 +1,5 @@
 /** Creates, lists, revokes and authenticates API tokens. A token is 256 random bits, and is displayed only once. */
-import { type ClusterService, hasRole, type Role, roleOf, type StoredToken } from '@nyx/crm/contract';
+import { type ClusterService, hasRole, roleOf, type StoredToken, type UserRole } from '@nyx/crm/contract';
 import { NyxError, type Random, type WallClock } from '@nyx/foundation';
 import type { LegacyTokens } from '../io/legacy-tokens.ts';
 import { digestOfSecret } from '../io/list-file.ts';
@@ -22,7 +22,7 @@ interface TokenOptions {
 
 interface TokenRequest {
   readonly name: string;
-  readonly role: Role;
+  readonly role: UserRole;
   readonly user: string | undefined;
   /** `Infinity` for a token that does not expire. */
   readonly lifetimeMs: number;

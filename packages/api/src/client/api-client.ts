@@ -23,13 +23,13 @@ import type {
   RevisionWithDocument,
   RingOperations,
   RingReport,
-  Role,
   Simulation,
   SimulationRequest,
   StatusView,
   TestReport,
   TicketState,
   User,
+  UserRole,
   WhatIfAnswer,
   WhyAnswer,
   WhyNotAnswer,
@@ -154,16 +154,16 @@ export interface ApiClient {
   /** `expiresIn` is a duration such as `90d`. Only root's socket may name another `user` as the owner. */
   createToken(
     name: string,
-    role: Role,
+    role: UserRole,
     more?: { readonly user?: string | undefined; readonly expiresIn?: string | undefined },
   ): Promise<CreatedToken>;
   revokeToken(name: string): Promise<void>;
   /** Returns the cluster's users. */
   users(): Promise<User[]>;
   /** Creates the user or sets a new password and role, and ends the user's sessions. */
-  putUser(name: string, password: string, role: Role): Promise<CommandAnswer>;
+  putUser(name: string, password: string, role: UserRole): Promise<CommandAnswer>;
   /** Changes the role of an existing user, and ends the user's sessions. */
-  setRole(name: string, role: Role): Promise<CommandAnswer>;
+  setRole(name: string, role: UserRole): Promise<CommandAnswer>;
   removeUser(name: string): Promise<CommandAnswer>;
   endSessions(name: string): Promise<CommandAnswer>;
   /**

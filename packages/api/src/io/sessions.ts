@@ -3,7 +3,7 @@
  *
  * Sessions are not stored. A session token is self-contained; see `session-token.ts`.
  */
-import { type ClusterService, type Role, roleOf, scopeOf, type UserCredentials } from '@nyx/crm/contract';
+import { type ClusterService, roleOf, scopeOf, type UserCredentials, type UserRole } from '@nyx/crm/contract';
 import { type MonotonicClock, NyxError, type Random, type WallClock } from '@nyx/foundation';
 import { PasswordLimit } from '../access/failure-limits.ts';
 import type { Authenticator, Principal } from '../access/principal.ts';
@@ -145,7 +145,7 @@ export class Sessions implements Authenticator {
    * Returns the credentials to store for a user with this password. They have a new session secret, which invalidates
    * existing sessions.
    */
-  async credentials(name: string, password: string, role: Role): Promise<UserCredentials> {
+  async credentials(name: string, password: string, role: UserRole): Promise<UserCredentials> {
     const passwordDigest = await this.#passwords.digestOf(password);
     return { name, scope: scopeOf(role), passwordDigest, sessionSecret: this.newSecret() };
   }

@@ -2,7 +2,7 @@
  * The actions that an operator can take in the console, each with its API request, its dry run and its `nyxctl`
  * command.
  */
-import type { PlannedCommand, Role } from '@nyx/crm/contract';
+import type { PlannedCommand, UserRole } from '@nyx/crm/contract';
 
 /**
  * How disruptive an action is. `light`: easily undone. `moving`: clients notice it. `grave`: causes a lasting outage,
@@ -37,7 +37,7 @@ export interface Act {
 }
 
 /** True if the API accepts the action from a user with this role. */
-export const isPermitted = ({ name }: Act, role: Role | undefined): boolean =>
+export const isPermitted = ({ name }: Act, role: UserRole | undefined): boolean =>
   role === 'administrator' || (role === 'operator' && name !== 'fence' && name !== 'confirm-off');
 
 const at = (collection: 'nodes' | 'resources', name: string, verb: string): string =>

@@ -1,6 +1,6 @@
 /** Grants: the API tokens and invitations of the cluster. Members store only the digests of their secrets. */
 import { type Static, Type } from 'typebox';
-import { Role, SessionSecret, type UserCredentials, UserName } from './users.ts';
+import { SessionSecret, type UserCredentials, UserName, UserRole } from './users.ts';
 
 const Sha256 = Type.String({ pattern: '^[0-9a-f]{64}$' });
 const TextOrNull = Type.Union([Type.String(), Type.Null()]);
@@ -15,7 +15,7 @@ const GRANT = {
   parent: TextOrNull,
 };
 
-const StoredToken = Type.Object({ ...GRANT, name: TokenName, user: UserName, role: Role, expires: TextOrNull });
+const StoredToken = Type.Object({ ...GRANT, name: TokenName, user: UserName, role: UserRole, expires: TextOrNull });
 export type StoredToken = Static<typeof StoredToken>;
 
 const StoredInvitation = Type.Object({

@@ -59,5 +59,5 @@ export {
   TakeoverGap,
   Warning,
 } from './status-view.ts';
-export { hasRole, ROLES, Role, roleOf, Scope, scopeOf, User, type UserCredentials, UserName } from './users.ts';
+export { hasRole, ROLES, roleOf, Scope, scopeOf, User, type UserCredentials, UserName, UserRole } from './users.ts';
 export { isSoftdog, WitnessStatus } from './witness-status.ts';

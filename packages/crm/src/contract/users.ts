@@ -4,20 +4,20 @@
  */
 import { type Static, Type } from 'typebox';
 
-export const Role = Type.Union([
+export const UserRole = Type.Union([
   Type.Literal('viewer', { description: 'Reads the status, the history and the configuration without its secrets.' }),
   Type.Literal('operator', {
     description: 'Also starts, stops and moves resources, and uses standby and maintenance.',
   }),
   Type.Literal('administrator', { description: 'May do everything. Equal to root on every node.' }),
 ]);
-export type Role = Static<typeof Role>;
+export type UserRole = Static<typeof UserRole>;
 
 /** From the fewest permissions to the most. */
-export const ROLES: readonly Role[] = ['viewer', 'operator', 'administrator'];
+export const ROLES: readonly UserRole[] = ['viewer', 'operator', 'administrator'];
 
 /** True if `actual` has every permission of `needed`. A caller without a role has none. */
-export const hasRole = (actual: Role | null | undefined, needed: Role): boolean =>
+export const hasRole = (actual: UserRole | null | undefined, needed: UserRole): boolean =>
   actual !== null && actual !== undefined && ROLES.indexOf(actual) >= ROLES.indexOf(needed);
 
 export const UserName = Type.String({ pattern: '^[A-Za-z0-9][A-Za-z0-9_.-]{0,63}$' });
@@ -26,16 +26,16 @@ export const UserName = Type.String({ pattern: '^[A-Za-z0-9][A-Za-z0-9_.-]{0,63}
 export const Scope = Type.Enum(['read', 'operate', 'admin'], { deprecated: true, description: 'Use `role` instead.' });
 export type Scope = Static<typeof Scope>;
 
-const SCOPES: Readonly<Record<Role, Scope>> = { viewer: 'read', operator: 'operate', administrator: 'admin' };
+const SCOPES: Readonly<Record<UserRole, Scope>> = { viewer: 'read', operator: 'operate', administrator: 'admin' };
 
-export const scopeOf = (role: Role): Scope => SCOPES[role];
-export const roleOf = ({ scope }: { readonly scope: string }): Role =>
+export const scopeOf = (role: UserRole): Scope => SCOPES[role];
+export const roleOf = ({ scope }: { readonly scope: string }): UserRole =>
   ROLES.find((role) => SCOPES[role] === scope) ?? 'viewer';
 
 const CreatedBy = Type.Optional(Type.String({ description: 'The user who created this user, if that is known.' }));
 
 export const User = Type.Object(
-  { name: UserName, role: Role, hasPassword: Type.Boolean(), createdBy: CreatedBy },
+  { name: UserName, role: UserRole, hasPassword: Type.Boolean(), createdBy: CreatedBy },
   { $id: 'User', additionalProperties: false },
 );
 export type User = Static<typeof User>;
@@ -76,6 +76,6 @@ export const EndSessions = Type.Object(
   { description: 'Revoke the sessions of a user on all nodes. The user can sign in again.' },
 );
 export const SetRole = Type.Object(
-  { type: Type.Literal('set-role'), name: Type.String(), role: Role, sessionSecret: SessionSecret },
+  { type: Type.Literal('set-role'), name: Type.String(), role: UserRole, sessionSecret: SessionSecret },
   { description: "Change a user's role, and revoke their sessions." },
 );

@@ -1,0 +1,77 @@
+/**
+ * Calls every route with every kind of credential. The requests go straight to the listener's socket, as those of a
+ * compromised listener would, and the expected roles come from the API reference.
+ */
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { type IncomingMessage, request } from 'node:http';
+import { dirname, join } from 'node:path';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { ROUTE_TABLE } from '../src/access/route-table.ts';
+import { createApiClient, parseInvitation } from '../src/client/index.ts';
+import { formatPeerToken } from '../src/session-token.ts';
+import { apiBed, systemPorts } from './fixtures.ts';
+
+const ROLES = ['viewer', 'operator', 'administrator'] as const;
+const PASSWORD = 'correct horse';
+const ALLOWED: Readonly<Record<string, readonly string[]>> = {
+  public: ['anonymous', 'guess', 'invitation', 'peer', ...ROLES],
+  authenticated: ['invitation', 'peer', ...ROLES],
+  invitation: ['invitation'],
+  'viewer or peer': ['peer', ...ROLES],
+  viewer: ROLES,
+  operator: ['operator', 'administrator'],
+  administrator: ['administrator'],
+};
+
+const page = readFileSync(new URL('../../../docs/reference/api.md', import.meta.url), 'utf8');
+const DOCUMENTED = [...page.matchAll(/^\| `([A-Z]+ \/[^`]*)` \| ([^|]*) \|/gm)]
+  .map(([, route = '', access = '']): [string, string] => [route.replaceAll(/\{(\w+)\}/g, ':$1'), access])
+  .concat([
+    ['GET /openapi.json', 'public'],
+    ['GET /caller', 'authenticated'],
+  ]);
+
+const bed = apiBed();
+const credentials: [kind: string, token: string][] = [
+  ['anonymous', ''],
+  ['guess', 'nyx_guess'],
+];
+beforeAll(async () => {
+  await bed.start();
+  const local = createApiClient({ socketPath: bed.socketPath, user: 'root' });
+  for (const role of ROLES) {
+    await local.putUser(role, PASSWORD, role);
+    credentials.push([role, (await local.signIn({ name: role, password: PASSWORD })).token]);
+    credentials.push([role, (await local.createToken(role, role)).token]);
+  }
+  credentials.push(['invitation', parseInvitation((await local.invite()).invitation).secret]);
+  credentials.push(['peer', formatPeerToken('nyx-secondary', Math.floor(Date.now() / 1000) + 3600, systemPorts)]);
+});
+afterAll(() => bed.remove());
+
+async function statusOf(route: string, token: string): Promise<number | undefined> {
+  const [method, pattern = ''] = route.split(' ');
+  const sent = request({
+    socketPath: join(dirname(bed.socketPath), 'listener', 'api.sock'),
+    agent: false,
+    method,
+    // The unknown key makes an authorized request fail with 400 before it changes anything.
+    path: `${pattern.replaceAll(/:\w+/g, '1')}?unheard=1`,
+    headers: { authorization: `Bearer ${token}`, 'nyx-caller': 'root' },
+  });
+  const [response] = (await once(sent.end(), 'response')) as [IncomingMessage];
+  response.destroy();
+  return response.statusCode;
+}
+
+it('documents the same table that it enforces', () => {
+  expect(Object.fromEntries(DOCUMENTED)).toEqual(ROUTE_TABLE);
+});
+
+it.each(DOCUMENTED)('%s admits exactly: %s', async (route, access) => {
+  for (const [kind, token] of credentials) {
+    const refusals = ALLOWED.authenticated?.includes(kind) ? [403] : [401, 429];
+    expect(await statusOf(route, token), kind).toBeOneOf(ALLOWED[access]?.includes(kind) ? [400] : refusals);
+  }
+});
