@@ -184,7 +184,7 @@ describe.skipIf(!canMakeNodes)('a cluster that gets unauthenticated traffic', ()
     expect(await health('client', 2)).toContain('blocked');
     expect(await health('nyx-secondary', 30)).toContain('"ok"');
     const links = async () => (await session.lab.api('nyx-primary').status()).nodes.flatMap((node) => node.links);
-    await expect.poll(links, { timeout: DEADLINE_MS }).toMatchObject([{ up: true }, { up: true }]);
+    await expect.poll(links, { timeout: DEADLINE_MS }).toMatchObject([{ state: 'up' }, { state: 'up' }]);
     await outputOf(session, 'nyx-primary', 'nft', 'delete table inet nyx');
   });
 
