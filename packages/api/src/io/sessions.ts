@@ -142,7 +142,7 @@ export class Sessions implements Authenticator {
   }
 
   /**
-   * Returns the credentials to store for a user with this password. They have a new session secret, which invalidates
+   * Returns the credentials to store for a user with this password. They have a new session marker, which invalidates
    * existing sessions.
    */
   async credentials(name: string, password: string, role: UserRole): Promise<UserCredentials> {
@@ -150,7 +150,7 @@ export class Sessions implements Authenticator {
     return { name, scope: scopeOf(role), passwordDigest, sessionSecret: this.newSecret() };
   }
 
-  /** Returns a new session secret. Replacing a user's secret ends all of that user's sessions. */
+  /** Returns a new session marker. Replacing a user's marker ends all of that user's sessions. */
   newSecret(): string {
     return this.#drawn(SESSION_SECRET_BYTES);
   }

@@ -62,7 +62,7 @@ export const PutUser = Type.Object(
     createdBy: CreatedBy,
     replaces: Type.Union([Type.String(), Type.Null()], {
       description:
-        "The user's expected session secret, to detect concurrent changes: the command is refused if the stored one differs. Null skips this check.",
+        "The user's expected session marker, to detect concurrent changes: the command is refused if the stored one differs. Null skips this check.",
     }),
   },
   { description: 'Create or update a user, and revoke their sessions.' },
