@@ -2,9 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { AuditListing } from '@nyx/crm/contract';
-import { NyxError, silentLog } from '@nyx/foundation';
-import { expect, it, onTestFinished } from 'vitest';
+import { hasSecret, NyxError, silentLog } from '@nyx/foundation';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { ROUTE_TABLE } from '../src/access/route-table.ts';
+import { AuditTrail } from '../src/audit/audit-trail.ts';
 import { createApiClient } from '../src/client/index.ts';
 import { request } from '../src/node-http.ts';
 import { apiBed } from './fixtures.ts';
@@ -143,4 +144,24 @@ it('logs only the first few internal errors of a route', async () => {
   logged.length = 0;
   for (let count = 0; count < 10; count++) await call('GET /api/v1/configuration/versions', vera);
   expect(logged).toHaveLength(3);
+});
+
+it('refuses a request whose session ends while its record is being written', async () => {
+  const { call, signIn, local } = await auditBed();
+  const alice = await signIn('alice');
+  const begin = vi.spyOn(AuditTrail.prototype, 'begin');
+  onTestFinished(() => begin.mockRestore());
+  begin.mockImplementationOnce(() => local.endSessions('alice').then(() => 'id'));
+  expect((await call('POST /api/v1/session/codes', alice, {})).code).toBe('NYX_API_UNAUTHENTICATED');
+});
+
+it('records the deprecated scope, and that a password was set', async () => {
+  const { call, signIn, records } = await auditBed();
+  await call('PUT /api/v1/users/vera', await signIn('alice'), { scope: 'admin', password: PASSWORD });
+  expect((await records()).at(-1)?.object).toMatchObject({ name: 'vera', scope: 'admin', changed: 'password' });
+});
+
+it('issues sessions in a form that reports recognize as a secret', async () => {
+  const { signIn } = await auditBed();
+  expect(hasSecret('note', await signIn('vera'))).toBe(true);
 });

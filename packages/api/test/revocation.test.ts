@@ -88,6 +88,20 @@ it("creates no credential in a colleague's name, above its owner's role, or beyo
   expect((await root.users()).at(-1)).toEqual({ name: 'bob', role: 'operator', hasPassword: true, createdBy: 'alice' });
 });
 
+it.each(['demotion', 'removal'])('does not let administrators undo their own pending %s', async (event) => {
+  const { bed, root, token } = await granted();
+  const submit = bed.service.submit.bind(bed.service);
+  bed.service.submit = async (command, requester) => {
+    bed.service.submit = submit;
+    await (event === 'demotion' ? root.setRole('alice', 'viewer') : root.removeUser('alice'));
+    return submit(command, requester);
+  };
+  const undo =
+    event === 'demotion' ? token.setRole('alice', 'administrator') : token.putUser('alice', PASSWORD, 'administrator');
+  await expect(undo).rejects.toThrow();
+  expect((await root.users()).map(({ role }) => role)).not.toContain('administrator');
+});
+
 it('withholds the key if it is rotated during a join', async () => {
   const { bed, world, uses } = await granted();
   bed.service.onCommand = () => world.key.fill(1);

@@ -4,7 +4,7 @@ import type { FastifyRequest } from 'fastify';
 
 /** Fields of the path and the body. No other field is recorded, so a new route cannot leak a secret by default. */
 const REQUEST_FIELDS =
-  'name id user role node nodes resources confirm ticket state on stopServices votes version'.split(' ');
+  'name id user role scope node nodes resources confirm ticket state on stopServices votes version'.split(' ');
 /** The identity of a credential that the request has created. */
 const RESPONSE_FIELDS = ['id', 'name', 'user', 'role', 'expires'];
 const LIST_LENGTH_MAX = 32;
@@ -17,7 +17,7 @@ function knownNames(service: ClusterService): readonly unknown[] {
   return [
     ...[...nodes, ...service.users.known()].map(({ name }) => name),
     ...resources.flatMap(({ id, group }) => [id, group]),
-    ...['viewer', 'operator', 'administrator'],
+    ...['viewer', 'operator', 'administrator', 'read', 'admin'],
   ];
 }
 
@@ -53,6 +53,7 @@ export function attemptedObject(request: FastifyRequest, service: ClusterService
 /** Returns the object of a successful request, with the configuration version that it has led to. */
 export const affectedObject = (request: FastifyRequest, response: unknown): Record<string, string> => ({
   ...requested(request),
+  ...(fieldOf(request.body, 'password') !== undefined && { changed: 'password' }),
   ...pick(response, RESPONSE_FIELDS),
   ...pick(fieldOf(response, 'acceptance'), ['version']),
 });

@@ -106,12 +106,19 @@ export const userRoutes: RoutePlugin = async (app, options) => {
         query,
       } = request;
       const role = requestedRole(body);
+      // A credential is valid until its revocation is committed. Callers must not undo their own pending demotion or removal.
+      const isOwnUser = isForwarded(request) && principalOf(request).user === name;
+      const condition = isOwnUser ? { replaces: sessions.user(name).sessionSecret } : {};
       if (body.password === undefined)
-        return change({ type: 'set-role', name, role, sessionSecret: sessions.newSecret() }, query, reply);
+        return change(
+          { type: 'set-role', name, role, sessionSecret: sessions.newSecret(), ...condition },
+          query,
+          reply,
+        );
       const user = await sessions.credentials(name, body.password, role);
       // Hashes wait in a queue. An administrator who was removed meanwhile must not create their user again.
       const createdBy = currentAdministrator(request, authenticatorOf(options));
-      return change({ type: 'put-user', user, replaces: null, createdBy }, query, reply);
+      return change({ type: 'put-user', user, replaces: null, createdBy, ...condition }, query, reply);
     },
   );
 

@@ -7,7 +7,7 @@
 import type { RequestListener, ServerResponse } from 'node:http';
 import { isIP } from 'node:net';
 import { type MonotonicClock, NyxError, printable } from '@nyx/foundation';
-import type { FastifyInstance, FastifyRequest } from 'fastify';
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { bearerTokenOf, missingTokenError } from '../access/bearer-token.ts';
 import { CLIENT_ADDRESS_HEADER, clientNetworkOf } from '../access/client-address.ts';
 import { FailureLimit } from '../access/failure-limits.ts';
@@ -112,12 +112,17 @@ class RemoteAccess {
   }
 }
 
-/** Authorizes each request before its body is read. A route that the route table lacks fails to register. */
+type AccessHook = (request: FastifyRequest, reply: FastifyReply) => Promise<void>;
+
+/**
+ * Authorizes each request before its body is read. A route that the route table lacks fails to register. Returns a hook
+ * that repeats the check, and that must follow every later hook that waits.
+ */
 export function guardAccess(
   app: FastifyInstance,
   authenticator: Authenticator,
   { clock }: { readonly clock: MonotonicClock },
-): void {
+): AccessHook {
   const remote = new RemoteAccess(authenticator, clock);
   authenticator.onChange(() => remote.endRevoked());
   const expiryCheck = setInterval(() => remote.endRevoked(), EXPIRY_CHECK_MS).unref();
@@ -131,9 +136,10 @@ export function guardAccess(
     request.clientAddress = clientAddressOf(request);
     remote.admit(request, reply.raw);
   });
-  app.addHook('preValidation', async (request, reply) => {
-    if (request.method === 'GET') return;
-    // The credential may have been revoked while the body was arriving.
-    if (isForwarded(request)) remote.admit(request, reply.raw);
-  });
+  const authorizeAgain: AccessHook = async (request, reply) => {
+    if (request.method !== 'GET' && isForwarded(request)) remote.admit(request, reply.raw);
+  };
+  // The credential may have been revoked while the body was arriving.
+  app.addHook('preValidation', authorizeAgain);
+  return authorizeAgain;
 }

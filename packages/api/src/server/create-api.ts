@@ -248,8 +248,9 @@ export async function createApi(options: ApiOptions): Promise<FastifyInstance> {
   );
   throttleRemoteRequests(app);
   const authenticator = authenticatorOf(options);
-  guardAccess(app, authenticator, options);
+  const authorizeAgain = guardAccess(app, authenticator, options);
   auditRequests(app, authenticator, options);
+  app.addHook('preHandler', authorizeAgain);
   app.addHook('preValidation', async ({ body }) => refuseManyKeys(body));
   app.addHook('preValidation', async (request) => refuseUndescribed(request));
   cleanCallerTexts(app);

@@ -76,6 +76,13 @@ export const EndSessions = Type.Object(
   { description: 'Revoke the sessions of a user on all nodes. The user can sign in again.' },
 );
 export const SetRole = Type.Object(
-  { type: Type.Literal('set-role'), name: Type.String(), role: UserRole, sessionSecret: SessionSecret },
+  {
+    type: Type.Literal('set-role'),
+    name: Type.String(),
+    role: UserRole,
+    sessionSecret: SessionSecret,
+    /** If present, the command is refused unless the user still has this session secret. */
+    replaces: Type.Optional(SessionSecret),
+  },
   { description: "Change a user's role, and revoke their sessions." },
 );

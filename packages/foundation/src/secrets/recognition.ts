@@ -63,7 +63,7 @@ const SECRET_FORMS: readonly RegExp[] = [
   // Only the end of an agent's output is kept, so a key can lack its first line.
   /(?<![\w+/=\\\n])[\w+/=\\\n]+-----END [A-Z ]*PRIVATE KEY-----/g,
   // API tokens, invitations and sessions.
-  /nyx[is]?_[\w.-]{32,}/g,
+  /nyx[isn]?_[\w.~-]{32,}/g,
   /\$(?:argon2\w+|2[aby]|[156y])\$[\w$=,+/.-]+/g,
 ];
 

@@ -86,7 +86,8 @@ function usersAfter(state: ClusterState, users: readonly UserCredentials[], comm
     users.map((each) => (each === user ? { ...user, scope, sessionSecret: command.sessionSecret } : each));
   if (command.type === 'end-sessions')
     return { users: changed(user.scope), summary: { code: 'user-signed-out', parameters: { name } } };
-  const { role } = command;
+  const { role, replaces = user.sessionSecret } = command;
+  if (replaces !== user.sessionSecret) return refusalFor('user-changed', { name });
   return { users: changed(scopeOf(role)), summary: { code: 'user-role-changed', parameters: { name, role } } };
 }
 
