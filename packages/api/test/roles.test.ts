@@ -50,14 +50,14 @@ beforeAll(async () => {
 });
 afterAll(() => bed.remove());
 
-async function statusOf(route: string, token: string): Promise<number | undefined> {
+async function statusOf(route: string, token: string, query = '?unheard=1'): Promise<number | undefined> {
   const [method, pattern = ''] = route.split(' ');
   const sent = request({
     socketPath: join(dirname(bed.socketPath), 'listener', 'api.sock'),
     agent: false,
     method,
     // The unknown key makes an authorized request fail with 400 before it changes anything.
-    path: `${pattern.replaceAll(/:\w+/g, '1')}?unheard=1`,
+    path: `${pattern.replaceAll(/:\w+/g, '1')}${query}`,
     headers: { authorization: `Bearer ${token}`, 'nyx-caller': 'root' },
   });
   const [response] = (await once(sent.end(), 'response')) as [IncomingMessage];
@@ -73,5 +73,12 @@ it.each(DOCUMENTED)('%s admits exactly: %s', async (route, access) => {
   for (const [kind, token] of credentials) {
     const refusals = ALLOWED.authenticated?.includes(kind) ? [403] : [401, 429];
     expect(await statusOf(route, token), kind).toBeOneOf(ALLOWED[access]?.includes(kind) ? [400] : refusals);
+  }
+});
+
+it("leaves the fence devices out of an operator's cleanup", async () => {
+  for (const [kind, token] of credentials.filter(([each]) => ALLOWED.operator?.includes(each))) {
+    expect(await statusOf('POST /api/v1/cleanup', token, '')).toBe(202);
+    expect('skipsFenceDevices' in (bed.service.commands.at(-1) ?? {})).toBe(kind === 'operator');
   }
 });

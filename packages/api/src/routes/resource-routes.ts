@@ -116,7 +116,9 @@ function cleanupRoutes(app: App, service: ClusterService): void {
     async ({ body, query }, reply) => {
       const node = body?.node ?? null;
       if (node !== null) requireKnownNode(service, node);
-      return executeCommand(service, { type: 'cleanup', resource: null, node }, query, reply);
+      // Trusting a device that has reported a false fencing can run a service twice, so that needs an administrator.
+      const limit = reply.request.principal?.role === 'administrator' ? {} : { skipsFenceDevices: true as const };
+      return executeCommand(service, { type: 'cleanup', resource: null, node, ...limit }, query, reply);
     },
   );
 }

@@ -108,6 +108,9 @@ export const ClusterCommand = Type.Union(
     ),
     Type.Object({
       type: Type.Literal('cleanup'),
+      skipsFenceDevices: Type.Optional(
+        Type.Literal(true, { description: 'Keep the errors of fence devices, and any distrust of them.' }),
+      ),
       resource: Type.Union([Type.String(), Type.Null()], {
         description: 'The resource whose failures are cleared. If null, all resources.',
       }),

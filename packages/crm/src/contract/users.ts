@@ -81,7 +81,7 @@ export const SetRole = Type.Object(
     name: Type.String(),
     role: UserRole,
     sessionSecret: SessionSecret,
-    /** If present, the command is refused unless the user still has this session secret. */
+    /** If present, the command is refused unless the user still has this session marker. */
     replaces: Type.Optional(SessionSecret),
   },
   { description: "Change a user's role, and revoke their sessions." },

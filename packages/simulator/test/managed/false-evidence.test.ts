@@ -39,7 +39,7 @@ describe('a fence device that falsely reports successful fencing', () => {
     expect(places).toHaveLength(1);
   });
 
-  it('is not used again until an operator runs a cleanup', () => {
+  it('is not used again until an administrator runs a cleanup', () => {
     const scene = backFromTheDead();
     scene.ask('node-1', { type: 'move', resource: 'service', node: 'node-1' });
     scene.settle();
@@ -53,6 +53,10 @@ describe('a fence device that falsely reports successful fencing', () => {
     scene.heal();
     scene.runFor(5000);
     scene.settle();
+    const limited = scene.ask('node-1', { type: 'cleanup', resource: null, node: null, skipsFenceDevices: true });
+    expect(limited.refusal).toBeUndefined();
+    scene.settle();
+    expect(scene.warnings('node-2')).not.toEqual([]);
     scene.ask('node-1', { type: 'cleanup', resource: null, node: null });
     scene.settle();
     expect(scene.warnings('node-2')).toEqual([]);

@@ -85,7 +85,7 @@ function decide(context: ApplyContext, { command }: CommandMessage): RequestOutc
     case 'ticket':
       return decideTicket(context, configuration, command.ticket, command.state);
     case 'cleanup':
-      return decideCleanup(context.state, configuration, command.resource, command.node);
+      return decideCleanup(context.state, configuration, command);
     case 'fence':
       return decideFence(context.state, configuration, command.node, command.confirm);
     case 'test-failover':
@@ -164,8 +164,7 @@ function decideTicket(
 function decideCleanup(
   state: ClusterState,
   configuration: ClusterConfiguration,
-  resource: string | null,
-  node: string | null,
+  { resource, node, skipsFenceDevices }: Extract<CommandMessage['command'], { type: 'cleanup' }>,
 ): RequestOutcome {
   const primitives = resource === null ? placedPrimitives(configuration) : primitivesNamed(configuration, resource);
   if (resource !== null && primitives.length === 0) return unknownResource(configuration, resource);
@@ -178,7 +177,7 @@ function decideCleanup(
     durable: true,
     then() {
       if (resource === null) {
-        trustDevicesAgain(state, configuration);
+        if (!skipsFenceDevices) trustDevicesAgain(state, configuration);
         for (const removed of removedInstances(state, configuration)) {
           if (removed.state === 'failed' && (node === null || node === removed.node))
             cleanUpInstance(state, removed.resource, removed.node);

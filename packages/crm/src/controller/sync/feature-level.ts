@@ -52,8 +52,10 @@ const COMMAND_LEVELS: Readonly<Record<ClusterCommand['type'], number>> = {
 const userLevel = ({ scope }: UserCredentials): number => (scope === 'operate' ? 4 : 1);
 
 /** The feature level that a member needs in order to decode the command. */
-export const commandLevel = (command: ClusterCommand): number =>
-  command.type === 'put-user' ? userLevel(command.user) : COMMAND_LEVELS[command.type];
+export function commandLevel(command: ClusterCommand): number {
+  if (command.type === 'put-user') return userLevel(command.user);
+  return command.type === 'cleanup' && command.skipsFenceDevices ? 4 : COMMAND_LEVELS[command.type];
+}
 
 /**
  * Returns the refusal of a change that needs `level`, or `null` if every node supports that level.
