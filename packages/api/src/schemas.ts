@@ -184,7 +184,7 @@ export const SessionView = Type.Object(
 export type SessionView = Static<typeof SessionView>;
 
 export const SignInCode = Type.Object(
-  { code: Type.String(), expires: Type.String({ format: 'date-time' }) },
+  { code: Type.String(), user: Type.String(), expires: Type.String({ format: 'date-time' }) },
   { $id: 'SignInCode', additionalProperties: false },
 );
 export type SignInCode = Static<typeof SignInCode>;

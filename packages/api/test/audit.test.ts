@@ -165,3 +165,15 @@ it('issues sessions in a form that reports recognize as a secret', async () => {
   const { signIn } = await auditBed();
   expect(hasSecret('note', await signIn('vera'))).toBe(true);
 });
+
+it('names the node that a configuration removes', async () => {
+  const { call, signIn, records, service } = await auditBed();
+  const submit = service.submit.bind(service);
+  service.submit = (...given) => {
+    service.show({ ...service.status(), nodes: service.status().nodes.slice(0, 1) });
+    return submit(...given);
+  };
+  await call('PUT /api/v1/configuration', await signIn('alice'), { document: 'cluster: nyx\n' });
+  const record = (await records()).find(({ action }) => action === 'putConfiguration');
+  expect(record?.object).toMatchObject({ removedNodes: 'nyx-secondary' });
+});

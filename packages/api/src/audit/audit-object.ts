@@ -17,7 +17,7 @@ function knownNames(service: ClusterService): readonly unknown[] {
   return [
     ...[...nodes, ...service.users.known()].map(({ name }) => name),
     ...resources.flatMap(({ id, group }) => [id, group]),
-    ...['viewer', 'operator', 'administrator', 'read', 'admin'],
+    ...['viewer', 'operator', 'administrator', 'read', 'operate', 'admin'],
   ];
 }
 
@@ -27,7 +27,7 @@ function pick(source: unknown, fields: readonly string[], mayShow: (value: unkno
   const picked: Record<string, string> = {};
   for (const field of fields) {
     const value = fieldOf(source, field) ?? [];
-    const values = Array.isArray(value) ? value.slice(0, LIST_LENGTH_MAX) : [value];
+    const values = Array.isArray(value) ? [...new Set(value)].slice(0, LIST_LENGTH_MAX) : [value];
     if (values.length > 0) picked[field] = values.map(textOf).join();
   }
   return picked;
@@ -57,3 +57,12 @@ export const affectedObject = (request: FastifyRequest, response: unknown): Reco
   ...pick(response, RESPONSE_FIELDS),
   ...pick(fieldOf(response, 'acceptance'), ['version']),
 });
+
+export const nodeNames = (service: ClusterService): readonly string[] => service.status().nodes.map(({ name }) => name);
+
+/** Names the nodes that were added or removed while a configuration was applied, because that grants or revokes access. */
+export function nodeChanges(before: readonly string[], after: readonly string[]): Record<string, string> {
+  const addedNodes = after.filter((name) => !before.includes(name));
+  const removedNodes = before.filter((name) => !after.includes(name));
+  return pick({ addedNodes, removedNodes }, ['addedNodes', 'removedNodes']);
+}

@@ -138,7 +138,7 @@ export class Sessions implements Authenticator {
     this.#codes.set(digestOfSecret(code), { session, endMs });
     const [oldest] = this.#codes.keys();
     if (this.#codes.size > CODES_MAX && oldest !== undefined) this.#codes.delete(oldest);
-    return { code, expires: new Date(endMs).toISOString() };
+    return { code, user: name, expires: new Date(endMs).toISOString() };
   }
 
   /**
