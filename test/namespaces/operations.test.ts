@@ -45,7 +45,11 @@ describe.skipIf(!canMakeNodes)('a cluster that is reconfigured while it runs', (
     const [first = '', second = ''] = session.nodes;
     const authorityOf = (node: string): Promise<string> => outputOf(session, node, 'nyxctl', 'certificate');
     const former = await authorityOf(first);
+    const presented = () =>
+      outputOf(session, first, 'sh', '-c', 'openssl s_client -connect localhost:2224 </dev/null | openssl x509');
+    const before = await presented();
     await outputOf(session, second, 'nyxctl', 'key', 'rotate');
+    await expect.poll(presented, { timeout: DEADLINE_MS }).not.toBe(before);
     const authority = await authorityOf(first);
     expect(await authorityOf(second)).toBe(authority);
     expect(authority).not.toBe(former);

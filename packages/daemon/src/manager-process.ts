@@ -4,7 +4,7 @@
  */
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
+import { existsSync, watchFile } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -46,6 +46,7 @@ import { openWitnessPort } from './witness-port.ts';
 const BEAT_LIMIT_MS = 30_000;
 const BEAT_EVERY_MS = 2000;
 const CERTIFICATE_CHECK_INTERVAL_MS = 60_000;
+const KEY_CHECK_INTERVAL_MS = 1000;
 
 export interface ManagerProcessOptions {
   readonly options: DaemonOptions;
@@ -148,6 +149,8 @@ async function serveApi({
     directory: join(stateDirectory, 'api'),
   });
   setInterval(() => void api.renewCertificate(), CERTIFICATE_CHECK_INTERVAL_MS).unref();
+  // A new cluster key means a new CA, and clients may already have its certificate from another node.
+  watchFile(local.settings.keyFile, { persistent: false, interval: KEY_CHECK_INTERVAL_MS }, api.renewCertificate);
   // A lost ring connection ends the manager anyway.
   ring
     .join('nyx.sessions')
