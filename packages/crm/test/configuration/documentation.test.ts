@@ -44,7 +44,7 @@ describe('docs/reference/configuration.md', () => {
   });
 
   test('mentions every key', () => {
-    expect([...new Set(keysOf(editorSchema()))].filter((key) => !page.includes(`\`${key}\``))).toEqual(['secret']);
+    expect([...new Set(keysOf(editorSchema()))].filter((key) => !page.includes(`\`${key}\``))).toEqual([]);
     expect(page).toContain('{ secret: NAME }');
   });
 });

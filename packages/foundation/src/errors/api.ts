@@ -61,7 +61,7 @@ export const API_ERRORS = {
   },
   NYX_API_UNAUTHENTICATED: {
     meaning: 'The API request has no valid token.',
-    remedy: 'Create a token on the node itself: nyxctl token create NAME',
+    remedy: 'Create a token on any node: nyxctl token create NAME',
   },
   NYX_API_SIGN_IN_FAILED: {
     meaning: 'The user name, password or sign-in code is wrong.',
