@@ -5,7 +5,14 @@ import type { Violation } from '../violation.ts';
 const KEBAB = /^\.?[a-z0-9]+(-[a-z0-9]+)*(\.[a-z0-9]+(-[a-z0-9]+)*)*$/;
 
 /** Conventional names that readers and tools expect in exactly this spelling. */
-const CUSTOMARY: ReadonlySet<string> = new Set(['README.md', 'CONTRIBUTING.md', 'LICENSE', 'Dockerfile', 'NOTICE']);
+const CUSTOMARY: ReadonlySet<string> = new Set([
+  'README.md',
+  'CONTRIBUTING.md',
+  'SECURITY.md',
+  'LICENSE',
+  'Dockerfile',
+  'NOTICE',
+]);
 
 export function fileNames({ path }: RepositoryFile): readonly Violation[] {
   if (isForeignName(path)) return [];
