@@ -10,8 +10,8 @@ import type { AgentMetadata } from './agent-metadata.ts';
 export const IPMI_AGENTS = /^fence_(ipmilan(plus)?|idrac|ilo[345]|imm)$/;
 
 const IPMITOOL = '/usr/bin/ipmitool';
-/** Must equal the placeholder in `call-ipmitool`. */
-const PLACEHOLDER = 'nyx-placeholder';
+/** Looks like the mask of ipmitool, so it is not mistaken for a password. `call-ipmitool` has the same value. */
+const PLACEHOLDER = 'XXXXXXXX';
 const PASSWORD = /^passw(or)?d$/;
 const PASSWORD_SCRIPT = /^passw(or)?d[-_]script$/;
 const PROGRAM = /^ipmitool[-_]path$/;
