@@ -5,19 +5,25 @@ import { createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { ensureOwnDirectory, shareWithGroup } from '@nyx/foundation/files';
 import { CONTROL_SOCKET, REQUEST_SOCKET } from '../listener/control-protocol.ts';
+import { IncomingMessage } from '../node-http.ts';
 import { bindSocket, listenOnSocket, type RunningServer } from './servers.ts';
 
 /** A listener needs one connection for each of its 256 requests, and more while aborted ones are being closed. */
 const CONNECTIONS_MAX = 512;
 
-/** Pipelining would put any number of requests in progress on one connection. */
-const withoutPipelining =
-  (handle: RequestListener): RequestListener =>
-  (request, response) => {
-    // Node.js gives a response its socket only when all earlier responses are finished.
-    if (response.socket === null) request.socket.destroy();
-    else handle(request, response);
-  };
+const usedConnections = new WeakSet<Socket>();
+
+/**
+ * Closes a connection at its second request, because pipelining would queue any number of responses. A request handler
+ * cannot do that: Node.js answers some requests without it, such as those with `Expect` or without `Host`.
+ */
+class SingleRequest extends IncomingMessage {
+  constructor(connection: Socket) {
+    super(connection);
+    if (usedConnections.has(connection)) connection.destroy();
+    usedConnections.add(connection);
+  }
+}
 
 /** Creates the sockets. Only this user and the group `gid` can connect, and the group cannot change the directory. */
 export async function openListenerSockets(
@@ -32,8 +38,11 @@ export async function openListenerSockets(
   await share('.', 0o750);
   const requests = await listenOnSocket(
     join(directory, REQUEST_SOCKET),
-    withoutPipelining(handlers.request),
-    CONNECTIONS_MAX,
+    (request, response) => {
+      // The parser still delivers the requests that it read before the connection was closed.
+      if (!request.socket.destroyed) handlers.request(request, response);
+    },
+    { connectionsMax: CONNECTIONS_MAX, IncomingMessage: SingleRequest },
   );
   const control = createServer(handlers.control);
   const close = (): Promise<void> => {

@@ -1,7 +1,7 @@
 /** The API's HTTP servers: on Unix sockets in the manager, and with TLS in the listener. */
 
 import { unlink } from 'node:fs/promises';
-import type { RequestListener } from 'node:http';
+import type { RequestListener, ServerOptions } from 'node:http';
 import { createSecureServer, type ServerHttp2Session } from 'node:http2';
 import { type AddressInfo, connect, type Server as NetServer, type Socket } from 'node:net';
 import { dirname } from 'node:path';
@@ -132,9 +132,9 @@ export async function bindSocket(server: AnyServer, path: string): Promise<void>
 export async function listenOnSocket(
   path: string,
   handle: RequestListener,
-  connectionsMax = Infinity,
+  { connectionsMax = Infinity, ...options }: ServerOptions & { readonly connectionsMax?: number } = {},
 ): Promise<RunningServer> {
-  const server = createPlainServer(SERVER_TIMEOUTS, handle);
+  const server = createPlainServer({ ...SERVER_TIMEOUTS, ...options }, handle);
   server.maxConnections = connectionsMax;
   answerGarbage(server);
   await bindSocket(server, path);
