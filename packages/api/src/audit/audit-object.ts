@@ -58,7 +58,8 @@ export const affectedObject = (request: FastifyRequest, response: unknown): Reco
   ...pick(fieldOf(response, 'acceptance'), ['version']),
 });
 
-export const nodeNames = (service: ClusterService): readonly string[] => service.status().nodes.map(({ name }) => name);
+export const currentNodeNames = (service: ClusterService): readonly string[] =>
+  service.status().nodes.map(({ name }) => name);
 
 /** Names the nodes that were added or removed while a configuration was applied, because that grants or revokes access. */
 export function nodeChanges(before: readonly string[], after: readonly string[]): Record<string, string> {

@@ -3,7 +3,7 @@ import { type ClusterService, hasRole, type LocalAction } from '@nyx/crm/contrac
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import type { Authenticator, Principal } from '../access/principal.ts';
 import type { AuditClass } from './audit-file.ts';
-import { affectedObject, attemptedObject, fieldOf, nodeChanges, nodeNames } from './audit-object.ts';
+import { affectedObject, attemptedObject, currentNodeNames, fieldOf, nodeChanges } from './audit-object.ts';
 import type { AuditEvent, AuditTrail } from './audit-trail.ts';
 
 /** Operations that change nothing, although their method is not GET. */
@@ -67,7 +67,7 @@ export function auditRequests(app: FastifyInstance, authenticator: Authenticator
   const responses = new WeakMap<FastifyRequest, unknown>();
   app.addHook('preHandler', async (request) => {
     if (!isChange(request) || !isPrivileged(request.principal)) return;
-    if (actionOf(request) === 'putConfiguration') nodesBefore.set(request, nodeNames(service));
+    if (actionOf(request) === 'putConfiguration') nodesBefore.set(request, currentNodeNames(service));
     startedIds.set(request, await audit.begin(classOf(request.principal), attemptEvent(request, service, 'started')));
   });
   app.addHook('preSerialization', (request, _reply, response, done) => {
@@ -83,7 +83,7 @@ export function auditRequests(app: FastifyInstance, authenticator: Authenticator
       ? successEvent(request, principal, response)
       : attemptEvent(request, service, String(fieldOf(response, 'code') ?? 'failed'));
     const before = nodesBefore.get(request);
-    if (isOk && before) Object.assign(event.object, nodeChanges(before, nodeNames(service)));
+    if (isOk && before) Object.assign(event.object, nodeChanges(before, currentNodeNames(service)));
     const id = startedIds.get(request);
     if (id !== undefined || (token !== null && isPrivileged(principal))) audit.record(classOf(principal), event, id);
     else audit.count(classOf(principal), event);
