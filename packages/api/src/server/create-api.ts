@@ -39,6 +39,7 @@ import { viewRoutes } from '../routes/view-routes.ts';
 import * as schemas from '../schemas.ts';
 import { guardAccess, isForwarded } from './access.ts';
 import { cleanCallerTexts } from './caller-texts.ts';
+import { refuseManyEntries } from './json-size.ts';
 import { completeDocument, OPENAPI_BASE } from './openapi.ts';
 import { pathOf, sendProblem } from './problem.ts';
 import { rateLimit } from './rate-limit.ts';
@@ -213,7 +214,9 @@ function throttleRemoteRequests(app: FastifyInstance): void {
   };
   app.addHook('onRequest', turn);
   app.addContentTypeParser('application/json', { parseAs: 'string' }, (request, body, done) => {
-    void turn(request).then(() => readJson(request, String(body), done));
+    void turn(request)
+      .then(() => refuseManyEntries(String(body)))
+      .then(() => readJson(request, String(body), done), done);
   });
 }
 
