@@ -40,15 +40,19 @@ export const Problem = Type.Object(
 );
 export type Problem = Static<typeof Problem>;
 
+export const Changed = Type.Boolean({ description: 'False if the requested state already held.' });
+
 /** The response to a change request. `outcome` is null if the request did not wait. */
 export const CommandAnswer = Type.Object(
   {
+    changed: Changed,
     acceptance: Type.Ref('CommandAcceptance'),
     outcome: Nullable(Type.Ref('CommandOutcome')),
   },
   { $id: 'CommandAnswer', additionalProperties: false },
 );
 export interface CommandAnswer {
+  readonly changed: boolean;
   readonly acceptance: CommandAcceptance;
   readonly outcome: CommandOutcome | null;
 }

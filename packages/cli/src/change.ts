@@ -21,7 +21,6 @@ export const CHANGE_OPTIONS: OptionDescriptions = {
   message: { value: 'TEXT', help: 'Reason to record in the event log (short form: -m)' },
   'no-wait': { help: 'Return as soon as the change is accepted' },
   timeout: { value: 'DURATION', help: 'Maximum time to wait (default: 120s)' },
-  json: { help: 'Print the result as JSON' },
 };
 
 /** The `--yes` option of commands that move all resources off a node. */
@@ -194,7 +193,7 @@ export async function runChange(context: CommandContext, options: GivenOptions, 
     (await resourcesNamed(context, about)).some(isRunningUnmanaged);
   const code = runsOn ? EXIT.failed : exitCodeOfOutcome(outcome, stopsOnPurpose);
   const next = code === EXIT.done ? change.next : 'status';
-  if (options.has('json')) context.terminal.print(JSON.stringify(answer, null, 2));
+  if (options.has('json')) context.result(answer);
   else {
     const state = about !== undefined && outcome?.settled ? await stateLines(context, about, outcome) : [];
     printOutcome(context, { ...answer, outcome }, { next, state }, performance.now() - startMs);

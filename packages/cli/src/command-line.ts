@@ -4,14 +4,15 @@
  */
 import { parseArgs } from 'node:util';
 import { nearestWord } from '@nyx/foundation';
-import type { GivenOptions, OptionDescriptions } from './command.ts';
+import type { GivenOptions, OptionDescriptions, TableEntry } from './command.ts';
 import { translate } from './command-hints.ts';
-import { ENTRIES, type TableEntry } from './command-table.ts';
+import { ENTRIES } from './command-table.ts';
 import { UsageError } from './usage-error.ts';
 
 /** Options that every command takes. */
 export const GLOBAL_OPTIONS: OptionDescriptions = {
   help: { help: 'Show this help' },
+  json: { help: 'Print the result or the error as JSON' },
   socket: { value: 'PATH', help: 'Path of the local API socket' },
   'ring-socket': { value: 'PATH', help: 'Path of the local ring socket' },
   url: { value: 'URL', help: 'Use a remote API, such as https://nyx-primary:2224' },

@@ -25,7 +25,12 @@ export interface GivenOptions {
 }
 
 export interface CommandContext {
+  /** With `--json`, `print` discards its text, so that stdout has only JSON. */
   readonly terminal: Terminal;
+  /** Sets the document that `--json` prints when the command returns. A later call, or an error, replaces it. */
+  result(document: unknown): void;
+  /** With `--json`, prints one item of a stream immediately, on one line. */
+  emit(item: unknown): void;
   /** Returns the API client selected by the global options. Connects on the first call. */
   api(): ApiClient;
   /** Returns the ring status, read directly from the local ring socket. */
@@ -57,4 +62,20 @@ export interface Command {
   readonly details: readonly string[];
   readonly examples: readonly string[];
   run(context: CommandContext, given: readonly string[], options: GivenOptions): Promise<ExitCode>;
+}
+
+export interface TableEntry {
+  readonly words: string;
+  /**
+   * A `query` changes nothing. A `state` command declares a state: it is idempotent, and its result has a top-level
+   * `changed`. An `action` takes effect each time it runs.
+   */
+  readonly kind: 'query' | 'state' | 'action';
+  readonly summary: string;
+  load(): Promise<Command>;
+}
+
+export interface TableSection {
+  readonly heading: string;
+  readonly entries: readonly TableEntry[];
 }

@@ -1,8 +1,8 @@
 /** Computes shell completions from the command table and from the names in the running cluster. */
 import type { ApiClient } from '@nyx/api/client';
-import type { Command, CommandContext, OptionDescriptions } from './command.ts';
+import type { Command, CommandContext, OptionDescriptions, TableEntry } from './command.ts';
 import { commandStart, GLOBAL_OPTIONS } from './command-line.ts';
-import { ENTRIES, type TableEntry } from './command-table.ts';
+import { ENTRIES } from './command-table.ts';
 
 /** The context of the word being completed. */
 interface Place {

@@ -26,6 +26,7 @@ const UNREACHABLE: ReadonlySet<NyxErrorCode> = new Set<NyxErrorCode>([
 
 /** Refusals that have no HTTP status: they come from `nyxctl` itself, or from the ring process over its own socket. */
 const REFUSED: ReadonlySet<NyxErrorCode> = new Set<NyxErrorCode>([
+  'NYX_API_LISTENER_DOWN',
   'NYX_CLUSTER_CONFIRMATION',
   'NYX_CLUSTER_NODE_IN_USE',
   'NYX_CLUSTER_UNKNOWN_NODE',

@@ -4,18 +4,26 @@
  * scripts rely on.
  */
 import { getEventListeners } from 'node:events';
-import { isNyxError, NyxError } from '@nyx/foundation';
 import type { Command, CommandContext, GivenOptions } from './command.ts';
 import { findCommand, GLOBAL_OPTIONS, nounAskedAbout, splitCommandLine } from './command-line.ts';
 import { EXIT, type ExitCode, exitCodeOf } from './exit-code.ts';
+import { type CommandOutput, commandOutput } from './output.ts';
 import { processTerminal, type Terminal } from './terminal.ts';
 import { UsageError } from './usage-error.ts';
 
-async function showHelp(terminal: Terminal, words: string | null, command: Command | null): Promise<ExitCode> {
-  const { commandHelp, mainHelp } = await import('./help.ts');
-  const lines = words === null || command === null ? mainHelp(terminal) : commandHelp(words, command, terminal);
+function printHelp({ terminal, result }: CommandOutput, lines: readonly string[]): ExitCode {
+  result({ help: lines.join('\n') });
   for (const line of lines) terminal.print(line);
   return EXIT.done;
+}
+
+async function showHelp(output: CommandOutput, words: string | null, command: Command | null): Promise<ExitCode> {
+  const { commandHelp, mainHelp } = await import('./help.ts');
+  const { terminal } = output;
+  return printHelp(
+    output,
+    words === null || command === null ? mainHelp(terminal) : commandHelp(words, command, terminal),
+  );
 }
 
 function checkArgumentCount(words: string, command: Command, given: readonly string[]): void {
@@ -26,11 +34,17 @@ function checkArgumentCount(words: string, command: Command, given: readonly str
     throw new UsageError(`Unexpected argument ${JSON.stringify(given[maximum])} for ${words}.`, usage);
 }
 
-async function buildContext(terminal: Terminal, options: GivenOptions, signal: AbortSignal): Promise<CommandContext> {
+async function buildContext(
+  { terminal, result, emit }: CommandOutput,
+  options: GivenOptions,
+  signal: AbortSignal,
+): Promise<CommandContext> {
   const { connectionOf } = await import('./connection.ts');
   const connection = connectionOf(options, terminal);
   return {
     terminal,
+    result,
+    emit,
     ...connection,
     signal,
     async completions(words) {
@@ -40,19 +54,20 @@ async function buildContext(terminal: Terminal, options: GivenOptions, signal: A
   };
 }
 
-async function runCommand(argv: readonly string[], terminal: Terminal, signal: AbortSignal): Promise<ExitCode> {
+async function runCommand(argv: readonly string[], output: CommandOutput, signal: AbortSignal): Promise<ExitCode> {
+  const { terminal } = output;
   const noun = nounAskedAbout(argv);
   if (noun !== null) {
     const { nounHelp } = await import('./help.ts');
-    for (const line of nounHelp(noun, terminal)) terminal.print(line);
-    return EXIT.done;
+    return printHelp(output, nounHelp(noun, terminal));
   }
   if (argv.length === 0 || ['--help', '-h', 'help'].includes(argv[0] ?? '')) {
     const topic = argv[0] === 'help' && argv.length > 1 ? findCommand(argv.slice(1)) : null;
-    return showHelp(terminal, topic?.entry.words ?? null, topic === null ? null : await topic.entry.load());
+    return showHelp(output, topic?.entry.words ?? null, topic === null ? null : await topic.entry.load());
   }
-  if (argv[0] === '--version' || argv[0] === '-V') {
+  if (['--version', '-V'].includes(argv.find((word) => word !== '--json') ?? '')) {
     const { VERSION } = await import('@nyx/api/client');
+    output.result({ version: VERSION });
     terminal.print(`nyxctl ${VERSION}`);
     return EXIT.done;
   }
@@ -64,9 +79,9 @@ async function runCommand(argv: readonly string[], terminal: Terminal, signal: A
   const { words } = found.entry;
   const command = await found.entry.load();
   const { positionals, options } = splitCommandLine(found.rest, { ...GLOBAL_OPTIONS, ...command.options });
-  if (options.has('help')) return showHelp(terminal, words, command);
+  if (options.has('help')) return showHelp(output, words, command);
   checkArgumentCount(words, command, positionals);
-  return command.run(await buildContext(terminal, options, signal), positionals, options);
+  return command.run(await buildContext(output, options, signal), positionals, options);
 }
 
 /** Returns a pointer to the most relevant help for this command line. */
@@ -81,32 +96,16 @@ function helpOffer(argv: readonly string[]): string {
 
 const HELP_OFFER = 'List the commands: nyxctl --help';
 
-/** Prints an error and its remedy on stderr, and returns the exit code. */
-function printError(error: unknown, argv: readonly string[], terminal: Terminal): ExitCode {
-  const { bad, dim } = terminal.noteStyles;
-  if (error instanceof UsageError) {
-    terminal.note(`${bad('nyxctl:')} ${error.message}`);
-    terminal.note(`  ${error.offer ?? helpOffer(argv)}`);
-    return EXIT.usage;
-  }
-  const known = isNyxError(error) ? error : new NyxError('NYX_API_INTERNAL', `Internal error in nyxctl: ${error}`);
-  if (known.message.includes('\n')) {
-    // A multi-line message is a list of configuration errors, each already formatted with its location, code and
-    // remedy.
-    terminal.note(known.message);
-    return exitCodeOf(error);
-  }
-  terminal.note(`${bad('nyxctl:')} ${known.message} ${dim(`(${known.code})`)}`);
-  terminal.note(`  ${known.remedy}`);
-  return exitCodeOf(error);
-}
-
 /** Runs one command line and returns the exit code. */
 export async function nyxctl(argv: readonly string[], terminal: Terminal, signal: AbortSignal): Promise<ExitCode> {
+  const output = commandOutput(argv, terminal);
   try {
-    return await runCommand(argv, terminal, signal);
+    const code = await runCommand(argv, output, signal);
+    output.finish();
+    return code;
   } catch (error) {
-    return printError(error, argv, terminal);
+    output.fail(error, helpOffer(argv));
+    return error instanceof UsageError ? EXIT.usage : exitCodeOf(error);
   }
 }
 

@@ -11,7 +11,7 @@ import { statusScreen } from './screens/status-screen.ts';
 
 const RETRY_MS = 1000;
 function draw(context: CommandContext, asJson: boolean, status: StatusView): void {
-  if (asJson) context.terminal.print(JSON.stringify(status));
+  if (asJson) context.emit(status);
   else paint(context.terminal, statusScreen(status, context.terminal, rowsOf(context.terminal)));
 }
 

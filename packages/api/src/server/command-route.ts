@@ -68,7 +68,8 @@ export async function executeCommand(
   const acceptance = await service.submit(command, { by: reply.request.caller, reason: query.reason ?? '' });
   const outcome = timeoutMs === null ? null : await service.settle(acceptance, timeoutMs);
   reply.code(outcome?.settled ? 200 : 202);
-  return { acceptance, outcome };
+  const { isUnchanged, ...accepted } = acceptance;
+  return { changed: !isUnchanged, acceptance: accepted, outcome };
 }
 
 function refuseUnknown(

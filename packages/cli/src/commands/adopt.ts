@@ -133,6 +133,7 @@ async function takeOver(handOver: HandOver): Promise<ExitCode> {
   const blockers = importObstacles(await readRunningCib(), readInputFile(COROSYNC_CONF), Date.now());
   if (blockers.length > 0) throw refusal(blockers);
   const { outcome } = await letNyxBegin(handOver, withManagement(document, true));
+  context.result({ managedBy: 'Nyx', outcome });
   terminal.print('Nyx has taken over resource management from Pacemaker.');
   if (outcome) printMoves(context, outcome);
   terminal.print('To finish, run these commands on each node, one node at a time:');
@@ -168,6 +169,7 @@ async function giveBack(handOver: HandOver): Promise<ExitCode> {
     throw error;
   }
   await setMaintenanceMode(null);
+  context.result({ managedBy: 'Pacemaker' });
   terminal.print('Pacemaker has taken back resource management. Nyx only observes the resources.');
   return EXIT.done;
 }

@@ -18,7 +18,6 @@ export const announceRestart: Command = {
   options: {
     within: { value: 'DURATION', help: 'How long nyxd may be down, 1s to 10min (default: 15s)' },
     turn: { value: 'DURATION', help: "How long to wait for another node's restart to finish (default: 0s)" },
-    json: { help: 'Print the result as JSON' },
   },
   details: [
     'If nyxd then exits without leaving the cluster, the peers do not fence this node until the --within time is over. Resources ' +
@@ -31,10 +30,9 @@ export const announceRestart: Command = {
       throw new UsageError('announce-restart must run on the node itself and does not work with --url.');
     const withinMs = durationOption(options, 'within', WITHIN_DEFAULT_MS);
     const answer = await announceWithRetry(context, withinMs, durationOption(options, 'turn', 0));
+    context.result(answer);
     context.terminal.print(
-      options.has('json')
-        ? JSON.stringify(answer, null, 2)
-        : `${printable(answer.acceptance.summary)}.\nThe peers will wait for this node. Restart nyxd within ${formatDuration(withinMs)}.`,
+      `${printable(answer.acceptance.summary)}.\nThe peers will wait for this node. Restart nyxd within ${formatDuration(withinMs)}.`,
     );
     return EXIT.done;
   },

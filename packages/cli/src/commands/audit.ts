@@ -51,7 +51,6 @@ export const auditCommand: Command = {
     failed: { help: 'Show only failed and refused requests' },
     accepted: { help: 'Hide failed and refused requests' },
     limit: { value: 'COUNT', help: 'Show this many of the newest records (default: 100)' },
-    json: { help: 'Print as JSON' },
   },
   details: [
     'Merges the audit trails of all nodes, and names the nodes that did not answer. Times are in UTC. Repeated requests are ' +
@@ -62,8 +61,8 @@ export const auditCommand: Command = {
     const { terminal } = context;
     const listing = await context.api().audit.list(queryOf(options));
     const { records, isTruncated, missingNodes } = listing;
-    if (options.has('json')) terminal.print(JSON.stringify(listing, null, 2));
-    else if (records.length === 0) terminal.print('No audit records match.');
+    context.result(listing);
+    if (records.length === 0) terminal.print('No audit records match.');
     else for (const line of records.flatMap((record) => recordLines(record, terminal))) terminal.print(line);
     if (isTruncated) terminal.note(`To see older records, add: --until ${printable(records[0]?.at ?? '')}`);
     if (missingNodes.length > 0) {

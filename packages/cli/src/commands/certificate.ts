@@ -9,7 +9,7 @@ export const certificate: Command = {
   summary: "Print the cluster's CA certificate",
   argumentsUsage: '',
   argumentCount: [0, 0],
-  options: { json: { help: "Print as JSON, with the fingerprint and the expiry date of this node's certificate" } },
+  options: {},
   details: [
     'The certificate goes to stdout and all other output to stderr. Pass it to Prometheus or curl, together with the server name ' +
       'nyx.invalid. Do not import it into a browser or a system trust store. All nodes share one CA. `nyxctl key rotate` replaces it.',
@@ -19,7 +19,7 @@ export const certificate: Command = {
     const { terminal } = context;
     const { authority, fingerprint, expires, address, node } = await context.api().certificate();
     if (options.has('json')) {
-      terminal.print(JSON.stringify({ authority, fingerprint, expires, address, node }, null, 2));
+      context.result({ authority, fingerprint, expires, address, node });
       return EXIT.done;
     }
     if (authority === null) {

@@ -31,6 +31,7 @@ export const completion: Command = {
   examples: ['source <(nyxctl completion)', 'nyxctl completion > /etc/bash_completion.d/nyxctl'],
   async run(context, words) {
     const lines = words.length === 0 ? [SCRIPT] : await context.completions(words);
+    context.result(words.length === 0 ? { script: SCRIPT } : { completions: lines });
     for (const line of lines) context.terminal.print(line);
     return EXIT.done;
   },

@@ -15,7 +15,7 @@ export const configPlan: Command = {
   summary: 'Preview the effect of applying a configuration file',
   argumentsUsage: 'FILE',
   argumentCount: [1, 1],
-  options: { json: { help: 'Print the plan as JSON' } },
+  options: {},
   details: [
     "Shows which resources would stop, start and move, without changing anything. The scheduler runs twice on the cluster's current " +
       'state: once with the current configuration and once with FILE. Use - to read from stdin.',
@@ -25,7 +25,7 @@ export const configPlan: Command = {
     const change = changeIn(path);
     if (!options.has('json')) return showPlan(context, change);
     const plan = await context.api().planConfiguration(change);
-    context.terminal.print(JSON.stringify(plan, null, 2));
+    context.result(plan);
     return exitCodeOfPlan(plan);
   },
 };

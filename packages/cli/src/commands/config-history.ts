@@ -1,4 +1,5 @@
 /** `config history`, `config diff` and `config restore`: list, compare and roll back to previous configurations. */
+
 import { printable } from '@nyx/foundation';
 import type { Command } from '../command.ts';
 import { DRAFT_OPTIONS, submitDraft } from '../draft.ts';
@@ -6,6 +7,7 @@ import { EXIT } from '../exit-code.ts';
 import { differenceLines } from '../screens/document-difference.ts';
 import { formatTable } from '../screens/table.ts';
 import { momentNear } from '../screens/text.ts';
+import { plainStyles } from '../terminal.ts';
 import { UsageError } from '../usage-error.ts';
 
 /** Parses a configuration version number. Throws a {@link UsageError} for invalid input. */
@@ -18,19 +20,16 @@ export const configHistory: Command = {
   summary: 'List previous configuration versions',
   argumentsUsage: '',
   argumentCount: [0, 0],
-  options: { json: { help: 'Print as JSON' } },
+  options: {},
   details: [
     'Every node keeps a limited number of versions. The WHY column shows the --message of the change, or else its source.',
     'Version numbers have gaps because turning standby, stop or maintenance mode on or off also creates a version. To see those changes: nyxctl events',
   ],
   examples: ['nyxctl config history'],
-  async run(context, _given, options) {
+  async run(context) {
     const { terminal } = context;
     const history = await context.api().configurationHistory();
-    if (options.has('json')) {
-      terminal.print(JSON.stringify(history, null, 2));
-      return EXIT.done;
-    }
+    context.result(history);
     const now = new Date().toISOString();
     const rows = history.map(({ version, at, by, reason, origin }) => [
       String(version),
@@ -54,13 +53,15 @@ export const configDiff: Command = {
   options: {},
   details: ['With one VERSION, compares that version with the current configuration.'],
   examples: ['nyxctl config diff 4', 'nyxctl config diff 4 6'],
-  async run(context, [first = '', second], _options) {
+  async run(context, [first = '', second]) {
     const { terminal } = context;
     const versions = [versionIn(first), ...(second === undefined ? [] : [versionIn(second)])];
     const [before, after = await context.api().configuration()] = await Promise.all(
       versions.map((version) => context.api().configurationAt(version)),
     );
     const lines = differenceLines(before?.document ?? '', after.document, terminal.styles);
+    const difference = differenceLines(before?.document ?? '', after.document, plainStyles);
+    context.result({ from: before?.version, to: after.version, difference });
     for (const line of lines) terminal.print(line);
     if (lines.length === 0) terminal.print('No differences.');
     return EXIT.done;

@@ -14,7 +14,6 @@ export const configShow: Command = {
   argumentCount: [0, 0],
   options: {
     version: { value: 'VERSION', help: 'Print the configuration as of this version' },
-    json: { help: 'Print the configuration and its metadata as JSON' },
   },
   details: [
     'The output is a configuration file that you can edit and apply. Its first line records the version, so that applying the file ' +
@@ -28,7 +27,8 @@ export const configShow: Command = {
     // Print an old configuration without its version comment. With the comment, `config apply` would reject the file as
     // outdated, but the user wants to roll back to it.
     const text = version === null ? withVersion(configuration) : configuration.document;
-    context.terminal.print(options.has('json') ? JSON.stringify(configuration, null, 2) : text.replace(/\n$/, ''));
+    context.result(configuration);
+    context.terminal.print(text.replace(/\n$/, ''));
     return EXIT.done;
   },
 };
@@ -88,7 +88,6 @@ export const configCheck: Command = {
       help: 'Do not check the agents and files on this host; use for a configuration meant for another host',
     },
     local: { help: 'Run the checks in nyxctl, without asking the running manager' },
-    json: { help: 'Print the result as JSON' },
   },
   details: [
     `FILE defaults to ${CONFIGURATION_FILE}. Use - to read from stdin. Nothing is changed. The manager validates the file; ` +
@@ -98,8 +97,8 @@ export const configCheck: Command = {
   async run(context, [path = CONFIGURATION_FILE], options): Promise<ExitCode> {
     const origin = originOf(path);
     const checked = await checkBest(context, options, readInputFile(path), origin);
-    if (options.has('json')) context.terminal.print(JSON.stringify(checked.check, null, 2));
-    else printCheck(context, origin, checked);
+    context.result(checked.check);
+    printCheck(context, origin, checked);
     return checked.check.valid ? EXIT.done : EXIT.failed;
   },
 };
@@ -116,7 +115,9 @@ export const configSchema: Command = {
   examples: ['nyxctl config schema > nyx.schema.json'],
   async run(context) {
     const { editorSchema } = await import('@nyx/crm/configuration');
-    context.terminal.print(JSON.stringify(editorSchema(), null, 2));
+    const schema = editorSchema();
+    context.result(schema);
+    context.terminal.print(JSON.stringify(schema, null, 2));
     return EXIT.done;
   },
 };

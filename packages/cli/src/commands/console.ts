@@ -9,7 +9,7 @@ export const consoleLink: Command = {
   summary: 'Print a one-time sign-in link for the web console',
   argumentsUsage: '[USER]',
   argumentCount: [0, 1],
-  options: { json: { help: 'Print as JSON' } },
+  options: {},
   details: [
     `The link signs in as USER (default: ${USER_DEFAULT}). It works once and expires after five minutes. Anyone who has the link can use it.`,
     'The browser shows a warning unless the node has a site certificate (nyxctl certificate install). Before you continue, ' +
@@ -30,7 +30,7 @@ export const consoleLink: Command = {
     const { code, expires } = await api.createSignInCode(name);
     const url = `https://${restrictedHostOf({ address }) ?? seenBy}:${address.slice(address.lastIndexOf(':') + 1)}/#code=${code}`;
     if (options.has('json')) {
-      terminal.print(JSON.stringify({ url, expires, fingerprint }, null, 2));
+      context.result({ url, expires, fingerprint });
       return EXIT.done;
     }
     terminal.print(url);

@@ -36,7 +36,7 @@ export const doctor: Command = {
   summary: 'Check the hosts for problems and suggest fixes',
   argumentsUsage: '',
   argumentCount: [0, 0],
-  options: { json: { help: 'Print the findings as JSON' } },
+  options: {},
   details: [
     'Every node checks its own host and its connections to the others: host names, clocks, links and their MTU, ports, services ' +
       'enabled at boot, programs, secrets, fence devices, watchdogs and disks. The checks take at most 30 seconds and change nothing.',
@@ -44,11 +44,11 @@ export const doctor: Command = {
     'The exit code is 1 if there are faults or warnings, and 0 if there are only hints or no findings.',
   ],
   examples: ['nyxctl doctor', "nyxctl doctor --json | jq -r '.findings[].message'"],
-  async run(context, _given, options): Promise<ExitCode> {
+  async run(context): Promise<ExitCode> {
     const examination = await examine(context);
     const { terminal } = context;
-    if (options.has('json')) terminal.print(JSON.stringify(examination, null, 2));
-    else for (const line of examinationLines(examination, terminal)) terminal.print(line);
+    context.result(examination);
+    for (const line of examinationLines(examination, terminal)) terminal.print(line);
     return examination.findings.every(({ severity }) => severity === 'hint') ? EXIT.done : EXIT.failed;
   },
 };

@@ -4,19 +4,18 @@
  */
 import type { TestReport } from '@nyx/crm/contract';
 import { printable } from '@nyx/foundation';
-import type { Command, CommandContext, GivenOptions } from '../command.ts';
+import type { Command, CommandContext } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { formatTable } from '../screens/table.ts';
 
-const JSON_OPTION = { json: { help: 'Print as JSON' } };
-
-function show({ terminal }: CommandContext, options: GivenOptions, answer: unknown, lines: readonly string[]): void {
-  for (const line of options.has('json') ? [JSON.stringify(answer, null, 2)] : lines) terminal.print(line);
+function show(context: CommandContext, answer: unknown, lines: readonly string[]): void {
+  context.result(answer);
+  for (const line of lines) context.terminal.print(line);
 }
 
-function printReport(context: CommandContext, options: GivenOptions, report: TestReport): ExitCode {
+function printReport(context: CommandContext, report: TestReport): ExitCode {
   const lines = report.attempts.map(({ works, message }) => `${works ? 'works' : 'FAILS'}  ${printable(message)}`);
-  show(context, options, report, lines);
+  show(context, report, lines);
   return report.works ? EXIT.done : EXIT.failed;
 }
 
@@ -24,13 +23,13 @@ export const agentsCommand: Command = {
   summary: "List installed agents, or show an agent's parameters",
   argumentsUsage: '[AGENT]',
   argumentCount: [0, 1],
-  options: JSON_OPTION,
+  options: {},
   details: ['Deprecated parameters, and parameters that Nyx sets itself, are not shown.'],
   examples: ['nyxctl agents ocf:heartbeat:IPaddr2', 'nyxctl agents | grep fence_'],
-  async run(context, [agent], options) {
+  async run(context, [agent]) {
     if (agent === undefined) {
       const installed = await context.api().agents();
-      show(context, options, installed, [...installed.resourceAgents, ...installed.fenceAgents].map(printable));
+      show(context, installed, [...installed.resourceAgents, ...installed.fenceAgents].map(printable));
       return EXIT.done;
     }
     const manual = await context.api().manualOf(agent);
@@ -38,7 +37,7 @@ export const agentsCommand: Command = {
       [name, required ? '(required)' : (defaultValue ?? ''), description].map(printable),
     );
     const table = formatTable(['PARAMETER', 'DEFAULT', 'MEANING'], rows, context.terminal);
-    show(context, options, manual, [printable(manual.description), '', ...table]);
+    show(context, manual, [printable(manual.description), '', ...table]);
     return EXIT.done;
   },
 };
@@ -47,16 +46,16 @@ export const attributesCommand: Command = {
   summary: 'List node attributes',
   argumentsUsage: '',
   argumentCount: [0, 0],
-  options: JSON_OPTION,
+  options: {},
   details: [
     'Constraints can refer to these attributes. They include the promotion scores that decide which instance is promoted.',
   ],
   examples: [],
-  async run(context, _given, options) {
+  async run(context) {
     const attributes = await context.api().attributes();
     const rows = attributes.map(({ node, name, value }) => [node, name, value].map(printable));
     const table = formatTable(['NODE', 'NAME', 'VALUE'], rows, context.terminal);
-    show(context, options, attributes, rows.length === 0 ? ['No node attributes are set.'] : table);
+    show(context, attributes, rows.length === 0 ? ['No node attributes are set.'] : table);
     return EXIT.done;
   },
 };
@@ -65,23 +64,23 @@ export const fenceTest: Command = {
   summary: 'Test a fence device without fencing a node',
   argumentsUsage: 'DEVICE',
   argumentCount: [1, 1],
-  options: JSON_OPTION,
+  options: {},
   details: [
     'Every node that would use the device queries the power status of its targets. No node is powered off. ' +
       'For a real test: nyxctl failover test',
   ],
   examples: ['nyxctl fence test power-primary'],
-  run: async (context, [device = ''], options) => printReport(context, options, await context.api().testDevice(device)),
+  run: async (context, [device = '']) => printReport(context, await context.api().testDevice(device)),
 };
 
 export const alertTest: Command = {
   summary: 'Send a test message to an alert recipient',
   argumentsUsage: 'ALERT',
   argumentCount: [1, 1],
-  options: JSON_OPTION,
+  options: {},
   details: [
     'The message is sent once, from this node. Any node may have to send real alerts, so run the test on each node.',
   ],
   examples: ['nyxctl alert test chat'],
-  run: async (context, [alert = ''], options) => printReport(context, options, await context.api().testAlert(alert)),
+  run: async (context, [alert = '']) => printReport(context, await context.api().testAlert(alert)),
 };

@@ -39,7 +39,7 @@ async function eventBefore(context: CommandContext, since: Since, now: string): 
 
 function show(context: CommandContext, asJson: boolean, entry: JournalEntry): void {
   const { terminal } = context;
-  if (asJson) terminal.print(JSON.stringify(entry));
+  if (asJson) context.emit(entry);
   else for (const line of eventLines(entry, terminal)) terminal.print(line);
 }
 
@@ -77,7 +77,6 @@ export const events: Command = {
   options: {
     follow: { help: 'Keep printing new events until Ctrl-C' },
     since: { value: 'WHEN', help: 'Show events since this event number, time or duration ago; 0 shows all events' },
-    json: { help: 'Print each event as one line of JSON' },
   },
   details: [
     `Without --since, shows the last ${LAST_SHOWN} events. An arrow followed by a number refers to the event that caused this one.`,
@@ -112,7 +111,7 @@ export const outagesCommand: Command = {
   summary: 'Show the events of past outages',
   argumentsUsage: '',
   argumentCount: [0, 0],
-  options: { json: { help: 'Print each event as one line of JSON' } },
+  options: {},
   details: [
     'Each node keeps the events of up to 40 outages, even after they have been discarded from the event log. When there are more, it ' +
       'drops outages older than two weeks first, and then the shortest ones.',

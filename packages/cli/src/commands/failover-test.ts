@@ -326,7 +326,6 @@ export const failoverTest: Command = {
     ask: { value: 'URL', help: 'Service URL to probe: http://…, https://… or tcp://ADDRESS:PORT' },
     both: { help: 'After the test, move the services back to the tested node, without powering off a second node' },
     timeout: { value: 'DURATION', help: 'Maximum time to wait for the powered-off node to rejoin (default: 10min)' },
-    json: { help: 'Print the result as JSON' },
   },
   details: [
     'Powers off the node that runs the services through its fence device, as if it had crashed, and then powers it on again. ' +
@@ -356,8 +355,8 @@ export const failoverTest: Command = {
     } finally {
       await progress?.end();
     }
-    if (options.has('json')) context.terminal.print(JSON.stringify(findings, null, 2));
-    else printResult(context, findings);
+    context.result(findings);
+    printResult(context, findings);
     if (!findings.rejoined) return EXIT.timedOut;
     return options.has('both') ? serveAgain(context, plan, options) : EXIT.done;
   },
@@ -375,9 +374,8 @@ async function serveAgain(context: CommandContext, { node, services }: Plan, opt
     if (!isThereAgain)
       throw refusal(`${service} did not move back to ${node}`, `For the reason: ${context.program} why ${service}`);
   }
-  if (!options.has('json'))
-    context.terminal.print(
-      `Moved ${listed(services)} back to ${node}. This was a normal move, not a second failover test.`,
-    );
+  context.terminal.print(
+    `Moved ${listed(services)} back to ${node}. This was a normal move, not a second failover test.`,
+  );
   return EXIT.done;
 }

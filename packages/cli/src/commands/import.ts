@@ -75,7 +75,6 @@ export const importCommand: Command = {
       help: 'Configure Nyx to run next to Pacemaker on separate ports, and only to observe until nyxctl adopt',
     },
     out: { value: 'DIRECTORY', help: `Directory for nyx.yaml, report.txt and the secrets (default: ${DIRECTORY})` },
-    json: { help: 'Print the import report as JSON' },
   },
   details: [
     'FILE is a Pacemaker CIB, such as cib.xml, or an archive made by pcs config backup. Without FILE, the CIB is read from the ' +
@@ -89,7 +88,8 @@ export const importCommand: Command = {
     'nyxctl import cib.xml --corosync corosync.conf',
     'nyxctl import backup.tar.bz2 --out new',
   ],
-  async run({ terminal }, [named], options) {
+  async run(context, [named], options) {
+    const { terminal } = context;
     const directory = options.value('out') ?? DIRECTORY;
     if (existsSync(join(directory, 'nyx.yaml'))) {
       throw new NyxError(
@@ -107,7 +107,7 @@ export const importCommand: Command = {
     const { isComplete, account, validationErrors, failures } = imported;
     if (options.has('json')) {
       const errors = validationErrors.map(({ line, message, remedy }) => ({ line, message, remedy }));
-      terminal.print(JSON.stringify({ isComplete, ...account, errors, failures }, null, 2));
+      context.result({ isComplete, ...account, errors, failures });
     } else for (const line of importLines(imported, directory, terminal.styles)) terminal.print(line);
     return isComplete ? EXIT.done : EXIT.failed;
   },

@@ -11,7 +11,7 @@ export const invite: Command = {
   summary: 'Create an invitation for a new node',
   argumentsUsage: '',
   argumentCount: [0, 0],
-  options: { json: { help: 'Print the invitation and its expiry time as JSON' } },
+  options: {},
   details: [
     'The invitation is valid for one host and one hour. Anyone who has it can join as a fully trusted node. It includes the ' +
       'certificate fingerprint with which the new host verifies this node.',
@@ -21,7 +21,7 @@ export const invite: Command = {
     const { terminal } = context;
     const created = await context.api().invite();
     if (options.has('json')) {
-      terminal.print(JSON.stringify(created, null, 2));
+      context.result(created);
       return EXIT.done;
     }
     terminal.note(
@@ -37,14 +37,14 @@ export const invitationList: Command = {
   summary: 'List invitations',
   argumentsUsage: '',
   argumentCount: [0, 0],
-  options: { json: { help: 'Print as JSON' } },
+  options: {},
   details: ['Invitations that have expired or were withdrawn are not listed.'],
   examples: [],
-  async run(context, _given, options) {
+  async run(context) {
     const { terminal } = context;
     const invitations = await context.api().invitations();
-    if (options.has('json')) terminal.print(JSON.stringify(invitations, null, 2));
-    else if (invitations.length === 0) terminal.print('There are no invitations.');
+    context.result(invitations);
+    if (invitations.length === 0) terminal.print('There are no invitations.');
     else {
       const rows = invitations.map(({ id, user, expires, node }) => [id, user, timeOf(expires), node ?? '-']);
       for (const line of formatTable(['ID', 'CREATED BY', 'EXPIRES', 'USED BY'], rows, terminal)) terminal.print(line);

@@ -93,10 +93,7 @@ export const leave: Command = {
     const before = await context.api().status();
     const answer = await askToLeave(context, options.has('yes'), wait);
     if (wait !== null) await waitForEnd(context, deadlineMs);
-    if (options.has('json')) {
-      terminal.print(JSON.stringify(answer, null, 2));
-      return EXIT.done;
-    }
+    context.result(answer ?? { changed: true, acceptance: null, outcome: null });
     if (answer?.outcome) printHandover(context, answer.outcome);
     terminal.print(
       wait === null ? 'This node is leaving the cluster.' : 'This node has left the cluster, and nyxd has stopped.',

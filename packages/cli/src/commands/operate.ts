@@ -46,13 +46,12 @@ function reportingCommand(
     ...description,
     argumentsUsage: '',
     argumentCount: [0, 0],
-    options: { json: { help: 'Print as JSON' } },
-    async run(context, _given, options) {
+    options: {},
+    async run(context) {
       const report = await askOfRing(context, act);
-      if (options.has('json')) context.terminal.print(JSON.stringify(report, null, 2));
-      else
-        for (const sentence of report.done.length === 0 ? [nothing] : [...report.done, ...advice])
-          context.terminal.print(sentence);
+      context.result(report);
+      for (const sentence of report.done.length === 0 ? [nothing] : [...report.done, ...advice])
+        context.terminal.print(sentence);
       return EXIT.done;
     },
   };
@@ -80,25 +79,25 @@ export const votesExpect: Command = {
   summary: 'Set the expected votes for quorum',
   argumentsUsage: 'VOTES',
   argumentCount: [1, 1],
-  options: { json: { help: 'Print as JSON' } },
+  options: {},
   details: [
     'The expected votes take effect when every current member has written them to disk. They cannot be lower than the total votes of all nodes, ' +
       'because two partitions could then both have quorum.',
   ],
   examples: ['nyxctl votes expect 5'],
-  async run(context, [given = ''], options) {
+  async run(context, [given = '']) {
     if (!/^[1-9][0-9]{0,4}$/.test(given)) {
       throw new UsageError(`Invalid number of votes: ${given}.`, 'Use a whole number of 1 or more.');
     }
     const answer = await askOfRing(context, (operations) => operations.expectVotes(Number(given)));
-    printVotes(context, options.has('json'), answer);
+    context.result(answer);
+    printVotes(context, answer);
     return answer.committed ? EXIT.done : EXIT.timedOut;
   },
 };
 
-function printVotes({ terminal }: CommandContext, asJson: boolean, answer: ExpectedVotesReport): void {
-  if (asJson) terminal.print(JSON.stringify(answer, null, 2));
-  else if (answer.committed) terminal.print(`Expected votes set to ${answer.votes} and saved on every current member.`);
+function printVotes({ terminal }: CommandContext, answer: ExpectedVotesReport): void {
+  if (answer.committed) terminal.print(`Expected votes set to ${answer.votes} and saved on every current member.`);
   else
     terminal.note(
       'The new number of expected votes is not in effect yet because a member has not written it to disk. Check: nyxctl quorum',

@@ -34,8 +34,8 @@ export const recover: Command = {
     }
     const { terminal, program } = context;
     const recovery: Recovery = await context.api().recovery();
-    if (options.has('json')) terminal.print(JSON.stringify(recovery, null, 2));
-    else for (const line of recoveryLines(recovery, program, terminal)) terminal.print(line);
+    context.result(recovery);
+    for (const line of recoveryLines(recovery, program, terminal)) terminal.print(line);
     return EXIT.done;
   },
 };

@@ -6,12 +6,10 @@ import {
   type RegistryEntry,
   type RegistryValue,
 } from '@nyx/membership/client';
-import type { Command, CommandContext, GivenOptions } from '../command.ts';
+import type { Command, CommandContext } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { watchUntilAborted, withRegistry } from '../registry-access.ts';
 import { UsageError } from '../usage-error.ts';
-
-const JSON_OPTION = { json: { help: 'Print as JSON' } };
 
 const valueText = ({ value }: RegistryValue): string => printable(String(value));
 const typedText = (value: RegistryValue): string => `(${value.type}) = ${valueText(value)}`;
@@ -22,8 +20,9 @@ function changeLine(change: RegistryChange): string {
   return `${change.kind} ${change.key} ${values.map(typedText).join(', was ')}`;
 }
 
-function show({ terminal }: CommandContext, options: GivenOptions, json: unknown, lines: readonly string[]): ExitCode {
-  for (const line of options.has('json') ? [JSON.stringify(json, null, 2)] : lines) terminal.print(line);
+function show(context: CommandContext, json: unknown, lines: readonly string[]): ExitCode {
+  context.result(json);
+  for (const line of lines) context.terminal.print(line);
   return EXIT.done;
 }
 
@@ -31,14 +30,14 @@ export const registryList: Command = {
   summary: 'List registry keys and their values',
   argumentsUsage: '[PREFIX]',
   argumentCount: [0, 1],
-  options: JSON_OPTION,
+  options: {},
   details: [
     "Each node has its own registry in memory. The ring's configuration (config.), the members and quorum (runtime.) and the statistics (stats.) are read-only keys.",
   ],
   examples: ['nyxctl registry list runtime.members.'],
-  async run(context, [prefix], options) {
+  async run(context, [prefix]) {
     const entries = await withRegistry(context, (registry) => registry.list(prefix));
-    return show(context, options, entries, entries.map(entryLine));
+    return show(context, entries, entries.map(entryLine));
   },
 };
 
@@ -46,12 +45,12 @@ export const registryGet: Command = {
   summary: 'Print the value of a registry key',
   argumentsUsage: 'KEY',
   argumentCount: [1, 1],
-  options: JSON_OPTION,
+  options: {},
   details: ['Use --json for the type, and for the exact value of a string with control characters.'],
   examples: ['nyxctl registry get runtime.quorum.quorate'],
-  async run(context, [key = ''], options) {
+  async run(context, [key = '']) {
     const entry = await withRegistry(context, (registry) => registry.get(key));
-    return show(context, options, entry, [valueText(entry)]);
+    return show(context, entry, [valueText(entry)]);
   },
 };
 
@@ -59,16 +58,16 @@ export const registrySet: Command = {
   summary: 'Create or replace a registry key',
   argumentsUsage: 'KEY TYPE VALUE',
   argumentCount: [3, 3],
-  options: JSON_OPTION,
+  options: {},
   details: [
     'TYPE is i8, u8, i16, u16, i32, u32, i64, u64, flt, dbl, str, bin (base64) or bool. Put -- before a negative value.',
     'The key exists only on this node, until nyxd exits. Every API user can read it, so do not store secrets.',
   ],
   examples: ['nyxctl registry set backup.runs u32 0'],
-  async run(context, [key = '', typeName = '', text = ''], options) {
+  async run(context, [key = '', typeName = '', text = '']) {
     const { type, value } = parseRegistryValue(typeName, text);
     const entry = await withRegistry(context, (registry) => registry.set(key, type, value));
-    return show(context, options, entry, [entryLine(entry)]);
+    return show(context, entry, [entryLine(entry)]);
   },
 };
 
@@ -76,7 +75,7 @@ export const registryIncrement: Command = {
   summary: 'Increment or decrement an integer registry key',
   argumentsUsage: 'KEY',
   argumentCount: [1, 1],
-  options: { by: { value: 'N', help: 'Add N instead of 1; --by=-1 decrements' }, ...JSON_OPTION },
+  options: { by: { value: 'N', help: 'Add N instead of 1; --by=-1 decrements' } },
   details: ['The change is atomic. The key must exist, and the result must fit its type.'],
   examples: ['nyxctl registry inc backup.runs'],
   async run(context, [key = ''], options) {
@@ -84,7 +83,7 @@ export const registryIncrement: Command = {
     if (!/^-?\d{1,15}$/.test(by))
       throw new UsageError(`Invalid value for --by: ${by}.`, 'Use an integer of at most 15 digits.');
     const entry = await withRegistry(context, (registry) => registry.increment(key, Number(by)));
-    return show(context, options, entry, [entryLine(entry)]);
+    return show(context, entry, [entryLine(entry)]);
   },
 };
 
@@ -92,7 +91,7 @@ export const registryDelete: Command = {
   summary: 'Delete a registry key',
   argumentsUsage: 'KEY',
   argumentCount: [1, 1],
-  options: { prefix: { help: 'Delete every key that starts with KEY, one at a time' }, ...JSON_OPTION },
+  options: { prefix: { help: 'Delete every key that starts with KEY, one at a time' } },
   details: [],
   examples: ['nyxctl registry delete --prefix backup.'],
   async run(context, [given = ''], options) {
@@ -103,7 +102,6 @@ export const registryDelete: Command = {
       for (const key of keys) await registry.delete(key);
       return show(
         context,
-        options,
         { deleted: keys },
         keys.map((key) => `deleted ${key}`),
       );
@@ -115,15 +113,18 @@ export const registryWatch: Command = {
   summary: 'Print changes of registry keys until Ctrl-C',
   argumentsUsage: '[PREFIX]',
   argumentCount: [0, 1],
-  options: { json: { help: 'Print each change as one line of JSON' } },
+  options: {},
   details: [
     'Prints each added, changed and deleted key with its new and old value. Statistics are sampled once a second. If the output is read too slowly, a line reports the number of missed changes.',
   ],
   examples: ['nyxctl registry watch stats.links.'],
-  run: (context, [prefix = ''], options) =>
+  run: (context, [prefix = '']) =>
     withRegistry(context, async (registry) => {
       const { terminal, signal } = context;
-      const print = (json: object, line: string) => terminal.print(options.has('json') ? JSON.stringify(json) : line);
+      const print = (json: object, line: string) => {
+        context.emit(json);
+        terminal.print(line);
+      };
       for await (const { missed, changes } of await watchUntilAborted(registry, prefix, signal)) {
         if (missed > 0) print({ kind: 'missed', count: missed }, `missed ${missed} changes`);
         for (const change of changes) print(change, changeLine(change));

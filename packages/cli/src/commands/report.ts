@@ -124,7 +124,7 @@ export const reportCommand: Command = {
       'The exit code is 0 if the archive was written, even if data is missing.',
   ],
   examples: ['nyxctl report', 'nyxctl report outage.tar.gz --since 02:50 --until 03:20'],
-  async run({ isRemote, terminal }, [given], options) {
+  async run({ isRemote, terminal, result }, [given], options) {
     if (isRemote) throw new UsageError('report must run on a cluster node and does not work with --url.');
     const range = rangeOption(options);
     const limitMs = durationOption(options, 'timeout', TIMEOUT_DEFAULT_MS);
@@ -138,6 +138,7 @@ export const reportCommand: Command = {
       const report = await collect(options.value('ring-socket') ?? DEFAULT_RING_SOCKET, range, limitMs);
       terminal.print(`Collected data from ${report.parts.map(({ node }) => node).join(', ')}.`);
       for (const gap of gapsOf(report)) terminal.note(`${terminal.noteStyles.warn('missing:')} ${gap}`);
+      result({ path, nodes: report.parts.map(({ node }) => node), missing: gapsOf(report) });
       return packReport(report, name, screensOf(report));
     });
     terminal.print(`Wrote ${path}. Start with ${name}/timeline.txt, and review the files before you share them.`);

@@ -220,7 +220,7 @@ function watchRing(
     onScreen(terminal, asJson, async () => {
       try {
         for await (const ring of statuses) {
-          if (asJson) terminal.print(JSON.stringify(json(ring)));
+          if (asJson) context.emit(json(ring));
           else paint(terminal, lines(context, ring));
         }
       } catch (error) {
@@ -253,7 +253,6 @@ function ringCommand(
     argumentsUsage: '',
     argumentCount: [0, 0],
     options: {
-      json: { help: 'Print as JSON; with --watch, one line per update' },
       watch: { help: 'Refresh every second until Ctrl-C' },
     },
     details: [
@@ -263,8 +262,8 @@ function ringCommand(
     async run(context, _given, options) {
       if (options.has('watch')) return watchRing(context, options.has('json'), lines, json);
       const ring = context.isRemote ? await context.api().ring() : await context.ringStatus();
-      if (options.has('json')) context.terminal.print(JSON.stringify(json(ring), null, 2));
-      else for (const line of lines(context, ring)) context.terminal.print(line);
+      context.result(json(ring));
+      for (const line of lines(context, ring)) context.terminal.print(line);
       return EXIT.done;
     },
   };

@@ -49,7 +49,6 @@ export const simulateCommand: Command = {
     run: { help: 'Simulate transitions until no actions remain' },
     scores: { help: "Show each resource's score on each node" },
     graph: { value: 'dot|json', help: 'Print the transition graph' },
-    json: { help: 'Print the result as JSON' },
   },
   details: [
     'Without --cib, --config or --report, uses the state of the live cluster. Nothing is changed, and a read-only token is ' +
@@ -70,7 +69,7 @@ export const simulateCommand: Command = {
     const simulation = await answer(context, options, request);
     const [{ actions, edges }] = simulation.transitions;
     const { terminal } = context;
-    if (options.has('json')) terminal.print(JSON.stringify(simulation, null, 2));
+    if (options.has('json')) context.result(simulation);
     else if (graph === 'json') terminal.print(JSON.stringify({ actions, edges }, null, 2));
     else if (graph === 'dot') for (const line of graphDot(actions, edges)) terminal.print(line);
     else {

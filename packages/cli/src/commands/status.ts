@@ -4,7 +4,7 @@
  */
 import type { StatusView } from '@nyx/crm/contract';
 import { isNyxError } from '@nyx/foundation';
-import type { Command, CommandContext, GivenOptions } from '../command.ts';
+import type { Command, CommandContext } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { statusOfRing } from '../ring-fallback.ts';
 import { statusScreen } from '../screens/status-screen.ts';
@@ -27,12 +27,9 @@ export async function readStatus(context: CommandContext): Promise<StatusView> {
   }
 }
 
-function show(context: CommandContext, options: GivenOptions, status: StatusView): void {
+function show(context: CommandContext, status: StatusView): void {
   const { terminal } = context;
-  if (options.has('json')) {
-    terminal.print(JSON.stringify(status, null, 2));
-    return;
-  }
+  context.result(status);
   for (const line of statusScreen(status, terminal)) terminal.print(line);
 }
 
@@ -42,7 +39,6 @@ export const status: Command = {
   argumentCount: [0, 0],
   options: {
     watch: { help: 'Refresh continuously until Ctrl-C' },
-    json: { help: 'Print as JSON; with --watch, one line per update' },
   },
   details: [
     'If the manager is down, shows only nodes, links and quorum, as the ring process sees them. In JSON, manager.state is then ' +
@@ -51,7 +47,7 @@ export const status: Command = {
   examples: ['nyxctl status --watch', "nyxctl status --json | jq -r '.resources[] | [.id, .node, .state] | @tsv'"],
   async run(context, _given, options): Promise<ExitCode> {
     if (options.has('watch')) return watchStatus(context, options.has('json'), () => readStatus(context));
-    show(context, options, await readStatus(context));
+    show(context, await readStatus(context));
     return EXIT.done;
   },
 };

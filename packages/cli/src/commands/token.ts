@@ -9,8 +9,6 @@ import { EXIT } from '../exit-code.ts';
 import { roleOption, roleOptions } from '../role-option.ts';
 import { formatTable } from '../screens/table.ts';
 
-const JSON_OPTION = { json: { help: 'Print as JSON' } };
-
 const expiryOf = (expires: string | null): string =>
   expires === null ? 'never' : `${expires.slice(0, 16).replace('T', ' ')} UTC`;
 
@@ -37,7 +35,6 @@ export const tokenCreate: Command = {
     ...roleOptions('viewer (default), operator or administrator'),
     expires: { value: 'DURATION', help: 'Lifetime, such as 90d (default: unlimited)' },
     user: { value: 'USER', help: 'Owner (default: hacluster; with --url, the caller)' },
-    ...JSON_OPTION,
   },
   details: [
     'The token goes to stdout and all other output to stderr, so you can redirect the output to a token file. A token is ' +
@@ -54,7 +51,7 @@ export const tokenCreate: Command = {
     });
     if (options.has('json')) {
       const { fingerprint } = await context.api().certificate();
-      context.terminal.print(JSON.stringify({ ...created, fingerprint }, null, 2));
+      context.result({ ...created, fingerprint });
       return EXIT.done;
     }
     context.terminal.print(created.token);
@@ -67,14 +64,14 @@ export const tokenList: Command = {
   summary: 'List API tokens',
   argumentsUsage: '',
   argumentCount: [0, 0],
-  options: JSON_OPTION,
+  options: {},
   details: ['Token values are not stored, so they cannot be shown.'],
   examples: [],
-  async run(context, _given, options) {
+  async run(context) {
     const { terminal } = context;
     const tokens = await context.api().tokens();
-    if (options.has('json')) terminal.print(JSON.stringify(tokens, null, 2));
-    else if (tokens.length === 0) terminal.print('There are no API tokens.');
+    context.result(tokens);
+    if (tokens.length === 0) terminal.print('There are no API tokens.');
     else {
       const rows = tokens.map(({ name, user, role, created, expires }) => [
         name,
@@ -110,15 +107,15 @@ export const tokenFingerprint: Command = {
   summary: 'Show the certificate fingerprint for --fingerprint',
   argumentsUsage: '',
   argumentCount: [0, 0],
-  options: JSON_OPTION,
+  options: {},
   details: [
     "Pass the fingerprint to nyxctl --fingerprint on another host. It is the fingerprint of the cluster's CA certificate.",
   ],
   examples: [],
-  async run(context, _given, options) {
+  async run(context) {
     const certificate = await context.api().certificate();
-    if (options.has('json')) context.terminal.print(JSON.stringify(certificate, null, 2));
-    else if (certificate.fingerprint === null) {
+    context.result(certificate);
+    if (certificate.fingerprint === null) {
       context.terminal.note("This node's API is not listening for remote clients. For the reason, run: nyxctl status");
       return EXIT.failed;
     } else context.terminal.print(`${certificate.fingerprint}  ${certificate.address}`);

@@ -53,14 +53,14 @@ export const userList: Command = {
   summary: 'List users',
   argumentsUsage: '',
   argumentCount: [0, 0],
-  options: { json: { help: 'Print as JSON' } },
+  options: {},
   details: [],
   examples: [],
-  async run(context, _given, options) {
+  async run(context) {
     const { terminal, program } = context;
     const users = await context.api().users();
-    if (options.has('json')) terminal.print(JSON.stringify(users, null, 2));
-    else if (users.length === 0) terminal.print(`There are no users. To create one: ${program} passwd`);
+    context.result(users);
+    if (users.length === 0) terminal.print(`There are no users. To create one: ${program} passwd`);
     else {
       const rows = users.map(({ name, role, hasPassword, createdBy }) => [
         name,

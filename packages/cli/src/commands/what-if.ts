@@ -31,7 +31,7 @@ export const whatIfCommand: Command = {
   summary: 'Predict the effect of a failure or change',
   argumentsUsage: 'CHANGE...',
   argumentCount: [1, 100],
-  options: { ...FILE_OPTIONS, json: { help: 'Print the result as JSON' } },
+  options: { ...FILE_OPTIONS },
   details: [
     'CHANGE is one of: node NODE up|down|lost|standby|unstandby|maintenance|managed|leaving|fenced; ' +
       'RESOURCE failed on NODE; cleanup RESOURCE [on NODE]; move RESOURCE to NODE; remove constraint ID (in nyx.yaml: its number); ' +
@@ -52,10 +52,7 @@ export const whatIfCommand: Command = {
       model === null
         ? await context.api().whatIf(assumptions)
         : (await import('@nyx/scheduler')).whatIf(model, assumptions);
-    if (options.has('json')) {
-      terminal.print(JSON.stringify(answer, null, 2));
-      return EXIT.done;
-    }
+    context.result(answer);
     for (const line of whatIfLines(answer, terminal)) terminal.print(line);
     if (model === null) await printFailoverGap(context, assumptions);
     return EXIT.done;

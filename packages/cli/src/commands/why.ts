@@ -11,21 +11,15 @@ import { UsageError } from '../usage-error.ts';
 
 const SHOWN_OPTIONS = {
   scores: { help: "Show what contributes to each node's score" },
-  json: { help: 'Print the result as JSON, with all scores and actions' },
 } as const;
 
 const WHERE_FROM =
   'Without --cib, --config or --report, uses the state of the live cluster. Nothing is changed, and a read-only token is enough. ' +
   'Use - as FILE to read from stdin.';
 
-function show(
-  context: CommandContext,
-  options: GivenOptions,
-  document: unknown,
-  lines: () => readonly string[],
-): ExitCode {
-  if (options.has('json')) context.terminal.print(JSON.stringify(document, null, 2));
-  else for (const line of lines()) context.terminal.print(line);
+function show(context: CommandContext, document: unknown, lines: () => readonly string[]): ExitCode {
+  context.result(document);
+  for (const line of lines()) context.terminal.print(line);
   return EXIT.done;
 }
 
@@ -60,7 +54,7 @@ export const whyCommand: Command = {
     const place = { program, files, scores: options.has('scores'), actions: options.has('actions') };
     const isLive = files === '' && !options.has('json');
     const arrival = isLive ? arrivalLines((await context.api().events(0)).events, answer, terminal) : [];
-    return show(context, options, answer, () => [...whyLines(answer, terminal, place), ...arrival]);
+    return show(context, answer, () => [...whyLines(answer, terminal, place), ...arrival]);
   },
 };
 
@@ -101,6 +95,6 @@ export const whyNotCommand: Command = {
     const answer = await askWhyNot(context, options, resource, node);
     const { terminal, program } = context;
     const place = { program, files: filesGiven(options), scores: options.has('scores') };
-    return show(context, options, answer, () => whyNotLines(answer, terminal, place));
+    return show(context, answer, () => whyNotLines(answer, terminal, place));
   },
 };

@@ -13,13 +13,13 @@ const NO_WITNESS = 'The cluster has no witness.';
 export const showWitness: Command = {
   ...NO_ARGUMENTS,
   summary: 'Show the state of the witness and the watchdogs',
-  options: { json: { help: 'Print as JSON' } },
+  options: {},
   details: ['Exits with 0 only in the state ready, in which either node would take over without an operator.'],
-  async run(context, _given, options) {
+  async run(context) {
     const { terminal } = context;
     const { witness = null } = await context.api().status();
-    if (options.has('json')) terminal.print(JSON.stringify(witness, null, 2));
-    else for (const line of witness ? witnessScreen(witness, terminal) : [NO_WITNESS]) terminal.print(line);
+    context.result(witness);
+    for (const line of witness ? witnessScreen(witness, terminal) : [NO_WITNESS]) terminal.print(line);
     return witness?.state === 'ready' ? EXIT.done : EXIT.failed;
   },
 };

@@ -220,7 +220,7 @@ export const CommandAcceptance = Type.Object(
   {
     seq: Type.Integer({
       description:
-        'The sequence number of the event that logs the command. Events that result from the command have it as their `cause`.',
+        'The sequence number of the event that logs the command. Events that result from the command have it as their `cause`. If nothing changed, the number of the latest event.',
     }),
     version: Type.Integer({ description: 'The configuration version after the command.' }),
     summary: Type.String({ description: 'One sentence that says what the command changed.' }),
@@ -233,7 +233,10 @@ export const CommandAcceptance = Type.Object(
   },
   { $id: 'CommandAcceptance', additionalProperties: false },
 );
-export type CommandAcceptance = Static<typeof CommandAcceptance>;
+export type CommandAcceptance = Static<typeof CommandAcceptance> & {
+  /** The declared state already held, so there is no new version or event. */
+  readonly isUnchanged?: true;
+};
 
 export const CommandOutcome = Type.Object(
   {

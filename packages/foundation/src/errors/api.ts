@@ -156,6 +156,10 @@ export const API_ERRORS = {
     meaning: 'A file named on the command line cannot be written.',
     remedy: 'Check that the directory exists and that you have permission to write to it.',
   },
+  NYX_CLI_USAGE: {
+    meaning: 'The command line is invalid.',
+    remedy: 'List the commands: nyxctl --help',
+  },
   NYX_CLI_FILE_EXISTS: {
     meaning: 'The command would overwrite an existing file.',
     remedy: 'Choose another file, or add --force to overwrite it.',

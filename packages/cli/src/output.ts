@@ -1,0 +1,54 @@
+/** Selects between text and JSON on stdout, for results and errors alike. */
+import { isNyxError, NyxError } from '@nyx/foundation';
+import type { CommandContext } from './command.ts';
+import type { Terminal } from './terminal.ts';
+import { UsageError } from './usage-error.ts';
+
+export interface CommandOutput extends Pick<CommandContext, 'terminal' | 'result' | 'emit'> {
+  /** Prints the result, if the command has set one. */
+  finish(): void;
+  /** Prints an error and its remedy on stderr, and with `--json` also on stdout. */
+  fail(error: unknown, helpOffer: string): void;
+}
+
+/** Does not parse the command line, because an invalid one must be reported as JSON too. */
+function isJsonRequested(argv: readonly string[]): boolean {
+  return argv.find((word) => word === '--' || word === '--json') === '--json';
+}
+
+function knownError(error: unknown, helpOffer: string): NyxError {
+  if (error instanceof UsageError)
+    return new NyxError('NYX_CLI_USAGE', error.message, { remedy: error.offer ?? helpOffer });
+  return isNyxError(error) ? error : new NyxError('NYX_API_INTERNAL', `Internal error in nyxctl: ${error}`);
+}
+
+function errorLines({ code, message, remedy }: NyxError, { noteStyles: { bad, dim } }: Terminal): readonly string[] {
+  if (code === 'NYX_CLI_USAGE') return [`${bad('nyxctl:')} ${message}`, `  ${remedy}`];
+  // A multi-line message is a list of configuration errors, each already formatted with its location, code and remedy.
+  if (message.includes('\n')) return [message];
+  return [`${bad('nyxctl:')} ${message} ${dim(`(${code})`)}`, `  ${remedy}`];
+}
+
+export function commandOutput(argv: readonly string[], terminal: Terminal): CommandOutput {
+  const isJson = isJsonRequested(argv);
+  let result: unknown;
+  const emit = (item: unknown): void => {
+    if (isJson) terminal.print(JSON.stringify(item));
+  };
+  return {
+    terminal: isJson ? { ...terminal, print: () => {} } : terminal,
+    emit,
+    result(document) {
+      result = document;
+    },
+    finish() {
+      if (isJson && result !== undefined) terminal.print(JSON.stringify(result, null, 2));
+    },
+    fail(error, helpOffer) {
+      const known = knownError(error, helpOffer);
+      // One line, so that it is also a valid last item of a stream.
+      emit({ error: { code: known.code, message: known.message, remedy: known.remedy } });
+      for (const line of errorLines(known, terminal)) terminal.note(line);
+    },
+  };
+}
