@@ -2,8 +2,7 @@
  * Provides the Docker engine for the containers: the host's running engine, or else one that lives only for this run.
  */
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, openSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, mkdirSync, openSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 
@@ -81,18 +80,13 @@ export async function startEngine(directory: string): Promise<() => Promise<void
 }
 
 /**
- * Returns the base image for the nodes: the official Debian image, or one built with debootstrap if that cannot be
+ * Returns the base image for the nodes: the official Debian image, or one built with mmdebstrap if that cannot be
  * pulled.
  */
 export function baseImage(): string {
   for (const image of [BASE, OWN_BASE]) if (docker('image', 'inspect', image)) return image;
   if (docker('pull', BASE)) return BASE;
-  const root = mkdtempSync(join(existsSync('/var/tmp') ? '/var/tmp' : tmpdir(), 'nyx-debian-'));
-  try {
-    execFileSync('debootstrap', ['--variant=minbase', 'bookworm', root], { stdio: ['ignore', 'ignore', 'inherit'] });
-    execFileSync('sh', ['-euc', 'tar -C "$0" -c . | docker import - "$1"', root, OWN_BASE], { stdio: 'ignore' });
-  } finally {
-    rmSync(root, { recursive: true, force: true });
-  }
+  const build = 'mmdebstrap --quiet --variant=apt --dpkgopt=force-unsafe-io bookworm | docker import - "$0"';
+  execFileSync('bash', ['-o', 'pipefail', '-c', build, OWN_BASE], { stdio: ['ignore', 'ignore', 'inherit'] });
   return OWN_BASE;
 }

@@ -10,9 +10,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { StatusView } from '@nyx/crm/contract';
 import { DEADLINE_MS, waitFor } from '../../tools/lab/deadline.ts';
-import { runCommand } from '../../tools/lab/system-command.ts';
+import { requireCommand, runCommand } from '../../tools/lab/system-command.ts';
 import { failureCount, report } from '../machines/findings.ts';
-import { currentPackage } from '../namespaces/nyx-package.ts';
 import { baseImage, DIRECTORY, startEngine } from './engine.ts';
 
 const POLL_INTERVAL_MS = 1000;
@@ -89,7 +88,7 @@ if ((await run('docker compose version')).status !== 0) {
   process.stderr.write('Docker Compose is missing. Install the compose plugin.\n');
   process.exit(3);
 }
-currentPackage();
+await requireCommand('deploy/package', []);
 const endEngine = await startEngine(DIRECTORY);
 try {
   process.env.BASE = baseImage();

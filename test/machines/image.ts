@@ -23,11 +23,11 @@ export const REPOSITORY = fileURLToPath(new URL('../..', import.meta.url));
 export const CACHE = join(REPOSITORY, '.cache', 'machines');
 
 const SUITE = 'bookworm';
-/** The dependencies of the Debian package. */
+/** The dependencies of the Debian package. The last of several alternatives is the name in Debian 12. */
 const DEPENDENCIES =
   /^Depends:(.*?)^\S/ms
     .exec(readFileSync(join(REPOSITORY, 'deploy/debian/control'), 'utf8'))?.[1]
-    ?.match(/(?<=^ +)[a-z][^\s,]+/gm) ?? [];
+    ?.match(/(?<= )[a-z][^\s,]+(?=( \(.*\))?,$)/gm) ?? [];
 /**
  * Only the packages that a minimal Debian has after following `docs/getting-started.md`, so that an undeclared
  * dependency causes a failure. They are preinstalled because unpacking them in an emulated machine is slow.
@@ -262,6 +262,6 @@ export function buildProductDisk(): string {
   cpSync(built, join(product, basename(built)));
   const disk = join(CACHE, 'product.ext4');
   rmSync(disk, { force: true });
-  run('mke2fs', ['-q', '-t', 'ext4', '-d', product, disk, '200M']);
+  run('mke2fs', ['-q', '-t', 'ext4', '-d', product, disk, '300M']);
   return disk;
 }

@@ -7,7 +7,8 @@ import type { BringUpOptions } from '../../tools/lab/bring-up.ts';
 import { ClusterSession } from '../../tools/lab/cluster-session.ts';
 import { DEADLINE_MS } from '../../tools/lab/deadline.ts';
 import { LabDirectory } from '../../tools/lab/lab-directory.ts';
-import { HostSite } from './host-site.ts';
+import { HostSite, type SiteOptions } from './host-site.ts';
+import { BUILD_DEADLINE_MS } from './nyx-package.ts';
 
 export { DEADLINE_MS };
 
@@ -63,11 +64,11 @@ export function useCluster(
 }
 
 /** Creates powered-off hosts with systemd for the enclosing `describe` and returns their accessor. */
-export function useHosts(hostCount = 2): () => HostSite {
+export function useHosts(hostCount = 2, options: SiteOptions = {}): () => HostSite {
   let site: HostSite | null = null;
   beforeAll(async () => {
-    site = await HostSite.begin(hostCount);
-  });
+    site = await HostSite.begin(hostCount, options);
+  }, BUILD_DEADLINE_MS);
   afterAll(() => site?.end());
   return () => {
     if (!site) throw new Error('the hosts have not been created');

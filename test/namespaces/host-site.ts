@@ -30,10 +30,12 @@ const bmcAddress = (id: number): string => `10.0.9.${id}`;
  * The init process of the PID namespace that contains all test hosts. It exits when its stdin closes, and the kernel
  * then kills all other processes in the namespace.
  */
-const KEEPER = `mount -t proc proc /proc
-mkdir -p /run/netns "$0"
+const KEEPER = `mkdir -p /run/netns "$0"
 mount -t tmpfs tmpfs /run/netns
 mount -t tmpfs tmpfs "$0"
+: >/run/netns/machine
+mount --bind /proc/${process.pid}/ns/net /run/netns/machine
+mount -t proc proc /proc
 echo ready
 cat >/dev/null
 exit`;
@@ -81,6 +83,20 @@ const nicsOf = ({ id, interfaces }: Machine): readonly (readonly [string, string
   ...interfaces.map(({ name, address, prefixLength }) => [name, `${address}/${prefixLength}`] as const),
 ];
 
+export interface SiteOptions {
+  /**
+   * The hosts are a small installation of this Debian release, without agents or services. By default they have this
+   * machine's release and software. `NYX_TEST_RELEASE` overrides both.
+   */
+  readonly release?: 'bookworm' | 'trixie';
+}
+
+/** Returns the root directory for hosts of a release. The first call for a release builds it, which takes minutes. */
+const rootOf = async (release: string | undefined): Promise<string> =>
+  release === undefined
+    ? '/'
+    : (await requireCommand('sh', [join(import.meta.dirname, 'debian-root.sh'), release])).trim();
+
 export class HostSite {
   readonly hosts: readonly SystemdHost[];
   /** A directory that survives host reboots. The hosts see it as `/mnt/shared`. */
@@ -96,12 +112,12 @@ export class HostSite {
    */
   readonly #enter: readonly string[];
 
-  private constructor(shared: string, keeper: ChildProcess, machines: readonly Machine[]) {
+  private constructor(shared: string, keeper: ChildProcess, machines: readonly Machine[], base: string) {
     this.shared = shared;
     this.#keeper = keeper;
     const first = String(childrenOf(keeper.pid ?? -1)[0]?.pid);
     this.#enter = ['nsenter', '--target', first, '--mount', '--net', '--pid', '--'];
-    this.hosts = machines.map((machine) => this.#place(machine));
+    this.hosts = machines.map((machine) => this.#place(machine, base));
     this.power = new PowerControl(join(shared, POWER));
     for (const host of this.hosts) this.power.take(host);
   }
@@ -120,8 +136,9 @@ export class HostSite {
     return host;
   }
 
-  /** Creates the site. The hosts are powered off and have a fresh Debian installation. */
-  static async begin(hostCount = 2): Promise<HostSite> {
+  /** Creates the site. The hosts are powered off and have a fresh Debian installation with a working apt. */
+  static async begin(hostCount = 2, { release }: SiteOptions = {}): Promise<HostSite> {
+    const base = await rootOf(process.env.NYX_TEST_RELEASE || release);
     const machines = machinesOf(hostCount).filter(({ kind }) => kind === 'node');
     const shared = mkdtempSync(join(tmpdir(), 'nyx-hosts-'));
     const unshare = ['--mount', '--net', '--pid', '--fork', '--kill-child', '--propagation', 'private'];
@@ -129,7 +146,7 @@ export class HostSite {
       stdio: ['pipe', 'pipe', 'inherit'],
     });
     await once(keeper.stdout, 'data');
-    const site = new HostSite(shared, keeper, machines);
+    const site = new HostSite(shared, keeper, machines, base);
     await site.#network([], cables(machines));
     site.#listenToChat();
     for (const { name, id } of machines) {
@@ -151,9 +168,10 @@ export class HostSite {
     });
   }
 
-  #place(machine: Machine): SystemdHost {
+  #place(machine: Machine, base: string): SystemdHost {
     const { name } = machine;
     return new SystemdHost(name, {
+      base,
       disk: join(disksIn(this.shared), name),
       shared: this.shared,
       enter: [...this.#enter, 'nsenter', `--net=/run/netns/${name}`],

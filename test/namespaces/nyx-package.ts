@@ -23,7 +23,7 @@ export function skipReasonForPackage(): string | null {
 }
 
 /**
- * Returns the path of an up-to-date package. Building it takes minutes. If several processes call this, one builds and
+ * Returns the path of an up-to-date package, which is not compressed. If several processes call this, one builds and
  * the others wait.
  */
 export function currentPackage(): string {
@@ -46,13 +46,13 @@ function buildIfOutdated(): string {
   const changedMs = Math.max(...sources.map((path) => modifiedMs(join(REPOSITORY, path))));
   const architecture = outputOf('dpkg', ['--print-architecture']);
   if (modifiedMs(builtPackage(architecture)) <= changedMs)
-    execFileSync(join(REPOSITORY, 'deploy/package'), { stdio: 'pipe', timeout: BUILD_DEADLINE_MS });
+    execFileSync(join(REPOSITORY, 'deploy/package'), ['--quick'], { stdio: 'pipe', timeout: BUILD_DEADLINE_MS });
   return builtPackage(architecture);
 }
 
-/** Returns the path of the package in `dist/`, or an empty string if there is none. */
+/** Returns the path of the package in `.cache/dist/`, or an empty string if there is none. */
 function builtPackage(architecture: string): string {
-  const built = join(REPOSITORY, 'dist');
+  const built = join(REPOSITORY, '.cache', 'dist');
   try {
     const name = readdirSync(built).find((file) => file.startsWith('nyx_') && file.endsWith(`_${architecture}.deb`));
     return name === undefined ? '' : join(built, name);

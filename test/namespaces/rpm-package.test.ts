@@ -20,7 +20,7 @@ describe.skipIf(reason !== null)('the .rpm', () => {
     () => {
       const debian = currentPackage();
       const directory = join(debian, '..');
-      execFileSync(join(directory, '../deploy/package-rpm'), [debian], { stdio: 'pipe' });
+      execFileSync(join(import.meta.dirname, '../../deploy/package-rpm'), [debian], { stdio: 'pipe' });
       const built = readdirSync(directory).find((file) => file.startsWith('nyx-') && file.endsWith('.rpm')) ?? '';
       const files = linesOf(`dpkg-deb --fsys-tarfile "$0" | tar --list | grep -v '/$'`, debian)
         .filter((file) => !file.startsWith('./usr/share/lintian/'))

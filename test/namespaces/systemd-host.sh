@@ -1,12 +1,12 @@
 #!/bin/sh
 # Boots systemd as PID 1 of a host made of namespaces, in the caller's network namespace. The host's disk is an overlay
-# of this machine's root, and keeps its changes from one boot to the next.
+# of the directory BASE, and keeps its changes from one boot to the next.
 #
-#   systemd-host.sh NAME DISK SHARED REPOSITORY
+#   systemd-host.sh NAME DISK SHARED REPOSITORY BASE
 #
 # DISK is a directory on a separate file system. The host sees SHARED as /mnt/shared, and REPOSITORY at the same path.
 set -eu
-name=$1 disk=$2 shared=$3 repository=$4
+name=$1 disk=$2 shared=$3 repository=$4 base=$5
 
 # Remove the child cgroups that the previous boot left behind.
 groups=$(awk '$3 == "cgroup2" { print $2; exit }' /proc/mounts)
@@ -17,20 +17,30 @@ echo 0 >"$group/cgroup.procs"
 
 exec unshare --pid --mount --uts --ipc --cgroup --fork --kill-child --propagation private \
   sh -euc '
-name=$0 disk=$1 shared=$2 repository=$3
+name=$0 disk=$1 shared=$2 repository=$3 base=$4
 root=$disk/root
 [ -e "$root" ] || new=yes
 mkdir -p "$disk/upper" "$disk/work" "$root"
-mount -t overlay -o "lowerdir=/,upperdir=$disk/upper,workdir=$disk/work" overlay "$root"
+mount -t overlay -o "lowerdir=$base,upperdir=$disk/upper,workdir=$disk/work" overlay "$root"
 if [ "${new:-}" ]; then
   # Make it a fresh Debian installation, without the services, mounts and policies of this machine.
   rm -rf "$root"/etc/systemd/system/*.wants "$root"/etc/rc?.d/S* "$root/usr/sbin/policy-rc.d" "$root/etc/nyx" "$root/var/lib/nyx"
   : >"$root/etc/fstab"
   tr -d - </proc/sys/kernel/random/uuid >"$root/etc/machine-id"
   echo "$name" >"$root/etc/hostname"
-  ln -sf /dev/null "$root/etc/systemd/system/getty.target"
+  # The host has no terminals, and must not load modules into the kernel of this machine.
+  for unit in getty.target systemd-modules-load.service openipmi.service; do ln -sf /dev/null "$root/etc/systemd/system/$unit"; done
   mkdir -p "$root/var/log/journal" "$root$repository" "$root/mnt/shared"
+  # The site has no route to a mirror, so the download programs of apt run in the network namespace of this machine.
+  : >"$root/mnt/machine-network"
+  for method in http https; do
+    printf "#!/bin/sh\nexec nsenter --net=/mnt/machine-network /usr/lib/apt/methods/$method\n" |
+      install -D /dev/stdin "$root/usr/local/lib/apt/$method"
+    echo "Dir::Bin::Methods::$method \"/usr/local/lib/apt/$method\";"
+  done >"$root/etc/apt/apt.conf.d/machine-network"
+  [ -e "$root/etc/hosts" ] || printf "127.0.0.1 localhost\n127.0.1.1 $name\n" >"$root/etc/hosts"
 fi
+mount --bind /run/netns/machine "$root/mnt/machine-network"
 mount --bind "$repository" "$root$repository"
 mount --bind "$shared" "$root/mnt/shared"
 mount -t proc proc "$root/proc"
@@ -58,4 +68,4 @@ pivot_root . run/before
 umount -l /run/before
 exec env -i container=lxc PATH=/usr/sbin:/usr/bin:/sbin:/bin \
   /lib/systemd/systemd --unit=multi-user.target --log-target=journal --show-status=0
-' "$name" "$disk" "$shared" "$repository"
+' "$name" "$disk" "$shared" "$repository" "$base"

@@ -31,6 +31,8 @@ export function skipReasonForSystemd(): string | null {
 
 /** The storage and network that the site provides to a host. */
 export interface HostPlace {
+  /** The root directory of the installation that the host's disk starts as. It is never written to. */
+  readonly base: string;
   /** The directory for the host's disk, on a separate file system. */
   readonly disk: string;
   /** The directory that the host sees as `/mnt/shared`. */
@@ -100,9 +102,9 @@ export class SystemdHost {
 
   /** Runs the host from power-on until power-off, including any reboots. */
   async #run(): Promise<void> {
-    const { disk, shared, enter } = this.#place;
+    const { base, disk, shared, enter } = this.#place;
     const script = join(import.meta.dirname, 'systemd-host.sh');
-    const [program = '', ...words] = [...enter, 'sh', script, this.name, disk, shared, REPOSITORY];
+    const [program = '', ...words] = [...enter, 'sh', script, this.name, disk, shared, REPOSITORY, base];
     // Capture the host's console output, which has the errors from before journald starts.
     const screen = openSync(join(shared, `${this.name}.screen`), 'a');
     for (let isReboot = true; isReboot; ) {

@@ -78,9 +78,10 @@ const SOFTWARE: readonly Need[] = [
   { package: 'debhelper', programs: ['dh'] },
   { package: 'lintian', programs: ['lintian'] },
   { package: 'rpm', programs: ['rpmbuild'] },
-  // For container tests. debootstrap builds the Debian image when no registry is available.
+  // For container tests.
   { package: 'docker.io', programs: ['docker', 'dockerd'] },
-  { package: 'debootstrap', programs: ['debootstrap'] },
+  // Builds test hosts of other Debian releases, and the containers' image when no registry is available.
+  { package: 'mmdebstrap', programs: ['mmdebstrap'] },
 ];
 
 /** The products that the benchmark compares Nyx with. */

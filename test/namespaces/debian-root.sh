@@ -1,0 +1,35 @@
+#!/bin/sh
+# Prints the directory of a small Debian installation for test hosts, and builds it first if it is not cached.
+#
+#   debian-root.sh RELEASE
+#
+# It lacks the agents that Nyx depends on, so apt has to resolve them. The mirror, the proxy and the name servers are this
+# machine's. The cache is $NYX_TEST_ROOTS, by default .cache/roots. If several processes call this, one builds and the others wait.
+set -eu
+release=$1
+cache=${NYX_TEST_ROOTS:-$(cd "$(dirname "$0")/../.." && pwd)/.cache/roots}
+# Python and the SSH server are for Ansible.
+packages=systemd-sysv,dbus,ca-certificates,curl,iproute2,nftables,procps,python3,python3-apt,openssh-server
+root=$cache/$release-$(echo "$packages" | cksum | cut -d ' ' -f 1)
+
+build() {
+  mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Label: Debian' | head -n 1)
+  rm -rf "$root.new"
+  # With its own namespaces, an interrupted build leaves no mounts or processes behind.
+  unshare --mount --pid --fork --kill-child --mount-proc \
+    mmdebstrap --mode=root --format=directory --variant=apt --include="$packages" --skip=cleanup/apt/lists \
+    --aptopt="Acquire::Languages \"none\"; Acquire::Retries \"5\"; $(apt-config dump Acquire::http Acquire::https)" \
+    --dpkgopt=force-unsafe-io --dpkgopt='path-exclude=/usr/share/locale/*' \
+    "$release" "$root.new" ${mirror:+"$mirror"}
+  # Otherwise each host would parse the package lists again.
+  chroot "$root.new" apt-cache gencaches
+  mv "$root.new" "$root"
+}
+
+mkdir -p "$cache"
+exec 9>"$root.lock"
+flock 9
+# The mirror drops superseded packages, so old package lists stop working.
+[ ! -d "$root" ] || [ -z "$(find "$root" -maxdepth 0 -mtime +6)" ] || rm -rf "$root"
+[ -d "$root" ] || build >&2
+echo "$root"
