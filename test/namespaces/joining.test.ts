@@ -12,6 +12,9 @@ import { type SystemdHost, skipReasonForSystemd } from './systemd-host.ts';
 const NAMES = ['nyx-primary', 'nyx-secondary', 'nyx-3'] as const;
 const FILES = 'cat /etc/nyx/nyx.yaml /etc/nyx/cluster.key';
 
+const isChangedBy = async (host: SystemdHost, command: string): Promise<unknown> =>
+  JSON.parse(await host.must(`${command} --json`)).changed;
+
 const pages = new Share('joining');
 
 const reason = skipReasonForSystemd();
@@ -35,15 +38,46 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster created on unconfig
   it('is created by one command that can be repeated and overwrites nothing', async () => {
     const alpha = on('nyx-primary');
     expect((await alpha.run('nyxctl setup web')).stderr).toContain('Pass --protection');
+    await alpha.must('install -D -m 600 /etc/hostname /etc/nyx/cluster.key');
+    expect((await alpha.run('nyxctl setup web --protection none')).stderr).toMatch(/could not start.*is too short/s);
+    await alpha.must(`rm /etc/nyx/cluster.key && nyxctl keygen
+      echo 'resources: { app: { agent: "systemd:absent" } }' >>/etc/nyx/nyx.yaml`);
+    expect((await alpha.run('nyxctl setup web')).stderr).toMatch(/manager exited.*systemd:absent/s);
+    await alpha.must("sed -i '$d' /etc/nyx/nyx.yaml");
     expect(await alpha.must('nyxctl setup web --protection none')).toContain('Cluster web is running on nyx-primary.');
     const before = await alpha.must(FILES);
     expect(before).toMatch(/links: \[.*10\.77\.1\.1\b/);
     await alpha.must(pages.take('nyxctl setup [CLUSTER]', { '[CLUSTER]': 'web' }));
-    await alpha.must(pages.take('nyxctl setup'));
+    expect(before, 'the BMC network is the last link').toContain(', 10.0.9.101]');
+    expect(await isChangedBy(alpha, pages.take('nyxctl setup'))).toBe(false);
     expect((await alpha.run('nyxctl setup other')).status).toBe(4);
     expect(await alpha.must(FILES)).toBe(before);
     await alpha.must('nyxctl resource add web systemd:web --yes');
     await alpha.until('systemctl is-active web.service');
+  });
+
+  it('refuses a host that is not ready, without changing the host, the cluster or the invitation', async () => {
+    const [alpha, beta] = [on('nyx-primary'), on('nyx-secondary')];
+    await alpha.must('nyxctl resource add address ocf:heartbeat:IPaddr2 ip=192.168.2.235 cidr_netmask=24 --yes');
+    const join = `echo ${await invite('nyx-primary')} | nyxctl join 10.77.1.1`;
+    await beta.must(`systemctl add-wants multi-user.target web && systemctl start web
+      ip address add 192.168.2.235/32 dev lo
+      systemd-run --unit=squatter --socket-property=ListenDatagram=5406 --socket-property=ListenStream=2224 true`);
+    const { status, stderr } = await beta.run(join);
+    for (const reason of [
+      'at boot',
+      'web.service is already running',
+      'floating address',
+      'UDP port 5406',
+      'TCP port 2224',
+    ])
+      expect(stderr).toContain(reason);
+    expect(status).toBe(4);
+    await beta.must('test ! -e /etc/nyx');
+    expect(await alpha.must('nyxctl config show && nyxctl invitation list')).not.toContain(beta.name);
+    await beta.must(
+      'systemctl disable --now web; systemctl stop squatter.socket; ip address del 192.168.2.235/32 dev lo',
+    );
   });
 
   it('accepts a host whose first join failed on a full disk, without disturbing resources', async () => {
@@ -61,6 +95,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster created on unconfig
     expect(await beta.must('stat --format=%a /etc/nyx/nyx.yaml /etc/nyx/cluster.key')).toBe('600\n600');
     expect(await beta.must(FILES)).toBe(await on('nyx-primary').must(FILES));
     expect(await webProcess()).toBe(web);
+    expect(await isChangedBy(beta, join)).toBe(false);
     const used = await on('nyx-3').run(join);
     expect(used.stderr).toContain('invitation was already used by nyx-secondary');
     expect(used.status).toBe(4);
@@ -112,10 +147,16 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster created on unconfig
       `cd /mnt/shared && nyxctl backup old && nyxctl key rotate && ${pages.take('nyxctl backup web.nyx-backup')}`,
     );
     await gamma.must('systemctl stop nyxd; rm -r /etc/nyx /var/lib/nyx');
+    await gamma.must('mv /etc/systemd/system/web.service /root; systemctl daemon-reload; ip link set bmcs down');
+    const refused = await gamma.run('nyxctl restore /mnt/shared/old');
+    expect([refused.status, refused.stderr]).toEqual([4, expect.stringMatching(/bmcs .* is down.*systemd:web/s)]);
+    await gamma.must('test ! -e /etc/nyx');
+    await gamma.must('mv /root/web.service /etc/systemd/system; systemctl daemon-reload; ip link set bmcs up');
     const { status, stderr } = await gamma.run('nyxctl restore /mnt/shared/old');
     expect([status, stderr]).toEqual([1, expect.stringContaining('The settings in the backup differ')]);
     await gamma.must(`${/reset this host: (.*)$/m.exec(stderr)?.[1]}`);
-    await gamma.must(`cd /mnt/shared && ${pages.take('nyxctl restore web.nyx-backup')}`);
+    const restore = `cd /mnt/shared && ${pages.take('nyxctl restore web.nyx-backup')}`;
+    expect([await isChangedBy(gamma, restore), await isChangedBy(gamma, restore)]).toEqual([true, false]);
     await untilOnline(3);
   });
 

@@ -422,5 +422,6 @@ export interface AlertSender {
   send(delivery: AlertDelivery): Promise<Delivery>;
 }
 
+export { serviceUnits } from './core/host-needs.ts';
 export { exposingIpmiParameters } from './core/ipmi-password.ts';
 export { describeOcfExit } from './core/ocf-exit-code.ts';

@@ -90,6 +90,7 @@ const GOOD: readonly (InjectOptions & { method: 'GET' | 'POST' | 'PUT' | 'DELETE
   { method: 'POST', url: '/api/v1/invitations' },
   { method: 'GET', url: '/api/v1/invitations' },
   WITHDRAWAL,
+  { method: 'POST', url: '/api/v1/join/preview', payload: { name: 'gamma', addresses: ['10.77.1.3/24'] } },
   { method: 'POST', url: '/api/v1/join', payload: { name: 'gamma', addresses: ['10.77.1.3/24'] } },
   { method: 'GET', url: '/api/v1/resources/res_ip/why' },
   { method: 'GET', url: '/api/v1/resources/res_ip/why-not?node=nyx-secondary' },

@@ -238,6 +238,10 @@ export class ScriptedCluster implements ClusterService, Doctor {
     this.users.take(Object.assign(this.#state.committed, change));
   }
 
+  async previewJoin() {
+    return { document: this.configurationDocument().document, paths: ['/etc/nyx/cluster.key'] };
+  }
+
   async admit(newcomer: JoiningNode, requester: Requester): Promise<NodeFiles> {
     if (this.refusal !== null) throw this.refusal;
     this.newcomers.push({ newcomer, requester });

@@ -1,7 +1,8 @@
 /** Runs the manager's host checks inside `nyxctl`, for use when the manager is not responding. */
 import { hostname } from 'node:os';
 import type { ValidationEnvironment } from '@nyx/crm/configuration';
-import type { ConfigurationCheck, Examination } from '@nyx/crm/contract';
+import type { ConfigurationCheck, Examination, HostFinding } from '@nyx/crm/contract';
+import type { HostCheckContext } from '@nyx/doctor';
 import { silentLog } from '@nyx/foundation';
 
 const SECRETS = '/etc/nyx/secrets';
@@ -9,15 +10,22 @@ const STATE_DIRECTORY = '/var/lib/nyx';
 
 const clocks = { clock: { nowMs: () => performance.now() }, wallClock: { epochMs: () => Date.now() } };
 
-/** Validates a configuration against the agents and files of this host. */
-export async function checkOnHost(document: string, origin: string): Promise<ConfigurationCheck> {
+const PENDING_FILE = { kind: 'file', sizeBytes: Number.POSITIVE_INFINITY, mode: 0o600 } as const;
+
+/** Validates a configuration against the agents and files of this host. `pendingPaths` count as installed. */
+export async function checkOnHost(
+  document: string,
+  origin: string,
+  pendingPaths: readonly string[] = [],
+): Promise<ConfigurationCheck> {
   const { createAgentInspection } = await import('@nyx/agents');
   const { agentsBy, hostFiles } = await import('@nyx/doctor');
   const { agentsNamed, checkDocument } = await import('@nyx/crm/configuration');
   const inspection = createAgentInspection({ ...clocks, log: silentLog });
   try {
     const agents = await agentsBy(inspection.catalogue)(agentsNamed(document));
-    const surroundings: ValidationEnvironment = { hostName: hostname(), files: hostFiles, agents };
+    const files = { inspect: (path: string) => (pendingPaths.includes(path) ? PENDING_FILE : hostFiles.inspect(path)) };
+    const surroundings: ValidationEnvironment = { hostName: hostname(), files, agents };
     return checkDocument(document, origin, surroundings);
   } finally {
     await inspection.close();
@@ -29,8 +37,27 @@ export async function checkOnHost(document: string, origin: string): Promise<Con
  * none.
  */
 export async function examineHost(document: string, origin: string): Promise<Examination> {
+  const { examineAlone } = await import('@nyx/doctor');
+  return withHostChecks(origin, [], (look) => examineAlone(look, document, clocks.wallClock));
+}
+
+/** Returns the findings that keep this host from becoming a node. `pendingPaths` count as installed. */
+export async function preflightOnHost(
+  document: string,
+  origin: string,
+  pendingPaths: readonly string[],
+): Promise<readonly HostFinding[]> {
+  const { runPreflight } = await import('@nyx/doctor');
+  return withHostChecks(origin, pendingPaths, (look) => runPreflight(look, document));
+}
+
+async function withHostChecks<Result>(
+  origin: string,
+  pendingPaths: readonly string[],
+  check: (look: Omit<HostCheckContext, 'ringStatus'>) => Promise<Result>,
+): Promise<Result> {
   const { createAgentInspection } = await import('@nyx/agents');
-  const { examineAlone, secretsIn } = await import('@nyx/doctor');
+  const { secretsIn } = await import('@nyx/doctor');
   const { VERSION } = await import('@nyx/api/client');
   const inspection = createAgentInspection({ ...clocks, log: silentLog });
   try {
@@ -41,9 +68,9 @@ export async function examineHost(document: string, origin: string): Promise<Exa
       catalogue: inspection.catalogue,
       fencing: inspection.fencing,
       resolveSecret: secretsIn(SECRETS),
-      problemsOf: async (text: string) => (await checkOnHost(text, origin)).problems,
+      problemsOf: async (text: string) => (await checkOnHost(text, origin, pendingPaths)).problems,
     };
-    return await examineAlone(look, document, clocks.wallClock);
+    return await check(look);
   } finally {
     await inspection.close();
   }

@@ -1,4 +1,4 @@
-/** Lists this host's network interfaces by running `ip`. */
+/** Lists this host's network interfaces by running `ip`, and finds its BMC. */
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import type { HostInterface } from '@nyx/crm/joining';
@@ -67,4 +67,18 @@ export async function hostInterfaces(): Promise<readonly HostInterface[]> {
           ],
     ),
   }));
+}
+
+const BMC_QUERY_TIMEOUT_MS = 10_000;
+
+/**
+ * Returns the IPv4 address of this host's BMC. The query uses the system interface, which needs no credentials. Returns
+ * an empty list without ipmitool or a BMC.
+ */
+export async function ownBmcAddresses(): Promise<readonly string[]> {
+  // ipmitool fails on a setting that the BMC lacks, after it has printed the address.
+  const printed = await new Promise<string>((resolve) =>
+    execFile('ipmitool', ['lan', 'print'], { timeout: BMC_QUERY_TIMEOUT_MS }, (_error, stdout) => resolve(stdout)),
+  );
+  return /^IP Address\s*: (\S+)/m.exec(printed)?.slice(1) ?? [];
 }

@@ -4,7 +4,7 @@ import { parseAddress } from '@nyx/crm/configuration';
 import { type LinkCandidate, type LinkSelection, selectLinkInterfaces } from '@nyx/crm/joining';
 import { isNodeName } from '@nyx/foundation';
 import type { CommandContext, GivenOptions, OptionDescriptions } from './command.ts';
-import { hostInterfaces } from './host-interfaces.ts';
+import { hostInterfaces, ownBmcAddresses } from './host-interfaces.ts';
 import { UsageError } from './usage-error.ts';
 
 export const OWN_NODE_OPTIONS: OptionDescriptions = {
@@ -63,7 +63,7 @@ export interface OwnNetworks extends LinkSelection {
 export async function ownNetworks(options: GivenOptions): Promise<OwnNetworks> {
   const chosen = await chosenLinks(options);
   if (chosen.length > 0) return { fit: chosen, unfit: [], isChosen: true };
-  return { ...selectLinkInterfaces(await hostInterfaces()), isChosen: false };
+  return { ...selectLinkInterfaces(await hostInterfaces(), await ownBmcAddresses()), isChosen: false };
 }
 
 /** Prints the interfaces that are not used for a link, and why. */

@@ -3,11 +3,13 @@
  * them.
  */
 export { FINDING_KINDS } from './core/findings.ts';
+export type { HostCheckContext } from './io/collect-host-facts.ts';
 export { examineAlone } from './io/examine-alone.ts';
 export { DOCTOR_GROUP, Examiner } from './io/examiner.ts';
 export { GroupSurvey } from './io/group-survey.ts';
 export { hostFiles } from './io/host-files.ts';
 export { agentsBy } from './io/known-agents.ts';
+export { runPreflight } from './io/run-preflight.ts';
 export { secretsIn } from './io/secrets.ts';
 export { witnessFacts } from './io/witness-facts.ts';
 export { prepareWitness, serveWitnessSetup } from './io/witness-setup.ts';

@@ -190,6 +190,9 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
     for (const link of alpha.links) if (link.interface) link.interface.network = '12.0.0.0/8';
   },
   'links-share-switch': ({ alpha }) => alpha.links[0]?.interface?.heard.push('fe80::2:1'),
+  'link-0-on-bmc-network': (cluster) => {
+    cluster.document = DOCUMENT.replace('10.0.9.2', '12.0.1.202');
+  },
   'single-link': (cluster) => {
     cluster.document = DOCUMENT.replace(/, 10\.77\.1\.\d/g, '');
   },

@@ -5,7 +5,7 @@
  * Agent metadata does not contain this information. For example, `ocf:heartbeat:nginx` needs the nginx package, and
  * installing that package enables a unit that starts nginx outside the cluster.
  */
-import { NyxError, parseAgentName } from '@nyx/foundation';
+import { NyxError, parseAgentName, systemdUnit } from '@nyx/foundation';
 import type { NeededProgram } from '../contract.ts';
 import { IPMI_AGENTS } from './ipmi-password.ts';
 
@@ -72,4 +72,11 @@ export function hostNeeds(agent: string): HostNeeds {
   if (name.class === 'ocf') return RESOURCE_AGENTS[`${name.provider}:${name.type}`] ?? NOTHING;
   if (name.class !== 'fence') return NOTHING;
   return FENCE_AGENTS.find(([agents]) => agents.test(name.type))?.[1] ?? NOTHING;
+}
+
+/** Returns the systemd units that are known to run the agent's service. */
+export function serviceUnits(agent: string): readonly string[] {
+  const name = parseAgentName(agent);
+  if (name instanceof NyxError) return [];
+  return name.class === 'ocf' || name.class === 'fence' ? hostNeeds(agent).units : [systemdUnit(name.type)];
 }

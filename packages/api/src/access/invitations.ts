@@ -83,6 +83,12 @@ export class Invitations {
     return { id: invitation.id, secret, expires: invitation.expires };
   }
 
+  /** Throws `NYX_API_INVITATION_OVER` if another host has used the invitation. */
+  requireUsableBy({ credential }: Principal, { name }: JoiningNode): void {
+    const [used] = this.#valid(({ id, node }) => id === credential.id && node !== null && node !== name);
+    if (used) throw new NyxError('NYX_API_INVITATION_OVER', `The invitation was already used by ${used.node}.`);
+  }
+
   /** Adds the invited host. Rejects with `NYX_API_INVITATION_OVER` if the invitation has ended or another host has used it. */
   async admit(invited: Principal, host: JoiningNode): Promise<NodeFiles> {
     const { service } = this.#options;

@@ -17,6 +17,7 @@ export const ROUTE_TABLE: Readonly<Record<string, Access>> = {
   ...Object.fromEntries(PUBLIC_ROUTES.map((route) => [route, 'public'])),
   'GET /caller': 'authenticated',
 
+  'POST /api/v1/join/preview': 'invitation',
   'POST /api/v1/join': 'invitation',
 
   'GET /api/v1/status': 'viewer or peer',

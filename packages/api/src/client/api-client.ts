@@ -14,6 +14,7 @@ import type {
   ExpectedVotesReport,
   InstalledAgents,
   JoiningNode,
+  JoinPreview,
   JournalEntry,
   NodeFiles,
   NodeStatus,
@@ -147,6 +148,8 @@ export interface ApiClient {
   withdrawInvitation(id: string): Promise<void>;
   /** Adds this host to the cluster. The endpoint's token must be the secret of an invitation. */
   join(newcomer: JoiningNode): Promise<NodeFiles>;
+  /** Returns the configuration that {@link join} would return, without using the invitation. */
+  previewJoin(newcomer: JoiningNode): Promise<JoinPreview>;
   certificate(): Promise<CertificateView>;
   /** Installs a site certificate on the node, or removes it if `site` is null. */
   setSiteCertificate(site: KeyAndChain | null): Promise<CertificateView>;
@@ -244,7 +247,7 @@ function ringCalls(transport: Transport): Pick<ApiClient, 'ring' | 'rotateKey' |
 
 type AccessCalls = Pick<
   ApiClient,
-  'invite' | 'invitations' | 'withdrawInvitation' | 'join' | 'tokens' | 'createToken' | 'revokeToken'
+  'invite' | 'invitations' | 'withdrawInvitation' | 'join' | 'previewJoin' | 'tokens' | 'createToken' | 'revokeToken'
 >;
 
 /** The calls that grant access: invitations for hosts, and API tokens for clients. */
@@ -257,6 +260,7 @@ function accessCalls(transport: Transport): AccessCalls {
     withdrawInvitation: async (id) => {
       await transport.request('DELETE', `/api/v1/invitations/${segment(id)}`, { timeoutMs: ACCEPTANCE_TIMEOUT_MS });
     },
+    previewJoin: (newcomer) => post('/api/v1/join/preview', newcomer),
     join: (newcomer) => post('/api/v1/join', newcomer),
     tokens: () => transport.request('GET', '/api/v1/tokens', {}) as ReturnType<ApiClient['tokens']>,
     createToken: (name, role, more) => post('/api/v1/tokens', { name, role, ...more }),

@@ -1,5 +1,5 @@
 /** `invitations` and `join`: adding a host to the cluster. */
-import { JoiningNode } from '@nyx/crm/contract';
+import { JoiningNode, JoinPreview } from '@nyx/crm/contract';
 import { NyxError } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { formatInvitation } from '../invitation.ts';
@@ -39,9 +39,32 @@ function openInvitationRoutes(app: Parameters<RoutePlugin>[0], { service, invita
   );
 }
 
+function previewRoute(app: Parameters<RoutePlugin>[0], { service, invitations }: RouteOptions): void {
+  app.post(
+    '/join/preview',
+    {
+      schema: {
+        operationId: 'previewJoin',
+        summary: 'Return the configuration that a joining host would get, without adding the host',
+        description: 'Authenticate with the secret of an invitation. The invitation remains unused.',
+        tags: ['joining'],
+        body: JoiningNode,
+        response: { 200: JoinPreview },
+      },
+    },
+    async (request, reply) => {
+      const { body, caller } = request;
+      reply.header('cache-control', 'no-store');
+      if (isForwarded(request)) invitations.requireUsableBy(principalOf(request), body);
+      return service.previewJoin(body, { by: caller, reason: '' });
+    },
+  );
+}
+
 export const joiningRoutes: RoutePlugin = async (app, options) => {
   const { service, invitations, certificate } = options;
   openInvitationRoutes(app, options);
+  previewRoute(app, options);
 
   app.post(
     '/invitations',

@@ -1,6 +1,7 @@
 /**
  * `backup` and `restore`: save everything needed to re-create a cluster in one file, and restore a node from that file.
  */
+import { existsSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import {
@@ -27,7 +28,8 @@ import {
   refuseFormerNode,
   secretFiles,
 } from '../node-files.ts';
-import { startService, untilStatus } from '../node-service.ts';
+import { startOwnNode } from '../node-service.ts';
+import { PREFLIGHT_DETAILS, PREFLIGHT_OPTIONS, requireReadyHost } from '../preflight.ts';
 import { UsageError } from '../usage-error.ts';
 
 const FORMAT = 'nyx-backup 1';
@@ -200,10 +202,12 @@ export const restore: Command = {
     timeout: { value: 'DURATION', help: 'Maximum time to wait (default: 120s)' },
     alone: { help: 'Confirm that no other node has joined since this single-node backup was made' },
     yes: { help: 'Proceed although stop, standby and maintenance states are not restored' },
+    ...PREFLIGHT_OPTIONS,
   },
   details: [
     'Run this on a host that has no cluster configuration and whose name is in the backup. If the cluster is still running, the host ' +
       'joins it and receives the current state. Otherwise the cluster is re-created once all of its hosts have been restored.',
+    PREFLIGHT_DETAILS,
   ],
   examples: ['nyxctl restore web.nyx-backup', 'gpg --decrypt web.nyx-backup.gpg | nyxctl restore -'],
   async run(context, [path = ''], options) {
@@ -238,14 +242,15 @@ export const restore: Command = {
         },
       );
     }
-    if (ownDocument() === null) refuseFormerNode();
-    await installFiles([
-      ...secretFiles(secrets),
-      { path: keyFile, text: key },
-      { path: CONFIGURATION_FILE, text: document },
-    ]);
-    await startService(context);
-    const status = await untilStatus(
+    const files = [...secretFiles(secrets), { path: keyFile, text: key }, { path: CONFIGURATION_FILE, text: document }];
+    const paths = files.map((file) => file.path);
+    if (ownDocument() === null) {
+      refuseFormerNode();
+      await requireReadyHost(options, document, paths);
+    }
+    const isWritten = !paths.every(existsSync);
+    await installFiles(files);
+    const { status, isServiceChanged } = await startOwnNode(
       context,
       timeoutMs,
       (last) => last.configuration.version > 0 || isAlone(last),
@@ -257,6 +262,7 @@ export const restore: Command = {
     if (status.configuration.version === 0) {
       refuseOutdated(status.warnings, (await context.api().ring()).refusedPeers, names);
     }
+    context.result({ changed: isWritten || isServiceChanged, cluster: status.cluster, node: status.seenBy });
     const { terminal, program } = context;
     terminal.print(`Restored this host as node ${status.seenBy} of cluster ${cluster}.`);
     if (status.configuration.version === 0) {

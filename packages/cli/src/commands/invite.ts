@@ -2,6 +2,7 @@
 import { hostname } from 'node:os';
 import type { Command } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
+import { hostInterfaces } from '../host-interfaces.ts';
 import { restrictedHostOf } from '../listener-address.ts';
 import { formatTable } from '../screens/table.ts';
 
@@ -20,15 +21,14 @@ export const invite: Command = {
   async run(context, _given, options) {
     const { terminal } = context;
     const created = await context.api().invite();
-    if (options.has('json')) {
-      context.result(created);
-      return EXIT.done;
-    }
+    const address = await ownAddress(context);
+    context.result({ changed: true, ...created, address });
+    if (options.has('json')) return EXIT.done;
     terminal.note(
       `Invitation ${created.id} for one host, valid until ${timeOf(created.expires)}. It will not be shown again:`,
     );
     terminal.print(created.invitation);
-    terminal.note(terminal.noteStyles.dim(`Next, on the new host: nyxctl join ${await ownAddress(context)}`));
+    terminal.note(terminal.noteStyles.dim(`Next, on the new host: nyxctl join ${address}`));
     return EXIT.done;
   },
 };
@@ -80,5 +80,8 @@ async function ownAddress(context: Parameters<Command['run']>[0]): Promise<strin
   const { readValue } = await import('@nyx/crm/configuration');
   const { document } = await context.api().configuration();
   const written = readValue(document) as { nodes?: Record<string, { links?: readonly string[] }> } | undefined;
-  return written?.nodes?.[seenBy]?.links?.at(-1) ?? hostname();
+  const links = written?.nodes?.[seenBy]?.links ?? [];
+  // The first node's links may include networks that no other host is on.
+  const routed = (await hostInterfaces().catch(() => [])).find(({ hasDefaultRoute }) => hasDefaultRoute);
+  return links.find((each) => routed?.addresses.some(({ address }) => address === each)) ?? links[0] ?? hostname();
 }

@@ -17,8 +17,9 @@ import {
   refuseFormerNode,
   secretFiles,
 } from '../node-files.ts';
-import { startService, untilStatus } from '../node-service.ts';
+import { startOwnNode } from '../node-service.ts';
 import { OWN_NODE_OPTIONS, ownName, ownNetworks } from '../own-node.ts';
+import { PREFLIGHT_DETAILS, PREFLIGHT_OPTIONS, requireReadyHost } from '../preflight.ts';
 import { counted } from '../screens/text.ts';
 import { UsageError } from '../usage-error.ts';
 
@@ -48,11 +49,22 @@ async function askToJoin(
   const { fingerprint, secret } = await readInvitation(context);
   const member = createApiClient({ url, token: secret, fingerprint });
   try {
-    const files = await member.join({
+    const newcomer = {
       name,
       addresses: fit.map((each) => `${each.address}/${each.prefix}`),
       ...(isChosen ? { links: fit.map((each) => each.address) } : {}),
+    };
+    const preview = await member.previewJoin(newcomer).catch((error: unknown) => {
+      // Nyx 0.1.0 lacks the route, and reveals the configuration only when it adds the host.
+      if (isNyxError(error) && ['NYX_API_UNKNOWN_ROUTE', 'NYX_API_FORBIDDEN'].includes(error.code)) return null;
+      throw error;
     });
+    if (preview) await requireReadyHost(options, preview.document, preview.paths);
+    const files = await member.join(newcomer);
+    if (!preview) {
+      const paths = [files.keyFile, ...secretFiles(files.secrets).map(({ path }) => path)];
+      await requireReadyHost(options, files.document, paths);
+    }
     return { name, files };
   } catch (error) {
     throw toJoinError(error, address);
@@ -148,11 +160,12 @@ export const join: Command = {
   summary: 'Join this host to an existing cluster',
   argumentsUsage: 'ADDRESS',
   argumentCount: [1, 1],
-  options: OWN_NODE_OPTIONS,
+  options: { ...OWN_NODE_OPTIONS, ...PREFLIGHT_OPTIONS },
   details: [
     'ADDRESS is the address of the node that created the invitation. The command prompts for the invitation or reads it from stdin, ' +
       'then fetches the cluster key, secrets and configuration from that node. Links use the networks that all nodes share. ' +
       'Existing files are never overwritten. If the command is interrupted, run it again to resume.',
+    PREFLIGHT_DETAILS,
   ],
   examples: ['nyxctl join 10.77.1.1', 'nyxctl join 10.77.1.1 < invitation'],
   async run(context, [address = ''], options) {
@@ -166,8 +179,8 @@ export const join: Command = {
       terminal.print(`Using the existing configuration in ${CONFIGURATION_FILE}.`);
     }
     terminal.note('Starting nyxd and connecting to the other nodes. This can take a minute on a busy host.');
-    await startService(context);
-    const status = await untilStatus(context, timeoutMs, isJoined, notJoined);
+    const { status, isServiceChanged } = await startOwnNode(context, timeoutMs, isJoined, notJoined);
+    context.result({ changed: document === null || isServiceChanged, cluster: status.cluster, node: status.seenBy });
     const peers = peersOf(status).filter(isThere);
     const links = Math.min(...peers.map((peer) => peer.links.length));
     const names = [...peers.map(({ name }) => name), status.seenBy];

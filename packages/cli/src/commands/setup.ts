@@ -10,7 +10,7 @@ import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { durationOption } from '../duration-option.ts';
 import { EXIT } from '../exit-code.ts';
 import { CONFIGURATION_FILE, installFiles, KEY_FILE, ownDocument, refuseFormerNode } from '../node-files.ts';
-import { startService, untilStatus } from '../node-service.ts';
+import { startOwnNode } from '../node-service.ts';
 import { OWN_NODE_OPTIONS, ownName, ownNetworks, printUnusedInterfaces } from '../own-node.ts';
 import { chooseProtection, PROTECTION_OPTION, PROTECTIONS } from '../protection.ts';
 import { UsageError } from '../usage-error.ts';
@@ -59,6 +59,7 @@ export const setup: Command = {
   details: [
     `Writes ${KEY_FILE} and ${CONFIGURATION_FILE}, with one link for each suitable network of this host. Then starts nyxd ` +
       'and waits until it responds. Existing files are not changed, so it is safe to run the command again.',
+    'Link 0 carries DRBD by default, so the network of the BMCs comes last. It is recognized by the address of the local BMC, or by an interface name such as bmc0, ipmi or mgmt.',
     'Without --protection, the command asks for one of the following. You can combine the first two later.',
     ...Object.entries(PROTECTIONS).map(([name, { description }]) => `${name}: ${description}`),
     'To add more hosts, run nyxctl invite.',
@@ -76,8 +77,7 @@ export const setup: Command = {
     const document = ownDocument();
     if (document === null) await writeInitialFiles(context, cluster ?? CLUSTER_DEFAULT, options);
     else refuseOther(document, cluster);
-    await startService(context);
-    const status = await untilStatus(
+    const { status, isServiceChanged } = await startOwnNode(
       context,
       timeoutMs,
       ({ configuration, manager }) => configuration.version > 0 && manager.state !== 'down',
@@ -90,6 +90,7 @@ export const setup: Command = {
           },
         ),
     );
+    context.result({ changed: document === null || isServiceChanged, cluster: status.cluster, node: status.seenBy });
     const { terminal, program } = context;
     const names = status.nodes.map(({ name }) => name);
     terminal.print(`Cluster ${status.cluster} is running on ${listed(names)}.`);

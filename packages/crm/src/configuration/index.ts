@@ -71,7 +71,7 @@ export {
   primitiveOf,
   withoutNumber,
 } from './instances.ts';
-export { parseAddress } from './ip-address.ts';
+export { isInNetwork, parseAddress, parseNetwork } from './ip-address.ts';
 export { isListenAddress, listenAddresses } from './listen-addresses.ts';
 export { changedNodeIds, keepsLinks, type LocalPart, localDifferences, mayFollow } from './local-differences.ts';
 export { localPartOf } from './local-part.ts';

@@ -12,7 +12,7 @@ import type { ConfigurationRevision, RevisionWithDocument } from './configuratio
 import type { CommandPlan, ConfigurationPlan } from './configuration-plan.ts';
 import type { WhatIfAnswer, WhyAnswer, WhyNotAnswer } from './explanation.ts';
 import type { UserDirectory } from './grants.ts';
-import type { JoiningNode, NodeFiles } from './joining.ts';
+import type { JoiningNode, JoinPreview, NodeFiles } from './joining.ts';
 import type { JournalEntry } from './journal.ts';
 import type { MonitoringView } from './monitoring-view.ts';
 import type { Recovery } from './recovery.ts';
@@ -105,6 +105,8 @@ export interface ClusterMembers {
    * `NYX_CLUSTER_NO_COMMON_NETWORK`, or any error of a configuration change.
    */
   admit(joiningNode: JoiningNode, requester: Requester): Promise<NodeFiles>;
+  /** Returns the configuration that {@link admit} would apply, and changes nothing. */
+  previewJoin(joiningNode: JoiningNode, requester: Requester): Promise<JoinPreview>;
 }
 
 export interface ClusterService extends ClusterQueries, ClusterCommands, ClusterMembers {

@@ -35,7 +35,7 @@ export {
   WhyNotAnswerSchema,
 } from './explanation.ts';
 export { type StoredInvitation, type StoredToken, TokenName } from './grants.ts';
-export { JoiningNode, NodeFiles } from './joining.ts';
+export { JoiningNode, JoinPreview, NodeFiles } from './joining.ts';
 export { JournalEntry, JournalKind } from './journal.ts';
 export type { MonitoredLocation, MonitoredNode, MonitoringView } from './monitoring-view.ts';
 export { Override } from './overrides.ts';

@@ -42,3 +42,14 @@ export const NodeFiles = Type.Object(
   },
 );
 export type NodeFiles = Static<typeof NodeFiles>;
+
+export const JoinPreview = Type.Object(
+  {
+    document: Type.String({ description: 'The configuration as it would be with the new node.' }),
+    paths: Type.Array(Type.String(), {
+      description: 'The paths of the key and the secrets that the new node would receive.',
+    }),
+  },
+  { additionalProperties: false, description: 'The information with which a host checks itself before it joins.' },
+);
+export type JoinPreview = Static<typeof JoinPreview>;

@@ -1,10 +1,10 @@
 /** Adds a joining node to the running cluster and returns the files that it needs to start. */
 import { readFile } from 'node:fs/promises';
 import { type Log, NyxError } from '@nyx/foundation';
-import type { ClusterConfiguration } from '../configuration/index.ts';
+import { type ClusterConfiguration, SECRETS_DIRECTORY } from '../configuration/index.ts';
 import type { ClusterService } from '../contract/cluster-service.ts';
 import type { Requester } from '../contract/commands.ts';
-import type { JoiningNode, NodeFiles } from '../contract/joining.ts';
+import type { JoiningNode, JoinPreview, NodeFiles } from '../contract/joining.ts';
 import { isOnline } from '../controller/nodes/node-machine.ts';
 import type { ClusterState } from '../controller/state/cluster-state.ts';
 import type { KeptDocument } from '../controller/state/document-revisions.ts';
@@ -57,16 +57,34 @@ async function secretsOf(host: AdmissionHost, names: readonly string[]): Promise
   return found;
 }
 
-/** Implements `ClusterMembers.admit`. */
-export async function admitNode(host: AdmissionHost, newcomer: JoiningNode, requester: Requester): Promise<NodeFiles> {
-  const { name } = newcomer;
+async function draftAdmission(host: AdmissionHost, newcomer: JoiningNode, requester: Requester) {
   refuseKnown(newcomer, host.state());
   refuseChangedFiles(host.state());
   const revisions = host.revisions();
   const [current] = revisions;
-  if (!current) throw new NyxError('NYX_CLUSTER_NOT_READY', 'this node does not have the cluster state yet');
+  const keyFile = host.configuration()?.keyFile;
+  if (!current || !keyFile)
+    throw new NyxError('NYX_CLUSTER_NOT_READY', 'this node does not have the cluster state yet');
   const documents = revisions.map(({ document }) => document);
   const document = await host.queryWorker.ask(requester.by, 'withJoiningNode', () => [documents, newcomer]);
+  return { current, document, keyFile };
+}
+
+/** Implements `ClusterMembers.previewJoin`. */
+export async function previewAdmission(
+  host: AdmissionHost,
+  newcomer: JoiningNode,
+  requester: Requester,
+): Promise<JoinPreview> {
+  const { document, keyFile } = await draftAdmission(host, newcomer, requester);
+  const secrets = await secretsOf(host, await host.queryWorker.ask(requester.by, 'secretsNamed', () => [document]));
+  return { document, paths: [keyFile, ...Object.keys(secrets).map((name) => `${SECRETS_DIRECTORY}/${name}`)] };
+}
+
+/** Implements `ClusterMembers.admit`. */
+export async function admitNode(host: AdmissionHost, newcomer: JoiningNode, requester: Requester): Promise<NodeFiles> {
+  const { name } = newcomer;
+  const { current, document } = await draftAdmission(host, newcomer, requester);
   if (document !== current.document) {
     const { version: base } = current.documentRevision;
     await host.service.submit({ type: 'configure', document, origin: `the join of ${name}`, base }, requester);

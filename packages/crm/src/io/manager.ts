@@ -35,7 +35,7 @@ import { QueryWorker, rejectIfInvalid } from '../query-worker/index.ts';
 import { renderEntry } from '../reporting/catalog.ts';
 import { monitoringView } from '../status/monitoring-view.ts';
 import { whatIfQuestion } from '../status/witness-what-if.ts';
-import { admitNode } from './admit-node.ts';
+import { type AdmissionHost, admitNode, previewAdmission } from './admit-node.ts';
 import { AgentPrograms } from './agent-programs.ts';
 import { AgentRunner, type AgentRunnerPorts } from './agent-work.ts';
 import { Alerts } from './alerts.ts';
@@ -463,20 +463,24 @@ class Manager implements RunningManager {
   }
 
   admit(newcomer: JoiningNode, requester: Requester): Promise<NodeFiles> {
-    return admitNode(
-      {
-        service: this,
-        queryWorker: this.#queryWorker,
-        resolveSecret: this.#options.resolveSecret,
-        log: this.#options.log,
-        configuration: () => this.#core.configuration,
-        revisions: () => this.#revisions(),
-        state: () => this.#core.state,
-        followed: () => this.#localSync.followed(),
-      },
-      newcomer,
-      requester,
-    );
+    return admitNode(this.#admissionHost(), newcomer, requester);
+  }
+
+  previewJoin(newcomer: JoiningNode, requester: Requester) {
+    return previewAdmission(this.#admissionHost(), newcomer, requester);
+  }
+
+  #admissionHost(): AdmissionHost {
+    return {
+      service: this,
+      queryWorker: this.#queryWorker,
+      resolveSecret: this.#options.resolveSecret,
+      log: this.#options.log,
+      configuration: () => this.#core.configuration,
+      revisions: () => this.#revisions(),
+      state: () => this.#core.state,
+      followed: () => this.#localSync.followed(),
+    };
   }
 
   settle(acceptance: CommandAcceptance, timeoutMs: number): Promise<CommandOutcome> {

@@ -33,7 +33,7 @@ export interface LinkCandidate {
 }
 
 export interface LinkSelection {
-  /** The suitable interfaces. The one with the default route comes last, because it is usually the busiest. */
+  /** The suitable interfaces. Dedicated networks come first, then the default route's, then the BMCs'. */
   readonly fit: readonly LinkCandidate[];
   /** The other interfaces. Each reason is a clause that explains why the interface is not used for a link. */
   readonly unfit: readonly { readonly interfaceName: string; readonly reason: string }[];
@@ -87,10 +87,26 @@ function addressOf(each: HostInterface): LinkCandidate | null {
 const isSameNetwork = (one: LinkCandidate, other: LinkCandidate): boolean =>
   isInNetwork(one.address, other) || isInNetwork(other.address, one);
 
-export function selectLinkInterfaces(interfaces: readonly HostInterface[]): LinkSelection {
+/** The names that administrators and vendors give to the interface of a management network. */
+const BMC_INTERFACE = /bmc|ipmi|drac|mgmt|(^|[^a-z])(ilo|oob)/i;
+
+/**
+ * Link 0 carries DRBD by default. The network of the default route is usually busy. The network of the BMCs is worse:
+ * when replication fails, DRBD suspends writes until the peer is fenced, and fencing needs that network.
+ */
+function rankOf({ name, addresses, hasDefaultRoute }: HostInterface, bmcAddresses: readonly string[]): number {
+  if (bmcAddresses.some((bmc) => addresses.some((own) => isInNetwork(bmc, own)))) return 3;
+  return BMC_INTERFACE.test(name) ? 2 : Number(hasDefaultRoute);
+}
+
+/** Selects the links in order of preference. `bmcAddresses` are the IP addresses of BMCs, as far as they are known. */
+export function selectLinkInterfaces(
+  interfaces: readonly HostInterface[],
+  bmcAddresses: readonly string[] = [],
+): LinkSelection {
   const fit: LinkCandidate[] = [];
   const unfit: { interfaceName: string; reason: string }[] = [];
-  const ordered = [...interfaces].sort((one, other) => Number(one.hasDefaultRoute) - Number(other.hasDefaultRoute));
+  const ordered = [...interfaces].sort((one, other) => rankOf(one, bmcAddresses) - rankOf(other, bmcAddresses));
   for (const each of ordered) {
     const address = addressOf(each);
     const same = address && fit.find((taken) => isSameNetwork(taken, address));

@@ -53,6 +53,18 @@ describe('selecting interfaces for links', () => {
     expect(unfit[0]).toEqual({ interfaceName: interfaces[0]?.name, reason: `the interface ${reason}` });
   });
 
+  it.each([
+    ['eth0', ['10.0.9.1']],
+    ['bmc0', []],
+    ['vlan-ipmi', []],
+  ])('puts the BMC network on %s last, given the BMCs %j', (name, bmcs) => {
+    const interfaces = [card(name, '10.0.9.101'), card('eth1', '192.168.2.121', { hasDefaultRoute: true })];
+    expect(selectLinkInterfaces(interfaces, bmcs).fit.map(({ interfaceName }) => interfaceName)).toEqual([
+      'eth1',
+      name,
+    ]);
+  });
+
   it('picks a bridge with a physical port, but not the port itself', () => {
     const bridge = card('br0', '10.0.0.1', { kind: 'bridge' });
     const { fit, unfit } = selectLinkInterfaces([card('eth0', null, { partOf: 'br0' }), bridge]);

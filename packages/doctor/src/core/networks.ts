@@ -1,6 +1,6 @@
 /** Findings about the network links between the hosts. */
 
-import { isListenAddress } from '@nyx/crm/configuration';
+import { isInNetwork, isListenAddress, parseNetwork } from '@nyx/crm/configuration';
 import { listed } from '@nyx/foundation';
 import type { PeerAddress } from './facts.ts';
 import type { Examined, ExaminedHost, FindingKind, Occurrence } from './finding-kind.ts';
@@ -240,6 +240,35 @@ const linksShareSwitch: FindingKind = {
   },
 };
 
+const BMC_AGENTS = /^fence_(ipmilan|redfish|i?drac|ilo|imm|rsa|rsb|amt)/;
+
+const firstLinkOnBmcNetwork: FindingKind = {
+  severity: 'warning',
+  commands: 'none',
+  look({ hosts, configuration }) {
+    const bmcs = (configuration?.fencing.devices ?? [])
+      .filter(({ agent }) => BMC_AGENTS.test(agent))
+      .flatMap(({ parameters: { ip, ipaddr } }) => [ip, ipaddr].filter((value) => typeof value === 'string'));
+    const hasBmc = (link: LinkOf): boolean => {
+      const network = parseNetwork(link.interface?.network ?? '');
+      return network !== null && bmcs.some((address) => isInNetwork(address, network));
+    };
+    const nodes = hosts
+      .filter(({ facts: { links } }) => links[0] && hasBmc(links[0]) && !links.every(hasBmc))
+      .map(({ node }) => node);
+    if (nodes.length === 0) return [];
+    return [
+      {
+        nodes,
+        message: `link 0 of ${listed(nodes)} is on the network of the BMCs: DRBD replicates over link 0 by default, and one network failure would then break both replication and fencing`,
+        remedy:
+          "Put another network first in each node's `links`. If DRBD already uses link 0, change the addresses in its resource file too.",
+        commands: [],
+      },
+    ];
+  },
+};
+
 const singleLink: FindingKind = {
   severity: 'warning',
   commands: 'none',
@@ -267,5 +296,6 @@ export const NETWORKS = {
   'links-share-port': linksSharePort,
   'links-share-network': linksShareNetwork,
   'links-share-switch': linksShareSwitch,
+  'link-0-on-bmc-network': firstLinkOnBmcNetwork,
   'single-link': singleLink,
 } as const satisfies Readonly<Record<string, FindingKind>>;

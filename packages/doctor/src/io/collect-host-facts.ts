@@ -57,6 +57,8 @@ export interface HostCheckContext {
 export interface Intent {
   readonly document: string;
   readonly configuration: ClusterConfiguration | null;
+  /** If true, the fence devices and the witness are not queried. */
+  readonly lacksSecrets?: boolean;
 }
 
 let checks = 0;
@@ -64,7 +66,7 @@ let checks = 0;
 /** Runs all checks on this host and returns the facts. Never rejects. */
 export async function collectHostFacts(
   look: HostCheckContext,
-  { document, configuration }: Intent,
+  { document, configuration, lacksSecrets }: Intent,
 ): Promise<HostFacts> {
   const self = nodeOfHost(configuration?.nodes ?? [], look.hostName);
   const others = configuration?.nodes.filter(({ name }) => name !== self?.name) ?? [];
@@ -79,7 +81,7 @@ export async function collectHostFacts(
     if (answer === null) missed.push(what);
     return answer === null ? instead : answer.value;
   };
-  const testingWitness = part('the witness', witnessFacts(look, configuration), null);
+  const testingWitness = lacksSecrets ? null : part('the witness', witnessFacts(look, configuration), null);
   const [names, peers, units, chains, problems, secrets, devices, ring, disk, drbdHandlers] = await Promise.all([
     Promise.all(others.map(async ({ name }) => ({ node: name as string, addresses: await addressesNamed(name) }))),
     part("the host's connections to the other nodes", peersOf(others, links, configuration), []),
@@ -91,7 +93,7 @@ export async function collectHostFacts(
       [],
     ),
     part("the host's stored secrets", secretDigests(look, document, configuration), []),
-    deviceAnswers(look, configuration, self?.name ?? ''),
+    lacksSecrets ? [] : deviceAnswers(look, configuration, self?.name ?? ''),
     part("the host's ring process (membership layer)", look.ringStatus(), null),
     part("the host's free disk space", freeSpace(look.stateDirectory), null),
     part("the host's DRBD configuration", pacemakerHandlersIn('/etc'), []),

@@ -185,6 +185,10 @@ export const API_ERRORS = {
     meaning: 'This host has no network interface with a permanent address that is suitable for a cluster link.',
     remedy: 'Configure a permanent address, or give the address of each link: nyxctl setup --link ADDRESS',
   },
+  NYX_CLI_HOST_NOT_READY: {
+    meaning: 'The checks before a join or restore found problems on this host.',
+    remedy: 'Fix the host and repeat the command. To proceed anyway, add --skip-checks.',
+  },
   NYX_CLI_SERVICE_NOT_STARTED: {
     meaning: 'The nyxd service could not be started on this host.',
     remedy: 'Check the log: journalctl -u nyxd -n 20. Then repeat the command to resume.',
