@@ -77,6 +77,10 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     await goesOn('nyxctl status --watch', 'res_nginx');
     await says('nyxctl events', /\d+ +\d\d:\d\d:\d\d/);
     await says('nyxctl events --since 0', 'the cluster was created');
+    await says('nyxctl resource list', /^res_nginx +nyx-service .* nyx-primary$/m);
+    await says('nyxctl resource show RESOURCE', 'locate nyx-service prefer', { RESOURCE: 'res_ip' });
+    await says('nyxctl node list', /^nyx-secondary +2 +online/m);
+    await says('nyxctl fence list', 'power-nyx-secondary');
     await says('nyxctl ring', SECONDARY);
     await says('nyxctl links', '10.77.1.1 → 10.77.1.2');
     await says('nyxctl quorum', '2 of 2');
@@ -139,6 +143,8 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     await says('nyxctl config plan nyx.yaml', /^\+.*threshold: 4/m);
     await says('nyxctl config plan FILE', /^\+.*threshold: 4/m, { FILE: 'nyx.yaml' });
     await type('nyxctl config apply nyx.yaml -m "more memory for nginx"');
+    await says('nyxctl config plan nyx.yaml --json', '"changed": false');
+    await says('nyxctl config apply nyx.yaml --json', '"changed": false');
     await shell(`EDITOR="${change(4, 5)}" ${pages.take('nyxctl edit')}`);
     await says('nyxctl config history', 'more memory for nginx');
     await says('nyxctl config diff 4', /^\+.*threshold: 5/m);
@@ -321,6 +327,7 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     const outvoted = await cluster().nyxctl(PRIMARY, 'node', 'set', 'nyx-third', 'votes=2');
     expect(outvoted).toMatchObject({ status: 4, stderr: expect.stringContaining('Start the missing nodes first') });
     await type('nyxctl votes expect VOTES', { VOTES: '3' });
+    await says('nyxctl votes expect VOTES', '"changed": false', { VOTES: '3 --json' });
     await says('nyxctl quorum', '2 of 3');
     await type('nyxctl votes expect VOTES', { VOTES: '2' });
     await type('nyxctl node remove nyx-third');

@@ -102,6 +102,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the witness guide', () => {
     const { first, second } = site();
     expect(await second.must(pages.take('nyxctl witness disarm'))).toMatch(/Casting vote +nyx-primary/);
     expect((await first.must(pages.take('nyxctl witness arm'))).match(/watchdog armed/g)).toHaveLength(2);
+    expect(JSON.parse(await first.must('nyxctl witness arm --json'))).toMatchObject({ changed: false });
     expect(resets).toEqual([]);
   });
 

@@ -42,6 +42,9 @@ export type Problem = Static<typeof Problem>;
 
 export const Changed = Type.Boolean({ description: 'False if the requested state already held.' });
 
+export const ChangeReport = Type.Object({ changed: Changed }, { additionalProperties: false });
+export type ChangeReport = Static<typeof ChangeReport>;
+
 /** The response to a change request. `outcome` is null if the request did not wait. */
 export const CommandAnswer = Type.Object(
   {
@@ -123,8 +126,11 @@ export type TokenSummary = Static<typeof TokenSummary>;
 
 export const CreatedToken = Type.Object(
   {
+    changed: Changed,
     ...TOKEN,
-    token: Type.String({ description: "The token's secret. It is shown only once and is not stored." }),
+    token: Type.String({
+      description: "The token's secret. It is not stored, so it is empty if the token already existed.",
+    }),
   },
   { $id: 'CreatedToken', additionalProperties: false },
 );

@@ -84,7 +84,7 @@ export const localApi = (service: ScriptedCluster, volumes: readonly ReplicatedV
       authority: null,
       address: '0.0.0.0:2224',
     }),
-    setSiteCertificate: async () => {},
+    setSiteCertificate: async () => true,
     warnings: () => [],
   });
 

@@ -170,13 +170,13 @@ export class ScriptedCluster implements ClusterService, Doctor {
   async planConfiguration({ base }: ConfigurationChange): Promise<ConfigurationPlan> {
     const { version } = this.configurationDocument();
     const { check, consequences } = this;
-    if (!check.valid) return { version, check, refusal: null, consequences: null };
-    if (base === undefined || base >= version) return { version, check, refusal: null, consequences };
+    if (!check.valid) return { changed: null, version, check, refusal: null, consequences: null };
+    if (base === undefined || base >= version) return { changed: true, version, check, refusal: null, consequences };
     const { code, message, remedy } = new NyxError(
       'NYX_CLUSTER_OVERTAKEN',
       `the document was made from version ${base}`,
     );
-    return { version, check, refusal: { code, message, remedy }, consequences: null };
+    return { changed: null, version, check, refusal: { code, message, remedy }, consequences: null };
   }
 
   async planCommand() {
@@ -217,7 +217,7 @@ export class ScriptedCluster implements ClusterService, Doctor {
   async #expectVotes(votes: number): Promise<ExpectedVotesReport> {
     if (this.refusal !== null) throw this.refusal;
     this.ringRequests.push(`expect-votes ${votes}`);
-    return { votes, committed: this.durable };
+    return { changed: true, votes, committed: this.durable };
   }
 
   async submit(command: ClusterCommand, requester: Requester): Promise<CommandAcceptance> {

@@ -48,6 +48,18 @@ type Outcome = Readonly<CommandOutcome>;
 /** Returns the resources that became blocked through this command, excluding those that were already blocked. */
 const newlyBlocked = ({ blocked }: Outcome): Outcome['blocked'] => blocked.filter(({ wasBefore }) => !wasBefore);
 
+/** Returns the outcome of a command that made two changes in turn. */
+export function combinedOutcome(first: Outcome, last: Outcome): Outcome {
+  const blockedFirst = newlyBlocked(first).map(({ resource }) => resource);
+  return {
+    ...first,
+    ...last,
+    moved: [...first.moved, ...last.moved],
+    restarted: [...first.restarted, ...last.restarted],
+    blocked: last.blocked.map((each) => (blockedFirst.includes(each.resource) ? { ...each, wasBefore: false } : each)),
+  };
+}
+
 /** Returns the resources for which {@link printMoves} prints a line. */
 const mentionedIn = (outcome: Outcome): ReadonlySet<string> =>
   new Set([...outcome.moved, ...outcome.restarted, ...newlyBlocked(outcome)].map(({ resource }) => resource));
@@ -118,7 +130,8 @@ function printOutcome(
   const { dim, warn } = terminal.styles;
   terminal.print(printable(acceptance.summary));
   if (outcome === null) {
-    terminal.print(dim(`Follow the progress: ${program} events --follow --since ${acceptance.seq - 1}`));
+    if (answer.changed)
+      terminal.print(dim(`Follow the progress: ${program} events --follow --since ${acceptance.seq - 1}`));
     return;
   }
   printMoves(context, outcome);
@@ -129,6 +142,7 @@ function printOutcome(
     return;
   }
   for (const line of state) terminal.print(line);
+  if (!answer.changed) return;
   const nothing = mentionedIn(outcome).size === 0 ? '; no resources moved' : '';
   terminal.print(`Settled after ${took}${nothing}.`);
   terminal.print(dim(`Next: ${program} ${next}`));

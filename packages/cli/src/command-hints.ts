@@ -6,7 +6,7 @@
 /** Maps command names from other tools, such as pcs, to the equivalent `nyxctl` command. */
 export const COMMAND_HINTS: ReadonlyMap<string, string> = new Map(
   Object.entries({
-    status: ['stat', 'list', 'get', 'show', 'cluster status', 'resource status', 'resource list', 'node list'],
+    status: ['stat', 'list', 'get', 'show', 'cluster status', 'resource status'],
     events: ['log', 'logs', 'history'],
     why: ['describe'],
     standby: ['drain', 'cordon', 'node standby'],
@@ -19,6 +19,8 @@ export const COMMAND_HINTS: ReadonlyMap<string, string> = new Map(
     cleanup: ['resource cleanup', 'resource refresh'],
     'maintenance on': ['pause', 'resource unmanage', 'node maintenance'],
     'maintenance off': ['resume', 'resource manage', 'node unmaintenance'],
+    'resource show': ['resource config'],
+    'fence list': ['stonith status', 'stonith config'],
     'resource add': ['resource create'],
     'resource set': ['resource update'],
     'resource remove': ['resource delete'],

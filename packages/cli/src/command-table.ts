@@ -242,7 +242,7 @@ export const COMMANDS: readonly TableSection[] = [
       },
       {
         words: 'edit',
-        kind: 'state',
+        kind: 'action',
         summary: 'Edit the configuration in a text editor',
         load: async () => (await import('./commands/edit.ts')).edit,
       },

@@ -2,6 +2,7 @@
  * Translates command arguments into edits of the configuration file. For example, `port=80` for resource `web` sets
  * `resources.web.parameters.port`, or the equivalent path if `web` is in a group or clone.
  */
+import { isDeepStrictEqual } from 'node:util';
 import {
   type DocumentEdit,
   type DocumentPath,
@@ -15,7 +16,8 @@ import { UsageError } from './usage-error.ts';
 
 type Tree = Readonly<Record<string, unknown>>;
 
-const isTree = (value: unknown): value is Tree => typeof value === 'object' && value !== null && !Array.isArray(value);
+export const isTree = (value: unknown): value is Tree =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
 const below = (tree: unknown, key: string): Tree => {
   const value = isTree(tree) ? tree[key] : undefined;
   return isTree(value) ? value : {};
@@ -60,28 +62,40 @@ export function plainEntry(noun: Noun, own: DocumentPath): DocumentEntry {
   return { own, agent: own, settings: settings[noun] };
 }
 
+/** Returns all entries of one kind by ID, including the members of groups. */
+export function entriesIn(document: string, noun: Noun): ReadonlyMap<string, DocumentEntry> {
+  if (noun === 'defaults') return new Map([['', plainEntry(noun, ['defaults'])]]);
+  const section = SECTIONS[noun];
+  const written = below(readValue(document), section);
+  const entries = new Map<string, DocumentEntry>();
+  for (const id of Object.keys(written)) {
+    const entry = plainEntry(noun, [section, id]);
+    entries.set(id, 'primitive' in below(written, id) ? { ...entry, agent: [...entry.own, 'primitive'] } : entry);
+    for (const member of Object.keys(below(below(written, id), 'group')))
+      entries.set(member, plainEntry(noun, [section, id, 'group', member]));
+  }
+  return entries;
+}
+
+export function unknownEntry(document: string, noun: Noun, id: string): string {
+  const near = nearestWord(id, [...entriesIn(document, noun).keys()]);
+  return `Unknown ${noun === 'fence' ? 'fence device' : noun} "${id}".${near === null ? '' : ` Did you mean ${near}?`}`;
+}
+
 /** Returns the entry with this ID. Throws if the configuration has no such entry. */
 export function documentEntry(document: string, noun: Noun, id: string): DocumentEntry {
-  const root = readValue(document);
   if (noun === 'defaults') return plainEntry(noun, ['defaults']);
-  const section = SECTIONS[noun];
-  const entries = below(root, section);
-  if (id in entries) {
-    const entry = plainEntry(noun, [section, id]);
-    return 'primitive' in below(entries, id) ? { ...entry, agent: [...entry.own, 'primitive'] } : entry;
-  }
-  const members =
-    noun === 'resource'
-      ? Object.keys(entries).map((group) => [group, below(below(entries, group), 'group')] as const)
-      : [];
-  const place = members.find(([, group]) => id in group);
-  if (place) return plainEntry(noun, [section, place[0], 'group', id]);
-  const near = nearestWord(id, [...Object.keys(entries), ...members.flatMap(([, group]) => Object.keys(group))]);
-  throw new NyxError(
-    UNKNOWN[noun],
-    `Unknown ${noun === 'fence' ? 'fence device' : noun} "${id}".${near === null ? '' : ` Did you mean ${near}?`}`,
-  );
+  const entry = entriesIn(document, noun).get(id);
+  if (entry) return entry;
+  throw new NyxError(UNKNOWN[noun], unknownEntry(document, noun, id));
 }
+
+/** Returns the value at `path`, or `undefined` if the document does not set it. */
+export const writtenValue = (document: string, path: DocumentPath): unknown =>
+  pathAsWritten(document, path).reduce<unknown>(
+    (inner, each) => (isTree(inner) ? inner[each] : undefined),
+    readValue(document),
+  );
 
 /**
  * Returns the path of one of the entry's settings or parameters. With `when`, returns the path of the value that
@@ -98,22 +112,6 @@ export function settingPath(
   if (isParameter) return [...agent, 'parameters', key];
   const owner = ABOUT_AGENT.includes(first) ? agent : own;
   return first === 'parameters' ? [...owner, first, rest.join('.')] : [...owner, first, ...rest];
-}
-
-/** Returns the edits that remove the given settings. Throws a {@link UsageError} if one of them is not set. */
-export function removals(
-  document: string,
-  entry: DocumentEntry,
-  keys: readonly string[],
-  when: string | null = null,
-): readonly DocumentEdit[] {
-  const root = readValue(document);
-  return keys.map((key) => {
-    const path = pathAsWritten(document, settingPath(entry, key, when));
-    const value = path.reduce<unknown>((inner, each) => (isTree(inner) ? inner[each] : undefined), root);
-    if (value === undefined) throw new UsageError(`${key} is not set for ${entry.own.at(-1)} in the configuration.`);
-    return { type: 'remove', path };
-  });
 }
 
 /** Matches text that needs no quotes in YAML, even inside brackets. */
@@ -176,16 +174,18 @@ const constraintsIn = (root: unknown): readonly unknown[] => {
 };
 
 /**
- * Returns the edits that remove every constraint referring to one of `names`. Only the last word of a reference is
+ * Returns the indexes of the constraints that refer to one of `names`. Only the last word of a reference is
  * compared, because a role or action may precede the name.
  */
-function withoutMention(root: unknown, names: readonly string[]): readonly DocumentEdit[] {
+export function constraintsAbout(root: unknown, names: readonly string[]): readonly number[] {
   const isOfThem = (text: string): boolean => names.includes(text.split(' ').at(-1) ?? '');
-  return constraintsIn(root)
-    .flatMap((constraint, index) => (textsIn(constraint).some(isOfThem) ? [index] : []))
+  return constraintsIn(root).flatMap((constraint, index) => (textsIn(constraint).some(isOfThem) ? [index] : []));
+}
+
+const withoutMention = (root: unknown, names: readonly string[]): readonly DocumentEdit[] =>
+  constraintsAbout(root, names)
     .toReversed()
     .map((index) => ({ type: 'remove', path: ['constraints', index] }));
-}
 
 /**
  * Returns the edits that remove an entry and the constraints that refer to it. Removing the last member of a group also
@@ -220,17 +220,21 @@ export function roomForDevices(document: string): readonly DocumentEdit[] {
 
 /**
  * Returns the edit that gives the new fence device `id` the action `reboot`, so that a fenced host is powered on again.
- * There is none for fabric fencing, or if the cluster already has a device that keeps its hosts off.
+ * There is none for fabric fencing, or if the cluster already has a device that keeps its hosts off. A device that
+ * is already in the document `before` keeps its behavior.
  */
-export function defaultFenceAction(document: string, id: string): readonly DocumentEdit[] {
+export function defaultFenceAction(document: string, id: string, before = ''): readonly DocumentEdit[] {
   const devices = below(readValue(document), 'fencing');
   const switchesPower = (name: string): boolean => {
     const { agent, unfence } = below(devices, name);
     return unfence !== true && !isFabricAgent(String(agent));
   };
-  const keepsHostsOff = Object.keys(devices).some(
-    (name) => name !== id && switchesPower(name) && below(devices, name).action !== 'reboot',
-  );
+  const replaced = below(readValue(before), 'fencing')[id];
+  const keepsHostsOff = isTree(replaced)
+    ? replaced.action !== 'reboot'
+    : Object.keys(devices).some(
+        (name) => name !== id && switchesPower(name) && below(devices, name).action !== 'reboot',
+      );
   if (keepsHostsOff || !switchesPower(id) || below(devices, id).action !== undefined) return [];
   return [{ type: 'set', path: ['fencing', id, 'action'], text: 'reboot' }];
 }
@@ -305,8 +309,14 @@ export function constraintText(words: readonly string[]): string {
   return `{ ${entries.join(', ')} }`;
 }
 
+/** Returns the index of the constraint that the arguments describe, or -1. */
+export function constraintIndex(document: string, words: readonly string[]): number {
+  const wanted = readValue(constraintText(words));
+  return constraintsIn(readValue(document)).findIndex((constraint) => isDeepStrictEqual(constraint, wanted));
+}
+
 /** Formats a value as single-line YAML (flow style). */
-function flowText(value: unknown): string {
+export function flowText(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(flowText).join(', ')}]`;
   if (!isTree(value)) return String(value);
   const entries = Object.entries(value).map(([key, inner]) => `${key}: ${flowText(inner)}`);

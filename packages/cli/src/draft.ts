@@ -6,7 +6,7 @@ import type { CommandAnswer } from '@nyx/api/client';
 import { checkDocument } from '@nyx/crm/configuration';
 import type { ConfigurationChange, ConfigurationPlan } from '@nyx/crm/contract';
 import { isNyxError, type NyxErrorCode } from '@nyx/foundation';
-import { CHANGE_OPTIONS, runChange } from './change.ts';
+import { CHANGE_OPTIONS, combinedOutcome, runChange } from './change.ts';
 import type { CommandContext, GivenOptions, OptionDescriptions } from './command.ts';
 import { EXIT, type ExitCode } from './exit-code.ts';
 import { differenceLines } from './screens/document-difference.ts';
@@ -64,7 +64,8 @@ export const exitCodeOfPlan = ({ consequences }: ConfigurationPlan): ExitCode =>
 function printPlan({ terminal }: CommandContext, plan: ConfigurationPlan): ExitCode {
   const { check, refusal, consequences } = plan;
   for (const problem of check.problems) terminal.note(`${problem.rendered}\n`);
-  if (consequences !== null) {
+  if (plan.changed === false) terminal.print('Applying this would leave the configuration unchanged.');
+  else if (consequences !== null) {
     for (const line of consequenceLines(consequences, terminal)) terminal.print(line);
   }
   if (refusal !== null) {
@@ -91,13 +92,14 @@ export const confirmPrompt = (
 
 /**
  * Applies a configuration change. On a terminal, first shows the plan and asks for confirmation. Calls `taken` when the
- * cluster has accepted the change.
+ * cluster has accepted the change. `earlier` is the outcome of a previous step of the same command, to report with it.
  */
 export async function submitDraft(
   context: CommandContext,
   options: GivenOptions,
   change: ConfigurationChange,
   taken: (answer: CommandAnswer) => void | Promise<void> = () => {},
+  earlier: CommandAnswer['outcome'] = null,
 ): Promise<ExitCode> {
   let agreed = change;
   const confirm = confirmPrompt(context, options);
@@ -106,7 +108,7 @@ export async function submitDraft(
     const plan = await previewUnlessBusy(context, context.api().planConfiguration(change));
     const code = plan === null ? EXIT.done : printPlan(context, plan);
     if (code !== EXIT.done) return code;
-    if (!(await confirm('Apply this configuration?'))) {
+    if (plan?.changed !== false && !(await confirm('Apply this configuration?'))) {
       context.terminal.note('The configuration was not changed.');
       return EXIT.refused;
     }
@@ -118,7 +120,7 @@ export async function submitDraft(
       const answer = await context.api().configure(agreed, wait);
       if (confirm === null) warnAboutSecrets(context, change);
       await taken(answer);
-      return answer;
+      return earlier && answer.outcome ? { ...answer, outcome: combinedOutcome(earlier, answer.outcome) } : answer;
     },
     next: 'status',
   });

@@ -7,6 +7,18 @@ export const ENTRY_SECTION: TableSection = {
   heading: 'Edit the configuration',
   entries: [
     {
+      words: 'resource list',
+      kind: 'query',
+      summary: 'List resources and where they run',
+      load: async () => (await import('./commands/listings.ts')).resourceList,
+    },
+    {
+      words: 'resource show',
+      kind: 'query',
+      summary: "Show a resource's settings, constraints and state",
+      load: async () => (await import('./commands/listings.ts')).resourceShow,
+    },
+    {
       words: 'resource add',
       kind: 'state',
       summary: 'Add a resource',
@@ -49,6 +61,12 @@ export const ENTRY_SECTION: TableSection = {
       load: async () => (await commands()).constraintRemove,
     },
     {
+      words: 'node list',
+      kind: 'query',
+      summary: 'List nodes and their state',
+      load: async () => (await import('./commands/listings.ts')).nodeList,
+    },
+    {
       words: 'node add',
       kind: 'state',
       summary: 'Add a node to the configuration',
@@ -71,6 +89,12 @@ export const ENTRY_SECTION: TableSection = {
       kind: 'state',
       summary: 'Reset settings of a node',
       load: async () => (await commands()).nodeUnset,
+    },
+    {
+      words: 'fence list',
+      kind: 'query',
+      summary: 'List fence devices and their state',
+      load: async () => (await import('./commands/listings.ts')).fenceList,
     },
     {
       words: 'fence add',

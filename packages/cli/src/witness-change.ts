@@ -45,14 +45,12 @@ export async function changeWitness(
   const { terminal, program } = context;
   const timeoutMs = durationOption(options, 'timeout', TIMEOUT_DEFAULT_MS);
   const document = editDocument(current.document, edits);
-  if (document !== current.document) {
-    let isAccepted = false;
-    const change = { document, origin: `nyxctl witness ${verb}`, base: current.version };
-    const code = await submitDraft(context, options, change, () => {
-      isAccepted = true;
-    });
-    if (!isAccepted) return code;
-  }
+  let changed: boolean | null = null;
+  const change = { document, origin: `nyxctl witness ${verb}`, base: current.version };
+  const code = await submitDraft(context, options, change, (answer) => {
+    changed = answer.changed;
+  });
+  if (changed === null) return code;
   const timedOut = (last: StatusView | null) =>
     new NyxError(
       'NYX_API_TIMED_OUT',
@@ -67,6 +65,7 @@ export async function changeWitness(
     ({ witness }) => witness?.state !== 'changing',
     timedOut,
   );
+  context.result({ changed, witness: witness ?? null });
   for (const line of witness ? witnessScreen(witness, terminal) : ['The cluster has no witness.']) terminal.print(line);
   if (witness?.state === GOALS[verb]) return EXIT.done;
   const absent = nodes.find(({ state }) => state !== 'online');

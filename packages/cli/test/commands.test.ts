@@ -193,6 +193,7 @@ describe('a command that changes the cluster', () => {
   it('prints only the API response with --json', async () => {
     const { stdout } = await bed.ask('move', 'res_ip', '--json');
     expect(JSON.parse(stdout)).toEqual({
+      changed: true,
       acceptance: { seq: 1, version: 5, summary: 'Asked for: move.' },
       outcome: NOTHING,
     });

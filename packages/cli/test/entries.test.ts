@@ -228,7 +228,7 @@ describe('editing the configuration', () => {
     [['resource', 'add', 'x', 'ocf:heartbeat:Dummy', '--clone', '--group', 'shop'], 'cannot be used together'],
     [['constraint', 'remove', '7'], 'Unknown constraint number 7.'],
     [['constraint', 'add', 'web', 'prefer', 'alpha'], 'Start with one of: locate'],
-    [['node', 'unset', 'alpha', 'votes'], 'votes is not set for alpha in the configuration.'],
+    [['node', 'add', 'alpha', 'id=9'], 'add --replace'],
   ])('rejects %j without sending a change', async (argv, said) => {
     const { code, stderr } = await bed.ask(...argv);
     expect(code).not.toBe(0);

@@ -84,7 +84,7 @@ describe('the registry over REST', () => {
     const { token } = await local.createToken('reader', 'viewer');
     const reader = createApiClient({ url, token, fingerprint }).registry;
     const watch = await reader.watch('job.');
-    const entry = await registry.set('job.n', 'u8', 1);
+    const { changed: _, ...entry } = await registry.set('job.n', 'u8', 1);
     for (const write of [
       () => reader.set('job.n', 'u8', 2),
       () => reader.increment('job.n'),

@@ -96,7 +96,7 @@ describe('invalid input is rejected with a clear message', () => {
     [['--ticket-grant', 'paris'], 1],
   ])('%j', async (argv, exit) => {
     const { code, stdout, stderr } = await runHere('simulate', '--cib', cib, ...argv);
-    expect([code, stdout]).toEqual([exit, '']);
+    expect([code, stdout]).toEqual([exit, argv.includes('--json') ? expect.stringContaining('NYX_CLI_USAGE') : '']);
     await expect(stderr).toMatchFileSnapshot(golden(`refused-${argv[0]?.slice(2)}-${argv.length}-${exit}`));
   });
 

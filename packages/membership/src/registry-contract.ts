@@ -44,7 +44,11 @@ export interface RegistryWatch extends AsyncIterable<RegistryUpdate> {
 export interface Registry {
   get(key: string): Promise<RegistryEntry>;
   /** Creates the key, or replaces its type and value. A value of any type may be given as text. */
-  set(key: string, type: RegistryType, value: RegistryValue['value'] | bigint): Promise<RegistryEntry>;
+  set(
+    key: string,
+    type: RegistryType,
+    value: RegistryValue['value'] | bigint,
+  ): Promise<RegistryEntry & { readonly changed: boolean }>;
   /** Atomically adds `by` (default 1, may be negative) to an existing integer key. Rejects instead of overflowing. */
   increment(key: string, by?: number): Promise<RegistryEntry>;
   delete(key: string): Promise<void>;

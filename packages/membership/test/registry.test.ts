@@ -57,7 +57,7 @@ test('a list of many pages is complete, and a watcher that did not read is told 
   const { registry } = await (await bed.start(0)).client();
   const watch = await registry.watch('app.');
   const entries = await times(100, (index) => registry.set(`app.${999 - index}`, 'str', 'x'.repeat(4096)));
-  expect(await registry.list('app.')).toEqual(entries.toReversed());
+  expect(await registry.list('app.')).toEqual(entries.map(({ changed: _, ...entry }) => entry).toReversed());
   const { value } = await watch[Symbol.asyncIterator]().next();
   expect([value.missed, value.changes.length]).toEqual([63, 37]);
 });

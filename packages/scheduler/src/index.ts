@@ -98,7 +98,7 @@ export type {
   SummaryVerb,
   TransitionGraph,
 } from './plan/schedule.ts';
-export { calendarFields, parseIntervalMs } from './rules/calendar.ts';
+export { calendarFields, parseIntervalMs, parseMoment } from './rules/calendar.ts';
 export { type ConditionReading, conditionText, readCondition } from './rules/condition-text.ts';
 export { holds } from './rules/evaluate.ts';
 export { schedule } from './schedule.ts';

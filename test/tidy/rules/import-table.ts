@@ -44,6 +44,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     '@nyx/crm/import',
     '@nyx/crm/joining',
     '@nyx/crm/planning',
+    '@nyx/crm/redactor',
     '@nyx/scheduler',
     // `nyxctl` imports these to inspect a host on which Nyx is not running.
     '@nyx/agents',

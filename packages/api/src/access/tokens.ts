@@ -107,13 +107,19 @@ export class Tokens implements Authenticator {
       sha256: digestOfSecret(secret),
       parent: creator.tokenDigest ?? null,
     };
-    await service.submit({ type: 'create-token', token, sessionSecret, createsOwner }, requesterOf(creator));
-    return { ...summaryOf(token), token: secret };
+    const { isUnchanged } = await service.submit(
+      { type: 'create-token', token, sessionSecret, createsOwner },
+      requesterOf(creator),
+    );
+    if (!isUnchanged) return { changed: true, ...summaryOf(token), token: secret };
+    const [existing = token] = this.#effective((each) => each.name === name);
+    return { changed: false, ...summaryOf(existing), token: '' };
   }
 
-  /** Revokes the token and all grants that were created with it. Rejects with `NYX_API_UNKNOWN_TOKEN`. */
-  async revoke(caller: Principal, name: string): Promise<void> {
+  /** Revokes the token and all grants that were created with it. Resolves to false if there is no such token. */
+  async revoke(caller: Principal, name: string): Promise<boolean> {
     const { service, legacy } = this.#options;
-    if (!(await legacy?.revoke(name))) await service.submit({ type: 'revoke-token', name }, requesterOf(caller));
+    if (await legacy?.revoke(name)) return true;
+    return !(await service.submit({ type: 'revoke-token', name }, requesterOf(caller))).isUnchanged;
   }
 }

@@ -37,6 +37,7 @@ import type {
 } from '@nyx/crm/contract';
 import type {
   CertificateView,
+  ChangeReport,
   CommandAnswer,
   CreatedInvitation,
   CreatedSession,
@@ -53,7 +54,7 @@ import type {
 } from '../schemas.ts';
 import { type AuditCalls, auditCalls } from './audit-calls.ts';
 import { messagesOfStream } from './event-stream.ts';
-import { withCurrentNames } from './older-status.ts';
+import { withChanged, withCurrentNames } from './older-status.ts';
 import { registryCalls } from './registry-calls.ts';
 import { createTransport, type Endpoint, type RequestOptions, type Transport } from './transport.ts';
 
@@ -145,14 +146,14 @@ export interface ApiClient {
   /** Creates an invitation, valid for one hour, with which another host can join the cluster through `nyxctl join`. */
   invite(): Promise<CreatedInvitation>;
   invitations(): Promise<InvitationSummary[]>;
-  withdrawInvitation(id: string): Promise<void>;
+  withdrawInvitation(id: string): Promise<ChangeReport>;
   /** Adds this host to the cluster. The endpoint's token must be the secret of an invitation. */
   join(newcomer: JoiningNode): Promise<NodeFiles>;
   /** Returns the configuration that {@link join} would return, without using the invitation. */
   previewJoin(newcomer: JoiningNode): Promise<JoinPreview>;
   certificate(): Promise<CertificateView>;
   /** Installs a site certificate on the node, or removes it if `site` is null. */
-  setSiteCertificate(site: KeyAndChain | null): Promise<CertificateView>;
+  setSiteCertificate(site: KeyAndChain | null): Promise<CertificateView & ChangeReport>;
   tokens(): Promise<TokenSummary[]>;
   /** `expiresIn` is a duration such as `90d`. Only root's socket may name another `user` as the owner. */
   createToken(
@@ -160,7 +161,7 @@ export interface ApiClient {
     role: UserRole,
     more?: { readonly user?: string | undefined; readonly expiresIn?: string | undefined },
   ): Promise<CreatedToken>;
-  revokeToken(name: string): Promise<void>;
+  revokeToken(name: string): Promise<ChangeReport>;
   /** Returns the cluster's users. */
   users(): Promise<User[]>;
   /** Creates the user or sets a new password and role, and ends the user's sessions. */
@@ -241,7 +242,8 @@ function ringCalls(transport: Transport): Pick<ApiClient, 'ring' | 'rotateKey' |
     ring: () => transport.request('GET', '/api/v1/ring', {}) as ReturnType<ApiClient['ring']>,
     rotateKey: () => demand('POST', '/api/v1/ring/rotate-key'),
     reload: () => demand('POST', '/api/v1/ring/reload'),
-    expectVotes: (votes) => demand('PUT', '/api/v1/ring/expected-votes', { votes }),
+    expectVotes: (votes) =>
+      demand('PUT', '/api/v1/ring/expected-votes', { votes }).then(withChanged<ExpectedVotesReport>),
   };
 }
 
@@ -257,16 +259,18 @@ function accessCalls(transport: Transport): AccessCalls {
   return {
     invite: () => post('/api/v1/invitations'),
     invitations: () => transport.request('GET', '/api/v1/invitations', {}) as ReturnType<ApiClient['invitations']>,
-    withdrawInvitation: async (id) => {
-      await transport.request('DELETE', `/api/v1/invitations/${segment(id)}`, { timeoutMs: ACCEPTANCE_TIMEOUT_MS });
-    },
+    withdrawInvitation: (id) =>
+      transport
+        .request('DELETE', `/api/v1/invitations/${segment(id)}`, { timeoutMs: ACCEPTANCE_TIMEOUT_MS })
+        .then(withChanged),
     previewJoin: (newcomer) => post('/api/v1/join/preview', newcomer),
     join: (newcomer) => post('/api/v1/join', newcomer),
     tokens: () => transport.request('GET', '/api/v1/tokens', {}) as ReturnType<ApiClient['tokens']>,
-    createToken: (name, role, more) => post('/api/v1/tokens', { name, role, ...more }),
-    revokeToken: async (name) => {
-      await transport.request('DELETE', `/api/v1/tokens/${segment(name)}`, { timeoutMs: ACCEPTANCE_TIMEOUT_MS });
-    },
+    createToken: (name, role, more) => post('/api/v1/tokens', { name, role, ...more }).then(withChanged<CreatedToken>),
+    revokeToken: (name) =>
+      transport
+        .request('DELETE', `/api/v1/tokens/${segment(name)}`, { timeoutMs: ACCEPTANCE_TIMEOUT_MS })
+        .then(withChanged),
   };
 }
 
@@ -321,11 +325,13 @@ export function createApiClient(endpoint: Endpoint, reason = ''): ApiClient {
   const ask = <Answer>(path: string, options: RequestOptions = {}): Promise<Answer> =>
     transport.request('GET', path, options) as Promise<Answer>;
   const change = (path: string, body: unknown, wait: Wait | null, method = 'POST'): Promise<CommandAnswer> =>
-    transport.request(method, path, {
-      body,
-      query: { ...waitQuery(wait), ...(reason === '' ? {} : { reason }) },
-      timeoutMs: wait === null ? ACCEPTANCE_TIMEOUT_MS : wait.timeoutMs + ANSWER_GRACE_MS,
-    }) as Promise<CommandAnswer>;
+    transport
+      .request(method, path, {
+        body,
+        query: { ...waitQuery(wait), ...(reason === '' ? {} : { reason }) },
+        timeoutMs: wait === null ? ACCEPTANCE_TIMEOUT_MS : wait.timeoutMs + ANSWER_GRACE_MS,
+      })
+      .then(withChanged<CommandAnswer>);
   const question = <Answer>(method: string, path: string, body?: unknown): Promise<Answer> =>
     transport.request(method, path, { body, timeoutMs: QUESTION_TIMEOUT_MS }) as Promise<Answer>;
   const follow = (path: string, query: Record<string, string>, signal: AbortSignal | undefined) =>
@@ -379,6 +385,9 @@ export function createApiClient(endpoint: Endpoint, reason = ''): ApiClient {
       change(resource === null ? '/api/v1/cleanup' : `/api/v1/resources/${segment(resource)}/cleanup`, { node }, wait),
     ...localNodeCalls(transport, change),
     certificate: () => ask('/api/v1/certificate'),
-    setSiteCertificate: (site) => question(site === null ? 'DELETE' : 'PUT', '/api/v1/certificate', site ?? undefined),
+    setSiteCertificate: (site) =>
+      question(site === null ? 'DELETE' : 'PUT', '/api/v1/certificate', site ?? undefined).then(
+        withChanged<CertificateView>,
+      ),
   };
 }

@@ -34,3 +34,9 @@ export function withCurrentNames(status: StatusView | OlderStatus): StatusView {
     lastFailoverTest: failoverTestOf(lastRehearsal),
   };
 }
+
+/** Release 0.1.0 does not report `changed`, and treats every accepted request as a change. */
+export const withChanged = <Answer>(answer: unknown): Answer & { changed: boolean } => ({
+  changed: true,
+  ...(answer as Answer),
+});

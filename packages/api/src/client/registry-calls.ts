@@ -1,6 +1,8 @@
 /** The registry over REST, with the same interface as in the ring's client library. */
+
 import type { Registry, RegistryEntry } from '@nyx/crm/contract';
 import { messagesOfStream } from './event-stream.ts';
+import { withChanged } from './older-status.ts';
 import type { Transport } from './transport.ts';
 
 const PATH = '/api/v1/registry';
@@ -12,7 +14,9 @@ export function registryCalls(transport: Transport): Registry {
   return {
     get: (key) => call('GET', pathOf(key)),
     set: (key, type, value) =>
-      call('PUT', pathOf(key), { type, value: typeof value === 'bigint' ? String(value) : value }),
+      call('PUT', pathOf(key), { type, value: typeof value === 'bigint' ? String(value) : value }).then(
+        withChanged<RegistryEntry>,
+      ),
     increment: (key, by = 1) => call('POST', `${pathOf(key)}/increment`, { by }),
     delete: async (key) => void (await call('DELETE', pathOf(key))),
     list: (prefix = '') => transport.request('GET', PATH, { query: { prefix } }) as Promise<RegistryEntry[]>,

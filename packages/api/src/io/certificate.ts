@@ -145,7 +145,7 @@ export class NodeCertificates {
   }
 
   /** Installs or removes the site certificate for the next `load`. See `storeSiteCertificate` for the errors. */
-  setSite(site: KeyAndChain | null): Promise<void> {
+  setSite(site: KeyAndChain | null): Promise<boolean> {
     const { directory, wallClock } = this.#options;
     return this.#enqueue(() => storeSiteCertificate(directory, site, wallClock.epochMs()));
   }

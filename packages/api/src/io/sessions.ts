@@ -150,6 +150,15 @@ export class Sessions implements Authenticator {
     return { name, scope: scopeOf(role), passwordDigest, sessionSecret: this.newSecret() };
   }
 
+  /** Like {@link credentials}, but reuses the stored hash of the same password, so that the cluster can see no change. */
+  async declaredCredentials(name: string, password: string, role: UserRole): Promise<UserCredentials> {
+    const stored = this.#users.find((user) => user.name === name)?.passwordDigest;
+    const fresh = await this.credentials(name, password, role);
+    // The check is refused during a flood of sign-ins, which must not block a password change.
+    const isSame = stored && (await this.#passwords.matches(password, stored).catch(() => false));
+    return isSame ? { ...fresh, passwordDigest: stored } : fresh;
+  }
+
   /** Returns a new session marker. Replacing a user's marker ends all of that user's sessions. */
   newSecret(): string {
     return this.#drawn(SESSION_SECRET_BYTES);

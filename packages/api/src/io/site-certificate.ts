@@ -86,17 +86,25 @@ function checkChain(chain: readonly X509Certificate[], nowMs: number): void {
 
 /**
  * Atomically installs a site certificate, or removes it if `site` is null. Throws `NYX_API_CERTIFICATE_INVALID` or
- * `NYX_API_NOT_STORED`, and then leaves the installed one unchanged.
+ * `NYX_API_NOT_STORED`, and then leaves the installed one unchanged. Resolves to whether anything changed.
  */
-export async function storeSiteCertificate(directory: string, site: KeyAndChain | null, nowMs: number): Promise<void> {
+export async function storeSiteCertificate(
+  directory: string,
+  site: KeyAndChain | null,
+  nowMs: number,
+): Promise<boolean> {
   const path = join(directory, CERTIFICATE_FILE);
+  // Unusable files count as a different certificate.
+  const installed = await readSiteCertificate(directory).catch(() => undefined);
   if (site === null) await rm(path, { force: true });
   else {
     const { keyPem, certificatePem } = normalize(site);
     checkChain(certificatesIn(certificatePem), nowMs);
+    if (installed?.keyPem === keyPem && installed.certificatePem === certificatePem) return false;
     await writeStoredFile(path, certificatePem + keyPem);
   }
   await rm(join(directory, KEY_FILE), { force: true });
+  return site !== null || installed !== null;
 }
 
 /** Returns the installed site certificate, even if it has expired, or `null`. Throws if its files are unusable. */

@@ -1,10 +1,16 @@
 /** Routes for the TLS certificates of the local node. */
 import { Type } from 'typebox';
-import { KeyAndChain } from '../schemas.ts';
+import { CertificateView, Changed, KeyAndChain } from '../schemas.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
 export const certificateRoutes: RoutePlugin = async (app, { certificate, setSiteCertificate }) => {
   const shared = { tags: ['this node'], response: { 200: Type.Ref('CertificateView') } };
+  const Installed = Type.Object({ changed: Changed, ...CertificateView.properties }, { additionalProperties: false });
+  const changing = { ...shared, response: { 200: Installed } };
+  const install = async (site: KeyAndChain | null) => ({
+    changed: await setSiteCertificate(site),
+    ...(await certificate()),
+  });
 
   app.get(
     '/certificate',
@@ -16,7 +22,7 @@ export const certificateRoutes: RoutePlugin = async (app, { certificate, setSite
     '/certificate',
     {
       schema: {
-        ...shared,
+        ...changing,
         operationId: 'installCertificate',
         summary: 'Install a site certificate on this node',
         description:
@@ -25,18 +31,12 @@ export const certificateRoutes: RoutePlugin = async (app, { certificate, setSite
         body: KeyAndChain,
       },
     },
-    async ({ body }) => {
-      await setSiteCertificate(body);
-      return certificate();
-    },
+    async ({ body }) => install(body),
   );
 
   app.delete(
     '/certificate',
-    { schema: { ...shared, operationId: 'removeCertificate', summary: 'Remove the site certificate of this node' } },
-    async () => {
-      await setSiteCertificate(null);
-      return certificate();
-    },
+    { schema: { ...changing, operationId: 'removeCertificate', summary: 'Remove the site certificate of this node' } },
+    async () => install(null),
   );
 };

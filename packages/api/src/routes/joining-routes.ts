@@ -3,6 +3,7 @@ import { JoiningNode, JoinPreview } from '@nyx/crm/contract';
 import { NyxError } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { formatInvitation } from '../invitation.ts';
+import { ChangeReport } from '../schemas.ts';
 import { isForwarded, principalOf } from '../server/access.ts';
 import type { RouteOptions, RoutePlugin } from '../server/route-options.ts';
 
@@ -28,13 +29,12 @@ function openInvitationRoutes(app: Parameters<RoutePlugin>[0], { service, invita
         summary: 'Withdraw an invitation',
         tags: ['joining'],
         params: Type.Object({ id: Type.String() }),
-        response: { 204: Type.Null({ description: 'The invitation is no longer valid.' }) },
+        response: { 200: ChangeReport },
       },
     },
-    async ({ params: { id }, caller }, reply) => {
-      await service.submit({ type: 'withdraw-invitation', id }, { by: caller, reason: '' });
-      reply.code(204);
-      return null;
+    async ({ params: { id }, caller }) => {
+      const { isUnchanged } = await service.submit({ type: 'withdraw-invitation', id }, { by: caller, reason: '' });
+      return { changed: !isUnchanged };
     },
   );
 }

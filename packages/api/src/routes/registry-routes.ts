@@ -1,7 +1,9 @@
 /** Routes under `registry`. They forward each request to the ring process, which validates keys and values. */
+
 import type { RegistryType, RegistryWatch } from '@nyx/crm/contract';
 import type { FastifyReply } from 'fastify';
 import { Type } from 'typebox';
+import { Changed } from '../schemas.ts';
 import { limitPerCaller } from '../server/caller-limit.ts';
 import { acceptsEventStream, eventText, streamEvents } from '../server/event-stream.ts';
 import type { RouteOptions, RoutePlugin } from '../server/route-options.ts';
@@ -139,6 +141,7 @@ export const registryWriteRoutes: RoutePlugin = async (app, { registry }) => {
         operationId: 'setRegistryKey',
         summary: 'Create or replace a registry key',
         body: Type.Object(typedValue, closed),
+        response: { 200: Type.Object({ changed: Changed, ...RegistryEntrySchema.properties }, closed) },
       },
     },
     async ({ params, body }) => (await registry()).set(params.key, body.type, body.value),

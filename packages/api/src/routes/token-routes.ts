@@ -2,7 +2,7 @@
 
 import { formatDuration, NyxError, parseDurationMs } from '@nyx/foundation';
 import { Type } from 'typebox';
-import { TokenName, UserName } from '../schemas.ts';
+import { ChangeReport, TokenName, UserName } from '../schemas.ts';
 import { principalOf } from '../server/access.ts';
 import { ROLE_FIELDS, requestedRole } from '../server/role-field.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
@@ -55,6 +55,7 @@ export const tokenRoutes: RoutePlugin = async (app, { tokens }) => {
         tags: ['tokens'],
         body: NewToken,
         response: {
+          200: Type.Ref('CreatedToken', { description: 'A valid token with the same settings already exists.' }),
           201: Type.Ref('CreatedToken', {
             description: "The token's secret is shown only in this response and cannot be retrieved later.",
           }),
@@ -65,7 +66,7 @@ export const tokenRoutes: RoutePlugin = async (app, { tokens }) => {
       const { name, user, expiresIn } = request.body;
       const wanted = { name, user, role: requestedRole(request.body), lifetimeMs: lifetimeMsOf(expiresIn) };
       const created = await tokens.create(principalOf(request), wanted);
-      reply.code(201).header('cache-control', 'no-store');
+      reply.code(created.changed ? 201 : 200).header('cache-control', 'no-store');
       return created;
     },
   );
@@ -78,13 +79,9 @@ export const tokenRoutes: RoutePlugin = async (app, { tokens }) => {
         summary: 'Revoke an API token',
         tags: ['tokens'],
         params: Type.Object({ name: Type.String() }),
-        response: { 204: Type.Null({ description: 'The token is no longer valid.' }) },
+        response: { 200: ChangeReport },
       },
     },
-    async (request, reply) => {
-      await tokens.revoke(principalOf(request), request.params.name);
-      reply.code(204);
-      return null;
-    },
+    async (request) => ({ changed: await tokens.revoke(principalOf(request), request.params.name) }),
   );
 };

@@ -91,7 +91,7 @@ export const userRoutes: RoutePlugin = async (app, options) => {
         operationId: 'putUser',
         summary: 'Create or update a user on every node',
         description:
-          'Without `password`, only the role of an existing user changes. All sessions of the user are revoked.',
+          'Without `password`, only the role of an existing user changes. A change revokes all sessions of the user.',
         tags: ['users'],
         params: Type.Object({ name: UserName }),
         querystring: ChangeQuery,
@@ -115,7 +115,7 @@ export const userRoutes: RoutePlugin = async (app, options) => {
           query,
           reply,
         );
-      const user = await sessions.credentials(name, body.password, role);
+      const user = await sessions.declaredCredentials(name, body.password, role);
       // Hashes wait in a queue. An administrator who was removed meanwhile must not create their user again.
       const createdBy = currentAdministrator(request, authenticatorOf(options));
       return change({ type: 'put-user', user, replaces: null, createdBy, ...condition }, query, reply);

@@ -44,7 +44,7 @@ export interface RouteOptions {
   /** Returns the TLS listener's current certificate and address. Waits until the listener has started or failed. */
   readonly certificate: () => Promise<CertificateView>;
   /** Installs or removes the site certificate. The next call of `certificate` puts the change into effect. */
-  readonly setSiteCertificate: (site: KeyAndChain | null) => Promise<void>;
+  readonly setSiteCertificate: (site: KeyAndChain | null) => Promise<boolean>;
   /** Returns warnings about the API itself, for the status. */
   readonly warnings: () => readonly Warning[];
   /** Calls `observer` when those warnings change, until the returned function is called. */

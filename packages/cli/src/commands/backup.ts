@@ -13,6 +13,7 @@ import {
 } from '@nyx/crm/configuration';
 import type { StatusView } from '@nyx/crm/contract';
 import { isNyxError, listed, NyxError, type NyxErrorCode, printable } from '@nyx/foundation';
+import { isOwnFile, replaceFile } from '@nyx/foundation/files';
 import { TIMEOUT_DEFAULT_MS } from '../change.ts';
 import type { Command, CommandContext } from '../command.ts';
 import { durationOption } from '../duration-option.ts';
@@ -90,6 +91,26 @@ async function currentConfiguration(context: CommandContext): Promise<Pick<Backu
   }
 }
 
+function isBackupOf(path: string, cluster: string): boolean {
+  try {
+    const read = readConfiguration(readBackup(path).document, path);
+    return read.ok && read.configuration.cluster === cluster;
+  } catch {
+    return false;
+  }
+}
+
+/** Writes the backup, and returns whether the file changed. Replaces only an earlier backup of the same cluster. */
+async function storeBackup(path: string, text: string, cluster: string): Promise<boolean> {
+  const earlier = (await isOwnFile(path)) && isBackupOf(path, cluster) ? readOwn(path) : null;
+  if (earlier === null || earlier === text) await installFiles([{ path, text }]);
+  else
+    await replaceFile(path, text).catch((cause: Error) => {
+      throw new NyxError('NYX_CLI_FILE_NOT_WRITTEN', `Cannot write ${path}: ${cause.message}.`, { cause });
+    });
+  return earlier !== text;
+}
+
 export const backup: Command = {
   summary: 'Back up the configuration, cluster key and secrets',
   argumentsUsage: 'FILE',
@@ -99,6 +120,7 @@ export const backup: Command = {
     'The backup contains the current configuration, the cluster key and the secrets. Anyone who can read it can impersonate a node, ' +
       'so the file is readable only by its owner. Store it outside the cluster. Users and API tokens ' +
       'are not included; create them again after a restore. Use - to write to stdout, for example to encrypt the backup.',
+    'An earlier backup of the same cluster in FILE is replaced atomically. Any other file is never overwritten.',
   ],
   examples: ['nyxctl backup web.nyx-backup', 'nyxctl backup - | gpg --symmetric > web.nyx-backup.gpg'],
   async run(context, [path = '']) {
@@ -111,11 +133,17 @@ export const backup: Command = {
     const names = Object.keys(secrets);
     const kept: Backup = { format: FORMAT, document, key: readOwn(read.configuration.keyFile), secrets, held };
     const text = `${JSON.stringify(kept, null, 2)}\n`;
-    await audited(context, 'backup', async () => {
-      if (path === '-') process.stdout.write(text);
-      else await installFiles([{ path, text }]);
-    });
     const { terminal } = context;
+    const changed = await audited(context, 'backup', async () => {
+      if (path !== '-') return storeBackup(path, text, read.configuration.cluster);
+      terminal.print(text.trimEnd());
+      return true;
+    });
+    context.result(path === '-' ? { changed, ...kept } : { changed, path });
+    if (!changed) {
+      terminal.note(`unchanged: ${path} is up to date`);
+      return EXIT.done;
+    }
     const parts = [
       'the configuration',
       'the cluster key',

@@ -50,8 +50,11 @@ export const certificateInstall: Command = {
     const [chainFile, keyFile] = [options.value('cert'), options.value('key')];
     if (chainFile === null || keyFile === null) throw new UsageError('Both --cert and --key are required.');
     const site = { certificatePem: readInputFile(chainFile), keyPem: readInputFile(keyFile) };
-    const { expires } = await context.api().setSiteCertificate(site);
-    context.terminal.print('The site certificate is installed on this node.');
+    const { changed, expires } = await context.api().setSiteCertificate(site);
+    context.result({ changed, expires });
+    context.terminal.print(
+      changed ? 'The site certificate is installed on this node.' : 'unchanged: this certificate is already installed',
+    );
     if (expires !== null) context.terminal.print(`It expires at ${expires}.`);
     return EXIT.done;
   },
@@ -65,8 +68,13 @@ export const certificateRemove: Command = {
   details: ["Deletes the node's copy of the certificate and its key. Browsers then show a warning for this node."],
   examples: ['nyxctl certificate remove'],
   async run(context) {
-    await context.api().setSiteCertificate(null);
-    context.terminal.print("This node now uses only the certificate from the cluster's CA.");
+    const { changed } = await context.api().setSiteCertificate(null);
+    context.result({ changed });
+    context.terminal.print(
+      changed
+        ? "This node now uses only the certificate from the cluster's CA."
+        : 'unchanged: this node has no site certificate',
+    );
     return EXIT.done;
   },
 };

@@ -43,8 +43,8 @@ export const configApply: Command = {
   ],
   examples: ['nyxctl config apply nyx.yaml', 'nyxctl config apply nyx.yaml --yes -m "more memory for nginx"'],
   async run(context, [path = ''], options) {
-    return submitDraft(context, options, changeIn(path), async ({ acceptance }) => {
-      if (path !== '-') await noteVersion(path, acceptance.version);
+    return submitDraft(context, options, changeIn(path), async ({ changed, acceptance }) => {
+      if (changed && path !== '-') await noteVersion(path, acceptance.version);
     });
   },
 };

@@ -16,9 +16,11 @@ import { EXIT, type ExitCode } from '../exit-code.ts';
  * Opens the file in the user's editor and waits for it to exit. Runs through a shell because `EDITOR` may contain
  * arguments.
  */
-function openEditor(path: string): void {
+function openEditor(path: string, isJson: boolean): void {
   const editor = process.env.VISUAL ?? process.env.EDITOR ?? 'vi';
-  const { error, status } = spawnSync('/bin/sh', ['-c', `${editor} "$1"`, 'sh', path], { stdio: 'inherit' });
+  const { error, status } = spawnSync('/bin/sh', ['-c', `${editor} "$1"`, 'sh', path], {
+    stdio: [0, isJson ? 2 : 1, 2],
+  });
   if (error === undefined && status === 0) return;
   const how = error?.message ?? (status === null ? 'killed by a signal' : `exit code ${status}`);
   throw new NyxError('NYX_CLI_EDITOR_FAILED', `The editor ${editor} failed: ${how}.`);
@@ -41,14 +43,15 @@ async function editUntilDone(
   taken: () => void,
 ): Promise<ExitCode> {
   for (;;) {
-    openEditor(path);
+    openEditor(path, options.has('json'));
     const document = readFileSync(path, 'utf8');
     if (document === before) {
+      context.result({ changed: false });
       context.terminal.print('Nothing was changed.');
       return EXIT.done;
     }
     const check = await previewUnlessBusy(context, context.api().checkConfiguration(document, path));
-    if (check === null || check.valid)
+    if (check === null || check.valid || options.has('json'))
       return submitDraft(context, options, { document, origin: 'an editor', base: version }, taken);
     for (const { rendered } of check.problems) context.terminal.note(`${rendered}\n`);
     const { confirm } = context.terminal;

@@ -1,25 +1,37 @@
 /**
  * `resource`, `node`, `fence`, `alert`, `defaults` and `constraint`: the most common configuration changes, implemented
  * as edits of the configuration file that preserve its comments and order. Like `config apply`, each command shows the
- * plan, asks for confirmation and creates a new version.
+ * plan, asks for confirmation and submits the whole document.
  */
-import { type DocumentEdit, editDocument } from '@nyx/crm/configuration';
+import { isDeepStrictEqual } from 'node:util';
+import {
+  type DocumentEdit,
+  type DocumentPath,
+  editDocument,
+  readConfiguration,
+  readValue,
+  toDocument,
+} from '@nyx/crm/configuration';
 import { roomFor } from '@nyx/crm/joining';
-import { printable } from '@nyx/foundation';
+import { NyxError, printable } from '@nyx/foundation';
 import type { Command, CommandContext, GivenOptions, OptionDescriptions } from '../command.ts';
 import {
   assignments,
+  constraintIndex,
   constraintText,
   constraintWords,
   defaultFenceAction,
   documentEntry,
+  entriesIn,
   type Noun,
   plainEntry,
   redactedSettings,
   removal,
-  removals,
   roomForDevices,
+  settingPath,
+  unknownEntry,
   valueText,
+  writtenValue,
 } from '../document-entries.ts';
 import { DRAFT_OPTIONS, submitDraft } from '../draft.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
@@ -39,7 +51,58 @@ async function changeDocument(
   const { document, version } = await context.api().configuration();
   const { edits, words } = changeOf(document);
   const origin = ['nyxctl', ...words].join(' ');
-  return submitDraft(context, options, { document: editDocument(document, edits), origin, base: version });
+  const edited = editDocument(document, edits);
+  // An edit that only reformats a value is dropped. The document is submitted even then, because it may be outdated,
+  // and only the cluster can tell that nothing changes.
+  const isSame = isDeepStrictEqual(readValue(edited), readValue(document));
+  return submitDraft(context, options, { document: isSame ? document : edited, origin, base: version });
+}
+
+const ADD_OPTIONS: OptionDescriptions = {
+  replace: { help: 'Replace an existing entry of this name that has other settings' },
+  ...DRAFT_OPTIONS,
+};
+
+/** Returns a form in which `60s` equals `1min`, and a default equals an omitted value. */
+function meaningOf(document: string): unknown {
+  const read = readConfiguration(document, '');
+  return read.ok ? toDocument(read.configuration) : readValue(document);
+}
+
+/** Adds the entry at the path `own`. Throws `NYX_CLI_ENTRY_EXISTS` if that would replace an entry without `--replace`. */
+function addEntry(
+  context: CommandContext,
+  options: GivenOptions,
+  [{ noun, what }, own]: readonly [Shape, DocumentPath],
+  changeOf: (document: string) => Change,
+): Promise<ExitCode> {
+  const id = String(own.at(-1));
+  return changeDocument(context, options, (document) => {
+    const { edits, words } = changeOf(document);
+    const existing = entriesIn(document, noun).get(id);
+    if (!existing) return { edits, words };
+    const isInPlace = isDeepStrictEqual(existing.own, own);
+    if (isInPlace && isDeepStrictEqual(meaningOf(editDocument(document, edits)), meaningOf(document)))
+      return { edits: [], words };
+    if (!options.has('replace')) {
+      throw new NyxError(
+        'NYX_CLI_ENTRY_EXISTS',
+        `The configuration already has ${what} named ${id}, with other settings.`,
+        {
+          remedy: `To replace the whole entry, add --replace. To change single settings: nyxctl ${noun} set ${id} KEY=VALUE`,
+        },
+      );
+    }
+    // A resource that changes its group keeps its constraints, so only the last edit of its removal applies.
+    const leaving = isInPlace ? [] : removal(document, noun, id).slice(-1);
+    return { edits: [...leaving, ...edits], words: [...words, '--replace'] };
+  });
+}
+
+/** Removing something that is absent succeeds, so a note must reveal a misspelled name. */
+function alreadyAbsent({ terminal }: CommandContext, note: string): readonly DocumentEdit[] {
+  terminal.note(note);
+  return [];
 }
 
 const MANY = 1000;
@@ -115,7 +178,11 @@ const unsetting = (shape: Shape): Command => {
     async run(context, given, options) {
       const [id, keys] = isNamed ? [given[0] ?? '', given.slice(1)] : ['', given];
       return changeDocument(context, options, (document) => ({
-        edits: removals(document, documentEntry(document, noun, id), keys, options.value('when')),
+        edits: [...new Set(keys)].flatMap((key) => {
+          const path = settingPath(documentEntry(document, noun, id), key, options.value('when'));
+          if (writtenValue(document, path) !== undefined) return [{ type: 'remove', path } as const];
+          return alreadyAbsent(context, `${key} is not set for ${id || noun} in the configuration.`);
+        }),
         words: [noun, 'unset', ...given, ...whenWords(options)],
       }));
     },
@@ -131,7 +198,9 @@ const removing = ({ noun, what, name, example }: Shape, details: readonly string
   examples: [`nyxctl ${noun} remove ${example}`],
   async run(context, [id = ''], options) {
     return changeDocument(context, options, (document) => ({
-      edits: removal(document, noun, id),
+      edits: entriesIn(document, noun).has(id)
+        ? removal(document, noun, id)
+        : alreadyAbsent(context, unknownEntry(document, noun, id)),
       words: [noun, 'remove', id],
     }));
   },
@@ -171,7 +240,7 @@ export const resourceAdd: Command = {
   summary: 'Add a resource',
   argumentsUsage: 'RESOURCE AGENT [KEY=VALUE...]',
   argumentCount: [2, MANY],
-  options: { ...PLACES, ...DRAFT_OPTIONS },
+  options: { ...PLACES, ...ADD_OPTIONS },
   details: [settingsHelp('resource')],
   examples: [
     'nyxctl resource add vip ocf:heartbeat:IPaddr2 ip=192.168.2.9 --group web',
@@ -182,8 +251,8 @@ export const resourceAdd: Command = {
     if (places.length > 1) throw new UsageError(`--${places.join(' and --')} cannot be used together.`);
     const [place] = places;
     const group = options.value('group');
-    return changeDocument(context, options, () => {
-      const own = group === null ? ['resources', id] : ['resources', group, 'group', id];
+    const own = group === null ? ['resources', id] : ['resources', group, 'group', id];
+    return addEntry(context, options, [RESOURCE, own], () => {
       const plain = plainEntry('resource', own);
       const isCopied = place === 'clone' || place === 'promotable';
       const text = `{ agent: ${valueText(agent)} }`;
@@ -191,7 +260,7 @@ export const resourceAdd: Command = {
       const placed = place === undefined ? [] : [`--${place}`, ...(group === null ? [] : [group])];
       return {
         edits: [
-          { type: 'set', path: own, text: isCopied ? `{ ${place}: {}, primitive: ${text} }` : text },
+          { type: 'set', path: own, text: isCopied ? `{ ${place}: {}, primitive: ${text} }` : text, isBlock: true },
           ...assignments(entry, words),
         ],
         words: ['resource', 'add', id, agent, ...redactedSettings(entry, words), ...placed],
@@ -209,12 +278,12 @@ export const nodeAdd: Command = {
   summary: 'Add a node to the configuration',
   argumentsUsage: 'NODE KEY=VALUE...',
   argumentCount: [2, MANY],
-  options: DRAFT_OPTIONS,
+  options: ADD_OPTIONS,
   details: ['Afterwards, copy the configuration file and the cluster key to the new node, and start nyxd there.'],
   examples: ['nyxctl node add nyx-third id=3 links=[12.0.1.3,10.77.1.3]'],
   async run(context, [name = '', ...words], options) {
     const entry = plainEntry('node', ['nodes', name]);
-    return changeDocument(context, options, (document) => ({
+    return addEntry(context, options, [NODE, entry.own], (document) => ({
       edits: [...roomFor(document, name), ...assignments(entry, words)],
       words: ['node', 'add', name, ...redactedSettings(entry, words)],
     }));
@@ -230,19 +299,19 @@ export const fenceAdd: Command = {
   summary: 'Add a fence device',
   argumentsUsage: 'DEVICE AGENT KEY=VALUE...',
   argumentCount: [3, MANY],
-  options: DRAFT_OPTIONS,
+  options: ADD_OPTIONS,
   details: [settingsHelp('fence')],
   examples: ['nyxctl fence add power-third fence_ipmilan targets=[nyx-third] ip=10.0.9.3'],
   async run(context, [id = '', agent = '', ...words], options) {
     const entry = plainEntry('fence', ['fencing', id]);
-    return changeDocument(context, options, (document) => {
+    return addEntry(context, options, [DEVICE, entry.own], (document) => {
       const edits: readonly DocumentEdit[] = [
         ...roomForDevices(document),
         { type: 'set', path: entry.own, text: `{ agent: ${valueText(agent)} }` },
         ...assignments(entry, words),
       ];
       return {
-        edits: [...edits, ...defaultFenceAction(editDocument(document, edits), id)],
+        edits: [...edits, ...defaultFenceAction(editDocument(document, edits), id, document)],
         words: ['fence', 'add', id, agent, ...redactedSettings(entry, words)],
       };
     });
@@ -258,7 +327,7 @@ export const alertAdd: Command = {
   summary: 'Add an alert recipient',
   argumentsUsage: 'ALERT KIND KEY=VALUE...',
   argumentCount: [3, MANY],
-  options: DRAFT_OPTIONS,
+  options: ADD_OPTIONS,
   details: [
     'KIND is mattermost or webhook (with webhook=ADDRESS), mail (with recipients=[ADDRESS,...]), or ocf for an alert agent (with program=PATH).',
     'By default, an alert is sent when a service goes down or recovers, and when redundancy is lost or restored; an ocf alert ' +
@@ -270,7 +339,7 @@ export const alertAdd: Command = {
   ],
   async run(context, [id = '', kind = '', ...words], options) {
     const entry = plainEntry('alert', ['alerts', id]);
-    return changeDocument(context, options, () => ({
+    return addEntry(context, options, [ALERT, entry.own], () => ({
       edits: [{ type: 'set', path: entry.own, text: `{ to: ${valueText(kind)} }` }, ...assignments(entry, words)],
       words: ['alert', 'add', id, kind, ...redactedSettings(entry, words)],
     }));
@@ -299,8 +368,11 @@ export const constraintAdd: Command = {
     'nyxctl constraint add order disks then [web,mail]',
   ],
   async run(context, words, options) {
-    return changeDocument(context, options, () => ({
-      edits: [{ type: 'add', path: ['constraints'], text: constraintText(words) }],
+    return changeDocument(context, options, (document) => ({
+      edits:
+        constraintIndex(document, words) >= 0
+          ? []
+          : [{ type: 'add', path: ['constraints'], text: constraintText(words) }],
       words: ['constraint', 'add', ...words],
     }));
   },
@@ -315,9 +387,9 @@ export const constraintList: Command = {
   examples: ['nyxctl constraint list'],
   async run(context) {
     const { document } = await context.api().configuration();
-    const lines = constraintWords(document).map(
-      (words, index) => `${String(index + 1).padStart(3)}  ${printable(words)}`,
-    );
+    const constraints = constraintWords(document).map((text, index) => ({ number: index + 1, text }));
+    context.result(constraints);
+    const lines = constraints.map(({ number, text }) => `${String(number).padStart(3)}  ${printable(text)}`);
     for (const line of lines.length === 0 ? ['No constraints are configured.'] : lines) context.terminal.print(line);
     return EXIT.done;
   },
@@ -325,17 +397,26 @@ export const constraintList: Command = {
 
 export const constraintRemove: Command = {
   summary: 'Remove a constraint',
-  argumentsUsage: 'NUMBER',
-  argumentCount: [1, 1],
+  argumentsUsage: 'NUMBER | WORD...',
+  argumentCount: [1, MANY],
   options: DRAFT_OPTIONS,
-  details: ['NUMBER is the number shown by constraint list.'],
-  examples: ['nyxctl constraint remove 2'],
-  async run(context, [number = ''], options) {
+  details: [
+    'Give the number shown by constraint list, or the words of constraint add. Use the words in scripts, because the numbers change.',
+  ],
+  examples: ['nyxctl constraint remove 2', 'nyxctl constraint remove locate web prefer nyx-primary'],
+  async run(context, given, options) {
+    const text = given.join(' ');
+    const isNumber = !text.includes(' ');
     return changeDocument(context, options, (document) => {
-      const index = Number(number) - 1;
+      const index = isNumber ? Number(text) - 1 : constraintIndex(document, given);
+      if (!isNumber && index < 0)
+        return {
+          edits: alreadyAbsent(context, `Unknown constraint "${text}".`),
+          words: ['constraint', 'remove', text],
+        };
       const words = constraintWords(document)[index];
       if (words === undefined) {
-        throw new UsageError(`Unknown constraint number ${number}.`, 'List the constraints: nyxctl constraint list');
+        throw new UsageError(`Unknown constraint number ${text}.`, 'List the constraints: nyxctl constraint list');
       }
       // Record the removed constraint's text in the history rather than its number, because the remaining constraints
       // are renumbered.

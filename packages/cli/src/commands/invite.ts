@@ -61,8 +61,9 @@ export const invitationWithdraw: Command = {
   details: ['INVITATION is an ID from nyxctl invitation list. A host that has already joined remains a node.'],
   examples: ['nyxctl invitation withdraw 3fa85f64'],
   async run(context, [id = '']) {
-    await context.api().withdrawInvitation(id);
-    context.terminal.print(`Withdrew invitation ${id}.`);
+    const { changed } = await context.api().withdrawInvitation(id);
+    context.result({ changed });
+    context.terminal.print(changed ? `Withdrew invitation ${id}.` : `unchanged: there is no invitation ${id}`);
     return EXIT.done;
   },
 };

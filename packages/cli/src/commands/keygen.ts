@@ -3,12 +3,20 @@
 import { dirname, resolve } from 'node:path';
 import { NyxError } from '@nyx/foundation';
 import { createDirectories, createFile, replaceFile } from '@nyx/foundation/files';
-import { formatKeyFile, generateKey } from '@nyx/membership/key-file';
+import { formatKeyFile, generateKey, readKeyFile } from '@nyx/membership/key-file';
 import type { Command } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
 import { UsageError } from '../usage-error.ts';
 
 const KEY_FILE = '/etc/nyx/cluster.key';
+
+function hasUsableKey(path: string): boolean {
+  try {
+    return readKeyFile(path).length > 0;
+  } catch {
+    return false;
+  }
+}
 
 async function writeKeyFile(path: string, force: boolean): Promise<void> {
   try {
@@ -16,9 +24,13 @@ async function writeKeyFile(path: string, force: boolean): Promise<void> {
     await (force ? replaceFile : createFile)(path, formatKeyFile([generateKey()]));
   } catch (cause) {
     if ((cause as NodeJS.ErrnoException).code === 'EEXIST') {
-      throw new NyxError('NYX_CLI_FILE_EXISTS', `${path} already exists, and nodes may be using that key.`, {
-        data: { path },
-      });
+      throw new NyxError(
+        'NYX_CLI_FILE_EXISTS',
+        `${path} already exists, but is not a valid key file that only its owner can read.`,
+        {
+          data: { path },
+        },
+      );
     }
     throw new NyxError('NYX_CLI_FILE_NOT_WRITTEN', `Cannot write ${path}: ${(cause as Error).message}.`, {
       cause,
@@ -43,6 +55,12 @@ export const keygen: Command = {
     const out = options.value('out');
     if (named !== undefined && out !== null) throw new UsageError('Specify either FILE or --out, not both.');
     const path = named ?? out ?? KEY_FILE;
+    const changed = options.has('force') || !hasUsableKey(path);
+    context.result({ changed, path });
+    if (!changed) {
+      context.terminal.print(`unchanged: ${path} already holds a cluster key. To replace it, add --force.`);
+      return EXIT.done;
+    }
     await writeKeyFile(path, options.has('force'));
     context.terminal.print(`Wrote a new cluster key to ${path}, readable only by its owner.`);
     const copy = `ssh root@NODE install -D -m 0600 /dev/stdin ${resolve(path)} < ${path}`;

@@ -18,6 +18,7 @@ const operationsOf = (context: CommandContext, ring: RingClient): Operations => 
   rotateKey: async () => ({ done: [...(await audited(context, 'rotateKey', () => ring.rotateKey()))] }),
   reload: async () => ({ done: [...(await audited(context, 'reloadFiles', () => ring.reloadFiles()))] }),
   expectVotes: async (votes) => ({
+    changed: (await ring.status()).membership.quorum.expectedVotes !== votes,
     votes,
     committed: await audited(context, 'expectVotes', () => ring.expectVotes(votes)),
   }),
@@ -49,7 +50,7 @@ function reportingCommand(
     options: {},
     async run(context) {
       const report = await askOfRing(context, act);
-      context.result(report);
+      context.result({ changed: report.done.length > 0, ...report });
       for (const sentence of report.done.length === 0 ? [nothing] : [...report.done, ...advice])
         context.terminal.print(sentence);
       return EXIT.done;
@@ -97,7 +98,8 @@ export const votesExpect: Command = {
 };
 
 function printVotes({ terminal }: CommandContext, answer: ExpectedVotesReport): void {
-  if (answer.committed) terminal.print(`Expected votes set to ${answer.votes} and saved on every current member.`);
+  if (answer.committed && !answer.changed) terminal.print(`unchanged: ${answer.votes} votes are already expected`);
+  else if (answer.committed) terminal.print(`Expected votes set to ${answer.votes} and saved on every current member.`);
   else
     terminal.note(
       'The new number of expected votes is not in effect yet because a member has not written it to disk. Check: nyxctl quorum',

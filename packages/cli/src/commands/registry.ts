@@ -1,5 +1,5 @@
 /** `registry`: reads, writes and watches the keys of a node's registry. Entries are printed as `corosync-cmapctl` does. */
-import { printable } from '@nyx/foundation';
+import { isNyxError, printable } from '@nyx/foundation';
 import {
   parseRegistryValue,
   type RegistryChange,
@@ -67,7 +67,7 @@ export const registrySet: Command = {
   async run(context, [key = '', typeName = '', text = '']) {
     const { type, value } = parseRegistryValue(typeName, text);
     const entry = await withRegistry(context, (registry) => registry.set(key, type, value));
-    return show(context, entry, [entryLine(entry)]);
+    return show(context, entry, [`${entry.changed ? '' : 'unchanged: '}${entryLine(entry)}`]);
   },
 };
 
@@ -99,12 +99,18 @@ export const registryDelete: Command = {
     if (given === '') throw new UsageError('The key must not be empty.');
     return withRegistry(context, async (registry) => {
       const keys = options.has('prefix') ? (await registry.list(given)).map(({ key }) => key) : [given];
-      for (const key of keys) await registry.delete(key);
-      return show(
-        context,
-        { deleted: keys },
-        keys.map((key) => `deleted ${key}`),
-      );
+      const deleted: string[] = [];
+      for (const key of keys) {
+        try {
+          await registry.delete(key);
+          deleted.push(key);
+        } catch (error) {
+          if (!isNyxError(error) || error.code !== 'NYX_RING_REGISTRY_UNKNOWN_KEY') throw error;
+        }
+      }
+      const changed = deleted.length > 0;
+      const lines = changed ? deleted.map((key) => `deleted ${key}`) : [`unchanged: no key matches ${given}`];
+      return show(context, { changed, deleted }, lines);
     });
   },
 };

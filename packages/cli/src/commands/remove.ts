@@ -1,10 +1,12 @@
 /** `remove`: permanently removes a node that has left the cluster or is powered off. */
 
+import type { CommandAnswer } from '@nyx/api/client';
 import { editDocument } from '@nyx/crm/configuration';
 import type { NodeStatus } from '@nyx/crm/contract';
 import { NyxError } from '@nyx/foundation';
+import { waitOf } from '../change.ts';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
-import { removal } from '../document-entries.ts';
+import { entriesIn, removal, unknownEntry } from '../document-entries.ts';
 import { confirmPrompt, DRAFT_OPTIONS, submitDraft } from '../draft.ts';
 import { EXIT } from '../exit-code.ts';
 import { RESET_NODE_COMMAND } from '../node-files.ts';
@@ -29,10 +31,14 @@ function refuseUnlessOff(node: NodeStatus, confirmed: string | null): void {
 }
 
 /**
- * Marks the node as fenced, after confirmation. Returns false if the user declines. This is a separate step because the
+ * Marks the node as fenced, after confirmation. Returns `null` if the user declines. This is a separate step because the
  * removal cannot be planned until the node is fenced.
  */
-async function markAsFenced(context: CommandContext, options: GivenOptions, name: string): Promise<boolean> {
+async function markAsFenced(
+  context: CommandContext,
+  options: GivenOptions,
+  name: string,
+): Promise<CommandAnswer | null> {
   const { terminal } = context;
   const confirm = confirmPrompt(context, options);
   if (
@@ -42,11 +48,11 @@ async function markAsFenced(context: CommandContext, options: GivenOptions, name
     ))
   ) {
     terminal.note('Nothing was changed.');
-    return false;
+    return null;
   }
-  await context.api().recover([name], null);
+  const answer = await context.api().recover([name], waitOf(options));
   terminal.note(`${name} is now treated as fenced, even if you cancel the removal.`);
-  return true;
+  return answer;
 }
 
 export const remove: Command = {
@@ -62,17 +68,22 @@ export const remove: Command = {
   examples: ['nyxctl remove beta', 'nyxctl remove beta --confirm=beta'],
   async run(context, [name = ''], options) {
     const { document, version } = await context.api().configuration();
-    // For an unknown node, this throws an error that lists the existing nodes.
+    const origin = `nyxctl remove ${name}`;
+    if (!entriesIn(document, 'node').has(name)) {
+      context.terminal.note(unknownEntry(document, 'node', name));
+      return submitDraft(context, options, { document, origin, base: version });
+    }
     const edits = removal(document, 'node', name);
     const node = (await context.api().status()).nodes.find((each) => each.name === name);
+    let failover: CommandAnswer | null = null;
     if (node && !GONE.has(node.state)) {
       refuseUnlessOff(node, options.value('confirm'));
-      if (!(await markAsFenced(context, options, name))) return EXIT.refused;
+      failover = await markAsFenced(context, options, name);
+      if (failover === null) return EXIT.refused;
     }
-    const origin = `nyxctl remove ${name}`;
     const change = { document: editDocument(document, edits), origin, base: version };
-    const code = await submitDraft(context, options, change);
-    if (code !== EXIT.done || options.has('json')) return code;
+    const code = await submitDraft(context, options, change, undefined, failover?.outcome);
+    if (code === EXIT.refused) return code;
     const { terminal } = context;
     terminal.print('All sessions and invitations have ended, unless a remaining node runs an older release.');
     terminal.print(

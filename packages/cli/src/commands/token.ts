@@ -54,6 +54,11 @@ export const tokenCreate: Command = {
       context.result({ ...created, fingerprint });
       return EXIT.done;
     }
+    if (!created.changed) {
+      context.terminal.note(`unchanged: the token ${name} already exists, and its secret cannot be shown again`);
+      context.terminal.note(`To get a new secret, first run: ${context.program} token revoke ${name}`);
+      return EXIT.done;
+    }
     context.terminal.print(created.token);
     await printTokenUsage(context, created);
     return EXIT.done;
@@ -97,8 +102,9 @@ export const tokenRevoke: Command = {
   ],
   examples: ['nyxctl token revoke monitoring'],
   async run(context, [name = '']) {
-    await context.api().revokeToken(name);
-    context.terminal.print(`Revoked token ${name}.`);
+    const { changed } = await context.api().revokeToken(name);
+    context.result({ changed });
+    context.terminal.print(changed ? `Revoked token ${name}.` : `unchanged: there is no token named ${name}`);
     return EXIT.done;
   },
 };

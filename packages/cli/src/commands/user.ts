@@ -1,6 +1,6 @@
 /** `passwd` and `user`: manage the users who can sign in, for example to the web console. */
-import { type ApiClient, PASSWORD_LENGTH_MIN } from '@nyx/api/client';
-import type { Command } from '../command.ts';
+import { type ApiClient, type CommandAnswer, PASSWORD_LENGTH_MIN } from '@nyx/api/client';
+import type { Command, CommandContext } from '../command.ts';
 import { EXIT } from '../exit-code.ts';
 import { parseRole, roleOption, roleOptions } from '../role-option.ts';
 import { formatTable } from '../screens/table.ts';
@@ -24,6 +24,11 @@ async function newPassword(terminal: Terminal, name: string): Promise<string> {
   return password;
 }
 
+function report(context: CommandContext, answer: CommandAnswer): void {
+  context.result(answer);
+  context.terminal.print(answer.acceptance.summary);
+}
+
 export const passwd: Command = {
   summary: "Create a user or change a user's password",
   argumentsUsage: '[USER]',
@@ -39,8 +44,7 @@ export const passwd: Command = {
     const { terminal, program } = context;
     const api = context.api();
     const role = roleOption(options) ?? (await currentRole(api, name));
-    const { acceptance } = await api.putUser(name, await newPassword(terminal, name), role);
-    terminal.print(acceptance.summary);
+    report(context, await api.putUser(name, await newPassword(terminal, name), role));
     terminal.print(terminal.styles.dim(`Next: ${program} console${name === USER_DEFAULT ? '' : ` ${name}`}`));
     return EXIT.done;
   },
@@ -87,8 +91,7 @@ export const userRole: Command = {
   examples: ['nyxctl user role alice operator'],
   async run(context, [name = '', word = '']) {
     const role = parseRole(word);
-    const { acceptance } = await context.api().setRole(name, role);
-    context.terminal.print(acceptance.summary);
+    report(context, await context.api().setRole(name, role));
     return EXIT.done;
   },
 };
@@ -105,13 +108,17 @@ export const userRemove: Command = {
     const api = context.api();
     // Read the lists first: callers who remove their own user cannot read them afterwards.
     const [users, tokens, invitations] = await Promise.all([api.users(), api.tokens(), api.invitations()]);
-    const { acceptance } = await api.removeUser(name);
+    const answer = await api.removeUser(name);
+    report(context, answer);
+    if (!answer.changed) {
+      terminal.note(`Unknown user "${name}".`);
+      return EXIT.done;
+    }
     const printList = (label: string, names: readonly string[]): void => {
       if (names.length > 0) terminal.print(`${label}: ${names.join(', ')}`);
     };
     const isOwn = ({ user }: { readonly user: string }): boolean => user === name;
     const wasAdministrator = users.some((user) => user.name === name && user.role === 'administrator');
-    terminal.print(acceptance.summary);
     terminal.print(`All sessions and sign-in links of ${name} have ended.`);
     printList(
       'Revoked tokens',
@@ -143,8 +150,7 @@ export const userSignOut: Command = {
   ],
   examples: ['nyxctl user sign-out alice'],
   async run(context, [name = '']) {
-    const { acceptance } = await context.api().endSessions(name);
-    context.terminal.print(acceptance.summary);
+    report(context, await context.api().endSessions(name));
     return EXIT.done;
   },
 };

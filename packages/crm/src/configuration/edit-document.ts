@@ -22,8 +22,8 @@ import { pathAsWritten } from './renamed-keys.ts';
 export type DocumentPath = readonly (string | number)[];
 
 export type DocumentEdit =
-  /** Sets a value. `text` is one line of YAML. Missing parent mappings are created. */
-  | { readonly type: 'set'; readonly path: DocumentPath; readonly text: string }
+  /** Sets a value. `text` is one line of YAML. Missing parent mappings are created, with `isBlock` on their own lines. */
+  | { readonly type: 'set'; readonly path: DocumentPath; readonly text: string; readonly isBlock?: boolean }
   /** Appends an item to the list at `path`. A missing list is created. */
   | { readonly type: 'add'; readonly path: DocumentPath; readonly text: string }
   /** Removes an entry. Comments on neighboring lines are kept. */
@@ -68,7 +68,7 @@ function change(root: unknown, edit: DocumentEdit): unknown {
 function apply(document: string, edit: DocumentEdit): string | null {
   const root = parseDocument(document, { uniqueKeys: false }).contents;
   if (!isMap(root)) return null;
-  const text = new DocumentText(document);
+  const text = new DocumentText(document, edit.type === 'set' && edit.isBlock === true);
   if (edit.type === 'remove') return text.remove(root as YAMLMap.Parsed, edit.path);
   const isItem = edit.type === 'add';
   return text.put(root as YAMLMap.Parsed, edit.path, edit.text, isItem);
@@ -92,8 +92,10 @@ const nested = (keys: DocumentPath, text: string): string =>
 
 class DocumentText {
   readonly #text: string;
+  readonly #isBlock: boolean;
 
-  constructor(text: string) {
+  constructor(text: string, isBlock: boolean) {
+    this.#isBlock = isBlock;
     this.#text = text;
   }
 
@@ -152,17 +154,17 @@ class DocumentText {
     text: string,
     isItem: boolean,
   ): string {
-    const isSection =
-      !map.flow && (map.items[0]?.key.range[0] ?? 0) === this.#lineStart(map.items[0]?.key.range[0] ?? 0);
-    const item = isItem ? `[ ${text} ]` : text;
-    const [first = '', ...deeper] = rest;
-    const value = !isSection
-      ? ` ${nested(rest, item)}`
-      : rest.length > 0
-        ? `\n  ${keyText(first)}: ${nested(deeper, item)}`
-        : isItem
-          ? `\n  - ${text}`
-          : ` ${text}`;
+    const start = map.items[0]?.key.range[0] ?? 0;
+    const column = start - this.#lineStart(start);
+    const isSection = !map.flow && column === 0;
+    const blockDepth = this.#isBlock && !map.flow ? rest.length : Number(isSection);
+    const lines = rest
+      .slice(0, blockDepth)
+      .map((each, depth) => `\n${' '.repeat(column + 2 * (depth + 1))}${keyText(each)}:`);
+    const value =
+      isSection && isItem && rest.length === 0
+        ? `\n  - ${text}`
+        : `${lines.join('')} ${nested(rest.slice(blockDepth), isItem ? `[ ${text} ]` : text)}`;
     if (pair) return this.#replace([this.#colonOf(pair), this.#colonOf(pair)], value);
     return this.#append(map, `${keyText(key)}:${value}`);
   }

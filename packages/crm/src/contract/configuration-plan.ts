@@ -34,6 +34,10 @@ export type CommandPlan = Consequences;
 
 export const ConfigurationPlan = Type.Object(
   {
+    changed: Type.Union([Type.Boolean(), Type.Null()], {
+      description:
+        'Whether applying the configuration would create a version; null if it is invalid or would be refused.',
+    }),
     version: Type.Integer({
       description:
         'The current configuration version. Pass it as `base` to apply the change only if the configuration is still the same.',
@@ -49,6 +53,7 @@ export const ConfigurationPlan = Type.Object(
   { $id: 'ConfigurationPlan', ...CLOSED },
 );
 export interface ConfigurationPlan {
+  readonly changed: boolean | null;
   readonly version: number;
   readonly check: ConfigurationCheck;
   readonly refusal: Static<typeof Refused> | null;

@@ -20,6 +20,7 @@ export type RingReport = Static<typeof RingReport>;
 /** The result of a request to change the expected votes. */
 export const ExpectedVotesReport = Type.Object(
   {
+    changed: Type.Boolean({ description: "False if this node's ring already expected these votes." }),
     votes: Type.Integer(),
     committed: Type.Boolean({
       description:

@@ -30,8 +30,8 @@ export function dryRunBasisOf(context: ApplyContext, quorate: boolean): DryRunBa
 }
 
 type DryRunResult =
-  | { readonly refusal: Refusal; readonly consequences: null }
-  | { readonly refusal: null; readonly consequences: Consequences };
+  | { readonly refusal: Refusal; readonly consequences: null; readonly changed: null }
+  | { readonly refusal: null; readonly consequences: Consequences; readonly changed: boolean };
 
 /**
  * Applies the command to the state in the basis, and modifies that state. A caller in the manager's own process must
@@ -66,6 +66,7 @@ export function dryRunCommand(
   applyMessage(context, { type: 'command', commandId: 'dry-run', command, requester });
   for (const consequence of context.consequences)
     if (consequence.type === 'refused') return refused(consequence.refusal);
+  const isUnchanged = context.consequences.some((each) => each.type === 'accepted' && each.acceptance.isUnchanged);
   commitProposals(context);
   const after = modelOf(context, quorate);
   const { configuration, partitionRole } = context;
@@ -77,7 +78,11 @@ export function dryRunCommand(
   const input = { state, configuration, partitionRole, quorate, model: assumed, schedule };
   const held = changes.length === 0 ? [] : newlyHeld({ ...input, plan: schedule(assumed) }, before);
   const others = held.filter(({ resource }) => !blocked.some((each) => each.resource === resource));
-  return { refusal: null, consequences: { changes, blocked: [...blocked, ...others] } };
+  return {
+    refusal: null,
+    consequences: { changes, blocked: [...blocked, ...others] },
+    changed: !(isUnchanged && quorate),
+  };
 }
 
 /** Returns the resources for which the command adds an action that a gate would hold back. */
@@ -93,7 +98,7 @@ function newlyHeld(after: GateInput, before: ClusterModel): Consequences['blocke
   return [...sentences].map(([resource, sentence]) => ({ resource, sentence }));
 }
 
-const refused = (refusal: Refusal): DryRunResult => ({ refusal, consequences: null });
+const refused = (refusal: Refusal): DryRunResult => ({ refusal, consequences: null, changed: null });
 
 const modelOf = ({ state, configuration, writer: { epochMs } }: ApplyContext, quorate: boolean): ClusterModel | null =>
   configuration && clusterModel({ state, configuration, epochMs, quorate });

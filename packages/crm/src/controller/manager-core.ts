@@ -460,8 +460,8 @@ export class ManagerCore {
   }
 
   /** The outcome of the command whose event log entry is `seq`. */
-  outcomeOf(seq: number): CommandOutcome {
-    return this.#submissions.outcomeOf(seq, this.#memberView());
+  outcomeOf(seq: number, isUnchanged = false): CommandOutcome {
+    return this.#submissions.outcomeOf(seq, this.#memberView(), isUnchanged);
   }
 
   /** The current configuration, or `null` while this member does not know it. */

@@ -202,10 +202,13 @@ function reply(commandId: string, { answer }: Unwritten, refusal: Refusal | null
   else effects.replies.push(refusal === null ? { commandId, ...answer } : { commandId, refusal });
 }
 
+/** A command that changed nothing has no event of its own, so it can share `seq` with another command. */
+const keyOf = (seq: number, isUnchanged = false): string => `${seq} ${isUnchanged}`;
+
 export class Submissions {
   readonly #open = new Set<string>();
   readonly #unwritten = new Map<string, Unwritten>();
-  readonly #priorLocations = new Map<number, ResourceLocations>();
+  readonly #priorLocations = new Map<string, ResourceLocations>();
   /** The commands whose deadline timer is running. */
   readonly #deadlines = new Set<string>();
 
@@ -242,7 +245,8 @@ export class Submissions {
         return;
       case 'accepted': {
         const { acceptance: accepted, priorLocations } = consequence;
-        if (priorLocations) this.#remember(accepted.seq, withoutRetried(priorLocations, view.state));
+        if (priorLocations)
+          this.#remember(keyOf(accepted.seq, accepted.isUnchanged), withoutRetried(priorLocations, view.state));
         const acceptance = { ...accepted, summary: renderEvent(accepted.summary) };
         return this.#answer(consequence, { acceptance }, view, effects);
       }
@@ -330,22 +334,22 @@ export class Submissions {
     for (const pending of [this.#deadlines, this.#open, this.#unwritten]) pending.delete(commandId);
   }
 
-  #remember(seq: number, priorLocations: ResourceLocations): void {
-    this.#priorLocations.set(seq, priorLocations);
+  #remember(key: string, priorLocations: ResourceLocations): void {
+    this.#priorLocations.set(key, priorLocations);
     const oldest = this.#priorLocations.keys().next().value;
     if (this.#priorLocations.size > PRIOR_LOCATIONS_MAX && oldest !== undefined) this.#priorLocations.delete(oldest);
   }
 
   /** The outcome of the command whose event log entry is `seq`. */
-  outcomeOf(seq: number, { state, configuration, epochMs }: SubmissionView): CommandOutcome {
+  outcomeOf(seq: number, { state, configuration, epochMs }: SubmissionView, isUnchanged = false): CommandOutcome {
     const since = state.journal.findLast((entry) => entry.kind === 'settled');
     // The DC has nothing to do while a watchdog counts down, but the requested fencing is not over.
     const awaitsReset = state.nodes.some(
       ({ name, fenceRequests }) =>
         fenceRequests.some((each) => each.seq === seq) && selfFencingMs(state, name) !== null,
     );
-    const settled = state.settled && !awaitsReset && since !== undefined && since.seq > seq;
-    const priorLocations = this.#priorLocations.get(seq);
+    const settled = state.settled && !awaitsReset && (isUnchanged || (since !== undefined && since.seq > seq));
+    const priorLocations = this.#priorLocations.get(keyOf(seq, isUnchanged));
     if (!configuration || !priorLocations) return { settled, moved: [], restarted: [], blocked: [] };
     const outcome = outcomeSince(seq, priorLocations, state, locationsIn(state, configuration, epochMs));
     return { settled, ...outcome, blocked: settled ? outcome.blocked : [] };

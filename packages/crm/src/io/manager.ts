@@ -484,6 +484,6 @@ class Manager implements RunningManager {
   }
 
   settle(acceptance: CommandAcceptance, timeoutMs: number): Promise<CommandOutcome> {
-    return awaitOutcome(this, () => this.#core.outcomeOf(acceptance.seq), timeoutMs);
+    return awaitOutcome(this, () => this.#core.outcomeOf(acceptance.seq, acceptance.isUnchanged), timeoutMs);
   }
 }

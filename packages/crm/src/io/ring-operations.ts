@@ -8,6 +8,10 @@ export function ringOperations(ring: RingClient): RingOperations {
     status: () => ring.status(),
     rotateKey: async () => ({ done: [...(await ring.rotateKey())] }),
     reload: async () => ({ done: [...(await ring.reloadFiles())] }),
-    expectVotes: async (votes) => ({ votes, committed: await ring.expectVotes(votes) }),
+    expectVotes: async (votes) => ({
+      changed: (await ring.status()).membership.quorum.expectedVotes !== votes,
+      votes,
+      committed: await ring.expectVotes(votes),
+    }),
   };
 }

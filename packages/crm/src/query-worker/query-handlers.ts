@@ -29,12 +29,18 @@ import { withJoiningNode } from '../joining/index.ts';
 
 /** Predicts the effects of a configuration change. `check` is the validation result of the new configuration. */
 function planOf(basis: DryRunBasis, change: ConfigurationChange, check: ConfigurationCheck): ConfigurationPlan {
-  const answer = { version: basis.state.committed.version?.sequence ?? 0, check, refusal: null, consequences: null };
+  const answer = {
+    changed: null,
+    version: basis.state.committed.version?.sequence ?? 0,
+    check,
+    refusal: null,
+    consequences: null,
+  };
   if (!check.valid) return answer;
   const requester = { by: basis.sender, reason: '' };
   const command = { type: 'configure', ...change } as const;
-  const { refusal, consequences } = dryRunCommand(basis, cachingEnvironment(), command, requester);
-  if (refusal === null) return { ...answer, consequences };
+  const { refusal, consequences, changed } = dryRunCommand(basis, cachingEnvironment(), command, requester);
+  if (refusal === null) return { ...answer, changed, consequences };
   const { code, message, remedy } = new NyxError(refusal.code, refusal.message, refusal);
   return { ...answer, refusal: { code, message, remedy } };
 }

@@ -36,6 +36,8 @@ const TICKET_STATES: Readonly<Record<TicketState, string>> = {
 const access = (scope: string): string => `the role ${roleOf({ scope })}`;
 
 export const COMMAND_EVENTS = {
+  // Only a reply. It is never logged.
+  unchanged: command(() => 'unchanged: nothing needed to be done'),
   'cluster-created': command<{ node: string }>(
     ({ node }) => `the cluster was created from the configuration file of ${node}`,
     'configuration',

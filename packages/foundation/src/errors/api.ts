@@ -160,6 +160,10 @@ export const API_ERRORS = {
     meaning: 'The command line is invalid.',
     remedy: 'List the commands: nyxctl --help',
   },
+  NYX_CLI_ENTRY_EXISTS: {
+    meaning: 'The configuration already has an entry with this name and different settings.',
+    remedy: 'Choose another name, or add --replace to replace the whole entry.',
+  },
   NYX_CLI_FILE_EXISTS: {
     meaning: 'The command would overwrite an existing file.',
     remedy: 'Choose another file, or add --force to overwrite it.',

@@ -70,8 +70,11 @@ export function createRegistryClient(ask: Ask): Registry {
   };
   return {
     get: (key) => askEntry({ type: 'get', key }),
-    set: async (key, type, value) =>
-      askEntry({ type: 'set', key, value: encodeRegistryValue(givenValue(type, value)) }),
+    async set(key, type, value) {
+      const encoded = encodeRegistryValue(givenValue(type, value));
+      const reply = await ask({ type: 'set', key: checkRegistryKey(key), value: encoded }, 'registry-entry');
+      return { changed: !reply.isUnchanged, ...decodeEntry(reply) };
+    },
     increment: (key, by = 1) => askEntry({ type: 'increment', key, by }),
     delete: async (key) => void (await askEntry({ type: 'remove', key })),
     async list(prefix = '') {

@@ -77,7 +77,8 @@ export class RegistryService {
         return ringFrames.registryEntry(number, core.get(operation.key));
       case 'set': {
         const value = parseRegistryValue(operation.value?.typeName ?? '', operation.value?.text ?? '');
-        return ringFrames.registryEntry(number, core.set(operation.key, value));
+        const isUnchanged = core.hasValue(operation.key, value);
+        return ringFrames.registryEntry(number, core.set(operation.key, value), isUnchanged);
       }
       case 'increment':
         return ringFrames.registryEntry(number, core.increment(operation.key, operation.by));

@@ -166,8 +166,8 @@ export const ringFrames = {
   supervised: (request: number, instance: number, state: Uint8Array | null) =>
     encode({ type: 'supervised', instance, hasState: state !== null, state: state ?? NO_STATE }, request),
   report: (request: number, sentences: readonly string[]) => encode({ type: 'report', sentences }, request),
-  registryEntry: (request: number, entry: RegistryEntry) =>
-    encode({ type: 'registry-entry', ...encodeEntry(entry) }, request),
+  registryEntry: (request: number, entry: RegistryEntry, isUnchanged = false) =>
+    encode({ type: 'registry-entry', ...encodeEntry(entry), isUnchanged }, request),
   registryPage: (request: number, entries: readonly RegistryEntry[], hasMore: boolean) =>
     encode({ type: 'registry-page', entries: entries.map(encodeEntry), hasMore }, request),
   registryUpdate(request: number, update: RegistryUpdate) {

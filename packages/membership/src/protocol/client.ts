@@ -157,7 +157,7 @@ export const RingFrame = message({
     silence: [13, message({ node: [1, uint32], incarnation: [2, uint64], isSilent: [3, bool] })],
     'watchdog-armed': [14, WatchdogArmed],
     'silent-for': [15, message({ silentMs: [1, double] })],
-    'registry-entry': [20, RegistryEntry],
+    'registry-entry': [20, message({ key: [1, string], value: [2, RegistryValue], isUnchanged: [3, bool] })],
     'registry-page': [21, message({ entries: [1, list(RegistryEntry)], hasMore: [2, bool] })],
     'registry-update': [22, message({ missed: [1, uint64], changes: [2, list(RegistryChange)] })],
   }),

@@ -36,6 +36,7 @@ import { applyDiverged, applyFault, applyObserved } from './observations.ts';
 import { isOverrideCommand } from './overrides.ts';
 import { applyOverdue } from './presence.ts';
 import { applyRequest } from './requests.ts';
+import { acceptUnchanged, changesNothing } from './unchanged.ts';
 import { applyUnfencing } from './unfencing.ts';
 import { isAccessCommand } from './users.ts';
 
@@ -81,7 +82,11 @@ const HANDLERS: { readonly [Type in Applied]: (context: ApplyContext, body: Mess
     decideProposals(context);
   },
   overdue: applyOverdue,
-  command: (context, body) => (isVersioned(body.command) ? applyChange(context, body) : applyRequest(context, body)),
+  command: (context, body) => {
+    if (changesNothing(context, body.command)) acceptUnchanged(context, body.commandId);
+    else if (isVersioned(body.command)) applyChange(context, body);
+    else applyRequest(context, body);
+  },
   bootstrap: applyBootstrap,
   durable: applyDurable,
   'not-durable': applyNotDurable,

@@ -60,6 +60,7 @@ export interface Acceptance {
   readonly version: number;
   readonly summary: CommandSummary;
   readonly interruptsServices?: boolean;
+  readonly isUnchanged?: true;
 }
 
 /**

@@ -27,6 +27,11 @@ export function ticketChanges(ticket: string, state: TicketState, epochMs: numbe
   return [change(ATTRIBUTES[state]), ...(state === 'granted' ? [change(grantedAt)] : [])];
 }
 
+export function hasTicketState(table: AttributeTable, ticket: string, state: TicketState): boolean {
+  const [name, value] = ATTRIBUTES[state];
+  return (plannedValues(table, 'ticket', ticket)[name] ?? 'false') === value;
+}
+
 /** The scheduler's model of every ticket that has any attribute. */
 export const ticketModels = (table: AttributeTable): readonly TicketModel[] =>
   [...new Set(table.flatMap(({ scope, owner }) => (scope === 'ticket' ? [owner] : [])))].map((id) => {

@@ -15,7 +15,7 @@ import type { Environment } from '../replica/context.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 
 /** The highest feature level that this release supports. */
-export const FEATURE_LEVEL = 4;
+export const FEATURE_LEVEL = 5;
 
 /** The feature level that introduced each command. */
 const COMMAND_LEVELS: Readonly<Record<ClusterCommand['type'], number>> = {

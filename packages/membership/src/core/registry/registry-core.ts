@@ -50,6 +50,12 @@ export class RegistryCore {
     return { key, ...value };
   }
 
+  /** Whether a written key has this type and value. */
+  hasValue(key: string, { type, value }: RegistryValue): boolean {
+    const old = this.#written.get(key);
+    return old?.type === type && old.value === value;
+  }
+
   set(key: string, value: RegistryValue): RegistryEntry {
     checkWritable(key);
     this.#write(key, value);

@@ -50,6 +50,7 @@ export class AcknowledgedChangesAreOnDisk implements ManagedChecker {
     // In a frozen cluster, a cleanup only restarts managers, and a node with a fault writes nothing.
     if (this.#cluster.host(name).manager?.toleratesFaults) return;
     const { acceptance } = answer;
+    if (acceptance.isUnchanged) return;
     const { hosts } = this.#cluster;
     const lacking = (host: ManagedHost): boolean => !this.#hasChange(host, id, acceptance);
     if (NEEDS_ALL_DISKS.includes(command.type)) {

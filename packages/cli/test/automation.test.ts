@@ -1,0 +1,196 @@
+/**
+ * Checks the contract for scripts (docs/guides/automation.md) for every command in the table, with a real API, real managers
+ * and real rings. Each test continues from the state that the previous test left.
+ */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { createCertificate } from '../../api/test/openssl.ts';
+import { document } from '../../crm/test/controller/two-nodes.ts';
+import { ManagerBed, reached } from '../../crm/test/io/managers-on-rings.ts';
+import { findCommand } from '../src/command-line.ts';
+import { ENTRIES } from '../src/command-table.ts';
+import { nyxctlBed, runHere } from './nyxctl-bed.ts';
+
+/** Command lines in the order in which they run. `@` is the test's directory. Each declaration makes a change. */
+const LINES =
+  `keygen @cluster.key; backup @backup; config check @new.yaml; config plan @new.yaml; config apply @new.yaml
+  backup @backup; config restore 1; config show; config history; config diff 1; config schema; edit; completion
+  status; events; outages; audit; doctor; agents; attributes; ring; links; quorum; groups; recover; witness status
+  why web; why-not web beta; what-if node alpha lost; simulate
+  standby alpha; unstandby --all; move service alpha; stop web; start service; restart web; cleanup
+  maintenance on web beta; maintenance on; maintenance off
+  resource add db ocf:heartbeat:Dummy password=hunter2-secret --group store; resource list; resource show db
+  resource set db stickiness=200; resource unset db stickiness; defaults set stickiness=7; defaults unset stickiness
+  stop db; constraint add ticket site allows db; constraint list; ticket grant site; ticket standby site; ticket activate site
+  resource add db ocf:heartbeat:Dummy --replace; ticket revoke site; constraint remove ticket site allows db; resource remove db
+  fence add spare fence_lab targets=[beta]; fence set spare timeout=90s; fence unset spare timeout; fence list
+  fence test spare; fence remove spare
+  alert add chat webhook webhook=https://chat.example.org/x; alert set chat timeout=30s; alert unset chat timeout
+  alert test chat; alert remove chat
+  passwd alice; passwd alice --role viewer; user role alice operator; user list; console alice; user sign-out alice; user remove alice
+  token create deploy --expires 90d; token list; token fingerprint; token revoke deploy
+  invite; invitation list; invitation withdraw INVITATION
+  certificate; certificate install --cert @site.pem --key @site.pem; certificate remove
+  registry set a.n u8 1; registry inc a.n; registry get a.n; registry list a.; registry delete a.n
+  node set beta attributes.rack=b; node unset beta attributes.rack; node list
+  node add gamma id=3 links=[10.1.0.3,10.2.0.3]; node remove gamma; node add delta id=4 links=[10.1.0.4,10.2.0.4]; remove delta`.split(
+    /\s*[;\n]\s*/,
+  );
+
+/** These need a whole nyxd, a witness or another host to succeed, or do not end. `test/namespaces` runs them. */
+const NEEDS_MORE = [
+  'fence beta --confirm=beta',
+  'failover test',
+  'leave',
+  'announce-restart',
+  'key rotate',
+  'reload',
+  'votes expect 3',
+  'adopt',
+  'registry watch',
+  'witness add https://witness.example.org',
+  'witness arm',
+  'witness disarm',
+  'witness remove',
+];
+/** These act on the host that runs the test, so only their usage errors are checked here. */
+const USES_HOST = ['setup', 'join', 'restore', 'replicate', 'import', 'report'];
+const WORKS_OFFLINE = ['keygen', 'config check', 'config schema', 'completion', 'doctor'];
+const STREAMS = ['events', 'outages'];
+
+const bed = nyxctlBed();
+const initial = document().replace('/etc/nyx', bed.directory);
+const cluster = new ManagerBed(['alpha', 'beta'], initial);
+const manager = () => cluster.manager('beta');
+const until = (isReached: () => boolean) => reached(isReached, () => cluster.describe(), 60_000);
+
+const entryOf = (line: string) => findCommand(line.split(' '))?.entry;
+const wordsOf = (line: string) => line.replaceAll(' @', ` ${bed.directory}/`).split(' ');
+const run = (line: string, input = 'long enough') =>
+  bed.pipe(input, ...wordsOf(line), '--ring-socket', cluster.node('beta').ring?.socketPath ?? '');
+
+async function jsonOf(line: string, exitCode = 0, input?: string) {
+  const { code, stdout, stderr } = await run(`${line} --json`, input);
+  expect(code, stdout + stderr).toBe(exitCode);
+  return JSON.parse(stdout);
+}
+
+/** What a command leaves behind. The DC logs some other events on its own, with a delay. */
+const traces = () => ({
+  version: manager().configurationDocument().version,
+  events: manager()
+    .eventsAfter(0)
+    .filter(({ kind }) => kind === 'command' || kind === 'configuration').length,
+});
+
+beforeAll(async () => {
+  vi.stubEnv('VISUAL', 'true');
+  const { keyPem, certificatePem } = createCertificate(bed.directory, {});
+  writeFileSync(join(bed.directory, 'site.pem'), certificatePem + keyPem);
+  writeFileSync(join(bed.directory, 'new.yaml'), `${initial}defaults: { stickiness: 5 }\n`);
+  await Promise.all([cluster.boot('alpha'), cluster.boot('beta')]);
+  await until(() => manager().status().settled && cluster.placesOf('web').length === 1);
+  await bed.startApi({ service: manager(), tls: () => ({ hosts: ['127.0.0.1'], port: 0 }) });
+}, 120_000);
+
+afterAll(async () => {
+  vi.unstubAllEnvs();
+  await bed.remove();
+  await cluster.close();
+});
+
+describe('every command', { timeout: 60_000 }, () => {
+  it('is listed in this test', () => {
+    const listed = [...LINES, ...NEEDS_MORE, ...USES_HOST].map(entryOf);
+    expect(ENTRIES.filter((entry) => !listed.includes(entry)).map(({ words }) => words)).toEqual([]);
+  });
+
+  it.each(LINES)('prints JSON, and changes only what its kind allows: %s', async (template) => {
+    const line = template.replace('INVITATION', manager().users.grants().invitations[0]?.id ?? '');
+    const { kind, words = '' } = entryOf(line) ?? {};
+    if (kind === 'state') expect(await jsonOf(line)).toMatchObject({ changed: true });
+    const before = traces();
+    if (kind === 'state') {
+      expect(await jsonOf(line)).toMatchObject({ changed: false });
+      const { stdout, stderr } = await run(line);
+      expect(stdout + stderr).toContain('unchanged');
+    } else {
+      const { stdout } = await run(`${line} --json`);
+      for (const text of STREAMS.includes(words) ? stdout.split('\n').slice(0, -1) : [stdout])
+        expect(JSON.parse(text)?.error).toBeUndefined();
+    }
+    if (kind !== 'action') expect(traces()).toEqual(before);
+  });
+
+  it.each(ENTRIES)('reports a usage error as JSON: $words', async ({ words }) => {
+    const { code, stdout } = await runHere('--json', ...words.split(' '), '--quxify');
+    const error = { code: 'NYX_CLI_USAGE', message: 'Unknown option --quxify.', remedy: expect.any(String) };
+    expect([code, JSON.parse(stdout)]).toEqual([2, { error }]);
+  });
+
+  const online = [...LINES, ...NEEDS_MORE].filter((line) => !WORKS_OFFLINE.includes(entryOf(line)?.words ?? ''));
+  it.each(online)('reports an unreachable daemon as JSON: %s', async (line) => {
+    const { code, stdout } = await bed.pipe('long enough', ...wordsOf(`${line} --json --socket @none`));
+    expect([code, JSON.parse(stdout).error.code]).toEqual([3, expect.stringMatching(/^NYX_(API|RING)_UNREACHABLE$/)]);
+  });
+});
+
+describe('a declaration', { timeout: 60_000 }, () => {
+  it.each([
+    ['resource add db ocf:heartbeat:Dummy', 'operations.start.timeout=60s', 'operations.start.timeout=1min', 'a=1'],
+    ['resource add cache ocf:heartbeat:Dummy', 'a=1 b=2', 'b=2 a=1', 'a=1 b=2 --group other'],
+    ['fence add spare fence_lab targets=[beta]', 'action=reboot a=1', 'a=1', 'a=2'],
+    ['alert add mail mail recipients=[a@example.org]', 'timeout=60s', 'timeout=1min', 'timeout=5s'],
+  ])('replaces an entry only with --replace: %s', async (add, first, same, other) => {
+    await jsonOf(`${add} ${first}`);
+    const before = traces();
+    expect((await jsonOf(`${add} ${same}`)).changed).toBe(false);
+    expect((await jsonOf(`${add} ${other}`, 4)).error.code).toBe('NYX_CLI_ENTRY_EXISTS');
+    expect(traces()).toEqual(before);
+    expect((await jsonOf(`${add} ${other} --replace`)).changed).toBe(true);
+  });
+
+  it('is predicted by config plan, and leaves an unchanged file alone', async () => {
+    const [path, { stdout: shown }] = [join(bed.directory, 'same.yaml'), await run('config show')];
+    expect(shown).toContain('  other:\n    group:\n      cache: {');
+    writeFileSync(path, shown);
+    await jsonOf('stop db');
+    expect(await jsonOf('witness remove')).toEqual({ changed: false, witness: null });
+    expect((await jsonOf('config plan @new.yaml')).changed).toBe(true);
+    expect((await jsonOf('config plan @same.yaml')).changed).toBe(false);
+    expect((await jsonOf('config apply @same.yaml')).changed).toBe(false);
+    expect(readFileSync(path, 'utf8')).toBe(shown);
+  });
+
+  it('notices a different password, inline secret or token, and shows no secret', async () => {
+    for (const password of ['hunter2-first', 'hunter2-second']) {
+      expect((await jsonOf('passwd bob', 0, password)).changed).toBe(true);
+      expect((await jsonOf(`resource set web password=${password}`)).changed).toBe(true);
+    }
+    for (const line of ['resource show web', 'resource show service --json'])
+      expect((await run(line)).stdout).toMatch(/password"?: "?REDACTED/);
+    await jsonOf('token create ci');
+    expect((await jsonOf('token create ci')).token).toBe('');
+    for (const other of ['--role operator', '--expires 1d', '--user bob'])
+      expect((await jsonOf(`token create ci ${other}`, 4)).error.code).toBe('NYX_API_TOKEN_EXISTS');
+  });
+
+  it('never overwrites another file with a backup', async () => {
+    const foreign = readFileSync(join(bed.directory, 'backup'), 'utf8').replace('cluster: nyx', 'cluster: other');
+    writeFileSync(join(bed.directory, 'foreign'), foreign);
+    for (const file of ['@new.yaml', '@foreign'])
+      expect((await jsonOf(`backup ${file}`, 4)).error.code).toBe('NYX_CLI_FILE_EXISTS');
+  });
+
+  it('is refused while the peer is lost, and remove --confirm reports the failover', async () => {
+    await jsonOf('fence remove power-alpha');
+    await cluster.kill('alpha');
+    await until(() => manager().status().nodes[0]?.state === 'lost');
+    expect((await jsonOf('resource remove absent', 4)).error.code).toBe('NYX_CLUSTER_PEER_LOST');
+    expect((await jsonOf('config plan @same.yaml', 4)).changed).toBeNull();
+    const { stdout, stderr } = await run('remove alpha --confirm=alpha');
+    expect(stdout, stderr).toMatch(/web +alpha → beta/);
+    expect(stdout).not.toContain('no resources moved');
+  });
+});
