@@ -16,7 +16,7 @@ const COMMANDS = [
   'date; uptime; cat /proc/drbd',
   'ps -eo pid,stat,etimes,times,wchan:20,args',
   'systemctl list-jobs; systemctl --failed',
-  'ip -brief address; ss -tanp; nft list ruleset',
+  'ip -brief address; ss -tanp; ip rule',
   'nyxctl status',
   'nyxctl why site',
   'nyxctl events',

@@ -4,13 +4,7 @@ import type { RingStatus } from '@nyx/membership/client';
 import { SERVICE_ADDRESS } from '../../tools/lab/topology.ts';
 import { DEADLINE_MS, eventually, report } from './findings.ts';
 import { type Machine, type Pair, until } from './machine.ts';
-
-/** The DRBD backing device: the machine's data disk behind a device-mapper layer that can inject I/O errors. */
-export const DISK = '/dev/mapper/data-disk';
-
-/** The login for the simulated BMCs. */
-export const BMC_USER = 'nyx';
-export const BMC_PASSWORD = 'bmc-password';
+import type { Guest } from './user-mode/guest.ts';
 
 /**
  * True if `/proc/drbd` contains `words`, such as `ro:Secondary/Primary`. In such a pair, the local machine comes first.
@@ -18,11 +12,16 @@ export const BMC_PASSWORD = 'bmc-password';
 export const hasDrbdState = async (machine: Machine, words: string): Promise<boolean> =>
   (await machine.run(`grep -q '${words}' /proc/drbd`)).status === 0;
 
-/** True if the machine is the DRBD primary, has the volume mounted, and serves the page at the service address. */
+/** Requests a file from the service address, as a client. Returns the body of any response, or `null` without one. */
+export const servedFile = (name: string): Promise<string | null> =>
+  fetch(`http://${SERVICE_ADDRESS}/${name}`, { headers: { connection: 'close' }, signal: AbortSignal.timeout(10_000) })
+    .then((response) => response.text())
+    .catch(() => null);
+
+/** True if the machine has the volume mounted and has the service address, and a client gets a response. */
 async function runsService(machine: Machine): Promise<boolean> {
-  if (!(await hasDrbdState(machine, 'ro:Primary/'))) return false;
-  const probe = `grep -q '^/dev/drbd0 /srv/nyx ext4 ' /proc/mounts && pidof nginx && curl -s -m 60 http://${SERVICE_ADDRESS}/`;
-  return (await machine.run(probe)).status === 0;
+  const probe = `grep -q '^/dev/drbd0 /srv/nyx ext4 ' /proc/mounts && grep -q ${SERVICE_ADDRESS} /proc/net/fib_trie`;
+  return (await machine.run(probe)).status === 0 && (await servedFile('notes')) !== null;
 }
 
 /** True if the machine is an up-to-date DRBD secondary and runs no part of the service. */
@@ -57,29 +56,22 @@ export async function write(machine: Machine, line: string): Promise<void> {
 /** Checks that the service runs on the machine and serves every line written so far. */
 export async function checkServes(machine: Machine, sentence: string): Promise<void> {
   await eventually(sentence, () => runsService(machine));
-  const { stdout } = await machine.run(`curl -sf -m 60 http://${SERVICE_ADDRESS}/notes`);
-  report('no written data is missing', stdout === written.map((line) => `${line}\n`).join(''), stdout.trim());
+  const notes = await until('the service responds', DEADLINE_MS, () => servedFile('notes'));
+  const isWhole = notes === written.map((line) => `${line}\n`).join('');
+  report('a client gets all written data', isWhole, isWhole ? '' : notes);
 }
 
-/** Polling uses curl, because starting `nyxctl` takes seconds on these machines. */
-const GET = 'curl -sf --unix-socket /run/nyx/api.sock http://nyx/api/v1';
+export const statusOf = (guest: Guest): Promise<StatusView | null> => guest.api('status');
 
-export async function statusOf(machine: Machine): Promise<StatusView | null> {
-  const { status, stdout } = await machine.run(`${GET}/status`);
-  return status === 0 ? (JSON.parse(stdout) as StatusView) : null;
-}
-
-/** True if the ring process is feeding the machine's watchdog. */
-export async function isWatchdogFed(machine: Machine): Promise<boolean> {
-  const { status, stdout } = await machine.run(`${GET}/ring`);
-  return status === 0 && (JSON.parse(stdout) as RingStatus).watchdog.state === 'fed';
-}
+/** True if the ring process is feeding the guest's watchdog. */
+export const isWatchdogFed = async (guest: Guest): Promise<boolean> =>
+  (await guest.api<RingStatus>('ring'))?.watchdog.state === 'fed';
 
 /**
  * Checks that the cluster status shows the given roles and up-to-date replicas, that both watchdogs are armed, and that
  * no operation has failed.
  */
-export async function checkRoles(promoted: Machine, unpromoted: Machine): Promise<void> {
+export async function checkRoles(promoted: Guest, unpromoted: Guest): Promise<void> {
   await eventually(`the status shows ${promoted.name} as promoted and ${unpromoted.name} as unpromoted`, async () => {
     const data = (await statusOf(promoted))?.resources.find(({ id }) => id === 'data');
     const roles = data?.instances?.map(({ node, role }) => `${node} ${role}`).toSorted();
@@ -97,17 +89,12 @@ export async function checkRoles(promoted: Machine, unpromoted: Machine): Promis
   report('no operation has failed', failures.length === 0, JSON.stringify(failures));
 }
 
-export async function eventsSince(machine: Machine, seq: number): Promise<readonly JournalEntry[]> {
-  const lines = (await machine.must(`nyxctl events --since ${seq} --json`)).split('\n');
-  return lines.filter(Boolean).map((line) => JSON.parse(line) as JournalEntry);
+export async function eventsSince(guest: Guest, seq: number): Promise<readonly JournalEntry[]> {
+  const ask = () => guest.api<{ events: JournalEntry[] }>(`events?format=json&after=${seq}`);
+  return (await until('the event log', DEADLINE_MS, ask)).events;
 }
 
-/**
- * Runs `nyxctl <change>` until it succeeds, because requests can time out on these slow machines. The change must be
- * idempotent.
- */
-export async function submitChange(machine: Machine, change: string, answer = ''): Promise<void> {
-  await until(`nyxctl ${change} is accepted`, DEADLINE_MS, async () =>
-    (await machine.run(`nyxctl ${change} --no-wait ${answer}`)).status === 0 ? true : null,
-  );
+/** Sends an idempotent request until it is accepted. Starting `nyxctl` would take a guest seconds. */
+export async function submitChange(guest: Guest, path: string, body: object = {}, method = 'POST'): Promise<void> {
+  await until(`${method} ${path} is accepted`, DEADLINE_MS, () => guest.api(path, method, body));
 }

@@ -1,14 +1,14 @@
 /**
- * Fault scenarios for two machines with a DRBD volume. After each, exactly one replica must be promoted, the service
+ * The DRBD faults that run only on request. After each, exactly one replica must be promoted, the service
  * must run on that node, and no acknowledged write may be lost. Each scenario starts and ends with two healthy
  * machines.
  */
-import type { JournalEntry } from '@nyx/crm/contract';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import {
   activeFirst,
   checkRoles,
   checkServes,
-  DISK,
   eventsSince,
   hasDrbdState,
   isSyncedSecondary,
@@ -19,62 +19,35 @@ import {
   write,
 } from './disk-checks.ts';
 import { guideLines } from './documented-setup.ts';
+import { catchesUp, comesBack, disconnectsFencedPeer, type Fault } from './failover-triggers.ts';
 import { eventually, report } from './findings.ts';
+import { REPOSITORY } from './image.ts';
 import { chat } from './observers.ts';
-import { powerOnViaBmc, rebootedAfterFencing } from './power-on.ts';
-import type { VirtualMachine } from './virtual-machine.ts';
+import { powerOnByHand } from './power-on.ts';
+import { failOver } from './time-account.ts';
+import { DATA_DISK } from './user-mode/disks.ts';
+import type { Guest } from './user-mode/guest.ts';
 
-/**
- * Drops incoming packets that match any of the nftables `rules`, until `restoreNetwork` is called or the machine
- * reboots.
- */
-const dropIncoming = (machine: VirtualMachine, ...rules: readonly string[]): Promise<string> =>
-  machine.must(
-    'nft -f -',
-    `table ip cut {\n chain in {\n type filter hook input priority 200\n${rules.map((rule) => `${rule} drop\n`).join('')}}\n}\n`,
-  );
-const restoreNetwork = (machine: VirtualMachine): Promise<string> => machine.must('nft delete table ip cut');
+/** Adds or deletes rules that drop DRBD's outgoing packets. Heartbeats on the same link pass. */
+const replicationBlock = (guest: Guest, verb: 'add' | 'delete'): Promise<string> =>
+  guest.must(`for port in sport dport; do ip rule ${verb} ipproto tcp $port 7788 unreachable; done`);
 
-/** Link 0 also carries the DRBD replication traffic. */
-const LINK_0 = 'iifname link0';
-const REPLICATION = ['tcp dport 7788', 'tcp sport 7788'];
-
-const blockBmcs = (machine: VirtualMachine): Promise<string> =>
-  machine.must(`nft add table ip cut
-    nft 'add chain ip cut out { type filter hook output priority -200; }'
-    nft 'add rule ip cut out ip daddr { 10.0.9.1, 10.0.9.2 } drop'`);
-
-const isFrozen = async (machine: VirtualMachine): Promise<boolean> =>
+const isFrozen = async (machine: Guest): Promise<boolean> =>
   (await machine.run('drbdsetup events2 --now all')).stdout.includes('suspended:fencing');
 
-async function standbyMoves(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
-  await submitChange(holder, `standby ${holder.name}`);
-  await checkServes(other, 'standby moves the promoted role and the service');
-  await write(other, 'while the peer was in standby');
-  await submitChange(other, `unstandby ${holder.name}`);
-  await eventually('the replica resynchronizes after unstandby', () => isSyncedSecondary(holder));
-  await checkRoles(other, holder);
-}
-
-async function powerCutIsSurvived(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
-  const before = (await statusOf(other))?.lastEvent ?? 0;
-  await write(holder, 'just before the power cut');
-  await holder.powerOff();
-  await checkServes(other, 'after a power cut the other machine is promoted and runs the service');
-  const isFencing = ({ kind, node }: JournalEntry): boolean => kind === 'fencing-succeeded' && node === holder.name;
-  const events = await eventsSince(other, before);
-  report('the failed machine was fenced through its BMC', events.some(isFencing));
+async function uncleanReplicaIsKept(holder: Guest, other: Guest): Promise<void> {
+  await failOver(other, () => holder.powerOff());
   // Put the powered-off node in standby so that it does not start DRBD when it boots. Its disk then stays as the power
   // cut left it.
-  await submitChange(other, `standby ${holder.name}`);
+  await submitChange(other, `nodes/${holder.name}/standby`);
   await write(other, 'while the peer was off');
-  await powerOnViaBmc(holder, other);
+  await powerOnByHand(holder);
   await replicaIsNotOverwritten(holder);
-  await submitChange(other, `unstandby ${holder.name}`);
+  await submitChange(other, `nodes/${holder.name}/unstandby`);
   await catchesUp(holder, other);
 }
 
-async function replicaIsNotOverwritten(machine: VirtualMachine): Promise<void> {
+async function replicaIsNotOverwritten(machine: Guest): Promise<void> {
   await eventually('the machine rejoins in standby', async () => {
     const status = await statusOf(machine);
     return status?.settled === true && status.nodes.some(({ state }) => state === 'standby');
@@ -83,7 +56,7 @@ async function replicaIsNotOverwritten(machine: VirtualMachine): Promise<void> {
   report('its DRBD metadata is unclean', stderr.includes('unclean'), stderr.split('\n')[0]);
   let done = '';
   await eventually('replicate --overwrite brings the disk up', async () => {
-    const { status, stdout } = await machine.run(`nyxctl replicate ${DISK} /srv/nyx --overwrite --yes`);
+    const { status, stdout } = await machine.run(`nyxctl replicate ${DATA_DISK} /srv/nyx --overwrite --yes`);
     done += stdout;
     return status === 0;
   });
@@ -94,7 +67,7 @@ async function replicaIsNotOverwritten(machine: VirtualMachine): Promise<void> {
 }
 
 /** Tests that an inconsistent replica cannot take over. Starts a full resynchronization of the secondary and pauses it, so that its replica stays inconsistent. */
-async function inconsistentReplicaCannotTakeOver(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
+async function inconsistentReplicaCannotTakeOver(holder: Guest, other: Guest): Promise<void> {
   const gaps = async (): Promise<string | undefined> =>
     (await statusOf(other))?.takeoverGaps?.map(({ why }) => why).join();
   const lastRedundancyEvent = async (): Promise<string | undefined> =>
@@ -128,61 +101,28 @@ async function inconsistentReplicaCannotTakeOver(holder: VirtualMachine, other: 
 /**
  * Blocks only the replication traffic while nothing is written, so that DRBD reconnects without a resynchronization.
  */
-async function idleDisconnectHeals(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
+async function idleDisconnectHeals(holder: Guest, other: Guest): Promise<void> {
   const isClaimed = async (): Promise<boolean | undefined> =>
     (await statusOf(other))?.overrides.some(({ kind }) => kind === 'promotion');
-  await dropIncoming(holder, ...REPLICATION);
+  await replicationBlock(holder, 'add');
   await eventually(
     'the cluster records that only one node has up-to-date data',
     async () => (await isClaimed()) === true,
   );
-  await restoreNetwork(holder);
+  await replicationBlock(holder, 'delete');
   await eventually('both replicas are up to date after reconnecting', () => isSyncedSecondary(other));
   await eventually('the other node may be promoted again', async () => (await isClaimed()) === false);
 }
 
-/** True if the status on `machine` shows `peer` as online, with its links in the comma-separated `states`. */
-async function hasLinks(machine: VirtualMachine, peer: VirtualMachine, states: string): Promise<boolean> {
-  const node = (await statusOf(machine))?.nodes.find(({ name }) => name === peer.name);
-  return node?.state === 'online' && node.links.map(({ state }) => state).join() === states;
-}
-
-/** Unplugs the USB network adapter that carries link 1, and plugs it in again. */
-async function usbUnplugIsSurvived(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
-  const before = (await statusOf(holder))?.lastEvent ?? 0;
-  await holder.unplugUsb();
-  await eventually(
-    'both nodes report link 1 as down while the USB adapter is unplugged',
-    async () => (await hasLinks(holder, other, 'up,down')) && (await hasLinks(other, holder, 'up,down')),
-  );
-  await write(holder, 'while the USB adapter was unplugged');
-  await checkServes(holder, 'the service does not move');
-  report('replication continues', await isSyncedSecondary(other));
-  await holder.plugUsbIn();
-  await eventually(
-    'link 1 comes back up when the adapter is plugged in',
-    async () => (await hasLinks(holder, other, 'up,up')) && (await hasLinks(other, holder, 'up,up')),
-  );
-  await checkRoles(holder, other);
-  const kinds = (await eventsSince(holder, before)).map(({ kind }) => kind);
-  const unwanted = kinds.filter((kind) => ['node-lost', 'fencing-started', 'failover', 'failure'].includes(kind));
-  report(
-    'no node was fenced and no resource moved',
-    kinds.includes('link-down') && unwanted.length === 0,
-    unwanted.join(),
-  );
-}
-
 /** Kills nyxd and lets systemd restart it. The new process must take over the watchdog before it expires. */
-async function killedRingIsRestarted(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
+async function killedRingIsRestarted(holder: Guest, other: Guest): Promise<void> {
   const processes =
     'systemctl show --value --property=MainPID nyxd.service; pidof nginx; cat /proc/sys/kernel/random/boot_id';
   await write(holder, 'just before nyxd was killed');
   const [ring, ...untouched] = (await holder.must(processes)).split('\n');
   await holder.must('systemctl kill --kill-who=main --signal=KILL nyxd.service');
-  const watchdog = await holder.must('cat /sys/class/watchdog/watchdog0/state');
-  report('the watchdog stays armed after nyxd is killed', watchdog === 'active', watchdog);
   await eventually('the restarted nyxd feeds the watchdog', () => isWatchdogFed(holder));
+  report('the watchdog stayed armed', (await holder.must('dmesg')).includes('watchdog did not stop'));
   await checkRoles(holder, other);
   await eventually('the cluster settles', async () => (await statusOf(other))?.settled === true);
   await checkServes(holder, 'the service does not move');
@@ -194,10 +134,9 @@ async function killedRingIsRestarted(holder: VirtualMachine, other: VirtualMachi
 }
 
 /** Kills nyxd permanently while the peer cannot reach the BMCs. Only the watchdog can then fence the machine. */
-async function deadRingIsReset(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
-  const bootOf = async (): Promise<string> => (await holder.run('cat /proc/sys/kernel/random/boot_id')).stdout;
-  const boot = await bootOf();
-  await blockBmcs(other);
+async function deadRingIsReset(holder: Guest, other: Guest): Promise<void> {
+  const resets = holder.watchdogResets;
+  other.disconnect('bmc');
   // This systemd drop-in is in /run, so it disables the restart of nyxd only until the next boot.
   await holder.write('/run/systemd/system/nyxd.service.d/once.conf', '[Service]\nRestart=no\n');
   await holder.must('systemctl daemon-reload; systemctl kill --kill-who=main --signal=KILL nyxd.service');
@@ -209,77 +148,43 @@ async function deadRingIsReset(holder: VirtualMachine, other: VirtualMachine): P
   let taken = '';
   await eventually('the watchdog resets the machine on which nyxd died', async () => {
     const traces = await servicePartsOn(other);
-    const now = await bootOf();
-    if (now === boot) taken += traces;
-    return now !== '' && now !== boot;
+    if (holder.isRunning) taken += traces;
+    return !holder.isRunning && holder.watchdogResets > resets;
   });
   report('the peer started no resource before the reset', taken === '', taken);
+  await holder.plugIn();
   const [next, last] = await activeFirst([other, holder]);
   await checkServes(next, 'the service recovers although no BMC was reachable');
-  await restoreNetwork(other);
+  other.reconnect();
   await eventually('the other replica resynchronizes', () => isSyncedSecondary(last));
   await checkRoles(next, last);
 }
 
-/** Makes all I/O on the backing device fail (`error`), or restores the device. */
-async function setDisk(machine: VirtualMachine, table: 'error' | 'linear /dev/vdc 0'): Promise<void> {
-  await machine.must(`dmsetup suspend --noflush data-disk
-    echo "0 $(blockdev --getsz /dev/vdc) ${table}" | dmsetup load data-disk
-    dmsetup resume data-disk`);
-}
-
-async function failedDiskMovesService(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
-  await write(holder, 'just before the disk failed');
-  await setDisk(holder, 'error');
-  // DRBD detects the failure on the next write, and completes that write on the peer's disk.
-  await write(holder, 'while one disk was failing');
-  await checkServes(other, 'the node with the working disk is promoted and runs the service');
-  await eventually(
-    'the status shows which disk has failed',
-    async () =>
-      (await statusOf(other))?.warnings.some(
-        ({ code, message }) => code === 'NYX_CLUSTER_DATA_DISK_LOST' && message.startsWith(holder.name),
-      ) === true,
-  );
-  await eventually(
-    'the status shows that only the other node has up-to-date data',
-    async () => (await statusOf(other))?.overrides.some(({ node }) => node === other.name) === true,
-  );
-  await setDisk(holder, 'linear /dev/vdc 0');
-  await holder.must('drbdadm attach data');
-  await eventually('the repaired disk resynchronizes', () => isSyncedSecondary(holder));
-}
-
-async function crashIsSurvived(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
-  await write(holder, 'just before the kernel crashed');
-  void holder.run('echo 1 >/proc/sys/kernel/sysrq; echo c >/proc/sysrq-trigger');
-  await checkServes(other, 'the other machine runs the service after a kernel panic');
+async function hangIsSurvived(holder: Guest, other: Guest): Promise<void> {
+  await write(holder, 'just before the kernel hung');
+  await failOver(other, () => holder.freeze());
+  await checkServes(other, 'the other machine runs the service while the kernel hangs');
   await comesBack(holder, other);
 }
 
 /** Blocks both links, so that the nodes race to fence each other. */
-async function partitionFencesPassiveNode(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
+async function partitionFencesPassiveNode(holder: Guest, other: Guest): Promise<void> {
   const before = (await statusOf(holder))?.lastEvent ?? 0;
   await write(holder, 'just before the partition');
-  await dropIncoming(holder, LINK_0, 'iifname link1');
-  await eventually('in a partition, the node without the service is fenced', async () =>
-    (await eventsSince(holder, before)).some(({ kind, node }) => kind === 'fencing-succeeded' && node === other.name),
+  await disconnectsFencedPeer(holder, async () => {
+    holder.disconnect('link0', 'link1');
+    await write(holder, 'during the partition');
+  });
+  const events = await eventsSince(holder, before);
+  report(
+    'the node without the service was fenced before the write completed',
+    events.some(({ kind, node }) => kind === 'fencing-succeeded' && node === other.name),
   );
-  await restoreNetwork(holder);
+  const claim = (await statusOf(holder))?.overrides.find(({ kind }) => kind === 'promotion');
+  report('only this node may be promoted', claim?.node === holder.name);
+  holder.reconnect();
   await checkServes(holder, 'the service did not move');
   await comesBack(other, holder);
-}
-
-async function comesBack(machine: VirtualMachine, holder: VirtualMachine): Promise<void> {
-  await write(holder, 'after the peer was fenced');
-  await rebootedAfterFencing(machine, holder);
-  await catchesUp(machine, holder);
-}
-
-async function catchesUp(machine: VirtualMachine, holder: VirtualMachine): Promise<void> {
-  await eventually('the machine rejoins and its replica resynchronizes', () => isSyncedSecondary(machine));
-  await checkRoles(holder, machine);
-  await checkServes(holder, 'the service did not move');
 }
 
 /**
@@ -287,8 +192,8 @@ async function catchesUp(machine: VirtualMachine, holder: VirtualMachine): Promi
  * because DRBD may finish resynchronizing before the promotion. It checks the served data to confirm that no write was
  * lost.
  */
-async function restoreUpToDateNode(latest: VirtualMachine, stale: VirtualMachine): Promise<void> {
-  await powerOnViaBmc(latest, stale);
+async function restoreUpToDateNode(latest: Guest, stale: Guest): Promise<void> {
+  await powerOnByHand(latest);
   const [promoted, unpromoted] = await activeFirst([latest, stale]);
   await checkServes(promoted, `the service runs on ${promoted.name} once the node with the up-to-date data is back`);
   await eventually('both replicas are up to date', () => isSyncedSecondary(unpromoted));
@@ -299,8 +204,8 @@ async function restoreUpToDateNode(latest: VirtualMachine, stale: VirtualMachine
  * Powers off the only node with up-to-date data. The service must wait for that node instead of starting on the
  * outdated replica.
  */
-async function outdatedReplicaWaits(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
-  await submitChange(other, `standby ${other.name}`);
+async function outdatedReplicaWaits(holder: Guest, other: Guest): Promise<void> {
+  await submitChange(other, `nodes/${other.name}/standby`);
   await eventually('replication to the standby node stops', () => hasDrbdState(holder, 'ro:Primary/Unknown'));
   await write(holder, 'while the other replica was outdated');
   await holder.powerOff();
@@ -309,7 +214,7 @@ async function outdatedReplicaWaits(holder: VirtualMachine, other: VirtualMachin
     async () =>
       (await statusOf(other))?.nodes.some(({ name, state }) => name === holder.name && state === 'fenced') === true,
   );
-  await submitChange(other, `unstandby ${other.name}`);
+  await submitChange(other, `nodes/${other.name}/unstandby`);
   await eventually('the outdated replica starts as secondary', () => hasDrbdState(other, 'ro:Secondary/Unknown'));
   await eventually('the cluster settles', async () => (await statusOf(other))?.settled === true);
   report('the outdated replica was not promoted', await hasDrbdState(other, 'ro:Secondary/Unknown'));
@@ -317,8 +222,8 @@ async function outdatedReplicaWaits(holder: VirtualMachine, other: VirtualMachin
 }
 
 /** Blocks link 0, which stops replication, and then powers off the active machine. */
-async function staleSideWaits(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
-  await dropIncoming(holder, LINK_0);
+async function staleSideWaits(holder: Guest, other: Guest): Promise<void> {
+  holder.disconnect('link0');
   await write(holder, 'while link 0 was down');
   await holder.powerOff();
   await eventually('the node with the up-to-date data is fenced and the cluster settles', async () => {
@@ -335,29 +240,10 @@ async function staleSideWaits(holder: VirtualMachine, other: VirtualMachine): Pr
   await restoreUpToDateNode(holder, other);
 }
 
-/**
- * Blocks both links, and the active machine's access to the BMCs. The active machine loses the fence race while a
- * client is still writing to it.
- */
-async function partitionedWriterIsFenced(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
-  const alertsBefore = chat.length;
-  await blockBmcs(holder);
-  await dropIncoming(holder, LINK_0, 'iifname link1');
-  await checkServes(other, 'the machine that can fence its peer takes over');
-  // During a partition each node sends its own alerts. One alert from the node that gets fenced is expected, so do not
-  // count it as a duplicate.
-  const ofLoser = chat.findIndex(
-    (body, index) => index >= alertsBefore && body.includes(`is suspended on ${holder.name}`),
-  );
-  if (ofLoser >= 0) chat.splice(ofLoser, 1);
-  await comesBack(holder, other);
-}
-
 /** The passive machine loses power together with its BMC, so it cannot be fenced. */
-async function deadStandbyFreezes(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
+async function deadStandbyFreezes(holder: Guest, other: Guest): Promise<void> {
   const alertsBefore = chat.length;
-  await blockBmcs(holder);
-  await other.powerOff();
+  await other.unplug();
   await eventually('the first line of the status says that I/O is frozen', async () =>
     /^.*I\/O on data is frozen/.test((await holder.run('nyxctl status')).stdout.trim()),
   );
@@ -369,8 +255,7 @@ async function deadStandbyFreezes(holder: VirtualMachine, other: VirtualMachine)
     async () => (await holder.run(`nyxctl recover --confirm=${other.name}`)).status === 0,
   );
   await write(holder, 'after the operator confirmed');
-  await restoreNetwork(holder);
-  await powerOnViaBmc(other, holder);
+  await powerOnByHand(other);
   await catchesUp(other, holder);
 }
 
@@ -378,29 +263,30 @@ async function deadStandbyFreezes(holder: VirtualMachine, other: VirtualMachine)
  * Blocks replication while DRBD's fence-peer handler is missing. DRBD calls the handler only once, so the manager has
  * to resume I/O.
  */
-async function failedHandlerIsSurvived(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
+async function failedHandlerIsSurvived(holder: Guest, other: Guest): Promise<void> {
   const handler = '/run/nyx/programs/drbd-fence-peer';
   await holder.must(`mv ${handler} /run/handler`);
-  await dropIncoming(holder, ...REPLICATION);
+  await replicationBlock(holder, 'add');
   await write(holder, 'after the handler failed');
   const claim = (await statusOf(other))?.overrides.find(({ kind }) => kind === 'promotion');
   report('I/O resumes, and only this node may be promoted', claim?.node === holder.name && !(await isFrozen(holder)));
   await holder.must(`mv /run/handler ${handler}`);
-  await restoreNetwork(holder);
+  await replicationBlock(holder, 'delete');
   await eventually('the other replica resynchronizes', () => isSyncedSecondary(other));
 }
 
 /** Tests the documented rolling upgrade: a node in standby can be upgraded although its replica is stopped. */
-async function standbyIsUpgraded(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
-  await submitChange(holder, `standby ${other.name}`);
+async function standbyIsUpgraded(holder: Guest, other: Guest): Promise<void> {
+  await submitChange(holder, `nodes/${other.name}/standby`);
   await eventually('replication to the standby node stops', () => hasDrbdState(holder, 'ro:Primary/Unknown'));
-  const upgrade = 'apt-get install --yes --reinstall ./nyx_*.deb';
+  const preinst = readFileSync(join(REPOSITORY, 'deploy/debian/nyx.preinst'), 'utf8');
+  for (const guest of [holder, other]) await guest.write('/run/preinst', preinst);
+  const upgrade = 'sh /run/preinst upgrade 0.2.0 0.2.0';
   const refused = await holder.run(upgrade);
-  // apt runs maintainer scripts on a pseudo-terminal, so their error messages arrive on stdout.
-  report('the upgrade is refused on the only up-to-date node', refused.stdout.includes('not fully replicated'));
+  report('the upgrade is refused on the only up-to-date node', refused.stderr.includes('not fully replicated'));
   const { status, stderr } = await other.run(upgrade);
-  report('the upgrade succeeds on the standby node', status === 0, status === 0 ? '' : stderr);
-  await submitChange(other, `unstandby ${other.name}`);
+  report('the upgrade is allowed on the standby node', status === 0, status === 0 ? '' : stderr);
+  await submitChange(other, `nodes/${other.name}/unstandby`);
   await catchesUp(other, holder);
 }
 
@@ -408,21 +294,21 @@ async function standbyIsUpgraded(holder: VirtualMachine, other: VirtualMachine):
  * Tests split brain recovery. Causes one by writing to the secondary by hand while replication is blocked, with DRBD's automatic recovery
  * disabled.
  */
-async function splitBrainIsResolved(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
+async function splitBrainIsResolved(holder: Guest, other: Guest): Promise<void> {
   const splitBrainWarning = async () =>
     (await statusOf(holder))?.warnings.find(({ code }) => code === 'NYX_CLUSTER_DATA_PARTED');
-  await dropIncoming(holder, ...REPLICATION);
+  await replicationBlock(holder, 'add');
   await write(holder, 'while replication was blocked');
   await eventually('the secondary is disconnected from its peer', () => hasDrbdState(other, 'ro:Secondary/Unknown'));
-  await submitChange(holder, 'maintenance on data');
+  await submitChange(holder, 'maintenance', { on: true, resources: ['data'] });
   for (const machine of [holder, other]) await machine.must('drbdadm net-options --after-sb-1pri=disconnect data');
   await other.must(`set -e
     drbdsetup disk-options 0 --fencing=dont-care
     drbdsetup primary 0 --force
-    dd if=/dev/urandom of=/dev/drbd0 bs=64K seek=1024 count=4 oflag=direct
+    dd if=/dev/urandom of=/dev/drbd0 bs=64K seek=200 count=4 oflag=direct
     drbdsetup secondary 0`);
-  await submitChange(holder, 'maintenance off data');
-  await restoreNetwork(holder);
+  await submitChange(holder, 'maintenance', { on: false, resources: ['data'] });
+  await replicationBlock(holder, 'delete');
   await eventually('the status reports the split brain and the changes on each node', async () => {
     const { message = '' } = (await splitBrainWarning()) ?? {};
     return (
@@ -446,7 +332,7 @@ async function splitBrainIsResolved(holder: VirtualMachine, other: VirtualMachin
  * Runs the failover test from `docs/getting-started.md`. The guide's `nyxctl doctor` step is covered by the namespace
  * tests instead, because it reports these slow machines as overloaded.
  */
-async function failoverTestSucceeds(_: VirtualMachine, other: VirtualMachine): Promise<void> {
+async function failoverTestSucceeds(_: Guest, other: Guest): Promise<void> {
   const { status, stdout, stderr } = await other.run(
     `${guideLines('on the host that does not run the service')} --yes`,
   );
@@ -454,32 +340,19 @@ async function failoverTestSucceeds(_: VirtualMachine, other: VirtualMachine): P
   await checkServes(other, 'the service has moved');
 }
 
-export interface Fault {
-  /** Runs the scenario. `holder` is the machine that runs the service at the start. */
-  inject(holder: VirtualMachine, other: VirtualMachine): Promise<void>;
-  /** Whether an outage alert is expected; `null` if that depends on how long a move or an I/O freeze takes. */
-  readonly outage: boolean | null;
-  /** Set if the scenario deliberately promotes the second replica, so that both are primary for a moment. */
-  readonly promotesBoth?: true;
-}
-
 /** The scenarios, by the name that selects them on the command line. */
-export const FAULTS: Readonly<Record<string, Fault>> = {
+export const RARE_FAULTS: Readonly<Record<string, Fault>> = {
   'failover-test': { inject: failoverTestSucceeds, outage: true },
   'failed-handler': { inject: failedHandlerIsSurvived, outage: false },
   'idle-cut': { inject: idleDisconnectHeals, outage: false },
-  'cut-off-writer': { inject: partitionedWriterIsFenced, outage: true },
   'dead-standby': { inject: deadStandbyFreezes, outage: true },
   'stale-side': { inject: staleSideWaits, outage: true },
-  usb: { inject: usbUnplugIsSurvived, outage: false },
   'killed-ring': { inject: killedRingIsRestarted, outage: false },
   'dead-ring': { inject: deadRingIsReset, outage: true },
-  crash: { inject: crashIsSurvived, outage: true },
-  'power-cut': { inject: powerCutIsSurvived, outage: true },
-  disk: { inject: failedDiskMovesService, outage: null },
+  hang: { inject: hangIsSurvived, outage: true },
+  'unclean-replica': { inject: uncleanReplicaIsKept, outage: true },
   cut: { inject: partitionFencesPassiveNode, outage: null },
   'half-copy': { inject: inconsistentReplicaCannotTakeOver, outage: false },
-  standby: { inject: standbyMoves, outage: null },
   upgrade: { inject: standbyIsUpgraded, outage: false },
   'split-brain': { inject: splitBrainIsResolved, outage: false, promotesBoth: true },
   'older-data': { inject: outdatedReplicaWaits, outage: true },

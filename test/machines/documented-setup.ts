@@ -1,6 +1,6 @@
 /**
  * Reads setup commands from the documentation, so that the tests run exactly what the guides say. Only timeouts are
- * increased: without hardware acceleration, one second of work can take a virtual machine a minute.
+ * increased: one second of work can take a guest on a busy host a minute.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -45,25 +45,9 @@ export async function runGuideBlock(
 
 const LONG_TIMEOUT = '10min';
 
-/**
- * Ring timing for emulated machines. On a busy host a round trip takes seconds, and frequent heartbeats would use all
- * the CPU time.
- */
-const SLOW_TIMING = {
-  profile: 'wide-area',
-  'heartbeat-interval': '3s',
-  'suspicion-timeout': '60s',
-  'token-timeout': '90s',
-  'token-retransmit': '15s',
-  'join-timeout': '5s',
-  'consensus-timeout': '100s',
-  'merge-interval': '20s',
-};
-
-/** Returns the configuration with timeouts and intervals long enough for an emulated machine. */
-export function withLongTimeouts(configuration: string, timing: object = SLOW_TIMING, monitorSeconds = 30): string {
+/** Returns the configuration with timeouts and intervals long enough for a slow guest. */
+export function withLongTimeouts(configuration: string, monitorSeconds: number): string {
   const document = parseDocument(configuration);
-  document.set('timing', timing);
   visit(document, {
     Map(_, map) {
       const agent = map.get('agent');

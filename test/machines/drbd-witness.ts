@@ -48,7 +48,7 @@ async function runFault(pair: Pair<Guest>, name: string, fault: WitnessFault): P
   process.stdout.write(`--    ${name}\n`);
   const [active, standby] = pair;
   const expectedResets = [active.watchdogResets + (fault.resetsActive ? 1 : 0), standby.watchdogResets];
-  const injected = whileWriting(pair, name, () => fault.inject(active, standby), { pauseSeconds: 0, linesBefore: 100 });
+  const injected = whileWriting(pair, () => fault.inject(active, standby));
   report('the two hosts were never seen active at once', !(await areBothActive(pair, injected)));
   const next = await redundantPair(pair);
   await checkServes(next[0], 'the service runs');

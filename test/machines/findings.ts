@@ -4,9 +4,9 @@ import { until } from './machine.ts';
 
 /**
  * How long a check waits for its condition. It is generous because emulated machines on a busy host are slow, and these
- * tests do not measure speed.
+ * tests do not measure speed. CI runs only the faster user-mode guests, and must not spend its time on one failure.
  */
-export const DEADLINE_MS = 1_800_000;
+export const DEADLINE_MS = process.env.CI ? 420_000 : 1_800_000;
 
 let failures = 0;
 
@@ -23,10 +23,8 @@ export function report(sentence: string, passed: boolean, seen = ''): void {
   findings.emit('finding', line, passed);
 }
 
-/** Polls `probe` until it returns true, and reports a failed check if it throws or the deadline passes first. */
+/** Polls `probe` until it returns true. Rejects at the deadline, because the later steps depend on this one. */
 export async function eventually(sentence: string, probe: () => Promise<boolean>): Promise<void> {
-  await until(sentence, DEADLINE_MS, async () => ((await probe()) ? true : null)).then(
-    () => report(sentence, true),
-    (error) => report(sentence, false, String(error)),
-  );
+  await until(sentence, DEADLINE_MS, async () => ((await probe()) ? true : null));
+  report(sentence, true);
 }

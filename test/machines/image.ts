@@ -33,10 +33,10 @@ const DEPENDENCIES =
  * dependency causes a failure. They are preinstalled because unpacking them in an emulated machine is slow.
  */
 const PACKAGES = [
-  ...['systemd-sysv', 'udev', 'dbus', 'nftables', 'procps', 'kmod', 'dmsetup', 'e2fsprogs'],
+  ...['systemd-sysv', 'udev', 'dbus', 'nftables', 'procps', 'kmod', 'e2fsprogs'],
   // The tests use these packages to inspect the virtual machines.
   ...['openssh-server', 'curl'],
-  ...['nginx', 'drbd-utils', ...DEPENDENCIES],
+  ...['nginx', ...DEPENDENCIES],
   // fence-agents depends on this through a virtual package, which debootstrap does not resolve.
   'python3-cffi-backend',
 ];
@@ -54,7 +54,6 @@ const TOOLS = {
   ssh: 'openssh-client',
   busybox: 'busybox-static',
   curl: 'curl',
-  ipmi_sim: 'openipmi',
 };
 
 const INIT = `#!/busybox sh
@@ -226,15 +225,12 @@ function buildDisk(target: string, root: string, kernel: string): void {
   renameSync(temporary, target);
 }
 
-/** Returns the paths of a directory with Debian and of root's private SSH key. Builds them if they are missing. */
-export function buildDebian(): { readonly root: string; readonly sshKey: string } {
+/** Returns the path of the private SSH key for root on the machines. Creates the key if it is missing. */
+export function ensureSshKey(): string {
   mkdirSync(CACHE, { recursive: true });
-  const root = join(CACHE, 'root');
   const sshKey = join(CACHE, 'ssh-key');
   if (!existsSync(sshKey)) run('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-f', sshKey]);
-  once(root, PACKAGES.join(' '), () => buildRoot(root));
-  configureRoot(root, readFileSync(`${sshKey}.pub`, 'utf8'));
-  return { root, sshKey };
+  return sshKey;
 }
 
 /**
@@ -242,7 +238,10 @@ export function buildDebian(): { readonly root: string; readonly sshKey: string 
  * takes several minutes.
  */
 export function buildImage(): Image {
-  const { root, sshKey } = buildDebian();
+  const sshKey = ensureSshKey();
+  const root = join(CACHE, 'root');
+  once(root, PACKAGES.join(' '), () => buildRoot(root));
+  configureRoot(root, readFileSync(`${sshKey}.pub`, 'utf8'));
   const kernel = join(CACHE, 'kernel');
   const initialRamDisk = join(CACHE, 'initial.gz');
   const disk = join(CACHE, 'root.ext4');

@@ -10,7 +10,7 @@ export const LOG_DIRECTORY = join(CACHE, 'logs', `${new Date().toISOString().sli
 const BOOT_DEADLINE_MS = 900_000;
 const COMMAND_DEADLINE_MS = 1_200_000;
 /** Poll rarely, because each poll takes CPU time from an already slow machine. */
-const POLL_MS = 3000;
+const POLL_MS = 2000;
 
 export interface CommandOutcome {
   readonly status: number;

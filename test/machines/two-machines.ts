@@ -16,10 +16,8 @@ const POWER_PORT_OFFSET = 20;
 
 export interface TwoMachines {
   readonly key: Buffer;
-  /** The loopback port of the power control server. */
-  readonly powerPort: number;
-  /** Boots a fresh machine as the first or second node. `devices` are additional QEMU arguments. */
-  boot(index: 0 | 1, devices?: readonly string[]): VirtualMachine;
+  /** Boots a fresh machine as the first or second node. */
+  boot(index: 0 | 1): VirtualMachine;
 }
 
 /** Runs `scenario` and returns the exit code: 0 on success, 1 if a check failed, 3 if a prerequisite is missing. */
@@ -33,14 +31,14 @@ export async function runOnTwoMachines(
   const powerPort = portBase + POWER_PORT_OFFSET;
   const power = new PowerControl(powerPort);
   const booted: VirtualMachine[] = [];
-  const boot: TwoMachines['boot'] = (index, devices = []) => {
+  const boot: TwoMachines['boot'] = (index) => {
     const name = index === 0 ? 'nyx-primary' : 'nyx-secondary';
-    const machine = new VirtualMachine({ name, index, image, secondDisk, portBase, powerPort, devices });
+    const machine = new VirtualMachine({ name, index, image, secondDisk, portBase, powerPort });
     power.take(machine);
     booted.push(machine);
     return machine;
   };
-  await runScenario(booted, () => scenario({ key: clusterKey(), powerPort, boot }));
+  await runScenario(booted, () => scenario({ key: clusterKey(), boot }));
   await Promise.all(booted.map((each) => each.destroy()));
   power.close();
   return failureCount() > 0 ? 1 : 0;
@@ -76,11 +74,14 @@ export async function runScenario(booted: readonly Machine[], scenario: () => Pr
   }
 }
 
-/** Returns the faults that the command line names, or all of them. Exits with status 2 if a name is unknown. */
-export function chosenFaults<F>(faults: Readonly<Record<string, F>>): (readonly [name: string, fault: F])[] {
+/** Returns the faults that the command line names, or `usual`, or all with `--all`. Exits with 2 for an unknown name. */
+export function chosenFaults<F>(
+  faults: Readonly<Record<string, F>>,
+  usual = Object.keys(faults),
+): (readonly [name: string, fault: F])[] {
   const names = process.argv.slice(2).filter((word) => word !== '--keep');
-  if (names.length === 0) return Object.entries(faults);
-  return names.map((name) => {
+  if (names.includes('--all')) return Object.entries(faults);
+  return (names.length === 0 ? usual : names).map((name) => {
     const fault = faults[name];
     if (fault !== undefined) return [name, fault];
     process.stderr.write(`Unknown fault ${name}. Choose from: ${Object.keys(faults).join(' ')}\n`);

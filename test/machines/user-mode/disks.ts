@@ -5,15 +5,23 @@ import { CACHE, once, REPOSITORY, run } from '../image.ts';
 import { GUEST_NAMES, guestAddress, NETWORKS } from './networks.ts';
 
 const MODULES = '/usr/lib/uml/modules';
+const UNPACK_DEBIAN = join(import.meta.dirname, 'unpack-debian');
+
+/** An empty disk that keeps its contents across power cycles. Its device-mapper table can inject I/O errors. */
+export const DATA_DISK = '/dev/mapper/data-disk';
+export const DATA_BYTES = 16 * 1024 * 1024;
+export const dataDiskTable = (state: 'working' | 'failed'): string =>
+  `0 ${DATA_BYTES / 512} ${state === 'working' ? 'linear /dev/ubdc 0' : 'error'}`;
 
 /** Replaces udev and systemd-networkd, which would take most of the boot time. */
 const GUEST_UNIT = `[Unit]
-Before=ssh.service nyxd.service
+Before=ssh.service nyxd.service nyx-listener.service
 [Service]
 Type=oneshot
 RemainAfterExit=yes
 ExecStart=mount -t ext4 -o ro /dev/ubdb /opt
 ExecStart=ip -batch /etc/%H.ip
+ExecStart=dmsetup create data-disk --table "${dataDiskTable('working')}"
 `;
 
 const networkCommands = (index: number): string =>
@@ -24,46 +32,33 @@ const networkCommands = (index: number): string =>
 
 const FILES: Readonly<Record<string, string>> = {
   'etc/hosts': '127.0.0.1 localhost\n',
-  'etc/modules-load.d/guest.conf': 'drbd\n',
-  'etc/ssh/sshd_config.d/guest.conf': 'UsePAM no\n',
-  'etc/systemd/system/default.target': '[Unit]\nRequires=multi-user.target guest.service\nAllowIsolate=yes\n',
+  'etc/machine-id': '',
+  'etc/modules-load.d/guest.conf': 'drbd\ndm_mod\nsoftdog\n',
+  'etc/ssh/sshd_config': 'HostKey /etc/ssh/host-key\nKexAlgorithms curve25519-sha256\n',
+  'etc/systemd/system.conf': '[Manager]\nDefaultTimeoutStartSec=10min\n',
+  'etc/systemd/system/default.target':
+    '[Unit]\nRequires=multi-user.target guest.service ssh.service\nAllowIsolate=yes\n',
   'etc/systemd/system/guest.service': GUEST_UNIT,
   ...Object.fromEntries(GUEST_NAMES.map((name, index) => [`etc/${name}.ip`, networkCommands(index)])),
 };
 /** These paths are links to the product disk, which is mounted at `/opt`. */
 const PRODUCT_PATHS = ['usr/lib/nyx', 'usr/sbin/nyxd', 'usr/sbin/nyxctl'];
-/** Units that only make the boot slower. */
-const MASKED_UNITS = [
-  ...['getty.target', 'timers.target', 'e2scrub_reap.service', 'logd.service', 'modprobe@.service'],
-  ...['udevd', 'udev-trigger', 'networkd', 'network-generator', 'logind', 'binfmt'].map(
-    (name) => `systemd-${name}.service`,
-  ),
-  ...['update-utmp', 'journal-flush', 'random-seed', 'sysusers', 'tmpfiles-setup-dev'].map(
-    (name) => `systemd-${name}.service`,
-  ),
-  ...['udevd-control', 'udevd-kernel', 'networkd'].map((name) => `systemd-${name}.socket`),
-];
 
-/** Returns the path of a root disk made from the directory `debian`. */
-export function buildRootDisk(debian: string): string {
-  const disk = join(CACHE, 'user-mode.ext4');
-  const stamp = readFileSync(`${debian}.stamp`, 'utf8');
-  once(disk, JSON.stringify([stamp, readdirSync(MODULES), FILES, PRODUCT_PATHS, MASKED_UNITS]), () => {
-    const root = join(CACHE, 'user-mode-root');
-    rmSync(root, { recursive: true, force: true });
-    run('cp', ['--archive', '--link', debian, root]);
-    // The files are hard links into `debian`, so they must be replaced and never overwritten.
-    const vacate = (path: string): string => {
-      rmSync(join(root, path), { recursive: true, force: true });
-      mkdirSync(dirname(join(root, path)), { recursive: true });
-      return join(root, path);
-    };
-    cpSync(MODULES, vacate('usr/lib/modules'), { recursive: true });
-    for (const [path, text] of Object.entries(FILES)) writeFileSync(vacate(path), text);
-    for (const path of PRODUCT_PATHS) symlinkSync(`/opt/${path}`, vacate(path));
-    for (const unit of MASKED_UNITS) symlinkSync('/dev/null', vacate(`etc/systemd/system/${unit}`));
-    run('mke2fs', ['-q', '-t', 'ext4', '-E', 'lazy_itable_init=0', '-d', root, disk, '2G']);
-    rmSync(root, { recursive: true });
+/** Returns the path of a root disk on which root can log in with `sshKey`. The first build needs apt's mirror. */
+export function buildRootDisk(sshKey: string): string {
+  const [debian, disk] = [join(CACHE, 'user-mode-root'), join(CACHE, 'user-mode.ext4')];
+  const files = { ...FILES, 'root/.ssh/authorized_keys': readFileSync(`${sshKey}.pub`, 'utf8') };
+  once(disk, JSON.stringify([readFileSync(UNPACK_DEBIAN, 'utf8'), readdirSync(MODULES), files, PRODUCT_PATHS]), () => {
+    rmSync(debian, { recursive: true, force: true });
+    run(UNPACK_DEBIAN, [debian]);
+    cpSync(MODULES, join(debian, 'usr/lib/modules'), { recursive: true });
+    for (const [path, text] of Object.entries(files)) {
+      mkdirSync(dirname(join(debian, path)), { recursive: true });
+      writeFileSync(join(debian, path), text);
+    }
+    for (const path of PRODUCT_PATHS) symlinkSync(`/opt/${path}`, join(debian, path));
+    run('mke2fs', ['-q', '-t', 'ext4', '-E', 'lazy_itable_init=0', '-d', debian, disk, '1G']);
+    rmSync(debian, { recursive: true });
   });
   return disk;
 }

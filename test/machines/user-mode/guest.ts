@@ -2,17 +2,20 @@
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { chownSync, closeSync, mkdirSync, openSync, readFileSync, truncateSync, writeFileSync } from 'node:fs';
+import { request } from 'node:http';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
+import { json } from 'node:stream/consumers';
 import { SimulatedBmc } from '../bmc.ts';
-import { BMC_PASSWORD, BMC_USER } from '../disk-checks.ts';
 import { macAddress } from '../image.ts';
 import { Machine, sshArgumentsFor } from '../machine.ts';
+import { DATA_BYTES } from './disks.ts';
 import { bmcAddress, GUEST_USER, guestAddress, NETWORKS, type Network, setConnected, tapDevice } from './networks.ts';
 
-/** An empty disk that keeps its contents across power cycles. */
-export const DATA_DISK = '/dev/ubdc';
-const DATA_BYTES = 32 * 1024 * 1024;
+/** The login for the simulated BMCs. */
+export const BMC_USER = 'nyx';
+export const BMC_PASSWORD = 'bmc-password';
+const API_DEADLINE_MS = 120_000;
 
 export interface GuestOptions {
   readonly name: string;
@@ -89,13 +92,42 @@ export class Guest extends Machine {
     });
     closeSync(log);
     this.#kernel = kernel;
-    this.sshArguments = sshArgumentsFor(sshKey, guestAddress('management', index), 22);
+    this.sshArguments = [
+      ...['-o', 'ControlPersist=yes', '-o', 'StreamLocalBindUnlink=yes', '-L', `${directory}.api:/run/nyx/api.sock`],
+      ...sshArgumentsFor(sshKey, guestAddress('management', index), 22),
+    ];
     kernel.once('exit', () => {
       killGroup(kernel);
       this.#kernel = null;
       // A dead guest closes no connection, so its commands would never return.
       spawnSync('ssh', ['-O', 'exit', ...this.sshArguments]);
     });
+  }
+
+  /**
+   * Calls the guest's REST API through the SSH connection, which starts no process in the guest. Returns `null` unless
+   * the request succeeds.
+   */
+  api<Answer>(path: string, method = 'GET', body?: object): Promise<Answer | null> {
+    const options = {
+      ...{ socketPath: `${this.#options.directory}.api`, path: `/api/v1/${path}`, method },
+      ...{ headers: body ? { 'content-type': 'application/json' } : {}, signal: AbortSignal.timeout(API_DEADLINE_MS) },
+    };
+    return new Promise((resolve) => {
+      request(options, async (response) => {
+        const answer = (await json(response).catch(() => null)) as Answer | null;
+        const isRefused = (response.statusCode ?? 0) >= 300;
+        if (isRefused && method !== 'GET') process.stdout.write(`--    ${method} ${path}: ${JSON.stringify(answer)}\n`);
+        resolve(isRefused ? null : answer);
+      })
+        .on('error', () => resolve(null))
+        .end(body && JSON.stringify(body));
+    });
+  }
+
+  /** Simulates a kernel that hangs while the power stays on. */
+  freeze(): void {
+    this.#kernel?.kill('SIGSTOP');
   }
 
   /** Kills the kernel, which loses its page cache. The BMC keeps running. */
@@ -124,8 +156,12 @@ export class Guest extends Machine {
       ...{ name, address: bmcAddress(index), port: 623, user: BMC_USER, password: BMC_PASSWORD },
       ...{ power: `http://127.0.0.1:${powerPort}/machines/${name}`, directory: `${directory}-bmc` },
     });
-    for (const network of NETWORKS) setConnected(network, index, true);
+    this.reconnect();
     await this.booted();
+  }
+
+  reconnect(): void {
+    for (const network of NETWORKS) setConnected(network, this.#options.index, true);
   }
 
   /** Drops all of the guest's traffic on these networks. */

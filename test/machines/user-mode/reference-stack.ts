@@ -1,46 +1,46 @@
 /** Sets up a cluster on two guests: IPMI fencing, DRBD, a file system, an address, nginx and Mattermost. */
 import { stringify } from 'yaml';
 import { SERVICE_ADDRESS } from '../../../tools/lab/topology.ts';
-import { BMC_PASSWORD, BMC_USER } from '../disk-checks.ts';
-import { documentedBlock, withLongTimeouts } from '../documented-setup.ts';
-import { EXTEND_DRBD_TIMEOUTS, SITE } from '../getting-started.ts';
+import { hasDrbdState, statusOf, submitChange } from '../disk-checks.ts';
+import { documentedBlock, guideLines, withLongTimeouts } from '../documented-setup.ts';
+import { DEADLINE_MS, eventually, report } from '../findings.ts';
 import { clusterKey, SLOW_MACHINE } from '../installed-machine.ts';
-import type { Pair } from '../machine.ts';
+import { type Pair, until } from '../machine.ts';
 import { listenToChat } from '../observers.ts';
-import { DATA_DISK, type Guest } from './guest.ts';
+import { DATA_DISK } from './disks.ts';
+import { BMC_PASSWORD, BMC_USER, type Guest } from './guest.ts';
 import { bmcAddress, guestAddress, hostAddress } from './networks.ts';
 
 const CHAT_PORT = 8065;
+const SITE = '/etc/nginx/sites-enabled/default';
 /** A guest on a busy host can stall for seconds. */
 const TIMING = { profile: 'wide-area', 'heartbeat-interval': '1s', 'suspicion-timeout': '6s' };
 /** One run of a shell agent costs a guest seconds of processor time. */
 const MONITOR_SECONDS = 180;
-const DRBD_PARAMETERS = { drbd_resource: 'data', adjust_master_score: '5 10 1000 10000' };
-
-/**
- * Creates the volume with the settings of `nyxctl replicate`, a faster resynchronization and a longer ping timeout. The
- * command itself would add minutes, and is run by `test:drbd`.
- */
-async function createVolume(guests: Pair): Promise<void> {
-  const resource = `resource data {
-  device /dev/drbd0;
-  disk ${DATA_DISK};
-  meta-disk internal;
-  disk { on-io-error detach; fencing resource-and-stonith; c-plan-ahead 0; resync-rate 20M; }
-  handlers { fence-peer "/run/nyx/programs/drbd-fence-peer data"; }
-  net { protocol C; after-sb-0pri discard-zero-changes; after-sb-1pri discard-secondary; ping-timeout 30; }
-${guests.map(({ name }, index) => `  on ${name} { address ${guestAddress('link0', index)}:7788; }\n`).join('')}}
+/** Longer timeouts, and a resynchronization that starts at full speed. `nyxctl replicate` writes all other settings. */
+const DRBD_DEFAULTS = `global { usage-count no; cmd-timeout-short 600; cmd-timeout-medium 600; }
+common { disk { c-plan-ahead 0; c-min-rate 0; resync-rate 20M; } net { ping-timeout 60; } }
 `;
-  await Promise.all(
-    guests.map(async (guest) => {
-      await guest.write('/etc/drbd.d/data.res', resource);
-      await guest.must("sed -i 's/usage-count yes/usage-count no/' /etc/drbd.d/global_common.conf && mkdir /srv/nyx");
-      await guest.must('drbdadm create-md --force data && drbdadm up data && drbdsetup wait-connect 0');
-    }),
+
+/** Runs the `nyxctl replicate` of the getting-started guide, and returns whether it changed anything. */
+export async function runReplicate(guest: Guest, options = ''): Promise<boolean> {
+  const line = guideLines('on both hosts, one after the other').join().replace('/dev/sdb', DATA_DISK);
+  return JSON.parse(await guest.must(`${line} --json --no-wait ${options}`)).changed;
+}
+
+/** Adds the volume in maintenance mode, so that nothing starts before its timeouts have been increased. */
+async function addVolume([first, second]: Pair<Guest>): Promise<void> {
+  await eventually('the cluster forms', async () => {
+    return (await statusOf(second))?.nodes.every(({ state }) => state === 'online') === true;
+  });
+  await submitChange(second, 'maintenance', { on: true });
+  for (const guest of [first, second]) report(`replicate sets up ${guest.name}`, (await runReplicate(guest)) !== false);
+  const current = await until('the configuration', DEADLINE_MS, () =>
+    second.api<{ document: string }>('configuration'),
   );
-  // Both disks contain only zeros, so they need no initial synchronization.
-  await guests[0].must('drbdadm new-current-uuid --clear-bitmap data/0 && drbdadm primary data');
-  await guests[0].must('mkfs.ext4 -q -E nodiscard /dev/drbd0 && drbdadm secondary data');
+  await submitChange(second, 'configuration', { document: withLongTimeouts(current.document, MONITOR_SECONDS) }, 'PUT');
+  await eventually('the initial synchronization ends', () => hasDrbdState(first, 'ds:UpToDate/UpToDate'));
+  await submitChange(second, 'maintenance', { on: false });
 }
 
 function configurationFor(guests: Pair, sections: object): object {
@@ -54,10 +54,6 @@ function configurationFor(guests: Pair, sections: object): object {
     parameters: { ip: bmcAddress(index), username: BMC_USER, password: { secret: 'bmc' }, lanplus: '1', cipher: '3' },
   });
   const group = {
-    files: {
-      agent: 'ocf:heartbeat:Filesystem',
-      parameters: { device: '/dev/drbd0', directory: '/srv/nyx', fstype: 'ext4' },
-    },
     address: { agent: 'ocf:heartbeat:IPaddr2', parameters: { ip: SERVICE_ADDRESS, cidr_netmask: '24' } },
     page: { agent: 'ocf:heartbeat:nginx' },
     chat: { agent: 'ocf:nyx:Mattermost', parameters: { webhook: { secret: 'mattermost' } } },
@@ -67,11 +63,9 @@ function configurationFor(guests: Pair, sections: object): object {
     nodes: Object.fromEntries(guests.map(({ name }, index) => [name, node(index)])),
     key: '/etc/nyx/cluster.key',
     fencing: Object.fromEntries(guests.map(({ name }, index) => [`power-${name}`, device(name, index)])),
-    resources: {
-      data: { promotable: {}, primitive: { agent: 'ocf:linbit:drbd', parameters: DRBD_PARAMETERS } },
-      site: { group },
-    },
-    constraints: [{ colocate: 'site', with: 'promoted data' }, { order: ['promote data', 'site'] }],
+    resources: { site: { group } },
+    alerts: { outages: { to: 'mattermost', webhook: { secret: 'mattermost' } } },
+    timing: TIMING,
     defaults: { stickiness: 100 },
     ...sections,
   };
@@ -86,7 +80,7 @@ export async function startReferenceStack(
   listenToChat(CHAT_PORT, hostAddress('service'));
   const mattermost = `http://${hostAddress('service')}:${CHAT_PORT}/hooks/nyx`;
   const key = clusterKey().toString('base64');
-  const configuration = withLongTimeouts(stringify(configurationFor(guests, sections)), TIMING, MONITOR_SECONDS);
+  const configuration = withLongTimeouts(stringify(configurationFor(guests, sections)), MONITOR_SECONDS);
   await Promise.all(
     guests.map(async (guest) => {
       for (const [name, secret] of Object.entries({ ...secrets, mattermost, bmc: BMC_PASSWORD }))
@@ -94,13 +88,12 @@ export async function startReferenceStack(
       await guest.must('base64 -d | install -m 600 /dev/stdin /etc/nyx/cluster.key', key);
       await guest.write('/etc/nyx/nyx.yaml', configuration);
       await guest.write(SITE, documentedBlock('guides/drbd.md', SITE));
-      await guest.must(EXTEND_DRBD_TIMEOUTS);
+      await guest.write('/etc/drbd.d/global_common.conf', DRBD_DEFAULTS);
       await guest.write('/etc/systemd/system/nyxd.service.d/slow.conf', `${SLOW_MACHINE}WatchdogSec=10min\n`);
-      await guest.must(
-        'cp /opt/lib/systemd/system/nyxd.service /lib/systemd/system && systemctl enable --no-reload nyxd',
-      );
+      await guest.must(`cp /opt/lib/systemd/system/*.service /lib/systemd/system &&
+        systemd-sysusers /opt/usr/lib/sysusers.d/nyx.conf && systemctl enable --now nyxd`);
     }),
   );
-  await createVolume(guests);
-  await Promise.all(guests.map((guest) => guest.must('systemctl start nyxd && sync')));
+  await addVolume(guests);
+  await Promise.all(guests.map((guest) => guest.must('sync')));
 }

@@ -4,8 +4,9 @@
  */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { installPackages } from '../../../tools/lab/packages.ts';
 import { failureCount } from '../findings.ts';
-import { buildDebian, missingPackages, run } from '../image.ts';
+import { ensureSshKey, missingPackages, run } from '../image.ts';
 import type { Pair } from '../machine.ts';
 import { PowerControl } from '../power-control.ts';
 import { hasPrerequisites, runScenario } from '../two-machines.ts';
@@ -15,7 +16,7 @@ import { createNetworks, GUEST_NAMES } from './networks.ts';
 
 const TOOLS = {
   'linux.uml': 'user-mode-linux',
-  debootstrap: 'debootstrap',
+  'systemd-sysusers': 'systemd',
   mke2fs: 'e2fsprogs',
   ip: 'iproute2',
   ssh: 'openssh-client',
@@ -39,10 +40,12 @@ function enterNamespaces(): never {
  * missing. The calling program is started a second time, so it must have no side effects before this call.
  */
 export async function runOnTwoGuests(scenario: (guests: Pair<Guest>) => Promise<void>): Promise<number> {
+  const missing = missingPackages(TOOLS);
+  if (missing.length > 0 && process.getuid?.() === 0) await installPackages(missing);
   if (!hasPrerequisites(missingPackages(TOOLS))) return 3;
   // The first build needs the host's network.
-  const { root, sshKey } = buildDebian();
-  const cachedDisk = buildRootDisk(root);
+  const sshKey = ensureSshKey();
+  const cachedDisk = buildRootDisk(sshKey);
   if (process.env.NYX_GUEST_NAMESPACES === undefined) enterNamespaces();
   run('mount', ['--mkdir', '-t', 'tmpfs', '-o', 'mode=755', 'guests', SCRATCH]);
   // The unprivileged kernels may have no access to the repository or to the host's /dev/net/tun.
