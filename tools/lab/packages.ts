@@ -64,6 +64,9 @@ const SOFTWARE: readonly Need[] = [
   { package: 'fence-agents', programs: ['fence_ipmilan'] },
   { package: 'ipmitool', programs: ['ipmitool'] },
   { package: 'openipmi', programs: ['ipmi_sim'] },
+  // For the DRBD tests.
+  { package: 'drbd-utils', programs: ['drbdadm'] },
+  { package: 'user-mode-linux', programs: ['linux.uml'] },
   // For the witness tests.
   { package: 'etcd-server', programs: ['etcd'] },
   // For the web console tests.

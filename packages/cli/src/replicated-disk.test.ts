@@ -1,10 +1,23 @@
-import { expect, test } from 'vitest';
-import { agentParameters, isRunByCluster, replicationAddresses, requireService } from './commands/replicate.ts';
+import { spawnSync } from 'node:child_process';
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import {
+  agentParameters,
+  isRunByCluster,
+  replicationAddresses,
+  requireMountPoint,
+  requireService,
+} from './commands/replicate.ts';
 import { type DiskHost, prepareReplica } from './replicated-disk.ts';
 
 const ADDRESSES = { alpha: '10.77.1.1', beta: '10.77.1.2' };
 
 interface Host {
+  /** The version code of the loaded kernel module, or 0. The installed module is version 9. */
+  loaded: string;
+  isKernelSet?: true;
   files: Record<string, string>;
   /** Signatures that were on the disk before the test, as `wipefs` lists them. */
   contents: string;
@@ -24,7 +37,7 @@ class Pair {
 
   constructor(contents: Readonly<Record<string, string>> = {}) {
     const host = (name: string): Host => ({
-      ...{ files: {}, contents: contents[name] ?? '', role: 'Secondary', hasFiles: false },
+      ...{ loaded: '0x08040b', files: {}, contents: contents[name] ?? '', role: 'Secondary', hasFiles: false },
       ...{ metadata: new Set(), copies: new Map() },
     });
     this.#hosts = new Map(Object.keys(ADDRESSES).map((name) => [name, host(name)]));
@@ -35,18 +48,18 @@ class Pair {
     const other = [...this.#hosts].find(([each]) => each !== name)?.[1];
     if (!own || !other) throw new Error(`unknown host ${name}`);
     return {
+      ask: async (program, words) => answer(own, other, program, words),
       run: async (program, words) => {
-        const output = answer(own, other, program, words);
-        if (!/state|role|--noheadings/.test(words[0] ?? ''))
-          this.done.push(`${name}: ${[program, ...words].join(' ')}`);
-        return output;
+        answer(own, other, program, words);
+        this.done.push(`${name}: ${[program, ...words].join(' ')}`);
       },
       resourceFiles: async () => own.files,
       writeResourceFile: async (file, text) => {
         own.files = { ...own.files, [file]: text };
       },
       setKernel: async (setting, value) => {
-        this.done.push(`${name}: ${setting}=${value}`);
+        if (!own.isKernelSet) this.done.push(`${name}: ${setting}=${value}`);
+        own.isKernelSet = true;
       },
       pause: async () => {},
     };
@@ -79,8 +92,14 @@ function answer(own: Host, other: Host, program: string, words: readonly string[
     case 'wipefs --noheadings':
       if (of.startsWith('/dev/drbd')) return own.hasFiles ? 'ext4\n' : '';
       return `${own.contents}${own.metadata.has(of) ? 'drbd\n' : ''}${own.hasFiles ? 'ext4\n' : ''}`;
-    case 'drbdadm role':
-      return `${own.role}/${other.role}\n`;
+    case 'drbdadm --version':
+      return `DRBD_KERNEL_VERSION_CODE=${own.loaded}\nDRBDADM_VERSION_CODE=0x091600\n`;
+    case 'modinfo --field=version':
+      return '9.2.12\n';
+    case 'drbdadm --dry-run':
+      return '';
+    case 'drbdsetup events2':
+      return `exists resource name:data role:${own.role}\nexists connection name:data role:${other.role}\n`;
     case 'wipefs --all':
       own.contents = '';
       return '';
@@ -92,7 +111,7 @@ function answer(own: Host, other: Host, program: string, words: readonly string[
       own.metadata.add(/disk (\S+);/.exec(own.files[of] ?? '')?.[1] ?? '');
       return '';
     case 'drbdadm adjust':
-      if (!own.copies.has(of)) own.copies.set(of, 'Inconsistent');
+      if (!own.copies.has(of)) own.copies.set(of, own.hasFiles ? 'UpToDate' : 'Inconsistent');
       return '';
     case 'drbdadm primary':
       own.copies.set(of, 'UpToDate');
@@ -115,8 +134,8 @@ function answer(own: Host, other: Host, program: string, words: readonly string[
 
 test('the first host waits, and the second host creates the file system exactly once', async () => {
   const pair = new Pair();
-  expect(await pair.prepare('alpha')).toEqual({ device: '/dev/drbd0', isReady: false });
-  expect(await pair.prepare('beta')).toEqual({ device: '/dev/drbd0', isReady: true });
+  expect(await pair.prepare('alpha')).toEqual({ device: '/dev/drbd0', version: 8, isReady: false });
+  expect(await pair.prepare('beta')).toEqual({ device: '/dev/drbd0', version: 8, isReady: true });
   const done = [...pair.done];
   expect(done).toEqual([
     'alpha: drbdadm create-md --force data',
@@ -129,8 +148,8 @@ test('the first host waits, and the second host creates the file system exactly 
     'beta: mkfs.ext4 -q /dev/drbd0',
     'beta: drbdadm secondary data',
   ]);
-  expect(await pair.prepare('alpha')).toEqual({ device: '/dev/drbd0', isReady: true });
-  expect(pair.done).toEqual([...done, 'alpha: net.ipv4.ip_nonlocal_bind=1', 'alpha: drbdadm adjust data']);
+  expect(await pair.prepare('alpha')).toEqual({ device: '/dev/drbd0', version: 8, isReady: true });
+  expect(pair.done).toEqual(done);
 });
 
 test('retries an interrupted file system creation', async () => {
@@ -141,12 +160,7 @@ test('retries an interrupted file system creation', async () => {
   expect(await pair.prepare('alpha')).toMatchObject({ isReady: false });
   const before = pair.done.length;
   expect(await pair.prepare('beta')).toMatchObject({ isReady: true });
-  expect(pair.done.slice(before)).toEqual([
-    'beta: net.ipv4.ip_nonlocal_bind=1',
-    'beta: drbdadm adjust data',
-    'beta: mkfs.ext4 -q /dev/drbd0',
-    'beta: drbdadm secondary data',
-  ]);
+  expect(pair.done.slice(before)).toEqual(['beta: mkfs.ext4 -q /dev/drbd0', 'beta: drbdadm secondary data']);
 });
 
 test('overwrites existing data only with --overwrite', async () => {
@@ -178,8 +192,7 @@ test.each([true, false])('never overwrites a replica after a power failure (in u
   const pair = await replicated();
   pair.restart('beta');
   await pair.prepare('beta', { overwrite: true, isInUse });
-  expect(pair.done).toContain('beta: drbdadm adjust data');
-  expect(pair.done.join()).not.toMatch(/wipefs|create-md|mkfs/);
+  expect(pair.done).toEqual(isInUse ? [] : ['beta: drbdadm adjust data']);
 });
 
 test.each([
@@ -202,12 +215,14 @@ fencing:
   power: { agent: fence_lab, targets: [alpha, beta] }
 resources:
   store: { promotable: {}, primitive: { agent: ocf:linbit:drbd, parameters: { drbd_resource: data } } }
-  mail-files: { agent: ocf:heartbeat:Filesystem }
+  mail-files: { agent: ocf:heartbeat:Filesystem, parameters: { directory: /srv/mail } }
 `;
   expect(isRunByCluster(document, 'data')).toBe(true);
   expect(isRunByCluster(document, 'new')).toBe(false);
   expect(() => isRunByCluster(document, 'store')).toThrow('different resource named store');
   expect(() => isRunByCluster(document, 'mail')).toThrow('different resource named mail-files');
+  expect(() => requireMountPoint(document, 'mail', '/srv/mail/')).not.toThrow();
+  expect(() => requireMountPoint(document, 'mail', '/srv/post')).toThrow('already mounts mail on /srv/mail');
   expect(() => requireService(document, 'store')).not.toThrow();
   expect(() => requireService(document, 'stroe')).toThrow('Unknown resource "stroe"');
 });
@@ -237,4 +252,34 @@ fencing: { power: { agent: fence_lab, targets: [a, b] } }
   expect(agentParameters(document, 'data')).toBe('{ drbd_resource: data }');
   const witness = 'witness: { backend: etcd, url: "https://10.0.1.3:2379" }';
   expect(agentParameters(document + witness, 'data')).toContain('adjust_master_score: 5 ');
+});
+
+const DRBDADM = '/sbin/drbdadm';
+const IPV6 = { alpha: 'fd00::1', beta: 'fd00::2' };
+const CALLS_OF_9 = [/new-resource data 1 .*--auto-promote=no/, /new-peer data 0 .*--fencing=resource-and-stonith/];
+
+test.skipIf(!existsSync(DRBDADM)).each([
+  ['8.4.11', '0x08040b', ADDRESSES, [/attach .*--fencing=resource-and-stonith/]],
+  ['9.2.12', '0x09020c', ADDRESSES, CALLS_OF_9],
+  ['9.2.12', '0x000000', IPV6, CALLS_OF_9],
+])('drbdadm accepts the resource file for DRBD %s (loaded: %s)', async (version, loaded, addresses, calls) => {
+  const pair = new Pair();
+  pair.restart('beta', { loaded });
+  await pair.prepare('beta', { addresses });
+  const { data = '' } = await pair.host('beta').resourceFiles();
+  const directory = mkdtempSync(join(tmpdir(), 'nyx-drbdadm-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  writeFileSync(join(directory, 'drbd.conf'), `global { usage-count no; disable-ip-verification; }\n${data}`);
+  const program = version.startsWith('9') ? DRBDADM : '/lib/drbd/drbdadm-84';
+  const { status, stdout, stderr } = spawnSync(
+    program,
+    ['-c', join(directory, 'drbd.conf'), '--dry-run', 'up', 'data'],
+    {
+      encoding: 'utf8',
+      env: { PATH: '/sbin:/bin', __DRBD_NODE__: 'beta', DRBD_DRIVER_VERSION_OVERRIDE: version },
+    },
+  );
+  expect(status, stderr).toBe(0);
+  for (const call of calls) expect(stdout).toMatch(call);
+  expect(data.includes('never been run')).toBe(version.startsWith('9'));
 });

@@ -7,12 +7,14 @@ import { NyxError } from '@nyx/foundation';
 
 /** The host operations that the procedure needs. */
 export interface DiskHost {
-  /** Runs a program and returns its stdout. Rejects if the program fails. */
-  run(program: string, words: readonly string[]): Promise<string>;
+  /** Runs a program that changes nothing, and returns its stdout. Rejects if the program fails. */
+  ask(program: string, words: readonly string[]): Promise<string>;
+  /** Runs a program that changes the host. Rejects if the program fails. */
+  run(program: string, words: readonly string[]): Promise<void>;
   /** Returns the contents of the DRBD resource files, keyed by file name without `.res`. */
   resourceFiles(): Promise<Readonly<Record<string, string>>>;
   writeResourceFile(name: string, text: string): Promise<void>;
-  /** Sets a sysctl immediately and persistently. */
+  /** Sets a sysctl immediately and persistently, unless it is set already. */
   setKernel(setting: string, value: string): Promise<void>;
   pause(): Promise<void>;
 }
@@ -37,8 +39,14 @@ export interface PreparedReplica {
   readonly device: string;
   /** True if both replicas are set up and one of them has initial data. */
   readonly isReady: boolean;
+  /** The major version of the kernel module. */
+  readonly version: 8 | 9;
 }
 
+export const DRBD_9_UNTESTED =
+  'Nyx has never been run with the DRBD 9 kernel module. Test a failover before you rely on it.';
+
+const FENCING = 'fencing resource-and-stonith;';
 const FIRST_PORT = 7788;
 /** How many times to check whether the peer has connected. */
 const LOOKS = 20;
@@ -53,23 +61,32 @@ function freeMinor(files: Readonly<Record<string, string>>): number {
   return minor;
 }
 
+/** Returns the major version of the loaded kernel module, or else of the module that would be loaded. */
+async function moduleVersion(host: DiskHost): Promise<8 | 9> {
+  const loaded = Number(/^DRBD_KERNEL_VERSION_CODE=(\w+)/m.exec(await host.ask('drbdadm', ['--version']))?.[1]) >> 16;
+  const major = loaded || Number.parseInt(await host.ask('modinfo', ['--field=version', 'drbd']), 10);
+  return major >= 9 ? 9 : 8;
+}
+
 /** Returns the DRBD resource file for both hosts. `docs/guides/drbd.md` explains each setting. */
 export function resourceText(
   { name, device, addresses }: Omit<ReplicaRequest, 'overwrite' | 'isInUse'>,
   minor: number,
+  version: 8 | 9,
 ): string {
+  const only = (wanted: 8 | 9, text: string): string => (version === wanted ? text : '');
   const hosts = Object.entries(addresses).map(
-    ([host, address]) =>
-      `  on ${host} { address ${address.includes(':') ? `ipv6 [${address}]` : address}:${FIRST_PORT + minor}; }\n`,
+    ([host, address], index) =>
+      `  on ${host} { ${only(9, `node-id ${index}; `)}address ${address.includes(':') ? `ipv6 [${address}]` : address}:${FIRST_PORT + minor}; }\n`,
   );
-  return `resource ${name} {
+  return `${only(9, `# ${DRBD_9_UNTESTED}\n`)}resource ${name} {
   device /dev/drbd${minor};
   disk ${device};
   meta-disk internal;
-  disk { on-io-error detach; fencing resource-and-stonith; }
+  disk { on-io-error detach; ${only(8, `${FENCING} `)}}${only(9, '\n  options { auto-promote no; }')}
   handlers { fence-peer "/run/nyx/programs/drbd-fence-peer ${name}"; }
   net {
-    protocol C;
+    protocol C;${only(9, `\n    ${FENCING}`)}
     after-sb-0pri discard-zero-changes;
     after-sb-1pri discard-secondary;
   }
@@ -85,25 +102,25 @@ const placesIn = (text: string): string => text.match(/\b(?:device|disk|address)
 
 /** Returns the signatures found on a disk, such as `ext4`. */
 const contentsOf = async (host: DiskHost, device: string): Promise<readonly string[]> =>
-  (await host.run('wipefs', ['--noheadings', '--output', 'TYPE', device])).split(/\s+/).filter(Boolean);
+  (await host.ask('wipefs', ['--noheadings', '--output', 'TYPE', device])).split(/\s+/).filter(Boolean);
 
 /**
  * Creates DRBD metadata on the disk unless `wipefs` shows that it already has some. A failing `drbdadm` is not taken as
  * a sign of missing metadata, because it can also fail on a good replica, for example after a power failure.
  *
  * `overwrite` is ignored for a disk that may have been a replica, because an operator who reruns the command with the
- * same options does not mean to erase it.
+ * same options does not mean to erase it. Returns true if it created the metadata.
  */
 async function ensureMetadata(
   host: DiskHost,
   wanted: ReplicaRequest,
   text: string,
   isDescribed: boolean,
-): Promise<void> {
+): Promise<boolean> {
   const { name, device, overwrite } = wanted;
   const found = await contentsOf(host, device);
   const isCopy = found.includes('drbd');
-  if (isCopy && isDescribed) return;
+  if (isCopy && isDescribed) return false;
   if (found.length > 0) {
     const message = `${device} contains data (${[...new Set(found)].join(', ')})`;
     if (isCopy || isDescribed) {
@@ -121,19 +138,20 @@ async function ensureMetadata(
   }
   await host.writeResourceFile(name, text);
   await host.run('drbdadm', ['create-md', '--force', name]);
+  return true;
 }
 
 /**
  * Returns the DRBD disk states, local first, such as `UpToDate/Inconsistent`. Returns `null` if the resource is not up.
  */
 async function diskStatesOf(host: DiskHost, name: string): Promise<string | null> {
-  const states = await host.run('drbdadm', ['dstate', name]).catch(() => '');
+  const states = await host.ask('drbdadm', ['dstate', name]).catch(() => '');
   return /^\w+\/\w+/.exec(states.trim())?.[0] ?? null;
 }
 
 async function isConnected(host: DiskHost, name: string): Promise<boolean> {
   for (let look = 0; look < LOOKS; look += 1) {
-    const state = await host.run('drbdadm', ['cstate', name]);
+    const state = await host.ask('drbdadm', ['cstate', name]);
     if (/^(Connected|Sync|PausedSync|Verify)/.test(state.trim())) return true;
     await host.pause();
   }
@@ -145,7 +163,8 @@ export async function prepareReplica(host: DiskHost, wanted: ReplicaRequest): Pr
   const files = await host.resourceFiles();
   const known = files[name];
   const minor = known === undefined ? freeMinor(files) : minorIn(known);
-  const text = resourceText(wanted, minor);
+  const version = await moduleVersion(host);
+  const text = resourceText(wanted, minor, version);
   if (known !== undefined && placesIn(known) !== placesIn(text)) {
     throw new NyxError('NYX_CLI_FILE_EXISTS', `/etc/drbd.d/${name}.res already exists for a different disk or link.`, {
       remedy:
@@ -159,15 +178,18 @@ export async function prepareReplica(host: DiskHost, wanted: ReplicaRequest): Pr
       remedy: 'Choose another name with --name.',
     });
   }
-  if (!isUp) await ensureMetadata(host, wanted, known ?? text, known !== undefined);
+  const isNew = !isUp && (await ensureMetadata(host, wanted, known ?? text, known !== undefined));
   // Without this setting, DRBD 8 stops replicating permanently if its address disappears briefly, for example while a
   // USB adapter is unplugged.
   const family = Object.values(wanted.addresses).some((address) => address.includes(':')) ? 'ipv6' : 'ipv4';
   await host.setKernel(`net.${family}.ip_nonlocal_bind`, '1');
+  // The cluster decides whether a managed replica is up. On a node in standby, for example, it must stay down.
+  if (wanted.isInUse && !isNew) return { device, version, isReady: true };
   // `adjust` performs only the steps that are still missing, so it also resumes an interrupted run.
-  await host.run('drbdadm', ['adjust', name]);
-  if (!(await isConnected(host, name))) return { device, isReady: false };
-  return { device, isReady: wanted.isInUse || (await writeFirstContents(host, name, device)) };
+  const isAdjusted = isUp && (await host.ask('drbdadm', ['--dry-run', 'adjust', name]).catch(() => null)) === '';
+  if (!isAdjusted) await host.run('drbdadm', ['adjust', name]);
+  if (!(await isConnected(host, name))) return { device, version, isReady: false };
+  return { device, version, isReady: wanted.isInUse || (await writeFirstContents(host, name, device)) };
 }
 
 /**
@@ -178,8 +200,10 @@ async function writeFirstContents(host: DiskHost, name: string, device: string):
   if ((await diskStatesOf(host, name)) === NOTHING_WRITTEN) await host.run('drbdadm', ['primary', '--force', name]);
   // Until the cluster manages the DRBD volume, only `nyxctl replicate` promotes it. A host in the Primary role has
   // therefore started the initialization and not finished it.
-  const [own, other] = (await host.run('drbdadm', ['role', name])).trim().split('/');
-  if (own !== 'Primary') return other !== 'Primary';
+  const state = await host.ask('drbdsetup', ['events2', '--now', 'all']);
+  const isPrimary = (object: 'resource' | 'connection'): boolean =>
+    state.split('\n').some((line) => line.includes(`exists ${object} name:${name} `) && line.includes(' role:Primary'));
+  if (!isPrimary('resource')) return !isPrimary('connection');
   if ((await contentsOf(host, device)).length === 0) await host.run('mkfs.ext4', ['-q', device]);
   await host.run('drbdadm', ['secondary', name]);
   return true;

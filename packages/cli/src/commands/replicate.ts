@@ -4,8 +4,10 @@
  */
 
 import { execFile } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { hostname } from 'node:os';
+import { join, resolve } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import {
@@ -17,10 +19,10 @@ import {
 } from '@nyx/crm/configuration';
 import { assert, NyxError } from '@nyx/foundation';
 import { createDirectories, replaceFile } from '@nyx/foundation/files';
-import type { Command, CommandContext } from '../command.ts';
+import type { Command } from '../command.ts';
 import { DRAFT_OPTIONS, submitDraft } from '../draft.ts';
 import { EXIT } from '../exit-code.ts';
-import { type DiskHost, prepareReplica } from '../replicated-disk.ts';
+import { type DiskHost, DRBD_9_UNTESTED, prepareReplica } from '../replicated-disk.ts';
 import { UsageError } from '../usage-error.ts';
 
 const RESOURCES = '/etc/drbd.d';
@@ -28,18 +30,20 @@ const SUFFIX = '.res';
 const KERNEL_SETTINGS = '/etc/sysctl.d/nyx-replication.conf';
 const LOOK_EVERY_MS = 500;
 
-/** Returns a {@link DiskHost} for this host that prints each modifying command before running it. */
-const hostOf = ({ terminal }: CommandContext): DiskHost => ({
-  async run(program, words) {
-    const line = [program, ...words].join(' ');
-    if (!QUESTIONS.includes(words[0] ?? '')) terminal.print(terminal.styles.dim(`  ${line}`));
+/** Returns a {@link DiskHost} for this host that announces each change before making it. */
+const hostOf = (announce: (step: string) => void): DiskHost => ({
+  async ask(program, words) {
     try {
       return (await promisify(execFile)(program, words)).stdout;
     } catch (cause) {
       const { stderr = '', message } = cause as Error & { readonly stderr?: string };
       const reason = stderr.trim().split('\n').at(-1) || message;
-      throw new NyxError('NYX_CLI_DISK_FAILED', `${line} failed: ${reason}`, { cause });
+      throw new NyxError('NYX_CLI_DISK_FAILED', `${[program, ...words].join(' ')} failed: ${reason}`, { cause });
     }
+  },
+  async run(program, words) {
+    announce([program, ...words].join(' '));
+    await this.ask(program, words);
   },
   async resourceFiles() {
     const names = (await readdir(RESOURCES).catch(() => [])).filter((name) => name.endsWith(SUFFIX));
@@ -47,21 +51,30 @@ const hostOf = ({ terminal }: CommandContext): DiskHost => ({
     return Object.fromEntries(names.map((name, index) => [name.slice(0, -SUFFIX.length), texts[index] ?? '']));
   },
   async writeResourceFile(name, text) {
+    announce(`write ${join(RESOURCES, name + SUFFIX)}`);
     await createDirectories(RESOURCES);
     await replaceFile(join(RESOURCES, name + SUFFIX), text, { mode: 0o644 });
   },
   async setKernel(setting, value) {
-    await replaceFile(KERNEL_SETTINGS, `# Written by nyxctl replicate.\n${setting} = ${value}\n`, { mode: 0o644 });
+    const line = `${setting} = ${value}\n`;
+    const stored = await readFile(KERNEL_SETTINGS, 'utf8').catch(() => '# Written by nyxctl replicate.\n');
+    if (!stored.includes(line)) await replaceFile(KERNEL_SETTINGS, stored + line, { mode: 0o644 });
+    else if ((await this.ask('sysctl', [setting])) === line) return;
     await this.run('sysctl', ['--quiet', `--load=${KERNEL_SETTINGS}`]);
   },
   pause: () => pause(LOOK_EVERY_MS),
 });
 
-/**
- * The first arguments that identify read-only `drbdadm` and `wipefs` commands. These commands run often, so they are
- * not echoed to the user.
- */
-const QUESTIONS: readonly string[] = ['dstate', 'cstate', 'role', '--noheadings'];
+/** Creates the mount point, and keeps systemd from starting DRBD at boot. */
+async function prepareHost(host: DiskHost, directory: string, announce: (step: string) => void): Promise<void> {
+  if (!existsSync(directory)) {
+    announce(`create ${directory}`);
+    await createDirectories(directory);
+  }
+  // The query fails if the unit is disabled or does not exist.
+  const state = await host.ask('systemctl', ['is-enabled', 'drbd.service']).catch(() => '');
+  if (state.trim() === 'enabled') await host.run('systemctl', ['disable', '--quiet', 'drbd.service']);
+}
 
 /**
  * Returns each node's address on the given link, by node name. Throws unless the cluster has exactly two nodes and that
@@ -111,6 +124,19 @@ export function requireService(document: string, service: string): void {
   ]);
   if (!names.some((name) => name === service))
     throw new UsageError(`Unknown resource "${service}".`, 'List the resources: nyxctl status');
+}
+
+/** Throws if the cluster mounts the volume `name` somewhere other than `directory`. */
+export function requireMountPoint(document: string, name: string, directory: string): void {
+  const read = readConfiguration(document, 'the current configuration');
+  assert(read.ok, 'the current configuration must be valid');
+  const files = placedPrimitives(read.configuration).find(({ primitive }) => primitive.id === `${name}-files`);
+  const current = files?.primitive.parameters.directory;
+  if (typeof current === 'string' && resolve(current) !== resolve(directory))
+    throw new UsageError(
+      `The cluster already mounts ${name} on ${current}.`,
+      `Change the parameter directory of ${name}-files, or name another volume with --name.`,
+    );
 }
 
 /**
@@ -185,28 +211,43 @@ export const replicate: Command = {
     const isInUse = isRunByCluster(document, name);
     const service = options.value('for');
     if (service !== null) requireService(document, service);
-    const host = hostOf(context);
-    await createDirectories(directory);
-    // Ignore a failure to disable the DRBD unit: if the unit does not exist, it cannot start DRBD at boot either.
-    await host.run('systemctl', ['disable', '--quiet', 'drbd.service']).catch(() => {});
+    requireMountPoint(document, name, directory);
+    const steps: string[] = [];
+    const announce = (step: string): void => {
+      steps.push(step);
+      terminal.print(terminal.styles.dim(`  ${step}`));
+    };
+    const host = hostOf(announce);
+    await prepareHost(host, directory, announce);
+    // drbdadm finds its own section by the host name, which can differ from the node name.
+    const hosts = Object.entries(addresses).map(([node, address]) => [node === seenBy ? hostname() : node, address]);
     const overwrite = options.has('overwrite');
-    const copy = await prepareReplica(host, { name, device: disk, addresses, overwrite, isInUse });
-    if (!copy.isReady) {
-      const other = Object.keys(addresses).find((node) => node !== seenBy);
-      terminal.print(
-        `The disk on ${seenBy} is ready. Next, on ${other}: nyxctl replicate DISK ${directory}, with the same options.`,
-      );
-      return EXIT.done;
-    }
-    if (isInUse) {
-      terminal.print(`The disks on both hosts are ready, and ${name} is already in the configuration.`);
-      return EXIT.done;
-    }
-    const edits = entriesFor(document, name, copy.device, directory, service);
-    return submitDraft(context, options, {
-      document: editDocument(document, edits),
-      origin: 'nyxctl replicate',
-      base: version,
+    const replica = await prepareReplica(host, {
+      name,
+      device: disk,
+      addresses: Object.fromEntries(hosts),
+      overwrite,
+      isInUse,
     });
+    if (replica.version === 9) terminal.note(DRBD_9_UNTESTED);
+    const result = { changed: steps.length > 0, name, device: replica.device, configured: isInUse, steps };
+    if (isInUse || !replica.isReady) {
+      const other = Object.keys(addresses).find((node) => node !== seenBy);
+      terminal.print(`The disk on ${seenBy} is ${result.changed ? 'ready' : 'unchanged'}.`);
+      terminal.print(
+        isInUse
+          ? `${name} is already in the configuration.`
+          : `Next, on ${other}: nyxctl replicate DISK ${directory}, with the same options.`,
+      );
+      context.result(result);
+      return EXIT.done;
+    }
+    const edits = entriesFor(document, name, replica.device, directory, service);
+    const change = { document: editDocument(document, edits), origin: 'nyxctl replicate', base: version };
+    const code = await submitDraft(context, options, change, (answer) => {
+      Object.assign(result, answer, { changed: true, configured: true });
+    });
+    context.result(result);
+    return code;
   },
 };
