@@ -91,6 +91,11 @@ export interface ReplicationPort {
   volumes(): Promise<readonly ReplicatedVolume[]>;
   /** Resumes I/O on a frozen resource. Rejects if DRBD refuses. */
   thaw(name: string): Promise<void>;
+  /**
+   * Drops the connection to the resource's only peer as a timeout would, and lets DRBD wait for that peer again. Does
+   * nothing unless the resource is connected. Rejects if DRBD refuses.
+   */
+  resetConnection(name: string): Promise<void>;
 }
 
 /** Probes services the way their clients access them. */

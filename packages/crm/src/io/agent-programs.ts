@@ -129,13 +129,18 @@ export class AgentPrograms {
   }
 
   async #submitWithRetry(command: ClusterCommand): Promise<unknown> {
-    for (let waitedMs = 0; ; waitedMs += UNDECIDED_LOOK_MS) {
+    const giveUpMs = performance.now() + UNDECIDED_MS;
+    for (;;) {
       try {
         return await this.#parts.service.submit(command);
       } catch (error) {
-        if (!isNyxError(error) || !UNDECIDED.includes(error.code) || waitedMs >= UNDECIDED_MS) throw error;
+        if (!isNyxError(error) || !UNDECIDED.includes(error.code) || performance.now() >= giveUpMs) throw error;
       }
-      await pause(UNDECIDED_LOOK_MS);
+      // DRBD's writes are frozen meanwhile, so do not let the interval pass once the peer is fenced.
+      const fenced = Promise.withResolvers<void>();
+      const stop = this.#parts.service.onEvent(({ kind }) => kind === 'fencing-succeeded' && fenced.resolve());
+      await Promise.race([fenced.promise, pause(UNDECIDED_LOOK_MS)]);
+      stop();
     }
   }
 

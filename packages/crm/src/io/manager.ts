@@ -257,6 +257,7 @@ class Manager implements RunningManager {
   #publish(entry: JournalEntry): void {
     const { seq, kind, node, resource, cause } = entry;
     this.#options.log.log('info', entry.message, { event: seq, kind, about: node, resource, cause });
+    this.#promotionClaims.take(entry);
     for (const listener of this.#eventListeners) listener(entry);
   }
 

@@ -10,6 +10,8 @@
 import type { Log } from '@nyx/foundation';
 import { type ReplicatedDisk, replicatedDisks } from '../configuration/replicated-disks.ts';
 import type { ClusterCommand } from '../contract/commands.ts';
+import type { JournalEntry } from '../contract/journal.ts';
+import { volumesOfDeadPeer } from '../controller/fencing/fenced-replicas.ts';
 import type { ManagerCore } from '../controller/manager-core.ts';
 import { hasLostDisk } from '../controller/replica/observations.ts';
 import type { ReplicatedCopy, ReplicationPort } from '../ports.ts';
@@ -64,6 +66,18 @@ export class PromotionClaims {
     } finally {
       this.#handlers -= 1;
       this.#frozenBefore = [];
+    }
+  }
+
+  /** Acts on a new cluster event, so that a claim waits neither for DRBD's timeouts nor for the periodic review. */
+  take({ kind, node }: Pick<JournalEntry, 'kind' | 'node'>): void {
+    const { self, core, replication, log } = this.#parts;
+    if (kind === 'data') this.#beginReview();
+    if (kind !== 'fencing-succeeded' || node === null || core.configuration === null) return;
+    for (const volume of volumesOfDeadPeer(core.state, core.configuration, self, node)) {
+      replication.resetConnection(volume).catch((error: unknown) => {
+        log.log('warn', 'could not reset the DRBD connection to a fenced node', { volume, reason: String(error) });
+      });
     }
   }
 

@@ -11,12 +11,13 @@ import type { ReplicatedCopy } from '../../src/ports.ts';
 import { document, settledState } from '../controller/two-nodes.ts';
 
 const DISK = '  data: { promotable: {}, primitive: { agent: ocf:linbit:drbd, parameters: { drbd_resource: r0 } } }\n';
+const FABRIC = '  scsi: { agent: fence_scsi, targets: [alpha, beta], unfence: true }\n';
 const WHOLE = { name: 'r0', disk: 'UpToDate', connection: 'Connected', donePercent: null, differingKib: 0 };
 const FROZEN = { ...WHOLE, connection: 'Connecting', frozen: true };
 
 /** Sets up node alpha. DRBD's last event reported `copy`, and a fresh query reports the peer's disk as `peerDisk`. */
 function nodeWith(copy: ReplicatedCopy, peerDisk: string | null, claimant: string | null = null) {
-  const reading = readConfiguration(document(DISK), 'test');
+  const reading = readConfiguration(document(DISK).replace('fencing:\n', `$&${FABRIC}`), 'test');
   assert(reading.ok, 'the test configuration is valid');
   const state = settledState();
   const claim = (node: string | null): void => {
@@ -45,6 +46,7 @@ function nodeWith(copy: ReplicatedCopy, peerDisk: string | null, claimant: strin
         const own = { resource: 'r0', volume: '0', role: 'Primary', disk: copy.disk, quorate: null, counters: {} };
         return peerDisk === null ? [] : [{ ...own, copies: [{ nodeId: '', role: '', disk: peerDisk, counters: {} }] }];
       },
+      resetConnection: async (name) => void node.done.push(`reset ${name}`),
       thaw: async () => {
         node.done.push('thaw');
         tell([{ ...copy, frozen: false }]);
@@ -53,7 +55,7 @@ function nodeWith(copy: ReplicatedCopy, peerDisk: string | null, claimant: strin
   });
   tell([copy]);
   const handler = () => latest.forHandler(() => submit({ type: 'claim-promotion', resource: 'data', node: 'alpha' }));
-  return Object.assign(node, { handler });
+  return Object.assign(node, { handler, state, claims: latest });
 }
 
 const minutePasses = () => vi.advanceTimersByTimeAsync(60_000);
@@ -106,4 +108,29 @@ test('keeps a claim if the link fails again while the previous claim is being re
   answer.resolve();
   await handled;
   expect(node.done).toEqual(['release-promotion', 'claim-promotion']);
+});
+
+const fencedBy = (device: string | null) => ({ condition: 'fenced', lastFenced: { incarnation: 1, device } });
+const MAINTENANCE = { kind: 'maintenance', resource: 'data', node: null, by: '', reason: '', at: '' } as const;
+
+test.each([
+  ['a device verified that the peer is off', fencedBy('power-beta'), [], ['reset r0']],
+  ['the peer was fabric-fenced', fencedBy('scsi'), [], []],
+  ['no device verified the fencing', fencedBy(null), [], []],
+  ['the peer has returned', { ...fencedBy('power-beta'), condition: 'online' }, [], []],
+  ['the fenced node has no replica', { ...fencedBy('power-beta'), replicas: [] }, [], []],
+  ['the volume is in maintenance mode', fencedBy('power-beta'), [MAINTENANCE], []],
+])('resets only a managed connection to a dead peer: %s', (_, peer, overrides, expected) => {
+  const { state, claims, done } = nodeWith(WHOLE, 'UpToDate');
+  Object.assign(state.nodes.find(({ name }) => name === 'beta') ?? {}, peer);
+  state.committed.overrides = overrides;
+  claims.take({ kind: 'fencing-succeeded', node: 'beta' });
+  expect(done).toEqual(expected);
+});
+
+test('claims a volume as soon as the loss of the other disk is logged', async () => {
+  const node = nodeWith(WHOLE, 'Diskless');
+  node.claims.take({ kind: 'data', node: 'beta' });
+  await vi.advanceTimersByTimeAsync(0);
+  expect(node.done).toEqual(['claim-promotion']);
 });

@@ -3,6 +3,7 @@
  * progress.
  */
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { promisify } from 'node:util';
 import type { ReplicatedCopy, ReplicationPort } from '@nyx/crm';
 import type { ReplicatedVolume } from '@nyx/crm/contract';
@@ -20,6 +21,12 @@ const GATHER_MS = 100;
  */
 const PROGRESS_EVERY_MS = 10_000;
 
+/**
+ * One process runs both steps, so that a manager that dies in between does not leave the resource `StandAlone`. It
+ * connects even if `drbdadm` gave up on the first step, which the kernel may still have completed.
+ */
+const RESET_CONNECTION = 'drbdadm disconnect --force "$0"; drbdadm connect "$0"';
+
 const isWhole = ({ disk, connection }: ReplicatedCopy): boolean => disk === 'UpToDate' && connection === 'Connected';
 
 export class DrbdWatch implements ReplicationPort {
@@ -30,6 +37,8 @@ export class DrbdWatch implements ReplicationPort {
   #timer: NodeJS.Timeout | null = null;
   #reported = '[]';
   #checkCount = 0;
+  /** The resources whose connection is being reset. */
+  readonly #resetting = new Set<string>();
 
   constructor(program: string = DRBDSETUP) {
     this.#program = program;
@@ -86,7 +95,8 @@ export class DrbdWatch implements ReplicationPort {
     // The query failed. Keep the last known state and retry, because no further event may arrive.
     if (answer === null) return this.#checkIn(RETRY_MS);
     const copies = parseDrbdState(answer).filter(({ name }) => this.#names.includes(name));
-    this.#report(copies);
+    // A reset passes through `StandAlone`, which would be reported as a split brain.
+    this.#report(copies.map((copy) => (this.#resetting.has(copy.name) ? { ...copy, connection: 'Connecting' } : copy)));
     if (!copies.every(isWhole) && this.#timer === null) this.#checkIn(PROGRESS_EVERY_MS);
   }
 
@@ -96,6 +106,25 @@ export class DrbdWatch implements ReplicationPort {
     );
     for (const { words } of devices)
       await promisify(execFile)(this.#program, ['resume-io', words.get('minor') ?? ''], { timeout: ANSWER_LIMIT_MS });
+  }
+
+  async resetConnection(name: string): Promise<void> {
+    const connection = drbdObjects((await this.#ask()) ?? '').find(
+      ({ kind, words }) => kind === 'connection' && words.get('name') === name,
+    )?.words;
+    // DRBD 8.4 calls its one connection `peer`. DRBD 9 can have several, and its reaction to a forced disconnect is untested.
+    if (connection?.get('connection') !== 'Connected' || connection.get('conn-name') !== 'peer') return;
+    this.#resetting.add(name);
+    try {
+      const [status] = await once(
+        spawn('sh', ['-c', RESET_CONNECTION, name], { detached: true, stdio: 'ignore' }),
+        'exit',
+      );
+      if (status !== 0) throw new Error(`drbdadm connect ${name} exited with status ${status}`);
+    } finally {
+      this.#resetting.delete(name);
+      void this.#check();
+    }
   }
 
   async volumes(): Promise<readonly ReplicatedVolume[]> {
