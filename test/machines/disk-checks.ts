@@ -10,7 +10,7 @@ import type { Guest } from './user-mode/guest.ts';
  * True if `/proc/drbd` contains `words`, such as `ro:Secondary/Primary`. In such a pair, the local machine comes first.
  */
 export const hasDrbdState = async (machine: Machine, words: string): Promise<boolean> =>
-  (await machine.run(`grep -q '${words}' /proc/drbd`)).status === 0;
+  (await machine.run(`exec grep -q '${words}' /proc/drbd`)).status === 0;
 
 /** Requests a file from the service address, as a client. Returns the body of any response, or `null` without one. */
 export const servedFile = (name: string): Promise<string | null> =>

@@ -25,8 +25,8 @@ import { REPOSITORY } from './image.ts';
 import { chat } from './observers.ts';
 import { powerOnByHand } from './power-on.ts';
 import { failOver } from './time-account.ts';
-import { DATA_DISK } from './user-mode/disks.ts';
 import type { Guest } from './user-mode/guest.ts';
+import { runReplicate } from './user-mode/reference-stack.ts';
 
 /** Adds or deletes rules that drop DRBD's outgoing packets. Heartbeats on the same link pass. */
 const replicationBlock = (guest: Guest, verb: 'add' | 'delete'): Promise<string> =>
@@ -54,16 +54,7 @@ async function replicaIsNotOverwritten(machine: Guest): Promise<void> {
   });
   const { stderr } = await machine.run('drbdadm dump-md data');
   report('its DRBD metadata is unclean', stderr.includes('unclean'), stderr.split('\n')[0]);
-  let done = '';
-  await eventually('replicate --overwrite brings the disk up', async () => {
-    const { status, stdout } = await machine.run(`nyxctl replicate ${DATA_DISK} /srv/nyx --overwrite --yes`);
-    done += stdout;
-    return status === 0;
-  });
-  report(
-    'replicate --overwrite does not erase the existing replica',
-    done.includes('drbdadm adjust') && !/wipefs|create-md|mkfs/.test(done),
-  );
+  report('replicate --overwrite leaves the replica alone', (await runReplicate(machine, '--overwrite')) === false);
 }
 
 /** Tests that an inconsistent replica cannot take over. Starts a full resynchronization of the secondary and pauses it, so that its replica stays inconsistent. */
@@ -240,6 +231,24 @@ async function staleSideWaits(holder: Guest, other: Guest): Promise<void> {
   await restoreUpToDateNode(holder, other);
 }
 
+/** Wraps `drbdadm`, and kills the manager right after the disconnection. */
+const KILLING_DRBDADM = `#!/bin/sh
+[ "$1" = disconnect ] || exec /sbin/drbdadm.real "$@"
+mv /sbin/drbdadm.real /sbin/drbdadm && drbdadm "$@" && pkill -KILL -f 'nyx-[m]anager' && : >/run/manager-killed
+`;
+
+/** The manager of the primary dies while it resets the connection to its fenced peer. */
+async function interruptedResetCompletes(holder: Guest, other: Guest): Promise<void> {
+  await holder.must('mv /sbin/drbdadm /sbin/drbdadm.real && install /dev/stdin /sbin/drbdadm', KILLING_DRBDADM);
+  await disconnectsFencedPeer(holder, async () => {
+    await other.powerOff();
+    await write(holder, 'while the manager was killed');
+  });
+  report('the manager was killed', (await holder.run('rm /run/manager-killed && sync')).status === 0);
+  await powerOnByHand(other);
+  await catchesUp(other, holder);
+}
+
 /** The passive machine loses power together with its BMC, so it cannot be fenced. */
 async function deadStandbyFreezes(holder: Guest, other: Guest): Promise<void> {
   const alertsBefore = chat.length;
@@ -352,6 +361,7 @@ export const RARE_FAULTS: Readonly<Record<string, Fault>> = {
   hang: { inject: hangIsSurvived, outage: true },
   'unclean-replica': { inject: uncleanReplicaIsKept, outage: true },
   cut: { inject: partitionFencesPassiveNode, outage: null },
+  'interrupted-reset': { inject: interruptedResetCompletes, outage: null },
   'half-copy': { inject: inconsistentReplicaCannotTakeOver, outage: false },
   upgrade: { inject: standbyIsUpgraded, outage: false },
   'split-brain': { inject: splitBrainIsResolved, outage: false, promotesBoth: true },

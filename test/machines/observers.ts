@@ -6,9 +6,10 @@ import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { setTimeout as pause } from 'node:timers/promises';
 import { SERVICE_ADDRESS } from '../../tools/lab/topology.ts';
-import type { Machine, Pair } from './machine.ts';
+import type { Pair } from './machine.ts';
+import type { Guest } from './user-mode/guest.ts';
 
-const POLL_INTERVAL_MS = 3000;
+const POLL_INTERVAL_MS = 500;
 
 /** The request bodies of all chat messages received so far. */
 export const chat: string[] = [];
@@ -27,21 +28,26 @@ export function listenToChat(port: number, address = '127.0.0.1'): void {
   server.listen(port, address).unref();
 }
 
-const isActive = async (machine: Machine): Promise<boolean> =>
-  (await machine.run(`grep -qs -e ro:Primary/ -e ${SERVICE_ADDRESS} /proc/drbd /proc/net/fib_trie`)).status === 0;
+const ADDRESS_CHANGE = new RegExp(`(Deleted )?\\d+: service +inet ${SERVICE_ADDRESS}/`, 'g');
+
+/** Returns whether the guest is the DRBD primary, and whether it has the service address, according to its kernel. */
+const activityOf = ({ consoleOutput }: Guest): readonly boolean[] => [
+  consoleOutput
+    .match(/role\( \w+ -> \w+/g)
+    ?.at(-1)
+    ?.endsWith('Primary') === true,
+  consoleOutput.match(ADDRESS_CHANGE)?.at(-1)?.startsWith('Deleted') === false,
+];
 
 /**
- * Polls both machines until `fault` resolves. True if both were ever active at once, that is, DRBD primary or holding
- * the service address.
+ * Polls both guests until `fault` resolves. True if both were ever active at once, that is, DRBD primary or holding the
+ * service address. One of them must run the service at the start.
  */
-export async function areBothActive([one, other]: Pair, fault: Promise<void>): Promise<boolean> {
+export async function areBothActive(guests: Pair<Guest>, fault: Promise<void>): Promise<boolean> {
   const over = fault.then(() => true);
+  if (!guests.some((guest) => activityOf(guest).every(Boolean))) throw new Error('no console shows an active guest');
   let areBoth = false;
-  // Check the first machine again, so that a failover between the first two checks is not taken for an overlap.
-  const look = async (): Promise<false> => {
-    areBoth ||= (await isActive(one)) && (await isActive(other)) && (await isActive(one));
-    return pause(POLL_INTERVAL_MS, false);
-  };
-  while (!(await Promise.race([over, look()])));
+  do areBoth ||= guests.every((guest) => activityOf(guest).some(Boolean));
+  while (!(await Promise.race([over, pause(POLL_INTERVAL_MS, false)])));
   return areBoth;
 }

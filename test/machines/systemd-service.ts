@@ -226,6 +226,23 @@ async function replace(bed: TwoMachines, gone: VirtualMachine): Promise<VirtualM
   return machine;
 }
 
+/** Unplugs the USB network adapter that carries link 1, and plugs it in again. */
+async function usbUnplugIsSurvived(holder: VirtualMachine, other: VirtualMachine): Promise<void> {
+  const hasLinks = async (states: string): Promise<boolean> => {
+    const { nodes } = JSON.parse((await other.run('nyxctl status --json')).stdout || '{}') as Partial<StatusView>;
+    const node = nodes?.find(({ name }) => name === holder.name);
+    return node?.state === 'online' && node.links.map(({ state }) => state).join() === states;
+  };
+  const webServer = await nginxMaster(holder);
+  await holder.unplugUsb();
+  await eventually('link 1 is down while the USB adapter is unplugged', () => hasLinks('up,down'));
+  await holder.plugUsbIn();
+  await eventually('the adapter appears again', async () => (await holder.run('ip link set link1 up')).status === 0);
+  await holder.must(`ip address add 10.77.1.${holder.name === 'nyx-primary' ? 1 : 2}/24 dev link1`);
+  await eventually('link 1 comes back up', () => hasLinks('up,up'));
+  report('the web server was not restarted', (await nginxMaster(holder)) === webServer);
+}
+
 async function scenario(bed: TwoMachines): Promise<void> {
   const machines: Pair<VirtualMachine> = [bed.boot(0), bed.boot(1)];
   await Promise.all(machines.map((machine) => machine.booted()));
@@ -237,6 +254,7 @@ async function scenario(bed: TwoMachines): Promise<void> {
     'cat /sys/fs/cgroup/system.slice/nyxd.service/nyx-resources/resource-res_nginx/cgroup.events',
   );
   report('the web server has its own cgroup', detection.includes('populated 1'));
+  await usbUnplugIsSurvived(holder, other);
   await restartsBesidePeer(holder, other);
   await stopMoves(holder, other);
   await keepsResources(other, 'systemctl restart with the peer offline', 'systemctl restart nyxd.service');

@@ -8,7 +8,7 @@ const MODULES = '/usr/lib/uml/modules';
 const UNPACK_DEBIAN = join(import.meta.dirname, 'unpack-debian');
 
 /** An empty disk that keeps its contents across power cycles. Its device-mapper table can inject I/O errors. */
-export const DATA_DISK = '/dev/mapper/data-disk';
+export const DATA_DISK = '/dev/dm-0';
 export const DATA_BYTES = 16 * 1024 * 1024;
 export const dataDiskTable = (state: 'working' | 'failed'): string =>
   `0 ${DATA_BYTES / 512} ${state === 'working' ? 'linear /dev/ubdc 0' : 'error'}`;
@@ -37,8 +37,10 @@ const FILES: Readonly<Record<string, string>> = {
   'etc/ssh/sshd_config': 'HostKey /etc/ssh/host-key\nKexAlgorithms curve25519-sha256\n',
   'etc/systemd/system.conf': '[Manager]\nDefaultTimeoutStartSec=10min\n',
   'etc/systemd/system/default.target':
-    '[Unit]\nRequires=multi-user.target guest.service ssh.service\nAllowIsolate=yes\n',
+    '[Unit]\nRequires=multi-user.target guest.service addresses.service ssh.service\nAllowIsolate=yes\n',
   'etc/systemd/system/guest.service': GUEST_UNIT,
+  // Logs address changes to the console, where the test observes them without starting a process in the guest.
+  'etc/systemd/system/addresses.service': '[Service]\nExecStart=ip -4 -oneline monitor address\n',
   ...Object.fromEntries(GUEST_NAMES.map((name, index) => [`etc/${name}.ip`, networkCommands(index)])),
 };
 /** These paths are links to the product disk, which is mounted at `/opt`. */

@@ -1,13 +1,22 @@
 /** A machine whose kernel is a user-mode Linux process, with a simulated BMC. */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { chownSync, closeSync, mkdirSync, openSync, readFileSync, truncateSync, writeFileSync } from 'node:fs';
+import {
+  chownSync,
+  closeSync,
+  fstatSync,
+  mkdirSync,
+  openSync,
+  readFileSync,
+  truncateSync,
+  writeFileSync,
+} from 'node:fs';
 import { request } from 'node:http';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { SimulatedBmc } from '../bmc.ts';
-import { macAddress } from '../image.ts';
+import { macAddress, run } from '../image.ts';
 import { Machine, sshArgumentsFor } from '../machine.ts';
 import { DATA_BYTES } from './disks.ts';
 import { bmcAddress, GUEST_USER, guestAddress, NETWORKS, type Network, setConnected, tapDevice } from './networks.ts';
@@ -33,6 +42,8 @@ const kernelArguments = ({ name, index, directory, rootDisk, productDisk }: Gues
   ...['mem=1G', `uml_dir=${directory}`, 'root=/dev/ubda', 'rw', `systemd.hostname=${name}`],
   ...[`ubd0=${directory}/root,${rootDisk}`, `ubd1r=${productDisk}`, `ubd2=${directory}/data`],
   ...['con=null', 'ssl=null', 'con0=null,fd:1', 'systemd.journald.forward_to_console=1', 'systemd.show_status=0'],
+  // With the CPU controller, this kernel denies the ring its real-time priority. The rest only saves time.
+  ...['cgroup_disable=cpu,memory', 'selinux=0', 'audit=0'],
   // The guest must not mount the host's files.
   'hostfs=/nonexistent',
   // The built-in watchdog driver runs a program on the host, and would take /dev/watchdog from softdog.
@@ -44,6 +55,7 @@ const kernelArguments = ({ name, index, directory, rootDisk, productDisk }: Gues
 export class Guest extends Machine {
   readonly #options: GuestOptions;
   #kernel: ChildProcess | null = null;
+  #bootOffset = 0;
   #bmc: SimulatedBmc | null = null;
   protected sshArguments: readonly string[] = [];
 
@@ -66,11 +78,17 @@ export class Guest extends Machine {
     return readFileSync(this.consoleLog, 'utf8').match(/softdog: Initiating system reboot/g)?.length ?? 0;
   }
 
+  /** The console output since the power was switched on, or nothing while it is off. */
+  get consoleOutput(): string {
+    return this.isRunning ? readFileSync(this.consoleLog).toString('latin1', this.#bootOffset) : '';
+  }
+
   /** Boots the guest from its existing disks. Does nothing if it is running. */
   powerOn(): void {
     if (this.isRunning) return;
     const { index, directory, sshKey } = this.#options;
     const log = openSync(this.consoleLog, 'a');
+    this.#bootOffset = fstatSync(log).size;
     // Each system call switches between two host processes, which is much faster on one processor. To reboot, the
     // kernel executes its own name, so a name that does not exist makes it exit instead.
     const launcher = [
@@ -93,7 +111,7 @@ export class Guest extends Machine {
     closeSync(log);
     this.#kernel = kernel;
     this.sshArguments = [
-      ...['-o', 'ControlPersist=yes', '-o', 'StreamLocalBindUnlink=yes', '-L', `${directory}.api:/run/nyx/api.sock`],
+      ...['-o', 'ControlPersist=yes', '-o', 'StreamLocalBindUnlink=yes'],
       ...sshArgumentsFor(sshKey, guestAddress('management', index), 22),
     ];
     kernel.once('exit', () => {
@@ -102,6 +120,11 @@ export class Guest extends Machine {
       // A dead guest closes no connection, so its commands would never return.
       spawnSync('ssh', ['-O', 'exit', ...this.sshArguments]);
     });
+  }
+
+  override async booted(): Promise<void> {
+    await super.booted();
+    run('ssh', ['-O', 'forward', '-L', `${this.#options.directory}.api:/run/nyx/api.sock`, ...this.sshArguments]);
   }
 
   /**

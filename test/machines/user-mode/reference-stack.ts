@@ -34,7 +34,7 @@ async function addVolume([first, second]: Pair<Guest>): Promise<void> {
     return (await statusOf(second))?.nodes.every(({ state }) => state === 'online') === true;
   });
   await submitChange(second, 'maintenance', { on: true });
-  for (const guest of [first, second]) report(`replicate sets up ${guest.name}`, (await runReplicate(guest)) !== false);
+  for (const guest of [first, second]) report(`replicate sets up ${guest.name}`, await runReplicate(guest));
   const current = await until('the configuration', DEADLINE_MS, () =>
     second.api<{ document: string }>('configuration'),
   );
@@ -50,6 +50,7 @@ function configurationFor(guests: Pair, sections: object): object {
   });
   const device = (name: string, index: number): object => ({
     agent: 'fence_ipmilan',
+    action: 'reboot',
     targets: [name],
     parameters: { ip: bmcAddress(index), username: BMC_USER, password: { secret: 'bmc' }, lanplus: '1', cipher: '3' },
   });
