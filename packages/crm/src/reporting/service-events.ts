@@ -83,7 +83,10 @@ export const SERVICE_EVENTS = {
   'service-down': event<{ services: Names; isCertain: boolean; causes: readonly OutageCause[] }>(
     'service-down',
     ({ services, isCertain, causes }) => {
-      const reasons = [...new Set(causes.map(describeCause))].slice(0, REASONS_MAX);
+      const all = [...new Set(causes.map(describeCause))];
+      // Resources that were lost together can differ only in a sentence at the end, such as where they are starting.
+      const isRepeated = (reason: string): boolean => all.some((other) => other.startsWith(`${reason} `));
+      const reasons = all.filter((reason) => !isRepeated(reason)).slice(0, REASONS_MAX);
       return `${listed(services)} ${isCertain ? isOrAre(services) : 'may be'} down. ${reasons.join(' ')}`;
     },
   ),
