@@ -46,6 +46,7 @@ export async function failOver(next: Guest, fault: () => unknown): Promise<reado
   });
   const posts = chat.slice(postsBefore).filter((body) => body.includes(`The service is now on ${next.name}.`));
   report('Mattermost was told once where the service runs', posts.length === 1);
+  report('no alert repeats a sentence', !chat.slice(postsBefore).some((body) => /( It [^.]+\.)\1/.test(body)));
   for (const [label, spentMs] of account(events, faultMs))
     process.stdout.write(`      ${(spentMs / 1000).toFixed(1).padStart(6)} s  ${label}\n`);
   return events;
