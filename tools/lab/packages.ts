@@ -69,6 +69,10 @@ const SOFTWARE: readonly Need[] = [
   { package: 'user-mode-linux', programs: ['linux.uml'] },
   // For the witness tests.
   { package: 'etcd-server', programs: ['etcd'] },
+  // For the tests of the Ansible role.
+  { package: 'ansible-core', programs: ['ansible-playbook'] },
+  { package: 'ansible-lint', programs: ['ansible-lint'] },
+  { package: 'openssh-client', programs: ['ssh', 'ssh-keygen'] },
   // For the web console tests.
   { package: 'chromium', programs: ['chromium'] },
   // For checking the metrics and alert rules.

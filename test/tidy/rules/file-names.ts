@@ -12,6 +12,7 @@ const CUSTOMARY: ReadonlySet<string> = new Set([
   'LICENSE',
   'Dockerfile',
   'NOTICE',
+  'argument_specs.yml',
 ]);
 
 export function fileNames({ path }: RepositoryFile): readonly Violation[] {
