@@ -49,9 +49,7 @@ it('users are replicated, survive manager restarts and a total power loss, and t
   const renewed = { ...alice, sessionSecret: secretOf('c') };
   await alpha?.submit({ type: 'end-sessions', name: 'alice', sessionSecret: renewed.sessionSecret });
   await alpha?.submit({ type: 'remove-user', name: 'bob' });
-  await expect(alpha?.submit({ type: 'remove-user', name: 'bob' })).rejects.toMatchObject({
-    code: 'NYX_CLUSTER_UNKNOWN_USER',
-  });
+  await expect(alpha?.submit({ type: 'remove-user', name: 'bob' })).resolves.toMatchObject({ isUnchanged: true });
   const late = { type: 'put-user', user: user('alice', 'd'), replaces: alice.sessionSecret } as const;
   await expect(alpha?.submit(late)).rejects.toMatchObject({ code: 'NYX_CLUSTER_USER_CHANGED' });
   await bed.startManager('beta');

@@ -75,6 +75,13 @@ describe('commands on a running resource that is not managed', () => {
         remedy: expect.stringContaining(remedy),
       });
     }
+    expect(cluster.ask('node-2', { type: 'start', resource: 'web' }).acceptance?.isUnchanged).toBe(true);
+  });
+
+  it('undo an earlier stop only for the time after maintenance mode', () => {
+    const cluster = Scene.started();
+    cluster.ask('node-2', { type: 'stop', resource: 'web' });
+    cluster.ask('node-2', configuring(document(KEPT)));
     const { acceptance } = cluster.ask('node-2', { type: 'start', resource: 'web' });
     expect(acceptance?.summary).toContain('once it is managed again');
   });

@@ -33,7 +33,7 @@ function outcomeOf(cluster: Scene, command: ClusterCommand) {
   const { acceptance, refusal } = cluster.ask('node-2', command);
   expect(refusal).toBeUndefined();
   cluster.settle();
-  return cluster.core('node-2').outcomeOf(acceptance?.seq ?? 0);
+  return cluster.core('node-2').outcomeOf(acceptance?.seq ?? 0, acceptance?.isUnchanged);
 }
 
 describe('the outcome of a command', () => {
