@@ -29,8 +29,8 @@ const TOOLS = {
 const SECRETS = { bmc: BMC_USER.password, mattermost: WEBHOOK_URL };
 
 /**
- * Adapts the documented install command: the package is at another path, and the hosts cannot reach a mirror to upgrade
- * installed packages.
+ * Adapts the documented install command: the package is at another path, and upgrades of installed packages
+ * would only cost time.
  */
 const adaptCommand = (line: string): string =>
   line

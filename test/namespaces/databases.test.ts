@@ -9,7 +9,7 @@ import { CLIENT_NAME, SERVICE_ADDRESS } from '../../tools/lab/topology.ts';
 import { Share } from '../documentation/shares.ts';
 import { DEADLINE_MS, otherThan, useCluster } from './bed.ts';
 import { canRunSoftware } from './permission.ts';
-import { applyResources, recipe, runOn } from './recipes.ts';
+import { applyResources, recipe, runOn, withLocalPostgres } from './recipes.ts';
 
 const instancesOf = (status: StatusView, id: string) =>
   status.resources.find((each) => each.id === id)?.instances ?? [];
@@ -116,15 +116,15 @@ const query = (session: ClusterSession, statement: string): Promise<string> =>
 async function layOutPostgres(session: ClusterSession, commands: readonly string[]): Promise<void> {
   const [first = '', second = ''] = session.nodes;
   const [onFirst = '', onBoth = '', onSecond = ''] = commands;
-  const installed = 'rm -rf /etc/postgresql/15\npg_createcluster 15 main -- --no-sync >&2';
+  const installed = withLocalPostgres('rm -rf /etc/postgresql/15\npg_createcluster 15 main -- --no-sync >&2');
   await Promise.all(session.nodes.map((node) => runOn(session, node, installed)));
-  await runOn(session, first, `pg_ctlcluster 15 main start\n${onFirst}`);
+  await runOn(session, first, withLocalPostgres(`pg_ctlcluster 15 main start\n${onFirst}`));
   const application = "CREATE ROLE application LOGIN PASSWORD 'application'";
   const database = 'CREATE DATABASE application OWNER application';
   await runOn(session, first, `runuser -u postgres -- psql -c "${application}" -c "${database}"`);
   for (const node of session.nodes) await runOn(session, node, onBoth);
   await runOn(session, second, onSecond);
-  await runOn(session, first, 'pg_ctlcluster 15 main stop');
+  await runOn(session, first, withLocalPostgres('pg_ctlcluster 15 main stop'));
 }
 
 /** Waits until `node` is a synchronous standby. */

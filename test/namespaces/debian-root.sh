@@ -1,20 +1,30 @@
 #!/bin/sh
 # Prints the directory of a small Debian installation for test hosts, and builds it first if it is not cached.
 #
-#   debian-root.sh RELEASE
+#   debian-root.sh RELEASE [equipped]
 #
-# It lacks the agents that Nyx depends on, so apt has to resolve them. The mirror, the proxy and the name servers are this
-# machine's. The cache is $NYX_TEST_ROOTS, by default .cache/roots. If several processes call this, one builds and the others wait.
+# It lacks the agents that Nyx depends on, so apt has to resolve them. `equipped` adds them, and the software that tests
+# otherwise take from this machine. The mirror, the proxy and the name servers are this machine's.
+#
+# The cache is $NYX_TEST_ROOTS, by default .cache/roots. If several processes call this, one builds and the others wait.
 set -eu
 release=$1
-cache=${NYX_TEST_ROOTS:-$(cd "$(dirname "$0")/../.." && pwd)/.cache/roots}
+repository=$(cd "$(dirname "$0")/../.." && pwd)
+cache=${NYX_TEST_ROOTS:-$repository/.cache/roots}
 # Python and the SSH server are for Ansible.
 packages=systemd-sysv,dbus,ca-certificates,curl,iproute2,nftables,procps,python3,python3-apt,openssh-server
 root=$cache/$release-$(echo "$packages" | cksum | cut -d ' ' -f 1)
+build=bootstrap
+if [ "${2:-}" = equipped ]; then
+  small=$(sh "$0" "$release")
+  software=$(sed -n '/^Depends:/,/misc:Depends/{s/^Depends://;/misc:/!p}' "$repository/deploy/debian/control" | xargs)
+  software="$software e2fsprogs, iputils-arping, libpam-systemd, login, man-db, nginx"
+  root=$small-$(echo "$software" | cksum | cut -d ' ' -f 1).equipped
+  build=equip
+fi
 
-build() {
+bootstrap() {
   mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Label: Debian' | head -n 1)
-  rm -rf "$root.new"
   # With its own namespaces, an interrupted build leaves no mounts or processes behind.
   unshare --mount --pid --fork --kill-child --mount-proc \
     mmdebstrap --mode=root --format=directory --variant=apt --include="$packages" --skip=cleanup/apt/lists \
@@ -23,7 +33,13 @@ build() {
     "$release" "$root.new" ${mirror:+"$mirror"}
   # Otherwise each host would parse the package lists again.
   chroot "$root.new" apt-cache gencaches
-  mv "$root.new" "$root"
+}
+
+equip() {
+  cp -a "$small" "$root.new"
+  touch "$root.new"
+  DEBIAN_FRONTEND=noninteractive unshare --mount --pid --fork --kill-child --root="$root.new" --mount-proc \
+    apt-get satisfy --yes --no-install-recommends "$software"
 }
 
 mkdir -p "$cache"
@@ -31,5 +47,9 @@ exec 9>"$root.lock"
 flock 9
 # The mirror drops superseded packages, so old package lists stop working.
 [ ! -d "$root" ] || [ -z "$(find "$root" -maxdepth 0 -mtime +6)" ] || rm -rf "$root"
-[ -d "$root" ] || build >&2
+if [ ! -d "$root" ]; then
+  rm -rf "$root.new"
+  "$build" >&2
+  mv "$root.new" "$root"
+fi
 echo "$root"

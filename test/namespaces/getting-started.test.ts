@@ -1,5 +1,5 @@
 /**
- * Runs the commands of `docs/getting-started.md` on two fresh hosts. The DRBD step needs a separate kernel and runs in
+ * Runs the commands of `docs/getting-started.md` on two fresh Debian 13 hosts. The DRBD step needs a separate kernel and runs in
  * `pnpm test:drbd`.
  */
 import { copyFileSync } from 'node:fs';
@@ -23,10 +23,12 @@ const SECRETS: Readonly<Record<string, string>> = { bmc: BMC_USER.password, matt
 
 /**
  * Adapts a documented command to the test hosts: the package is in another directory, and the simulated BMCs do not
- * list their ciphers.
+ * list their ciphers. Leaving out the recommended packages saves time, and shows that Nyx does not need them.
  */
 const asHere = (line: string): string =>
-  line.replace('./nyx_*.deb nginx drbd-utils', '/mnt/shared/nyx.deb nginx').replace('lanplus=1', 'lanplus=1 cipher=3');
+  line
+    .replace('./nyx_*.deb nginx drbd-utils', '--no-install-recommends /mnt/shared/nyx.deb nginx')
+    .replace('lanplus=1', 'lanplus=1 cipher=3');
 
 const pages = new Share('getting-started');
 
@@ -36,13 +38,19 @@ const type = (host: SystemdHost, title: string): Promise<string> =>
 const linesOf = (title: string): readonly string[] => guideLines(title).map((line) => pages.takeBlock(line));
 
 describe.skipIf(!canMakeNodes || reason !== null)('the getting-started guide', () => {
-  const site = useHosts();
+  const site = useHosts(2, { release: 'trixie' });
 
   beforeAll(async () => {
     copyFileSync(currentPackage(), join(site().shared, 'nyx.deb'));
     for (const host of site().hosts) host.powerOn();
     for (const host of site().hosts) await host.until('systemctl is-system-running');
   }, BUILD_DEADLINE_MS);
+
+  it('installs fewer than 150 packages with Nyx, including the recommended ones', async () => {
+    const plan = await site().first.must('apt-get --simulate install /mnt/shared/nyx.deb');
+    expect(plan).toContain('Inst resource-agents ');
+    expect(plan.match(/^Inst /gm)?.length).toBeLessThan(150);
+  });
 
   it(
     'leads from two fresh hosts to a service that survives a failover',
@@ -80,4 +88,25 @@ describe.skipIf(!canMakeNodes || reason !== null)('the getting-started guide', (
     },
     BUILD_DEADLINE_MS,
   );
+
+  it('hid the BMC password from the fence agent of this release', async () => {
+    const log = await (await untilServed(site())).must('journalctl -u nyxd');
+    expect(log).toContain('fence_ipmilan');
+    expect(log).not.toContain('retrying without hiding');
+  });
+
+  it("runs the listener and the witness in the sandboxes of this release's systemd", async () => {
+    const host = await untilServed(site());
+    await host.must('systemctl start nyx-witness');
+    await host.until('curl -fsSk https://127.0.0.1:2224/ && curl -sSk https://127.0.0.1:2225/');
+  });
+
+  it('names the package of a fence agent that is not installed', async ({ skip }) => {
+    const host = await untilServed(site());
+    skip((await host.run('command -v fence_pve')).status === 0, 'this release has one package for all fence agents');
+    const { stdout, stderr } = await host.run(`nyxctl fence add pve fence_pve targets=[${host.name}]`);
+    const [command] = /apt-get install[\w\s-]+/.exec(stdout + stderr) ?? [];
+    expect(command, stdout + stderr).toBeDefined();
+    await host.must(`${command?.replace(/\s+/g, ' ')} && command -v fence_pve`);
+  });
 });

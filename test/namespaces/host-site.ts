@@ -86,16 +86,18 @@ const nicsOf = ({ id, interfaces }: Machine): readonly (readonly [string, string
 export interface SiteOptions {
   /**
    * The hosts are a small installation of this Debian release, without agents or services. By default they have this
-   * machine's release and software. `NYX_TEST_RELEASE` overrides both.
+   * machine's release and software. `NYX_TEST_RELEASE` overrides the release in both cases.
    */
   readonly release?: 'bookworm' | 'trixie';
 }
 
 /** Returns the root directory for hosts of a release. The first call for a release builds it, which takes minutes. */
-const rootOf = async (release: string | undefined): Promise<string> =>
-  release === undefined
-    ? '/'
-    : (await requireCommand('sh', [join(import.meta.dirname, 'debian-root.sh'), release])).trim();
+async function rootOf(options: SiteOptions): Promise<string> {
+  const release = process.env.NYX_TEST_RELEASE || options.release;
+  if (release === undefined) return '/';
+  const variant = options.release === undefined ? ['equipped'] : [];
+  return (await requireCommand('sh', [join(import.meta.dirname, 'debian-root.sh'), release, ...variant])).trim();
+}
 
 export class HostSite {
   readonly hosts: readonly SystemdHost[];
@@ -137,8 +139,8 @@ export class HostSite {
   }
 
   /** Creates the site. The hosts are powered off and have a fresh Debian installation with a working apt. */
-  static async begin(hostCount = 2, { release }: SiteOptions = {}): Promise<HostSite> {
-    const base = await rootOf(process.env.NYX_TEST_RELEASE || release);
+  static async begin(hostCount = 2, options: SiteOptions = {}): Promise<HostSite> {
+    const base = await rootOf(options);
     const machines = machinesOf(hostCount).filter(({ kind }) => kind === 'node');
     const shared = mkdtempSync(join(tmpdir(), 'nyx-hosts-'));
     const unshare = ['--mount', '--net', '--pid', '--fork', '--kill-child', '--propagation', 'private'];

@@ -7,7 +7,7 @@ const REPOSITORY = join(import.meta.dirname, '..', '..');
 /** How long a build may take on a busy machine. */
 export const BUILD_DEADLINE_MS = 1_200_000;
 /** The Debian packages that are needed to build the package, or to satisfy its dependencies on the test hosts. */
-const NEEDED = ['debhelper', 'lintian', 'fence-agents', 'ipmitool', 'kmod', 'resource-agents'];
+const NEEDED = ['debhelper', 'lintian', 'ipmitool', 'kmod', 'resource-agents'];
 
 const outputOf = (program: string, words: readonly string[]): string =>
   execFileSync(program, words, { cwd: REPOSITORY, encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] }).trim();

@@ -4,8 +4,13 @@ import { join } from 'node:path';
 import { nodesConfiguration } from '../../tools/lab/cluster-files.ts';
 import type { ClusterSession } from '../../tools/lab/cluster-session.ts';
 import { DEADLINE_MS } from '../../tools/lab/deadline.ts';
+import { POSTGRESQL_VERSION } from '../../tools/lab/packages.ts';
 
-const PAGE = readFileSync(join(import.meta.dirname, '../../docs/guides/recipes.md'), 'utf8');
+/** Replaces the PostgreSQL version of Debian 12 with this machine's, as the page tells its readers to. */
+export const withLocalPostgres = (text: string): string =>
+  text.replace(/(?<=postgresql[/-]|cluster )15\b/g, POSTGRESQL_VERSION);
+
+const PAGE = withLocalPostgres(readFileSync(join(import.meta.dirname, '../../docs/guides/recipes.md'), 'utf8'));
 
 interface Recipe {
   /** The YAML blocks, each with `resources` and `constraints`, in page order. */

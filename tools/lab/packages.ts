@@ -27,6 +27,10 @@ interface Need {
 
 const AGENTS = '/usr/lib/ocf/resource.d/heartbeat';
 
+const IS_DEBIAN_12 = existsSync('/etc/os-release') && readFileSync('/etc/os-release', 'utf8').includes('bookworm');
+/** The major version of PostgreSQL in this machine's Debian release. */
+export const POSTGRESQL_VERSION = IS_DEBIAN_12 ? '15' : '17';
+
 const NEEDS: readonly Need[] = [
   { package: 'nftables', programs: ['nft'] },
   { package: 'nginx', programs: ['nginx'] },
@@ -52,7 +56,10 @@ const PACEMAKER: readonly Need[] = [
 /** Additional software that the tests need. See docs/guides/recipes.md. */
 const SOFTWARE: readonly Need[] = [
   { package: 'redis-server', programs: ['redis-server', 'redis-cli'] },
-  { package: 'postgresql-15', programs: ['/usr/lib/postgresql/15/bin/postgres', 'pg_createcluster', 'psql'] },
+  {
+    package: `postgresql-${POSTGRESQL_VERSION}`,
+    programs: [`/usr/lib/postgresql/${POSTGRESQL_VERSION}/bin/postgres`, 'pg_createcluster', 'psql'],
+  },
   { package: 'apache2', programs: ['apache2'] },
   { package: 'pacemaker-resource-agents', programs: ['/usr/lib/ocf/resource.d/pacemaker/ping'] },
   { package: 'bc', programs: ['bc'] },
@@ -61,7 +68,7 @@ const SOFTWARE: readonly Need[] = [
   // For tests with full hosts and IPMI fencing.
   { package: 'systemd', programs: ['/lib/systemd/systemd'] },
   { package: 'kmod', programs: ['modprobe'] },
-  { package: 'fence-agents', programs: ['fence_ipmilan'] },
+  { package: IS_DEBIAN_12 ? 'fence-agents' : 'fence-agents-ipmilan', programs: ['fence_ipmilan'] },
   { package: 'ipmitool', programs: ['ipmitool'] },
   { package: 'openipmi', programs: ['ipmi_sim'] },
   // For the DRBD tests.
@@ -76,7 +83,7 @@ const SOFTWARE: readonly Need[] = [
   // For the web console tests.
   { package: 'chromium', programs: ['chromium'] },
   // For checking the metrics and alert rules.
-  { package: 'prometheus', programs: ['promtool'] },
+  { package: IS_DEBIAN_12 ? 'prometheus' : 'promtool', programs: ['promtool'] },
   // For checking the model of the witness.
   { package: 'spin', programs: ['spin'] },
   { package: 'gcc', programs: ['gcc'] },
@@ -86,7 +93,8 @@ const SOFTWARE: readonly Need[] = [
   { package: 'lintian', programs: ['lintian'] },
   { package: 'rpm', programs: ['rpmbuild'] },
   // For container tests.
-  { package: 'docker.io', programs: ['docker', 'dockerd'] },
+  { package: 'docker.io', programs: ['dockerd'] },
+  ...(IS_DEBIAN_12 ? [] : [{ package: 'docker-cli', programs: ['docker'] }]),
   // Builds test hosts of other Debian releases, and the containers' image when no registry is available.
   { package: 'mmdebstrap', programs: ['mmdebstrap'] },
 ];

@@ -337,6 +337,11 @@ export interface AgentCatalogue {
    */
   hostState(agent: string): Promise<AgentHostState>;
   /**
+   * Returns the command that installs an agent on this host's distribution, or `null` if no package is known to contain it.
+   * `installed` is the list of agents in which it is missing.
+   */
+  installCommand(agent: string, installed: readonly string[]): Promise<string | null>;
+  /**
    * Returns the problems with using `agent` with `parameters`: an unknown agent (with the closest name), or unknown,
    * missing or wrongly typed parameters. A `null` value stands for a secret, which counts as present and is not
    * checked.
@@ -352,7 +357,8 @@ export interface AgentCatalogue {
 /** A program that an agent needs, and the Debian package that provides it. */
 export interface NeededProgram {
   readonly program: string;
-  readonly package: string;
+  /** `null` if the package's name on this distribution is unknown. */
+  readonly package: string | null;
 }
 
 /** The programs that an agent is missing on this host, and host settings that conflict with the agent. */

@@ -33,7 +33,7 @@ test('suggests the closest known agent, whichever part of the name is wrong', as
   bed.ocfAgent('IPaddr2', metadataScript('IPaddr2', 'ip'));
   bed.fenceAgent('fence_ipmilan', 'exit 0');
   const { catalogue } = bed.agents();
-  for (const wrong of ['ocf:test:IPadr2', 'ocf:heartbeat:IPaddr2', 'ocf:test:ipaddr2', 'IPaddr2']) {
+  for (const wrong of ['ocf:test:IPadr2', 'ocf:other:IPaddr2', 'ocf:test:ipaddr2', 'IPaddr2']) {
     const [problem] = await catalogue.check(wrong, {});
     expect(problem).toMatchObject({
       severity: 'error',
@@ -47,7 +47,7 @@ test('suggests the closest known agent, whichever part of the name is wrong', as
 test('names the package to install if the host has no agents', async () => {
   const { catalogue } = bed.agents();
   const [problem] = await catalogue.check('ocf:heartbeat:IPaddr2', {});
-  expect(problem?.remedy).toContain('apt-get install resource-agents');
+  expect(problem?.remedy).toContain('apt-get install -y resource-agents');
 });
 
 test('lists and checks built-in agents like any other agent', async () => {

@@ -1,15 +1,20 @@
 /** Lists the agents on this host, reads their metadata, and validates parameters against it. */
+import { readFile } from 'node:fs/promises';
 import { NyxError, nearestWord, parseAgentName } from '@nyx/foundation';
 import { BUILTIN_PROVIDER } from '../builtin/builtin-agent.ts';
 import { BUILTIN_AGENTS, BUILTIN_REPLACEMENTS } from '../builtin/builtin-agents.ts';
 import type { AgentCatalogue, AgentHostState, AgentProblem, HostUnit } from '../contract.ts';
 import type { AgentMetadata } from '../core/agent-metadata.ts';
+import { agentInstallCommand, type Distribution, distributionOf } from '../core/agent-packages.ts';
 import { FENCE_PARAMETERS_BY_EXECUTOR } from '../core/fence-protocol.ts';
 import { hostNeeds } from '../core/host-needs.ts';
 import { checkParameters } from '../core/parameter-check.ts';
 import { findFenceAgent, findOcfAgent, hasProgram, listFenceAgents, listOcfAgents } from './agent-files.ts';
 import type { HostServices } from './host-services.ts';
 import type { MetadataReader } from './metadata-reader.ts';
+
+const hostDistribution = async (): Promise<Distribution> =>
+  distributionOf(await readFile('/etc/os-release', 'utf8').catch(() => ''));
 
 export class NodeAgentCatalogue implements AgentCatalogue {
   readonly #ocfRoots: readonly string[];
@@ -62,13 +67,20 @@ export class NodeAgentCatalogue implements AgentCatalogue {
 
   async hostState(agent: string): Promise<AgentHostState> {
     const { units, programs } = hostNeeds(agent);
+    const hasDebianNames = (await hostDistribution()) !== 'other';
     const isThere = await Promise.all(programs.map(({ program }) => hasProgram(program)));
     const enabled = (await this.#services.units(units))?.filter(({ isEnabled }) => isEnabled) ?? [];
     return {
-      missingPrograms: programs.filter((_, index) => !isThere[index]),
+      missingPrograms: programs
+        .filter((_, index) => !isThere[index])
+        .map((each) => (hasDebianNames ? each : { ...each, package: null })),
       isBuiltIn: BUILTIN_REPLACEMENTS.has(agent),
       disableCommand: enabled.length === 0 ? null : `systemctl disable ${enabled.map(({ unit }) => unit).join(' ')}`,
     };
+  }
+
+  async installCommand(agent: string, installed: readonly string[]): Promise<string | null> {
+    return agentInstallCommand(agent, await hostDistribution(), installed);
   }
 
   async check(agent: string, parameters: Readonly<Record<string, string | null>>): Promise<readonly AgentProblem[]> {
@@ -90,11 +102,11 @@ export class NodeAgentCatalogue implements AgentCatalogue {
     const isFenceAgent = agent.startsWith('fence_');
     const known = isFenceAgent ? await this.listFenceAgents() : await this.listResourceAgents();
     const nearest = nearestAgent(agent, known);
-    const hasNone = known.every((name) => !name.startsWith('ocf:') || name.startsWith(`ocf:${BUILTIN_PROVIDER}:`));
-    const remedy = nearest
-      ? `Did you mean ${nearest}? Otherwise install the package that contains ${agent}.`
-      : hasNone
-        ? `No agents of this kind are installed. Run: apt-get install ${isFenceAgent ? 'fence-agents' : 'resource-agents'}`
+    const command = await this.installCommand(agent, known);
+    const remedy = command
+      ? `Run: ${command}`
+      : nearest
+        ? `Did you mean ${nearest}? Otherwise install the package that contains ${agent}.`
         : error.remedy;
     return new NyxError(error.code, error.message, { data: { ...error.data, nearest }, remedy });
   }

@@ -18,7 +18,7 @@ export interface AgentDescription {
   /** If this host starts the service at boot, the command that disables that. */
   readonly disableCommand?: string | null;
   /** Programs that the agent requires and that are not installed on this host. */
-  readonly missingPrograms?: readonly { readonly program: string; readonly package: string }[];
+  readonly missingPrograms?: readonly { readonly program: string; readonly package: string | null }[];
   /** True if Nyx has a built-in replacement for the agent's script. Absent if unknown. */
   readonly isBuiltIn?: boolean;
   readonly parameters: readonly {
@@ -42,6 +42,8 @@ export interface KnownAgents {
   readonly fenceAgents: readonly string[];
   /** Agent metadata, keyed by the name used in the configuration. Parameters of unlisted agents are not checked. */
   readonly descriptions: ReadonlyMap<string, AgentDescription>;
+  /** The commands that install missing agents on this host, for the agents whose package is known. */
+  readonly installCommands?: ReadonlyMap<string, string>;
 }
 
 /** File information for validation. `kind` is `other` for anything but a regular file. */

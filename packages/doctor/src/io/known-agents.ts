@@ -24,5 +24,10 @@ export const agentsBy =
       const isProgram = /^(ocf:|fence_)/.test(agent);
       descriptions.set(agent, isProgram ? { ...metadata, ...(await catalogue.hostState(agent)) } : metadata);
     }
-    return { resourceAgents, fenceAgents, descriptions };
+    const installCommands = new Map<string, string>();
+    for (const agent of names.filter((name) => !installed.has(name))) {
+      const command = await catalogue.installCommand(agent, resourceAgents);
+      if (command !== null) installCommands.set(agent, command);
+    }
+    return { resourceAgents, fenceAgents, descriptions, installCommands };
   };

@@ -58,15 +58,20 @@ function checkBoot(context: CheckContext, { path, agent }: AgentUse, { disableCo
   });
 }
 
+const installation = (command: string) => ({
+  remedy: `Run \`${command}\` on every node that may run the agent.`,
+  command,
+});
+
 function checkPrograms(context: CheckContext, { path, agent }: AgentUse, { missingPrograms }: AgentDescription): void {
   for (const { program, package: name } of missingPrograms ?? []) {
-    const command = `apt-get install -y ${name}`;
     context.problems.report(context.places.value([...path, 'agent']), {
       severity: 'warning',
       code: 'NYX_CONFIG_PROGRAM_MISSING',
       message: `the agent ${quoted(agent)} needs the program ${quoted(program)}, which is not installed on this host`,
-      remedy: `Run \`${command}\` on every node.`,
-      command,
+      ...(name === null
+        ? { remedy: 'Install the program on every node that may run the agent.' }
+        : installation(`apt-get install -y ${name}`)),
     });
   }
 }
@@ -145,6 +150,7 @@ function checkInstalled(context: CheckContext, use: AgentUse, agents: KnownAgent
   const [name = use.agent, ...others] = listedAgents(use.agent);
   if ([name, ...others].some((each) => installed.includes(each))) return true;
   const near = nearestWord(name, installed) ?? sameName(use.agent, installed);
+  const command = agents.installCommands?.get(use.agent);
   context.problems.report(context.places.value([...use.path, 'agent']), {
     code: 'NYX_CONFIG_UNKNOWN_AGENT',
     message: `the ${use.kind === 'fence' ? 'fence agent' : 'agent'} ${quoted(use.agent)} is not installed on this host`,
@@ -152,6 +158,8 @@ function checkInstalled(context: CheckContext, use: AgentUse, agents: KnownAgent
       near === null
         ? 'Correct the name, or install the package that contains the agent on every node.'
         : `Did you mean ${quoted(near)}?`,
+    // A name that a package is known to contain is not misspelled, however similar an installed name is.
+    ...(command !== undefined && installation(command)),
   });
   return false;
 }
