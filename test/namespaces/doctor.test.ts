@@ -11,6 +11,7 @@ import { waitFor } from '../../tools/lab/deadline.ts';
 import type { CommandResult } from '../../tools/lab/system-command.ts';
 import { WEBHOOK_URL } from '../../tools/lab/topology.ts';
 import { DEADLINE_MS, useCluster, useHosts } from './bed.ts';
+import { skipReasonForPackage, unpackCommand } from './nyx-package.ts';
 import { canMakeNodes } from './permission.ts';
 import { skipReasonForSystemd } from './systemd-host.ts';
 
@@ -171,7 +172,7 @@ describe.skipIf(!canMakeNodes)('nyxctl doctor on a cluster', () => {
   });
 });
 
-const reason = skipReasonForSystemd();
+const reason = skipReasonForSystemd() ?? skipReasonForPackage();
 if (reason !== null) process.stderr.write(`the tests of the doctor with systemd are skipped: ${reason}\n`);
 
 const ALONE = `cluster: nyx
@@ -217,9 +218,8 @@ describe.skipIf(!canMakeNodes || reason !== null)('nyxctl doctor on hosts with s
     writeFileSync(join(shared, 'any.service'), SERVICE);
     for (const host of hosts) host.powerOn();
     await Promise.all(hosts.map((host) => host.until('systemctl is-system-running')));
-    await first.must(`${join(import.meta.dirname, '..', '..', 'deploy', 'install')} /mnt/shared/installed`);
     for (const host of [first, second]) {
-      await host.must(`tar -C /mnt/shared/installed -c . | tar -C / --keep-directory-symlink -x
+      await host.must(`${unpackCommand()}
         mkdir -p /etc/nyx
         systemctl daemon-reload
         systemctl enable nyxd.service`);

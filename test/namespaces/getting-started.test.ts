@@ -2,7 +2,7 @@
  * Runs the commands of `docs/getting-started.md` on two fresh Debian 13 hosts. The DRBD step needs a separate kernel and runs in
  * `pnpm test:drbd`.
  */
-import { copyFileSync } from 'node:fs';
+import { copyFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { DEADLINE_MS, waitFor } from '../../tools/lab/deadline.ts';
@@ -29,6 +29,9 @@ const asHere = (line: string): string =>
   line
     .replace('./nyx_*.deb nginx drbd-utils', '--no-install-recommends /mnt/shared/nyx.deb nginx')
     .replace('lanplus=1', 'lanplus=1 cipher=3');
+
+const RECORD_IPMITOOL = `mv /usr/bin/ipmitool /opt
+printf '#!/bin/sh\necho "$*" >>/mnt/shared/ipmitool-calls\nexec /opt/ipmitool "$@"\n' | install /dev/stdin /usr/bin/ipmitool`;
 
 const pages = new Share('getting-started');
 
@@ -58,6 +61,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the getting-started guide', (
       const { first, second, hosts } = site();
       for (const host of hosts) {
         await type(host, 'on both hosts');
+        await host.must(RECORD_IPMITOOL);
         await host.must('echo "served by $(hostname)" >/var/www/html/index.html');
       }
       const invitation = /^\S{20,}$/m.exec(await type(first, 'on nyx-primary'))?.[0];
@@ -89,10 +93,15 @@ describe.skipIf(!canMakeNodes || reason !== null)('the getting-started guide', (
     BUILD_DEADLINE_MS,
   );
 
-  it('hid the BMC password from the fence agent of this release', async () => {
-    const log = await (await untilServed(site())).must('journalctl -u nyxd');
-    expect(log).toContain('fence_ipmilan');
-    expect(log).not.toContain('retrying without hiding');
+  it('fenced without the BMC password in a command line', () => {
+    const calls = readFileSync(join(site().shared, 'ipmitool-calls'), 'utf8');
+    expect(calls).toMatch(/^-E .* chassis power off$/m);
+    expect(calls).not.toContain(BMC_USER.password);
+  });
+
+  it("keeps apt from replacing Nyx with Debian's unrelated package of the same name", async () => {
+    const host = await untilServed(site());
+    expect(await host.must('apt-get --simulate dist-upgrade')).not.toContain('Inst nyx ');
   });
 
   it("runs the listener and the witness in the sandboxes of this release's systemd", async () => {

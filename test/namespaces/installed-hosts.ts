@@ -1,5 +1,4 @@
 /** Sets up two hosts with Nyx installed as documented, using the package's example configuration. */
-import { execFileSync } from 'node:child_process';
 import { copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { StatusView } from '@nyx/crm/contract';
@@ -8,7 +7,7 @@ import { DEADLINE_MS, waitFor } from '../../tools/lab/deadline.ts';
 import { findProgram } from '../../tools/lab/packages.ts';
 import { WEBHOOK_URL } from '../../tools/lab/topology.ts';
 import { BMC_USER, type HostSite } from './host-site.ts';
-import { skipReasonForPackage } from './nyx-package.ts';
+import { skipReasonForPackage, unpackCommand } from './nyx-package.ts';
 import { LOOK_EVERY_MS, type SystemdHost, skipReasonForSystemd } from './systemd-host.ts';
 
 /** Configures Debian's nginx to serve the mounted directory and to name its host in the page and in a header. */
@@ -31,21 +30,18 @@ const ADAPT = `sed 's/lanplus: "1"/lanplus: "1", cipher: "3"/' /usr/share/doc/ny
 /** The fence agent for the site's switched outlets, whose socket is /mnt/shared/power. */
 const OUTLET_AGENT = join(import.meta.dirname, '..', '..', 'tools', 'lab', 'agents', 'fence_nyx_lab');
 
-const INSTALL = join(import.meta.dirname, '..', '..', 'deploy', 'install');
-
 /**
  * Boots the hosts and copies Nyx's files to them, without a package or a configuration. Also adds a unit `web.service`
  * for the cluster to manage.
  */
-export async function installUnconfigured({ hosts, shared }: HostSite): Promise<void> {
-  execFileSync(INSTALL, [shared]);
+export async function installUnconfigured({ hosts }: HostSite): Promise<void> {
+  const unpack = unpackCommand();
   for (const host of hosts) host.powerOn();
   for (const host of hosts) {
     await host.until('systemctl is-system-running');
     await host.must(`rm -rf /etc/nyx /var/lib/nyx
         printf '[Service]\\nExecStart=/bin/sleep infinity\\n' >/etc/systemd/system/web.service
-        cp -a /mnt/shared/usr/. /usr/
-        cp -a /mnt/shared/lib/systemd/system/. /lib/systemd/system/
+        ${unpack}
         systemctl daemon-reload`);
   }
 }

@@ -6,6 +6,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { Share } from '../documentation/shares.ts';
 import { useHosts } from './bed.ts';
 import { installUnconfigured } from './installed-hosts.ts';
+import { skipReasonForPackage } from './nyx-package.ts';
 import { canMakeNodes } from './permission.ts';
 import { type SystemdHost, skipReasonForSystemd } from './systemd-host.ts';
 
@@ -17,7 +18,7 @@ const isChangedBy = async (host: SystemdHost, command: string): Promise<unknown>
 
 const pages = new Share('joining');
 
-const reason = skipReasonForSystemd();
+const reason = skipReasonForSystemd() ?? skipReasonForPackage();
 if (reason !== null) process.stderr.write(`the tests of joining are skipped: ${reason}\n`);
 
 describe.skipIf(!canMakeNodes || reason !== null)('a cluster created on unconfigured hosts', () => {

@@ -39,6 +39,10 @@ export function currentPackage(): string {
   }
 }
 
+/** Returns the command that gives a test host the package's files, without running its scripts. */
+export const unpackCommand = (): string =>
+  `dpkg-deb --fsys-tarfile '${currentPackage()}' | tar -C / --keep-directory-symlink -x`;
+
 function buildIfOutdated(): string {
   const sources = outputOf('git', ['ls-files', 'packages', 'deploy', 'docs', 'package.json', 'pnpm-lock.yaml']).split(
     '\n',

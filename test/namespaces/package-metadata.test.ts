@@ -29,7 +29,14 @@ async function resolveAmong(agentPackages: readonly string[]): Promise<readonly 
 
 describe.skipIf(reason !== null)('the Debian package', { timeout: BUILD_DEADLINE_MS }, () => {
   it('has no errors or warnings in lintian', async () => {
-    const { status, stdout, stderr } = await runCommand('lintian', ['--fail-on', 'error,warning', currentPackage()]);
+    // Only the tests' build is uncompressed.
+    const expected = '--suppress-tags=uses-no-compression-for-control-tarball,uses-no-compression-for-data-tarball';
+    const { status, stdout, stderr } = await runCommand('lintian', [
+      '--fail-on',
+      'error,warning',
+      expected,
+      currentPackage(),
+    ]);
     expect(status, stdout + stderr).toBe(0);
   });
 

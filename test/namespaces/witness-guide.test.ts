@@ -8,12 +8,13 @@ import { CLIENT_NAME } from '../../tools/lab/topology.ts';
 import { Share } from '../documentation/shares.ts';
 import { useHosts } from './bed.ts';
 import { installUnconfigured, untilStatus } from './installed-hosts.ts';
+import { skipReasonForPackage } from './nyx-package.ts';
 import { canMakeNodes } from './permission.ts';
 import { type SystemdHost, skipReasonForSystemd } from './systemd-host.ts';
 
 const pages = new Share('witness-guide');
 
-const reason = skipReasonForSystemd();
+const reason = skipReasonForSystemd() ?? skipReasonForPackage();
 if (reason !== null) process.stderr.write(`the test of the witness guide is skipped: ${reason}\n`);
 
 /** For a busy machine. The watchdog timeout then defaults to 10 s. */
