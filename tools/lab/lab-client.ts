@@ -64,7 +64,7 @@ export class Lab {
     const { pid } = await this.machine(machine);
     if (pid === null) throw new NyxError('NYX_LAB_NODE_OFF', `${machine} is powered off`);
     const specification = this.#specification();
-    const group = specification.cgroupDirectory === null ? [] : ['--cgroup'];
+    const group = specification.cgroupDirectory === null ? [] : ['cgroup'];
     const joinGroup = 'echo 0 >"$1/cgroup.procs"; shift; exec "$@"';
     const joined = specification.cgroupMount === null ? [] : ['sh', '-c', joinGroup, 'sh', specification.cgroupMount];
     // Run the command under a shell that stays outside the lab machine and reaps it, because a machine cannot shut down
@@ -72,18 +72,14 @@ export class Lab {
     // paused.
     const parent = ['sh', '-c', '"$@"; exit "$?"', 'sh'];
     const toLab = ['--no-fork', ...this.#switchNamespaces()];
+    // `pid` is valid only in the lab's /proc. With --target, the nsenter of Debian 13 looks it up in its own PID namespace,
+    // and would run the command beside an unrelated process of the host.
     const toMachine = [
       '--no-fork',
-      '--target',
-      String(pid),
-      '--mount',
-      '--net',
-      '--pid',
-      '--uts',
-      '--ipc',
-      ...group,
-      '--root',
-      '--wd',
+      `--mount=/proc/${pid}/ns/mnt`,
+      ...['net', 'pid', 'uts', 'ipc', ...group].map((kind) => `--${kind}=/proc/${pid}/ns/${kind}`),
+      `--root=/proc/${pid}/root`,
+      `--wd=/proc/${pid}/cwd`,
     ];
     const environment = [
       'PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin',
