@@ -7,6 +7,7 @@
  * The Node.js in NODE_DIRECTORY may be for another architecture, so the versions of its libraries come from the Node.js
  * that runs this program. Fails unless both are the same release.
  */
+import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -74,7 +75,9 @@ function nodeComponent({ directory, version, license }: Package) {
 }
 
 const [nodeDirectory = '', ...paths] = process.argv.slice(2);
-const nyx = { ...packageComponent(packageAt(join(import.meta.dirname, '../..')), 'generic'), type: 'application' };
+const source = packageAt(join(import.meta.dirname, '../..'));
+const built = execFileSync(join(source.directory, 'deploy/version'), { encoding: 'utf8' }).trim();
+const nyx = { ...packageComponent({ ...source, version: built }, 'generic'), type: 'application' };
 const node = nodeComponent(packageAt(nodeDirectory));
 const libraries = Object.entries(process.versions).flatMap(([key, version]) =>
   version && !NOT_LIBRARIES.includes(key) ? [runtimeComponent(LIBRARY_NAMES[key] ?? key, version)] : [],

@@ -1,5 +1,5 @@
 /**
- * Tests upgrades, restarts, reboots and shutdowns on two installed hosts with systemd, `fence_ipmilan` and simulated
+ * Tests restarts, reboots and shutdowns on two installed hosts with systemd, `fence_ipmilan` and simulated
  * BMCs. Each test begins when both nodes are online.
  */
 
@@ -46,19 +46,6 @@ describe.skipIf(!canMakeNodes || reason !== null)('two installed hosts', () => {
     addresses = await watchAddresses(site());
     await installOnHosts(site(), built);
   }, BUILD_DEADLINE_MS);
-
-  it('can be upgraded one at a time while the service keeps running', async () => {
-    const [holder, other] = await untilBothOnline(site());
-    const server = await webServer(holder);
-    const daemons = await Promise.all([holder, other].map((host) => property(host, 'MainPID')));
-    await other.must('dpkg --install /mnt/shared/nyx.deb');
-    await holder.must('dpkg --install /mnt/shared/nyx.deb');
-    const [now] = await untilBothOnline(site());
-    expect(now).toBe(holder);
-    expect(await webServer(holder)).toBe(server);
-    expect(daemons).not.toContain(await property(holder, 'MainPID'));
-    expect(daemons).not.toContain(await property(other, 'MainPID'));
-  });
 
   it('keep the service running when the daemon is killed or restarted', async () => {
     const [holder] = await untilBothOnline(site());

@@ -44,9 +44,15 @@ export const unpackCommand = (): string =>
   `dpkg-deb --fsys-tarfile '${currentPackage()}' | tar -C / --keep-directory-symlink -x`;
 
 function buildIfOutdated(): string {
-  const sources = outputOf('git', ['ls-files', 'packages', 'deploy', 'docs', 'package.json', 'pnpm-lock.yaml']).split(
-    '\n',
-  );
+  const sources = outputOf('git', [
+    'ls-files',
+    'packages',
+    'deploy',
+    'docs',
+    'CHANGELOG.md',
+    'package.json',
+    'pnpm-lock.yaml',
+  ]).split('\n');
   const changedMs = Math.max(...sources.map((path) => modifiedMs(join(REPOSITORY, path))));
   const architecture = outputOf('dpkg', ['--print-architecture']);
   if (modifiedMs(builtPackage(architecture)) <= changedMs)

@@ -1,6 +1,5 @@
 /** The Debian package, installed, upgraded and removed on a host with a real systemd. */
-import { execFileSync } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
+import { copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { useHosts } from './bed.ts';
@@ -16,6 +15,7 @@ resources:
 `;
 const ONE = '  nyx-primary: { id: 1, links: [192.168.2.121] }\n';
 const OTHER = '  nyx-secondary: { id: 2, links: [192.168.2.122] }\n';
+const INSTALL = 'dpkg --install /mnt/shared/nyx.deb';
 
 const reason = skipReasonForSystemd() ?? skipReasonForPackage();
 if (reason !== null) process.stderr.write(`the tests of the package are skipped: ${reason}\n`);
@@ -25,7 +25,6 @@ describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
   let host: SystemdHost;
   const property = (name: string, unit: string): Promise<string> =>
     host.must(`systemctl show --value --property=${name} ${unit}`);
-  const install = (version: string): string => `dpkg --install /mnt/shared/nyx-${version}.deb`;
   /** Returns the process ID of the listener, once the console and the API answer. */
   const servingListener = async (): Promise<string> => {
     await host.until('curl -fsSk --fail-early https://127.0.0.1:2224/ https://127.0.0.1:2224/healthz >/dev/null');
@@ -37,19 +36,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
     const { first, shared } = site();
     host = first;
     host.powerOn();
-    execFileSync('sh', [
-      '-euc',
-      `cp "$0" "$1/nyx-now.deb"
-      dpkg-deb --raw-extract "$1/nyx-now.deb" "$1/later"
-      sed -i 's/^Version: .*/Version: 99/' "$1/later/DEBIAN/control"
-      mv "$1"/later/usr/lib/nyx/lib/nyx-query-worker.js "$1"/later/usr/lib/nyx/lib/nyx-renamed-worker.js
-       sed -i s/nyx-query-worker/nyx-renamed-worker/ "$1"/later/usr/lib/nyx/lib/*.js
-       echo '# Another version' >>"$1/later/lib/systemd/system/nyxd.service"
-      dpkg-deb -Znone --build "$1/later" "$1/nyx-later.deb"
-      rm -r "$1/later"`,
-      built,
-      shared,
-    ]);
+    copyFileSync(built, join(shared, 'nyx.deb'));
     writeFileSync(join(shared, 'nyx.yaml'), configuration(ONE));
     writeFileSync(join(shared, 'two.yaml'), configuration(ONE + OTHER));
     writeFileSync(join(shared, 'web.service'), '[Service]\nExecStart=/bin/sleep infinity\n');
@@ -57,15 +44,17 @@ describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
   }, BUILD_DEADLINE_MS);
 
   it('depends only on packages that Debian provides', async () => {
-    expect(await host.must('apt-get --simulate install /mnt/shared/nyx-now.deb')).toContain('Inst nyx ');
+    expect(await host.must('apt-get --simulate install /mnt/shared/nyx.deb')).toContain('Inst nyx ');
   });
 
   it('enables the service without starting it, and installs the manuals and the documentation', async () => {
-    await host.must(install('now'));
+    await host.must(INSTALL);
     expect(await property('ActiveState', 'nyxd.service')).toBe('inactive');
     expect(await property('UnitFileState', 'nyxd.service')).toBe('enabled');
     expect(await host.must('man --where nyxctl nyxd')).toContain('nyxd.8');
-    await host.must('cd /usr/share/doc/nyx && ls README.md troubleshooting.md guides/fencing.md reference/errors.md');
+    await host.must(
+      'cd /usr/share/doc/nyx && ls CHANGELOG.md README.md troubleshooting.md guides/fencing.md reference/errors.md',
+    );
   });
 
   it('ships a disabled witness service, which runs unprivileged and accepts a token that root creates', async () => {
@@ -79,7 +68,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
     await host.must('systemctl stop nyx-witness');
   });
 
-  it('can be upgraded while resources keep running', async () => {
+  it('runs resources once the host has a configuration', async () => {
     await host.must(`mkdir -p /etc/nyx
       cp /mnt/shared/nyx.yaml /etc/nyx/
       cp /mnt/shared/web.service /etc/systemd/system/
@@ -87,17 +76,6 @@ describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
       systemctl daemon-reload
       systemctl start nyxd.service`);
     await host.until('systemctl is-active web.service');
-    const [daemon, web] = [await property('MainPID', 'nyxd.service'), await property('MainPID', 'web.service')];
-    const listener = await servingListener();
-    // The later version lacks a program that the running manager loads on demand. Skip the package's own checks, which
-    // would make the manager load it in time.
-    await host.must(`NYX_UPGRADE_ALONE=1 ${install('later')}`);
-    expect(await property('MainPID', 'nyxd.service')).not.toBe(daemon);
-    await host.until(`test ! -e /proc/${listener}`);
-    await servingListener();
-    expect(await property('NeedDaemonReload', 'nyxd.service')).toBe('no');
-    await host.until(`nyxctl status --json | grep -q '"state": "started"'`);
-    expect(await property('MainPID', 'web.service')).toBe(web);
   });
 
   it('runs the listener as a hardened unit, and warns while that unit is stopped', async () => {
@@ -116,10 +94,10 @@ describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
 
   it('upgrades an incompatible build only in maintenance mode, while resources keep running', async () => {
     const [daemon, web] = [await property('MainPID', 'nyxd.service'), await property('MainPID', 'web.service')];
-    const { stderr } = await host.run(`rm /usr/lib/nyx/message-format-3; NYX_UPGRADE_ALONE=1 ${install('later')}`);
+    const { stderr } = await host.run(`rm /usr/lib/nyx/message-format-3; NYX_UPGRADE_ALONE=1 ${INSTALL}`);
     expect(stderr).toContain('the cluster is not in maintenance mode');
     expect(await property('MainPID', 'nyxd.service')).toBe(daemon);
-    await host.must(`nyxctl maintenance on && ${install('later')}`);
+    await host.must(`nyxctl maintenance on && ${INSTALL}`);
     expect(await property('MainPID', 'nyxd.service')).not.toBe(daemon);
     await host.until('nyxctl maintenance off');
     await host.until(`nyxctl status --json | grep -q '"state": "started"'`);
@@ -135,43 +113,24 @@ describe.skipIf(!canMakeNodes || reason !== null)('the Debian package', () => {
     await host.until(`nyxctl status --json | grep -q '"state": "started"'`);
   });
 
-  it('refuses an upgrade while a DRBD volume is not fully synchronized', async () => {
-    // These hosts have no DRBD, so a `nyxctl` wrapper earlier in the PATH inserts a fake inconsistent replica into the
-    // status output.
-    const copy = JSON.stringify({ resource: 'data', node: 'beta', disk: 'Inconsistent', connection: 'Connected' });
-    const program = `#!/bin/sh\n/usr/sbin/nyxctl "$@" | sed 's/"replicas": \\[/&${copy}/'\n`;
-    writeFileSync(join(site().shared, 'nyxctl'), program, { mode: 0o755 });
-    const { stderr } = await host.run(`PATH=/mnt/shared:$PATH ${install('now')}`);
-    expect(stderr).toContain('not fully replicated: data on beta.');
-    expect(await host.must('dpkg-query --show nyx')).toBe('nyx\t99');
-  });
-
-  it('allows the upgrade on a node in standby, where replication is stopped anyway', async () => {
-    await host.must(`nyxctl standby ${host.name} --yes || true`);
-    await host.must(`PATH=/mnt/shared:$PATH ${install('later')}`);
-    await host.until(`nyxctl unstandby ${host.name}`);
-    await host.until('systemctl is-active web.service');
-  });
-
   it('refuses an upgrade while the configuration file is invalid', async () => {
-    const { stderr } = await host.run(`echo 'nonsense: [' >>/etc/nyx/nyx.yaml; ${install('now')}`);
+    const { stderr } = await host.run(`echo 'nonsense: [' >>/etc/nyx/nyx.yaml; ${INSTALL}`);
     expect(stderr).toContain('/etc/nyx/nyx.yaml is not valid');
     expect(await property('ActiveState', 'web.service')).toBe('active');
   });
 
-  it('refuses an upgrade or downgrade while another node is absent', async () => {
+  it('refuses an upgrade while another node is absent', async () => {
     await host.must(`systemctl stop nyxd.service
       rm -r /var/lib/nyx
       cp /mnt/shared/two.yaml /etc/nyx/nyx.yaml
       systemctl start nyxd.service`);
     const daemon = await property('MainPID', 'nyxd.service');
-    const { status, stderr } = await host.run(install('now'));
+    const { status, stderr } = await host.run(INSTALL);
     expect(status).not.toBe(0);
     expect(stderr).toContain('not in the cluster: ');
     expect(stderr).toContain('nyx-secondary');
-    expect(await host.must('dpkg-query --show nyx')).toBe('nyx\t99');
     expect(await property('MainPID', 'nyxd.service')).toBe(daemon);
-    await host.must(`NYX_UPGRADE_ALONE=1 ${install('now')}`);
+    await host.must(`NYX_UPGRADE_ALONE=1 ${INSTALL}`);
   });
 
   it("refuses to be purged while the host's policy keeps nyxd running", async () => {

@@ -7,4 +7,3 @@ export {
   startApi,
 } from './io/start-api.ts';
 export { type ApiOptions, createApi } from './server/create-api.ts';
-export { VERSION } from './version.ts';

@@ -42,9 +42,10 @@ async function samples(): Promise<Map<string, string>> {
 describe('the metrics', () => {
   it('have the same series in every cluster state', async () => {
     const names = await ownNames();
+    const withoutVersion = (name: string): string => name.replace(/,version=".*"/, '');
     for (const status of [failedResourceStatus(), linkDownStatus()]) {
       service.show(status);
-      expect(await ownNames()).toEqual(names);
+      expect((await ownNames()).map(withoutVersion)).toEqual(names.map(withoutVersion));
     }
   });
 
@@ -81,6 +82,7 @@ describe('the metrics', () => {
     [failoverStatus, 'nyx_nodes{state="fencing"}', '1'],
     [failoverStatus, 'nyx_fencing_pending_attempt{target="nyx-primary"}', '2'],
     [failoverStatus, 'nyx_fencing_delay_seconds', '2.15'],
+    [healthyStatus, 'nyx_node_info{node="nyx-secondary",version="0.2.0"}', '1'],
     [failoverStatus, 'nyx_node_state{node="nyx-primary",state="fencing"}', '1'],
     [failoverStatus, 'nyx_node_state{node="nyx-primary",state="online"}', '0'],
     [unfencedStatus, 'nyx_fencing_enabled', '0'],

@@ -95,7 +95,7 @@ export function healthyStatus(change: Partial<StatusView> = {}): StatusView {
       delay: { ms: 0, origin: 'this node holds the service' },
       pending: [],
     },
-    nodes: [primary(), secondary()],
+    nodes: [primary({ version: '0.2.0' }), secondary({ version: '0.2.0' })],
     resources: service(),
     replicas: [],
     takeoverGaps: [],

@@ -58,7 +58,7 @@ async function withHostChecks<Result>(
 ): Promise<Result> {
   const { createAgentInspection } = await import('@nyx/agents');
   const { secretsIn } = await import('@nyx/doctor');
-  const { VERSION } = await import('@nyx/api/client');
+  const { VERSION } = await import('@nyx/foundation/version');
   const inspection = createAgentInspection({ ...clocks, log: silentLog });
   try {
     const look = {

@@ -66,7 +66,7 @@ async function runCommand(argv: readonly string[], output: CommandOutput, signal
     return showHelp(output, topic?.entry.words ?? null, topic === null ? null : await topic.entry.load());
   }
   if (['--version', '-V'].includes(argv.find((word) => word !== '--json') ?? '')) {
-    const { VERSION } = await import('@nyx/api/client');
+    const { VERSION } = await import('@nyx/foundation/version');
     output.result({ version: VERSION });
     terminal.print(`nyxctl ${VERSION}`);
     return EXIT.done;

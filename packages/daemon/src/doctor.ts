@@ -1,10 +1,10 @@
 /** Connects this node to the cluster-wide checks of `nyxctl doctor` and `nyxctl witness add`. See `packages/doctor`. */
 import { hostname } from 'node:os';
 import type { Agents } from '@nyx/agents';
-import { VERSION } from '@nyx/api';
 import type { RunningManager } from '@nyx/crm';
 import { Examiner, secretsIn, serveWitnessSetup } from '@nyx/doctor';
 import type { Log } from '@nyx/foundation';
+import { VERSION } from '@nyx/foundation/version';
 import type { RingClient } from '@nyx/membership/client';
 import { wallClock } from './clocks.ts';
 import type { DaemonOptions } from './command-line.ts';

@@ -7,6 +7,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { VERSION } from '@nyx/foundation/version';
 import { build } from 'esbuild';
 
 const PACKAGE = fileURLToPath(new URL('..', import.meta.url));
@@ -44,10 +45,7 @@ if (!folder) {
   console.error('usage: pack-client.ts FOLDER');
   process.exit(2);
 }
-const { name, version, license } = JSON.parse(readFileSync(join(PACKAGE, 'package.json'), 'utf8')) as Record<
-  string,
-  string
->;
+const { name, license } = JSON.parse(readFileSync(join(PACKAGE, 'package.json'), 'utf8')) as Record<string, string>;
 // The type check generates the declaration files.
 execFileSync(join(ROOT, 'node_modules', '.bin', 'tsc'), ['-b', PACKAGE], { stdio: ['ignore', 'inherit', 'inherit'] });
 mkdirSync(folder, { recursive: true });
@@ -64,5 +62,5 @@ await build({
 copyTypes(CLIENT_TYPES, folder, new Set());
 const types = `./types/${relative(TYPES, CLIENT_TYPES)}`;
 const exports = { './client': { types, default: './client.js' } };
-const manifest = { name, version, license, type: 'module', engines: { node: '>=22' }, exports };
+const manifest = { name, version: VERSION, license, type: 'module', engines: { node: '>=22' }, exports };
 writeFileSync(join(folder, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`);

@@ -16,6 +16,5 @@ export type {
   SessionView,
   TokenSummary,
 } from '../schemas.ts';
-export { VERSION } from '../version.ts';
 export { type ApiClient, createApiClient, type FollowedEvent, type Wait } from './api-client.ts';
 export type { Endpoint } from './transport.ts';

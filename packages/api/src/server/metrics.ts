@@ -85,6 +85,12 @@ function memberMetrics(status: StatusView, states: { node: readonly string[]; re
   return [
     family('nyx_nodes', 'gauge', 'The number of nodes in each state.', countBy(states.node, nodes)),
     family('nyx_node_online', 'gauge', '1 if the node is online and not in standby; 0 otherwise.', online),
+    family(
+      'nyx_node_info',
+      'gauge',
+      'Always 1. The label is the Nyx version that the node runs; empty if it is unknown.',
+      status.nodes.map(({ name, version = '' }) => [{ node: name, version }, 1]),
+    ),
     family('nyx_node_dc', 'gauge', 'Whether the node is the DC.', dc),
     family(
       'nyx_node_state',

@@ -3,8 +3,8 @@
  * common to all operations, and media types other than JSON.
  */
 import type { FastifyDynamicSwaggerOptions } from '@fastify/swagger';
+import { VERSION } from '@nyx/foundation/version';
 import { accessOf } from '../access/route-table.ts';
-import { VERSION } from '../version.ts';
 
 export const OPENAPI_BASE: NonNullable<FastifyDynamicSwaggerOptions['openapi']> = {
   openapi: '3.1.0',

@@ -76,6 +76,7 @@ export const nodeList = listing('List nodes and their state', ({ nodes }) => nod
   STATE: ({ state }) => state,
   STANDBY: ({ standby }) => (standby ? 'yes' : 'no'),
   DC: ({ dc }) => (dc ? 'yes' : 'no'),
+  VERSION: ({ version }) => printable(version ?? ''),
 });
 
 export const fenceList = listing('List fence devices and their state', ({ fencing }) => fencing.devices, {

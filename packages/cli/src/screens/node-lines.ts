@@ -53,6 +53,7 @@ function nodeLines(
     ...(node.name === status.seenBy ? ['this node'] : []),
     ...(node.standby && node.state !== 'standby' ? ['will rejoin in standby'] : []),
     ...(short === null || short === '' ? [] : [short]),
+    ...(node.version === undefined ? [] : [`Nyx ${printable(node.version)}`]),
   ].join(', ');
   const paint = styles[style];
   const head = `  ${paint(mark)} ${node.name.padEnd(widths[0])}  ${paint(words.padEnd(widths[1]))}  ${styles.dim(remarks)}`;

@@ -167,6 +167,11 @@ export const Host = ({ status, node, children }: HostProperties) => (
         <a href={panelAddress('node', node.name)}>{node.name}</a>
       </h2>
       <span class="state">{texts().nodeStates[node.state]}</span>
+      {node.version === undefined ? null : (
+        <span class="version" title={texts().node.version(node.version)}>
+          {node.version}
+        </span>
+      )}
       {node.dc ? (
         <span class="badge" title={texts().node.dcHelp}>
           {texts().node.dc}

@@ -100,6 +100,7 @@ export const english = {
   node: {
     dc: 'DC',
     dcHelp: 'This node is the designated controller (DC), which schedules the resources.',
+    version: (version: string) => `This node runs Nyx ${version}.`,
     couldRun: 'Can run here',
     mayNot: 'Node is in standby',
     cannot: 'Cannot run here now',

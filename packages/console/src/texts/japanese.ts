@@ -94,6 +94,7 @@ export const japanese: Wording = {
   node: {
     dc: 'DC',
     dcHelp: '現在、このノードがクラスタの判断を行っています（DC）。',
+    version: (version) => `このノードでは Nyx ${version} が稼働しています。`,
     couldRun: 'ここでも稼働できます',
     mayNot: 'ここでは何も稼働しません',
     cannot: '今はここで稼働できません',

@@ -21,6 +21,7 @@ export function checkDocument(
   const problems = result.ok ? result.warnings : result.errors;
   return {
     valid: result.ok,
+    ...(result.ok && { featureLevel: result.featureLevel }),
     problems: problems.map(({ severity, code, line, column, message, remedy, command, rendered }) => {
       return { severity, code, line, column, message, remedy, command, rendered };
     }),

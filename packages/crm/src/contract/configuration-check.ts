@@ -24,6 +24,11 @@ export type ConfigurationProblem = Static<typeof ConfigurationProblem>;
 export const ConfigurationCheck = Type.Object(
   {
     valid: Type.Boolean({ description: 'True if the configuration would be accepted. It may still have warnings.' }),
+    featureLevel: Type.Optional(
+      Type.Integer({
+        description: 'The feature level that a Nyx release needs to read the configuration, if it is valid.',
+      }),
+    ),
     problems: Type.Array(Type.Ref('ConfigurationProblem'), {
       description: 'All errors and warnings, in file order.',
     }),
@@ -32,5 +37,6 @@ export const ConfigurationCheck = Type.Object(
 );
 export interface ConfigurationCheck {
   valid: boolean;
+  featureLevel?: number;
   problems: ConfigurationProblem[];
 }

@@ -62,6 +62,9 @@ export const NodeStatus = Type.Object(
   {
     name: Type.String(),
     id: Type.Integer(),
+    version: Type.Optional(
+      Type.String({ description: 'The Nyx version that the node runs; absent while its manager cannot be reached.' }),
+    ),
     state: NodeState,
     standby: Type.Boolean(),
     dc: Type.Boolean(),
@@ -314,6 +317,9 @@ export const StatusView = Type.Object(
       digest: Type.String(),
       author: Type.String({ description: 'The user, token or node that submitted this configuration version.' }),
     }),
+    requiredFeatureLevel: Type.Optional(
+      Type.Integer({ description: 'The feature level that a Nyx release must support in order to join this cluster.' }),
+    ),
     overrides: Type.Array(Type.Ref('Override'), {
       description: 'The active overrides: maintenance mode, stopped resources and promotion restrictions.',
     }),

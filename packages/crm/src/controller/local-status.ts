@@ -11,6 +11,7 @@ import type { MemberReports } from './member-reports.ts';
 import type { Environment } from './replica/context.ts';
 import type { Membership, Replica } from './replica/replica.ts';
 import type { RingWatch } from './ring-watch.ts';
+import { requiredFeatureLevel } from './sync/feature-level.ts';
 import type { WitnessHandler } from './witness/witness-handler.ts';
 
 export interface StatusSources {
@@ -46,6 +47,13 @@ export function statusInputOf(sources: StatusSources): StatusInput {
   return { ...inputWithoutPlan(sources), plan: model && sources.environment.schedule(model) };
 }
 
+function nyxVersionsOf({ self, environment, replica }: StatusSources): StatusInput['nyxVersions'] {
+  const versions = new Map([[self.name, environment.nyxVersion]]);
+  // Every version after 0.1.0 reports itself.
+  for (const { name, nyxVersion = '0.1.0' } of replica.round?.summaries.values() ?? []) versions.set(name, nyxVersion);
+  return versions;
+}
+
 function inputWithoutPlan(sources: StatusSources): StatusInput {
   const { self, cluster, epochMs, replica, localRole, ring, disk, reports, freeze, witness } = sources;
   const { state, configuration, inSync, partitionRole, round, memberNames } = replica;
@@ -62,6 +70,8 @@ function inputWithoutPlan(sources: StatusSources): StatusInput {
     agreement,
     isRecovered: replica.isRecovered && replica.isPrimary,
     members: memberNames,
+    nyxVersions: nyxVersionsOf(sources),
+    requiredFeatureLevel: requiredFeatureLevel(state, sources.environment),
     configuration,
     roster: self.roster,
     membership: ring.membership,

@@ -114,6 +114,8 @@ export const Summary = Type.Object({
   isListening: Type.Boolean(),
   /** Describes a peer that has its own quorum because only one of the two nodes lists the other. */
   nodeListConflict: Nullable(Phrase),
+  /** The member's Nyx version, for the status. 0.1.0 neither sends nor reads it. */
+  nyxVersion: Type.Optional(Type.String()),
   /** The highest feature level that the member supports. */
   featureLevel: Count,
   /** The feature level that a node needs in order to read the configuration in this member's replica. */

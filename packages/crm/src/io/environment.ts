@@ -1,5 +1,6 @@
 /** The pure functions that the manager core depends on: hashing, parsing a configuration, and scheduling. */
 import { createHash } from 'node:crypto';
+import { VERSION } from '@nyx/foundation/version';
 import { type Schedule, schedule } from '@nyx/scheduler';
 import { readConfiguration, toDocument } from '../configuration/index.ts';
 import type { DocumentReading, Environment } from '../controller/replica/context.ts';
@@ -56,6 +57,7 @@ function cachingSchedule(plan: Environment['schedule']): Environment['schedule']
 export function cachingEnvironment(plan: Environment['schedule'] = schedule): Environment {
   const known = new Map<string, DocumentReading>();
   return {
+    nyxVersion: VERSION,
     featureLevel: FEATURE_LEVEL,
     digest: sha256,
     readSnapshot,

@@ -61,6 +61,7 @@ export function statusView(input: StatusInput): StatusView {
       digest: state.committed.version?.digest ?? '',
       author: state.committed.version?.by ?? '',
     },
+    requiredFeatureLevel: input.requiredFeatureLevel,
     overrides: [...(input.configuration ? effectiveOverrides(state, input.configuration) : state.committed.overrides)],
     ...ticketStatuses(input),
     fencing: fencingStatus(input),
@@ -125,9 +126,11 @@ function nodeStatuses(input: StatusInput): NodeStatus[] {
     : input.roster.map((node) => ({ ...node, isConfigured: true }));
   return names.map(({ name, id, isConfigured }) => {
     const record = findNode(input.state, name);
+    const version = input.nyxVersions.get(name);
     return {
       name,
       id,
+      ...(version !== undefined && { version }),
       state: nodeState(input, name, record),
       standby: !isConfigured || isInStandby(input.state, name),
       dc: input.isCurrent && input.state.dc === name,

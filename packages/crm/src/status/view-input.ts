@@ -26,6 +26,9 @@ export interface StatusInput {
   readonly isRecovered: boolean;
   /** The names of the group's present members. */
   readonly members: readonly string[];
+  /** The Nyx version of each present member, by name. An absent node may return with any version. */
+  readonly nyxVersions: ReadonlyMap<string, string>;
+  readonly requiredFeatureLevel: number;
   readonly configuration: ClusterConfiguration | null;
   readonly roster: readonly { readonly name: string; readonly id: number }[];
   readonly membership: MembershipView | null;

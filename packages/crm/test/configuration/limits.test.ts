@@ -58,6 +58,6 @@ describe('a configuration', () => {
   it('of the maximum size is accepted', () => {
     expect(
       check(HEAD + resources(LIMITS.resources) + orders(1999, (index) => `res_${index}, res_${index + 1}`)),
-    ).toEqual({ valid: true, problems: [] });
+    ).toEqual({ valid: true, featureLevel: 1, problems: [] });
   });
 });

@@ -27,7 +27,7 @@ const check = (queryWorker: QueryWorker, caller: string, text = document()) =>
 describe('the query worker', () => {
   it('answers queries and passes their errors on', async () => {
     const queryWorker = queryWorkerWith();
-    expect(await check(queryWorker, 'a')).toEqual({ valid: true, problems: [] });
+    expect(await check(queryWorker, 'a')).toEqual({ valid: true, featureLevel: 1, problems: [] });
     const unready = () => {
       throw new Error('not yet');
     };

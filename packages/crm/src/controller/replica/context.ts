@@ -18,6 +18,8 @@ import type { Agreement, PartitionRole } from '../sync/primary-component.ts';
 
 /** Pure functions that are injected into the core. */
 export interface Environment {
+  /** Only for display: decisions depend on the feature level. */
+  readonly nyxVersion: string;
   /** The highest feature level that `readDocument` and the rest of this release support. */
   readonly featureLevel: number;
   /** A collision-resistant digest; SHA-256 in hexadecimal. */

@@ -270,6 +270,7 @@ export class Replica {
       unobservedPeers: fencing && this.#historyId === null ? unobservedPeersOf(state, this.#self) : [],
       mayBeFabricFenced: this.#mayBeFabricFenced,
       ...this.#startupBlockers,
+      nyxVersion: this.#environment.nyxVersion,
       featureLevel: this.#environment.featureLevel,
       hasFault: this.integrity.fault !== null,
       ...(usesWitness(state) && {
