@@ -5,9 +5,9 @@
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Command, OptionDescriptions } from '../../packages/cli/src/command.ts';
+import type { Command, OptionDescriptions, TableEntry } from '../../packages/cli/src/command.ts';
 import { GLOBAL_OPTIONS } from '../../packages/cli/src/command-line.ts';
-import { COMMANDS, type TableEntry } from '../../packages/cli/src/command-table.ts';
+import { COMMANDS } from '../../packages/cli/src/command-table.ts';
 import { EXIT } from '../../packages/cli/src/exit-code.ts';
 import { DAEMON_USAGE } from '../../packages/daemon/src/command-line.ts';
 
