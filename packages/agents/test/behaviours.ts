@@ -2,6 +2,7 @@
  * A table of scenarios in which an OCF script and its built-in version must behave the same: the setup, the actions,
  * and the expected exit codes. `builtin-parity-session.ts` runs the table in private namespaces.
  */
+import type { ScriptVersion } from '../src/core/known-scripts.ts';
 
 type Action = 'start' | 'stop' | 'monitor';
 
@@ -28,6 +29,8 @@ export interface Behaviour {
   readonly steps: readonly Step[];
   /** The expected exit codes of the actions, in order. */
   readonly exitCodes: readonly number[];
+  /** The exit codes for the versions of the script that behave differently. */
+  readonly exitCodesIn?: Readonly<Partial<Record<ScriptVersion, readonly number[]>>>;
   /**
    * A command that prints the host's state. After each action, its output must be the same for both implementations.
    */
@@ -59,7 +62,7 @@ const LIFECYCLE = { steps: ['start', 'monitor', 'stop', 'monitor'], exitCodes: [
 const FAILED_START = ['start', 'monitor', 'stop'] as const;
 
 const ADDRESSES =
-  "ip -oneline address show | grep -E 'service0|other0' | grep -v fe80 | sed 's/ nodad//; s/ *valid_lft.*//'";
+  "ip -oneline address show | grep -E 'service0|other0' | grep -v fe80 | sed 's/ nodad//; s/ *valid_lft.*//'; ip addrlabel | grep 2001:db8::10/ || true";
 const address = (title: string, rest: Omit<Behaviour, 'title' | 'agent' | 'look'>): Behaviour => ({
   title,
   agent: 'IPaddr2',
@@ -77,6 +80,19 @@ const ADDRESS_ROWS: readonly Behaviour[] = [
     ...LIFECYCLE,
   }),
   address('an IPv6 address', { parameters: { ip: '2001:DB8:0::10', nic: 'service0' }, ...LIFECYCLE }),
+  address('an address without its label', {
+    parameters: { ...ON, iflabel: 'web' },
+    steps: [sh('ip address add 192.0.2.10/24 dev service0'), 'monitor', 'start', 'stop'],
+    exitCodes: [0, 0, 0],
+    exitCodesIn: { '4.16': [1, 1, 0] },
+    handsOver: true,
+  }),
+  address('an address in two networks with different metrics', {
+    parameters: { ip: '192.0.2.10' },
+    steps: [sh('ip route add 192.0.2.0/25 dev other0 metric 100'), 'start'],
+    exitCodes: [0],
+    handsOver: true,
+  }),
   address('an interface that does not exist', {
     parameters: { ...ON, nic: 'nowhere0' },
     steps: FAILED_START,
@@ -290,6 +306,19 @@ const SECOND = { ...DISK, directory: '$BED/source' };
 
 const DISK_ROWS: readonly Behaviour[] = [
   mount('a disk', { parameters: DISK, ...FULL_LIFECYCLE, isShared: true }),
+  mount('another file system is mounted instead of the disk', {
+    parameters: DISK,
+    steps: [sh('mount -t tmpfs other $BED/target'), 'monitor', 'start', 'stop'],
+    exitCodes: [0, 0, 0],
+    exitCodesIn: { '4.16': [7, 6, 0] },
+    handsOver: true,
+  }),
+  mount('another file system is mounted over the disk', {
+    parameters: DISK,
+    steps: ['start', sh('mount -t tmpfs over $BED/target'), 'stop', sh('! grep $DISK /proc/self/mountinfo')],
+    exitCodes: [0, 0],
+    handsOver: true,
+  }),
   mount('a directory of the disk is bind-mounted elsewhere', {
     parameters: DISK,
     steps: ['start', BIND_ELSEWHERE, 'stop', sh('! grep $DISK /proc/self/mountinfo')],
@@ -522,6 +551,12 @@ const SERVER_ROWS: readonly Behaviour[] = [
     ],
     exitCodes: [0],
     look: 'pgrep -c -f "^nginx: master .* $BED/nginx.conf" || true',
+  }),
+  server('a binary upgrade has renamed the pid file', {
+    parameters: SITE,
+    steps: ['start', sh('mv $BED/nginx.pid $BED/nginx.pid.oldbin'), 'monitor', 'stop', 'monitor'],
+    exitCodes: [0, 0, 0, 7],
+    isBuiltInOnly: true,
   }),
   server('a port that is in use', {
     parameters: SITE,

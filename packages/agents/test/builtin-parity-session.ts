@@ -11,7 +11,7 @@ import { clocks, until } from './agent-bed.ts';
 import { BEHAVIOURS, type Behaviour, LOOP_CONTROL, type Step } from './behaviours.ts';
 import { showOwnInterfaces } from './own-namespaces.ts';
 
-const [directory = '', controlGroup = '', group = '', only = ''] = process.argv.slice(2);
+const [directory = '', controlGroup = '', ocfRoot = '', group = '', only = ''] = process.argv.slice(2);
 const TIMEOUT_MS = 120_000;
 
 const neighbour = spawn('unshare', ['--net', 'sleep', 'infinity'], { stdio: 'ignore' });
@@ -76,7 +76,7 @@ async function connect(): Promise<void> {
 }
 
 const newManager = (): Agents =>
-  createAgents({ runDirectory: join(directory, 'run'), controlGroup, log: silentLog, ...clocks });
+  createAgents({ runDirectory: join(directory, 'run'), controlGroup, ocfRoots: [ocfRoot], log: silentLog, ...clocks });
 let agents = newManager();
 let serial = 0;
 

@@ -1,13 +1,13 @@
 /**
  * Built-in version of `ocf:heartbeat:Filesystem` for file systems that need only `mount`, with the same parameters and
- * exit codes. Like the script, it reports the resource as running if anything is mounted at the directory.
+ * exit codes.
  *
  * It handles only the simple case: a single mount that is not busy, with no mount below it and no other mount of its
  * device. `io/mount-verifier.ts` verifies the stop.
  */
 import { directoryOf, exclusiveDeviceOf } from '../core/filesystem-parameters.ts';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
-import { ensureDirectory, fileStatus } from '../io/host-files.ts';
+import { canonicalPath, ensureDirectory, fileStatus } from '../io/host-files.ts';
 import { readKernelFile } from '../io/kernel-files.ts';
 import { isMounted, mountPointOf, mounts } from '../io/mount-table.ts';
 import {
@@ -26,6 +26,19 @@ const isKnownToKernel = (fileSystem: string): boolean =>
 function requireNothingBelow(mountPoint: string): void {
   const nested = mounts().find((each) => each.mountPoint.startsWith(`${mountPoint}/`));
   if (nested) throw new UnusualHostState(`another file system is mounted at ${nested.mountPoint}, below ${mountPoint}`);
+}
+
+/** Version 4.12 of the script takes any mount at the directory for the resource. Later versions compare the device. */
+async function requireOwnDevice(mountPoint: string, { parameters, devices }: BuiltinCall): Promise<void> {
+  const device = exclusiveDeviceOf(parameters);
+  if (device === null) return;
+  const table = mounts();
+  // The recorded mount belongs to the resource even if its device has been renamed since.
+  const own = devices.mountsOf(directoryOf(parameters), table);
+  for (const { source } of table.filter((each) => each.mountPoint === mountPoint && !own.includes(each))) {
+    if (source !== device && ((await canonicalPath(source)) ?? source) !== (await canonicalPath(device)))
+      throw new UnusualHostState(`${source} is mounted at ${mountPoint} instead of ${device}`);
+  }
 }
 
 async function start(mountPoint: string, { parameters, programs }: BuiltinCall): Promise<BuiltinAnswer> {
@@ -71,6 +84,8 @@ async function monitor(mountPoint: string): Promise<BuiltinAnswer> {
 export const filesystemAgent: BuiltinAgent = {
   async run(call) {
     const mountPoint = await mountPointOf(directoryOf(call.parameters));
+    if (mountPoint === '/') throw new UnusualHostState('the directory is a link to the root directory');
+    await requireOwnDevice(mountPoint, call);
     if (call.action === 'start') return start(mountPoint, call);
     return call.action === 'stop' ? stop(mountPoint, call) : monitor(mountPoint);
   },

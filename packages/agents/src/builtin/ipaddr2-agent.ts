@@ -21,7 +21,15 @@ import {
   ocfAnswer,
   UnusualHostState,
 } from './builtin-agent.ts';
-import { type AddressPlace, addressPlace, hasAddress, isInfiniband, isInterface, isUp } from './network-place.ts';
+import {
+  type AddressPlace,
+  addressPlace,
+  hasAddress,
+  isInfiniband,
+  isInterface,
+  isUp,
+  requireLabel,
+} from './network-place.ts';
 
 const SUCCESS = ocfAnswer(OCF_EXIT.success);
 const ANNOUNCEMENTS = { count: '5', intervalMs: '200' };
@@ -85,13 +93,19 @@ function addition(
 const looksForHolder = ({ ip = '', nodad, run_arping: arping = '' }: Readonly<Record<string, string>>): boolean =>
   ip.includes(':') ? !isOn(nodad) : arping === '' || isOn(arping);
 
+async function isRunning(place: AddressPlace, { parameters, programs }: BuiltinCall): Promise<boolean> {
+  if (!(await hasAddress(place, programs))) return false;
+  requireLabel(parameters);
+  return true;
+}
+
 async function start(call: BuiltinCall): Promise<BuiltinAnswer> {
   const { parameters, programs } = call;
   const { nic = '', ip = '' } = parameters;
   if (nic !== '' && !isInterface(nic)) throw new UnusualHostState(`this host has no interface ${nic}`);
   const place = addressPlace(parameters);
   if (place === null) throw new UnusualHostState(`no network on this host contains ${ip}`);
-  if (await hasAddress(place, programs)) return SUCCESS;
+  if (await isRunning(place, call)) return SUCCESS;
   const { address, interfaceName } = place;
   if (!isUp(interfaceName)) throw new UnusualHostState(`the interface ${interfaceName} is down`);
   if (isInfiniband(interfaceName)) throw new UnusualHostState(`${interfaceName} is an InfiniBand interface`);
@@ -152,6 +166,6 @@ export const ipaddr2Agent: BuiltinAgent = {
     if (call.action === 'start') return start(call);
     if (call.action === 'stop') return stop(call);
     const place = addressPlace(call.parameters);
-    return place !== null && (await hasAddress(place, call.programs)) ? SUCCESS : ocfAnswer(OCF_EXIT.notRunning);
+    return place !== null && (await isRunning(place, call)) ? SUCCESS : ocfAnswer(OCF_EXIT.notRunning);
   },
 };

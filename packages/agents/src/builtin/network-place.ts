@@ -1,6 +1,7 @@
 /** Finds the interface and prefix length for an IP address, and checks whether the address is configured. */
 import { networkInterfaces } from 'node:os';
-import { addressDigits, networkWith } from '../core/route-tables.ts';
+import { isDeepStrictEqual } from 'node:util';
+import { addressDigits, networksWith } from '../core/route-tables.ts';
 import { readKernelFile } from '../io/kernel-files.ts';
 import { type HostPrograms, UnusualHostState } from './builtin-agent.ts';
 
@@ -23,15 +24,28 @@ export const isUp = (name: string): boolean => (Number(device(name, 'flags')) & 
 
 /**
  * Returns the interface and prefix length from the parameters, using the kernel's routing table for missing values.
- * Returns `null` if no route matches.
+ * Returns `null` if no route matches. Throws {@link UnusualHostState} if the matching routes disagree, because the
+ * versions of the script choose differently: by prefix length or by metric.
  */
 export function addressPlace(parameters: Readonly<Record<string, string>>): AddressPlace | null {
   const { ip: address = '', nic = '', cidr_netmask: prefix = '' } = parameters;
   if (nic !== '' && prefix !== '') return { address, interfaceName: nic, prefixLength: Number(prefix) };
-  const network = networkWith(routes(address.includes(':')), address, nic || null);
-  if (network === null) return null;
-  const { interfaceName, prefixLength } = network;
-  return { address, interfaceName, prefixLength: prefix === '' ? prefixLength : Number(prefix) };
+  const [place = null, ...others] = networksWith(routes(address.includes(':')), address, nic || null).map(
+    ({ interfaceName, prefixLength }) => ({
+      address,
+      interfaceName,
+      prefixLength: prefix === '' ? prefixLength : Number(prefix),
+    }),
+  );
+  if (others.some((other) => !isDeepStrictEqual(other, place)))
+    throw new UnusualHostState(`several networks on this host contain ${address}`);
+  return place;
+}
+
+/** Throws {@link UnusualHostState} if the address lacks its label, which only some versions of the script accept. */
+export function requireLabel({ ip = '', nic = '', iflabel = '' }: Readonly<Record<string, string>>): void {
+  if (iflabel === '' || networkInterfaces()[`${nic}:${iflabel}`]?.some(({ address }) => address === ip)) return;
+  throw new UnusualHostState(`the address ${ip} is not active under the label ${nic}:${iflabel}`);
 }
 
 function hasIpv6({ address, interfaceName, prefixLength }: AddressPlace): boolean {

@@ -128,9 +128,22 @@ async function startedWith(file: string): Promise<number | null> {
   return null;
 }
 
+/**
+ * True if nginx runs, even without its pid file. A binary upgrade (SIGUSR2) renames that file before the new master
+ * process writes its own. systemd deletes it when a package script tries to start `nginx.service` beside the resource.
+ */
+async function isRunning(pidFile: string, call: BuiltinCall): Promise<boolean> {
+  for (const file of [pidFile, `${pidFile}.oldbin`]) if ((await runningAs(file, call)) !== null) return true;
+  for (const { pid } of call.programs.groupProcesses()) {
+    const words = isNginx(pid) ? await commandWords(pid) : [];
+    if (words[1] === 'master' && words.includes(configurationOf(call))) return true;
+  }
+  return false;
+}
+
 async function start(file: string, pidFile: string | null, call: BuiltinCall): Promise<BuiltinAnswer> {
   if (pidFile === null) throw new UnusualHostState(`the configuration file ${file} does not exist`);
-  if ((await runningAs(pidFile, call)) !== null) return SUCCESS;
+  if (await isRunning(pidFile, call)) return SUCCESS;
   const { programs, signal } = call;
   const started = await programs.runAsResource(PROGRAM, '-c', file);
   if (started.exitCode !== 0) {
@@ -180,6 +193,6 @@ export const nginxAgent: BuiltinAgent = {
     const pidFile = await pidFileOf(file);
     if (call.action === 'start') return start(file, pidFile, call);
     if (call.action === 'stop') return stop(file, pidFile, call);
-    return pidFile !== null && (await runningAs(pidFile, call)) !== null ? SUCCESS : ocfAnswer(OCF_EXIT.notRunning);
+    return pidFile !== null && (await isRunning(pidFile, call)) ? SUCCESS : ocfAnswer(OCF_EXIT.notRunning);
   },
 };

@@ -4,7 +4,7 @@ import { formatImplementation, implementationOf, requiresScript } from './implem
 const describeChoice = (type: string, parameters: Record<string, string>, rest: object = {}): string | null => {
   const implementation = implementationOf(
     { agent: `ocf:heartbeat:${type}`, resource: 'res', parameters, ...rest },
-    'packaged',
+    '4.12',
   );
   return implementation && formatImplementation(implementation);
 };
@@ -55,6 +55,7 @@ test.each<[string, Record<string, string>, string]>([
   ['IPaddr2', { ip: '192.168.2.235', nic: 'enp2s0:1' }, 'nic'],
   ['IPaddr2', { ip: '192.168.2.235', lvs_support: 'true' }, 'lvs_support'],
   ['IPaddr2', { ip: '192.168.2.235', constructor: 'x' }, 'constructor'],
+  ['IPaddr2', { ip: '192.168.2.235', proto: 'kernel' }, 'proto'],
   ['nginx', { options: '-g "daemon off;"' }, 'options'],
   ['nginx', { trace_ra: '1' }, 'trace_ra'],
 ])('%s with %o uses the OCF script', (type, parameters, because) => {
@@ -76,7 +77,7 @@ test('uses the script if a parameter is a secret, so that the secret is not on a
 });
 
 test('returns null for an agent that has only one implementation', () => {
-  expect(implementationOf({ agent: 'ocf:heartbeat:Dummy', resource: 'res', parameters: {} }, 'packaged')).toBeNull();
+  expect(implementationOf({ agent: 'ocf:heartbeat:Dummy', resource: 'res', parameters: {} }, '4.12')).toBeNull();
 });
 
 test('start, stop and basic monitors are built in; deep monitors and validate-all use the script', () => {

@@ -7,12 +7,13 @@
  */
 import type { OperationRequest } from '../contract.ts';
 import { FILESYSTEM_AGENT } from './filesystem-parameters.ts';
+import type { ScriptVersion } from './known-scripts.ts';
 
 /** The name of the resource meta attribute that forces the OCF script when set to `false`. */
 export const BUILT_IN = 'built-in';
 
-/** The state of the agent's OCF script: identical to the packaged file, modified (or not verifiable), or missing. */
-export type ScriptState = 'packaged' | 'changed' | 'missing';
+/** The state of the agent's OCF script: a known version, modified or of an unknown version, or missing. */
+export type ScriptState = ScriptVersion | 'changed' | 'missing';
 
 export type Implementation =
   | { readonly runs: 'built-in' }
@@ -27,7 +28,7 @@ type Parameters = Readonly<Record<string, string>>;
  * A check of one parameter: returns true if the built-in agent supports the value. Missing and empty parameters are
  * always supported.
  */
-type Rule = (value: string, all: Parameters) => boolean;
+type Rule = (value: string, all: Parameters, version?: ScriptVersion) => boolean;
 
 interface Coverage {
   readonly parameters: Readonly<Record<string, Rule>>;
@@ -55,8 +56,9 @@ const ADDRESS: Coverage = {
   needed: ['ip'],
   clones: false,
   parameters: {
-    // Link-local IPv6 addresses need special handling, so they use the script.
-    ip: (value) => IPV4.test(value) || (isIpv6(value) && !/^fe[89ab]/i.test(value)),
+    // Link-local IPv6 addresses need special handling, so they use the script. So do all IPv6 addresses after
+    // version 4.12, whose script also adds an address label and copies the metric of the network's route.
+    ip: (value, _, version) => IPV4.test(value) || (version === '4.12' && isIpv6(value) && !/^fe[89ab]/i.test(value)),
     nic: matches(/^[^\s:/]{1,15}$/),
     cidr_netmask: (value, { ip = '' }) => whole(value, {}) && Number(value) <= (ip.includes(':') ? 128 : 32),
     broadcast: (value) => value === '+' || value === '-' || IPV4.test(value),
@@ -99,6 +101,10 @@ const MOUNT: Coverage = {
     force_unmount: matches(/^(?:true|yes|1|on|false|no|0|off|safe)$/i),
     force_clones: off,
     statusfile_prefix: anything,
+    // These apply only to a busy mount, which is handed over to the script.
+    term_signals: anything,
+    kill_signals: anything,
+    signal_delay: anything,
   },
 };
 
@@ -139,7 +145,7 @@ export function implementationOf(request: ImplementationRequest, script: ScriptS
   if (!coverage) return null;
   const because = (reason: string): Implementation => ({ runs: 'script', because: reason });
   if (meta[BUILT_IN] === 'false') return because(`${BUILT_IN}: false`);
-  if (script !== 'packaged') return because(script);
+  if (script === 'changed' || script === 'missing') return because(script);
   // An instance of a clone that was removed from the configuration is recognizable only by its `:N` suffix.
   if ((clone !== undefined || /:\d+$/.test(resource)) && !coverage.clones) return because('clone');
   // The built-in agent would put the secret on a command line, where every user can read it.
@@ -151,7 +157,7 @@ export function implementationOf(request: ImplementationRequest, script: ScriptS
   const all = Object.fromEntries(given);
   const beyond = given.find(([name, value]) => {
     const rule = Object.hasOwn(coverage.parameters, name) ? coverage.parameters[name] : undefined;
-    return !rule?.(value, all);
+    return !rule?.(value, all, script);
   });
   return beyond ? because(beyond[0]) : { runs: 'built-in' };
 }

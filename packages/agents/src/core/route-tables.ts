@@ -56,21 +56,18 @@ function networksIn(table: string, isIpv6: boolean): readonly (InterfaceNetwork 
   });
 }
 
-/**
- * Returns the most specific network that contains the address, limited to `interfaceName` if given. On a tie, the last
- * one wins.
- */
-export function networkWith(table: string, address: string, interfaceName: string | null): InterfaceNetwork | null {
+/** Returns the networks that contain the address, limited to `interfaceName` if given. */
+export function networksWith(
+  table: string,
+  address: string,
+  interfaceName: string | null,
+): readonly InterfaceNetwork[] {
   const digits = addressDigits(address);
-  const found = networksIn(table, address.includes(':')).filter(
+  return networksIn(table, address.includes(':')).filter(
     (each) =>
       each.prefixLength > 0 &&
       (interfaceName === null || each.interfaceName === interfaceName) &&
       bitsOf(each.digits, each.prefixLength) === bitsOf(digits, each.prefixLength),
-  );
-  return found.reduce<InterfaceNetwork | null>(
-    (best, each) => (best === null || each.prefixLength >= best.prefixLength ? each : best),
-    null,
   );
 }
 

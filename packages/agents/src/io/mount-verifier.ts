@@ -52,6 +52,25 @@ async function isSameDevice(path: string, otherPath: string): Promise<boolean> {
   return number !== null && number === other;
 }
 
+/**
+ * Returns the mounts at the resource's mount point, without those that are certainly not of its block device. Since
+ * version 4.16, the script leaves such a mount in place, and that is no reason to fence the node.
+ */
+async function possiblyOwnMounts({ parameters }: OperationRequest, mountPoint: string): Promise<readonly Mount[]> {
+  const here = mounts().filter((each) => each.mountPoint === mountPoint);
+  const device = exclusiveDeviceOf(parameters);
+  if (here.length === 0 || device === null || device !== parameters.device) return here;
+  const onDevices = here.filter(({ source }) => source.startsWith('/'));
+  const paths = [device, ...onDevices.map(({ source }) => source)];
+  const [own, ...numbers] = await Promise.all(paths.map((each) => deviceNumberOf(each).catch(() => null)));
+  if (own === null) return here;
+  return onDevices.filter((_, index) => numbers[index] === null || numbers[index] === own);
+}
+
+/** Returns parameters with which the script unmounts `directory` whatever its device is, and no other mount of that device. */
+const asBindMount = ({ agent, parameters }: OperationRequest, directory: string): OperationRequest['parameters'] =>
+  handOverParameters({ agent, parameters: { ...parameters, fstype: 'none', options: 'bind', directory } });
+
 const stillMounted = (what: string, left: readonly Mount[]): Remains => {
   const mountPoints = left.map(({ mountPoint }) => mountPoint).toReversed();
   return { reason: `${what} is still mounted at ${mountPoints.join(', ')}`, mountPoints };
@@ -139,7 +158,7 @@ export class MountVerifier implements ResourceAgentClass {
     // Never run a stop for "/": it would kill every process on the host.
     const tried = new Set(['/']);
     for (;;) {
-      const here = mounts().filter((each) => each.mountPoint === mountPoint);
+      const here = await possiblyOwnMounts(request, mountPoint);
       const remains = here[0] ? stillMounted(here[0].source, here) : await this.#remainsOnDevice(request, steps);
       if (remains === null) break;
       // The Filesystem script unmounts the device's other mounts only if the resource's own mount still exists. So run
@@ -148,7 +167,12 @@ export class MountVerifier implements ResourceAgentClass {
       const directory = remains.mountPoints.find((each) => !tried.has(each));
       if (directory !== undefined) {
         tried.add(directory);
-        const further = await steps.run(this.#agent, { ...parameters, directory });
+        // Version 4.16 skips its own mount point if the device was renamed or another mount is on top.
+        const isSkipped = directory === mountPoint && this.#devices.of(directoryOf(parameters)) !== undefined;
+        const further = await steps.run(
+          this.#agent,
+          isSkipped ? asBindMount(request, directory) : { ...parameters, directory },
+        );
         if (further.status === 'not-launched') return further;
       } else if (!(await steps.pause())) return failed(outcome, remains);
     }
@@ -169,8 +193,7 @@ export class MountVerifier implements ResourceAgentClass {
     for (const { mountPoint } of inner.toReversed()) {
       // Tell the Filesystem script that the nested mount is a bind mount. Otherwise it would also unmount every other
       // mount of that file system, which may be the host's root.
-      const parameters = { ...request.parameters, fstype: 'none', options: 'bind', directory: mountPoint };
-      await steps.run(this.#agent, handOverParameters({ ...request, parameters }));
+      await steps.run(this.#agent, asBindMount(request, mountPoint));
     }
   }
 

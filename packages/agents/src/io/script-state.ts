@@ -1,35 +1,45 @@
 /**
- * Checks an agent's script against dpkg's checksums to see whether it was modified. Without checksums the script counts
- * as modified, because an administrator who edited the script expects it to run.
+ * Recognizes an agent's script, together with its shell libraries, by the digests that Nyx ships. Any other script runs
+ * itself: an administrator who edited it expects that, and another version may behave differently.
  */
 import { createHash } from 'node:crypto';
 import { readFile, stat } from 'node:fs/promises';
+import { basename, join } from 'node:path';
 import type { ScriptState } from '../core/implementation.ts';
-import type { AgentFileOrMissing } from './agent-files.ts';
+import { KNOWN_BUILDS, sourcedLibraries } from '../core/known-scripts.ts';
+import type { AgentFile, AgentFileOrMissing } from './agent-files.ts';
 
-const PACKAGE_DIGESTS = '/var/lib/dpkg/info/resource-agents.md5sums';
+const filesOf = ({ path, ocfRoot }: AgentFile): readonly string[] => [
+  path,
+  ...sourcedLibraries(basename(path)).map((library) => join(ocfRoot ?? '', library)),
+];
 
-const versionOf = async (path: string): Promise<string> => {
+const stampOf = async (path: string): Promise<string> => {
   const { ino, size, mtimeMs, ctimeMs } = await stat(path);
   return [ino, size, mtimeMs, ctimeMs].join(' ');
 };
 
-export class ScriptStates {
-  /** The cached result for each script path, with the file versions that it was computed from. */
-  readonly #known = new Map<string, { readonly versions: string; readonly state: ScriptState }>();
+/** Returns the digest of a script as `KNOWN_BUILDS` lists it. Rejects if the script or a library cannot be read. */
+export async function scriptDigest(file: AgentFile): Promise<string> {
+  const contents = await Promise.all(filesOf(file).map((path) => readFile(path)));
+  return createHash('sha256').update(Buffer.concat(contents)).digest('hex');
+}
 
-  /** Returns whether the script is as packaged, modified or missing. Never rejects. */
+export class ScriptStates {
+  /** The cached result for each script path, with the stamps of the files that it was computed from. */
+  readonly #known = new Map<string, { readonly stamps: string; readonly state: ScriptState }>();
+
+  /** Returns the current state of the script. Never rejects. */
   async of(file: AgentFileOrMissing): Promise<ScriptState> {
     if ('missing' in file) return 'missing';
     const { path } = file;
     try {
-      const versions = (await Promise.all([path, PACKAGE_DIGESTS].map(versionOf))).join();
+      const stamps = (await Promise.all(filesOf(file).map(stampOf))).join();
       const known = this.#known.get(path);
-      if (known?.versions === versions) return known.state;
-      const [script, digests] = await Promise.all([readFile(path), readFile(PACKAGE_DIGESTS, 'utf8')]);
-      const line = `${createHash('md5').update(script).digest('hex')}  ${path.slice(1)}`;
-      const state = digests.split('\n').includes(line) ? 'packaged' : 'changed';
-      this.#known.set(path, { versions, state });
+      if (known?.stamps === stamps) return known.state;
+      const digest = await scriptDigest(file);
+      const state = KNOWN_BUILDS.find(({ digests }) => digests[basename(path)] === digest)?.version ?? 'changed';
+      this.#known.set(path, { stamps, state });
       return state;
     } catch {
       return 'changed';
