@@ -6,6 +6,7 @@
  */
 import type { NyxError, NyxErrorCode } from '@nyx/foundation';
 import type { AgentMetadata } from './core/agent-metadata.ts';
+import type { UnitHazard } from './core/unit-hazards.ts';
 
 /** An agent action. Agents may advertise other actions, so the list is open. */
 export type OperationAction =
@@ -145,6 +146,8 @@ export interface OperationResult {
   readonly implementation?: string;
   /** Set if the built-in agent fell back to the OCF script for this operation. Says what was unusual about the host. */
   readonly handedOver?: string;
+  /** Set by a recurring monitor if the unit was stopped cleanly while a package manager ran, and is still stopped. */
+  readonly isPackageStop?: true;
 }
 
 /** The maximum number of characters of stdout, and of stderr, in a result. */
@@ -368,6 +371,7 @@ export interface AgentHostState {
   readonly isBuiltIn: boolean;
   /** If the host also starts the service at boot: the command that disables this. */
   readonly disableCommand: string | null;
+  readonly hazards: readonly UnitHazard[];
 }
 
 /** A systemd unit on this host. */

@@ -72,11 +72,13 @@ test("names the package that provides an agent's missing program", async () => {
   const { catalogue } = bed.agents();
   expect(await catalogue.hostState('ocf:heartbeat:Squid')).toEqual({
     missingPrograms: [{ program: 'squid', package: 'squid' }],
+    hazards: [],
     isBuiltIn: false,
     disableCommand: null,
   });
   expect(await catalogue.hostState('ocf:heartbeat:Dummy')).toEqual({
     missingPrograms: [],
+    hazards: [],
     isBuiltIn: false,
     disableCommand: null,
   });

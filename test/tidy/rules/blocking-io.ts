@@ -34,6 +34,8 @@ const ASYNCHRONOUS: ReadonlySet<string> = new Set([
   ...['host-files', 'agent-files', 'script-state', 'metadata-reader', 'systemd-units'].map(
     (name) => `${AGENTS}io/${name}.ts`,
   ),
+  // It reads only /proc/locks, for which the kernel can take tens of milliseconds.
+  `${AGENTS}io/package-manager.ts`,
   `${AGENTS}builtin/mattermost-agent.ts`,
   PROCESS_STARTER,
 ]);

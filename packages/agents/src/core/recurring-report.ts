@@ -11,7 +11,10 @@ const DEGRADED: ReadonlySet<number> = new Set([OCF_EXIT.degraded, OCF_EXIT.degra
 /**
  * True if `result` is a failure. A degraded resource still works, so it is reported as a change and not as a failure.
  */
-export function isRecurringFailure(request: OperationRequest, result: OperationResult): boolean {
+export function isRecurringFailure(
+  request: OperationRequest,
+  result: Pick<OperationResult, 'status' | 'exitCode'>,
+): boolean {
   if (result.status !== 'done') return true;
   return !(request.expectedExitCodes ?? EXPECTED).includes(result.exitCode) && !DEGRADED.has(result.exitCode);
 }

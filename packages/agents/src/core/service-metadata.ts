@@ -46,6 +46,10 @@ const serviceMetadata = (
 
 const beyond = (limitMs: number | null): number => (limitMs === null ? WITHOUT_LIMIT_MS : limitMs + BEYOND_LIMIT_MS);
 
+/** Returns how long systemd may need to restart the unit, but at most 10 minutes. */
+export const restartLimitMs = ({ startLimitMs, stopLimitMs }: UnitState): number =>
+  Math.min(WITHOUT_LIMIT_MS, beyond(stopLimitMs) + beyond(startLimitMs));
+
 /** Returns the metadata for a systemd unit. `isEnabled` is true if the host starts the unit at boot. */
 export const unitMetadata = (unit: string, state: UnitState, isEnabled: boolean): AgentMetadata =>
   serviceMetadata(

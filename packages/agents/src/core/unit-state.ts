@@ -60,14 +60,19 @@ export const UNIT_PROPERTIES = [
  */
 export const readUnitStates = (printed: string): readonly UnitState[] => printed.trim().split(/\n\n+/).map(unitState);
 
-function unitState(printed: string): UnitState {
+/** Returns a lookup for the properties of one unit in the output of `systemctl show`. A missing property is empty. */
+export function unitProperties(printed: string): (name: string) => string {
   const properties = new Map(
     printed.split('\n').map((line) => {
       const end = line.indexOf('=');
       return [line.slice(0, end), line.slice(end + 1)] as const;
     }),
   );
-  const text = (name: string): string => properties.get(name) ?? '';
+  return (name) => properties.get(name) ?? '';
+}
+
+function unitState(printed: string): UnitState {
+  const text = unitProperties(printed);
   return {
     loadState: text('LoadState'),
     // Strip the D-Bus error name that precedes the message.

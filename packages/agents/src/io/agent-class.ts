@@ -22,6 +22,7 @@ export interface RunOutcome {
   readonly errorCode?: NyxErrorCode;
   readonly implementation?: string;
   readonly handedOver?: string;
+  readonly isPackageStop?: true;
 }
 
 /** An operation in progress. `outcome` never rejects. */

@@ -38,7 +38,7 @@ export interface HostCommandsOptions {
 export class HostCommands {
   readonly #options: HostCommandsOptions;
   readonly #surroundings: AgentProcessContext;
-  readonly #startedMs: number;
+  #startedMs: number;
   #running: AgentProcess | null = null;
   #isCancelled = false;
 
@@ -71,6 +71,11 @@ export class HostCommands {
     this.#running = null;
     if (end.kind !== 'exited') throw new Interrupted(end);
     return { exitCode: end.exitCode, stdout: new TextDecoder().decode(stdout), stderr };
+  }
+
+  /** Gives the following commands the whole timeout again. */
+  renewTimeout(): void {
+    this.#startedMs = this.#surroundings.clock.nowMs();
   }
 
   /** Kills the running command and prevents further ones. */

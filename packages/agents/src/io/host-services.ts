@@ -2,12 +2,15 @@
 import { NyxError, parseAgentName, systemdUnit } from '@nyx/foundation';
 import type { HostUnit } from '../contract.ts';
 import type { AgentMetadata } from '../core/agent-metadata.ts';
+import { hostNeeds } from '../core/host-needs.ts';
 import { scriptMetadata, unitMetadata } from '../core/service-metadata.ts';
+import { startHazards, stateHazards, type UnitHazard } from '../core/unit-hazards.ts';
 import { runs, type UnitState, unusable } from '../core/unit-state.ts';
 import { findInitScript, isInitScriptEnabled, listInitScripts } from './agent-files.ts';
 import type { AgentProcessContext } from './agent-process.ts';
 import { HostCommands } from './host-commands.ts';
 import { isSystemdHost, NO_SYSTEMD, SystemdUnits } from './systemd-units.ts';
+import { readUnitFacts } from './unit-facts.ts';
 
 const TIMEOUT_MS = 30_000;
 const UNIT_TYPES = '--type=service,socket,mount,timer,path';
@@ -43,7 +46,8 @@ export class HostServices {
     const missing = state === null ? NO_SYSTEMD : unusable(unit, state);
     if (state === null || missing !== null) return notInstalled(agent, missing);
     const isGenerated = state.fileState === 'generated';
-    const isEnabled = isGenerated ? await this.#isEnabled(type) : state.fileState.startsWith('enabled');
+    // `systemctl disable` does not undo `enabled-runtime`. The unit's hazards name the unit that starts it.
+    const isEnabled = isGenerated ? await this.#isEnabled(type) : state.fileState === 'enabled';
     return unitMetadata(unit, state, isEnabled);
   }
 
@@ -56,6 +60,20 @@ export class HostServices {
 
   #isEnabled(script: string): Promise<boolean> {
     return isInitScriptEnabled(this.#initScripts, script.replace(/\.service$/, ''));
+  }
+
+  /** Returns the hazards of the units that run the agent's service; none if systemd is absent or does not respond. */
+  async hazards(agent: string): Promise<readonly UnitHazard[]> {
+    const name = parseAgentName(agent);
+    if (name instanceof NyxError || name.class === 'fence' || !(await isSystemdHost())) return [];
+    const units = name.class === 'ocf' ? hostNeeds(agent).units : [systemdUnit(name.type)];
+    const found = await Promise.all(units.map((unit) => readUnitFacts(this.#systemd(), unit).catch(() => null)));
+    return found.flatMap((facts) => {
+      if (facts === null) return [];
+      // An OCF agent or init script has its own monitor, so only a start of the unit matters.
+      if (name.class === 'ocf' || name.class === 'lsb') return startHazards({ ...facts, restartFiles: [] });
+      return [...stateHazards(facts.unit), ...startHazards(facts)];
+    });
   }
 
   /** Returns the named units that exist on this host, or `null` if systemd is not running or does not respond. */

@@ -74,6 +74,7 @@ export class NodeAgentCatalogue implements AgentCatalogue {
       missingPrograms: programs
         .filter((_, index) => !isThere[index])
         .map((each) => (hasDebianNames ? each : { ...each, package: null })),
+      hazards: await this.#services.hazards(agent),
       isBuiltIn: BUILTIN_REPLACEMENTS.has(agent),
       disableCommand: enabled.length === 0 ? null : `systemctl disable ${enabled.map(({ unit }) => unit).join(' ')}`,
     };

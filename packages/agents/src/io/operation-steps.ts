@@ -21,7 +21,7 @@ export interface OperationSteps {
   /** Runs the operation with `agentClass` in the remaining time, optionally with different `parameters`. */
   run(agentClass: ResourceAgentClass, parameters?: OperationRequest['parameters']): Promise<RunOutcome>;
   /** Waits briefly before a check is repeated. Resolves with `false` if the operation has timed out or was canceled. */
-  pause(): Promise<boolean>;
+  pause(durationMs?: number): Promise<boolean>;
 }
 
 /** Runs `body` as one operation. If it rejects, the operation ends with the status `error`. */
@@ -48,10 +48,10 @@ export function inSteps(
         running = null;
       });
     },
-    async pause() {
+    async pause(durationMs = POLL_MS) {
       isCutShort = isCancelled;
       if (isCancelled || steps.remainingMs() <= 0) return false;
-      await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+      await new Promise((resolve) => setTimeout(resolve, durationMs));
       return true;
     },
   };

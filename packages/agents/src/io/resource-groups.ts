@@ -7,8 +7,8 @@
  * resource name and watches them again.
  */
 
-import { type FSWatcher, readdirSync, readFileSync, rmdirSync, watch } from 'node:fs';
-import { join } from 'node:path';
+import { type FSWatcher, readdirSync, readFileSync, rmdirSync, statSync, watch } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 import { printable } from '@nyx/foundation';
 import { createControlGroup } from '@nyx/foundation/files';
 import type { DeathDetection, OperationRequest } from '../contract.ts';
@@ -26,12 +26,22 @@ const PLACED_ACTIONS: ReadonlySet<string> = new Set([
 ]);
 
 interface Watched {
-  readonly watcher: FSWatcher;
+  readonly watchers: FSWatcher[];
+  /** Identifies the cgroup. When a unit restarts, systemd creates a new cgroup under the same path. */
+  readonly inode: number | null;
   wasPopulated: boolean;
 }
 
 // Resource names may contain dots, but the kernel reserves names with a dot for its cgroup control files.
 const groupName = (resource: string): string => `resource-${resource.replaceAll(/[^A-Za-z0-9_:-]/g, '+')}`;
+
+function inodeOf(directory: string): number | null {
+  try {
+    return statSync(directory).ino;
+  } catch {
+    return null;
+  }
+}
 
 function processesBelow(directory: string): readonly GroupProcess[] {
   try {
@@ -80,7 +90,7 @@ export class ResourceGroups implements AgentGroups {
 
   /** Records that the resource's processes are in the cgroup `directory`, which systemd creates and removes. */
   adopt(resource: string, directory: string): void {
-    if (this.#adopted.get(resource) === directory && this.#watched.has(resource)) return;
+    if (this.#adopted.get(resource) === directory && this.#watched.get(resource)?.inode === inodeOf(directory)) return;
     this.#adopted.set(resource, directory);
     this.#forget(resource);
     this.#begin(resource);
@@ -103,7 +113,7 @@ export class ResourceGroups implements AgentGroups {
       : { by: 'monitor interval', reason: "Nyx is not watching the resource's control group for process exits" };
   }
 
-  /** Calls `onDeath` whenever the last process of the resource exits. */
+  /** Calls `onDeath` whenever the last process of the resource exits, or its cgroup is removed or replaced. */
   watch(resource: string, onDeath: () => void): void {
     this.#listeners.set(resource, onDeath);
     if (!this.#watched.has(resource)) this.#begin(resource);
@@ -112,13 +122,23 @@ export class ResourceGroups implements AgentGroups {
   #begin(resource: string): void {
     const directory = this.#directory(resource);
     if (directory === null || !this.#listeners.has(resource)) return;
+    const watched: Watched = { watchers: [], inode: inodeOf(directory), wasPopulated: false };
+    this.#watched.set(resource, watched);
+    const add = (path: string, name: string): void => {
+      const watcher = watch(path, { persistent: false }, (_, changed) => changed === name && this.#changed(resource));
+      watched.watchers.push(watcher.on('error', () => this.#forget(resource)));
+    };
     try {
-      const watcher = watch(join(directory, 'cgroup.events'), { persistent: false }, () => this.#changed(resource));
-      watcher.on('error', () => this.#forget(resource));
-      this.#watched.set(resource, { watcher, wasPopulated: this.#isPopulated(resource) });
+      // The kernel drops a pending event of `cgroup.events` if systemd removes the cgroup first. Only the parent
+      // directory reports the removal.
+      if (this.#adopted.has(resource)) add(dirname(directory), basename(directory));
+      if (watched.inode !== null || !this.#adopted.has(resource))
+        add(join(directory, 'cgroup.events'), 'cgroup.events');
+      watched.wasPopulated = this.#isPopulated(resource);
     } catch {
       // The cgroup cannot be watched: the resource was never started in its own cgroup on this node, or the host has
       // run out of inotify watches.
+      this.#forget(resource);
     }
   }
 
@@ -158,13 +178,19 @@ export class ResourceGroups implements AgentGroups {
   #changed(resource: string): void {
     const watched = this.#watched.get(resource);
     if (!watched) return;
+    if (watched.inode !== inodeOf(this.#directory(resource) ?? '')) {
+      this.#forget(resource);
+      this.#begin(resource);
+      this.#listeners.get(resource)?.();
+      return;
+    }
     const { wasPopulated } = watched;
     watched.wasPopulated = this.#isPopulated(resource);
     if (wasPopulated && !watched.wasPopulated) this.#listeners.get(resource)?.();
   }
 
   #forget(resource: string): void {
-    this.#watched.get(resource)?.watcher.close();
+    for (const watcher of this.#watched.get(resource)?.watchers ?? []) watcher.close();
     this.#watched.delete(resource);
   }
 }

@@ -48,6 +48,7 @@ interface Answer {
   readonly exitReason: string;
   /** Set if the unit is missing or cannot be loaded on this host; gives the reason. */
   readonly missing?: string;
+  readonly isPackageStop?: true;
 }
 
 const SUCCESS: Answer = { exitCode: OCF_EXIT.success, exitReason: '' };
@@ -164,7 +165,8 @@ export class SystemdClass implements ResourceAgentClass {
   async #monitor(request: OperationRequest, units: SystemdUnits): Promise<Answer> {
     const unit = unitOf(request.agent);
     const isProbe = request.intervalMs === 0;
-    const state = await units.settled(unit);
+    const shouldRun = !isProbe && !request.expectedExitCodes?.includes(OCF_EXIT.notRunning);
+    const { state, isPackageStop } = await units.afterOutsideWork(unit, shouldRun, this.#surroundings.clock);
     await this.#adopt(request, state);
     const exitCode = monitorExitCode(state);
     if (exitCode === OCF_EXIT.success) {
@@ -179,6 +181,7 @@ export class SystemdClass implements ResourceAgentClass {
       return missing === null ? { exitCode, exitReason: '' } : notInstalled(missing);
     }
     if (request.expectedExitCodes?.includes(exitCode)) return { exitCode, exitReason: '' };
+    if (isPackageStop) return { exitCode, exitReason: 'the unit was stopped during a package upgrade', isPackageStop };
     return { exitCode, exitReason: unitFailure(state, await units.lastErrorLine(state)) };
   }
 

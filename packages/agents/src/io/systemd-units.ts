@@ -9,13 +9,16 @@
 import { access, rm, rmdir } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { assert, type MonotonicClock } from '@nyx/foundation';
 import { ensureOwnDirectory, replaceFile } from '@nyx/foundation/files';
 import { errorSummaryLine } from '../core/error-summary-line.ts';
 import { printableTail } from '../core/printable-text.ts';
+import { restartLimitMs } from '../core/service-metadata.ts';
 import { isSystemdAnswer } from '../core/systemctl-answer.ts';
 import { dropInPath, dropInText } from '../core/unit-drop-in.ts';
 import { readUnitStates, runs, UNIT_PROPERTIES, type UnitState } from '../core/unit-state.ts';
 import { type CommandOutput, type HostCommands, Interrupted } from './host-commands.ts';
+import { isPackageManagerRunning } from './package-manager.ts';
 
 const exists = (path: string): Promise<boolean> =>
   access(path).then(
@@ -29,6 +32,9 @@ export const isSystemdHost = (): Promise<boolean> => exists('/run/systemd/system
 export const NO_SYSTEMD = 'systemd is not running on this host';
 
 const POLL_MS = 100;
+/** How long a unit may stay stopped for a package upgrade before the cluster starts it again. */
+const PACKAGE_STOP_MAX_MS = 120_000;
+const PACKAGE_POLL_MS = 500;
 const LOG_LINES = 50;
 const LOG_CHARACTERS_MAX = 4096;
 
@@ -98,19 +104,58 @@ export class SystemdUnits {
   ): Promise<{ readonly state: UnitState; readonly error: string | null }> {
     for (;;) {
       const answer = await this.#attempt([verb, ...options, '--', unit]);
-      const state = await this.settled(unit);
-      if (answer !== null) return { state, error: answer.exitCode === 0 ? null : errorLine(answer.stderr) };
+      const state = await this.#settled(unit);
+      // A job from outside the cluster, such as the restart by a package script, has replaced this one.
+      const isReplaced = answer !== null && /^Job for \S+ canceled/m.test(new TextDecoder().decode(answer.stderr));
+      if (answer !== null && !isReplaced)
+        return { state, error: answer.exitCode === 0 ? null : errorLine(answer.stderr) };
       const hasResult = verb === 'start' ? runs(state) || state.activeState === 'failed' : !runs(state);
       if (hasResult && !state.hasJob) return { state, error: null };
     }
   }
 
   /** Waits until the unit is neither starting nor stopping, and returns its state. */
-  async settled(unit: string): Promise<UnitState> {
+  async #settled(unit: string): Promise<UnitState> {
     for (;;) {
       const [state] = await this.show(unit);
       if (state !== undefined && runs(state) !== null) return state;
       await delay(POLL_MS);
+    }
+  }
+
+  /**
+   * Returns the unit's state once work from outside the cluster has ended. These waits do not count against the timeout:
+   *
+   * - a systemd job, such as a restart, for as long as the unit's own timeouts allow;
+   * - if `shouldRun`, a clean stop while a package manager runs. Some packages stop their service before they are
+   *   unpacked. `isPackageStop` is true if the unit is still stopped after that wait.
+   *
+   * A crash causes neither wait.
+   */
+  async afterOutsideWork(
+    unit: string,
+    shouldRun: boolean,
+    clock: MonotonicClock,
+  ): Promise<{ readonly state: UnitState; readonly isPackageStop: boolean }> {
+    const startedMs = clock.nowMs();
+    let wasUpgrading = false;
+    for (;;) {
+      const [state] = await this.show(unit);
+      assert(state, 'systemctl shows one state for each unit');
+      if (runs(state)) return { state, isPackageStop: false };
+      const waitedMs = clock.nowMs() - startedMs;
+      if (state.hasJob || runs(state) === null) {
+        const limitMs = restartLimitMs(state) + (wasUpgrading ? PACKAGE_STOP_MAX_MS : 0);
+        if (state.hasJob && waitedMs < limitMs) this.#commands.renewTimeout();
+        await delay(POLL_MS);
+        continue;
+      }
+      if (!shouldRun || state.activeState !== 'inactive') return { state, isPackageStop: false };
+      const isUpgrading = await isPackageManagerRunning();
+      wasUpgrading ||= isUpgrading;
+      if (!isUpgrading || waitedMs >= PACKAGE_STOP_MAX_MS) return { state, isPackageStop: wasUpgrading };
+      await delay(PACKAGE_POLL_MS);
+      this.#commands.renewTimeout();
     }
   }
 

@@ -17,6 +17,15 @@ export interface AgentDescription {
   }[];
   /** If this host starts the service at boot, the command that disables that. */
   readonly disableCommand?: string | null;
+  /** The settings of the service's systemd unit that defeat cluster management. */
+  readonly hazards?: readonly {
+    readonly code: 'NYX_CONFIG_UNIT_STATE_MEANINGLESS' | 'NYX_CONFIG_STARTED_OUTSIDE_CLUSTER';
+    readonly message: string;
+    readonly remedy: string;
+    readonly command?: string;
+    /** The hazard does not apply if the cluster manages a unit with one of these names. */
+    readonly unlessManaged?: readonly string[];
+  }[];
   /** Programs that the agent requires and that are not installed on this host. */
   readonly missingPrograms?: readonly { readonly program: string; readonly package: string | null }[];
   /** True if Nyx has a built-in replacement for the agent's script. Absent if unknown. */

@@ -331,6 +331,8 @@ export const Report = Type.Object({
   expectedExitCode: Count,
   ...ENDING,
   trigger: OneOf('interval', 'kernel event'),
+  /** A package upgrade has left the resource stopped. Ignored below feature level 5. */
+  isPackageStop: Type.Optional(Type.Literal(true)),
   digest: Nullable(Type.String()),
 });
 export type Report = Static<typeof Report>;

@@ -164,6 +164,7 @@ export class ResourceAgentRunner {
       intervalMs: request.intervalMs,
       expectedExitCode: request.expectedExitCodes?.[0] ?? 0,
       trigger: report.trigger,
+      ...(report.result.isPackageStop && { isPackageStop: true }),
       detection: this.#detection(request.resource),
       ...endingOf(report.result),
     });

@@ -89,6 +89,10 @@ export const RESOURCE_EVENTS = {
     'failover',
     ({ resource, from, to }) => `${resource} is now promoted on ${to} (previously on ${from})`,
   ),
+  'package-stop': event<{ resource: string; node: string }>(
+    'command',
+    ({ resource, node }) => `${resource} was stopped on ${node} during a package upgrade; starting it again`,
+  ),
   'restart-continued': event<{ resource: string }>(
     'command',
     ({ resource }) => `starting ${resource} again to complete its restart`,

@@ -19,10 +19,8 @@ export const agentsBy =
     for (const agent of names.filter((name) => listedAgents(name).some((listed) => installed.has(listed)))) {
       const metadata = await catalogue.metadata(agent);
       if (isNyxError(metadata)) continue;
-      // Query the host state separately only for OCF and fence agents. The metadata of systemd units and init scripts
-      // already includes it.
-      const isProgram = /^(ocf:|fence_)/.test(agent);
-      descriptions.set(agent, isProgram ? { ...metadata, ...(await catalogue.hostState(agent)) } : metadata);
+      // The metadata of a systemd unit or init script has its own `disableCommand`.
+      descriptions.set(agent, { ...(await catalogue.hostState(agent)), ...metadata });
     }
     const installCommands = new Map<string, string>();
     for (const agent of names.filter((name) => !installed.has(name))) {

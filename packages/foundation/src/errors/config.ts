@@ -194,6 +194,15 @@ export const CONFIG_ERRORS = {
     meaning: 'A service that the cluster manages is also started at boot, so it may run on two nodes.',
     remedy: 'Disable the service on every node with the command that the message names.',
   },
+  NYX_CONFIG_STARTED_OUTSIDE_CLUSTER: {
+    meaning:
+      'A socket, timer, path, D-Bus request, other unit or Restart= setting can start a managed service without the cluster.',
+    remedy: 'Apply the fix that the message names on every node.',
+  },
+  NYX_CONFIG_UNIT_STATE_MEANINGLESS: {
+    meaning: 'The state of a systemd unit does not follow its service, so Nyx cannot monitor the service.',
+    remedy: 'Use an OCF agent, or a unit that runs the daemon as its main process.',
+  },
   NYX_CONFIG_PROGRAM_MISSING: {
     meaning: 'An agent needs a program that is not installed on this host.',
     remedy: 'Install the package that the message names, on every node.',

@@ -1,5 +1,5 @@
 /** Validates agents and their parameters against the agents installed on this host. */
-import { listedAgents, nearestWord } from '@nyx/foundation';
+import { listedAgents, nearestWord, systemdUnit } from '@nyx/foundation';
 import type { PartialDocument } from '../document-schema.ts';
 import type { Path } from '../places.ts';
 import { quoted } from '../text-forms.ts';
@@ -41,6 +41,7 @@ export function checkAgents(context: CheckContext): void {
     checkParameters(context, use, description);
     checkActions(context, use, description);
     checkBoot(context, use, description);
+    checkUnit(context, use, description);
     checkPrograms(context, use, description);
     checkBuiltIn(context, use, description);
   }
@@ -62,6 +63,22 @@ const installation = (command: string) => ({
   remedy: `Run \`${command}\` on every node that may run the agent.`,
   command,
 });
+
+function checkUnit(context: CheckContext, { path }: AgentUse, { hazards = [] }: AgentDescription): void {
+  if (hazards.length === 0) return;
+  const managed = agentUses(context.document)
+    .flatMap(({ agent }) => /^(?:systemd|service|lsb):(.+)/.exec(agent)?.[1] ?? [])
+    .map(systemdUnit);
+  // An empty list of monitors says that the operator expects no failure detection, as for a unit without a daemon.
+  const monitors = readPrimitives(context.document).find((each) => pathName(each.path) === pathName(path))?.primitive
+    .operations?.monitor;
+  const isUnmonitored = Array.isArray(monitors) && monitors.length === 0;
+  for (const { unlessManaged = [], ...hazard } of hazards) {
+    if (isUnmonitored && hazard.code === 'NYX_CONFIG_UNIT_STATE_MEANINGLESS') continue;
+    if (unlessManaged.some((unit) => managed.includes(unit))) continue;
+    context.problems.report(context.places.value([...path, 'agent']), { severity: 'warning', ...hazard });
+  }
+}
 
 function checkPrograms(context: CheckContext, { path, agent }: AgentUse, { missingPrograms }: AgentDescription): void {
   for (const { program, package: name } of missingPrograms ?? []) {

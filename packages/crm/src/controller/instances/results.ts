@@ -8,10 +8,12 @@ import type { Report, Result } from '../messages.ts';
 import { isLeaving } from '../nodes/node-machine.ts';
 import { maySafelyBegin } from '../planning/safety.ts';
 import type { ApplyContext } from '../replica/context.ts';
+import { setMove } from '../replica/restarts.ts';
 import { findNode } from '../state/cluster-state.ts';
 import { abortPlan, takeFollowing } from '../state/follow-ups.ts';
 import { trigger, writeEntry, writeTrigger } from '../state/journal.ts';
 import { unmanagedBy } from '../state/overrides.ts';
+import { featureLevelRefusal } from '../sync/feature-level.ts';
 import {
   findInstance,
   type Instance,
@@ -85,6 +87,13 @@ export function applyReport(context: ApplyContext, report: Report): void {
     if (inFlight) context.consequences.push({ type: 'cancel-recurring', resource, node, operation, intervalMs });
     return recordLaunchFailure(context, instance, inFlight ?? null, report.exitReason);
   }
+  if (
+    report.isPackageStop &&
+    instance.state === 'started' &&
+    isManaged(context, instance) &&
+    featureLevelRefusal(state, 5) === null
+  )
+    return resumeAfterPackageStop(context, instance, report);
   const ended = endedOperation(context, { ...report, node }, { ...report, status });
   noteSupervision(instance, report);
   if (isRepeated({ history: [{ resource, node, operations: instance.history }], failCounts: [] }, ended)) return;
@@ -103,6 +112,24 @@ export function applyReport(context: ApplyContext, report: Report): void {
   if (multiple !== null) {
     reportMultipleActive(context, multiple, (other) => isManaged(context, { resource, node: other }), state.lastSeq);
   }
+}
+
+/**
+ * Starts a resource again on its node without recording a failure. A probe must first confirm the stop, so the start
+ * is planned with the usual ordering and safety checks.
+ */
+function resumeAfterPackageStop(context: ApplyContext, instance: Instance, { operation, intervalMs }: Report): void {
+  const { state, writer, configuration } = context;
+  const { resource, node } = instance;
+  context.consequences.push({ type: 'cancel-recurring', resource, node, operation, intervalMs });
+  sendEvent(instance, 'REPROBE');
+  writeTrigger(state, writer, { code: 'package-stop', parameters: { resource, node }, node, resource, cause: null });
+  const placed = configuration && primitiveOf(configuration, resource);
+  if (!placed || placed.clone) return;
+  // A stopped resource has no stickiness. An operator's pending move takes precedence.
+  const top = placed.group ?? placed.primitive.id;
+  if (!state.transition.moves.some((move) => move.resource === top))
+    setMove(state, { resource: top, to: node, from: node, seq: state.lastSeq });
 }
 
 function updateStartParameters(
