@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline/promises';
 import { Writable } from 'node:stream';
+import { isatty } from 'node:tty';
 import picocolors from 'picocolors';
 
 export type Style = (text: string) => string;
@@ -63,8 +64,8 @@ async function ask(question: string): Promise<string> {
 }
 
 async function askSecret(question: string): Promise<string> {
+  if (!isatty(0)) return readFileSync(0, 'utf8');
   const { stdin, stderr } = process;
-  if (!stdin.isTTY) return readFileSync(stdin.fd, 'utf8');
   // Discard readline's output, which would otherwise echo the secret.
   const nowhere = new Writable({ write: (_part, _encoding, done) => done() });
   const lines = createInterface({ input: stdin, output: nowhere, terminal: true });
@@ -86,7 +87,8 @@ async function askSecret(question: string): Promise<string> {
 
 export function processTerminal(): Terminal {
   const { stdout, stderr } = process;
-  const canAsk = process.stdin.isTTY === true && stderr.isTTY === true;
+  // Using `process.stdin` makes a pipe non-blocking, and reading it would then fail while its writer is still busy.
+  const canAsk = isatty(0) && stderr.isTTY === true;
   const wanted = process.env.NO_COLOR === undefined && process.env.TERM !== 'dumb';
   return {
     print: (line = '') => void stdout.write(`${line}\n`),
