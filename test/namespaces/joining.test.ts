@@ -3,6 +3,7 @@
  * /etc/nyx.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
+import { editDocument } from '../../packages/crm/src/configuration/index.ts';
 import { Share } from '../documentation/shares.ts';
 import { useHosts } from './bed.ts';
 import { installUnconfigured } from './installed-hosts.ts';
@@ -15,6 +16,11 @@ const FILES = 'cat /etc/nyx/nyx.yaml /etc/nyx/cluster.key';
 
 const isChangedBy = async (host: SystemdHost, command: string): Promise<unknown> =>
   JSON.parse(await host.must(`${command} --json`)).changed;
+
+const RECORDING_AGENT = `#!/bin/sh
+[ "$1" = meta-data ] && exec echo '<resource-agent name="App"><parameters/><actions/></resource-agent>'
+echo $1 $OCF_RESKEY_mode $OCF_CHECK_LEVEL >>/mnt/shared/app-calls
+case $1 in start) touch /run/app ;; stop) rm -f /run/app ;; *) test -e /run/app || exit 7 ;; esac`;
 
 const pages = new Share('joining');
 
@@ -111,6 +117,45 @@ describe.skipIf(!canMakeNodes || reason !== null)('a cluster created on unconfig
     await untilOnline(3);
     await on('nyx-primary').until("nyxctl quorum | grep -q '3 of 3'");
     expect(await webProcess()).toBe(web);
+  });
+
+  it('needs no software on a node that cannot run it, and keeps that node when its host is renamed', async () => {
+    const [alpha, gamma] = [on('nyx-primary'), on('nyx-3')];
+    const original = await alpha.must('nyxctl config show | tail -n +2');
+    for (const host of [alpha, on('nyx-secondary')])
+      await host.must(`install -D /dev/stdin /usr/lib/ocf/resource.d/site/App <<'END'\n${RECORDING_AGENT}\nEND`);
+    // The host takes the name of its peer, and one of its links is written as a host name.
+    await gamma.must('hostname nyx-primary; echo 10.77.1.3 third-link >>/etc/hosts');
+    const operations = `{ start: { start-delay: 100ms, parameters: { mode: cold } },
+      monitor: [{ interval: 1s, check-level: 10, parameters: { mode: deep } }, { interval: 2s, start-delay: 1h, parameters: { mode: late } }] }`;
+    const draft = editDocument(original.replace('10.77.1.3', 'third-link'), [
+      {
+        type: 'set',
+        path: ['resources', 'app'],
+        text: `{ agent: ocf:site:App, operations: ${operations.replace(/\n */, ' ')} }`,
+      },
+      { type: 'add', path: ['constraints'], text: '{ locate: app, avoid: nyx-3, score: must }' },
+    ]);
+    await gamma.must(`nyxctl config apply - <<'END'\n${draft}\nEND`);
+    await gamma.until('grep -q site:App /etc/nyx/nyx.yaml');
+    await gamma.must('systemctl stop nyxd && sed -i s/10.77.1.3/third-link/ /etc/nyx/nyx.yaml && systemctl start nyxd');
+    expect(await gamma.must(FILES)).not.toContain('third-link');
+    await gamma.until(`nyxctl status --json | grep -q '"settled": true'`);
+    await untilOnline(3);
+    expect(await gamma.must('NYX_PROGRAM_SOCKET=/run/nyx/programs.sock /run/nyx/programs/crm_node -n')).toBe('nyx-3');
+    await gamma.must('nyxctl config check --local');
+    expect((await gamma.run('nyxctl status; nyxctl doctor')).stdout).not.toMatch(/not installed|failed/);
+    await alpha.until('grep -q deep /mnt/shared/app-calls');
+    await alpha.must(`nyxctl config apply - <<'END'\n${original}\nEND`);
+    expect(await alpha.must('sort -u /mnt/shared/app-calls')).toBe('monitor\nmonitor deep 10\nstart cold\nstop');
+
+    const recordOwner = (name: string) => gamma.must(`systemctl stop nyxd; echo ${name} >/var/lib/nyx/node-name`);
+    expect(await gamma.must('hostname nyx-3; cat /var/lib/nyx/node-name')).toBe('nyx-3');
+    await recordOwner('nyx-primary');
+    expect((await gamma.run('timeout 60 nyxd')).stderr).toContain('/var/lib/nyx belongs to nyx-primary');
+    await recordOwner('nyx-3');
+    await gamma.must('systemctl start nyxd');
+    await untilOnline(3);
   });
 
   it('removes a node that has left, and lets it join again with a new id', async () => {

@@ -100,7 +100,7 @@ function safeContract(fixture: Fixture): void {
     const location = { ...fixture.server(), secret: 'witness', caFile: null, region: null, timeoutMs: DEADLINE_MS };
     const configuration = { cluster: 'web', witness: { location, watchdog: null, isDisarmed: false } };
     const examine = (secret: string) =>
-      witnessFacts({ hostName: 'alpha', resolveSecret: async () => secret }, configuration);
+      witnessFacts({ node: 'alpha', resolveSecret: async () => secret }, configuration);
     expect(await examine(fixture.server().credentials)).toMatchObject({
       error: null,
       addresses: [new URL(location.url).hostname],

@@ -88,6 +88,13 @@ export interface OperationRequest {
    * environment.
    */
   readonly meta?: Readonly<Record<string, string>>;
+  /**
+   * How long to wait before the first run. The timeout does not include it. A delayed monitor at once reports the
+   * resource's last result in place of its own. If that result is missing or not the expected one, it is not delayed.
+   */
+  readonly startDelayMs?: number;
+  /** A recurring operation runs at whole intervals from this Unix time. Its first run is delayed accordingly. */
+  readonly intervalOriginMs?: number;
   /** `OCF_CHECK_LEVEL` of a monitor. */
   readonly checkLevel?: number;
   /** The exit codes that mean healthy for a recurring monitor. Defaults to `[0]`; use `[8]` for a promoted instance. */
@@ -308,18 +315,6 @@ export interface FenceExecutor {
   close(): Promise<void>;
 }
 
-/** An error or warning about an agent or its parameters, reported to the operator before the agent is used. */
-export interface AgentProblem {
-  readonly severity: 'error' | 'warning';
-  readonly code: NyxErrorCode;
-  /** The affected parameter; omitted if the problem concerns the agent itself. */
-  readonly parameter?: string;
-  /** One sentence that states the problem. */
-  readonly message: string;
-  /** One sentence that states the fix, with a suggested spelling if a known name is close. */
-  readonly remedy: string;
-}
-
 /** Information about the agents installed on this node. Reading metadata runs the agent's `meta-data` action. */
 export interface AgentCatalogue {
   /**
@@ -344,12 +339,6 @@ export interface AgentCatalogue {
    * `installed` is the list of agents in which it is missing.
    */
   installCommand(agent: string, installed: readonly string[]): Promise<string | null>;
-  /**
-   * Returns the problems with using `agent` with `parameters`: an unknown agent (with the closest name), or unknown,
-   * missing or wrongly typed parameters. A `null` value stands for a secret, which counts as present and is not
-   * checked.
-   */
-  check(agent: string, parameters: Readonly<Record<string, string | null>>): Promise<readonly AgentProblem[]>;
   /**
    * Returns the state of the named systemd units, omitting units that do not exist on this host. Returns `null` if
    * systemd is not running or does not respond.

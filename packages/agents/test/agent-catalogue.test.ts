@@ -34,37 +34,33 @@ test('suggests the closest known agent, whichever part of the name is wrong', as
   bed.fenceAgent('fence_ipmilan', 'exit 0');
   const { catalogue } = bed.agents();
   for (const wrong of ['ocf:test:IPadr2', 'ocf:other:IPaddr2', 'ocf:test:ipaddr2', 'IPaddr2']) {
-    const [problem] = await catalogue.check(wrong, {});
+    const problem = await catalogue.metadata(wrong);
     expect(problem).toMatchObject({
-      severity: 'error',
       remedy: expect.stringContaining('Did you mean ocf:test:IPaddr2?'),
     });
   }
-  const [problem] = await catalogue.check('fence_impilan', {});
+  const problem = await catalogue.metadata('fence_impilan');
   expect(problem).toMatchObject({ code: 'NYX_AGENT_NOT_INSTALLED', remedy: expect.stringContaining('fence_ipmilan') });
 });
 
 test('names the package to install if the host has no agents', async () => {
   const { catalogue } = bed.agents();
-  const [problem] = await catalogue.check('ocf:heartbeat:IPaddr2', {});
-  expect(problem?.remedy).toContain('apt-get install -y resource-agents');
+  const problem = await catalogue.metadata('ocf:heartbeat:IPaddr2');
+  expect(problem).toMatchObject({ remedy: expect.stringContaining('apt-get install -y resource-agents') });
 });
 
-test('lists and checks built-in agents like any other agent', async () => {
+test('lists and describes built-in agents like any other agent', async () => {
   const { catalogue } = bed.agents();
   expect(await catalogue.listResourceAgents()).toContain('ocf:nyx:Mattermost');
-  expect(await catalogue.check('ocf:nyx:Mattermost', { webhook: null })).toEqual([]);
-  expect(await catalogue.check('ocf:nyx:Mattermost', { webhok: 'x', undelivered: 'maybe' })).toMatchObject([
-    { code: 'NYX_AGENT_PARAMETER_UNKNOWN', parameter: 'webhok', remedy: 'Did you mean webhook?' },
-    { code: 'NYX_AGENT_PARAMETER_INVALID', parameter: 'undelivered', severity: 'warning' },
-    { code: 'NYX_AGENT_PARAMETER_MISSING', parameter: 'webhook' },
-  ]);
+  expect(await catalogue.metadata('ocf:nyx:Mattermost')).toMatchObject({
+    parameters: expect.arrayContaining([expect.objectContaining({ name: 'webhook', required: true })]),
+  });
 });
 
 test('an inspection needs no run directory and leaves no files behind', async () => {
   bed.ocfAgent('Thing', metadataScript('Thing', 'first'));
   const inspection = createAgentInspection({ ocfRoots: [bed.ocfRoot], log: silentLog, ...clocks });
-  expect(await inspection.catalogue.check('ocf:test:Thing', { first: '1' })).toEqual([]);
+  expect(await inspection.catalogue.metadata('ocf:test:Thing')).toMatchObject({ parameters: [{ name: 'first' }] });
   await inspection.close();
 });
 

@@ -270,6 +270,25 @@ test('a recurring monitor reports only its first result, changes and failures', 
   expect(executor.recurring()).toHaveLength(0);
 });
 
+test('a delayed monitor confirms only a state that the agent has reported, and runs after its delay', async () => {
+  const { executor, codes } = recurringBed('[ $1 = start ] || exit 7');
+  executor.scheduleRecurring(bed.request('Watched', 'monitor', { intervalMs: 600_000, startDelayMs: 600_000 }));
+  await until('the monitor has run at once', () => codes().length === 1);
+  await executor.execute(bed.request('Watched', 'start', { startDelayMs: 5 }));
+  executor.scheduleRecurring(bed.request('Watched', 'monitor', { intervalMs: 600_000, startDelayMs: 5 }));
+  await until('the delayed monitor has run', () => codes().length === 3);
+  expect(codes()).toEqual(['first 7', 'first 0', 'changed 7']);
+});
+
+test('a start can be canceled during its delay', async () => {
+  const { executor } = recurringBed('exit 0');
+  const request = bed.request('Watched', 'start', { startDelayMs: 600_000 });
+  const result = executor.execute(request);
+  await executor.execute(bed.request('Watched', 'start', { resource: 'other' }));
+  executor.cancel(request.operationId);
+  expect(await result).toMatchObject({ status: 'cancelled', durationMs: 0 });
+});
+
 test('exit code 8 is healthy and 0 is a failure for a promoted instance', async () => {
   const { executor, codes } = recurringBed(`[ -e ${bed.path('demoted')} ] && exit 0; exit 8`);
   executor.scheduleRecurring(bed.request('Watched', 'monitor', { intervalMs: 5, expectedExitCodes: [8] }));

@@ -49,7 +49,7 @@ test('lists an init script without parameters, and gives a disable command if it
   mkdirSync(bed.path('rc3.d'));
   symlinkSync('../init.d/web', bed.path('rc3.d/S20web'));
   expect(await catalogue.metadata('lsb:web')).toMatchObject({ disableCommand: expect.stringContaining('disable') });
-  expect(await catalogue.check('lsb:webb', {})).toMatchObject([
-    { remedy: expect.stringContaining('Did you mean lsb:web?') },
-  ]);
+  expect(await catalogue.metadata('lsb:webb')).toMatchObject({
+    remedy: expect.stringContaining('Did you mean lsb:web?'),
+  });
 });

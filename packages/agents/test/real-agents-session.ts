@@ -75,7 +75,6 @@ async function lifecycle(
   parameters: Record<string, string>,
   whileStarted: () => Promise<void>,
 ): Promise<void> {
-  print(`${type} problems`, await catalogue.check(`ocf:heartbeat:${type}`, parameters));
   for (const action of ['monitor', 'start', 'start', 'monitor']) await operate(type, action, parameters);
   await whileStarted();
   for (const action of ['stop', 'stop', 'monitor']) await operate(type, action, parameters);

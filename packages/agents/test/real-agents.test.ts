@@ -17,7 +17,6 @@ test.skipIf(typeof namespaces === 'string')(
       DEADLINE_MS,
     );
     const lifecycle = (type: string, whileStarted: [string, unknown][]): [string, unknown][] => [
-      [`${type} problems`, []],
       [`${type} monitor`, 7],
       [`${type} start`, 0],
       [`${type} start`, 0],

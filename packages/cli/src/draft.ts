@@ -2,6 +2,7 @@
  * Submits a proposed configuration: shows the diff and the plan, asks for confirmation, and applies the change. Without
  * a terminal, as in a script, the change is applied without confirmation.
  */
+
 import type { CommandAnswer } from '@nyx/api/client';
 import { checkDocument } from '@nyx/crm/configuration';
 import type { ConfigurationChange, ConfigurationPlan } from '@nyx/crm/contract';
@@ -9,6 +10,7 @@ import { isNyxError, type NyxErrorCode } from '@nyx/foundation';
 import { CHANGE_OPTIONS, combinedOutcome, runChange } from './change.ts';
 import type { CommandContext, GivenOptions, OptionDescriptions } from './command.ts';
 import { EXIT, type ExitCode } from './exit-code.ts';
+import { withResolvedLinks } from './resolved-links.ts';
 import { differenceLines } from './screens/document-difference.ts';
 import { consequenceLines } from './screens/plan-lines.ts';
 
@@ -75,10 +77,24 @@ function printPlan({ terminal }: CommandContext, plan: ConfigurationPlan): ExitC
   return exitCodeOfPlan(plan);
 }
 
-/** A change without confirmation shows no plan, and so none of its warnings. This one must not go unnoticed. */
-function warnAboutSecrets({ terminal }: CommandContext, { document, origin }: ConfigurationChange): void {
-  for (const { code, rendered } of checkDocument(document, origin, {}).problems)
-    if (code === 'NYX_CONFIG_OPEN_PASSWORD') terminal.note(`${rendered}\n`);
+/** The warnings that point to an exposed password or a typing error. */
+const URGENT: ReadonlySet<string> = new Set<NyxErrorCode>([
+  'NYX_CONFIG_OPEN_PASSWORD',
+  'NYX_CONFIG_UNKNOWN_PARAMETER',
+  'NYX_CONFIG_PARAMETER_VALUE',
+  'NYX_CONFIG_MISSING_PARAMETER',
+  'NYX_CONFIG_WRONG_VALUE',
+]);
+
+/** A change without confirmation shows no plan, and so none of its warnings. The urgent ones must not go unnoticed. */
+async function warnAfterChange(context: CommandContext, { document, origin }: ConfigurationChange): Promise<void> {
+  // The change is committed, so a failure of this query must not fail the command.
+  const onNode = await context
+    .api()
+    .checkConfiguration(document, origin)
+    .catch(() => null);
+  for (const { code, rendered } of (onNode ?? checkDocument(document, origin, {})).problems)
+    if (URGENT.has(code)) context.terminal.note(`${rendered}\n`);
 }
 
 /**
@@ -97,10 +113,11 @@ export const confirmPrompt = (
 export async function submitDraft(
   context: CommandContext,
   options: GivenOptions,
-  change: ConfigurationChange,
+  draft: ConfigurationChange,
   taken: (answer: CommandAnswer) => void | Promise<void> = () => {},
   earlier: CommandAnswer['outcome'] = null,
 ): Promise<ExitCode> {
+  const change = { ...draft, document: await withResolvedLinks(context, draft.document) };
   let agreed = change;
   const confirm = confirmPrompt(context, options);
   if (confirm !== null) {
@@ -118,7 +135,7 @@ export async function submitDraft(
   return runChange(context, options, {
     async ask(wait) {
       const answer = await context.api().configure(agreed, wait);
-      if (confirm === null) warnAboutSecrets(context, change);
+      if (confirm === null) await warnAfterChange(context, change);
       await taken(answer);
       return earlier && answer.outcome ? { ...answer, outcome: combinedOutcome(earlier, answer.outcome) } : answer;
     },

@@ -1,8 +1,9 @@
 /** Runs the manager's host checks inside `nyxctl`, for use when the manager is not responding. */
-import { hostname } from 'node:os';
+
 import type { ValidationEnvironment } from '@nyx/crm/configuration';
 import type { ConfigurationCheck, Examination, HostFinding } from '@nyx/crm/contract';
 import type { HostCheckContext } from '@nyx/doctor';
+import { thisHost } from '@nyx/doctor/this-host';
 import { silentLog } from '@nyx/foundation';
 
 const SECRETS = '/etc/nyx/secrets';
@@ -25,7 +26,7 @@ export async function checkOnHost(
   try {
     const agents = await agentsBy(inspection.catalogue)(agentsNamed(document));
     const files = { inspect: (path: string) => (pendingPaths.includes(path) ? PENDING_FILE : hostFiles.inspect(path)) };
-    const surroundings: ValidationEnvironment = { hostName: hostname(), files, agents };
+    const surroundings: ValidationEnvironment = { host: thisHost(), files, agents };
     return checkDocument(document, origin, surroundings);
   } finally {
     await inspection.close();
@@ -62,7 +63,7 @@ async function withHostChecks<Result>(
   const inspection = createAgentInspection({ ...clocks, log: silentLog });
   try {
     const look = {
-      hostName: hostname(),
+      host: thisHost(),
       version: VERSION,
       stateDirectory: STATE_DIRECTORY,
       catalogue: inspection.catalogue,

@@ -2,36 +2,28 @@
 import { hostname } from 'node:os';
 import { parseAddress } from '@nyx/crm/configuration';
 import { type LinkCandidate, type LinkSelection, selectLinkInterfaces } from '@nyx/crm/joining';
+import { resolveHostNames } from '@nyx/doctor/this-host';
 import { isNodeName } from '@nyx/foundation';
 import type { CommandContext, GivenOptions, OptionDescriptions } from './command.ts';
 import { hostInterfaces, ownBmcAddresses } from './host-interfaces.ts';
 import { UsageError } from './usage-error.ts';
 
 export const OWN_NODE_OPTIONS: OptionDescriptions = {
-  link: { value: 'ADDRESS', help: 'Local address to use for a link; repeat for each link, in order' },
+  link: { value: 'ADDRESS', help: 'Local address or host name to use for a link; repeat for each link, in order' },
   name: {
     value: 'NAME',
-    help: "Use this host's fully qualified name as its node name, if another node has the same short name",
+    help: 'Node name of this host (default: its short host name)',
   },
   timeout: { value: 'DURATION', help: 'Maximum time to wait (default: 120s)' },
 };
 
-const shortOf = (name: string): string => name.split('.', 1)[0] ?? name;
-
-/** Returns this host's node name. It must match the host name, which `nyxd` uses to find its entry in the node list. */
+/** Returns the name for this host's node: `--name`, or else the short host name. */
 export function ownName(options: GivenOptions): string {
-  const host = hostname();
-  const name = options.value('name') ?? shortOf(host);
-  if (name !== host && name !== shortOf(host)) {
-    throw new UsageError(
-      `--name ${name} does not match the host name, ${host}.`,
-      `Rename the host first: hostnamectl hostname ${name}`,
-    );
-  }
-  if (isNodeName(name) && shortOf(host) !== 'localhost') return name;
+  const name = options.value('name') ?? hostname().replace(/\..*/, '');
+  if (isNodeName(name) && /[a-z]/i.test(name) && name !== 'localhost') return name;
   throw new UsageError(
     `"${name}" cannot be used as a node name.`,
-    'Give the host a unique name: hostnamectl hostname NAME',
+    'Pass --name with a unique name of letters, digits and hyphens.',
   );
 }
 
@@ -46,8 +38,9 @@ async function chosenLinks(options: GivenOptions): Promise<readonly LinkCandidat
   const own = interfaces.flatMap(({ name, addresses }) =>
     addresses.map(({ address, prefix }) => ({ interfaceName: name, address, prefix })),
   );
+  const resolved = await resolveHostNames(given);
   return given.map((text) => {
-    const wanted = parseAddress(text)?.canonical;
+    const wanted = parseAddress(resolved.get(text) ?? text)?.canonical;
     const found = own.find(({ address }) => wanted !== undefined && parseAddress(address)?.canonical === wanted);
     if (found) return found;
     throw new UsageError(`${text} is not an address of this host.`, 'List the addresses: ip address');

@@ -2,10 +2,11 @@
  * Validates the bootstrap configuration file with the same rules as `nyxctl config apply`, including the checks against
  * the agents installed on this host.
  */
-import { hostname } from 'node:os';
+
 import { MANAGER_GROUP } from '@nyx/crm';
 import { agentsNamed, type KnownAgents, readNewConfiguration } from '@nyx/crm/configuration';
 import { hostFiles } from '@nyx/doctor/host-files';
+import { thisHost } from '@nyx/doctor/this-host';
 import type { RingClient } from '@nyx/membership/client';
 import type { DaemonOptions } from './command-line.ts';
 import {
@@ -30,7 +31,7 @@ export async function checkBootstrapFile(
   const { groups } = await ring.status();
   if (groups.some(({ group, members }) => group === MANAGER_GROUP && members.length > 0)) return;
   const agents = await agentsOf(agentsNamed(document));
-  const surroundings = { hostName: hostname(), files: hostFiles, checkTiming: timingProblem, agents };
+  const surroundings = { host: thisHost(), files: hostFiles, checkTiming: timingProblem, agents };
   const read = readNewConfiguration(document, path, surroundings);
   if (!read.ok) throw unusableConfiguration(path, read.errors);
 }

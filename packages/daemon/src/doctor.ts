@@ -1,8 +1,9 @@
 /** Connects this node to the cluster-wide checks of `nyxctl doctor` and `nyxctl witness add`. See `packages/doctor`. */
-import { hostname } from 'node:os';
+
 import type { Agents } from '@nyx/agents';
 import type { RunningManager } from '@nyx/crm';
 import { Examiner, secretsIn, serveWitnessSetup } from '@nyx/doctor';
+import { thisHost } from '@nyx/doctor/this-host';
 import type { Log } from '@nyx/foundation';
 import { VERSION } from '@nyx/foundation/version';
 import type { RingClient } from '@nyx/membership/client';
@@ -29,7 +30,7 @@ export function startDoctor({ ring, manager, agents, options, local, log }: Doct
   return Examiner.begin({
     ring,
     look: {
-      hostName: hostname(),
+      host: thisHost(),
       version: VERSION,
       stateDirectory: options.stateDirectory,
       catalogue: agents.catalogue,

@@ -3,7 +3,6 @@
  * the node-local settings, and reads them at every start.
  */
 import { existsSync, readFileSync } from 'node:fs';
-import { hostname } from 'node:os';
 import { join } from 'node:path';
 import {
   type CheckTiming,
@@ -11,10 +10,12 @@ import {
   type ConfigurationError,
   type LocalSettings,
   localPartOf,
+  nodeOfHost,
   readConfiguration,
-  settingsOfHost,
+  settingsOfNode,
 } from '@nyx/crm/configuration';
 import { hostFiles } from '@nyx/doctor/host-files';
+import { thisHost } from '@nyx/doctor/this-host';
 import { isNyxError, type Log, NyxError } from '@nyx/foundation';
 import type { TimingView } from '@nyx/membership';
 import { checkTiming, TIMING_PROFILES } from '@nyx/membership/timing';
@@ -45,8 +46,8 @@ export function readLocalConfiguration(
   log: Log,
 ): LocalConfiguration {
   const bytes = bytesOf(path);
-  const host = hostname();
-  const surroundings = { hostName: host, files: hostFiles };
+  const host = thisHost();
+  const surroundings = { host, files: hostFiles };
   let read = readConfiguration(bytes, path, surroundings);
   if (!read.ok && isBootstrapped(stateDirectory)) {
     const part = localPartOf(Buffer.from(bytes).toString('utf8'));
@@ -64,9 +65,12 @@ export function readLocalConfiguration(
   }
   if (!read.ok) throw unusableConfiguration(path, read.errors);
   for (const warning of read.warnings) log.log('warn', warning.rendered, { code: warning.code });
-  const settings = settingsOfHost(read.configuration, host);
+  const settings = settingsOfNode(read.configuration, nodeOfHost(read.configuration.nodes, host)?.name ?? '');
   if (settings === null) {
-    throw new NyxError('NYX_HOST_CONFIGURATION_UNUSABLE', `${path}: this host (${host}) is not in the node list`);
+    throw new NyxError(
+      'NYX_HOST_CONFIGURATION_UNUSABLE',
+      `${path}: this host (${host.hostName}) is not in the node list`,
+    );
   }
   return { settings, configuration: read.configuration, document: read.document };
 }

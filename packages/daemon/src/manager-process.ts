@@ -5,7 +5,6 @@
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, watchFile } from 'node:fs';
-import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type Agents, type AgentsOptions, createAgents } from '@nyx/agents';
@@ -90,7 +89,7 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
     stateDirectory: managerStateIn(stateDirectory),
     runDirectory,
     configurationFile: { path: options.configurationFile, text: local.document },
-    hostName: hostname(),
+    node: local.settings.self,
     clock: monotonicClock,
     wallClock,
     random: cryptographicRandom,

@@ -10,6 +10,7 @@ import { DAEMON_USAGE, readCommandLine } from './command-line.ts';
 import { readLocalConfiguration, UNUSABLE_CONFIGURATION_STATUS } from './local-configuration.ts';
 import { openLog } from './logging.ts';
 import type { LocalFiles } from './operator/reload.ts';
+import { establishIdentity } from './own-identity.ts';
 import { runRing } from './ring-process.ts';
 
 const USAGE_STATUS = 2;
@@ -31,12 +32,13 @@ async function main(words: readonly string[]): Promise<number> {
     journal: process.env.JOURNAL_STREAM !== undefined,
     file: recordFiles(options.stateDirectory).ring,
   });
-  const read = (): LocalFiles => {
-    const { settings } = readLocalConfiguration(options, log);
-    return { settings, keys: readKeyFile(settings.keyFile) };
-  };
+  const withKeys = (settings: LocalFiles['settings']): LocalFiles => ({
+    settings,
+    keys: readKeyFile(settings.keyFile),
+  });
+  const read = (): LocalFiles => withKeys(readLocalConfiguration(options, log).settings);
   try {
-    const files = read();
+    const files = withKeys(await establishIdentity(options, log));
     return await runRing({
       options,
       ...files,

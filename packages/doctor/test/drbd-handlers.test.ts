@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { pacemakerHandlersIn } from '../src/io/drbd-handlers.ts';
+import { misnamedSectionsIn, pacemakerHandlersIn } from '../src/io/drbd-handlers.ts';
 
 it('finds handlers in resource files and included files, but not in comments', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'nyx-drbd-handlers-'));
@@ -22,4 +22,17 @@ it('finds handlers in resource files and included files, but not in comments', a
     { path: join(directory, 'drbd.d/old.res'), handler: 'crm-fence-peer.9.sh' },
     { path: join(directory, 'site.inc'), handler: 'crm-unfence-peer.sh' },
   ]);
+});
+
+it('finds the section of a renamed host by its address', async () => {
+  const directory = mkdtempSync(join(tmpdir(), 'nyx-drbd-handlers-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const path = join(directory, 'drbd.conf');
+  writeFileSync(
+    path,
+    'resource r { on a { volume 0 { disk /dev/b; } address 10.0.0.1:7788; } on b { address ipv6 [fd00::2]:7788; } }',
+  );
+  expect(await misnamedSectionsIn(directory, 'a', ['10.0.0.1'])).toEqual([]);
+  expect(await misnamedSectionsIn(directory, 'new', ['10.0.0.1'])).toEqual([{ path, name: 'a' }]);
+  expect(await misnamedSectionsIn(directory, 'a', ['fd00::2'])).toEqual([{ path, name: 'b' }]);
 });

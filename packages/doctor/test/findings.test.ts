@@ -151,6 +151,9 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
   'drbd-calls-pacemaker': ({ beta }) => {
     beta.drbdHandlers = [{ path: '/etc/drbd.d/data.res', handler: 'crm-fence-peer.9.sh' }];
   },
+  'drbd-host-renamed': ({ beta }) => {
+    beta.drbdMisnamed = [{ path: '/etc/drbd.d/data.res', name: 'debian' }];
+  },
   'node-refused': ({ alpha }) => alpha.ring?.refused.push({ peer: 'beta', reason: 'its quorum settings differ' }),
   'datagrams-rejected': ({ alpha }) =>
     alpha.ring?.refused.push({ peer: 'beta', reason: 'its cluster key is different', cause: 'unauthenticated' }),

@@ -21,7 +21,7 @@ test.each([
   'ocf:a:b:c',
   'ocf:..:sh',
   'ocf:a:.hidden',
-  'systemd:a:b',
+  'lsb:a:b',
   'OCF:a:b',
   'fence_',
 ])('rejects %j', (text) => {

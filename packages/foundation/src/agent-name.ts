@@ -20,11 +20,14 @@ export function parseAgentName(text: string): AgentName | NyxError {
   if (FENCE_AGENT.test(text)) return { class: 'fence', type: text };
   const [agentClass, ...parts] = text.split(':');
   const [first, second] = parts;
+  // systemd.unit(5) allows colons in a unit name.
+  if ((agentClass === 'systemd' || agentClass === 'service') && first && PART.test(parts.join('')))
+    return { class: agentClass, type: parts.join(':') };
   if (parts.every((part) => PART.test(part))) {
     if (agentClass === 'ocf' && parts.length === 2 && first && second) {
       return { class: 'ocf', provider: first, type: second };
     }
-    if ((agentClass === 'systemd' || agentClass === 'lsb' || agentClass === 'service') && parts.length === 1 && first) {
+    if (agentClass === 'lsb' && parts.length === 1 && first) {
       return { class: agentClass, type: first };
     }
   }

@@ -49,6 +49,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     // `nyxctl` imports these to inspect a host on which Nyx is not running.
     '@nyx/agents',
     '@nyx/doctor',
+    '@nyx/doctor/this-host',
     '@nyx/report',
     // `nyxctl` imports this to describe agent exit codes.
     '@nyx/agents/contract',

@@ -24,6 +24,7 @@ export interface ParameterDescription {
   /** The agent's default value; `null` if the metadata gives none. */
   readonly defaultValue: string | null;
   readonly shortDescription: string;
+  readonly longDescription?: string;
 }
 
 export type AdvertisedRole = 'Started' | 'Promoted' | 'Unpromoted';

@@ -115,7 +115,7 @@ class MetadataReader {
 
   open(tag: SaxesTagPlain): void {
     const { name, attributes } = tag;
-    this.#textOf = name === 'shortdesc' || name === 'version' ? name : null;
+    this.#textOf = name === 'shortdesc' || name === 'version' || (name === 'longdesc' && this.#parameter) ? name : null;
     this.#text = '';
     if (this.root === null) this.root = tag;
     if (name === 'action') this.actions.push(actionFrom(attributes));
@@ -144,6 +144,7 @@ class MetadataReader {
     if (name === this.#textOf) {
       const text = this.#text.trim().replaceAll(/\s+/g, ' ');
       if (name === 'version') this.version ||= text;
+      else if (this.#parameter && name === 'longdesc') this.#parameter.longDescription ||= text;
       else if (this.#parameter) this.#parameter.shortDescription ||= text;
       else this.shortDescription ||= text;
       this.#textOf = null;

@@ -3,12 +3,10 @@ import { readFile } from 'node:fs/promises';
 import { NyxError, nearestWord, parseAgentName } from '@nyx/foundation';
 import { BUILTIN_PROVIDER } from '../builtin/builtin-agent.ts';
 import { BUILTIN_AGENTS, BUILTIN_REPLACEMENTS } from '../builtin/builtin-agents.ts';
-import type { AgentCatalogue, AgentHostState, AgentProblem, HostUnit } from '../contract.ts';
+import type { AgentCatalogue, AgentHostState, HostUnit } from '../contract.ts';
 import type { AgentMetadata } from '../core/agent-metadata.ts';
 import { agentInstallCommand, type Distribution, distributionOf } from '../core/agent-packages.ts';
-import { FENCE_PARAMETERS_BY_EXECUTOR } from '../core/fence-protocol.ts';
 import { hostNeeds } from '../core/host-needs.ts';
-import { checkParameters } from '../core/parameter-check.ts';
 import { findFenceAgent, findOcfAgent, hasProgram, listFenceAgents, listOcfAgents } from './agent-files.ts';
 import type { HostServices } from './host-services.ts';
 import type { MetadataReader } from './metadata-reader.ts';
@@ -82,16 +80,6 @@ export class NodeAgentCatalogue implements AgentCatalogue {
 
   async installCommand(agent: string, installed: readonly string[]): Promise<string | null> {
     return agentInstallCommand(agent, await hostDistribution(), installed);
-  }
-
-  async check(agent: string, parameters: Readonly<Record<string, string | null>>): Promise<readonly AgentProblem[]> {
-    const metadata = await this.metadata(agent);
-    if (metadata instanceof NyxError) {
-      const { code, message, remedy } = metadata;
-      return [{ severity: 'error', code, message, remedy }];
-    }
-    const supplied = agent.startsWith('fence_') ? FENCE_PARAMETERS_BY_EXECUTOR : [];
-    return checkParameters(agent, metadata, parameters, supplied);
   }
 
   async #unknown(agent: string, message: string): Promise<NyxError> {

@@ -13,6 +13,7 @@ import type {
   OperationResult,
   RecurringReport,
 } from '../contract.ts';
+import { alignedWaitMs, impliedMonitorCode } from '../core/monitor-timing.ts';
 import { describeOcfExit, OCF_EXIT } from '../core/ocf-exit-code.ts';
 import { isRecurringFailure, recurringReportCause } from '../core/recurring-report.ts';
 import { ResourceQueue } from '../core/resource-queue.ts';
@@ -26,6 +27,8 @@ const MAKE_ROOM_MS = 1000;
  * in the process table until its parent reaps it, which can take seconds, and agents mistake it for a running process.
  */
 const RECHECKS_MS: readonly number[] = [200, 400, 800, 1600, 3200];
+/** A timer can fire slightly early. Without this gap, an aligned monitor could run twice for one point in time. */
+const ALIGNED_GAP_MS = 50;
 const CHANGING_ACTIONS: ReadonlySet<string> = new Set([
   'start',
   'stop',
@@ -95,6 +98,8 @@ export class NodeAgentExecutor implements AgentExecutor {
   readonly #singles = new Map<string, Single>();
   readonly #recurring = new Map<string, Recurring>();
   readonly #listeners = new Set<(report: RecurringReport) => void>();
+  /** The last known state of each resource, as the exit code of a monitor. */
+  readonly #lastCodes = new Map<string, number | null>();
   #isClosed = false;
 
   constructor(parts: AgentExecutorParts) {
@@ -138,7 +143,7 @@ export class NodeAgentExecutor implements AgentExecutor {
     if (this.#isClosed) return;
     const key = recurringKey(request.resource, request.action, request.intervalMs);
     this.#endRecurring(key);
-    this.#recurring.set(key, {
+    const recurring: Recurring = {
       key,
       request,
       timer: null,
@@ -146,11 +151,26 @@ export class NodeAgentExecutor implements AgentExecutor {
       trigger: 'interval',
       rechecksMs: [],
       detectedBy: null,
-    });
+    };
+    this.#recurring.set(key, recurring);
     this.#parts.deathWatch.watch(request, (notice) =>
       this.#onNotice(request.resource, notice === 'processes ended' ? RECHECKS_MS : []),
     );
-    this.#comeDue(key, 'interval');
+    this.#armFirst(recurring);
+  }
+
+  #armFirst(recurring: Recurring): void {
+    const { key, request } = recurring;
+    const epochMs = this.#parts.wallClock.epochMs();
+    const waitMs = alignedWaitMs(request, epochMs, request.startDelayMs ?? 0);
+    const exitCode = (request.expectedExitCodes ?? [0]).find((code) => code === this.#lastCodes.get(request.resource));
+    if (waitMs === 0 || exitCode === undefined) return this.#comeDue(key, 'interval');
+    // The transition waits for a monitor's first result, and the delay can be a day.
+    recurring.timer = setTimeout(() => {
+      recurring.timer = setTimeout(() => this.#comeDue(key, 'interval'), waitMs);
+      const outcome = { ...withoutRun('done', '', epochMs), exitCode };
+      this.#report(recurring, operationResult(request, outcome, 0), 'interval');
+    });
   }
 
   cancelRecurring(resource: string, action: string, intervalMs: number): boolean {
@@ -210,15 +230,37 @@ export class NodeAgentExecutor implements AgentExecutor {
   }
 
   #run(lane: Lane, request: OperationRequest, queuedMs: number): Promise<OperationResult> {
-    const run = this.#parts.classOf(request.agent).run(request);
+    const isDelayed = request.intervalMs === 0 && request.startDelayMs;
+    const run = isDelayed ? this.#runDelayed(request) : this.#parts.classOf(request.agent).run(request);
     lane.run = run;
     return run.outcome.then((outcome) => {
       lane.run = null;
       if (lane.makeRoom) clearTimeout(lane.makeRoom);
       lane.makeRoom = null;
       lane.queue.finish();
-      return operationResult(request, outcome, queuedMs);
+      const result = operationResult(request, outcome, queuedMs);
+      const isInformative = request.action !== 'notify' && !(request.intervalMs > 0 && result.status === 'cancelled');
+      if (isInformative) this.#lastCodes.set(request.resource, impliedMonitorCode(request.action, result));
+      return result;
     });
+  }
+
+  #runDelayed(request: OperationRequest): OperationRun {
+    const { promise: outcome, resolve } = Promise.withResolvers<Awaited<OperationRun['outcome']>>();
+    let run: OperationRun | null = null;
+    const timer = setTimeout(() => {
+      run = this.#parts.classOf(request.agent).run(request);
+      resolve(run.outcome);
+    }, request.startDelayMs);
+    const cancel = (): void => {
+      clearTimeout(timer);
+      if (run) run.cancel();
+      else
+        resolve(
+          withoutRun('cancelled', 'the operation was canceled before it started', this.#parts.wallClock.epochMs()),
+        );
+    };
+    return { outcome, cancel };
   }
 
   #runSingle(lane: Lane, operationId: string): void {
@@ -252,10 +294,12 @@ export class NodeAgentExecutor implements AgentExecutor {
     const { key, request } = recurring;
     const [waitMs, ...later] = isRecurringFailure(request, result) ? [] : recurring.rechecksMs;
     recurring.rechecksMs = later;
-    const isRecheck = waitMs !== undefined && waitMs < request.intervalMs;
+    const earliestMs = request.intervalOriginMs === undefined ? request.intervalMs : ALIGNED_GAP_MS;
+    const regularMs = alignedWaitMs(request, this.#parts.wallClock.epochMs(), earliestMs);
+    const isRecheck = waitMs !== undefined && waitMs < regularMs;
     recurring.timer = setTimeout(
       () => this.#comeDue(key, isRecheck ? 'kernel event' : 'interval'),
-      isRecheck ? waitMs : request.intervalMs,
+      isRecheck ? waitMs : regularMs,
     );
   }
 

@@ -4,6 +4,7 @@
  * the same resource state.
  */
 import type { ApiClient, CommandAnswer } from '@nyx/api/client';
+import { resolveHostNames } from '@nyx/doctor/this-host';
 import { NyxError } from '@nyx/foundation';
 import { printMoves, TIMEOUT_DEFAULT_MS } from '../change.ts';
 import type { Command, CommandContext } from '../command.ts';
@@ -127,10 +128,12 @@ async function letNyxBegin(handOver: HandOver, document: string): Promise<Comman
 async function takeOver(handOver: HandOver): Promise<ExitCode> {
   const { context, api } = handOver;
   const { terminal, program } = context;
-  const { importObstacles, withManagement } = await import('@nyx/crm/import');
+  const { hostNamesToImport, importObstacles, withManagement } = await import('@nyx/crm/import');
   const { document } = await api.configuration();
   if (await manages(document)) throw refusal(['Nyx is already managing resources']);
-  const blockers = importObstacles(await readRunningCib(), readInputFile(COROSYNC_CONF), Date.now());
+  const [cib, corosync] = [await readRunningCib(), readInputFile(COROSYNC_CONF)];
+  const addresses = await resolveHostNames(hostNamesToImport({ cib, corosync }));
+  const blockers = importObstacles(cib, corosync, Date.now(), addresses);
   if (blockers.length > 0) throw refusal(blockers);
   const { outcome } = await letNyxBegin(handOver, withManagement(document, true));
   context.result({ managedBy: 'Nyx', outcome });

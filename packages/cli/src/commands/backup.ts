@@ -12,6 +12,7 @@ import {
   secretsNamed,
 } from '@nyx/crm/configuration';
 import type { StatusView } from '@nyx/crm/contract';
+import { thisHost } from '@nyx/doctor/this-host';
 import { isNyxError, listed, NyxError, type NyxErrorCode, printable } from '@nyx/foundation';
 import { isOwnFile, replaceFile } from '@nyx/foundation/files';
 import { TIMEOUT_DEFAULT_MS } from '../change.ts';
@@ -260,13 +261,12 @@ export const restore: Command = {
         },
       );
     }
-    if (nodeOfHost(nodes, hostname()) === null) {
+    if (nodeOfHost(nodes, thisHost()) === null) {
       throw new NyxError(
         'NYX_CLUSTER_UNKNOWN_NODE',
         `This host (${hostname()}) is not in the backup, which contains ${listed(names)}.`,
         {
-          remedy:
-            'To replace a node, give this host its name: hostnamectl hostname NAME. To add a new node: nyxctl join ADDRESS',
+          remedy: 'To replace a node, give this host its link addresses. To add a new node: nyxctl join ADDRESS',
         },
       );
     }

@@ -1,13 +1,22 @@
 /** `config plan` and `config apply`: preview and apply a configuration file. */
+
+import { resolve } from 'node:path';
 import { splitVersionComment } from '@nyx/crm/configuration';
 import type { ConfigurationChange } from '@nyx/crm/contract';
-import type { Command } from '../command.ts';
+import { rewriteConfigurationFile } from '@nyx/doctor/this-host';
+import type { Command, CommandContext } from '../command.ts';
+import { CONFIGURATION_FILE } from '../configuration-file.ts';
 import { DRAFT_OPTIONS, exitCodeOfPlan, showPlan, submitDraft } from '../draft.ts';
 import { originOf, readInputFile } from '../input-file.ts';
 import { noteVersion } from '../note-version.ts';
+import { withResolvedLinks } from '../resolved-links.ts';
 
-function changeIn(path: string): ConfigurationChange {
-  const { document, version } = splitVersionComment(readInputFile(path));
+async function changeIn(context: CommandContext, path: string, isApplied = false): Promise<ConfigurationChange> {
+  const written = readInputFile(path);
+  const text = await withResolvedLinks(context, written);
+  // The node reads its own file whenever its manager starts, which must not need DNS.
+  if (isApplied && text !== written && resolve(path) === CONFIGURATION_FILE) await rewriteConfigurationFile(path, text);
+  const { document, version } = splitVersionComment(text);
   return { document, origin: originOf(path), ...(version === null ? {} : { base: version }) };
 }
 
@@ -22,7 +31,7 @@ export const configPlan: Command = {
   ],
   examples: ['nyxctl config plan nyx.yaml'],
   async run(context, [path = ''], options) {
-    const change = changeIn(path);
+    const change = await changeIn(context, path);
     if (!options.has('json')) return showPlan(context, change);
     const plan = await context.api().planConfiguration(change);
     context.result(plan);
@@ -43,7 +52,7 @@ export const configApply: Command = {
   ],
   examples: ['nyxctl config apply nyx.yaml', 'nyxctl config apply nyx.yaml --yes -m "more memory for nginx"'],
   async run(context, [path = ''], options) {
-    return submitDraft(context, options, changeIn(path), async ({ changed, acceptance }) => {
+    return submitDraft(context, options, await changeIn(context, path, true), async ({ changed, acceptance }) => {
       if (changed && path !== '-') await noteVersion(path, acceptance.version);
     });
   },

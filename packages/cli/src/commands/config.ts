@@ -5,6 +5,7 @@ import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { CONFIGURATION_FILE, MANAGER_SILENT } from '../configuration-file.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { originOf, readInputFile } from '../input-file.ts';
+import { withResolvedLinks } from '../resolved-links.ts';
 import { counted } from '../screens/text.ts';
 import { versionIn } from './config-history.ts';
 
@@ -96,7 +97,7 @@ export const configCheck: Command = {
   examples: ['nyxctl config check', 'nyxctl config check --document-only draft.yaml'],
   async run(context, [path = CONFIGURATION_FILE], options): Promise<ExitCode> {
     const origin = originOf(path);
-    const checked = await checkBest(context, options, readInputFile(path), origin);
+    const checked = await checkBest(context, options, await withResolvedLinks(context, readInputFile(path)), origin);
     context.result(checked.check);
     printCheck(context, origin, checked);
     return checked.check.valid ? EXIT.done : EXIT.failed;

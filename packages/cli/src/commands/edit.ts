@@ -11,6 +11,7 @@ import { createFile } from '@nyx/foundation/files';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
 import { DRAFT_OPTIONS, previewUnlessBusy, submitDraft } from '../draft.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
+import { withResolvedLinks } from '../resolved-links.ts';
 
 /**
  * Opens the file in the user's editor and waits for it to exit. Runs through a shell because `EDITOR` may contain
@@ -44,7 +45,7 @@ async function editUntilDone(
 ): Promise<ExitCode> {
   for (;;) {
     openEditor(path, options.has('json'));
-    const document = readFileSync(path, 'utf8');
+    const document = await withResolvedLinks(context, readFileSync(path, 'utf8'));
     if (document === before) {
       context.result({ changed: false });
       context.terminal.print('Nothing was changed.');

@@ -6,6 +6,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ImportedCluster } from '@nyx/crm/import';
+import { resolveHostNames } from '@nyx/doctor/this-host';
 import { NyxError } from '@nyx/foundation';
 import { createFile, ensureOwnDirectory, replaceFile } from '@nyx/foundation/files';
 import type { Command, GivenOptions } from '../command.ts';
@@ -97,9 +98,11 @@ export const importCommand: Command = {
         `${join(directory, 'nyx.yaml')} already exists. Choose another directory with --out.`,
       );
     }
-    const { importCluster } = await import('@nyx/crm/import');
+    const { hostNamesToImport, importCluster } = await import('@nyx/crm/import');
+    const source = await readSource(named, options);
     const imported = importCluster({
-      ...(await readSource(named, options)),
+      ...source,
+      addresses: await resolveHostNames(hostNamesToImport(source)),
       beside: options.has('beside'),
       nowMs: Date.now(),
     });

@@ -220,7 +220,12 @@ export const replicate: Command = {
     const host = hostOf(announce);
     await prepareHost(host, directory, announce);
     // drbdadm finds its own section by the host name, which can differ from the node name.
-    const hosts = Object.entries(addresses).map(([node, address]) => [node === seenBy ? hostname() : node, address]);
+    const peerSection = (node: string): string =>
+      node.toLowerCase() === hostname().toLowerCase() ? `${node}-peer` : node;
+    const hosts = Object.entries(addresses).map(([node, address]) => [
+      node === seenBy ? hostname() : peerSection(node),
+      address,
+    ]);
     const overwrite = options.has('overwrite');
     const replica = await prepareReplica(host, {
       name,

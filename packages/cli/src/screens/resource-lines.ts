@@ -104,7 +104,7 @@ function resourceLines(
 ): string[] {
   const [mark, style] = isActiveTwice(resource) ? (['✗', 'bad'] as const) : LOOKS[resource.state];
   const words = stateWords(resource, shownByGroup.place).padEnd(widths.state);
-  const shortAgent = resource.agent.split(':').at(-1) ?? resource.agent;
+  const shortAgent = resource.agent.replace(/^(ocf:)?[^:]*:/, '');
   const before = branch.first.length + 2 + widths.id + 2 + widths.state + 2;
   const agent = before + widths.agent + 2 + 18 <= columns ? resource.agent.padEnd(widths.agent) : shortAgent.padEnd(12);
   // On a narrow screen, omit first how the resource's failures are detected, and then its agent. The resource's state

@@ -123,10 +123,21 @@ export interface FencingConfiguration {
 export type InstanceRole = 'Promoted' | 'Unpromoted';
 export type MonitorRole = 'Started' | 'Stopped' | InstanceRole;
 
+/** The settings of an operation that only the executing node interprets. */
+export interface OperationOptions {
+  /** Agent parameters that override those of the resource. */
+  readonly parameters?: Readonly<Record<string, string>>;
+  readonly startDelayMs?: number;
+  /** A monitor runs at whole intervals from this Unix time. */
+  readonly intervalOriginMs?: number;
+}
+
 /** The settings of one operation. `null` selects the agent's recommended value or else the cluster default. */
 export interface OperationSettings {
   readonly timeoutMs: number | null;
   readonly onFail: OnFail | null;
+  /** Absent if no option is set. */
+  readonly options?: OperationOptions;
 }
 
 export interface MonitorSettings extends OperationSettings {

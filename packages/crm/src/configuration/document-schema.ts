@@ -10,6 +10,7 @@ import { Constraint } from './constraint-schema.ts';
 import { LIMITS } from './limits.ts';
 import { ListenerSchema } from './listener-schema.ts';
 import { meta } from './meta-schema.ts';
+import { Operations } from './operation-schema.ts';
 import { Placement } from './placement-schema.ts';
 import { Duration, Entries, Mapping, OneOf, ParameterText, Text, VerbatimText } from './schema-vocabulary.ts';
 import { NODE_LINKS_MAX, PortsSchema, TransportSchema } from './transport-schema.ts';
@@ -30,7 +31,7 @@ const Node = Mapping({
     maximum: NODE_ID_MAX,
     description: 'The node ID. Never change it, and never reuse the ID of a removed node.',
   }),
-  links: Type.Array(Text('address', "The node's IP address on this link."), {
+  links: Type.Array(Text('address', "The node's IP address on this link, or a host name that nyxctl resolves once."), {
     minItems: 1,
     maxItems: NODE_LINKS_MAX,
     description: 'One IP address per link, in link order.',
@@ -142,79 +143,6 @@ const Fencing = Type.Union([
   }),
   Entries('identifier', FenceDevice, 'The fence devices, by ID.', LIMITS.fenceDevices),
 ]);
-
-const OperationTimeout = Duration(
-  "The operation's timeout. Default: the agent's recommendation, or else defaults.operation-timeout.",
-  100,
-  DAY,
-);
-
-const ON_FAIL = ['ignore', 'block', 'demote', 'stop', 'restart', 'standby', 'fence'] as const;
-
-const Operation = Mapping({
-  timeout: Type.Optional(OperationTimeout),
-  'on-fail': Type.Optional(OneOf(ON_FAIL, 'What the cluster does if this operation fails. Default: `restart`.')),
-});
-
-const Stop = Mapping({
-  timeout: Type.Optional(OperationTimeout),
-  'on-fail': Type.Optional(
-    OneOf(
-      ['ignore', 'block', 'fence'],
-      'The response to a failed stop. Default: `fence`, or `block` if fencing is disabled.',
-    ),
-  ),
-});
-
-const Monitor = Mapping({
-  interval: Duration('The monitor interval.', 100, DAY),
-  timeout: Type.Optional(OperationTimeout),
-  role: Type.Optional(
-    OneOf(
-      ['Started', 'Promoted', 'Unpromoted', 'Stopped'],
-      'The role to monitor. Default: any active role. `Stopped` checks the nodes where the resource must not be running.',
-    ),
-  ),
-  'on-fail': Type.Optional(OneOf(ON_FAIL, 'What the cluster does if this monitor fails. Default: `restart`.')),
-  'check-level': Type.Optional(
-    Type.Integer({
-      minimum: 0,
-      maximum: 1000,
-      description: 'The monitor depth (OCF_CHECK_LEVEL), as defined by the agent.',
-    }),
-  ),
-});
-
-const Operations = Mapping({
-  start: Type.Optional(Mapping(Operation.properties, { description: 'The start operation.' })),
-  stop: Type.Optional(Mapping(Stop.properties, { description: 'The stop operation.' })),
-  promote: Type.Optional(Mapping(Operation.properties, { description: 'The promote operation.' })),
-  demote: Type.Optional(Mapping(Operation.properties, { description: 'The demote operation.' })),
-  notify: Type.Optional(
-    Mapping({ timeout: Type.Optional(OperationTimeout) }, { description: 'The clone notification operation.' }),
-  ),
-  'migrate-to': Type.Optional(
-    Mapping(
-      { timeout: Type.Optional(OperationTimeout) },
-      { description: 'The live migration step on the source node.' },
-    ),
-  ),
-  'migrate-from': Type.Optional(
-    Mapping(
-      { timeout: Type.Optional(OperationTimeout) },
-      { description: 'The live migration step on the target node.' },
-    ),
-  ),
-  monitor: Type.Optional(
-    Type.Union([
-      Type.Array(Monitor, {
-        description:
-          'The recurring monitors. Default: those that the agent recommends. An empty list disables monitoring.',
-      }),
-      Monitor,
-    ]),
-  ),
-});
 
 const settings = {
   parameters: Type.Optional(Entries('attribute-name', ParameterText, PARAMETERS)),
@@ -411,7 +339,7 @@ const Watchdog = Mapping({
 /** The schema of the whole configuration file. */
 export const DocumentSchema = Mapping({
   cluster: Text('cluster-name', 'The cluster name. Nodes with a different cluster name cannot join.'),
-  nodes: Entries('node-name', Node, 'The nodes, by host name.', LIMITS.nodes),
+  nodes: Entries('node-name', Node, 'The nodes, by node name.', LIMITS.nodes),
   key: Type.Optional(Text('path', 'The path of the cluster key file. Default: /etc/nyx/cluster.key.')),
   'link-policy': Type.Optional(
     OneOf(

@@ -17,6 +17,7 @@ export type {
   MonitorRole,
   MonitorSettings,
   NodeConfiguration,
+  OperationOptions,
   OperationSettings,
   OrderedStage,
   OrderedStep,
@@ -61,6 +62,7 @@ export {
   useOf,
 } from './fence-devices.ts';
 export { floatingAddresses } from './floating-addresses.ts';
+export { type HostIdentity, nodeOfHost } from './host-identity.ts';
 export {
   instanceCount,
   isPromotable,
@@ -72,10 +74,11 @@ export {
   withoutNumber,
 } from './instances.ts';
 export { isInNetwork, parseAddress, parseNetwork } from './ip-address.ts';
+export { isHostName, linkNames, withLinkAddresses } from './link-names.ts';
 export { isListenAddress, listenAddresses } from './listen-addresses.ts';
 export { changedNodeIds, keepsLinks, type LocalPart, localDifferences, mayFollow } from './local-differences.ts';
 export { localPartOf } from './local-part.ts';
-export { type LocalSettings, nodeOfHost, settingsOfHost } from './local-settings.ts';
+export { type LocalSettings, settingsOfNode } from './local-settings.ts';
 export {
   agentsNamed,
   type ReadConfigurationResult,

@@ -29,21 +29,9 @@ export interface LocalSettings {
   readonly shared: Readonly<Record<string, string>>;
 }
 
-/**
- * Returns the node whose name equals the host name, or else the only node with the same short name (up to the first
- * dot). Returns `null` if there is none.
- */
-export function nodeOfHost(nodes: readonly NodeConfiguration[], hostName: string): NodeConfiguration | null {
-  const exact = nodes.find((node) => node.name === hostName);
-  if (exact) return exact;
-  const short = (name: string): string => name.split('.', 1)[0] ?? name;
-  const similar = nodes.filter((node) => short(node.name) === short(hostName));
-  return similar.length === 1 ? (similar[0] ?? null) : null;
-}
-
-/** Returns this host's settings, or `null` if the host is not a configured node. */
-export function settingsOfHost(configuration: ClusterConfiguration, hostName: string): LocalSettings | null {
-  const self = nodeOfHost(configuration.nodes, hostName);
+/** Returns the settings of a node, or `null` if it is not configured. */
+export function settingsOfNode(configuration: ClusterConfiguration, node: string): LocalSettings | null {
+  const self = configuration.nodes.find(({ name }) => name === node);
   if (!self) return null;
   const { cluster, nodes, keyFile, linkPolicy, multicast, ports, timing, quorum, watchdog } = configuration;
   const shared = sharedSettings(configuration);

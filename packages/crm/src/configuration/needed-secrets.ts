@@ -1,8 +1,9 @@
 /** Determines from the configuration alone which secrets a node needs for its resources and fence devices. */
-import { type Condition, holds } from '@nyx/scheduler/rules';
-import { type ClusterConfiguration, SCORE_INFINITY } from './cluster-configuration.ts';
-import { type PlacedPrimitive, placedPrimitives } from './effective-meta.ts';
+
+import type { ClusterConfiguration } from './cluster-configuration.ts';
+import { placedPrimitives } from './effective-meta.ts';
 import { splitSecrets } from './fence-devices.ts';
+import { includesNode, isExcludedFrom } from './node-exclusion.ts';
 import { nodesNamed } from './text-forms.ts';
 
 export interface NeededSecret {
@@ -43,35 +44,3 @@ const resourceSecrets = (configuration: ClusterConfiguration, node: string): rea
     if (secrets.size === 0 || isExcludedFrom(configuration, placed, node)) return [];
     return [...secrets].map((secret) => ({ resource, secret }));
   });
-
-/**
- * True if the resource's own location constraints keep it off the node at all times: one of them bans it, or none
- * allows it in an opt-in cluster or with `discovery: exclusive`. Colocations are not considered.
- */
-export function isExcludedFrom(configuration: ClusterConfiguration, placed: PlacedPrimitive, node: string): boolean {
-  const ids = [placed.primitive.id, placed.group, placed.clone?.id];
-  const locations = configuration.constraints
-    .filter((constraint) => constraint.kind === 'location')
-    .filter(({ resource }) => ids.includes(resource))
-    .map((location) => ({ ...location, applies: includesNode(configuration, location.nodes, node) }));
-  const isBan = ({ role, score, scoreAttribute, applies }: (typeof locations)[number]): boolean =>
-    applies === true && role === null && scoreAttribute === null && score <= -SCORE_INFINITY;
-  if (locations.some(isBan)) return true;
-  const exclusive = locations.filter(({ discovery }) => discovery === 'exclusive');
-  if (exclusive.length > 0) return exclusive.every(({ applies }) => applies === false);
-  return configuration.placement.optIn && locations.every(({ applies }) => applies === false);
-}
-
-/** Whether `nodes` includes the node, or `null` if that depends on the time or on an attribute that is not configured. */
-function includesNode(configuration: ClusterConfiguration, nodes: string | Condition, node: string): boolean | null {
-  if (typeof nodes === 'string') return nodes === node;
-  const configured = configuration.nodes.find(({ name }) => name === node)?.attributes;
-  const attributes = new Map<string, string>([...Object.entries(configured ?? {}), ['#uname', node]]);
-  const isDecidable = (condition: Condition): boolean =>
-    condition.kind === 'and' || condition.kind === 'or'
-      ? condition.parts.every(isDecidable)
-      : condition.kind === 'attribute' &&
-        (condition.valueSource ?? 'literal') === 'literal' &&
-        attributes.has(condition.attribute);
-  return isDecidable(nodes) ? holds(nodes, { nowMs: 0, nodeAttribute: (name) => attributes.get(name) ?? null }) : null;
-}

@@ -11,6 +11,7 @@ import { checkConstraints } from './checks/constraints.ts';
 import { checkDeviceDefects, checkFencing } from './checks/fencing.ts';
 import { checkHostFiles, secretUses } from './checks/host-files.ts';
 import { checkInlineSecrets, checkPlaceholders } from './checks/inline-secrets.ts';
+import { localNeeds } from './checks/local-node.ts';
 import { checkNodes } from './checks/nodes.ts';
 import { checkOldKeyNames } from './checks/old-key-names.ts';
 import { checkRequirements } from './checks/requirements.ts';
@@ -56,7 +57,7 @@ export function readConfiguration(
   origin: string,
   surroundings: ValidationEnvironment = {},
 ): ReadConfigurationResult {
-  return readWith([...CHECKS, ...HOST_CHECKS], document, origin, surroundings);
+  return readWith([...CHECKS, checkOnThisHost], document, origin, surroundings);
 }
 
 /**
@@ -70,7 +71,7 @@ export function readNewConfiguration(
   surroundings: ValidationEnvironment = {},
 ): ReadConfigurationResult {
   const requirements = (context: CheckContext): void => checkRequirements(context, readStored);
-  const checks = [checkPlaceholders, checkOldKeyNames, checkDeviceDefects, ...CHECKS, requirements, ...HOST_CHECKS];
+  const checks = [checkPlaceholders, checkOldKeyNames, checkDeviceDefects, ...CHECKS, requirements, checkOnThisHost];
   return readWith(checks, document, origin, surroundings);
 }
 
@@ -124,7 +125,11 @@ const CHECKS: readonly ((context: CheckContext) => void)[] = [
   checkInlineSecrets,
 ];
 
-const HOST_CHECKS: typeof CHECKS = [checkAgents, checkHostFiles];
+function checkOnThisHost(context: CheckContext): void {
+  const needs = localNeeds(context);
+  checkAgents(context, needs);
+  checkHostFiles(context, needs);
+}
 
 function readDocument(
   text: string,

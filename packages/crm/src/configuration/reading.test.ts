@@ -5,7 +5,7 @@ import {
   type ClusterConfiguration,
   placedPrimitives,
   readConfiguration,
-  settingsOfHost,
+  settingsOfNode,
 } from './index.ts';
 
 const SMALL =
@@ -125,24 +125,8 @@ describe('parameters', () => {
 describe('node-local settings', () => {
   const configuration = configurationOf(document());
 
-  test.each([
-    ['two', 'two'],
-    ['two.example.org', 'two'],
-    ['one.example.org', 'one.example.org'],
-    ['one', 'one.example.org'],
-  ])('the host name %s matches the node %s', (hostName, node) => {
-    expect(settingsOfHost(configuration, hostName)?.self).toBe(node);
-  });
-
   test('are null for a host that is not a configured node', () => {
-    expect(settingsOfHost(configuration, 'three')).toBeNull();
-  });
-
-  test('nodes with the same short name match only by their full name', () => {
-    const text =
-      'cluster: a\nnodes: { n.a: { id: 1, links: [10.0.0.1] }, n.b: { id: 2, links: [10.0.0.2] } }\nfencing: unfenced\n';
-    expect(settingsOfHost(configurationOf(text), 'n.b')?.self).toBe('n.b');
-    expect(settingsOfHost(configurationOf(text), 'n')).toBeNull();
+    expect(settingsOfNode(configuration, 'three')).toBeNull();
   });
 
   test.each([
@@ -151,8 +135,8 @@ describe('node-local settings', () => {
     ['the timing, which may differ between nodes', document('timing: fast\n'), []],
     ['a resource', document('resources: { r: { agent: ocf:heartbeat:nginx } }\n'), []],
   ])('shared settings reflect only restart-only changes: %s', (_, text, differing) => {
-    const ours = settingsOfHost(configuration, 'two')?.shared ?? {};
-    const theirs = settingsOfHost(configurationOf(text), 'two')?.shared ?? {};
+    const ours = settingsOfNode(configuration, 'two')?.shared ?? {};
+    const theirs = settingsOfNode(configurationOf(text), 'two')?.shared ?? {};
     expect(Object.keys(ours).filter((name) => ours[name] !== theirs[name])).toEqual(differing);
   });
 });

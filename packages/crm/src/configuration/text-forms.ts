@@ -12,6 +12,7 @@ import { SERVICE_ADDRESS_WORDS, serviceAddress } from '@nyx/foundation/service';
 import { type Condition, readCondition } from '@nyx/scheduler/rules';
 import type { InstanceRole } from './cluster-configuration.ts';
 import { isMulticastGroup, parseAddress, parseNetwork } from './ip-address.ts';
+import { isHostName } from './link-names.ts';
 import type { DocumentProblem } from './problem.ts';
 import type { SchemaRule, TextForm } from './schema-vocabulary.ts';
 
@@ -25,7 +26,7 @@ const IDENTIFIER_LENGTH_MAX = 128;
 export const FORM_WORDS: Readonly<Record<TextForm, string>> = {
   'cluster-name': 'a name of at most 64 letters, digits, `_`, `.` and `-` that begins with a letter or digit',
   'node-name':
-    'a host name: at most 64 letters, digits, `.` and `-`, with at least one letter, beginning and ending with a letter or digit',
+    'a name of at most 64 letters, digits, `.` and `-`, with at least one letter, beginning and ending with a letter or digit',
   identifier: 'a name of letters, digits, `_`, `.` and `-` that begins with a letter or `_`',
   'node-reference': 'the name of a node',
   nodes: 'the name of a node, or a condition such as `rack = a`, `pingd < 1 or not defined pingd`, `hours 9-17`',
@@ -86,6 +87,10 @@ export function formProblem(text: string, rule: SchemaRule, name: string): Docum
       return null;
   }
 }
+
+/** Returns the feature level from which nodes accept `text`, for formats that have been extended. */
+export const formLevel = (text: string, { form }: SchemaRule): number =>
+  form === 'agent' && /^(systemd|service):.*:/.test(text) ? 5 : 1;
 
 /**
  * True if `text` can be a node name. It must contain a letter, because JavaScript would reorder an all-digit object key
@@ -282,7 +287,6 @@ const groupProblem = (text: string, name: string): DocumentProblem => ({
 function addressProblem(text: string, name: string): DocumentProblem | null {
   const address = parseAddress(text);
   if (address?.usable) return null;
-  const looksLikeName = /^[A-Za-z][A-Za-z0-9.-]*$/.test(text) && !text.includes(':');
   const withoutPrefix = text.replace(/\/\d+$/, '');
   return {
     code: 'NYX_CONFIG_ADDRESS',
@@ -293,8 +297,8 @@ function addressProblem(text: string, name: string): DocumentProblem | null {
     allowed: FORM_WORDS.address,
     remedy: parseAddress(withoutPrefix)?.usable
       ? `Write ${quoted(withoutPrefix)} without the prefix length.`
-      : looksLikeName
-        ? 'Write the IP address. Host names are not resolved, because the cluster must work while DNS is down.'
+      : isHostName(text)
+        ? 'Write the IP address. nyxctl replaces a host name under `links` only if it resolves to one address that is not a loopback address.'
         : "Write the node's IP address on that network.",
   };
 }

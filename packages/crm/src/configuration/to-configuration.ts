@@ -229,11 +229,18 @@ function operations(value: OperationsValue): ResourceOperations {
   };
 }
 
-type OperationValue = NonNullable<OperationsValue['start' | 'stop' | 'notify']>;
-const operation = (value: OperationValue): OperationSettings => ({
-  timeoutMs: orNull(value.timeout),
-  onFail: ('on-fail' in value ? value['on-fail'] : null) ?? null,
-});
+type OperationValue = NonNullable<OperationsValue['start']> & { readonly 'interval-origin'?: string };
+
+function operation(value: OperationValue): OperationSettings {
+  const { parameters, 'start-delay': delay, 'interval-origin': origin } = value;
+  const options = {
+    ...(parameters && { parameters }),
+    ...(delay !== undefined && { startDelayMs: milliseconds(delay) }),
+    ...(origin !== undefined && { intervalOriginMs: milliseconds(origin) }),
+  };
+  const settings = { timeoutMs: orNull(value.timeout), onFail: value['on-fail'] ?? null };
+  return Object.keys(options).length === 0 ? settings : { ...settings, options };
+}
 
 function meta(value: MetaValue): WrittenMeta {
   const threshold = value['migration-threshold'];

@@ -201,8 +201,14 @@ function operationEntries({ monitors, ...single }: PrimitiveConfiguration['opera
   });
 }
 
-const operationEntry = ({ timeoutMs, onFail }: OperationSettings): DocumentMapping =>
-  entries({ timeout: durationUnless(null, timeoutMs), 'on-fail': onFail });
+const operationEntry = ({ timeoutMs, onFail, options = {} }: OperationSettings): DocumentMapping =>
+  entries({
+    timeout: durationUnless(null, timeoutMs),
+    'on-fail': onFail,
+    'start-delay': durationUnless(null, options.startDelayMs ?? null),
+    'interval-origin': durationUnless(null, options.intervalOriginMs ?? null),
+    parameters: options.parameters ?? null,
+  });
 
 const monitorEntry = ({ intervalMs, role, checkLevel, ...operation }: MonitorSettings): DocumentPart => ({
   interval: duration(intervalMs),

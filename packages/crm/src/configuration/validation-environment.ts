@@ -6,6 +6,7 @@
  */
 
 import type { TimingConfiguration } from './cluster-configuration.ts';
+import type { HostIdentity } from './host-identity.ts';
 
 /** The part of an agent's metadata that validation needs. The metadata from the agents package has this shape. */
 export interface AgentDescription {
@@ -39,6 +40,7 @@ export interface AgentDescription {
     readonly type: 'string' | 'integer' | 'boolean' | 'select' | 'duration';
     /** The values that a `select` allows. */
     readonly options: readonly string[];
+    readonly longDescription?: string;
     readonly defaultValue?: string | null;
   }[];
 }
@@ -82,8 +84,8 @@ export const writeSecret = (name: string): string => `install -D -m 0600 /dev/st
 export type CheckTiming = (timing: TimingConfiguration, watchdogTimeoutMs: number | null) => string | null;
 
 export interface ValidationEnvironment {
-  /** This host's name. If set, the host must be one of the configured nodes. */
-  readonly hostName?: string;
+  /** If set, this host must be one of the configured nodes. */
+  readonly host?: HostIdentity;
   readonly agents?: KnownAgents;
   readonly files?: HostFiles;
   readonly checkTiming?: CheckTiming;

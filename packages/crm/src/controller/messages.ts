@@ -256,6 +256,10 @@ export const Operation = Type.Object({
   secrets: Texts,
   meta: Texts,
   checkLevel: Nullable(Count),
+  /** Present only if the configuration sets them, which needs feature level 5. */
+  options: Type.Optional(
+    Type.Partial(Type.Object({ parameters: Texts, startDelayMs: Count, intervalOriginMs: Count })),
+  ),
   digest: Nullable(Type.String()),
   /** True for a probe that uses the resource's start parameters, because the configuration has changed since. */
   asStarted: Type.Boolean(),

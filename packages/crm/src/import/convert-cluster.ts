@@ -15,6 +15,7 @@ import { convertMeta, convertResource, convertWhen, flagOf, type ResourceConvers
 import { type CorosyncConf, valueAt } from './corosync-conf.ts';
 import { changed, Decisions } from './findings.ts';
 import { idsWithin, usableNames } from './names.ts';
+import { withNodeAddresses } from './node-addresses.ts';
 import { isFixedByImport } from './verdicts.ts';
 
 export interface ConvertedCluster extends Pick<ResourceConversion, 'nameOf' | 'nodeNameOf'> {
@@ -40,13 +41,22 @@ const NODE_ID_MAX = 65_535;
  */
 export function convertCluster(
   given: ClusterModel,
-  corosync: CorosyncConf,
-  { written, beside = false }: { readonly written?: XmlElement | undefined; readonly beside?: boolean } = {},
+  conf: CorosyncConf,
+  {
+    written,
+    beside = false,
+    addresses = new Map(),
+  }: {
+    readonly written?: XmlElement | undefined;
+    readonly beside?: boolean;
+    readonly addresses?: ReadonlyMap<string, string> | undefined;
+  } = {},
 ): ConvertedCluster {
   const model = withPresentSettings(given, isFixedByImport);
   const decisions = new Decisions();
   const secrets = new Map<string, string>();
   const members = model.nodes.filter(({ kind }) => kind !== 'remote' && kind !== 'ping');
+  const corosync = withNodeAddresses(conf, members, addresses, decisions);
   const conversion = { ...namesIn(model, members, decisions), decisions, parameter: secretsInto(secrets) };
   const nodes = members.map((node, index) => convertNode(node, index, conversion.nodeNameOf, corosync));
   const membership = convertCorosync({ corosync, members, options: model.options, written, beside, decisions });

@@ -112,7 +112,7 @@ function convertQuorum({ corosync, members, options, decisions }: CorosyncConver
   const listed = members.map((member) => listedNode(corosync, member));
   for (const { line } of corosync.nodes.filter((node) => !listed.includes(node))) {
     const reason =
-      'the node votes in Corosync but is missing from the CIB. Start it once, or remove it from the node list';
+      'the node votes in Corosync but is missing from the CIB. Give the entry the `name` that the CIB uses, start the node once, or remove it from the node list';
     decisions.set(`corosync line ${line}`, blocking(reason));
   }
   const votes = listed.reduce((sum, node) => sum + (node?.votes ?? 1), 0);

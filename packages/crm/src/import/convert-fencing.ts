@@ -14,7 +14,8 @@ import { FENCE_TIMEOUT_MS } from '../configuration/defaults.ts';
 import { deviceDefects, isFabricAgent, needsUnfencing, plugsOf } from '../configuration/fence-agents.ts';
 import type { ClusterConfiguration, FenceDevice } from '../configuration/index.ts';
 import type { ResourceConversion } from './convert-resources.ts';
-import { blocking, changed } from './findings.ts';
+import { blocking, changed, type Judgement } from './findings.ts';
+import { withFenceAgent } from './linux-ha-plugins.ts';
 
 type Node = ClusterModel['nodes'][number];
 
@@ -59,13 +60,16 @@ export function convertFencing(conversion: FencingConversion): ClusterConfigurat
   const { model, decisions, nameOf } = conversion;
   const originals = model.resources.flatMap(fenceDevicesIn);
   const levels = (model.fencingLevels ?? []).map((level) => ({ ...level, devices: level.devices.map(nameOf) }));
-  const converted = originals.flatMap((device) => convertDevice(conversion, device) ?? []);
+  if (!model.options.fencingEnabled) {
+    for (const { id } of originals) decisions.set(id, changed('fencing is disabled, so the fence device is left out'));
+    return { enabled: false, devices: [] };
+  }
+  const converted = originals.flatMap((device) => importDevice(conversion, device) ?? []);
   const defects = deviceDefects(inLevels(converted, levels));
   for (const { id } of originals) {
     const defect = defects.get(nameOf(id));
     if (defect) decisions.set(id, blocking(`${defect.problem}. ${defect.remedy.replace(/\.$/, '')}`));
   }
-  if (!model.options.fencingEnabled) return { enabled: false, devices: [] };
   const usable = converted.filter(({ id }) => !defects.has(id));
   const devices = inLevels(usable, levels);
   checkLevels(conversion, devices, levels);
@@ -125,18 +129,42 @@ function checkLevels(
   decisions.set('fencing-topology', blocking(reason));
 }
 
+function importDevice(conversion: FencingConversion, original: PrimitiveModel): FenceDevice | null {
+  const { id, agent, meta, conditionalParameters = [] } = original;
+  const leaveOut = (judgement: Judgement): null => {
+    conversion.decisions.set(id, judgement);
+    return null;
+  };
+  if (meta['target-role']?.toLowerCase() === 'stopped')
+    return leaveOut(changed('the fence device is disabled, so it is left out'));
+  if (conditionalParameters.length > 0)
+    return leaveOut(
+      blocking('the parameters of a fence device cannot depend on a rule in Nyx. Configure one device for each target'),
+    );
+  const device = withFenceAgent(original);
+  if (typeof device === 'string') return leaveOut(blocking(device));
+  const converted = convertDevice(conversion, device);
+  if (converted === null) return null;
+  const reason =
+    device === original
+      ? 'the device is moved to `fencing`. In Nyx a fence device is not a resource: it is not placed on a node, and Nyx monitors it automatically'
+      : `${converted.agent} replaces ${agent.type} under \`fencing\`, with the same address and login. Other parameters are left out. Install the agent, and check the device with nyxctl doctor before you rely on it`;
+  conversion.decisions.set(id, changed(reason));
+  const argument = device.parameters.pcmk_host_argument ?? 'plug';
+  if (HOST_ARGUMENTS.includes(argument)) return converted;
+  const [target = '', ...others] = converted.targets;
+  if (others.length > 0)
+    return leaveOut(
+      blocking(
+        `Nyx passes the target node to the fence agent in the parameter plug, not in ${argument}. Configure one device for each target`,
+      ),
+    );
+  return { ...converted, parameters: { [argument]: converted.plugs[target] ?? target, ...converted.parameters } };
+}
+
 function convertDevice(conversion: FencingConversion, device: PrimitiveModel): FenceDevice | null {
-  const { model, decisions } = conversion;
+  const { model } = conversion;
   const { id, agent, parameters, meta } = device;
-  if (meta['target-role']?.toLowerCase() === 'stopped') {
-    decisions.set(id, changed('the fence device is disabled, so it is left out'));
-    return null;
-  }
-  const obstacle = obstacleOf(device);
-  if (obstacle !== null) {
-    decisions.set(id, blocking(obstacle));
-    return null;
-  }
   const unfence = /\bunfencing\b/.test(meta.provides ?? '') || needsUnfencing(agent.type);
   const staysOff = [model.options.fencingAction, parameters.pcmk_reboot_action, parameters.action].includes('off');
   const timeoutsMs = [parameters.pcmk_off_timeout, parameters.pcmk_reboot_timeout].flatMap(
@@ -168,22 +196,8 @@ function convertDevice(conversion: FencingConversion, device: PrimitiveModel): F
   };
   const targets = targetsOf(conversion, device, converted).map(({ name }) => nodeName(conversion.nodeNameOf(name)));
   if (targets.length === 0) return null;
-  const reason = model.options.fencingEnabled
-    ? 'the device is moved to `fencing`. In Nyx a fence device is not a resource: it is not placed on a node, and Nyx monitors it automatically'
-    : 'fencing is disabled, so the fence device is left out';
-  decisions.set(id, changed(reason));
   const plugs = Object.entries(converted.plugs).filter(([name]) => targets.includes(nodeName(name)));
   return { ...converted, targets, plugs: Object.fromEntries(plugs) };
-}
-
-function obstacleOf({ agent, parameters, conditionalParameters = [] }: PrimitiveModel): string | null {
-  if (!agent.type.startsWith('fence_')) return `Nyx supports only fence_* agents, not ${agent.type}`;
-  if (conditionalParameters.length > 0)
-    return 'the parameters of a fence device cannot depend on a rule in Nyx. Configure one device for each target';
-  const argument = parameters.pcmk_host_argument ?? 'plug';
-  return HOST_ARGUMENTS.includes(argument)
-    ? null
-    : `Nyx passes the target node to the fence agent in the parameter plug, not in ${argument}. Configure one device for each target`;
 }
 
 const hostMapOf = ({ parameters }: PrimitiveModel): readonly (readonly [host: string, plug: string])[] =>

@@ -1,6 +1,6 @@
 /** Converts Pacemaker resources to Nyx resources. */
 import { basename } from 'node:path';
-import { resourceId } from '@nyx/foundation';
+import { hasSecret, resourceId } from '@nyx/foundation';
 import {
   type CloneModel,
   type ConditionalMeta,
@@ -18,6 +18,7 @@ import type {
   CloneConfiguration,
   ConfiguredParameters,
   MonitorSettings,
+  OperationOptions,
   OperationSettings,
   PrimitiveConfiguration,
   ResourceConfiguration,
@@ -217,15 +218,15 @@ function convertOperations(
   clone: Instances | null,
 ): ResourceOperations {
   const single = (name: string): OperationSettings => {
-    const found = operations.find((each) => each.name === name && each.intervalMs === 0);
-    return { timeoutMs: timeoutOf(found), onFail: onFailOf(found) };
+    const found = operations.find((each) => each.name === name && each.intervalMs === 0 && each.enabled !== false);
+    return { timeoutMs: timeoutOf(found), onFail: onFailOf(found), ...(found && optionsOf(decisions, found)) };
   };
   const migration = (name: string): OperationSettings => {
-    const { timeoutMs, onFail } = single(name);
+    const { onFail, ...settings } = single(name);
     const id = operations.find((each) => each.name === name)?.id ?? '';
     if (onFail !== null && onFail !== 'restart')
       decisions.set(id, changed('Nyx always restarts a resource after a failed migration'));
-    return { timeoutMs, onFail: null };
+    return { ...settings, onFail: null };
   };
   const stop = single('stop');
   const hasRoles = clone?.isPromotable === true;
@@ -233,6 +234,8 @@ function convertOperations(
   const monitors: MonitorSettings[] = [];
   for (const operation of operations) {
     const role = monitorRole(operation, hasRoles);
+    const omission = omissionOf(operation);
+    if (omission !== null) decisions.set(operation.id ?? '', changed(omission));
     if (operation.name !== 'monitor' || operation.intervalMs === 0 || operation.enabled === false || !role) continue;
     const intervalMs = bounded(operation.intervalMs, TIMEOUT_MIN_MS);
     const alike = operations.filter((each) => each.name === 'monitor' && each.intervalMs === operation.intervalMs);
@@ -247,6 +250,7 @@ function convertOperations(
       timeoutMs: timeoutOf(operation),
       onFail: onFailOf(operation),
       checkLevel: Number.isNaN(level) ? 0 : bounded(level, 0, 1000),
+      ...optionsOf(decisions, operation),
     });
   }
   return {
@@ -259,6 +263,38 @@ function convertOperations(
     migrateFrom: migration('migrate_from'),
     monitors,
   };
+}
+
+function omissionOf({ name, intervalMs, enabled, parameters, startDelayMs }: OperationModel): string | null {
+  if (enabled === false) return 'the operation is disabled, so it is left out';
+  if (name !== 'monitor')
+    return intervalMs > 0 ? 'the operation is left out, because only monitors recur in Nyx' : null;
+  return intervalMs === 0 && (parameters || startDelayMs)
+    ? "a monitor without an interval is a probe, which Nyx runs at once and with the resource's parameters"
+    : null;
+}
+
+function optionsOf(decisions: Decisions, operation: OperationModel): Pick<OperationSettings, 'options'> {
+  const { id = '', name, intervalMs, startDelayMs = 0, intervalOriginMs } = operation;
+  const isMonitor = name === 'monitor';
+  const entries = Object.entries(operation.parameters ?? {}).filter(
+    ([key, value]) => !(isMonitor && key === 'OCF_CHECK_LEVEL') && !(key === 'depth' && value === '0'),
+  );
+  if (entries.some(([key, value]) => hasSecret(key, value))) {
+    decisions.set(id, blocking("a parameter of an operation cannot be a secret. Move it to the resource's parameters"));
+    return {};
+  }
+  const mayWait = ['monitor', 'start', 'promote'].includes(name);
+  if (startDelayMs > 0 && !mayWait)
+    decisions.set(id, changed('start-delay is left out, because Nyx delays only start, promote and monitor'));
+  const periodMs = bounded(intervalMs, TIMEOUT_MIN_MS);
+  const options: OperationOptions = {
+    ...(entries.length > 0 && { parameters: Object.fromEntries(entries) }),
+    ...(startDelayMs > 0 && mayWait && { startDelayMs: bounded(startDelayMs, 0) }),
+    ...(isMonitor &&
+      intervalOriginMs !== undefined && { intervalOriginMs: ((intervalOriginMs % periodMs) + periodMs) % periodMs }),
+  };
+  return Object.keys(options).length > 0 ? { options } : {};
 }
 
 const STOP_FAILURES = ['ignore', 'block', 'fence'] as const;

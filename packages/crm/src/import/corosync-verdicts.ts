@@ -49,6 +49,8 @@ const KEYS: ReadonlyMap<string, Judge> = new Map([
   ...keys('totem', 'merge downcheck fail_recv_const seqno_unchanged_const heartbeat_failures_allowed', OWN_TUNING),
   ...keys('totem', 'max_network_delay window_size max_messages miss_count_const', OWN_TUNING),
   ...keys('totem', 'cancel_token_hold_on_retransmit threads vsftype', OWN_TUNING),
+  ...keys('totem', 'rrp_problem_count_timeout rrp_problem_count_threshold rrp_token_expired_timeout', OWN_TUNING),
+  ...keys('totem', 'rrp_problem_count_mcast_threshold rrp_autorecovery_check_timeout', OWN_TUNING),
   ...keys('totem.interface', 'linknumber ringnumber', TAKEN),
   ...keys('totem.interface', 'bindnetaddr broadcast mcastaddr mcastport ttl knet_transport', OWN_TRANSPORT),
   ...keys('totem.interface', 'member.memberaddr', OWN_TRANSPORT),

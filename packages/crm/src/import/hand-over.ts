@@ -49,8 +49,13 @@ export function handOverObstacles({ to, cib, document, status, nowMs }: HandOver
  * Returns one sentence for each reason that blocks the import of the running cluster. Nyx must not adopt such a
  * cluster, because its own configuration would lack those settings. Throws `NYX_SCHEDULER_INVALID_CIB`.
  */
-export function importObstacles(cib: string, corosync: string, nowMs: number): readonly string[] {
-  const { findings } = importCluster({ cib, corosync, beside: true, nowMs }).account;
+export function importObstacles(
+  cib: string,
+  corosync: string,
+  nowMs: number,
+  addresses: ReadonlyMap<string, string> = new Map(),
+): readonly string[] {
+  const { findings } = importCluster({ cib, corosync, addresses, beside: true, nowMs }).account;
   const blockers = findings.filter(({ verdict }) => verdict === 'blocking');
   return [...Map.groupBy(blockers, ({ reason }) => reason)].map(
     ([reason, all]) => `The import is blocked by ${all.map(({ what }) => what).join(', ')}: ${reason}`,

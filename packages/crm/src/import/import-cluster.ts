@@ -14,10 +14,12 @@ import type { Path } from '../configuration/places.ts';
 import { toDocument } from '../configuration/to-document.ts';
 import { type DocumentComment, writeDocument } from '../configuration/write-document.ts';
 import { assumedModel } from '../controller/planning/assumed-model.ts';
+import { MONITOR_TIMING_PARAMETER } from '../controller/planning/operation-settings.ts';
 import { type Account, accountFor } from './account.ts';
 import { besidePacemaker, withManagement } from './beside.ts';
 import { compareFailures, type FailureComparison } from './compare-failures.ts';
 import { type ConvertedCluster, convertCluster } from './convert-cluster.ts';
+import { listedNode } from './convert-corosync.ts';
 import { fenceDevicesIn, withoutFenceDevices } from './convert-fencing.ts';
 import { withoutAgentPath } from './convert-resources.ts';
 import { readCorosyncConf } from './corosync-conf.ts';
@@ -27,6 +29,8 @@ export interface ImportInput {
   readonly cib: string;
   /** The content of corosync.conf, which has the node addresses, or `null` if it is not available. */
   readonly corosync: string | null;
+  /** The addresses of those {@link hostNamesToImport} that could be resolved. */
+  readonly addresses?: ReadonlyMap<string, string>;
   /** True if Nyx should first run as an observer while Pacemaker keeps managing the resources. */
   readonly beside: boolean;
   readonly nowMs: number;
@@ -48,12 +52,20 @@ export interface ImportedCluster {
   readonly failures: FailureComparison | null;
 }
 
+/** Returns the host names whose addresses the import can use. Throws like {@link importCluster}. */
+export function hostNamesToImport({ cib, corosync }: Pick<ImportInput, 'cib' | 'corosync'>): readonly string[] {
+  if (corosync === null) return [];
+  const conf = readCorosyncConf(corosync);
+  const unlisted = readCib(cib, { nowMs: 0 }).nodes.filter((node) => !listedNode(conf, node));
+  return [...conf.nodes.flatMap(({ links }) => links), ...unlisted.map(({ name }) => name)];
+}
+
 /** Imports the cluster. Throws `NYX_SCHEDULER_INVALID_CIB` if the CIB cannot be parsed. */
-export function importCluster({ cib, corosync, beside, nowMs }: ImportInput): ImportedCluster {
+export function importCluster({ cib, corosync, addresses, beside, nowMs }: ImportInput): ImportedCluster {
   const model = readCib(cib, { nowMs });
   const configuration = parseXml(cib).children.find(({ name }) => name === 'configuration');
   const conf = readCorosyncConf(corosync ?? '');
-  const converted = convertCluster(model, conf, { written: configuration, beside });
+  const converted = convertCluster(model, conf, { written: configuration, beside, addresses });
   const account = accountFor(configuration, conf, converted.decisions);
   const lacksCorosync = conf.entries.length === 0;
   const heading = account.counts.blocking > 0 ? `${HEADING}\n${BLOCKED}` : HEADING;
@@ -115,9 +127,11 @@ export function bothModels(
     fencingLevels: [],
   };
   const revealed = JSON.parse(
-    JSON.stringify(imported, (_, value: unknown) =>
-      typeof value === 'string' && value.startsWith('secret:') ? (secrets.get(value.slice(7)) ?? value) : value,
-    ),
+    JSON.stringify(imported, (key, value: unknown) => {
+      // The digests in Pacemaker's history do not cover a monitor's timing.
+      if (key === MONITOR_TIMING_PARAMETER) return undefined;
+      return typeof value === 'string' && value.startsWith('secret:') ? (secrets.get(value.slice(7)) ?? value) : value;
+    }),
   ) as ClusterModel;
   const nodes = written.nodes.map((node) => {
     const { attributes, utilization, maintenance } = revealed.nodes.find(({ name }) => name === node.name) ?? node;

@@ -3,4 +3,4 @@ export type { Account, Finding } from './account.ts';
 export { withManagement } from './beside.ts';
 export type { FailureComparison, FailureDifference } from './compare-failures.ts';
 export { type HandOverInput, handOverObstacles, importObstacles, isInMaintenance } from './hand-over.ts';
-export { type ImportedCluster, type ImportInput, importCluster } from './import-cluster.ts';
+export { hostNamesToImport, type ImportedCluster, type ImportInput, importCluster } from './import-cluster.ts';

@@ -26,6 +26,19 @@ const BY_AGENTS = changed(
   'the cluster option is omitted because the import does not recognize it. If an agent set it, the agent will set it again',
 );
 
+const ALWAYS_PENDING = changed('the setting is not needed, because Nyx always shows pending operations');
+const ORIGIN = changed('the origin becomes an offset from midnight UTC. A time without a time zone is read as UTC');
+const NOT_A_CHECK_LEVEL = changed(
+  'this setting does not select the depth of a monitor: only the operation parameter OCF_CHECK_LEVEL does. For a deeper check, set `check-level`',
+);
+const WITHOUT_GUEST = changed(
+  'the meta attribute is omitted because it has an effect only in a bundle or a guest node',
+);
+const UNKNOWN_META = changed('the meta attribute is omitted because the import does not recognize it');
+const META_AS_PARAMETER = changed(
+  'this meta attribute is written as a parameter, so Pacemaker and Nyx only pass it to the agent. Remove it, or set the option that was meant',
+);
+
 const startsWithoutFencing = (value: string): Judgement =>
   changed(
     `a resource with requires=${value} starts before a lost node is fenced, so it can run twice. In a cluster that fences, Nyx refuses this value on a writable local Filesystem or a promotable resource, and with two-node, requires=quorum still waits for fencing`,
@@ -79,9 +92,11 @@ const ELEMENTS: Readonly<Record<string, Table>> = {
     enabled: TAKEN,
     description: COMMENT,
     requires: changed('in Nyx, `requires` is set on the resource, not on an operation'),
-    'start-delay': changed('Nyx does not delay operations'),
-    'interval-origin': changed('Nyx starts each monitor interval when the previous monitor ends'),
-    'record-pending': BY_PACEMAKER,
+    'start-delay': TAKEN,
+    'interval-origin': ORIGIN,
+    depth: NOT_A_CHECK_LEVEL,
+    OCF_CHECK_LEVEL: NOT_A_CHECK_LEVEL,
+    'record-pending': ALWAYS_PENDING,
     prereq: changed('in Nyx, `requires` is set on the resource, not on an operation'),
   },
   constraints: {},
@@ -252,11 +267,15 @@ const META: Table = {
   ),
   'remote-node': blocking('Nyx does not support guest nodes yet'),
   container: blocking('Nyx does not support the `container` meta attribute yet'),
-  'container-attribute-target': blocking('Nyx does not support bundles or guest nodes yet'),
-  'remote-port': blocking('Nyx does not support guest nodes yet'),
-  'remote-addr': blocking('Nyx does not support guest nodes yet'),
-  'remote-connect-timeout': blocking('Nyx does not support guest nodes yet'),
-  'record-pending': BY_PACEMAKER,
+  'container-attribute-target': WITHOUT_GUEST,
+  'start-delay': TAKEN,
+  'interval-origin': ORIGIN,
+  depth: NOT_A_CHECK_LEVEL,
+  OCF_CHECK_LEVEL: NOT_A_CHECK_LEVEL,
+  'remote-port': WITHOUT_GUEST,
+  'remote-addr': WITHOUT_GUEST,
+  'remote-connect-timeout': WITHOUT_GUEST,
+  'record-pending': ALWAYS_PENDING,
   provides: (value) =>
     value === 'unfencing'
       ? TAKEN
@@ -325,6 +344,8 @@ export function judgeElement(
   kinds: () => readonly string[],
 ): { readonly judgement: Judgement; readonly isWhole: boolean } {
   if (name === 'rule' && isFixedRule(place, kinds())) return { judgement: FIXED_BY_IMPORT, isWhole: true };
+  if (name === 'rule' && place === 'operation')
+    return { judgement: blocking('the parameters of an operation cannot depend on a rule in Nyx'), isWhole: true };
   const whole = WHOLE[name];
   if (whole) return { judgement: whole, isWhole: true };
   const isKnown = Object.hasOwn(ELEMENTS, name);
@@ -334,7 +355,8 @@ export function judgeElement(
 export function judgeAttribute(element: string, name: string, value: string): Judgement {
   if (name === 'id') return TAKEN;
   if (name === 'id-ref') return WRITTEN_OUT;
-  const judge = ELEMENTS[element]?.[name];
+  // Every attribute of an operation is a meta attribute.
+  const judge = ELEMENTS[element]?.[name] ?? (element === 'op' ? UNKNOWN_META : undefined);
   if (judge === undefined) return blocking(`the import does not know the attribute "${name}" of <${element}>`);
   return typeof judge === 'function' ? judge(value) : judge;
 }
@@ -349,19 +371,21 @@ export function judgePair(place: PairPlace, name: string, value: string): Judgem
     case 'timed-meta':
       return FIXED[name] ?? judgePair('meta', name, value);
     case 'meta':
-      return apply(META[name], changed('the meta attribute is omitted because the import does not recognize it'));
+      return apply(META[name], UNKNOWN_META);
     case 'alert':
       return apply(
         ALERT_META[name],
         changed('the alert meta attribute is omitted because the import does not recognize it'),
       );
     case 'operation':
-      return name === 'OCF_CHECK_LEVEL' ? TAKEN : blocking('Nyx does not support per-operation parameters');
+      return name === 'depth' ? NOT_A_CHECK_LEVEL : TAKEN;
     case 'node':
       return name === 'standby'
         ? changed('standby is not part of the configuration. On the running cluster, use: nyxctl standby NODE')
         : TAKEN;
     case 'parameter':
+      // Agents have parameters of their own with short names such as `timeout`.
+      if (Object.hasOwn(META, name) && /-|^(notify|interleave|promotable)$/.test(name)) return META_AS_PARAMETER;
       return name.startsWith('pcmk_') ? apply(FENCER_PARAMETERS[name], OWN_FENCER) : TAKEN;
   }
 }

@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Log, NyxError, type Random } from '@nyx/foundation';
 import { ensureOwnDirectory, replaceFile } from '@nyx/foundation/files';
-import { type LocalSettings, settingsOfHost } from '../configuration/index.ts';
+import { type LocalSettings, settingsOfNode } from '../configuration/index.ts';
 import type { ClusterState } from '../controller/state/cluster-state.ts';
 import { readDocument } from './environment.ts';
 import { StateStore } from './state-store.ts';
@@ -15,7 +15,7 @@ export interface OriginOptions {
   /** The directory for data that must not survive a reboot (`/run/nyx`). */
   readonly runDirectory: string;
   readonly configurationFile: { readonly path: string; readonly text: string };
-  readonly hostName: string;
+  readonly node: string;
   readonly random: Random;
   readonly log: Log;
 }
@@ -31,13 +31,13 @@ export interface Origin {
 
 /** Loads the startup data. Throws a `NyxError` if the configuration file or the state directory is unusable. */
 export async function readOrigin(options: OriginOptions): Promise<Origin> {
-  const { configurationFile, hostName, log } = options;
+  const { configurationFile, node, log } = options;
   const { path, text } = configurationFile;
   const reading = readDocument(text, path);
   if (!reading.ok) throw new NyxError(reading.refusal.code, reading.refusal.message, reading.refusal);
-  const settings = settingsOfHost(reading.configuration, hostName);
+  const settings = settingsOfNode(reading.configuration, node);
   if (!settings) {
-    throw new NyxError('NYX_CLUSTER_UNKNOWN_NODE', `this host (${hostName}) is not listed under nodes in ${path}`);
+    throw new NyxError('NYX_CLUSTER_UNKNOWN_NODE', `the node ${node} is not listed under nodes in ${path}`);
   }
   const { store, recovered } = await StateStore.open(options.stateDirectory);
   if (recovered.tornBytes > 0) {

@@ -107,7 +107,15 @@ export class ResourceAgentRunner {
   /** Runs a probe in place of the operation, only to see whether it reaches the agent. Its exit code is discarded. */
   async #checkLaunch(operation: OperationInFlight): Promise<void> {
     const { status } = await this.#run(
-      { ...operation, operation: 'monitor', intervalMs: 0, checkLevel: null, migration: null, notify: null },
+      {
+        ...operation,
+        operation: 'monitor',
+        intervalMs: 0,
+        checkLevel: null,
+        options: {},
+        migration: null,
+        notify: null,
+      },
       { operationId: `${operation.operationId}-launch-check`, isLaunchCheck: true },
     );
     this.#feed({ type: 'launch-checked', resource: operation.resource, status });
@@ -131,7 +139,8 @@ export class ResourceAgentRunner {
       action: operation.operation,
       intervalMs: operation.intervalMs,
       timeoutMs: operation.timeoutMs,
-      parameters: { ...operation.parameters, ...secrets },
+      ...operation.options,
+      parameters: { ...operation.parameters, ...secrets, ...operation.options?.parameters },
       secretParameters: Object.keys(operation.secrets),
       meta: { ...operation.meta, ...migrationMeta(operation) },
       ...(operation.checkLevel === null ? {} : { checkLevel: operation.checkLevel }),

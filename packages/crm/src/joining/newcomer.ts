@@ -101,7 +101,7 @@ export function withJoiningNode(documents: readonly string[], newcomer: JoiningN
   const { name } = newcomer;
   if (!isNodeName(name)) {
     throw new NyxError('NYX_CLUSTER_UNKNOWN_NODE', `${name} is not a valid node name`, {
-      remedy: 'Set a host name that has only letters, digits and hyphens: hostnamectl hostname NAME',
+      remedy: 'Choose a name that has only letters, digits and hyphens, and pass it with --name.',
     });
   }
   const nodes = nodesIn(document);

@@ -1,27 +1,79 @@
+/** The checks against a host's agents refuse only what cannot work on that host. */
 import { expect, test } from 'vitest';
-import { readConfiguration } from '../../src/configuration/index.ts';
+import { readNewConfiguration } from '../../src/configuration/index.ts';
 import { KNOWN_HOST } from './known-host.ts';
 
-const PING = 'ocf:pacemaker:ping';
+const [AGENT, MISSING] = ['ocf:site:Disk', '{ agent: ocf:site:Missing }'];
+const plain = { type: 'string', required: false, options: [] } as const;
+const parameters = [
+  { ...plain, name: 'device', required: true },
+  { ...plain, name: 'mode', required: true, defaultValue: 'rw' },
+  { ...plain, name: 'count', type: 'integer', defaultValue: '5' },
+  { ...plain, name: 'dampen', type: 'integer', defaultValue: '5s' },
+  { ...plain, name: 'force', type: 'boolean', longDescription: '"true": kill. "safe": kill carefully.' },
+] as const;
+const agents = {
+  resourceAgents: [AGENT, 'systemd:store@'],
+  fenceAgents: [],
+  descriptions: new Map([[AGENT, { parameters }]]),
+};
 
-/** Returns the error codes for a value of `dampen`, which the agent declares as an integer. */
-function problemsOf(value: string, defaultValue: string): readonly string[] {
-  const parameter = { name: 'dampen', type: 'integer', required: false, options: [], defaultValue } as const;
-  const document = `cluster: nyx
-nodes: { nyx-primary: { id: 1, links: [12.0.1.1] } }
+const read = (resources: string, constraints = '') =>
+  readNewConfiguration(
+    `cluster: nyx
+nodes: { nyx-primary: { id: 1, links: [12.0.1.1] }, big: { id: 2, links: [12.0.1.2], attributes: { size: big } } }
 fencing: unfenced
-resources: { gateway: { agent: ${PING}, parameters: { dampen: ${value} } } }
-`;
-  const agents = {
-    resourceAgents: [PING],
-    fenceAgents: [],
-    descriptions: new Map([[PING, { parameters: [parameter] }]]),
-  };
-  const result = readConfiguration(document, '/etc/nyx/nyx.yaml', { ...KNOWN_HOST, agents });
-  return result.ok ? [] : result.errors.map(({ code }) => code);
+resources: { ${resources} }
+constraints: [${constraints}]`,
+    'nyx.yaml',
+    { ...KNOWN_HOST, agents },
+  );
+
+function problemsOf(resources: string, constraints = ''): string {
+  const result = read(resources, constraints);
+  const problems = result.ok ? result.warnings : result.errors;
+  return problems.map(({ severity, code }) => `${severity} ${code.replace('NYX_CONFIG_', '')}`).join(', ');
 }
 
-test("a parameter must have its declared type, unless the agent's own default violates that type", () => {
-  expect(problemsOf('1s', '5')).toEqual(['NYX_CONFIG_PARAMETER_VALUE']);
-  expect(problemsOf('1s', '5s')).toEqual([]);
+test.each([
+  ['parameters: { device: a, dampen: 1s, force: safe, trace_ra: 1, count: "" }', ''],
+  ['parameters: { device: a, count: 1s }', 'warning PARAMETER_VALUE'],
+  ['parameters: { device: a, force: kill }', 'warning PARAMETER_VALUE'],
+  ['parameters: { device: a, clone-max: 2 }', 'warning UNKNOWN_PARAMETER'],
+  ['parameters: { devise: a }', 'error MISSING_PARAMETER, warning UNKNOWN_PARAMETER'],
+  ['parameters-on: { big: { device: a } }', 'warning MISSING_PARAMETER'],
+  ['parameters-on: { big: { device: a }, nyx-primary: { device: b } }', ''],
+])('`%s` is reported as "%s"', (settings, expected) => {
+  expect(problemsOf(`disk: { agent: ${AGENT}, ${settings} }`)).toBe(expected);
+});
+
+const ban = (id: string, nodes = 'nyx-primary'): string => `{ locate: ${id}, avoid: ${nodes}, score: must }`;
+
+test.each([
+  [ban('app'), false],
+  [ban('member'), false],
+  [ban('app', 'not defined size'), false],
+  ['{ locate: app, prefer: big, discovery: exclusive }', false],
+  [`${ban('disk')}, { colocate: app, with: disk }`, false],
+  [`${ban('disk')}, { colocate: app, with: disk, score: 10 }`, true],
+  [ban('app', 'big'), true],
+  [ban('app', 'not defined pingd'), true],
+  [ban('app', 'hours 9-17'), true],
+])('with the constraints %s, this node needs the agent: %s', (constraints, isNeeded) => {
+  const resources = `disk: { agent: systemd:store@a }, app: { group: { member: { agent: systemd:store@b }, last: ${MISSING} } }`;
+  expect(problemsOf(resources, constraints)).toBe(isNeeded ? 'error UNKNOWN_AGENT' : '');
+});
+
+test('a node needs no secret of a resource that is banned from it', () => {
+  const disk = `disk: { agent: ${AGENT}, parameters: { device: { secret: absent } } }`;
+  expect([problemsOf(disk), problemsOf(disk, ban('disk'))]).toEqual(['error SECRET_MISSING', '']);
+});
+
+test.each([
+  ['agent: systemd:store@a', 1],
+  ['agent: systemd:store@0x72:0x9', 5],
+  ['agent: systemd:store@a, operations: { start: { start-delay: 1s } }', 5],
+  ['agent: systemd:store@a, operations: { stop: { parameters: {} } }', 5],
+])('`%s` needs feature level %i', (settings, featureLevel) => {
+  expect(read(`it: { ${settings} }`)).toMatchObject({ featureLevel });
 });

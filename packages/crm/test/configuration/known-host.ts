@@ -61,7 +61,7 @@ const FILES: Readonly<Record<string, FileFacts>> = {
 };
 
 export const KNOWN_HOST: ValidationEnvironment = {
-  hostName: 'nyx-primary',
+  host: { hostName: 'nyx-primary', addresses: [] },
   agents: {
     resourceAgents: Object.keys(AGENTS),
     fenceAgents: Object.keys(FENCE_AGENTS),

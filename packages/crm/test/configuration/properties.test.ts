@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { agentsNamed, placedPrimitives, readConfiguration, settingsOfHost } from '../../src/configuration/index.ts';
+import { agentsNamed, placedPrimitives, readConfiguration, settingsOfNode } from '../../src/configuration/index.ts';
 import { arbitraryConfiguration } from './arbitrary-configuration.ts';
 import { KNOWN_HOST } from './known-host.ts';
 import { renderConfiguration } from './render-configuration.ts';
@@ -126,7 +126,7 @@ describe('values derived from a configuration', () => {
   test('every node finds its settings, and the shared settings are equal on all nodes', () => {
     fc.assert(
       fc.property(arbitraryConfiguration, (configuration) => {
-        const settings = configuration.nodes.map(({ name }) => settingsOfHost(configuration, name));
+        const settings = configuration.nodes.map(({ name }) => settingsOfNode(configuration, name));
         expect(settings.map((each) => each?.self)).toEqual(configuration.nodes.map(({ name }) => name));
         for (const each of settings) expect(each?.shared).toEqual(settings[0]?.shared);
       }),

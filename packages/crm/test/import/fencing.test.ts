@@ -46,7 +46,10 @@ it.each<readonly [string, OldCluster]>([
   ['names no cluster node', { resources: device('virsh', { pcmk_host_list: 'alpha.example.org' }) }],
   ['names no cluster node', { resources: device('virsh', { pcmk_host_map: 'one:1' }) }],
   ['sbd daemon', { resources: `<clone id="all">${device('sbd')}</clone>` }],
-  ['not in ip', { resources: device('ipmilan', { pcmk_host_argument: 'ip', pcmk_host_map: 'alpha:10.0.9.1' }) }],
+  [
+    'not in ip',
+    { resources: device('site', { pcmk_host_argument: 'ip', pcmk_host_map: 'alpha:10.0.9.1;beta:10.0.9.2' }) },
+  ],
   [
     'depend on a rule',
     {

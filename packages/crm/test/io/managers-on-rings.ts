@@ -224,7 +224,7 @@ export class ManagerBed {
       stateDirectory: join(this.directory, `state-${name}`),
       runDirectory: join(this.directory, `run-${name}`),
       configurationFile: { path: this.fileOf(name), text: readFileSync(this.fileOf(name), 'utf8') },
-      hostName: name,
+      node: name,
       clock: { nowMs: () => performance.now() },
       wallClock: { epochMs: () => performance.timeOrigin + performance.now() },
       random,

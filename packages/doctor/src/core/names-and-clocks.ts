@@ -65,6 +65,20 @@ const nameElsewhere: FindingKind = {
     ),
 };
 
+const drbdHostRenamed: FindingKind = {
+  severity: 'fault',
+  commands: 'none',
+  look: ({ hosts }) =>
+    hosts.flatMap(({ node, facts: { hostName, drbdMisnamed = [] } }) =>
+      drbdMisnamed.map(({ path, name }) => ({
+        nodes: [node],
+        message: `${path} on ${node} calls this host ${name}, but its host name is ${hostName}: DRBD cannot run there`,
+        remedy: `Change \`on ${name}\` to \`on ${hostName}\` in that file on ${node}.`,
+        commands: [],
+      })),
+    ),
+};
+
 const clockDiffers: FindingKind = {
   severity: 'warning',
   commands: {
@@ -90,5 +104,6 @@ const clockDiffers: FindingKind = {
 export const NAMES_AND_CLOCKS = {
   'name-unknown': nameUnknown,
   'name-elsewhere': nameElsewhere,
+  'drbd-host-renamed': drbdHostRenamed,
   'clock-differs': clockDiffers,
 } as const satisfies Readonly<Record<string, FindingKind>>;

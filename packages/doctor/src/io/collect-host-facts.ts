@@ -11,6 +11,7 @@ import {
   type ClusterConfiguration,
   type DeviceUse,
   deviceDefects,
+  type HostIdentity,
   nodeOfHost,
   secretsNamed,
   useOf,
@@ -21,7 +22,7 @@ import type { RingStatus } from '@nyx/membership/client';
 import { readKeyFile } from '@nyx/membership/key-file';
 import type { HostFacts, PeerAddress } from '../core/facts.ts';
 import { EXAMINED_UNITS } from '../core/services.ts';
-import { pacemakerHandlersIn } from './drbd-handlers.ts';
+import { misnamedSectionsIn, pacemakerHandlersIn } from './drbd-handlers.ts';
 import {
   addressesHere,
   addressesNamed,
@@ -37,7 +38,7 @@ const DEVICE_LIMIT_MS = 15_000;
 const PART_LIMIT_MS = 20_000;
 
 export interface HostCheckContext {
-  readonly hostName: string;
+  readonly host: HostIdentity;
   readonly version: string;
   /** The state directory, `/var/lib/nyx`. It may not exist yet. */
   readonly stateDirectory: string;
@@ -68,7 +69,7 @@ export async function collectHostFacts(
   look: HostCheckContext,
   { document, configuration, lacksSecrets }: Intent,
 ): Promise<HostFacts> {
-  const self = nodeOfHost(configuration?.nodes ?? [], look.hostName);
+  const self = nodeOfHost(configuration?.nodes ?? [], look.host);
   const others = configuration?.nodes.filter(({ name }) => name !== self?.name) ?? [];
   const own = await addressesHere().catch(() => null);
   const missed = own === null ? ["the host's network interfaces"] : [];
@@ -81,7 +82,12 @@ export async function collectHostFacts(
     if (answer === null) missed.push(what);
     return answer === null ? instead : answer.value;
   };
-  const testingWitness = lacksSecrets ? null : part('the witness', witnessFacts(look, configuration), null);
+  const node = self?.name ?? look.host.hostName;
+  const addresses = [...(own?.keys() ?? [])];
+  const misnamed = part("DRBD's host names", misnamedSectionsIn('/etc', look.host.hostName, addresses), []);
+  const testingWitness = lacksSecrets
+    ? null
+    : part('the witness', witnessFacts({ ...look, node }, configuration), null);
   const [names, peers, units, chains, problems, secrets, devices, ring, disk, drbdHandlers] = await Promise.all([
     Promise.all(others.map(async ({ name }) => ({ node: name as string, addresses: await addressesNamed(name) }))),
     part("the host's connections to the other nodes", peersOf(others, links, configuration), []),
@@ -100,9 +106,9 @@ export async function collectHostFacts(
   ]);
   const witness = await testingWitness;
   return {
-    hostName: look.hostName,
+    hostName: look.host.hostName,
     version: look.version,
-    addresses: [...(own?.keys() ?? [])],
+    addresses,
     names: names.flatMap(({ node, addresses }) => (addresses === null ? [] : [{ node, addresses: [...addresses] }])),
     links,
     peers: [...peers],
@@ -115,6 +121,7 @@ export async function collectHostFacts(
     hasWatchdogDevice: existsSync('/dev/watchdog'),
     disk,
     drbdHandlers,
+    drbdMisnamed: await misnamed,
     ...(witness && { witness }),
     missed,
   };

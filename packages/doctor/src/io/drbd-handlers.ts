@@ -1,13 +1,32 @@
-/** Finds Pacemaker's handlers in DRBD's configuration, whose syntax drbd.conf(5) describes. */
+/** Finds Pacemaker's handlers and outdated host names in DRBD's configuration, whose syntax drbd.conf(5) describes. */
 import { glob, readFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { PACEMAKER_DRBD_HANDLERS } from '@nyx/crm/configuration';
 
-/**
- * Searches `drbd.conf` and `drbd.d` in `directory`, and all files that they include. Comments and unreadable files are skipped.
- * Each handler is returned once for each file that names it.
- */
-export async function pacemakerHandlersIn(directory: string): Promise<{ path: string; handler: string }[]> {
+/** Returns each of Pacemaker's handlers once for each file that names it. */
+export const pacemakerHandlersIn = async (directory: string): Promise<{ path: string; handler: string }[]> =>
+  (await drbdFilesIn(directory)).flatMap(({ path, text }) =>
+    PACEMAKER_DRBD_HANDLERS.filter((name) => text.includes(name)).map((handler) => ({ path, handler })),
+  );
+
+/** Returns the `on` sections that have an address of this host but not its name, by which `drbdadm` looks for them. */
+export const misnamedSectionsIn = async (
+  directory: string,
+  hostName: string,
+  addresses: readonly string[],
+): Promise<{ path: string; name: string }[]> =>
+  (await drbdFilesIn(directory)).flatMap(({ path, text }) =>
+    [...text.matchAll(HOST_SECTION)].flatMap(([, written = '', address = '']) => {
+      const names = written.replaceAll('"', '').trim();
+      const isNamed = names.toLowerCase().split(/\s+/).includes(hostName.toLowerCase());
+      return isNamed || address.startsWith('127.') || !addresses.includes(address) ? [] : [{ path, name: names }];
+    }),
+  );
+
+const HOST_SECTION = /\son\s([^{};]+)\{(?:(?!\son\s).)*?\baddress\s+(?:ipv[46]\s+)?\[?([\da-f.:]+)\]?:\d+\s*;/gs;
+
+/** Reads `drbd.conf` and `drbd.d` in `directory`, and all files that they include, without comments. */
+async function drbdFilesIn(directory: string): Promise<{ path: string; text: string }[]> {
   const paths = new Set<string>();
   const include = async (from: string, pattern: string): Promise<void> => {
     for await (const path of glob(pattern, { cwd: from })) paths.add(resolve(from, path));
@@ -18,7 +37,7 @@ export async function pacemakerHandlersIn(directory: string): Promise<{ path: st
   for (const path of paths) {
     const text = (await readFile(path, 'utf8').catch(() => '')).replaceAll(/#.*/g, '');
     for (const [, pattern = ''] of text.matchAll(/\binclude\s+"?([^";]+)/g)) await include(dirname(path), pattern);
-    found.push(...PACEMAKER_DRBD_HANDLERS.filter((name) => text.includes(name)).map((handler) => ({ path, handler })));
+    found.push({ path, text });
   }
   return found;
 }

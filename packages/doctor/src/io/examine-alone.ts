@@ -17,7 +17,7 @@ export async function examineAlone(
 ): Promise<Examination> {
   const intent = intentOf(document);
   const facts = await collectHostFacts({ ...look, ringStatus: async () => null }, intent);
-  const node = nodeOfHost(intent.configuration?.nodes ?? [], look.hostName)?.name ?? look.hostName;
+  const node = nodeOfHost(intent.configuration?.nodes ?? [], look.host)?.name ?? look.host.hostName;
   return {
     at: new Date(wallClock.epochMs()).toISOString(),
     seenBy: node,

@@ -136,7 +136,7 @@ export class Examiner implements Doctor {
       .map(({ name }): SilentNode => ({ node: name, how: present.has(name) ? 'mute' : 'absent' }));
     return {
       at: new Date(wallClock.epochMs()).toISOString(),
-      seenBy: status?.membership.self.name ?? look.hostName,
+      seenBy: status?.membership.self.name ?? look.host.hostName,
       nodes: hosts.map(({ node }) => node),
       ...judge({
         configuration,

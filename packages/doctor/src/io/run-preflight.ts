@@ -61,7 +61,7 @@ export async function runPreflight(
   const { configuration } = intent;
   const facts = await collectHostFacts({ ...look, ringStatus: async () => null }, { ...intent, lacksSecrets: true });
   return preflightFindings(configuration, {
-    node: nodeOfHost(configuration?.nodes ?? [], look.hostName)?.name ?? look.hostName,
+    node: nodeOfHost(configuration?.nodes ?? [], look.host)?.name ?? look.host.hostName,
     facts,
     clockMs: null,
     activeUnits: configuration ? await activeUnitsOf(configuration, look.catalogue) : [],

@@ -10,7 +10,7 @@ import { addressesNamed, printed } from './host-networks.ts';
 type WitnessFacts = NonNullable<HostFacts['witness']>;
 
 interface Host {
-  readonly hostName: string;
+  readonly node: string;
   resolveSecret(name: string): Promise<string>;
 }
 
@@ -21,7 +21,7 @@ export async function witnessFacts(
 ): Promise<WitnessFacts | null> {
   if (!configuration?.witness) return null;
   const { location, watchdog } = configuration.witness;
-  const owner = createHash('sha256').update(`${configuration.cluster} ${host.hostName}`).digest('hex').slice(0, 16);
+  const owner = createHash('sha256').update(`${configuration.cluster} ${host.node}`).digest('hex').slice(0, 16);
   const [error, addresses] = await Promise.all([
     proofError(host, location, `nyx-doctor-${owner}`),
     addressesNamed(new URL(location.url).hostname.replace(/^\[|\]$/g, '')),

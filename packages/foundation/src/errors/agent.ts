@@ -19,20 +19,8 @@ export const AGENT_ERRORS = {
     meaning: "The agent's metadata could not be obtained or parsed.",
     remedy: 'Run the agent manually with the action meta-data (fence agents: -o metadata) and check its output.',
   },
-  NYX_AGENT_PARAMETER_UNKNOWN: {
-    meaning: 'A configured parameter is unknown to the agent.',
-    remedy: 'Remove the parameter, or use the parameter name that the error message suggests.',
-  },
-  NYX_AGENT_PARAMETER_MISSING: {
-    meaning: 'A required parameter of the agent is not set.',
-    remedy: 'Add the parameter that the message names.',
-  },
   NYX_AGENT_PARAMETER_INVALID: {
     meaning: 'A parameter value is not valid for the agent, or cannot be passed to it.',
     remedy: 'Correct the value that the message names.',
-  },
-  NYX_AGENT_PARAMETER_DEPRECATED: {
-    meaning: 'A configured parameter is marked as deprecated by the agent.',
-    remedy: 'Use the parameter that the message suggests.',
   },
 } as const satisfies Readonly<Record<string, ErrorDescription>>;

@@ -96,7 +96,7 @@ export const CONFIG_ERRORS = {
   },
   NYX_CONFIG_HOST_NOT_LISTED: {
     meaning: 'This host is not listed as a node in the configuration.',
-    remedy: 'Add the host under nodes, or correct the name of the node or of the host.',
+    remedy: 'Add the host under nodes, with link addresses that the host has.',
   },
   NYX_CONFIG_TIMING: {
     meaning: 'The ring timing settings are inconsistent with each other.',

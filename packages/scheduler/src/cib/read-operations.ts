@@ -147,7 +147,9 @@ export function readSettings(
 ): Omit<OperationModel, 'name' | 'intervalMs' | 'id'> {
   const onFail = settings['on-fail'] ?? settings.on_fail;
   const role = readRole(settings.role);
-  const origin = settings['interval-origin'] === undefined ? null : parseMoment(settings['interval-origin']);
+  // The origin may be a time of day without a date.
+  const moment = settings['interval-origin']?.replace(/^T?(?=\d\d:)/, '1970-01-01 ');
+  const origin = moment === undefined ? null : parseMoment(moment);
   const meta = Object.fromEntries(Object.entries(settings).filter(([name]) => !TYPED.has(name)));
   return {
     ...(settings.timeout === undefined ? {} : { timeoutMs: readInterval(settings.timeout) }),

@@ -1,22 +1,12 @@
 /** Validates agents and their parameters against the agents installed on this host. */
 import { listedAgents, nearestWord, systemdUnit } from '@nyx/foundation';
 import type { PartialDocument } from '../document-schema.ts';
-import type { Path } from '../places.ts';
 import { quoted } from '../text-forms.ts';
 import type { AgentDescription, KnownAgents } from '../validation-environment.ts';
+import { checkAgentParameters } from './agent-parameters.ts';
 import { type CheckContext, pathName, readEntriesOf } from './check-context.ts';
-import { isPromotable, readPrimitives } from './found-resources.ts';
-
-/** A resource or fence device in the configuration, with the agent that it uses. */
-export interface AgentUse {
-  readonly path: Path;
-  readonly kind: 'resource' | 'fence';
-  readonly agent: string;
-  /** The parameters as written; a secret is an object. `undefined` if they are absent or could not be parsed. */
-  readonly parameters: Readonly<Record<string, unknown>> | undefined;
-  /** Parameter overrides, by node name or condition. */
-  readonly 'parameters-on'?: Readonly<Record<string, Readonly<Record<string, unknown>> | undefined>> | undefined;
-}
+import { type AgentUse, isPromotable, readPrimitives } from './found-resources.ts';
+import type { LocalNeeds } from './local-node.ts';
 
 export function agentUses(document: PartialDocument): readonly AgentUse[] {
   const devices = document.fencing === 'unfenced' ? [] : readEntriesOf(document.fencing);
@@ -32,18 +22,20 @@ export function agentUses(document: PartialDocument): readonly AgentUse[] {
 const onNodes = (use: object): AgentUse['parameters-on'] =>
   'parameters-on' in use ? (use['parameters-on'] as AgentUse['parameters-on']) : undefined;
 
-export function checkAgents(context: CheckContext): void {
+export function checkAgents(context: CheckContext, needs: LocalNeeds): void {
   const { agents } = context.surroundings;
   for (const use of agentUses(context.document)) {
-    if (!agents || !checkInstalled(context, use, agents)) continue;
+    const isNeeded = needs.software(use.path);
+    if (!agents || (isNeeded && !checkInstalled(context, use, agents))) continue;
     const description = agents.descriptions.get(use.agent);
     if (!description) continue;
-    checkParameters(context, use, description);
+    checkAgentParameters(context, use, description);
     checkActions(context, use, description);
+    checkBuiltIn(context, use, description);
+    if (!isNeeded) continue;
     checkBoot(context, use, description);
     checkUnit(context, use, description);
     checkPrograms(context, use, description);
-    checkBuiltIn(context, use, description);
   }
 }
 
@@ -117,8 +109,10 @@ function checkActions(context: CheckContext, { path, agent }: AgentUse, { action
   const isPromoted = path.length > 2 && isPromotable(context.document, String(top));
   if (isPromoted && !has('promote')) {
     context.problems.report(context.places.value([...path, 'agent']), {
+      // A script may implement an action that its metadata omits.
+      severity: agent.startsWith('ocf:') ? 'warning' : 'error',
       code: 'NYX_CONFIG_WRONG_VALUE',
-      message: `${pathName(['resources', top])} is promotable, but the agent ${quoted(agent)} does not support promotion`,
+      message: `${pathName(['resources', top])} is promotable, but the agent ${quoted(agent)} declares no \`promote\` action`,
       allowed: 'an agent with the actions `promote` and `demote`',
       remedy: 'Use another agent, or write `clone` instead of `promotable`.',
     });
@@ -173,7 +167,7 @@ function checkInstalled(context: CheckContext, use: AgentUse, agents: KnownAgent
     message: `the ${use.kind === 'fence' ? 'fence agent' : 'agent'} ${quoted(use.agent)} is not installed on this host`,
     remedy:
       near === null
-        ? 'Correct the name, or install the package that contains the agent on every node.'
+        ? 'Correct the name, or install the package that contains the agent on every node that may run it.'
         : `Did you mean ${quoted(near)}?`,
     // A name that a package is known to contain is not misspelled, however similar an installed name is.
     ...(command !== undefined && installation(command)),
@@ -185,105 +179,4 @@ function checkInstalled(context: CheckContext, use: AgentUse, agents: KnownAgent
 function sameName(agent: string, installed: readonly string[]): string | null {
   const type = agent.slice(agent.lastIndexOf(':') + 1).toLowerCase();
   return installed.find((known) => known.slice(known.lastIndexOf(':') + 1).toLowerCase() === type) ?? null;
-}
-
-function checkParameters(context: CheckContext, use: AgentUse, description: AgentDescription): void {
-  const meant = new Set<string>();
-  checkValues(context, use, description, { path: [...use.path, 'parameters'], values: use.parameters, meant });
-  for (const [node, values] of Object.entries(use['parameters-on'] ?? {})) {
-    // A per-node parameter override does not count as setting a required parameter, because it applies only to some
-    // nodes.
-    const place = { path: [...use.path, 'parameters-on', node], values, meant: new Set<string>() };
-    checkValues(context, use, description, place);
-  }
-  reportMissing(context, use, description, meant);
-}
-
-/**
- * One mapping of agent parameters in the configuration. Validation adds each parameter name that it sets to `meant`;
- * for a misspelled name it adds the likely intended one.
- */
-interface WrittenParameters {
-  readonly path: Path;
-  readonly values: Readonly<Record<string, unknown>> | undefined;
-  readonly meant: Set<string>;
-}
-
-function checkValues(
-  { places, problems }: CheckContext,
-  use: AgentUse,
-  description: AgentDescription,
-  { path: parent, values = {}, meant }: WrittenParameters,
-): void {
-  const known = new Map(description.parameters.map((parameter) => [parameter.name, parameter]));
-  for (const [name, value] of Object.entries(values)) {
-    const path = [...parent, name];
-    const parameter = known.get(name);
-    meant.add(name);
-    if (parameter?.replacedBy) meant.add(parameter.replacedBy);
-    if (parameter) {
-      const allowed = typeof value === 'string' ? valueProblem(value, parameter) : null;
-      if (allowed === null) continue;
-      problems.report(places.value(path), {
-        code: 'NYX_CONFIG_PARAMETER_VALUE',
-        message: `${pathName(path)} cannot be ${quoted(String(value))}`,
-        allowed: `${allowed}, as required by the agent ${quoted(use.agent)}`,
-        remedy: 'Use an allowed value.',
-      });
-      continue;
-    }
-    const near = nearestWord(name, known.keys());
-    if (near !== null) meant.add(near);
-    problems.report(places.key(path), {
-      code: 'NYX_CONFIG_UNKNOWN_PARAMETER',
-      message: `the agent ${quoted(use.agent)} has no parameter ${quoted(name)}`,
-      allowed: known.size === 0 ? undefined : [...known.keys()].join(', '),
-      remedy: near === null ? 'Remove the parameter.' : `Did you mean ${quoted(near)}?`,
-    });
-  }
-}
-
-function reportMissing(
-  { places, problems }: CheckContext,
-  use: AgentUse,
-  description: AgentDescription,
-  given: ReadonlySet<string>,
-): void {
-  const unreadable = use.parameters === undefined && places.has([...use.path, 'parameters']);
-  for (const parameter of unreadable ? [] : description.parameters) {
-    // Nyx passes the action and the target node to a fence agent on each call.
-    const isPassedPerCall = use.kind === 'fence' && CALL_PARAMETERS.has(parameter.name);
-    if (!parameter.required || parameter.deprecated || isPassedPerCall || given.has(parameter.name)) continue;
-    problems.report(places.value([...use.path, 'agent']), {
-      code: 'NYX_CONFIG_MISSING_PARAMETER',
-      message: `${pathName(use.path)} is missing the parameter ${quoted(parameter.name)}, which the agent ${quoted(use.agent)} requires`,
-      remedy: `Add ${quoted(parameter.name)} under \`parameters\`.`,
-    });
-  }
-}
-
-const CALL_PARAMETERS: ReadonlySet<string> = new Set(['action', 'plug', 'port', 'nodename']);
-
-/** Describes the allowed values if `value` has the wrong type for the parameter. Returns null if it is valid. */
-function valueProblem(value: string, parameter: Parameter): string | null {
-  const allowed = typeProblem(value, parameter);
-  // Some agents declare the wrong type for a parameter, such as integer for a duration. Skip the type check if the
-  // agent's own default value would fail it too.
-  const { defaultValue } = parameter;
-  return allowed !== null && defaultValue && typeProblem(defaultValue, parameter) !== null ? null : allowed;
-}
-
-type Parameter = AgentDescription['parameters'][number];
-
-function typeProblem(value: string, parameter: Parameter): string | null {
-  switch (parameter.type) {
-    case 'integer':
-      return /^[+-]?\d+$/.test(value) ? null : 'a whole number';
-    case 'boolean':
-      return /^(true|false|yes|no|on|off|0|1|y|n)$/i.test(value) ? null : '`true` or `false`';
-    case 'select':
-      return parameter.options.length === 0 || parameter.options.includes(value) ? null : parameter.options.join(', ');
-    default:
-      return null;
-  }
 }

@@ -68,3 +68,14 @@ export function monitorsOf({ path, primitive }: FoundPrimitive) {
   if (!Array.isArray(monitor)) return monitor === undefined ? [] : [{ path: place as Path, monitor }];
   return readItems(monitor).map(([index, each]) => ({ path: [...place, index] as Path, monitor: each }));
 }
+
+/** A resource or fence device in the configuration, with the agent that it uses. */
+export interface AgentUse {
+  readonly path: Path;
+  readonly kind: 'resource' | 'fence';
+  readonly agent: string;
+  /** The parameters as written; a secret is an object. `undefined` if they are absent or could not be parsed. */
+  readonly parameters: Readonly<Record<string, unknown>> | undefined;
+  /** Parameter overrides, by node name or condition. */
+  readonly 'parameters-on'?: Readonly<Record<string, Readonly<Record<string, unknown>> | undefined>> | undefined;
+}

@@ -5,6 +5,7 @@ import { quoted } from '../text-forms.ts';
 import { SECRETS_DIRECTORY, writeSecret } from '../validation-environment.ts';
 import { type CheckContext, readEntriesOf } from './check-context.ts';
 import { readPrimitives } from './found-resources.ts';
+import type { LocalNeeds } from './local-node.ts';
 
 /** The default path of the cluster key. */
 export const DEFAULT_KEY_FILE = '/etc/nyx/cluster.key';
@@ -13,11 +14,12 @@ export const DEFAULT_KEY_FILE = '/etc/nyx/cluster.key';
 const KEY_BYTES_MIN = 32;
 const OTHERS = 0o077;
 
-export function checkHostFiles(context: CheckContext): void {
+export function checkHostFiles(context: CheckContext, needs: LocalNeeds): void {
   if (!context.surroundings.files) return;
   checkKey(context);
   const seen = new Set<string>();
   for (const [path, name] of secretUses(context.document)) {
+    if (!needs.secrets(path)) continue;
     if (!seen.has(name)) checkSecret(context, path, name);
     seen.add(name);
   }

@@ -3,6 +3,7 @@ import { nearestWord } from '@nyx/foundation';
 import { parseAddress } from '../ip-address.ts';
 import { listedNames, quoted } from '../text-forms.ts';
 import { type CheckContext, lineOf, pathName, readEntriesOf, readItems } from './check-context.ts';
+import { localNode } from './local-node.ts';
 
 export function checkNodes(context: CheckContext): void {
   if (context.document.nodes === undefined) return;
@@ -136,21 +137,23 @@ function checkQuorum({ document, places, problems }: CheckContext): void {
   }
 }
 
-function checkHost({ document, places, problems, surroundings }: CheckContext): void {
-  const { hostName } = surroundings;
+function checkHost(context: CheckContext): void {
+  const { document, places, problems, surroundings } = context;
+  const { host } = surroundings;
   const names = Object.keys(document.nodes ?? {});
-  if (hostName === undefined || names.length === 0) return;
-  const short = (name: string): string => name.split('.', 1)[0] ?? name;
-  const similar = names.filter((name) => short(name) === short(hostName));
-  if (names.includes(hostName) || similar.length === 1) return;
-  const near = nearestWord(hostName, names);
+  if (host === undefined || names.length === 0 || localNode(context) !== null) return;
+  const name = host.runningAs ?? host.hostName;
+  const near = names.includes(name) ? null : nearestWord(name, names);
   problems.report(places.key(['nodes']), {
     code: 'NYX_CONFIG_HOST_NOT_LISTED',
-    message: `this host (${quoted(hostName)}) is not listed under \`nodes\``,
+    message:
+      host.runningAs === undefined
+        ? `the addresses and the name of this host (${quoted(name)}) do not identify one node under \`nodes\``
+        : `this host runs as the node ${quoted(name)}, which is not listed under \`nodes\``,
     allowed: listedNames(names),
     remedy:
       near === null
-        ? 'Add this host under `nodes`, or set its host name to its node name: hostnamectl set-hostname NAME'
-        : `Did you mean ${quoted(hostName)} instead of ${quoted(near)}? The node name must match the host name.`,
+        ? "List this host under `nodes` with its own addresses, and remove any other node's link address from the host."
+        : `Did you mean ${quoted(name)} instead of ${quoted(near)}? Otherwise list this host with its own addresses.`,
   });
 }

@@ -5,7 +5,7 @@
 
 import { type Condition, holds } from '@nyx/scheduler';
 import { type ClusterConfiguration, primitiveOf } from '../../configuration/index.ts';
-import { isExcludedFrom } from '../../configuration/needed-secrets.ts';
+import { isExcludedFrom } from '../../configuration/node-exclusion.ts';
 import { findInstance } from '../instances/instance.ts';
 import { mayRunAt, stateOf } from '../instances/queries.ts';
 import { plannedValues } from '../state/agent-attributes.ts';

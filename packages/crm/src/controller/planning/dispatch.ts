@@ -12,7 +12,7 @@ import { SECRET_PREFIX } from './cluster-model.ts';
 import { cloneFacts } from './instance-lists.ts';
 import { announcementOf, waitingSteps } from './next-steps.ts';
 import type { InstanceNotification, NotificationStep } from './notifications.ts';
-import { operationModels } from './operation-settings.ts';
+import { MONITOR_TIMING_PARAMETER, operationModels } from './operation-settings.ts';
 
 const OPERATION_KINDS: ReadonlySet<GraphAction['kind']> = new Set([
   'probe',
@@ -178,6 +178,7 @@ function operationOf(input: DispatchInput, action: GraphAction, operationId: str
     secrets: { ...definition.secrets },
     meta: { ...definition.meta, ...action.meta },
     checkLevel: placed ? checkLevelOf(placed.primitive, action) : null,
+    ...(placed && optionsOf(operationModels(input.configuration, placed, null), action.operation, action.intervalMs)),
     // A migrated resource keeps its start digest, so it restarts if its parameters change during or after the
     // migration.
     digest: (asStarted || action.migrateTarget !== null ? definition : configured)?.digest ?? null,
@@ -229,11 +230,21 @@ function notificationOf(input: DispatchInput, notification: InstanceNotification
     secrets: start.secrets,
     meta: start.meta,
     checkLevel: null,
+    ...optionsOf(settings, 'notify', 0),
     digest: null,
     asStarted: false,
     migration: null,
     ...cloneContext(input, clone, { resource, node }, { type, operation }),
   };
+}
+
+function optionsOf(
+  operations: ReturnType<typeof operationModels>,
+  name: string,
+  intervalMs: number,
+): Pick<DispatchedOperation, 'options'> {
+  const options = operations.find((each) => each.name === name && each.intervalMs === intervalMs)?.options;
+  return options ? { options } : {};
 }
 
 /** These operations use the agent and parameters that the instance was started with. */
@@ -250,7 +261,7 @@ function asConfigured(
   primitive: PrimitiveConfiguration,
   action: GraphAction,
 ): Pick<DispatchedOperation, 'agent' | 'parameters' | 'secrets' | 'meta' | 'digest'> {
-  const { [PARAMETER_CHECK_LEVEL]: _, ...plain } = action.parameters;
+  const { [PARAMETER_CHECK_LEVEL]: _, [MONITOR_TIMING_PARAMETER]: _timing, ...plain } = action.parameters;
   const secrets: Record<string, string> = {};
   const parameters: Record<string, string> = {};
   for (const [name, value] of Object.entries(plain)) {
@@ -271,7 +282,7 @@ function secretIn({ parameters, parametersOn }: PrimitiveConfiguration, name: st
 
 function checkLevelOf(primitive: PrimitiveConfiguration, action: GraphAction): number | null {
   const level = action.parameters[PARAMETER_CHECK_LEVEL];
-  if (level !== undefined) return Number(level);
+  if (level !== undefined) return /^\d{1,9}$/.test(level) ? Number(level) : null;
   if (action.kind !== 'monitor') return null;
   const monitor = primitive.operations.monitors?.find((candidate) => candidate.intervalMs === action.intervalMs);
   return monitor && monitor.checkLevel > 0 ? monitor.checkLevel : null;

@@ -12,22 +12,29 @@ import type { AgentRecommendations } from '../../ports.ts';
 /** The monitor interval if neither the configuration nor the agent's metadata gives one. */
 const MONITOR_INTERVAL_MS = 10_000;
 
+/** A parameter that no agent receives. It makes a monitor's digest change with its timing, which reschedules it. */
+export const MONITOR_TIMING_PARAMETER = '(timing)';
+
+/** The options of a one-time operation are hidden from the scheduler, so changing them restarts nothing. */
+type ResolvedOperation = OperationModel & Pick<OperationSettings, 'options'>;
+
 /** Returns a primitive's operations. Settings come from the configuration, then agent metadata, then the defaults. */
 export function operationModels(
   configuration: ClusterConfiguration,
   placed: PlacedPrimitive,
   advertised: AgentRecommendations | null,
-): readonly OperationModel[] {
+): readonly ResolvedOperation[] {
   const { primitive, clone } = placed;
   const { monitors: configured, ...singles } = primitive.operations;
   const fallback = configuration.defaults.operationTimeoutMs;
   const advertisedTimeout = (name: string, depth = 0): number | null =>
     advertised?.operations.find((operation) => operation.name === name && operation.depth === depth)?.timeoutMs ?? null;
-  const single = ([name, settings]: readonly [string, OperationSettings]): OperationModel => ({
+  const single = ([name, settings]: readonly [string, OperationSettings]): ResolvedOperation => ({
     name,
     intervalMs: 0,
     timeoutMs: settings.timeoutMs ?? advertisedTimeout(name) ?? fallback,
     ...(settings.onFail === null ? {} : { onFail: settings.onFail }),
+    ...(settings.options && { options: settings.options }),
   });
   const monitorTimeoutMs = advertisedTimeout('monitor') ?? fallback;
   // A probe runs the same agent action as a monitor, so it gets the longest configured monitor timeout.
@@ -37,13 +44,14 @@ export function operationModels(
   const hasRoles = clone !== null && clone.promotion !== null;
   const wanted = configured ?? recommendedMonitors(advertised, hasRoles);
   const monitors = (hasRoles ? withRoles(wanted) : wanted).map(
-    (monitor): OperationModel => ({
+    (monitor): ResolvedOperation => ({
       name: 'monitor',
       intervalMs: monitor.intervalMs,
       timeoutMs: monitor.timeoutMs ?? monitorTimeoutMs,
       ...(monitor.onFail === null ? {} : { onFail: monitor.onFail }),
       ...(monitor.role === 'Started' ? {} : { role: monitor.role, meta: { role: monitor.role } }),
-      ...(monitor.checkLevel === 0 ? {} : { parameters: { OCF_CHECK_LEVEL: String(monitor.checkLevel) } }),
+      ...monitorParameters(monitor),
+      ...(monitor.options && { options: monitor.options }),
     }),
   );
   const names = [
@@ -56,6 +64,16 @@ export function operationModels(
     ? [single(['migrate_to', singles.migrateTo]), single(['migrate_from', singles.migrateFrom])]
     : [];
   return [...names.map((name) => single([name, singles[name]])), ...migration, probe, ...monitors];
+}
+
+function monitorParameters({ checkLevel, options = {} }: MonitorSettings): Pick<OperationModel, 'parameters'> {
+  const { parameters: own, ...timing } = options;
+  const parameters = {
+    ...own,
+    ...(checkLevel > 0 && { OCF_CHECK_LEVEL: String(checkLevel) }),
+    ...(Object.keys(timing).length > 0 && { [MONITOR_TIMING_PARAMETER]: JSON.stringify(timing) }),
+  };
+  return Object.keys(parameters).length > 0 ? { parameters } : {};
 }
 
 /** Returns the agent's recommended monitors of depth 0. Deeper checks cost more, and run only if configured. */

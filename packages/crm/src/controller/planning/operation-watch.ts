@@ -22,7 +22,12 @@ export class OperationWatch {
 
   /** Arms a timer for each new operation in flight, and cancels the timers of operations that have ended. */
   reconcile(state: ClusterState, effects: Effects): void {
-    const inFlight = new Map(operationsInFlight(state).map(({ operationId, timeoutMs }) => [operationId, timeoutMs]));
+    const inFlight = new Map(
+      operationsInFlight(state).map(({ operationId, timeoutMs, options }) => [
+        operationId,
+        timeoutMs + (options?.startDelayMs ?? 0),
+      ]),
+    );
     for (const id of this.#watched.keys()) if (!inFlight.has(id)) this.#drop(id, effects);
     for (const [id, timeoutMs] of inFlight) {
       if (this.#watched.has(id)) continue;

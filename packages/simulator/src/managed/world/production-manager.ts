@@ -1,6 +1,6 @@
 /** The inputs for building a manager's production state machine. The simulator builds it only in this file. */
 import type { StatusView } from '@nyx/crm/contract';
-import { type ClusterState, type Effects, type Environment, ManagerCore, settingsOfHost } from '@nyx/crm/core';
+import { type ClusterState, type Effects, type Environment, ManagerCore, settingsOfNode } from '@nyx/crm/core';
 import type { ManagedHost } from './managed-host.ts';
 
 export interface ManagerStart {
@@ -38,7 +38,7 @@ export function buildManager(start: ManagerStart): ManagerCore {
   const { name: hostName, document } = host;
   const reading = environment.readDocument(document, CONFIGURATION_FILE);
   if (!reading.ok) throw new Error(reading.refusal.message);
-  const settings = settingsOfHost(reading.configuration, hostName);
+  const settings = settingsOfNode(reading.configuration, hostName);
   const self = settings?.nodes.find((node) => node.name === settings.self);
   if (!settings || !self) throw new Error(`${hostName} is not among the nodes of its configuration file`);
   return new StatusCachingCore({

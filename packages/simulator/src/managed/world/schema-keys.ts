@@ -33,6 +33,12 @@ export const IRRELEVANT: Readonly<Record<string, string>> = {
       DELIVERY,
     ]),
   ),
+  ...Object.fromEntries(
+    ['start.parameters', 'start.start-delay', 'monitor.interval-origin'].map((key) => [
+      `resources.*.operations.${key}`,
+      'the executor interprets it, and the simulator replaces the executor',
+    ]),
+  ),
   'resources.*.operations.stop.on-fail=ignore': 'it asks the cluster to run a resource twice, so no property holds',
 };
 

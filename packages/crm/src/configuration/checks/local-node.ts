@@ -1,0 +1,37 @@
+/** Finds the node on which a configuration is validated, and the resources that cannot run there. */
+import type { ClusterConfiguration } from '../cluster-configuration.ts';
+import type { DocumentValue } from '../document-schema.ts';
+import { type PlacedPrimitive, placedPrimitives } from '../effective-meta.ts';
+import { nodeOfHost } from '../host-identity.ts';
+import { isExcludedFrom, unrunnableOn } from '../node-exclusion.ts';
+import type { Path } from '../places.ts';
+import { toConfiguration } from '../to-configuration.ts';
+import { type CheckContext, readItems } from './check-context.ts';
+
+/** Returns the name of this host's node, or `null` if the host is unknown or is no node. */
+export function localNode({ document, surroundings: { host } }: CheckContext): string | null {
+  const nodes = Object.entries(document.nodes ?? {}).map(([name, node]) => ({
+    name,
+    links: readItems(node?.links).map(([, link]) => link),
+  }));
+  return (host && nodeOfHost(nodes, host)?.name) ?? null;
+}
+
+/** Whether this host needs the software, or the secrets, that the configuration names at a path. */
+export type LocalNeeds = Readonly<Record<'software' | 'secrets', (path: Path) => boolean>>;
+
+/** If the configuration has errors, its constraints cannot be evaluated, and the host needs everything. */
+export function localNeeds(context: CheckContext): LocalNeeds {
+  const node = localNode(context);
+  if (node === null || context.problems.hasErrors()) return { software: () => true, secrets: () => true };
+  const configuration: ClusterConfiguration = toConfiguration(context.document as DocumentValue);
+  const allBut = (excluded: readonly PlacedPrimitive[]) => {
+    const ids = new Set<unknown>(excluded.map(({ primitive }) => primitive.id));
+    return ([section, top, key, member]: Path): boolean =>
+      section !== 'resources' || !ids.has(key === 'group' ? member : top);
+  };
+  return {
+    software: allBut(unrunnableOn(configuration, node)),
+    secrets: allBut(placedPrimitives(configuration).filter((placed) => isExcludedFrom(configuration, placed, node))),
+  };
+}

@@ -1,0 +1,71 @@
+/** Determines once, at the start of nyxd, which node this host is (decision 0073). */
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
+import { type LocalSettings, localPartOf, nodeOfHost, readConfiguration } from '@nyx/crm/configuration';
+import { RUNNING_NODE_VARIABLE, resolveLinks, rewriteConfigurationFile, thisHost } from '@nyx/doctor/this-host';
+import { type Log, NyxError } from '@nyx/foundation';
+import { replaceFile } from '@nyx/foundation/files';
+import type { DaemonOptions } from './command-line.ts';
+import { isBootstrapped, readLocalConfiguration } from './local-configuration.ts';
+
+/** How many seconds a booting host may take to get a link address. Less than systemd's start timeout. */
+const ADDRESS_WAIT_SECONDS = 60;
+
+const textOf = (path: string): Promise<string> => readFile(path, 'utf8').catch(() => '');
+
+/**
+ * Returns this host's settings, and fixes its node name for this process and its children. Host names under `links` are
+ * replaced in the file. Throws `NYX_HOST_CONFIGURATION_UNUSABLE`, also if the stored state belongs to another node.
+ */
+export async function establishIdentity(options: DaemonOptions, log: Log): Promise<LocalSettings> {
+  const { configurationFile, stateDirectory } = options;
+  const document = await resolveFile(configurationFile, log);
+  const record = join(stateDirectory, 'node-name');
+  const owner = isBootstrapped(stateDirectory) ? (await textOf(record)).trim() : '';
+  if (owner !== '') await awaitOwnAddress(document, owner, log);
+  const { settings } = readLocalConfiguration(options, log);
+  const { self, nodes } = settings;
+  if (owner !== self && nodes.some(({ name }) => name === owner)) {
+    throw new NyxError(
+      'NYX_HOST_CONFIGURATION_UNUSABLE',
+      `This host has the address or the name of the node ${self}, but ${stateDirectory} belongs to ${owner}.`,
+      {
+        remedy: `Restore the link addresses of ${owner}. If this host is a copy that replaces ${self}, remove ${stateDirectory}.`,
+      },
+    );
+  }
+  process.env[RUNNING_NODE_VARIABLE] = self;
+  if (owner !== self) {
+    await replaceFile(record, `${self}\n`).catch((error: unknown) =>
+      log.log('warn', 'could not record the node name', { path: record, reason: String(error) }),
+    );
+  }
+  return settings;
+}
+
+async function resolveFile(path: string, log: Log): Promise<string> {
+  const written = await textOf(path);
+  const document = await resolveLinks(written, (sentence) => log.log('info', sentence));
+  if (document === written) return document;
+  await rewriteConfigurationFile(path, document).catch((cause: unknown) => {
+    throw new NyxError('NYX_HOST_CONFIGURATION_UNUSABLE', `Cannot write the resolved link addresses to ${path}.`, {
+      cause,
+      remedy: 'Write IP addresses under `links`, or make the file writable.',
+    });
+  });
+  return document;
+}
+
+/** The recorded name alone proves nothing, because a copy of a virtual machine has it too. */
+async function awaitOwnAddress(document: string, owner: string, log: Log): Promise<void> {
+  const read = readConfiguration(localPartOf(document) ?? '', '');
+  const nodes = read.ok ? read.configuration.nodes : [];
+  if (!nodes.some(({ name }) => name === owner)) return;
+  for (let waited = 0; waited < ADDRESS_WAIT_SECONDS; waited += 1) {
+    const host = thisHost();
+    if (nodeOfHost(nodes, host)?.name === owner || nodeOfHost(nodes, { ...host, hostName: '' })) return;
+    if (waited === 0) log.log('warn', `waiting until this host has a link address of the node ${owner}`);
+    await pause(1000);
+  }
+}
