@@ -16,11 +16,13 @@ async function filesSetting(
   isMeant: (value: string) => boolean,
 ): Promise<readonly string[]> {
   const assignment = new RegExp(`^[ \\t]*${key}[ \\t]*=[ \\t]*(\\S+)`, 'gm');
-  const contents = await Promise.all(files.map(readSmallFile));
-  return files.filter((_, index) => {
-    const value = [...(contents[index]?.text ?? '').matchAll(assignment)].at(-1)?.[1];
-    return value !== undefined && isMeant(value);
-  });
+  const found: string[] = [];
+  // Read one file at a time, because the built-in agents wait in the same queue.
+  for (const file of files) {
+    const value = [...((await readSmallFile(file))?.text ?? '').matchAll(assignment)].at(-1)?.[1];
+    if (value !== undefined && isMeant(value)) found.push(file);
+  }
+  return found;
 }
 
 async function busServiceFiles(): Promise<readonly string[]> {
