@@ -24,6 +24,9 @@ const missing = ['ansible-playbook', 'ansible-lint', 'ssh'].find((program) => fi
 const reason = skipReasonForHosts() ?? (missing ? `${missing} is not installed` : null);
 if (reason !== null) process.stderr.write(`the tests of Ansible are skipped: ${reason}\n`);
 
+/** These tests take minutes, so only `pnpm test:ansible` runs them. */
+const extended = it.runIf(process.env.NYX_TEST_ANSIBLE === 'all');
+
 const BOOT_ID = 'cat /proc/sys/kernel/random/boot_id';
 const SERVICE_PROCESS = 'systemctl show --value --property=InvocationID web';
 const versionOf = (name: string): string => `dpkg-query --show ${name} | cut -f 2`;
@@ -59,7 +62,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('Ansible', () => {
     expect(status, stdout + stderr).toBe(0);
   });
 
-  it('changes nothing on fresh hosts in check mode', async () => {
+  extended('changes nothing on fresh hosts in check mode', async () => {
     expect((await play('cluster.yml', '--check')).output).toContain('would join through host1');
     await onAll('test ! -e /etc/nyx && test ! -e /usr/sbin/nyxctl');
   });
@@ -69,7 +72,9 @@ describe.skipIf(!canMakeNodes || reason !== null)('Ansible', () => {
     await untilRedundant();
     for (const log of [output, ...(await onAll('journalctl'))])
       expect(log).not.toMatch(new RegExp(`${BMC_USER.password}|nyxi_`));
-    expect.soft(await site().first.run(`diff -r ${PLAYBOOKS} /usr/share/doc/nyx/examples/ansible`)).toMatchObject({ status: 0 });
+    expect
+      .soft(await site().first.run(`diff -r ${PLAYBOOKS} /usr/share/doc/nyx/examples/ansible`))
+      .toMatchObject({ status: 0 });
     // Debian has an unrelated package of the same name, which patching must not install.
     expect.soft(await site().first.must('apt-get --simulate dist-upgrade')).not.toContain('Inst nyx ');
     // From here on, the tests decide which updates exist.
@@ -86,7 +91,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('Ansible', () => {
     expect((await untilRedundant()).configuration).toEqual(configuration);
   });
 
-  it('upgrades no further node after an upgrade has failed', async () => {
+  extended('upgrades no further node after an upgrade has failed', async () => {
     const preinst = `printf '#!/bin/sh\\nhostname >>/mnt/shared/attempts; exit 1' | install /dev/stdin DEBIAN/preinst`;
     await site().first.must(tinyPackage('nyx', 99, preinst));
     await expectStop(
@@ -98,7 +103,7 @@ describe.skipIf(!canMakeNodes || reason !== null)('Ansible', () => {
     expect(await site().first.must('wc -l </mnt/shared/attempts')).toBe('1');
   });
 
-  it('upgrades all nodes without restarting the service', async () => {
+  extended('upgrades all nodes without restarting the service', async () => {
     const before = await onAll(SERVICE_PROCESS);
     await site().first.must(`dpkg-deb --raw-extract /mnt/shared/nyx.deb /tmp/nyx &&
       sed -i 's/^Version: .*/&+next/' /tmp/nyx/DEBIAN/control && dpkg-deb -Zzstd -z1 --build /tmp/nyx /mnt/shared/nyx.deb && rm -r /tmp/nyx`);
@@ -171,10 +176,13 @@ describe.skipIf(!canMakeNodes || reason !== null)('Ansible', () => {
     await first.must('dpkg --install /mnt/shared/apt/web.deb && systemctl daemon-reload');
   });
 
-  it('creates no second cluster on a reinstalled first host, and joins it once the old node is removed', async () => {
-    const { first, second } = site();
-    await first.must('systemctl stop nyxd; rm -r /etc/nyx /var/lib/nyx');
+  it('creates no second cluster on a reinstalled first host', async () => {
+    await site().first.must('systemctl stop nyxd; rm -r /etc/nyx /var/lib/nyx');
     await expectStop(/may already exist on host2/, 'cluster.yml', '--limit', 'host1');
+  });
+
+  extended('joins a reinstalled host once a member is reachable and the old node is removed', async () => {
+    const { first, second } = site();
     const closedPort = `{"ansible_port": "{{ 22 if inventory_hostname == 'host1' else 1 }}"}`;
     await expectStop(/may already exist on host2/, 'cluster.yml', '-e', closedPort);
     await expectStop(/NYX_CLUSTER_NODE_EXISTS/, 'cluster.yml');

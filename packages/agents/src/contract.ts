@@ -6,6 +6,7 @@
  */
 import type { NyxError, NyxErrorCode } from '@nyx/foundation';
 import type { AgentMetadata } from './core/agent-metadata.ts';
+import type { NeededProgram } from './core/host-needs.ts';
 import type { UnitHazard } from './core/unit-hazards.ts';
 
 /** An agent action. Agents may advertise other actions, so the list is open. */
@@ -344,13 +345,6 @@ export interface AgentCatalogue {
    * systemd is not running or does not respond.
    */
   units(...names: readonly string[]): Promise<readonly HostUnit[] | null>;
-}
-
-/** A program that an agent needs, and the Debian package that provides it. */
-export interface NeededProgram {
-  readonly program: string;
-  /** `null` if the package's name on this distribution is unknown. */
-  readonly package: string | null;
 }
 
 /** The programs that an agent is missing on this host, and host settings that conflict with the agent. */

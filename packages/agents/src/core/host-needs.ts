@@ -6,8 +6,14 @@
  * installing that package enables a unit that starts nginx outside the cluster.
  */
 import { NyxError, parseAgentName, systemdUnit } from '@nyx/foundation';
-import type { NeededProgram } from '../contract.ts';
 import { IPMI_AGENTS } from './ipmi-password.ts';
+
+/** A program that an agent needs, and the Debian package that provides it. */
+export interface NeededProgram {
+  readonly program: string;
+  /** `null` if the package's name on this distribution is unknown. */
+  readonly package: string | null;
+}
 
 export interface HostNeeds {
   /** The systemd units that would start the same service outside the cluster. */
