@@ -13,7 +13,7 @@ nodes:
 # Create the key once with `nyxctl keygen`, and copy it to the other node with mode 0600.
 key: /etc/nyx/cluster.key
 
-# fast, default or wide-area.
+# fast, default, wide-area or vm.
 timing: default
 
 # One of two nodes is no majority. Each node waits for the other at startup; after that, fencing decides which continues.

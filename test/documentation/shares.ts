@@ -45,6 +45,7 @@ export const NAMES: readonly string[] = [
   'nyxctl fence add',
   'nyxctl fence test',
   'nyxctl join',
+  'nyxctl logs',
   'nyxctl move',
   'nyxctl recover --confirm',
   'nyxctl remove',

@@ -82,6 +82,18 @@ export async function cutLinksFor({ lab, nodes: [node = ''] }: ClusterSession, d
   await new Promise((resolve) => setTimeout(resolve, durationMs));
 }
 
+/** Freezes a node for `durationMs`, and starts `work` meanwhile. Resolves when the node runs again and the work is done. */
+export async function pauseFor(
+  { lab }: ClusterSession,
+  node: string,
+  durationMs: number,
+  work: () => Promise<unknown>,
+): Promise<void> {
+  await lab.request({ command: 'pause', node });
+  const elapsed = new Promise((resolve) => setTimeout(resolve, durationMs));
+  await Promise.all([work(), elapsed.then(() => lab.request({ command: 'resume', node }))]);
+}
+
 /** Returns the other node of a two-node cluster. */
 export function otherThan(session: ClusterSession, node: string): string {
   const other = session.nodes.find((each) => each !== node);

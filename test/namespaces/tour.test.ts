@@ -309,6 +309,11 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     await says('nyxctl reload', 'No changes');
   });
 
+  it('show the agent logs of both nodes', async () => {
+    await says('nyxctl logs nyx-service', /of res_nginx: ok/);
+    await says('nyxctl logs res_nginx --node nyx-secondary --since 1h --lines 20', /nyx-secondary .* of res_nginx/);
+  });
+
   it('show the audit trail of both nodes', async () => {
     await shell(
       `export SUDO_USER=alice; nyxctl backup - >/dev/null; nyxctl --socket /run/none reload; ! nyxctl standby nowhere`,

@@ -415,6 +415,12 @@ export interface AlertSender {
   send(delivery: AlertDelivery): Promise<Delivery>;
 }
 
+/** A line of a resource agent's output, or the result of its operation. It is printable and has no secrets. */
+export interface AgentLogLine extends Pick<OperationRequest, 'resource' | 'action' | 'intervalMs'> {
+  readonly level: 'info' | 'warn' | 'error';
+  readonly message: string;
+}
+
 export { serviceUnits } from './core/host-needs.ts';
 export { exposingIpmiParameters } from './core/ipmi-password.ts';
 export { describeOcfExit } from './core/ocf-exit-code.ts';

@@ -158,6 +158,9 @@ const GOOD: readonly (InjectOptions & { method: 'GET' | 'POST' | 'PUT' | 'DELETE
   { method: 'DELETE', url: '/api/v1/users/alice/sessions' },
   { method: 'DELETE', url: '/api/v1/users/alice' },
   { method: 'GET', url: '/healthz' },
+  { method: 'GET', url: '/healthz/res_ip' },
+  { method: 'GET', url: '/healthz/res_ip/unpromoted?unmonitored=last-known' },
+  { method: 'GET', url: '/api/v1/resources/res_ip/logs?lines=5' },
   { method: 'GET', url: '/metrics' },
 ];
 

@@ -29,6 +29,10 @@ const DOCUMENTED = [...page.matchAll(/^\| `([A-Z]+ \/[^`]*)` \| ([^|]*) \|/gm)]
   .map(([, route = '', access = '']): [string, string] => [route.replaceAll(/\{(\w+)\}/g, ':$1'), access])
   .concat([
     ['GET /openapi.json', 'public'],
+    ['HEAD /healthz/:id', 'public'],
+    ['HEAD /healthz/:id/:role', 'public'],
+    ['OPTIONS /healthz/:id', 'public'],
+    ['OPTIONS /healthz/:id/:role', 'public'],
     ['GET /caller', 'authenticated'],
   ]);
 

@@ -24,6 +24,7 @@ import type {
   RevisionWithDocument,
   RingOperations,
   RingReport,
+  ServiceCheck,
   Simulation,
   SimulationRequest,
   StatusView,
@@ -121,6 +122,10 @@ export class ScriptedCluster implements ClusterService, Doctor {
 
   status(): StatusView {
     return this.#status;
+  }
+
+  isServing({ id }: ServiceCheck): boolean {
+    return this.#status.resources.some((each) => each.id === id && each.activeOn.includes(this.#status.seenBy));
   }
 
   monitoring(): MonitoringView {

@@ -26,6 +26,12 @@ export const COMMANDS: readonly TableSection[] = [
         load: async () => (await import('./commands/events.ts')).events,
       },
       {
+        words: 'logs',
+        kind: 'query',
+        summary: "Show the log of a resource's agent",
+        load: async () => (await import('./commands/logs.ts')).logsCommand,
+      },
+      {
         words: 'outages',
         kind: 'query',
         summary: 'Show the events of past outages',

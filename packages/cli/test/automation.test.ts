@@ -16,7 +16,7 @@ import { nyxctlBed, runHere } from './nyxctl-bed.ts';
 const LINES =
   `keygen @cluster.key; backup @backup; config check @new.yaml; config plan @new.yaml; config apply @new.yaml
   backup @backup; config restore 1; config show; config history; config diff 1; config schema; edit; completion
-  status; events; outages; audit; doctor; agents; attributes; ring; links; quorum; groups; recover; witness status
+  status; events; outages; logs web; audit; doctor; agents; attributes; ring; links; quorum; groups; recover; witness status
   why web; why-not web beta; what-if node alpha lost; simulate
   standby alpha; unstandby --all; move service alpha; stop web; start service; restart web; cleanup
   maintenance on web beta; maintenance on; maintenance off

@@ -5,5 +5,6 @@ export { ManagerCore, type ManagerCoreOptions } from './controller/manager-core.
 export { deliverAlert } from './io/alerts.ts';
 export { type ManagerEnd, type ManagerOptions, type RunningManager, startManager } from './io/manager.ts';
 export { listenForPrograms } from './io/program-socket.ts';
+export { readResourceLog } from './io/read-resource-log.ts';
 export { MANAGER_GROUP } from './io/ring-session.ts';
 export type * from './ports.ts';

@@ -5,7 +5,7 @@ import { effectiveTiming } from './local-configuration.ts';
 
 const formationMs = ({ tokenTimeoutMs, consensusTimeoutMs }: TimingView): number => tokenTimeoutMs + consensusTimeoutMs;
 
-test.each(['fast', 'default', 'wide-area'] as const)(
+test.each(['fast', 'default', 'wide-area', 'vm'] as const)(
   'the manager and the ring agree on the timeouts of %s',
   (profile) => {
     expect(suspicionTimeoutOf({ profile, values: {} })).toBe(TIMING_PROFILES[profile].suspicionTimeoutMs);

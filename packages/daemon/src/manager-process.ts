@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url';
 import { type Agents, type AgentsOptions, createAgents } from '@nyx/agents';
 import { type StartedApi, startApi } from '@nyx/api';
 import { listenForPrograms, type ManagerEnd, type RunningManager, startManager, type WatchedAddresses } from '@nyx/crm';
-import { listenAddresses } from '@nyx/crm/configuration';
+import { listenAddresses, pauseAllowanceMs } from '@nyx/crm/configuration';
 import { agentsBy, secretsIn } from '@nyx/doctor';
 import { assert, isNyxError, type Log } from '@nyx/foundation';
 import { connectRing, type Registry, type RingClient } from '@nyx/membership/client';
@@ -31,6 +31,7 @@ import { leaveOnStop } from './manager-leave.ts';
 import { ClientWatch } from './network/client-watch.ts';
 import { addressesOfHost, namesOfHost } from './network/names-of-host.ts';
 import { NetworkEvidence } from './network/network-evidence.ts';
+import { ResourceLogs } from './resource-logs.ts';
 import {
   MANAGER_CANNOT_LEAVE_STATUS,
   MANAGER_LEFT_STATUS,
@@ -59,7 +60,7 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
   const ring = await connectRing({ socketPath: join(runDirectory, 'ring.sock') });
   const supervision = await ring.supervise({
     name: MANAGER_SUPERVISION_NAME,
-    intervalMs: BEAT_LIMIT_MS,
+    intervalMs: BEAT_LIMIT_MS + pauseAllowanceMs(local.configuration.timing),
     recovery: 'report',
   });
   await supervision.start();
@@ -67,7 +68,10 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
   const programs = { directory: join(runDirectory, 'programs'), socket: join(runDirectory, 'programs.sock') };
   await layOutPrograms(programs.directory);
   const processes = await processesOf(log);
-  const agents = createAgents({ runDirectory, clock: monotonicClock, wallClock, log, programs, ...processes });
+  const logs = new ResourceLogs(stateDirectory, local.settings.self);
+  process.on('exit', () => logs.flushAtExit());
+  const logging = { log, onAgentLog: logs.add.bind(logs) };
+  const agents = createAgents({ runDirectory, clock: monotonicClock, wallClock, programs, ...logging, ...processes });
   const network = await NetworkEvidence.begin({ watched: linksOf(local), clock: monotonicClock, log });
   const agentsOf = agentsBy(agents.catalogue);
   await checkBootstrapFile(options, local, ring, agentsOf);
@@ -97,7 +101,7 @@ export async function runManager({ options, local, log }: ManagerProcessOptions)
   });
   const programCalls = await listenForPrograms(programs.socket, (call) => manager.answerProgram(call), log);
   stopped.then(() => leave(manager, log));
-  const api = await serveApi({ ring, manager, agents, options, local, log, disks, network });
+  const api = await serveApi({ ring, manager, agents, options, local, log, logs, disks, network });
   const end = await firstEnd(manager, ring);
   log.log(end.kind === 'left' ? 'info' : 'warn', 'the manager is exiting', { kind: end.kind, reason: end.reason });
   clearInterval(beat);
@@ -110,6 +114,7 @@ interface ApiSources extends ManagerProcessOptions {
   readonly ring: RingClient;
   readonly manager: RunningManager;
   readonly agents: Agents;
+  readonly logs: ResourceLogs;
   readonly disks: DrbdWatch;
   readonly network: NetworkEvidence;
 }
@@ -122,6 +127,7 @@ async function serveApi({
   options,
   local,
   log,
+  logs,
   disks,
   network,
 }: ApiSources): Promise<StartedApi> {
@@ -133,6 +139,7 @@ async function serveApi({
     registry: registryOnDemand(join(runDirectory, 'ring.sock')),
     doctor: examiner,
     shareAuditTrail: auditSurvey(ring, log),
+    askResourceLogs: await logs.share(ring, log),
     equipment: equipmentOf({ manager, agents, examiner, resolveSecret: secretsIn(options.secretsDirectory) }),
     certificateSource: () => certificateSource(local, network),
     clusterKey: currentKeyIn(local.settings.keyFile),

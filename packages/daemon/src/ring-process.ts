@@ -1,6 +1,6 @@
 /** Main function of the ring process: starts the ring and the manager, notifies systemd, and handles shutdown. */
 import { join } from 'node:path';
-import type { LocalSettings } from '@nyx/crm/configuration';
+import { type LocalSettings, pauseAllowanceMs } from '@nyx/crm/configuration';
 import type { Log } from '@nyx/foundation';
 import { type RingOptions, type SupervisionReport, startRing, type WatchdogHost } from '@nyx/membership';
 import type { DaemonOptions } from './command-line.ts';
@@ -71,7 +71,7 @@ export async function runRing(parts: RingProcessOptions): Promise<number> {
   );
   manager = superviseManager(commandLine, log, () => void leaveRing(ring, log));
   const notices = new ServiceNotices(service.isAvailable ? service.port : null, ring);
-  notices.start();
+  notices.start(pauseAllowanceMs(parts.settings.timing));
   const how = await Promise.race([ring.ended, leaveOnSignal({ ring, manager, notices, signals: process, log })]);
   await manager.end(how === 'left' ? MANAGER_EXIT_GRACE_MS : 0);
   notices.close();

@@ -18,7 +18,8 @@ export class ServiceNotices {
     this.#ring = ring;
   }
 
-  start(): void {
+  /** `pauseMs` is added to systemd's watchdog timeout, which keeps counting while the host is paused. */
+  start(pauseMs: number): void {
     const service = this.#service;
     if (service === null) return;
     const awaitReady = this.#every(READY_CHECK_MS, () => {
@@ -27,10 +28,13 @@ export class ServiceNotices {
       this.#timers.delete(awaitReady);
       service.ready(this.#sentence());
     });
-    if (service.watchdogIntervalMs === null) return;
+    const intervalMs = service.watchdogIntervalMs;
+    if (intervalMs === null) return;
+    const keepAlive = () => (pauseMs === 0 ? service.alive() : service.aliveFor(intervalMs + pauseMs));
+    keepAlive();
     // Send three keep-alives per interval, so that losing one does not get a healthy process killed.
-    this.#every(service.watchdogIntervalMs / 3, () => {
-      service.alive();
+    this.#every(intervalMs / 3, () => {
+      keepAlive();
       service.status(this.#sentence());
     });
   }

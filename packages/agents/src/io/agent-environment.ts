@@ -49,3 +49,10 @@ export function agentBaseEnvironment(additions: Readonly<Record<string, string>>
   }
   return { ...base, ...additions };
 }
+
+/**
+ * Returns the variables that make the agent with this first line log to stderr. The shell library of resource-agents does
+ * that by default, but its Python library discards all messages unless it is given a destination.
+ */
+export const loggingVariables = (firstLine: string): Readonly<Record<string, string>> =>
+  /^#!.*python/.test(firstLine) ? { HA_LOGFILE: '/dev/stderr' } : {};

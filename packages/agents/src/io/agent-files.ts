@@ -89,9 +89,12 @@ export async function isInitScriptEnabled(directory: string, script: string): Pr
   return (await Promise.all(levels)).flat().some((link) => /^S\d\d/.test(link) && link.slice(3) === script);
 }
 
+/** Returns the first line of the program at `path`, which names the interpreter of a script. */
+export const firstLineOf = async (path: string): Promise<string> =>
+  (await readFile(path, 'latin1')).slice(0, FIRST_LINE_MAX).split('\n', 1)[0] ?? '';
+
 /** Returns an error message if the interpreter of the script at `path` is missing, otherwise `null`. */
-export async function missingInterpreterError(path: string): Promise<string | null> {
-  const [firstLine = ''] = (await readFile(path, 'latin1')).slice(0, FIRST_LINE_MAX).split('\n', 1);
+export async function missingInterpreterError(path: string, firstLine: string): Promise<string | null> {
   const interpreter = /^#!\s*(\S+)/.exec(firstLine)?.[1];
   if (interpreter === undefined) return null;
   try {

@@ -9,6 +9,7 @@
 import { closeSync, readSync } from 'node:fs';
 import { Socket } from 'node:net';
 import type { MonotonicClock, WallClock } from '@nyx/foundation';
+import type { OutputReader } from './agent-log.ts';
 import { OutputTail } from './output-tail.ts';
 import type { PipePool } from './pipe-pool.ts';
 import { hasOrdinaryScheduling } from './process-identity.ts';
@@ -40,6 +41,8 @@ export interface AgentProcessRequest {
    */
   readonly knowsTimeout?: boolean;
   readonly stdoutBytesMax?: number;
+  /** Called for stdout and for stderr. Each reader gets all output of its stream as it arrives. */
+  readonly openReader?: () => OutputReader;
   /** The `cgroup.procs` file of the cgroup for the process and all its descendants. */
   readonly joinGroup?: string;
 }
@@ -97,16 +100,18 @@ class CapturedStream {
   readonly tail: OutputTail;
   readonly #fd: number;
   readonly #socket: Socket;
+  readonly #reader: OutputReader | undefined;
   #byteCount = 0;
   #slowRead: NodeJS.Timeout | null = null;
 
-  constructor(pipe: Pipe, bytesMax: number) {
+  constructor(pipe: Pipe, bytesMax: number, reader?: OutputReader) {
+    this.#reader = reader;
     this.tail = new OutputTail(bytesMax);
     this.#fd = pipe.readFd;
     this.#socket = new Socket({ fd: pipe.readFd, readable: true, writable: false });
     this.#socket.on('error', () => {});
     this.#socket.on('data', (chunk: Buffer) => {
-      this.tail.add(chunk);
+      this.#add(chunk);
       this.#byteCount += chunk.length;
       if (this.#byteCount <= EAGER_BYTES_MAX) return;
       this.#socket.pause();
@@ -119,15 +124,26 @@ class CapturedStream {
    * open.
    */
   drainAndClose(): void {
+    if (!this.#socket.destroyed) this.#drain();
     if (this.#slowRead) clearTimeout(this.#slowRead);
-    if (this.#socket.destroyed) return;
+    this.#reader?.end();
+  }
+
+  #add(chunk: Uint8Array): void {
+    this.tail.add(chunk);
+    this.#reader?.add(chunk);
+  }
+
+  #drain(): void {
     this.#socket.pause();
+    // Reading emits the data that a paused socket has buffered.
+    while (this.#socket.readableLength > 0) this.#socket.read();
     const buffer = Buffer.allocUnsafe(READ_BYTES);
     try {
       for (let drained = 0; drained < DRAIN_BYTES_MAX; ) {
         const byteCount = readSync(this.#fd, buffer);
         if (byteCount === 0) break;
-        this.tail.add(buffer.subarray(0, byteCount));
+        this.#add(buffer.subarray(0, byteCount));
         drained += byteCount;
       }
     } catch {
@@ -251,7 +267,7 @@ export async function startAgentProcess(
   try {
     const capture = async (bytesMax: number): Promise<[stream: CapturedStream, writeFd: number]> => {
       const pipe = await pipes.openOutput();
-      const stream = new CapturedStream(pipe, bytesMax);
+      const stream = new CapturedStream(pipe, bytesMax, request.openReader?.());
       childFds.push(pipe.writeFd);
       streams.push(stream);
       return [stream, pipe.writeFd];

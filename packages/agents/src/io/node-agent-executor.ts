@@ -4,7 +4,7 @@
  *
  * The guarantees are documented on the `AgentExecutor` interface.
  */
-import { assert, type Log, type MonotonicClock, type WallClock } from '@nyx/foundation';
+import { assert, type MonotonicClock, printable, type WallClock } from '@nyx/foundation';
 import type {
   AgentExecutor,
   DeathDetection,
@@ -18,6 +18,7 @@ import { describeOcfExit, OCF_EXIT } from '../core/ocf-exit-code.ts';
 import { isRecurringFailure, recurringReportCause } from '../core/recurring-report.ts';
 import { ResourceQueue } from '../core/resource-queue.ts';
 import { type OperationRun, operationResult, type ResourceAgentClass, withoutRun } from './agent-class.ts';
+import type { AgentLog } from './agent-log.ts';
 import type { OperationRecords } from './operation-records.ts';
 
 /** How long a running recurring operation may block a one-time operation before it is killed. */
@@ -59,7 +60,7 @@ export interface AgentExecutorParts {
   readonly deathWatch: DeathWatch;
   readonly clock: MonotonicClock;
   readonly wallClock: WallClock;
-  readonly log: Log;
+  readonly log: AgentLog;
 }
 
 interface Single {
@@ -206,6 +207,7 @@ export class NodeAgentExecutor implements AgentExecutor {
     const runs = [...this.#lanes.values()].flatMap(({ run }) => run ?? []);
     for (const run of runs) run.cancel();
     await Promise.all(runs.map((run) => run.outcome));
+    this.#parts.log.close();
   }
 
   #lane(resource: string): Lane {
@@ -369,13 +371,12 @@ export class NodeAgentExecutor implements AgentExecutor {
   }
 
   #logResult(request: OperationRequest, result: OperationResult): void {
-    const { resource, action, agent, operationId, intervalMs } = request;
+    const { action, agent, operationId, intervalMs } = request;
     // A success with an exit reason is only a partial success, and is logged as a warning.
     const isSuccess = result.exitCode === OCF_EXIT.success && result.exitReason === '';
-    const isExpected = result.status === 'done' && (isSuccess || action === 'monitor');
-    this.#parts.log.log(isExpected ? 'info' : 'warn', `${action} of ${resource}: ${this.#describeResult(result)}`, {
-      resource,
-      action,
+    const isExpected = result.status === 'done' && (isSuccess || action === 'monitor') && intervalMs === 0;
+    const text = { level: isExpected ? 'info' : 'warn', message: printable(this.#describeResult(result)) } as const;
+    this.#parts.log.write(request, text, {
       agent,
       operationId,
       intervalMs,
@@ -383,8 +384,6 @@ export class NodeAgentExecutor implements AgentExecutor {
       exitCode: result.exitCode,
       durationMs: Math.round(result.durationMs),
       ...(result.handedOver === undefined ? {} : { handedOver: result.handedOver }),
-      ...(result.stdoutTail && { stdout: result.stdoutTail }),
-      ...(result.stderrTail && { stderr: result.stderrTail }),
     });
   }
 

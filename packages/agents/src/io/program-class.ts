@@ -15,8 +15,9 @@ import {
   unimplemented,
   withoutRun,
 } from './agent-class.ts';
-import { agentBaseEnvironment } from './agent-environment.ts';
-import { type AgentFile, type AgentFileOrMissing, missingInterpreterError } from './agent-files.ts';
+import { agentBaseEnvironment, loggingVariables } from './agent-environment.ts';
+import { type AgentFile, type AgentFileOrMissing, firstLineOf, missingInterpreterError } from './agent-files.ts';
+import type { AgentLog } from './agent-log.ts';
 import {
   type AgentProcess,
   type AgentProcessContext,
@@ -123,6 +124,7 @@ export class ProgramClass implements ResourceAgentClass {
   readonly #records: OperationRecords;
   readonly #surroundings: AgentProcessContext;
   readonly #groups: AgentGroups;
+  readonly #log: AgentLog;
 
   constructor(
     convention: ProgramConvention,
@@ -130,12 +132,14 @@ export class ProgramClass implements ResourceAgentClass {
     records: OperationRecords,
     surroundings: AgentProcessContext,
     groups: AgentGroups,
+    log: AgentLog,
   ) {
     this.#convention = convention;
     this.#environment = environment;
     this.#records = records;
     this.#surroundings = surroundings;
     this.#groups = groups;
+    this.#log = log;
   }
 
   run(request: OperationRequest): OperationRun {
@@ -146,9 +150,10 @@ export class ProgramClass implements ResourceAgentClass {
     const execute = async (): Promise<RunOutcome> => {
       const agent = await this.#convention.find(request.agent);
       if ('missing' in agent) return withoutRun('not-installed', agent.missing, now(), 'NYX_AGENT_NOT_INSTALLED');
+      const firstLine = await firstLineOf(agent.path);
       // Check for a missing interpreter here. The wrapper shell that joins the cgroup would report it with an exit code
       // that agents also use.
-      const flaw = await missingInterpreterError(agent.path);
+      const flaw = await missingInterpreterError(agent.path, firstLine);
       if (flaw !== null) return notLaunched(flaw, now());
       const argument = this.#convention.argument(request);
       if (argument === null) return unimplemented(request, now());
@@ -156,7 +161,11 @@ export class ProgramClass implements ResourceAgentClass {
       const record = this.#records.begin(request);
       try {
         const group = this.#groups.groupFor(request);
-        const base = { ...agentBaseEnvironment(this.#environment), [OPERATION_MARKER]: record.marker };
+        const base = {
+          ...loggingVariables(firstLine),
+          ...agentBaseEnvironment(this.#environment),
+          [OPERATION_MARKER]: record.marker,
+        };
         const process = await startAgentProcess(
           {
             file: agent.path,
@@ -165,7 +174,9 @@ export class ProgramClass implements ResourceAgentClass {
             timeoutMs: request.timeoutMs,
             knowsTimeout: true,
             ...(group === null ? {} : { joinGroup: group }),
-            ...(request.action === 'meta-data' ? { stdoutBytesMax: METADATA_BYTES_MAX } : {}),
+            ...(request.action === 'meta-data'
+              ? { stdoutBytesMax: METADATA_BYTES_MAX }
+              : { openReader: () => this.#log.reader(request) }),
           },
           this.#surroundings,
           (pid) => record.started(pid),

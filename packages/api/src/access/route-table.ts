@@ -53,6 +53,8 @@ export const ROUTE_TABLE: Readonly<Record<string, Access>> = {
   'POST /api/v1/simulate': 'viewer',
   'POST /api/v1/plan': 'viewer',
 
+  // An agent may print data of its service, which Nyx cannot recognize and redact.
+  'GET /api/v1/resources/:id/logs': 'operator',
   'POST /api/v1/nodes/standby': 'operator',
   'POST /api/v1/nodes/unstandby': 'operator',
   'POST /api/v1/nodes/:name/standby': 'operator',

@@ -22,7 +22,7 @@ const actionOf = ({ is404, routeOptions }: FastifyRequest): string =>
   is404 ? 'unknownRoute' : (routeOptions.schema?.operationId ?? 'authenticate');
 
 const isChange = (request: FastifyRequest): boolean =>
-  request.method !== 'GET' && !request.is404 && !QUERIES.includes(actionOf(request));
+  !['GET', 'HEAD', 'OPTIONS'].includes(request.method) && !request.is404 && !QUERIES.includes(actionOf(request));
 
 const isSensitiveRead = (request: FastifyRequest): boolean =>
   request.clientAddress !== null &&

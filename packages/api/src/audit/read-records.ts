@@ -1,7 +1,6 @@
 /** Reads, filters and merges audit records. */
-import { open } from 'node:fs/promises';
 import { type AuditQuery, AuditRecord, type NodeAuditRecords } from '@nyx/crm/contract';
-import { previousFileOf } from '@nyx/foundation/files';
+import { readRotatedJson } from '@nyx/foundation/files';
 import { Compile } from 'typebox/compile';
 
 const LIMIT_DEFAULT = 100;
@@ -26,33 +25,15 @@ export function newestOf(parts: readonly NodeAuditRecords[], { limit = LIMIT_DEF
   return { records: all.slice(-limit), isTruncated: all.length > limit || parts.some((part) => part.isTruncated) };
 }
 
-function parseRecord(line: string): AuditRecord | null {
-  try {
-    const record: unknown = JSON.parse(line);
-    return validator.Check(record) ? record : null;
-  } catch {
-    return null;
-  }
-}
-
-/**
- * Returns the newest matching records in both generations of a file, and skips damaged lines. Reads in chunks, so that the
- * manager's own work continues in between.
- */
+/** Returns the newest matching records in both generations of a file, and skips damaged lines. */
 export async function readRecords(path: string, query: AuditQuery): Promise<NodeAuditRecords> {
   const matches = selection(query);
   const records = new Map<string, AuditRecord>();
-  for (const generation of [previousFileOf(path), path]) {
-    const file = await open(generation).catch((error: NodeJS.ErrnoException) => {
-      if (error.code !== 'ENOENT') throw error;
-    });
-    for await (const line of file?.readLines() ?? []) {
-      const record = parseRecord(line);
-      if (record === null) continue;
-      // The result of an action supersedes the record of its start.
-      records.delete(record.id);
-      if (matches(record)) records.set(record.id, record);
-    }
+  for await (const record of readRotatedJson(path)) {
+    if (!validator.Check(record)) continue;
+    // The result of an action supersedes the record of its start.
+    records.delete(record.id);
+    if (matches(record)) records.set(record.id, record);
   }
   return newestOf([{ records: [...records.values()], isTruncated: false }], query);
 }

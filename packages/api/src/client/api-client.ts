@@ -20,6 +20,8 @@ import type {
   NodeStatus,
   Recovery,
   Registry,
+  ResourceLogListing,
+  ResourceLogQuery,
   ResourceStatus,
   RevisionWithDocument,
   RingOperations,
@@ -52,6 +54,7 @@ import type {
   SignInCode,
   TokenSummary,
 } from '../schemas.ts';
+import { askAllNodes } from './ask-all-nodes.ts';
 import { type AuditCalls, auditCalls } from './audit-calls.ts';
 import { messagesOfStream } from './event-stream.ts';
 import { withChanged, withCurrentNames } from './older-status.ts';
@@ -138,6 +141,7 @@ export interface ApiClient {
   /** The registry of the node that serves the request. */
   readonly registry: Registry;
   readonly audit: AuditCalls;
+  resourceLog(id: string, query: ResourceLogQuery): Promise<ResourceLogListing>;
   /** Replaces the cluster key on all nodes. May take up to a minute. */
   rotateKey(): Promise<RingReport>;
   /** Makes the node that serves the request reload keys, nodes and links from its files. */
@@ -340,6 +344,7 @@ export function createApiClient(endpoint: Endpoint, reason = ''): ApiClient {
     ...ringCalls(transport),
     registry: registryCalls(transport),
     audit: auditCalls(transport),
+    resourceLog: (id, query) => askAllNodes(transport, `/api/v1/resources/${encodeURIComponent(id)}/logs`, query),
     ...accessCalls(transport),
     ...userCalls(transport, change),
     status: () => ask<StatusView>('/api/v1/status', { timeoutMs: STATUS_TIMEOUT_MS }).then(withCurrentNames),

@@ -1,5 +1,6 @@
 /** The client's calls for the audit trail. */
 import type { AuditListing, AuditQuery, LocalAction } from '@nyx/crm/contract';
+import { askAllNodes } from './ask-all-nodes.ts';
 import type { Transport } from './transport.ts';
 
 const PATH = '/api/v1/audit';
@@ -11,9 +12,6 @@ export interface AuditCalls {
 }
 
 export const auditCalls = (transport: Transport): AuditCalls => ({
-  list(filters) {
-    const query = Object.fromEntries(Object.entries(filters).map(([name, value]) => [name, String(value)]));
-    return transport.request('GET', PATH, { query, timeoutMs: 30_000 }) as Promise<AuditListing>;
-  },
+  list: (query) => askAllNodes(transport, PATH, query),
   record: async (body) => void (await transport.request('POST', PATH, { body })),
 });

@@ -24,7 +24,7 @@ import { RemoteAccess, type RemoteAccessOptions } from './remote-access.ts';
 import { listenOnSocket } from './servers.ts';
 import { Sessions } from './sessions.ts';
 
-export interface StartApiOptions extends RemoteAccessOptions {
+export interface StartApiOptions extends RemoteAccessOptions, Pick<RouteOptions, 'askResourceLogs'> {
   readonly service: ClusterService;
   /** Offers this node's audit records to its peers, and returns the function that asks for theirs. */
   readonly shareAuditTrail?: (read: AuditTrail['read']) => Promise<RouteOptions['askAuditTrails']>;

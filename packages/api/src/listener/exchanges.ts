@@ -9,7 +9,7 @@ import type { Http2ServerRequest } from 'node:http2';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { isNyxError, NyxError } from '@nyx/foundation';
-import { PUBLIC_ROUTES } from '../access/public-routes.ts';
+import { isHealthCheck, PUBLIC_ROUTES } from '../access/public-routes.ts';
 import { REQUEST_TIMEOUT_MS } from '../io/servers.ts';
 import { pathOf, problemHeaders, problemOf } from '../server/problem.ts';
 import { RequestBodies, sendBody, WriteQueue } from './bodies.ts';
@@ -26,6 +26,8 @@ const REQUESTS = 256;
 const HEADER_BYTES_MAX = 16 * 1024;
 /** How long the body of a request without a valid token may take to arrive. */
 const ANONYMOUS_TIMEOUT_MS = 5000;
+/** A health check fails if the manager does not answer within this time. */
+const HEALTH_CHECK_TIMEOUT_MS = 2000;
 
 /** The name under which all requests share one memory limit until their tokens are verified. */
 const UNVERIFIED = 'the group of unverified clients';
@@ -99,10 +101,11 @@ export class Exchanges {
     if (this.#pages.answer(request, response, this.#anonymousQueue(request))) return;
     try {
       const exchange = { request, response };
-      const isPublic = PUBLIC_ROUTES.includes(routeOf(request));
-      const body = await (isPublic ? this.#readPublic(exchange) : this.#readAuthenticated(exchange, arrival));
+      const isCheck = isHealthCheck(routeOf(request));
+      const isPublic = isCheck || PUBLIC_ROUTES.includes(routeOf(request));
+      const body = await (isPublic ? this.#readPublic(exchange, isCheck) : this.#readAuthenticated(exchange, arrival));
       if (carrier.destroyed) return;
-      const answer = await this.#upstream.forward(exchange, body);
+      const answer = await this.#upstream.forward(exchange, body, isCheck ? HEALTH_CHECK_TIMEOUT_MS : undefined);
       const { connection: _, 'keep-alive': __, 'transfer-encoding': ___, ...headers } = answer.headers;
       response.writeHead(answer.statusCode ?? 500, headers);
       void sendBody(response, answer, isPublic ? this.#anonymousQueue(request) : new WriteQueue());
@@ -125,9 +128,9 @@ export class Exchanges {
     return queue;
   }
 
-  async #readPublic(exchange: Exchange): Promise<Buffer> {
+  async #readPublic(exchange: Exchange, isCheck: boolean): Promise<Buffer> {
     const body = await this.#bodies.read(exchange.request, exchange.response, null);
-    await this.#upstream.unverifiedTurn(exchange);
+    await this.#upstream.unverifiedTurn(exchange, isCheck ? 'healthChecks' : 'others');
     return body;
   }
 

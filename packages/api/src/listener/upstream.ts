@@ -19,6 +19,7 @@ import { CALLER_PATH, type Caller } from './messages.ts';
 const HEADERS_READ = ['accept', 'authorization', 'content-type', 'last-event-id'] as const;
 /** Clients without a verified token together reach the manager at most 100 times a second. */
 const UNVERIFIED_INTERVAL_MS = 10;
+const HEALTH_CHECK_INTERVAL_MS = 5;
 const CALLERS_MAX = 1024;
 
 export interface Exchange {
@@ -30,7 +31,11 @@ const keyOf = ({ headers }: IncomingMessage): string => hash('sha256', headers.a
 
 export class Upstream {
   readonly #socketPath: string;
-  readonly #unverified = new FairQueue(UNVERIFIED_INTERVAL_MS);
+  /** Health checks have their own queue, so that a flood of sign-ins cannot take a service out of its load balancer. */
+  readonly #unverified = {
+    healthChecks: new FairQueue(HEALTH_CHECK_INTERVAL_MS),
+    others: new FairQueue(UNVERIFIED_INTERVAL_MS),
+  };
   /** The callers by the digest of their token, oldest first. */
   readonly #callers = new Map<string, Caller>();
 
@@ -46,7 +51,7 @@ export class Upstream {
 
   /** Has the manager verify the request's token. Rejects with the manager's error. */
   async verify(exchange: Exchange): Promise<Caller> {
-    await this.unverifiedTurn(exchange);
+    await this.unverifiedTurn(exchange, 'others');
     const answer = await this.#send(exchange, { method: 'GET', path: CALLER_PATH }, Buffer.alloc(0));
     if (answer.statusCode !== 200) {
       const { code, detail, remedy, data = {} } = (await json(answer)) as Problem;
@@ -60,14 +65,14 @@ export class Upstream {
   }
 
   /** Resolves when a request without a verified token may go to the manager. */
-  unverifiedTurn({ request, response }: Exchange): Promise<void> {
-    return this.#unverified.turn(clientNetworkOf(request.socket.remoteAddress ?? ''), response);
+  unverifiedTurn({ request, response }: Exchange, queue: 'healthChecks' | 'others'): Promise<void> {
+    return this.#unverified[queue].turn(clientNetworkOf(request.socket.remoteAddress ?? ''), response);
   }
 
-  /** Forwards a complete request, and resolves once the manager's response has started. */
-  async forward(exchange: Exchange, body: Buffer): Promise<IncomingMessage> {
+  /** Forwards a complete request, and resolves once the manager's response has started. Rejects after `timeoutMs`. */
+  async forward(exchange: Exchange, body: Buffer, timeoutMs?: number): Promise<IncomingMessage> {
     const { request } = exchange;
-    const answer = await this.#send(exchange, { method: request.method, path: request.url }, body);
+    const answer = await this.#send(exchange, { method: request.method, path: request.url, timeout: timeoutMs }, body);
     // The manager answers a revoked token with 429 instead of 401 once the client has sent too many.
     if (answer.statusCode === 401 || answer.statusCode === 429) this.#callers.delete(keyOf(request));
     return answer;
@@ -94,6 +99,7 @@ export class Upstream {
         },
       });
       response.once('close', () => onward.destroy());
+      onward.once('timeout', () => onward.destroy());
       onward.on('error', reject).once('response', resolve).end(body);
     });
   }

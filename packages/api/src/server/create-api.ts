@@ -19,8 +19,10 @@ import { agentRoutes, testRoutes } from '../routes/equipment-routes.ts';
 import { eventRoutes, outageRoutes } from '../routes/event-routes.ts';
 import { explanationRoutes } from '../routes/explanation-routes.ts';
 import { failoverTestRoutes } from '../routes/failover-test-routes.ts';
+import { healthRoutes } from '../routes/health-routes.ts';
 import { joiningRoutes } from '../routes/joining-routes.ts';
 import { localNodeRoutes } from '../routes/local-node-routes.ts';
+import { logRoutes } from '../routes/log-routes.ts';
 import { maintenanceRoutes } from '../routes/maintenance-routes.ts';
 import { attributeRoutes, nodeRoutes } from '../routes/node-routes.ts';
 import { recoveryRoutes } from '../routes/recovery-routes.ts';
@@ -132,6 +134,7 @@ const ROUTE_PLUGINS = [
   failoverTestRoutes,
   maintenanceRoutes,
   resourceRoutes,
+  logRoutes,
   eventRoutes,
   configurationRoutes,
   ticketRoutes,
@@ -272,6 +275,7 @@ export async function createApi(options: ApiOptions): Promise<FastifyInstance> {
     transformObject: (document) => completeDocument('openapiObject' in document ? document.openapiObject : {}),
   });
   await app.register(rootRoutes, routeOptions);
+  await app.register(healthRoutes, routeOptions);
   for (const plugin of ROUTE_PLUGINS) await app.register(plugin, { ...routeOptions, prefix: '/api/v1' });
   await app.ready();
   return app;

@@ -9,6 +9,8 @@ import type {
   NodeAuditRecords,
   Registry,
   ReplicatedVolume,
+  ResourceLogPart,
+  ResourceLogQuestion,
   StatusView,
   Warning,
 } from '@nyx/crm/contract';
@@ -28,6 +30,8 @@ export interface RouteOptions {
   readonly askAuditTrails?:
     | ((query: AuditQuery, limitMs: number) => Promise<ReadonlyMap<number, NodeAuditRecords>>)
     | undefined;
+  /** Returns the agent logs of the nodes that answer in time, by node ID. Never rejects. */
+  readonly askResourceLogs?: (question: ResourceLogQuestion) => Promise<ReadonlyMap<number, ResourceLogPart>>;
   readonly doctor: Doctor;
   readonly equipment: Equipment;
   /** Returns the event log entries about outages, including those that the event log has already discarded. */

@@ -31,11 +31,6 @@ function headLine(status: StatusView, { columns, styles }: ScreenOptions): strin
 const section = (title: string, lines: readonly string[], styles: Styles): string[] =>
   lines.length === 0 ? [] : ['', styles.bold(title), ...lines];
 
-const MINUTE_MS = 60_000;
-/** Returns the time one minute before `at`, in UTC so that `journalctl --since` reads it correctly in any time zone. */
-const logTime = (at: string): string =>
-  `${new Date(Date.parse(at) - MINUTE_MS).toISOString().slice(0, 16).replace('T', ' ')} UTC`;
-
 /**
  * Formats the exit code with its meaning, and the failure reason, without repeating either. Exit codes 0 and 1 are too
  * generic to explain.
@@ -62,7 +57,7 @@ function failureLines(failures: readonly FailureStatus[], now: string, { columns
   const last = failures.reduce((latest, failure) => (failure.at > latest.at ? failure : latest));
   return [
     ...lines,
-    `    → see the log on ${last.node}: journalctl --since "${logTime(last.at)}"`,
+    `    → see the log: nyxctl logs ${last.resource.replace(/:\d+$/, '')} --node ${last.node}`,
     `    → after fixing the cause: nyxctl cleanup${only}`,
   ];
 }

@@ -52,6 +52,7 @@ export const FENCING_GRACE_PERIOD_MS: Readonly<Record<TimingProfile, number>> = 
   fast: 500,
   default: 1500,
   'wide-area': 8000,
+  vm: 35_000,
 };
 
 /** The default fence agent timeout. Most BMCs respond within seconds, but some need almost a minute. */

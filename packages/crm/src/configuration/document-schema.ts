@@ -50,15 +50,14 @@ const Node = Mapping({
   ),
 });
 
+const Profile = (description: string) => OneOf(['fast', 'default', 'wide-area', 'vm'], description, { vm: 5 });
+
 const Timing = Type.Union([
-  OneOf(['fast', 'default', 'wide-area'], 'A timing profile.'),
+  Profile('A timing profile.'),
   Mapping(
     {
       profile: Type.Optional(
-        OneOf(
-          ['fast', 'default', 'wide-area'],
-          'The timing profile that supplies the timing values that are not set explicitly.',
-        ),
+        Profile('The timing profile that supplies the timing values that are not set explicitly.'),
       ),
       'heartbeat-interval': Type.Optional(Duration('The interval between heartbeats on each link.', 5, 10 * SECOND)),
       'suspicion-timeout': Type.Optional(

@@ -89,7 +89,7 @@ export {
 export { pathAsWritten } from './renamed-keys.ts';
 export { DRBD_HANDLER_REMEDY, PACEMAKER_DRBD_HANDLERS, replicatedDisks } from './replicated-disks.ts';
 export { unsafeRequirements, weakRequirementOf, withHonoredRequirements } from './requirements.ts';
-export { detectionSkewMs, ringFormationExcessMs, suspicionTimeoutOf } from './ring-timing.ts';
+export { detectionSkewMs, pauseAllowanceMs, ringFormationExcessMs, suspicionTimeoutOf } from './ring-timing.ts';
 export { type SchemaNode, schemaNode } from './schema-vocabulary.ts';
 export { stoppingBefore } from './stop-order.ts';
 export { toDocument } from './to-document.ts';

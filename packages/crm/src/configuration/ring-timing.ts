@@ -22,11 +22,19 @@ const RING_TIMEOUTS = {
   fast: { suspicionTimeoutMs: 96, tokenTimeoutMs: 400, consensusTimeoutMs: 480 },
   default: { suspicionTimeoutMs: 350, tokenTimeoutMs: 1000, consensusTimeoutMs: 1200 },
   'wide-area': { suspicionTimeoutMs: 3000, tokenTimeoutMs: 8000, consensusTimeoutMs: 9600 },
+  vm: { suspicionTimeoutMs: 35_000, tokenTimeoutMs: 38_000, consensusTimeoutMs: 40_000 },
 } as const satisfies Record<TimingProfile, TimingConfiguration['values']>;
 
 /** Returns after how many milliseconds without a response the ring suspects a peer. */
 export const suspicionTimeoutOf = ({ profile, values }: TimingConfiguration): number =>
   values.suspicionTimeoutMs ?? RING_TIMEOUTS[profile].suspicionTimeoutMs;
+
+/**
+ * Returns the milliseconds to add to a timeout that must outlast a paused host. Measuring local pauses would not do, because
+ * an agent also waits for a paused peer: for its replicated disk, or for the ring to deliver an attribute.
+ */
+export const pauseAllowanceMs = (timing: TimingConfiguration): number =>
+  timing.profile === 'vm' ? suspicionTimeoutOf(timing) : 0;
 
 /** Returns by how many more milliseconds than with the default profile two nodes can differ in detecting a partition. */
 export const detectionExcessMs = (timing: TimingConfiguration): number =>

@@ -26,9 +26,19 @@ import type { StatusView } from './status-view.ts';
  */
 export type CheckScope = 'host' | 'document';
 
+/** A load balancer's question about a resource, group or clone. */
+export interface ServiceCheck {
+  readonly id: string;
+  readonly role?: 'promoted' | 'unpromoted';
+  /** Whether the last known state counts while no monitor runs. */
+  readonly acceptsUnmonitored: boolean;
+}
+
 export interface ClusterQueries {
   status(): StatusView;
   monitoring(): MonitoringView;
+  /** True if the service runs on this node, the node is quorate and its ring responds. Does not run the scheduler. */
+  isServing(check: ServiceCheck): boolean;
   /**
    * Calls `listener` after the status changes, at most once per event-loop tick. Returns a function that unsubscribes.
    */

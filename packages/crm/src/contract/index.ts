@@ -1,6 +1,6 @@
 export type { Registry, RegistryEntry, RegistryType, RegistryWatch } from '@nyx/membership/client';
 export { AuditListing, AuditQuery, AuditRecord, LocalAction, NodeAuditRecords } from './audit.ts';
-export type { CheckScope, ClusterCommands, ClusterQueries, ClusterService } from './cluster-service.ts';
+export type { CheckScope, ClusterCommands, ClusterQueries, ClusterService, ServiceCheck } from './cluster-service.ts';
 export {
   ClusterCommand,
   CommandAcceptance,
@@ -41,6 +41,14 @@ export type { MonitoredLocation, MonitoredNode, MonitoringView } from './monitor
 export { Override } from './overrides.ts';
 export { Recovery, UnconfirmedNode } from './recovery.ts';
 export type { ReplicatedVolume, ReplicationCounters } from './replicated-volume.ts';
+export {
+  mergeLogParts,
+  ResourceLogLine,
+  ResourceLogListing,
+  ResourceLogPart,
+  ResourceLogQuery,
+  ResourceLogQuestion,
+} from './resource-log.ts';
 export { ExpectedVotesReport, type RingOperations, RingReport } from './ring-operations.ts';
 export { RingView } from './ring-view.ts';
 export { SimulatedResource, type Simulation, SimulationRequest, SimulationSchema } from './simulation.ts';

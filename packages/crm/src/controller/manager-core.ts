@@ -98,7 +98,7 @@ export class ManagerCore {
     this.#replica.integrity.guard('using the witness', () => {
       if (this.#witness.take(input, this.#effects)) this.#noteChange();
     });
-    this.#freeze.finishStep(this.#isDc(), this.#quorate, this.#effects);
+    this.#freeze.finishStep(this.#isDc(), this.quorate, this.#effects);
     return this.#effects;
   }
 
@@ -191,7 +191,7 @@ export class ManagerCore {
     if (
       !inSync ||
       !configuration ||
-      !may({ state, configuration, partitionRole, quorate: this.#quorate }, 'query-power')
+      !may({ state, configuration, partitionRole, quorate: this.quorate }, 'query-power')
     )
       return null;
     return { self: this.#options.self, state, configuration, nowMs: this.#nowMs };
@@ -319,7 +319,7 @@ export class ManagerCore {
   }
 
   /** Whether the members have quorum, or an operator has forced them to continue without it. */
-  get #quorate(): boolean {
+  get quorate(): boolean {
     return (this.#ring.quorate && !this.#witness.hasLostQuorum) || this.#isRecovered;
   }
 
@@ -367,7 +367,7 @@ export class ManagerCore {
       configuration,
       partitionRole,
       epochMs: this.#epochMs,
-      quorate: this.#quorate,
+      quorate: this.quorate,
       isRecovered: this.#isRecovered,
       ready: inSync && isNodeOnline(state, this.#options.self.name),
       reason: this.#localRole.reason,
@@ -438,12 +438,12 @@ export class ManagerCore {
   schedulerModel(): ClusterModel | null {
     const { state, configuration, inSync } = this.#replica;
     if (configuration === null || !inSync) return null;
-    return clusterModel({ state, configuration, epochMs: this.#epochMs, quorate: this.#quorate });
+    return clusterModel({ state, configuration, epochMs: this.#epochMs, quorate: this.quorate });
   }
 
   /** The input for a dry run of a command. */
   dryRunBasis(): DryRunBasis {
-    return dryRunBasisOf(this.#ownContext(), this.#quorate);
+    return dryRunBasisOf(this.#ownContext(), this.quorate);
   }
 
   /** Whether a resource may be running on this node. True if this member cannot know. */

@@ -10,6 +10,7 @@ import type {
   ProgramCall,
   ProgramCluster,
 } from '../agent-programs/program-call.ts';
+import { pauseAllowanceMs } from '../configuration/index.ts';
 import type { ClusterService } from '../contract/cluster-service.ts';
 import type { ClusterCommand } from '../contract/commands.ts';
 import type { JournalEntry } from '../contract/journal.ts';
@@ -24,7 +25,7 @@ type Written = Effects['attributesWritten'][number];
 export interface AgentProgramsParts {
   readonly self: ProgramCluster['self'];
   readonly cluster: string;
-  readonly core: Pick<ManagerCore, 'schedulerModel' | 'state'>;
+  readonly core: Pick<ManagerCore, 'configuration' | 'schedulerModel' | 'state'>;
   readonly service: Pick<ClusterService, 'submit' | 'simulate' | 'eventsAfter' | 'onEvent'>;
   readonly promotionClaims: Pick<PromotionClaims, 'forHandler'>;
   readonly feed: (input: InputBody) => void;
@@ -120,7 +121,8 @@ export class AgentPrograms {
     const writeId = `write-${this.#writeCount}`;
     const answer = Promise.withResolvers<Written | null>();
     this.#writes.set(writeId, answer.resolve);
-    const timer = setTimeout(() => answer.resolve(null), READY_WAIT_MS);
+    const timing = this.#parts.core.configuration?.timing;
+    const timer = setTimeout(() => answer.resolve(null), READY_WAIT_MS + (timing ? pauseAllowanceMs(timing) : 0));
     this.#parts.feed({ type: 'write-attributes', writeId, changes });
     const written = await answer.promise;
     clearTimeout(timer);

@@ -9,7 +9,7 @@ import type { RingClient } from '@nyx/membership/client';
 import type { ClusterModel, Schedule } from '@nyx/scheduler';
 import type { ProgramAnswer, ProgramCall } from '../agent-programs/program-call.ts';
 import type { ClusterConfiguration, KnownAgents } from '../configuration/index.ts';
-import type { CheckScope, ClusterService } from '../contract/cluster-service.ts';
+import type { CheckScope, ClusterService, ServiceCheck } from '../contract/cluster-service.ts';
 import type {
   ClusterCommand,
   CommandAcceptance,
@@ -33,6 +33,7 @@ import { documentRevisions, type KeptDocument } from '../controller/state/docume
 import type { AlertPort, ClientPort, NetworkEvidencePort, ReplicationPort } from '../ports.ts';
 import { QueryWorker, rejectIfInvalid } from '../query-worker/index.ts';
 import { renderEntry } from '../reporting/catalog.ts';
+import { LocalServices } from '../status/local-services.ts';
 import { monitoringView } from '../status/monitoring-view.ts';
 import { whatIfQuestion } from '../status/witness-what-if.ts';
 import { type AdmissionHost, admitNode, previewAdmission } from './admit-node.ts';
@@ -124,6 +125,7 @@ class Manager implements RunningManager {
   readonly #localSync: LocalSync;
   readonly #queryWorker: QueryWorker;
   readonly #store: StateStore;
+  readonly #services = new LocalServices();
   readonly #statusListeners = new Set<(status: StatusView) => void>();
   readonly #eventListeners = new Set<(entry: JournalEntry) => void>();
   readonly #commands: PendingCommands;
@@ -225,6 +227,7 @@ class Manager implements RunningManager {
   #feed(input: InputBody): void {
     if (this.#over) return;
     const { clock, wallClock } = this.#options;
+    this.#services.noteInput(input, clock.nowMs());
     this.#carryOut(this.#core.step({ nowMs: clock.nowMs(), epochMs: wallClock.epochMs(), ...input }));
   }
 
@@ -238,6 +241,7 @@ class Manager implements RunningManager {
     // Before starting resources, tell the ring process, so that the watchdog already protects them.
     if (effects.statusChanged || effects.agents.length > 0) this.#session.tellOccupied(this.#core.mayRunSomething());
     for (const work of effects.witness) this.#witness.carryOut(work);
+    for (const work of effects.agents) this.#services.noteWork(work, this.#options.clock.nowMs());
     for (const work of effects.agents) this.#agents.carryOut(work);
     for (const { id, incarnation } of effects.fenced) void this.#session.reportFenced(id, incarnation);
     for (const { id, incarnation } of effects.evicted) void this.#session.giveUp(id, incarnation);
@@ -330,6 +334,12 @@ class Manager implements RunningManager {
 
   status(): StatusView {
     return this.#core.status();
+  }
+
+  isServing(check: ServiceCheck): boolean {
+    const { configuration, quorate } = this.#core;
+    if (this.#over || !configuration || !quorate || !this.#session.isCurrent) return false;
+    return this.#services.isRunning(configuration, check, this.#options.clock.nowMs());
   }
 
   monitoring(): MonitoringView {

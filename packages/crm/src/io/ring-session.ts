@@ -10,6 +10,7 @@ import type { GroupConfiguration, GroupHandle, GroupMember, RingClient, RingStat
 import { detectionSkewMs } from '../configuration/index.ts';
 import type { InputBody } from '../controller/effects.ts';
 import type { MessageBody } from '../controller/messages.ts';
+import { isRingViewCurrent } from '../status/local-services.ts';
 import { decodeMessage, encodeManagerMessage } from './codec.ts';
 
 export const MANAGER_GROUP = 'nyx.manager';
@@ -44,6 +45,7 @@ export class RingSession {
   #members: readonly GroupMember[] = [];
   #lost: ReadonlySet<string> = new Set();
   #reportedOccupied = true;
+  #polled: { readonly status: RingStatus; readonly askedMs: number } | null = null;
 
   constructor(
     ring: RingClient,
@@ -169,9 +171,16 @@ export class RingSession {
     await this.#sending;
   }
 
+  /** False if the ring process hangs, or has not caught up with a stall yet. */
+  get isCurrent(): boolean {
+    return this.#polled !== null && isRingViewCurrent(this.#polled.status, performance.now() - this.#polled.askedMs);
+  }
+
   async #pollLinks(): Promise<void> {
+    const askedMs = performance.now();
     const status = await within(this.#ring.status(), LINK_POLL_MS);
     if (status) {
+      this.#polled = { status, askedMs };
       const skewMs = detectionSkewMs([status.timing, ...status.differingTimings]);
       // A ring from an earlier release, which keeps running after an upgrade, does not report conflicting peers.
       const { links, refusedPeers, conflictingPeers } = status;

@@ -213,7 +213,7 @@ function resource(chunk: Chunk): fc.Arbitrary<ResourceConfiguration> {
 }
 
 const timing: fc.Arbitrary<TimingConfiguration> = fc.record({
-  profile: fc.constantFrom('fast', 'default', 'wide-area'),
+  profile: fc.constantFrom('fast', 'default', 'wide-area', 'vm'),
   values: fc.record(
     { heartbeatIntervalMs: between(5, 10_000), consensusTimeoutMs: between(10, 300_000) },
     { requiredKeys: [] },

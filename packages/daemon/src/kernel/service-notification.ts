@@ -25,6 +25,8 @@ export interface ServiceNotification {
   status(text: string): boolean;
   /** Sends a watchdog keep-alive. Call it at least twice per {@link watchdogIntervalMs}. */
   alive(): boolean;
+  /** Sends a keep-alive that also replaces the unit's `WatchdogSec`, until this process ends. */
+  aliveFor(timeoutMs: number): boolean;
   /** How long systemd waits for {@link alive} before it kills the process, or `null` if its watchdog is disabled. */
   readonly watchdogIntervalMs: number | null;
   close(): void;
@@ -77,6 +79,10 @@ class DatagramNotification implements ServiceNotification {
 
   alive(): boolean {
     return this.#send('WATCHDOG=1');
+  }
+
+  aliveFor(timeoutMs: number): boolean {
+    return this.#send(`WATCHDOG_USEC=${Math.round(timeoutMs * 1000)}\nWATCHDOG=1`);
   }
 
   close(): void {

@@ -81,7 +81,8 @@ export const RING_ERRORS = {
   },
   NYX_RING_TIMING_INVALID: {
     meaning: 'The ring timing settings contradict each other or are out of range.',
-    remedy: 'Use one of the timing profiles fast, default and wide-area, or correct the value that the message names.',
+    remedy:
+      'Use one of the timing profiles fast, default, wide-area and vm, or correct the value that the message names.',
   },
   NYX_RING_QUORUM_IMPOSSIBLE: {
     meaning: 'The quorum options contradict each other or do not fit the configured nodes.',

@@ -8,7 +8,7 @@ export {
   openPipeForWriting,
   setOomScoreAdjustment,
 } from './kernel-interfaces.ts';
-export { previousFileOf, RotatingFile } from './rotating-file.ts';
+export { previousFileOf, RotatingFile, readRotatedJson } from './rotating-file.ts';
 export {
   createDirectories,
   ensureOwnDirectory,

@@ -1,6 +1,6 @@
 /** A log file of bounded size whose writer never waits for the disk. */
 import { closeSync, constants, openSync, writeFileSync } from 'node:fs';
-import { appendFile, lstat, rename } from 'node:fs/promises';
+import { appendFile, lstat, open, rename } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { ensureOwnDirectory } from './trusted-path.ts';
 
@@ -15,10 +15,12 @@ const PRIVATE = 0o600;
 export const previousFileOf = (path: string): string => `${path}.1`;
 
 /**
- * Appends text to a file, which replaces the previous file when it exceeds `bytesMax`. Only one write runs at a time,
- * so a hung disk occupies one thread of the pool. Text that cannot be written is dropped. A symbolic link is not followed.
+ * Appends text to a file, which replaces the previous file when it exceeds `bytesMax`. All files of a process take turns
+ * to write, so a hung disk occupies one thread of the pool. Text that cannot be written is dropped. A symbolic link is not
+ * followed.
  */
 export class RotatingFile {
+  static #lastTurn = Promise.resolve();
   readonly #path: string;
   readonly #bytesMax: number;
   #pending = '';
@@ -66,21 +68,45 @@ export class RotatingFile {
   async #write(): Promise<void> {
     while (this.#pending !== '') {
       this.#writingSinceMs = performance.now();
-      await this.#makeRoom().catch(() => {});
-      const written = appendFile(this.#path, this.#pending, { flag: APPEND, mode: PRIVATE, flush: this.#needsSync });
-      this.#pending = '';
-      this.#needsSync = false;
-      this.#failure = await written.then(
-        () => null,
-        (error: Error) => error.message,
-      );
+      RotatingFile.#lastTurn = RotatingFile.#lastTurn.then(() => this.#writePending());
+      await RotatingFile.#lastTurn;
     }
     this.#writingSinceMs = null;
+  }
+
+  async #writePending(): Promise<void> {
+    await this.#makeRoom().catch(() => {});
+    const written = appendFile(this.#path, this.#pending, { flag: APPEND, mode: PRIVATE, flush: this.#needsSync });
+    this.#pending = '';
+    this.#needsSync = false;
+    this.#failure = await written.then(
+      () => null,
+      (error: Error) => error.message,
+    );
   }
 
   async #makeRoom(): Promise<void> {
     const file = await lstat(this.#path).catch(() => null);
     if (file === null) await ensureOwnDirectory(dirname(this.#path));
     else if (file.size >= this.#bytesMax) await rename(this.#path, previousFileOf(this.#path));
+  }
+}
+
+/**
+ * Yields the JSON value of each line in both generations of a {@link RotatingFile}, oldest first. Reads in chunks, so that
+ * other work continues in between.
+ */
+export async function* readRotatedJson(path: string): AsyncGenerator<unknown> {
+  for (const generation of [previousFileOf(path), path]) {
+    const file = await open(generation).catch((error: NodeJS.ErrnoException) => {
+      if (error.code !== 'ENOENT') throw error;
+    });
+    for await (const line of file?.readLines() ?? []) {
+      try {
+        yield JSON.parse(line);
+      } catch {
+        // A full disk or a power failure has cut this line short.
+      }
+    }
   }
 }

@@ -3,7 +3,7 @@ import { checkTiming, ringTimingOf, TIMING_PROFILES } from './timing-profiles.ts
 
 describe('the timing', () => {
   it.each(Object.values(TIMING_PROFILES))('of each profile is valid: $profile', (timing) => {
-    expect(() => checkTiming(timing, 20_000)).not.toThrow();
+    expect(() => checkTiming(timing, timing.profile === 'vm' ? 120_000 : 20_000)).not.toThrow();
     const ring = ringTimingOf(timing);
     expect(ring.tokenHoldMs + 2 * ring.tokenRetransmitMs).toBeLessThan(ring.tokenTimeoutMs);
     expect(ring.tokenHoldMs).toBeLessThan(ring.tokenTimeoutMs / 3);

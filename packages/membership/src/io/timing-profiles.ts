@@ -2,13 +2,14 @@
  * Timing profiles, and the limits for individual timing settings.
  *
  * `default` detects a dead peer in about 300 ms and tolerates a 200 ms stall. `fast` detects it in about 100 ms and
- * needs spare CPU capacity. `wide-area` tolerates round-trip times of half a second.
+ * needs spare CPU capacity. `wide-area` tolerates round-trip times of half a second. `vm` tolerates a host that is
+ * paused for 30 s.
  */
 import { NyxError } from '@nyx/foundation';
 import type { TimingView } from '../contract.ts';
 import type { RingTiming } from '../core/ring/options.ts';
 
-export type TimingProfile = 'fast' | 'default' | 'wide-area';
+export type TimingProfile = 'fast' | 'default' | 'wide-area' | 'vm';
 
 const profile = (name: TimingProfile, values: Omit<TimingView, 'profile'>): TimingView => ({
   profile: name,
@@ -44,6 +45,15 @@ export const TIMING_PROFILES: Readonly<Record<TimingProfile, TimingView>> = {
     consensusTimeoutMs: 9600,
     mergeIntervalMs: 1500,
   }),
+  vm: profile('vm', {
+    heartbeatIntervalMs: 300,
+    suspicionTimeoutMs: 35_000,
+    tokenTimeoutMs: 38_000,
+    tokenRetransmitMs: 240,
+    joinTimeoutMs: 200,
+    consensusTimeoutMs: 40_000,
+    mergeIntervalMs: 500,
+  }),
 };
 
 const SMALLEST_MS = 5;
@@ -59,6 +69,8 @@ const WATCHDOG_SHARE = 1.5;
  * The idle token is held for this fraction of the token timeout, which leaves time for two consecutive token losses.
  */
 const HOLD_SHARE = 0.33;
+/** A pause of the holder adds to the hold, so a long hold would use up a token timeout that was chosen for pauses. */
+const HOLD_MAX_MS = 3000;
 /**
  * How long a two-node ring holds the token for a client's reply. A member that needs the token meanwhile requests it.
  */
@@ -74,7 +86,7 @@ export function ringTimingOf(timing: TimingView): RingTiming {
     consensusTimeoutMs: timing.consensusTimeoutMs,
     mergeIntervalMs: timing.mergeIntervalMs,
     tokenCoefficientMs: Math.round(timing.tokenTimeoutMs * COEFFICIENT_SHARE),
-    tokenHoldMs: Math.max(SMALLEST_MS, Math.round(timing.tokenTimeoutMs * HOLD_SHARE)),
+    tokenHoldMs: Math.max(SMALLEST_MS, Math.min(HOLD_MAX_MS, Math.round(timing.tokenTimeoutMs * HOLD_SHARE))),
     tokenLingerMs: LINGER_MS,
   };
 }

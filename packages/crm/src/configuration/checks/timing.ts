@@ -16,7 +16,7 @@ export function checkRingTiming({ document, places, problems, surroundings }: Ch
     remedy:
       alone === null
         ? "Raise the watchdog's `timeout` to at least the minimum that the error states."
-        : 'Change the timing setting that the error names, or use an unmodified profile: fast, default or wide-area.',
+        : 'Change the timing setting that the error names, or use an unmodified profile: fast, default, wide-area or vm.',
   });
 }
 

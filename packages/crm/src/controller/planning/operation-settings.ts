@@ -6,6 +6,7 @@ import {
   mayMigrate,
   type OperationSettings,
   type PlacedPrimitive,
+  pauseAllowanceMs,
 } from '../../configuration/index.ts';
 import type { AgentRecommendations } from '../../ports.ts';
 
@@ -63,7 +64,9 @@ export function operationModels(
   const migration = mayMigrate(configuration, placed)
     ? [single(['migrate_to', singles.migrateTo]), single(['migrate_from', singles.migrateFrom])]
     : [];
-  return [...names.map((name) => single([name, singles[name]])), ...migration, probe, ...monitors];
+  const all = [...names.map((name) => single([name, singles[name]])), ...migration, probe, ...monitors];
+  const pauseMs = pauseAllowanceMs(configuration.timing);
+  return pauseMs === 0 ? all : all.map((each) => ({ ...each, timeoutMs: (each.timeoutMs ?? fallback) + pauseMs }));
 }
 
 function monitorParameters({ checkLevel, options = {} }: MonitorSettings): Pick<OperationModel, 'parameters'> {

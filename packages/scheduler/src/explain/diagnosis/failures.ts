@@ -45,19 +45,11 @@ function quoted({ exitReason, ...record }: OperationRecord): string {
   return exitReason && exitReason !== words ? `${words}, "${exitReason}"` : words;
 }
 
-/** Returns a hint with the `journalctl` command that shows the node's log from one minute before the failure. */
-function logOf({ node, last }: NodeFailure): string {
-  const at = last?.lastChangeMs;
-  return at === undefined ? '' : ` (on ${node}: journalctl --since "${momentWords(at - MINUTE_MS)}")`;
-}
-
-const MINUTE_MS = 60_000;
-
 /** Returns a failure as a cause. The remedy is to fix the problem first and then clear the failure. */
 export const failureCause = (failure: NodeFailure): Cause =>
   plainCause(failureWords(failure), {
     remedy: remedy({
-      instructions: `fix the cause of the ${failure.resource} failure${logOf(failure)}, then clear the failure`,
+      instructions: `fix the cause of the ${failure.resource} failure (see nyxctl logs ${failure.resource} --node ${failure.node}), then clear the failure`,
       command: `cleanup ${failure.resource}`,
       assumption: `cleanup ${failure.resource}`,
     }),

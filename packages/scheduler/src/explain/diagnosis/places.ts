@@ -410,7 +410,7 @@ function promotionScoreCause(lookup: PlanIndex, { resource, promotion }: Resourc
   const base = stripInstance(resource);
   const own = promotion?.contributions.find(({ kind }) => kind === 'promotion');
   const ask = remedy({
-    instructions: `check the log of ${base} to see why its agent does not allow promotion`,
+    instructions: `find out why the agent does not allow promotion (see nyxctl logs ${base})`,
     assumption: `set ${node} master-${base}=100`,
   });
   const attribute = `master-${base}`;

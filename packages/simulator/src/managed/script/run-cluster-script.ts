@@ -9,6 +9,7 @@
  *     nodes 3 promotable              adds the clone `data`; the service runs where it is promoted
  *     nodes 3 sharing                 uses fabric fencing: a fenced node loses the shared disk but keeps running
  *     nodes 3 one-disk                keeps the ring daemon's files on the state disk too, so that `disk` affects both
+ *     nodes 2 vm                      uses the timing profile `vm` from the first boot
  *     nodes 2 rebooting               gives the fence devices `action: reboot`
  *     nodes 2 witness [no-devices]    adds a witness and watchdogs; with `no-watchdog`, only a witness
  *     witness cut|down|full [1]       begins one of `WITNESS_FAULTS`, for one host or both; `witness works` ends them all
@@ -160,7 +161,10 @@ class ClusterScript {
 
   #begin([count = '', ...options]: readonly string[]): void {
     const ids = Array.from({ length: Number(count) }, (_, index) => index + 1);
+    const isVm = options.includes('vm');
+    const witness = isVm ? { ...WITNESS, watchdogMs: 120_000 } : WITNESS;
     const terms: DocumentTerms = {
+      ...(isVm && { settings: [{ document: 'timing: vm' }] }),
       nodes: ids,
       resources: options.includes('promotable') ? [...SERVICE_MEMBERS, DATA] : SERVICE_MEMBERS,
       stickiness: STICKINESS,
@@ -169,13 +173,19 @@ class ClusterScript {
       failureTimeout: '1h',
       fencing: options.includes('sharing') ? 'disk' : options.includes('no-devices') ? 'none' : 'devices',
       ...(options.includes('witness') && {
-        witness: options.includes('no-watchdog') ? { ...WITNESS, watchdogMs: null } : WITNESS,
+        witness: options.includes('no-watchdog') ? { ...WITNESS, watchdogMs: null } : witness,
       }),
       fenceAction: options.includes('rebooting') ? 'reboot' : 'off',
     };
     const cluster: ManagedCluster = new ManagedCluster(
       {
-        ring: ringScenario(ids.length),
+        ring: {
+          ...ringScenario(ids.length),
+          ...(isVm && {
+            timing: SLOW_TIMINGS.vm.ring,
+            modeledLinks: SLOW_TIMINGS.vm.links,
+          }),
+        },
         document: documentOf(terms),
         noticesDeaths: true,
         clockSkewMaxMs: 0,
@@ -189,6 +199,7 @@ class ClusterScript {
     for (const checker of [...managedCheckers(cluster), ...witnessCheckers(cluster)]) cluster.addChecker(checker);
     this.#cluster = cluster;
     this.#terms = terms;
+    if (isVm) this.#setTiming(['all', 'vm']);
     if (options.includes('one-disk')) shareStateDisks(cluster);
     if (options.includes('off')) return;
     for (const host of cluster.hosts) cluster.boot(host);

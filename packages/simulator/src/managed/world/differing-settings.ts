@@ -6,22 +6,34 @@ import type { SeededRandom } from '../../world/seeded-random.ts';
 import type { ManagedCluster } from './managed-cluster.ts';
 import type { ManagedHost } from './managed-host.ts';
 
-const timing = (heartbeatIntervalMs: number, suspicionTimeoutMs: number, tokenTimeoutMs: number): NodeTiming => ({
+const timing = (
+  heartbeatIntervalMs: number,
+  suspicionTimeoutMs: number,
+  tokenTimeoutMs: number,
+  ring: Partial<NodeTiming['ring']> = {},
+): NodeTiming => ({
   links: { heartbeatIntervalMs, suspicionTimeoutMs },
   ring: {
     tokenTimeoutMs,
     tokenCoefficientMs: tokenTimeoutMs / 5,
     tokenRetransmitMs: 1200,
-    tokenHoldMs: Math.round(tokenTimeoutMs * 0.33),
+    tokenHoldMs: Math.min(3000, Math.round(tokenTimeoutMs * 0.33)),
     tokenLingerMs: 2,
     joinTimeoutMs: 500,
     consensusTimeoutMs: tokenTimeoutMs * 1.2,
     mergeIntervalMs: 1500,
+    ...ring,
   },
 });
 
+const VM_RING = { tokenRetransmitMs: 240, joinTimeoutMs: 200, consensusTimeoutMs: 40_000, mergeIntervalMs: 500 };
+
 /** Timings whose idle token is held for longer than the default token timeout. */
-export const SLOW_TIMINGS = { slow: timing(200, 700, 4000), 'wide-area': timing(300, 3000, 8000) } as const;
+export const SLOW_TIMINGS = {
+  slow: timing(200, 700, 4000),
+  'wide-area': timing(300, 3000, 8000),
+  vm: timing(300, 35_000, 38_000, VM_RING),
+} as const;
 
 /** The wall-clock time at which a simulation starts, as the rings see it. */
 const RING_EPOCH_MS = Date.UTC(2026, 0, 1);

@@ -1,0 +1,52 @@
+import { existsSync, writeFileSync } from 'node:fs';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import type { Agents } from '../src/index.ts';
+import { AgentBed } from './agent-bed.ts';
+
+const LIBRARY = '/usr/lib/ocf/lib/heartbeat';
+const DEADLINE = { timeout: 30_000 };
+let bed: AgentBed;
+let agents: Agents;
+let lines: string[];
+beforeEach(() => {
+  bed = new AgentBed();
+  lines = [];
+  agents = bed.agents({ onAgentLog: ({ level, message }) => lines.push(`${level} ${message}`) });
+});
+afterEach(() => bed.close());
+
+test.skipIf(!existsSync(LIBRARY)).each([
+  [
+    'shell',
+    `#!/bin/sh\nOCF_ROOT=/usr/lib/ocf\n. ${LIBRARY}/ocf-shellfuncs\nocf_log warn 'ERROR: quoted'; ocf_log err behind`,
+  ],
+  [
+    'Python',
+    `#!/usr/bin/python3 -B\nimport sys; sys.path.append('${LIBRARY}'); import ocf\nocf.logger.warning('ERROR: quoted'); ocf.logger.error('behind')`,
+  ],
+])('logs the messages of a successful %s monitor with their levels', async (_language, script) => {
+  writeFileSync(bed.ocfAgent('Replica', ''), `${script}\n`);
+  agents.executor.scheduleRecurring(bed.request('Replica', 'monitor', { intervalMs: 60_000 }));
+  await expect.poll(() => lines, DEADLINE).toEqual(['warn ERROR: quoted', 'error behind']);
+});
+
+test('logs while the agent still runs, without secrets and control characters', async () => {
+  bed.ocfAgent(
+    'Leaky',
+    `printf open; /bin/echo sesame; printf 'open\\033[0msesame\\r<0>x\\n'; echo "$OCF_RESKEY_key"; exec tail -f /dev/null`,
+  );
+  const parameters = { password: 'opensesame', key: 'first\nsecond' };
+  void agents.executor.execute(bed.request('Leaky', 'stop', { parameters, secretParameters: ['key'] }));
+  await expect
+    .poll(() => lines, DEADLINE)
+    .toEqual(['info ********', 'info ********\ufffd<0>x', 'info ********', 'info ********']);
+});
+
+test('counts every line of a flood, and still logs errors and other operations', async () => {
+  bed.ocfAgent('Verbose', '[ "$1" = stop ] && exec printf stopping; seq 200000; echo "ERROR: full"');
+  agents.executor.scheduleRecurring(bed.request('Verbose', 'monitor', { intervalMs: 60_000 }));
+  await expect.poll(() => lines.length, DEADLINE).toBe(32);
+  await agents.executor.execute(bed.request('Verbose', 'stop'));
+  const summary = "warn the rate limit suppressed 199970 of the agent's lines";
+  expect(lines.slice(29)).toEqual(['info 30', 'error full', summary, 'info stopping', 'info ok']);
+});

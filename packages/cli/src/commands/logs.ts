@@ -1,0 +1,55 @@
+/** `logs`: prints the agent log of a resource, merged from all nodes. */
+import type { ResourceLogQuery } from '@nyx/crm/contract';
+import { listed, printable } from '@nyx/foundation';
+import type { Command, GivenOptions } from '../command.ts';
+import { EXIT } from '../exit-code.ts';
+import { timeOption } from '../time-of-text.ts';
+import { UsageError } from '../usage-error.ts';
+
+function queryOf(options: GivenOptions): ResourceLogQuery {
+  const [node, lines, sinceMs] = [options.value('node'), options.value('lines'), timeOption(options, 'since')];
+  if (lines !== null && !/^([1-9]\d{0,2}|1000)$/.test(lines))
+    throw new UsageError(`Invalid value for --lines: ${lines}.`, 'Use a number from 1 to 1000.');
+  return {
+    ...(node !== null && { node }),
+    ...(lines !== null && { lines: Number(lines) }),
+    ...(sinceMs !== null && { since: new Date(sinceMs).toISOString() }),
+  };
+}
+
+export const logsCommand: Command = {
+  summary: "Show the log of a resource's agent",
+  argumentsUsage: 'RESOURCE',
+  argumentCount: [1, 1],
+  options: {
+    node: { value: 'NODE', help: 'Show only the lines of this node' },
+    since: { value: 'WHEN', help: 'Start at this time (UTC) or duration ago' },
+    lines: { value: 'COUNT', help: 'Show this many of the newest lines (default: 100)' },
+  },
+  details: [
+    'Merges the output and the results of the agent from all nodes, and names the nodes that did not answer. A group shows ' +
+      'all its members. Times are in UTC. Requires the role operator.',
+  ],
+  examples: ['nyxctl logs nyx-service', 'nyxctl logs res_nginx --node nyx-secondary --since 1h --lines 20'],
+  async run(context, [id = ''], options) {
+    const { terminal } = context;
+    const listing = await context.api().resourceLog(id, queryOf(options));
+    const { lines, isTruncated, missingNodes } = listing;
+    context.result(listing);
+    if (lines.length === 0) terminal.print('No log lines match.');
+    const nodeWidth = Math.max(...lines.map(({ node }) => node.length));
+    for (const { at, node, level, action, resource, message } of lines) {
+      const time = at.slice(0, 19).replace('T', ' ');
+      const text = printable(
+        `${time}  ${node.padEnd(nodeWidth)}  ${level.padEnd(5)}  ${action} of ${resource}: ${message}`,
+      );
+      terminal.print(level === 'info' ? text : terminal.styles[level === 'warn' ? 'warn' : 'bad'](text));
+    }
+    if (isTruncated && !options.has('lines')) terminal.note('To see older lines, add: --lines 1000');
+    if (missingNodes.length > 0) {
+      const nodes = printable(listed(missingNodes));
+      terminal.note(`${terminal.noteStyles.warn('warning:')} the log is incomplete, because ${nodes} did not answer.`);
+    }
+    return EXIT.done;
+  },
+};
