@@ -4,9 +4,8 @@ import type { PartialDocument } from '../document-schema.ts';
 import { quoted } from '../text-forms.ts';
 import type { AgentDescription, KnownAgents } from '../validation-environment.ts';
 import { checkAgentParameters } from './agent-parameters.ts';
-import { type CheckContext, pathName, readEntriesOf } from './check-context.ts';
+import { type CheckContext, type LocalNeeds, pathName, readEntriesOf } from './check-context.ts';
 import { type AgentUse, isPromotable, readPrimitives } from './found-resources.ts';
-import type { LocalNeeds } from './local-node.ts';
 
 export function agentUses(document: PartialDocument): readonly AgentUse[] {
   const devices = document.fencing === 'unfenced' ? [] : readEntriesOf(document.fencing);

@@ -15,6 +15,9 @@ export interface CheckContext {
   readonly surroundings: ValidationEnvironment;
 }
 
+/** Whether this host needs the software, or the secrets, that the configuration names at a path. */
+export type LocalNeeds = Readonly<Record<'software' | 'secrets', (path: Path) => boolean>>;
+
 /** Formats a position as `line 12`, for messages that refer to a second location in the file. */
 export const lineOf = (context: CheckContext, place: Place): string =>
   `line ${linePosition(context.text, place.start).line}`;

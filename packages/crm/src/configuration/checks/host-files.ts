@@ -3,9 +3,8 @@ import type { PartialDocument } from '../document-schema.ts';
 import type { Path } from '../places.ts';
 import { quoted } from '../text-forms.ts';
 import { SECRETS_DIRECTORY, writeSecret } from '../validation-environment.ts';
-import { type CheckContext, readEntriesOf } from './check-context.ts';
+import { type CheckContext, type LocalNeeds, readEntriesOf } from './check-context.ts';
 import { readPrimitives } from './found-resources.ts';
-import type { LocalNeeds } from './local-node.ts';
 
 /** The default path of the cluster key. */
 export const DEFAULT_KEY_FILE = '/etc/nyx/cluster.key';

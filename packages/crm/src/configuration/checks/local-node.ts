@@ -6,7 +6,7 @@ import { nodeOfHost } from '../host-identity.ts';
 import { isExcludedFrom, unrunnableOn } from '../node-exclusion.ts';
 import type { Path } from '../places.ts';
 import { toConfiguration } from '../to-configuration.ts';
-import { type CheckContext, readItems } from './check-context.ts';
+import { type CheckContext, type LocalNeeds, readItems } from './check-context.ts';
 
 /** Returns the name of this host's node, or `null` if the host is unknown or is no node. */
 export function localNode({ document, surroundings: { host } }: CheckContext): string | null {
@@ -16,9 +16,6 @@ export function localNode({ document, surroundings: { host } }: CheckContext): s
   }));
   return (host && nodeOfHost(nodes, host)?.name) ?? null;
 }
-
-/** Whether this host needs the software, or the secrets, that the configuration names at a path. */
-export type LocalNeeds = Readonly<Record<'software' | 'secrets', (path: Path) => boolean>>;
 
 /** If the configuration has errors, its constraints cannot be evaluated, and the host needs everything. */
 export function localNeeds(context: CheckContext): LocalNeeds {
