@@ -142,6 +142,11 @@ function checkHost(context: CheckContext): void {
   const { host } = surroundings;
   const names = Object.keys(document.nodes ?? {});
   if (host === undefined || names.length === 0 || localNode(context) !== null) return;
+  // An invalid or duplicate link address has its own error, and may be the reason why no node matches.
+  const hasBadLink = readEntriesOf(document.nodes).some(([node, { links = [] }]) =>
+    links.some((_, index) => problems.hasProblemAt(places.value(['nodes', node, 'links', index]))),
+  );
+  if (hasBadLink) return;
   const name = host.runningAs ?? host.hostName;
   const near = names.includes(name) ? null : nearestWord(name, names);
   problems.report(places.key(['nodes']), {
