@@ -30,9 +30,9 @@ const RESOURCES = `  app: { agent: systemd:app, operations: { monitor: { interva
 const NAMES = ['app', 'cache', 'database', 'proxy', 'script'];
 const CONSTRAINTS = `constraints: [${NAMES.map((name) => `{ locate: ${name}, prefer: nyx-primary }`).join(', ')}]\n`;
 
-/** A unit that blocks in its start and stop while the file /run/hold-job exists. */
+/** A unit that blocks in its start and stop while the file /run/hold-job exists, and in its start for /run/hold-start. */
 const APP_UNIT = `[Service]
-ExecStartPre=/bin/sh -c 'while test -e /run/hold-job; do sleep 0.2; done'
+ExecStartPre=/bin/sh -c 'while test -e /run/hold-job -o -e /run/hold-start; do sleep 0.2; done'
 ExecStart=/bin/sleep infinity
 ExecReload=/bin/true
 ExecStop=/bin/sh -c 'while test -e /run/hold-job; do sleep 0.2; done'
@@ -147,6 +147,17 @@ describe.skipIf(!canMakeNodes || reason !== null)('patching a host', () => {
       printf '[Service]\\nExecStartPre=/bin/sleep 9\\n' >${UNITS}/app.service.d/slow.conf
       systemctl daemon-reload && systemctl restart app && rm -r ${UNITS}/app.service.d && systemctl daemon-reload`);
     await expectOnlyKillsToFail('app');
+  });
+
+  it('reports a unit as down until a restart from outside the cluster has finished', async () => {
+    const health = 'curl -s -o /dev/null -w %{http_code} --unix-socket /run/nyx/api.sock http://nyx/healthz/app';
+    await active.must('touch /run/hold-start; systemctl restart --no-block app');
+    await untilStatus(standby, 'app starting', ({ resources }) => resources[0]?.state === 'starting');
+    expect(await standby.must('nyxctl status')).toMatch(/^.*app is starting/);
+    expect(await active.must(health)).toBe('503');
+    await active.must('rm /run/hold-start');
+    await active.until(`${health} | grep 200`);
+    await expectOnlyKillsToFail();
   });
 
   it('completes a stop whose job is replaced by a restart from outside the cluster', async () => {

@@ -108,6 +108,8 @@ export interface OperationRequest {
   readonly node: { readonly name: string; readonly id: number };
   readonly clone?: CloneContext;
   readonly notify?: NotifyContext;
+  /** Set by the executor. A recurring monitor calls it while the resource is down for a restart or a package upgrade. */
+  readonly onWait?: () => void;
 }
 
 /**
@@ -161,8 +163,11 @@ export interface OperationResult {
 /** The maximum number of characters of stdout, and of stderr, in a result. */
 export const OUTPUT_TAIL_MAX = 4096;
 
-/** Why a recurring operation's result is reported. */
-export type RecurringReportCause = 'first' | 'changed' | 'failed';
+/**
+ * Why a recurring operation's result is reported. `waiting` repeats the previous result: the resource is down for a
+ * restart or a package upgrade on the host, and another report follows when that has ended.
+ */
+export type RecurringReportCause = 'first' | 'changed' | 'failed' | 'waiting';
 
 /** A result of a recurring operation that must be reported to the controller. */
 export interface RecurringReport {

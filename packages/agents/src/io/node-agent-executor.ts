@@ -282,7 +282,14 @@ export class NodeAgentExecutor implements AgentExecutor {
     const { request, trigger } = recurring;
     recurring.trigger = 'interval';
     if (recurring.timer) clearTimeout(recurring.timer);
-    void this.#run(lane, request, 0).then((result) => {
+    const onWait = (): void => {
+      const result = recurring.reported;
+      if (this.#recurring.get(key) !== recurring || result === null || isRecurringFailure(request, result)) return;
+      // The next result must be reported even if it equals the previous one.
+      recurring.reported = null;
+      for (const listener of this.#listeners) listener({ request, result, cause: 'waiting', trigger });
+    };
+    void this.#run(lane, { ...request, onWait }, 0).then((result) => {
       // Discard the result if the recurring operation was replaced or canceled while it ran.
       if (this.#recurring.get(key) === recurring) {
         this.#armNext(recurring, result);

@@ -46,6 +46,7 @@ export const repeatingDuringUpgrades = (
         const mayRecover = isRecurringFailure(request, outcome) && !ACTIVE.includes(outcome.exitCode);
         if (!mayRecover || steps.remainingMs() <= reservedMs) return outcome;
         if (!(await isPackageManagerRunning()) || !(await steps.pause(REPEAT_EVERY_MS))) return outcome;
+        request.onWait?.();
       }
     });
   },

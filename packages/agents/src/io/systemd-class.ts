@@ -85,7 +85,7 @@ export class SystemdClass implements ResourceAgentClass {
         const onStarted = (pid: number): void => record.started(pid);
         commands = new HostCommands({ timeoutMs: request.timeoutMs, environment, onStarted }, this.#surroundings);
         if (isCancelled) commands.cancel();
-        const ended = await this.#operate(request, new SystemdUnits(commands), startedAtMs);
+        const ended = await this.#operate(request, new SystemdUnits(commands, request.onWait), startedAtMs);
         const outcome = { ...ended, durationMs: clock.nowMs() - startedMs };
         return await verifyWithCgroup(request, outcome, this.#groups, clock);
       } finally {

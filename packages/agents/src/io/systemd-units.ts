@@ -51,8 +51,11 @@ export class SystemdUnits {
   readonly #commands: HostCommands;
   /** The error message of the last `systemctl` call, if that call got no reply from systemd. */
   #connectionError: string | null = null;
+  readonly #onWait: () => void;
 
-  constructor(commands: HostCommands) {
+  /** `onWait` is called whenever `afterOutsideWork` waits for a unit that is down. */
+  constructor(commands: HostCommands, onWait = (): void => {}) {
+    this.#onWait = onWait;
     this.#commands = commands;
   }
 
@@ -147,6 +150,7 @@ export class SystemdUnits {
       if (state.hasJob || runs(state) === null) {
         const limitMs = restartLimitMs(state) + (wasUpgrading ? PACKAGE_STOP_MAX_MS : 0);
         if (state.hasJob && waitedMs < limitMs) this.#commands.renewTimeout();
+        if (shouldRun && state.hasJob) this.#onWait();
         await delay(POLL_MS);
         continue;
       }
@@ -154,6 +158,7 @@ export class SystemdUnits {
       const isUpgrading = await isPackageManagerRunning();
       wasUpgrading ||= isUpgrading;
       if (!isUpgrading || waitedMs >= PACKAGE_STOP_MAX_MS) return { state, isPackageStop: wasUpgrading };
+      this.#onWait();
       await delay(PACKAGE_POLL_MS);
       this.#commands.renewTimeout();
     }

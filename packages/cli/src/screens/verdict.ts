@@ -98,6 +98,8 @@ function resourceVerdict(status: StatusView): Verdict | null {
 function warningVerdict(status: StatusView): Verdict | null {
   if (!status.fencing.enabled && status.nodes.length > 1) return warn('fencing is disabled');
   if (!status.settled) return warn('changes are in progress');
+  const starting = status.resources.filter((resource) => resource.state === 'starting').map((resource) => resource.id);
+  if (starting.length > 0) return warn(`${nameOrCount(starting)} ${isAre(starting)} starting`);
   const unknown = status.resources.filter((resource) => resource.state === 'unknown').map((resource) => resource.id);
   if (unknown.length > 0) return warn(`location of ${nameOrCount(unknown)} is not known yet`);
   const unmanaged = status.resources.filter((resource) => !resource.managed).map((resource) => resource.id);

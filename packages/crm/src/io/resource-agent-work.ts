@@ -2,10 +2,12 @@
  * Runs the resource agent operations that the manager core requests on this node, and reports the results back. Secrets
  * are resolved just before use. An operation that does not reach its agent ends as `not-launched`, never as a failure.
  */
+
 import type { OperationRequest, OperationResult, RecurringReport } from '@nyx/agents/contract';
 import type { Log } from '@nyx/foundation';
 import type { AgentWork, Ending, InputBody, ResourceAgentWork } from '../controller/effects.ts';
 import type { OperationInFlight } from '../controller/instances/instance.ts';
+import { DETECTION_SUSPENDED } from '../controller/instances/instance.ts';
 import type { AgentRecommendations, DescribeAgent, OperationExecutorPort, ResolveSecret } from '../ports.ts';
 
 export interface ResourceAgentPorts {
@@ -174,7 +176,7 @@ export class ResourceAgentRunner {
       expectedExitCode: request.expectedExitCodes?.[0] ?? 0,
       trigger: report.trigger,
       ...(report.result.isPackageStop && { isPackageStop: true }),
-      detection: this.#detection(request.resource),
+      detection: report.cause === 'waiting' ? DETECTION_SUSPENDED : this.#detection(request.resource),
       ...endingOf(report.result),
     });
   }

@@ -4,10 +4,12 @@
  * It follows this node's own agent work instead of the replicated state. That state misses a failure while the ring waits
  * for a peer, and forgets healthy resources at every cleanup.
  */
+
 import type { RingStatus } from '@nyx/membership/client';
 import { type ClusterConfiguration, namesInState, placedPrimitives } from '../configuration/index.ts';
 import type { ServiceCheck } from '../contract/cluster-service.ts';
 import type { AgentWork, Ending, InputBody } from '../controller/effects.ts';
+import { DETECTION_SUSPENDED } from '../controller/instances/instance.ts';
 
 type Role = NonNullable<ServiceCheck['role']>;
 
@@ -85,7 +87,7 @@ export class LocalServices {
       const instance = this.#instances.get(input.resource);
       if (!instance?.monitors.has(input.intervalMs)) return;
       instance.monitors.set(input.intervalMs, true);
-      instance.role = roleAfter(input.operation, input);
+      instance.role = input.detection === DETECTION_SUSPENDED ? null : roleAfter(input.operation, input);
     }
   }
 

@@ -19,7 +19,12 @@ import {
 } from '../configuration/index.ts';
 import type { Override } from '../contract/overrides.ts';
 import type { InstanceStatus, ResourceState, ResourceStatus } from '../contract/status-view.ts';
-import type { Instance, OperationInFlight } from '../controller/instances/instance.ts';
+import {
+  DETECTION_SUSPENDED,
+  findInstance,
+  type Instance,
+  type OperationInFlight,
+} from '../controller/instances/instance.ts';
 import { describeWaitForMember } from '../controller/instances/launch-reports.ts';
 import { hasLaunchFailure, instanceHistory, operationsInFlight } from '../controller/instances/queries.ts';
 import { activityIn, type PrimitiveActivity } from '../controller/planning/activity.ts';
@@ -192,6 +197,12 @@ function unverifiedNodes(input: StatusInput, subject: Subject): readonly string[
   return isClone && unverified.length < (activity?.activeOn.length ?? 0) ? [] : unverified;
 }
 
+/** Returns the nodes on which the resource is down for a restart or a package upgrade. */
+const restartingNodes = ({ state }: StatusInput, { names, monitoredOn }: Subject): readonly string[] =>
+  monitoredOn.filter((node) =>
+    names.some((name) => findInstance(state, name, node)?.detection === DETECTION_SUSPENDED),
+  );
+
 /** Explains the resource's placement, preceded by its failure if it has one. */
 function reasonOf(input: StatusInput, model: ClusterModel, subject: Subject): string {
   const { plan, isCurrent } = input;
@@ -216,7 +227,10 @@ function reasonOf(input: StatusInput, model: ClusterModel, subject: Subject): st
     waitReason ?? forMember ?? (plan ? placementWords(model, plan, id) : 'it has not been scheduled yet'),
   );
   const failure = failureOf(activity);
-  return failure ? `${failureWords(failure)}; ${placement}` : placement;
+  if (failure) return `${failureWords(failure)}; ${placement}`;
+  const restarting = restartingNodes(input, subject);
+  if (restarting.length === 0) return placement;
+  return `it is down on ${listed(restarting)} until a restart or package upgrade on the host has finished`;
 }
 
 function maintenanceText(override: Readonly<Override>, activity: PrimitiveActivity | undefined): string {
@@ -242,6 +256,7 @@ function resourceState(input: StatusInput, configuration: ClusterConfiguration, 
   if (unverifiedNodes(input, subject).length > 0) return 'unknown';
   if (subject.maintenance) return 'maintenance';
   if (failureOf(activity)) return 'failed';
+  if (restartingNodes(input, subject).length > 0) return 'starting';
   const isUnlaunchable = (name: string): boolean => subject.names.some((each) => hasLaunchFailure(state, each, name));
   if (activity && activity.activeOn.length > 0 && activity.activeOn.every(isUnlaunchable)) return 'blocked';
   const isStuck = state.blocked.some((entry) => entry.resource === id);

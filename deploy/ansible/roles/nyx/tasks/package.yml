@@ -15,7 +15,7 @@
   register: nyx_copy
   when: nyx_package_file | length > 0
 
-- name: Update the package lists  # noqa: command-instead-of-module no-handler
+- name: Update the package lists # noqa: command-instead-of-module no-handler
   ansible.builtin.command: apt-get update
   changed_when: false
   when: nyx_copy is changed or nyx_copy is skipped or not nyx_has_state

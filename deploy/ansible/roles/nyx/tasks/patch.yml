@@ -23,7 +23,7 @@
   register: nyx_reboot_flag
   changed_when: nyx_reboot_flag.stat.exists or nyx_reboot_always | bool
 
-- name: Patch a node that is out of date  # noqa: no-handler
+- name: Patch a node that is out of date # noqa: no-handler
   when: nyx_updates.changed or nyx_reboot_flag.changed
   block:
     - name: Require redundancy
