@@ -7,7 +7,7 @@ import { canMakeNodes } from './permission.ts';
 const [PRIMARY, SECONDARY] = ['nyx-primary', 'nyx-secondary'];
 const PAUSE_MS = 30_000;
 /** The monitor of `slow` is nearly always in progress, and its timeout is shorter than the pause. */
-const configuration = clusterConfiguration({ nodes: 2, fencingTakesSeconds: 0 })
+const configuration = clusterConfiguration({ nodes: 2, fencingTakesSeconds: 0, timing: 'vm' })
   .replace('two-node: true', 'two-node: false')
   .replace(
     /^defaults:/m,
@@ -22,7 +22,6 @@ constraints:
   - { locate: promoted data, prefer: ${PRIMARY} }
   - { locate: nyx-service, prefer: ${PRIMARY} }
   - { locate: slow, prefer: ${PRIMARY} }
-timing: vm
 defaults:`,
   )
   .replace(/^defaults: \{/m, '$& without-quorum: freeze,');
@@ -51,7 +50,7 @@ describe.skipIf(!canMakeNodes)('a cluster with the timing profile vm', () => {
   it('survives a pause of the active node without fencing, restart or failure', async () => {
     const { lastEvent } = await cluster().untilServing();
     await pauseFor(cluster(), PRIMARY, PAUSE_MS, () =>
-      sh(SECONDARY, 'NYX_PROGRAM_SOCKET=/run/nyx/programs.sock /run/nyx/programs/attrd_updater -n lag -U 1'),
+      sh(SECONDARY, 'OCF_RESKEY_CRM_meta_timeout=55000 /run/nyx/programs/attrd_updater -n lag -U 1'),
     );
     await health(PRIMARY, 'slow').toBe('200');
     const events = await cluster().eventsAfter(lastEvent);

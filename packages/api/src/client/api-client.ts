@@ -320,6 +320,13 @@ const failoverTestCalls = (change: Change): Pick<ApiClient, 'startFailoverTest' 
     change(`/api/v1/nodes/${segment(node)}/failover-test/result`, report, null, 'PUT'),
 });
 
+/** The calls for data that each node keeps outside the replicated state. */
+const nodeDataCalls = (transport: Transport): Pick<ApiClient, 'registry' | 'audit' | 'resourceLog'> => ({
+  registry: registryCalls(transport),
+  audit: auditCalls(transport),
+  resourceLog: (id, query) => askAllNodes(transport, `/api/v1/resources/${encodeURIComponent(id)}/logs`, query),
+});
+
 /**
  * Creates a client for one node's API. `reason` is recorded in the event log with each change. The client connects only
  * when a method is called and does not need to be closed.
@@ -342,9 +349,7 @@ export function createApiClient(endpoint: Endpoint, reason = ''): ApiClient {
     messagesOfStream(transport.stream(path, query, signal), signal);
   return {
     ...ringCalls(transport),
-    registry: registryCalls(transport),
-    audit: auditCalls(transport),
-    resourceLog: (id, query) => askAllNodes(transport, `/api/v1/resources/${encodeURIComponent(id)}/logs`, query),
+    ...nodeDataCalls(transport),
     ...accessCalls(transport),
     ...userCalls(transport, change),
     status: () => ask<StatusView>('/api/v1/status', { timeoutMs: STATUS_TIMEOUT_MS }).then(withCurrentNames),
