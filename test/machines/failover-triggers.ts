@@ -9,7 +9,7 @@ import {
   write,
 } from './disk-checks.ts';
 import { eventually, report } from './findings.ts';
-import { chat } from './observers.ts';
+import { ignoredSenders } from './observers.ts';
 import { powerOnByHand, rebootedAfterFencing } from './power-on.ts';
 import { failOver } from './time-account.ts';
 import { dataDiskTable } from './user-mode/disks.ts';
@@ -65,16 +65,12 @@ async function powerCutIsSurvived(holder: Guest, other: Guest): Promise<void> {
  * client is still writing to it.
  */
 async function partitionedWriterIsFenced(holder: Guest, other: Guest): Promise<void> {
-  const alertsBefore = chat.length;
+  // During a partition each node sends its own alerts, so those of the loser are not duplicates.
+  ignoredSenders.add(holder.addressOn('service'));
   await failOver(other, () => holder.disconnect('bmc', 'link0', 'link1'));
+  ignoredSenders.clear();
   holder.reconnect();
   await checkServes(other, 'the machine that can fence its peer takes over');
-  // During a partition each node sends its own alerts. One alert from the node that gets fenced is expected, so do not
-  // count it as a duplicate.
-  const ofLoser = chat.findIndex(
-    (body, index) => index >= alertsBefore && body.includes(`is suspended on ${holder.name}`),
-  );
-  if (ofLoser >= 0) chat.splice(ofLoser, 1);
   await comesBack(holder, other);
 }
 

@@ -14,11 +14,14 @@ const POLL_INTERVAL_MS = 500;
 /** The request bodies of all chat messages received so far. */
 export const chat: string[] = [];
 
-export function listenToChat(port: number, address = '127.0.0.1'): void {
+/** The addresses whose messages are accepted but not recorded. */
+export const ignoredSenders = new Set<string | undefined>();
+
+export function listenToChat(port: number, address: string): void {
   const server = createServer((request, response) =>
     text(request).then(
       (body) => {
-        chat.push(body);
+        if (!ignoredSenders.has(request.socket.remoteAddress)) chat.push(body);
         response.end('ok');
       },
       // The request was aborted because the sender lost power.

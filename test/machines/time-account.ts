@@ -11,9 +11,11 @@ type Span = readonly [label: string, startMs: number, endMs: number];
 function spansOf({ kind, at, resource, data }: JournalEntry): Span[] {
   const endMs = Date.parse(at);
   const startMs = endMs - Number(data.durationMs ?? 0);
-  if (kind === 'node-lost' || kind === 'failure') return [['detection', 0, endMs]];
-  if (kind === 'fencing-succeeded') return [['fencing, with its delays', 0, endMs]];
-  return kind === 'operation-finished' ? [[`${data.operation} ${resource}`, startMs, endMs]] : [];
+  if (kind === 'node-lost') return [['detection', 0, endMs]];
+  if (kind === 'fencing-started') return [['delay before fencing', 0, endMs]];
+  if (kind === 'fencing-succeeded') return [['fencing', 0, endMs]];
+  const isOperation = kind === 'operation-finished' || kind === 'operation-failed';
+  return isOperation ? [[`${data.operation} ${resource}`, startMs, endMs]] : [];
 }
 
 /** Returns the milliseconds spent in each step. Steps that overlap are counted once, so the sum is the total. */

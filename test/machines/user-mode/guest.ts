@@ -73,6 +73,10 @@ export class Guest extends Machine {
     return this.#kernel !== null;
   }
 
+  addressOn(network: Network): string {
+    return guestAddress(network, this.#options.index);
+  }
+
   /** How often `softdog` has reset the guest, according to its kernel. */
   get watchdogResets(): number {
     return readFileSync(this.consoleLog, 'utf8').match(/softdog: Initiating system reboot/g)?.length ?? 0;
