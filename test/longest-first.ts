@@ -21,6 +21,7 @@ const LONGEST = [
   'namespaces/databases',
   'namespaces/doctor',
   'namespaces/witness-guide',
+  'namespaces/vm-cluster',
   'namespaces/package',
   'namespaces/package-metadata',
   'namespaces/former-node',

@@ -31,7 +31,7 @@ export function listenToChat(port: number, address: string): void {
   server.listen(port, address).unref();
 }
 
-const ADDRESS_CHANGE = new RegExp(`(Deleted )?\\d+: service +inet ${SERVICE_ADDRESS}/`, 'g');
+const ADDRESS_CHANGE = new RegExp(`(Deleted )?\\d+: \\S+ +inet ${SERVICE_ADDRESS}/`, 'g');
 
 /** Returns whether the guest is the DRBD primary, and whether it has the service address, according to its kernel. */
 const activityOf = ({ consoleOutput }: Guest): readonly boolean[] => [
