@@ -176,6 +176,17 @@ describe('a declaration', { timeout: 60_000 }, () => {
       expect((await jsonOf(`token create ci ${other}`, 4)).error.code).toBe('NYX_API_TOKEN_EXISTS');
   });
 
+  it.each([
+    ['1.1', '1.10'],
+    ['22', '0022'],
+    ['true', 'True'],
+    ['36001405000000000001', '36001405000000000002'],
+  ])('distinguishes the parameter values %s and %s', async (first, second) => {
+    await jsonOf(`resource set db a=${first}`);
+    expect((await jsonOf(`resource set db a=${second}`)).changed).toBe(true);
+    expect((await jsonOf('resource show db')).settings.parameters.a).toBe(second);
+  });
+
   it('never overwrites another file with a backup', async () => {
     const foreign = readFileSync(join(bed.directory, 'backup'), 'utf8').replace('cluster: nyx', 'cluster: other');
     writeFileSync(join(bed.directory, 'foreign'), foreign);

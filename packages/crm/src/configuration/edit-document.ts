@@ -11,8 +11,8 @@ import {
   isSeq,
   type Pair,
   type ParsedNode,
-  parse,
   parseDocument,
+  visit,
   type YAMLMap,
   type YAMLSeq,
 } from 'yaml';
@@ -39,6 +39,19 @@ export const editDocument = (document: string, edits: readonly DocumentEdit[]): 
 export function readValue(document: string): unknown {
   const { contents, errors } = parseDocument(document, { uniqueKeys: false });
   return errors.length === 0 && contents !== null ? parse(document) : undefined;
+}
+
+/** Agents receive parameters as they are written, so `1.10`, `007` and `True` stay text. Throws on a syntax error. */
+function parse(text: string): unknown {
+  const document = parseDocument(text);
+  if (document.errors[0]) throw document.errors[0];
+  visit(document, {
+    Scalar(_place, scalar) {
+      const isConverted = typeof scalar.value === 'number' || typeof scalar.value === 'boolean';
+      if (isConverted && String(scalar.value) !== scalar.source) scalar.value = scalar.source;
+    },
+  });
+  return document.toJS();
 }
 
 function edited(document: string, edit: DocumentEdit): string {
