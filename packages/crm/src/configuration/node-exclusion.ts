@@ -56,6 +56,18 @@ export function isExcludedFrom(
   return configuration.placement.optIn && locations.every(({ applies }) => applies === false);
 }
 
+/** True if a location's `discovery` setting tells the cluster to ignore whatever runs as the resource on the node. */
+export function isNeverProbedOn(configuration: ClusterConfiguration, placed: PlacedPrimitive, node: string): boolean {
+  const fixed = configuration.nodes.flatMap(({ attributes }) => Object.keys(attributes));
+  const matchesOf = (setting: 'never' | 'exclusive') =>
+    configuration.constraints
+      .filter((constraint) => constraint.kind === 'location')
+      .filter(({ resource, discovery }) => discovery === setting && idsOf(placed).includes(resource))
+      .map(({ nodes }) => includesNode(configuration, nodes, node, fixed));
+  const exclusive = matchesOf('exclusive');
+  return exclusive.length > 0 ? exclusive.every((applies) => applies === false) : matchesOf('never').includes(true);
+}
+
 /** Whether `nodes` includes the node, or `null` if that depends on the time or on an attribute that is not configured. */
 export function includesNode(
   configuration: ClusterConfiguration,

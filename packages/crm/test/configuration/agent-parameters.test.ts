@@ -13,9 +13,12 @@ const parameters = [
   { ...plain, name: 'force', type: 'boolean', longDescription: '"true": kill. "safe": kill carefully.' },
 ] as const;
 const agents = {
-  resourceAgents: [AGENT, 'systemd:store@'],
+  resourceAgents: [AGENT, 'systemd:store@', 'systemd:enabled'],
   fenceAgents: [],
-  descriptions: new Map([[AGENT, { parameters }]]),
+  descriptions: new Map([
+    [AGENT, { parameters: [...parameters] }],
+    ['systemd:enabled', { parameters: [], disableCommand: 'systemctl disable enabled' }],
+  ]),
 };
 
 const read = (resources: string, constraints = '') =>
@@ -62,6 +65,14 @@ test.each([
 ])('with the constraints %s, this node needs the agent: %s', (constraints, isNeeded) => {
   const resources = `disk: { agent: systemd:store@a }, app: { group: { member: { agent: systemd:store@b }, last: ${MISSING} } }`;
   expect(problemsOf(resources, constraints)).toBe(isNeeded ? 'error UNKNOWN_AGENT' : '');
+});
+
+test.each([
+  [ban('app'), 'warning STARTED_AT_BOOT'],
+  ['{ locate: app, avoid: nyx-primary, score: must, discovery: never }', ''],
+  ['{ locate: app, prefer: big, discovery: exclusive }', ''],
+])('with the constraint %s, a unit that starts at boot is reported as "%s"', (constraint, expected) => {
+  expect(problemsOf('app: { agent: systemd:enabled }', constraint)).toBe(expected);
 });
 
 test('a node needs no secret of a resource that is banned from it', () => {

@@ -31,8 +31,9 @@ export function checkAgents(context: CheckContext, needs: LocalNeeds): void {
     checkAgentParameters(context, use, description);
     checkActions(context, use, description);
     checkBuiltIn(context, use, description);
+    // A ban does not keep systemd from starting a second instance.
+    if (isNeeded || needs.probes(use.path)) checkBoot(context, use, description);
     if (!isNeeded) continue;
-    checkBoot(context, use, description);
     checkUnit(context, use, description);
     checkPrograms(context, use, description);
   }

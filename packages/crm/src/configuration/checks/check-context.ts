@@ -15,8 +15,8 @@ export interface CheckContext {
   readonly surroundings: ValidationEnvironment;
 }
 
-/** Whether this host needs the software, or the secrets, that the configuration names at a path. */
-export type LocalNeeds = Readonly<Record<'software' | 'secrets', (path: Path) => boolean>>;
+/** Whether this host needs the software, the secrets or the probes of what the configuration names at a path. */
+export type LocalNeeds = Readonly<Record<'software' | 'secrets' | 'probes', (path: Path) => boolean>>;
 
 /** Formats a position as `line 12`, for messages that refer to a second location in the file. */
 export const lineOf = (context: CheckContext, place: Place): string =>

@@ -3,7 +3,7 @@ import type { ClusterConfiguration } from '../cluster-configuration.ts';
 import type { DocumentValue } from '../document-schema.ts';
 import { type PlacedPrimitive, placedPrimitives } from '../effective-meta.ts';
 import { nodeOfHost } from '../host-identity.ts';
-import { isExcludedFrom, unrunnableOn } from '../node-exclusion.ts';
+import { isExcludedFrom, isNeverProbedOn, unrunnableOn } from '../node-exclusion.ts';
 import type { Path } from '../places.ts';
 import { toConfiguration } from '../to-configuration.ts';
 import { type CheckContext, type LocalNeeds, readItems } from './check-context.ts';
@@ -20,7 +20,8 @@ export function localNode({ document, surroundings: { host } }: CheckContext): s
 /** If the configuration has errors, its constraints cannot be evaluated, and the host needs everything. */
 export function localNeeds(context: CheckContext): LocalNeeds {
   const node = localNode(context);
-  if (node === null || context.problems.hasErrors()) return { software: () => true, secrets: () => true };
+  if (node === null || context.problems.hasErrors())
+    return { software: () => true, secrets: () => true, probes: () => true };
   const configuration: ClusterConfiguration = toConfiguration(context.document as DocumentValue);
   const allBut = (excluded: readonly PlacedPrimitive[]) => {
     const ids = new Set<unknown>(excluded.map(({ primitive }) => primitive.id));
@@ -29,6 +30,7 @@ export function localNeeds(context: CheckContext): LocalNeeds {
   };
   return {
     software: allBut(unrunnableOn(configuration, node)),
+    probes: allBut(placedPrimitives(configuration).filter((placed) => isNeverProbedOn(configuration, placed, node))),
     secrets: allBut(placedPrimitives(configuration).filter((placed) => isExcludedFrom(configuration, placed, node))),
   };
 }
