@@ -152,7 +152,7 @@ describe('a site certificate', () => {
     const view = await local().setSiteCertificate(site);
     expect(view).toMatchObject({ authority, fingerprint, node: { issuer: 'site', fingerprint: fingerprintOf(site) } });
     (await connectTo(address, root.certificatePem, 'alpha.example.com')).destroy();
-    expect(await local().setSiteCertificate(site)).toEqual(view);
+    expect(await local().setSiteCertificate(site)).toEqual({ ...view, changed: false });
     expect(statSync(fileOf('certificate.pem')).mode & 0o777).toBe(0o600);
     for (const pin of [fingerprint ?? '', fingerprintOf(site)]) {
       const client = createApiClient({ url: `https://${address}`, token: 'wrong', fingerprint: pin });

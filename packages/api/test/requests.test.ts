@@ -115,7 +115,7 @@ describe('a change', () => {
   it('of the expected votes returns 202 until every member has stored it', async () => {
     service.durable = false;
     const response = await app.inject({ method: 'PUT', url: '/api/v1/ring/expected-votes', payload: { votes: 5 } });
-    expect([response.statusCode, response.json()]).toEqual([202, { votes: 5, committed: false }]);
+    expect([response.statusCode, response.json()]).toEqual([202, { votes: 5, committed: false, changed: true }]);
   });
 
   it('that waits returns 200 once the cluster has settled, and 202 on timeout', async () => {

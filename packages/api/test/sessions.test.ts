@@ -340,6 +340,7 @@ describe('on two nodes', () => {
     await local.putUser('alice', PASSWORD, 'administrator');
     const { token } = await at('alpha').signIn({ name: 'alice', password: PASSWORD });
     expect(await at('beta', token).session()).toMatchObject({ name: 'alice', role: 'administrator' });
+    await local.standby(['alpha'], true, null);
     await at('beta', token).unstandby(['alpha'], null);
     const { events } = await at('alpha', token).events(0);
     expect(events.find(({ message }) => message.startsWith('alpha is no longer in standby'))?.data.by).toBe('alice');

@@ -7,7 +7,8 @@
 export const COMMAND_HINTS: ReadonlyMap<string, string> = new Map(
   Object.entries({
     status: ['stat', 'list', 'get', 'show', 'cluster status', 'resource status'],
-    events: ['log', 'logs', 'history'],
+    events: ['history'],
+    logs: ['log'],
     why: ['describe'],
     standby: ['drain', 'cordon', 'node standby'],
     unstandby: ['uncordon', 'node online', 'node unstandby'],

@@ -7,17 +7,17 @@ import { getEventListeners } from 'node:events';
 import type { Command, CommandContext, GivenOptions } from './command.ts';
 import { findCommand, GLOBAL_OPTIONS, nounAskedAbout, splitCommandLine } from './command-line.ts';
 import { EXIT, type ExitCode, exitCodeOf } from './exit-code.ts';
-import { type CommandOutput, commandOutput } from './output.ts';
+import { commandOutput, type ResultPrinter } from './output.ts';
 import { processTerminal, type Terminal } from './terminal.ts';
 import { UsageError } from './usage-error.ts';
 
-function printHelp({ terminal, result }: CommandOutput, lines: readonly string[]): ExitCode {
+function printHelp({ terminal, result }: ResultPrinter, lines: readonly string[]): ExitCode {
   result({ help: lines.join('\n') });
   for (const line of lines) terminal.print(line);
   return EXIT.done;
 }
 
-async function showHelp(output: CommandOutput, words: string | null, command: Command | null): Promise<ExitCode> {
+async function showHelp(output: ResultPrinter, words: string | null, command: Command | null): Promise<ExitCode> {
   const { commandHelp, mainHelp } = await import('./help.ts');
   const { terminal } = output;
   return printHelp(
@@ -35,7 +35,7 @@ function checkArgumentCount(words: string, command: Command, given: readonly str
 }
 
 async function buildContext(
-  { terminal, result, emit }: CommandOutput,
+  { terminal, result, emit }: ResultPrinter,
   options: GivenOptions,
   signal: AbortSignal,
 ): Promise<CommandContext> {
@@ -54,7 +54,7 @@ async function buildContext(
   };
 }
 
-async function runCommand(argv: readonly string[], output: CommandOutput, signal: AbortSignal): Promise<ExitCode> {
+async function runCommand(argv: readonly string[], output: ResultPrinter, signal: AbortSignal): Promise<ExitCode> {
   const { terminal } = output;
   const noun = nounAskedAbout(argv);
   if (noun !== null) {

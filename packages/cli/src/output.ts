@@ -4,7 +4,7 @@ import type { CommandContext } from './command.ts';
 import type { Terminal } from './terminal.ts';
 import { UsageError } from './usage-error.ts';
 
-export interface CommandOutput extends Pick<CommandContext, 'terminal' | 'result' | 'emit'> {
+export interface ResultPrinter extends Pick<CommandContext, 'terminal' | 'result' | 'emit'> {
   /** Prints the result, if the command has set one. */
   finish(): void;
   /** Prints an error and its remedy on stderr, and with `--json` also on stdout. */
@@ -29,7 +29,7 @@ function errorLines({ code, message, remedy }: NyxError, { noteStyles: { bad, di
   return [`${bad('nyxctl:')} ${message} ${dim(`(${code})`)}`, `  ${remedy}`];
 }
 
-export function commandOutput(argv: readonly string[], terminal: Terminal): CommandOutput {
+export function commandOutput(argv: readonly string[], terminal: Terminal): ResultPrinter {
   const isJson = isJsonRequested(argv);
   let result: unknown;
   const emit = (item: unknown): void => {

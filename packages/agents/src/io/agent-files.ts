@@ -141,3 +141,6 @@ export async function listFenceAgents(searchPath: readonly string[]): Promise<st
   }
   return [...found].sort();
 }
+
+/** Returns the text of os-release(5), which tells how the agents are packaged. Empty if it cannot be read. */
+export const readOsRelease = (): Promise<string> => readFile('/etc/os-release', 'utf8').catch(() => '');

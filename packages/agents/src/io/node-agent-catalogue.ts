@@ -1,5 +1,4 @@
 /** Lists the agents on this host, reads their metadata, and validates parameters against it. */
-import { readFile } from 'node:fs/promises';
 import { NyxError, nearestWord, parseAgentName } from '@nyx/foundation';
 import { BUILTIN_PROVIDER } from '../builtin/builtin-agent.ts';
 import { BUILTIN_AGENTS, BUILTIN_REPLACEMENTS } from '../builtin/builtin-agents.ts';
@@ -7,12 +6,18 @@ import type { AgentCatalogue, AgentHostState, HostUnit } from '../contract.ts';
 import type { AgentMetadata } from '../core/agent-metadata.ts';
 import { agentInstallCommand, type Distribution, distributionOf } from '../core/agent-packages.ts';
 import { hostNeeds } from '../core/host-needs.ts';
-import { findFenceAgent, findOcfAgent, hasProgram, listFenceAgents, listOcfAgents } from './agent-files.ts';
+import {
+  findFenceAgent,
+  findOcfAgent,
+  hasProgram,
+  listFenceAgents,
+  listOcfAgents,
+  readOsRelease,
+} from './agent-files.ts';
 import type { HostServices } from './host-services.ts';
 import type { MetadataReader } from './metadata-reader.ts';
 
-const hostDistribution = async (): Promise<Distribution> =>
-  distributionOf(await readFile('/etc/os-release', 'utf8').catch(() => ''));
+const hostDistribution = async (): Promise<Distribution> => distributionOf(await readOsRelease());
 
 export class NodeAgentCatalogue implements AgentCatalogue {
   readonly #ocfRoots: readonly string[];
