@@ -100,7 +100,7 @@ describe.skipIf(!canMakeNodes)('nyxctl report', () => {
     expect(timeline).toContain('no record of a graceful shutdown');
     expect(await read(survivor, `nodes/${failed}/black-box.log`)).toMatch(/nyxd started.*has formed.*nyxd started/s);
     expect(await read(survivor, `nodes/${failed}/agent-output.log`)).toMatch(
-      /stdout: agent begins\n +stdout: REDACTED/,
+      /start of talkative: agent begins .*\n.* start of talkative: REDACTED/,
     );
     expect(await read(survivor, `nodes/${failed}/configuration/*.yaml`)).toContain('password: REDACTED');
     expect(JSON.parse(await read(survivor, `nodes/${survivor}/doctor.json`)).nodes).toContain(survivor);

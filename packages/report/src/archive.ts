@@ -13,6 +13,8 @@ const GZIP_MAGIC = Buffer.from([0x1f, 0x8b]);
 const UNPACKED_BYTES_MAX = 2 ** 30;
 /** The log fields with an agent's output, in the readable and in the JSON format. */
 const OUTPUT_FIELD = /(?: {2}|,")(stdout|stderr)(?:=|":)(?:"((?:[^"\\]|\\.)*)"|(\S+))/g;
+/** A resource agent has one record for each line of its output, and one for its result. */
+const RESOURCE_AGENT_FIELDS = / {2}resource=\S+ {2}action=|"resource":"[^"]+","action":/;
 
 const logText = (records: readonly LogRecord[]): string =>
   records.map(({ atMs, text }) => `${utcTime(atMs)} ${text.split('\n').map(printable).join('\n    ')}\n`).join('');
@@ -26,7 +28,8 @@ function agentOutput(log: readonly LogRecord[]): readonly LogRecord[] {
         .split('\n')
         .map((line) => `${stream}: ${line}`),
     );
-    return lines.length === 0 ? [] : [{ atMs, text: [text.replace(OUTPUT_FIELD, ''), ...lines].join('\n') }];
+    if (lines.length === 0) return RESOURCE_AGENT_FIELDS.test(text) ? [{ atMs, text }] : [];
+    return [{ atMs, text: [text.replace(OUTPUT_FIELD, ''), ...lines].join('\n') }];
   });
 }
 
