@@ -42,6 +42,15 @@ test('logs while the agent still runs, without secrets and control characters', 
     .toEqual(['info ********', 'info ********\ufffd<0>x', 'info ********', 'info ********']);
 });
 
+test('omits every line of a private key', async () => {
+  bed.ocfAgent(
+    'Keyed',
+    `printf '%s\\n' '-----BEGIN EC PRIVATE KEY-----' abcd ef== '-----END EC PRIVATE KEY-----' done`,
+  );
+  await agents.executor.execute(bed.request('Keyed', 'stop'));
+  expect(lines).toEqual(['info (a private key was omitted)', 'info done', 'info ok']);
+});
+
 test('counts every line of a flood, and still logs errors and other operations', async () => {
   bed.ocfAgent('Verbose', '[ "$1" = stop ] && exec printf stopping; seq 200000; echo "ERROR: full"');
   agents.executor.scheduleRecurring(bed.request('Verbose', 'monitor', { intervalMs: 60_000 }));

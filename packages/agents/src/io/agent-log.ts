@@ -43,6 +43,17 @@ function safeMessage(line: string, request: OperationRequest): string {
   return text.length > MESSAGE_LENGTH_MAX ? `${text.slice(0, MESSAGE_LENGTH_MAX - 1)}…` : text;
 }
 
+/** Returns a function that takes the lines of one stream in order, and replaces each PEM private key with one note. */
+function privateKeyFilter(): (line: string) => string {
+  let isInKey = false;
+  return (line) => {
+    const begins = /-----BEGIN [A-Z ]{0,20}PRIVATE KEY/.test(line);
+    if (!begins && !isInKey) return line;
+    isInKey = !/-----END [A-Z ]{0,20}PRIVATE KEY/.test(line);
+    return begins ? '(a private key was omitted)' : '';
+  };
+}
+
 export class AgentLog {
   readonly #log: Log;
   readonly #onLine: (line: AgentLogLine) => void;
@@ -56,15 +67,16 @@ export class AgentLog {
   /** Returns a reader for the stdout or the stderr of the operation's agent. */
   reader(request: OperationRequest): OutputReader {
     const decoder = new TextDecoder();
+    const withoutKeys = privateKeyFilter();
     let unfinished = '';
     return {
       add: (chunk) => {
         const lines = (unfinished + decoder.decode(chunk, { stream: true })).split('\n');
         unfinished = (lines.pop() ?? '').slice(0, LINE_LENGTH_MAX);
-        this.#take(request, lines);
+        this.#take(request, lines.map(withoutKeys));
       },
       end: () => {
-        this.#take(request, [unfinished]);
+        this.#take(request, [withoutKeys(unfinished)]);
         unfinished = '';
         const budget = this.#budgets.get(keyOf(request));
         if (budget?.isReported === false) this.#reportSuppressed(budget);

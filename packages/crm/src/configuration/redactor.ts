@@ -20,8 +20,6 @@ import type { Path } from './places.ts';
 const SUSPECT_FORMS: readonly RegExp[] = [
   // Cluster keys, and digests, with which a reader could test guesses of a redacted password.
   /[0-9a-f]{64}/g,
-  // An agent's output is logged line by line, which separates the body of a private key from its header.
-  /(?<=: )(?:[A-Za-z0-9+/]{16,}|[A-Za-z0-9+/]+==?)(?= {2}resource=|"\})/g,
   // A configuration error quotes its source line.
   /(?<= {2}\d{1,6} \| ).+/g,
 ];
