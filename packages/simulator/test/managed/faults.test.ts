@@ -38,7 +38,7 @@ describe('a message that makes every replica throw', () => {
     cluster.boot();
     cluster.settle();
     const before = [...cluster.log];
-    cluster.submit('node-1', { type: 'configure', document: document(), origin: 'poison.yaml' });
+    cluster.submit('node-1', { type: 'configure', document: `${document()}# new\n`, origin: 'poison.yaml' });
     untilFrozen(cluster);
     expect(cluster.ask('node-2', { type: 'stop', resource: 'service' }).refusal?.code).toBe(CODE);
     cluster.ask('node-2', CLEANUP);

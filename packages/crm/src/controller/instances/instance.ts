@@ -134,7 +134,7 @@ export const Instance = Type.Object({
 export type Instance = Static<typeof Instance>;
 
 /** The `detection` of an instance that is down while its monitor waits for work that the cluster did not order. */
-export const DETECTION_SUSPENDED = 'suspended for a restart or package upgrade';
+export const DETECTION_SUSPENDED = 'suspended';
 
 /** The part of the replicated state that holds the records. */
 interface WithInstances {
