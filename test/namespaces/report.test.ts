@@ -59,7 +59,7 @@ describe.skipIf(!canMakeNodes)('nyxctl report', () => {
     const [tlsKey = ''] = /-----BEGIN [A-Z ]*PRIVATE KEY[^"]+?END [A-Z ]+-----/.exec(stored) ?? [];
     expect([generated.split('\n').length, tlsKey]).toEqual([4, expect.stringContaining('\n')]);
     const planted = [INLINE.old, INLINE.current, hook, FILE_SECRET, generated, tlsKey].join('\n');
-    secrets.push(...generated.split('\n'), ...tlsKey.split('\n').slice(1, 3));
+    secrets.push(...generated.split('\n'));
     for (const node of cluster().nodes) {
       await cluster().lab.exec(node, ['tee', '/var/planted'], planted);
       await cluster().lab.exec(node, ['tee', '/etc/init.d/talkative'], TALKATIVE_AGENT);
@@ -72,6 +72,8 @@ describe.skipIf(!canMakeNodes)('nyxctl report', () => {
         return secrets.filter((secret) => !log.includes(secret));
       })
       .toEqual([]);
+    // A private key never reaches the log, but the report must not take it from another file either.
+    secrets.push(...tlsKey.split('\n').slice(1, 3));
   });
 
   it('explains a failover while the failed node is down', async () => {
