@@ -165,7 +165,7 @@ describe('a site certificate', () => {
       await once(socket, 'secureConnect');
       socket.destroy();
     }
-    expect(await local().setSiteCertificate(null)).toEqual(before);
+    expect(await local().setSiteCertificate(null)).toEqual({ ...before, changed: true });
     expect((await shownAt(address)).fingerprint256).toBe(before.node?.fingerprint);
   });
 
