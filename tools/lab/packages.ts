@@ -67,10 +67,13 @@ const SOFTWARE: readonly Need[] = [
   ...PACEMAKER,
   // For tests with full hosts and IPMI fencing.
   { package: 'systemd', programs: ['/lib/systemd/systemd'] },
+  { package: 'dbus', programs: ['dbus-daemon'] },
   { package: 'kmod', programs: ['modprobe'] },
   { package: IS_DEBIAN_12 ? 'fence-agents' : 'fence-agents-ipmilan', programs: ['fence_ipmilan'] },
   { package: 'ipmitool', programs: ['ipmitool'] },
   { package: 'openipmi', programs: ['ipmi_sim'] },
+  // For the tests with disk images.
+  { package: 'e2fsprogs', programs: ['mke2fs', 'mkfs.ext4'] },
   // For the DRBD tests.
   { package: 'drbd-utils', programs: ['drbdadm'] },
   { package: 'user-mode-linux', programs: ['linux.uml'] },
