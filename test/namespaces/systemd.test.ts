@@ -184,8 +184,22 @@ describe.skipIf(!canMakeNodes || reason !== null)('a systemd unit as a resource'
     await host.until('test ! -e /run/systemd/system/web.service.d');
   });
 
-  it('is stopped by nyxd when the host shuts down', async () => {
+  it('completes a stop that was already queued when nyxd began to shut down', async () => {
     await host.must('systemctl start nyxd.service');
+    await untilRuns();
+    await host.must(`touch /run/hold-client
+      systemd-run --unit=client -p Requires=web.service -p After=web.service \\
+        -p ExecStop="sh -c 'while test -e /run/hold-client; do sleep 0.05; done'" sleep infinity`);
+    await host.until('nyxctl stop web --no-wait');
+    await host.until('systemctl is-active client.service | grep -qx deactivating');
+    await host.must('systemctl stop --no-block nyxd.service && rm /run/hold-client');
+    await host.until('systemctl is-active nyxd.service | grep -qx inactive');
+    expect(await property('ActiveState')).toBe('inactive');
+    await host.must('systemctl start nyxd.service');
+    await host.until('nyxctl start web');
+  });
+
+  it('is stopped by nyxd when the host shuts down', async () => {
     await untilRuns();
     writeFileSync(join(site().shared, 'stops'), '');
     await host.run('systemctl poweroff');

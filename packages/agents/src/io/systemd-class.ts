@@ -6,6 +6,7 @@
  * (`unit-drop-in.ts`). The unit's own cgroup serves as the resource's cgroup.
  */
 import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
 import { parseAgentName, systemdUnit } from '@nyx/foundation';
 import type { OperationRequest } from '../contract.ts';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
@@ -36,6 +37,12 @@ import { isSystemdHost, NO_SYSTEMD, SystemdTimeout, SystemdUnits } from './syste
 
 /** The timeout for removing a unit's drop-in file, which happens in the background. */
 const RELEASE_TIMEOUT_MS = 60_000;
+/**
+ * A managed unit is ordered before nyxd, so systemd stops it after nyxd. While nyxd is shutting down, a stop without this
+ * option would deadlock: the unit waits for nyxd, and nyxd waits for the unit.
+ */
+const WITHOUT_ORDERING = '--job-mode=ignore-dependencies';
+const SHUTDOWN_POLL_MS = 500;
 
 /** The resources' cgroups. For a unit, systemd creates the cgroup and Nyx adopts it. */
 export interface UnitGroups extends GroupProcesses {
@@ -152,14 +159,29 @@ export class SystemdClass implements ResourceAgentClass {
     // Also stop a unit that has a queued job: a start that timed out while waiting for another unit leaves one behind,
     // and the stop replaces it.
     if (before && (runs(before) !== false || before.hasJob)) {
-      // The unit is ordered before nyxd, so systemd stops it after nyxd. While nyxd is shutting down, a normal stop
-      // would deadlock: the unit waits for nyxd, and nyxd waits for the unit.
-      const mode = cluster?.hasJob ? ['--job-mode=ignore-dependencies'] : [];
-      const { state, error } = await units.change('stop', unit, ...mode);
+      const { state, error } = await (cluster?.hasJob
+        ? units.change('stop', unit, WITHOUT_ORDERING)
+        : this.#unblockOnShutdown(request, units.change('stop', unit)));
       if (runs(state)) return { exitCode: OCF_EXIT.genericError, exitReason: error ?? '' };
     }
     this.#release(unit);
     return SUCCESS;
+  }
+
+  /** Waits for a stop job, and lifts its ordering if nyxd begins to shut down meanwhile. */
+  async #unblockOnShutdown<Result>({ agent, timeoutMs }: OperationRequest, job: Promise<Result>): Promise<Result> {
+    const commands = new HostCommands({ timeoutMs }, this.#surroundings);
+    const units = new SystemdUnits(commands);
+    const ended = Promise.allSettled([job]).then(() => commands.cancel());
+    try {
+      while (await Promise.race([ended, delay(SHUTDOWN_POLL_MS, true)])) {
+        const [cluster] = await units.show(CLUSTER_UNIT);
+        if (cluster?.hasJob) await units.systemctl('stop', '--no-block', WITHOUT_ORDERING, '--', unitOf(agent));
+      }
+    } catch {
+      // The job alone decides the result of the operation.
+    }
+    return job;
   }
 
   async #monitor(request: OperationRequest, units: SystemdUnits): Promise<Answer> {
