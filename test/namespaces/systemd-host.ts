@@ -6,6 +6,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, existsSync, openSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
 import { writableControlGroups } from '../../tools/lab/control-groups.ts';
 import { DEADLINE_MS, waitFor } from '../../tools/lab/deadline.ts';
 import { childrenOf, nameOfProcess, type ProcessName, signalProcess } from '../../tools/lab/processes.ts';
@@ -18,6 +19,10 @@ const REBOOT = { signal: 'SIGHUP', status: 129 } as const;
 
 /** The polling interval for commands on a host. Polling faster would take CPU time from the host itself. */
 export const LOOK_EVERY_MS = 250;
+
+/** Long enough for apt to install Nyx with its dependencies. */
+const COMMAND_DEADLINE_MS = 4 * DEADLINE_MS;
+const DIAGNOSIS = 'ps -eHo pid,stat,etimes,wchan:20,args; journalctl -b -u nyxd -n 40; timeout 30 nyxctl status';
 
 /** The length of the process chain: `nsenter`, `unshare`, and the host's PID 1. */
 const DEPTH = 3;
@@ -134,14 +139,27 @@ export class SystemdHost {
     return found;
   }
 
-  /** Runs a shell script on the host as root. Never rejects; the status is 255 if the host is off. */
+  /**
+   * Runs a shell script on the host as root. The status is 255 if the host is off. Rejects only if the script hangs,
+   * with the host's processes and log.
+   */
   async run(commands: string): Promise<CommandResult> {
+    const result = await this.#runWithin(commands, COMMAND_DEADLINE_MS);
+    if (result !== null) return result;
+    const state = await this.#runWithin(DIAGNOSIS, DEADLINE_MS);
+    throw new Error(`this command hangs on ${this.name}: ${commands}\n${state?.stdout ?? 'The host hangs too.'}`);
+  }
+
+  async #runWithin(commands: string, deadlineMs: number): Promise<CommandResult | null> {
     const [first, ...outside] = this.#processes();
     if (!first || outside.length < DEPTH - 1) return { status: 255, stdout: '', stderr: `${this.name} is off` };
     // systemd briefly stops all processes during a shutdown. nsenter would stop with its child and never continue, which
     // blocks the shutdown. So a shell creates the child and waits for it instead.
     const shell = ['sh', '-c', 'sh -c "$0"; exit $?', commands];
-    return runCommand('nsenter', ['--target', String(first.pid), '--all', '--no-fork', ...ENVIRONMENT, ...shell]);
+    return Promise.race([
+      runCommand('nsenter', ['--target', String(first.pid), '--all', '--no-fork', ...ENVIRONMENT, ...shell]),
+      pause(deadlineMs, null, { ref: false }),
+    ]);
   }
 
   /** Runs a shell script on the host and returns its output. Throws if the script fails. */
