@@ -200,6 +200,13 @@ describe('a declaration', { timeout: 60_000 }, () => {
     await until(() => manager().status().nodes[0]?.state === 'lost');
     expect((await jsonOf('resource remove absent', 4)).error.code).toBe('NYX_CLUSTER_PEER_LOST');
     expect((await jsonOf('config plan @same.yaml', 4)).changed).toBeNull();
+    // The confirmation is refused while any link is up, and a link can outlast the membership.
+    await until(
+      () =>
+        manager()
+          .status()
+          .nodes[0]?.links.every(({ state }) => state === 'down') === true,
+    );
     const { stdout, stderr } = await run('remove alpha --confirm=alpha');
     expect(stdout, stderr).toMatch(/web +alpha → beta/);
     expect(stdout).not.toContain('no resources moved');
