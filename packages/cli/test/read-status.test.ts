@@ -53,3 +53,8 @@ it.each([
 ] as const)('falls back to nyxctl if %s', async (_, answer) => {
   expect(await printed(answer)).toBe('nyxctl status --json\n');
 });
+
+it('leaves no alarm pending for nyxctl', async () => {
+  const { stdout } = await promisify(execFile)(PROGRAM, ['/nonexistent', '/usr/bin/perl', '-e', 'print alarm 0']);
+  expect(stdout).toBe('0');
+});
