@@ -5,7 +5,7 @@ x-node: &node
   build:
     context: ..
     dockerfile: deploy/containers/Dockerfile
-    args: { BASE: "${BASE:-debian:12}" }
+    args: { BASE: "${BASE:-debian:13}" }
   init: true
   # Needed to add and remove addresses, to send gratuitous ARP, and to run the ring with real-time priority.
   cap_add: [NET_ADMIN, NET_RAW, SYS_NICE]

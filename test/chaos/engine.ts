@@ -11,9 +11,8 @@ export const DIRECTORY = '/var/tmp/nyx-chaos';
 const START_DEADLINE_MS = 120_000;
 const POLL_MS = 250;
 const SOCKET = '/var/run/docker.sock';
-const BASE = 'debian:12';
-/** The name of the base image that is built locally if no image registry is reachable. */
-const OWN_BASE = 'nyx-debian:12';
+const BASE = 'nyx-debian:13';
+const DEBIAN_ROOT = join(import.meta.dirname, '..', 'namespaces', 'debian-root.sh');
 
 /**
  * The cgroup v1 CPU controller. By default it gives all containers together the CPU share of one process, and no
@@ -79,14 +78,10 @@ export async function startEngine(directory: string): Promise<() => Promise<void
   };
 }
 
-/**
- * Returns the base image for the nodes: the official Debian image, or one built with mmdebstrap if that cannot be
- * pulled.
- */
+/** Returns the base image for the nodes. It is the root of the Debian 13 test hosts, so no image registry is needed. */
 export function baseImage(): string {
-  for (const image of [BASE, OWN_BASE]) if (docker('image', 'inspect', image)) return image;
-  if (docker('pull', BASE)) return BASE;
-  const build = 'mmdebstrap --quiet --variant=apt --dpkgopt=force-unsafe-io bookworm | docker import - "$0"';
-  execFileSync('bash', ['-o', 'pipefail', '-c', build, OWN_BASE], { stdio: ['ignore', 'ignore', 'inherit'] });
-  return OWN_BASE;
+  if (docker('image', 'inspect', BASE)) return BASE;
+  const build = 'root=$(sh "$0" trixie) && tar -C "$root" -c . | docker import - "$1"';
+  execFileSync('bash', ['-o', 'pipefail', '-c', build, DEBIAN_ROOT, BASE], { stdio: ['ignore', 'ignore', 'inherit'] });
+  return BASE;
 }

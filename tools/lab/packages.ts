@@ -98,7 +98,7 @@ const SOFTWARE: readonly Need[] = [
   // For container tests.
   { package: 'docker.io', programs: ['dockerd'] },
   ...(IS_DEBIAN_12 ? [] : [{ package: 'docker-cli', programs: ['docker'] }]),
-  // Builds test hosts of other Debian releases, and the containers' image when no registry is available.
+  // Builds test hosts of other Debian releases, and the containers' base image.
   { package: 'mmdebstrap', programs: ['mmdebstrap'] },
 ];
 
