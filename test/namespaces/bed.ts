@@ -36,10 +36,10 @@ export const beginCluster = (parent: string, options: Partial<BringUpOptions> = 
 
 /**
  * Starts a cluster for the enclosing `describe` and returns its accessor. The first test begins when `untilReady`
- * resolves; by default, when the service runs.
+ * resolves; by default, when the service runs. Tests that do not use `watch` save CPU time with `isWatched: false`.
  */
 export function useCluster(
-  options: Partial<BringUpOptions> = {},
+  { isWatched = true, ...options }: Partial<BringUpOptions> & { readonly isWatched?: boolean } = {},
   untilReady = (session: ClusterSession): Promise<unknown> => session.untilServing(),
 ): () => ClusterSession {
   let session: ClusterSession | null = null;
@@ -47,6 +47,7 @@ export function useCluster(
   beforeAll(async () => {
     session = await beginCluster(parent, { fencingTakesSeconds, ...options });
     await untilReady(session);
+    if (!isWatched) await session.watch.end();
   });
   // Repair the network after a failed test. A leftover partition would fail the later tests too and hide the real
   // failure.

@@ -1,6 +1,6 @@
 import { createInterface } from 'node:readline';
 import type { StatusView } from '@nyx/crm/contract';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { nodesConfiguration } from '../../tools/lab/cluster-files.ts';
 import type { ClusterSession } from '../../tools/lab/cluster-session.ts';
 import { waitFor } from '../../tools/lab/deadline.ts';
@@ -35,11 +35,13 @@ const untilBothRun = (session: ClusterSession, id: string): Promise<StatusView> 
   session.untilStatus(`${id} on both nodes`, DEADLINE_MS, (status) => instancesOf(status, id).length === 2);
 
 describe.skipIf(!canRunSoftware)("Debian's databases with unmodified agents", () => {
-  const cluster = useCluster({ configuration: nodesConfiguration({ nodes: 2, fencingTakesSeconds: 0 }) }, (session) =>
-    session.untilStatus('all nodes online', DEADLINE_MS, ({ nodes }) => nodes.every(({ state }) => state === 'online')),
+  const cluster = useCluster(
+    { isWatched: false, configuration: nodesConfiguration({ nodes: 2, fencingTakesSeconds: 0 }) },
+    (session) =>
+      session.untilStatus('all nodes online', DEADLINE_MS, ({ nodes }) =>
+        nodes.every(({ state }) => state === 'online'),
+      ),
   );
-  // No test here measures downtime, so the client need not send its 100 requests per second.
-  beforeAll(() => cluster().watch.end());
 
   it('Redis: keeps its data through a failover and a switchover', async () => {
     const session = cluster();

@@ -111,9 +111,7 @@ it('covers every kind of finding whose fix is documented as tested', () => {
 });
 
 describe.skipIf(!canMakeNodes)('nyxctl doctor on a cluster', () => {
-  const cluster = useCluster();
-  // No test here measures downtime, so the client need not send its 100 requests per second.
-  beforeAll(() => cluster().watch.end());
+  const cluster = useCluster({ isWatched: false });
   const shell: Shell = (node, commands, input) => cluster().lab.exec(node, ['sh', '-c', commands], input);
 
   it('reports only hints on a healthy cluster', async () => {

@@ -4,7 +4,7 @@ import { DEADLINE_MS, otherThan, outputOf, useCluster } from './bed.ts';
 import { canMakeNodes } from './permission.ts';
 
 describe.skipIf(!canMakeNodes)('nyxctl failover test', () => {
-  const cluster = useCluster();
+  const cluster = useCluster({ isWatched: false });
 
   it('power-cycles the active node, measures the downtime, and leaves the cluster ready for another failover', async () => {
     const session = cluster();

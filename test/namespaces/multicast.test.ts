@@ -24,7 +24,7 @@ const createInterface = (id: number): string => `
   ip link set usb0 up`;
 
 describe.skipIf(!canMakeNodes)('a cluster under load loses no message and no member', () => {
-  const cluster = useCluster({ nodes: 3 });
+  const cluster = useCluster({ isWatched: false, nodes: 3 });
   const traffic = new Traffic();
   const [sender, receiver] = ['nyx-primary', 'nyx-secondary'];
   const run = (node: string, script: string): Promise<string> => outputOf(cluster(), node, 'sh', '-ec', script);

@@ -6,7 +6,7 @@ import { canMakeNodes } from './permission.ts';
 import { Traffic } from './traffic.ts';
 
 describe.skipIf(!canMakeNodes)('a cluster that is reconfigured while it runs', () => {
-  const cluster = useCluster();
+  const cluster = useCluster({ isWatched: false });
   const traffic = new Traffic();
   let before = 0;
   beforeAll(async () => {

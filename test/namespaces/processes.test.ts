@@ -22,7 +22,7 @@ const settledAgain = (status: StatusView): boolean =>
   status.settled && status.resources.every(({ state }) => state === 'started');
 
 describe.skipIf(!canMakeNodes)('a cluster whose processes are killed', () => {
-  const cluster = useCluster();
+  const cluster = useCluster({ isWatched: false });
 
   it('recovers a web server in place and counts the failure', async () => {
     const session = cluster();

@@ -21,7 +21,7 @@ case $1 in
 esac`;
 
 describe.skipIf(!canMakeNodes)('nyxctl report', () => {
-  const cluster = useCluster();
+  const cluster = useCluster({ isWatched: false });
   const secrets = [...Object.values(INLINE), FILE_SECRET, WEBHOOK_URL];
   let [failed, survivor] = ['', ''];
 

@@ -29,7 +29,7 @@ const pages = new Share('tour');
 
 // `fence add` validates its parameters against the agent, so Debian's fence agents must be installed.
 describe.skipIf(!canRunSoftware)('the documented command lines', () => {
-  const cluster = useCluster({ configuration });
+  const cluster = useCluster({ isWatched: false, configuration });
 
   async function shell(script: string, machine = PRIMARY): Promise<string> {
     const command = ['bash', '-o', 'pipefail', '-ec', `cd /srv\n${script}`];

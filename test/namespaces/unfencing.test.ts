@@ -15,7 +15,7 @@ const keysOf = async (session: ClusterSession, node: string): Promise<readonly s
   (await outputOf(session, node, 'ls', '/run/nyx-lab/power/disk')).split('\n');
 
 describe.skipIf(!canMakeNodes)('fabric fencing with a shared disk on real nodes', () => {
-  const cluster = useCluster({ configuration });
+  const cluster = useCluster({ isWatched: false, configuration });
 
   it('unfences both nodes before any resource starts', async () => {
     const session = cluster();

@@ -27,7 +27,7 @@ defaults:`,
   .replace(/^defaults: \{/m, '$& without-quorum: freeze,');
 
 describe.skipIf(!canMakeNodes)('a cluster with the timing profile vm', () => {
-  const cluster = useCluster({ configuration });
+  const cluster = useCluster({ isWatched: false, configuration });
   const sh = (node: string, script: string) => outputOf(cluster(), node, 'sh', '-c', script);
   const check = (node: string, path: string, options = '') =>
     sh('client', `curl -sk -o /dev/null -w '%{http_code}' ${options} 'https://${node}:2224/healthz/${path}' || true`);

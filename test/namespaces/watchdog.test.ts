@@ -9,7 +9,7 @@ import { canMakeNodes } from './permission.ts';
 const TIMEOUT_MS = 15_000;
 
 describe.skipIf(!canMakeNodes)('the watchdog of a witness', () => {
-  const cluster = useCluster({}, async (session) => {
+  const cluster = useCluster({ isWatched: false }, async (session) => {
     await session.untilServing();
     const node = await session.activeNode();
     const { document } = await session.lab.api(node).configuration();

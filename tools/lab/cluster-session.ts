@@ -94,10 +94,21 @@ export class ClusterSession {
     );
   }
 
-  /** Resolves once every node is online, the service is running and the client gets steady responses. */
+  /** Resolves once every node is online and responds, the service is running and the client gets steady responses. */
   async untilServing(deadlineMs = BOOTSTRAP_DEADLINE_MS): Promise<StatusView> {
     const status = await this.untilStatus('all nodes online and the service running', deadlineMs, isServing);
-    await this.watch.untilSteady(STEADY_MS, deadlineMs);
+    // A node can join before its API is listening.
+    for (const { name } of status.nodes) {
+      const api = this.lab.api(name);
+      await waitFor(`the API of ${name}`, deadlineMs, () => api.status().catch(() => null));
+    }
+    // A watch takes a tenth of a core, so sessions that measure no outage end theirs early.
+    const watch = this.watch.isEnded ? await WatchSession.begin(this.lab) : this.watch;
+    try {
+      await watch.untilSteady(STEADY_MS, deadlineMs);
+    } finally {
+      if (watch !== this.watch) await watch.end();
+    }
     return status;
   }
 
@@ -148,7 +159,6 @@ export class ClusterSession {
   }
 }
 
-/** Returns the node that runs the resource, or null if the resource is not started or there is no status. */
 /** Returns the node on which the resource is started, or `null`. */
 export function nodeOf(status: StatusView | null, resource: string): string | null {
   const found = status?.resources.find(({ id }) => id === resource);

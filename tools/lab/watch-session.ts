@@ -42,6 +42,10 @@ export class WatchSession {
     return this.#complaint;
   }
 
+  get isEnded(): boolean {
+    return this.#child.stdin?.writableEnded === true;
+  }
+
   get pings(): readonly number[] {
     return this.#pings;
   }
