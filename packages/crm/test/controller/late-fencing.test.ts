@@ -10,7 +10,7 @@ import { applyFencing } from '../../src/controller/replica/fencing.ts';
 import { nodeRecord } from '../../src/controller/replica/presence.ts';
 import { Replica } from '../../src/controller/replica/replica.ts';
 import { findNode } from '../../src/controller/state/cluster-state.ts';
-import type { FencingOperation } from '../../src/controller/state/fencing-operation.ts';
+import { endFencing, type FencingOperation, fencingOf } from '../../src/controller/state/fencing-operation.ts';
 import { cachingEnvironment } from '../../src/io/environment.ts';
 import { document, settledState, TWO_NODES } from './two-nodes.ts';
 
@@ -119,4 +119,22 @@ it.each([
   });
   applyFencing(replica.context({ name: 'alpha', epochMs: 0 }), reported);
   expect(replica.state.devices['power-beta']?.state).toBe(state);
+});
+
+it.each([
+  ['is recorded if it failed in its status query', 'failed', FIRST_START, true],
+  ['is recorded if its status query was late', 'late', FIRST_START, true],
+  ['is recorded if it failed after its status query', 'on', FIRST_START, true],
+  ['says nothing about the agent of a later operation', 'failed', SECOND_START, false],
+] as const)('the end of an agent that has outlived its operation %s', (_, query, latest, hasAgentEnded) => {
+  const { localWork, replica } = setUpAlpha();
+  const run = begin({ localWork, replica }, FIRST_START, 'off');
+  if (latest !== FIRST_START) begin({ localWork, replica }, latest, 'off');
+  endFencing(replica.state, 'beta');
+  const effects = noEffects();
+  const answer = { type: 'fence-ended', run, target: 'beta', succeeded: false, reason: '', durationMs: 1 } as const;
+  localWork.report({ ...answer, query, nowMs: 0, epochMs: 0 }, replica, new Controller(), effects);
+  for (const body of effects.send)
+    if (body.type === 'fencing') applyFencing(replica.context({ name: 'alpha', epochMs: 0 }), body);
+  expect(fencingOf(replica.state, 'beta')?.unsettled).toMatchObject({ action: 'off', hasAgentEnded });
 });

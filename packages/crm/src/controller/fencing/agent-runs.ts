@@ -146,6 +146,9 @@ export class FenceAgentRuns {
         mayTakeEffect,
       }),
     );
+    // Otherwise the target could not fence for the agent's whole timeout. An earlier attempt's order may still take effect.
+    if (!succeeded && !mayTakeEffect && hasOutlivedOperation(state, agent))
+      effects.send.push({ ...order, epoch, step: 'unsettled', mayTakeEffect: true });
     agent.hasEnded = true;
     if (mayTakeEffect && configuration) {
       const delayMs = settlingMs(configuration, { device: order.device, hasAgentEnded: true });
@@ -156,6 +159,13 @@ export class FenceAgentRuns {
   takeTimer(id: string): void {
     if (id.startsWith(TIMER_PREFIX)) this.#runs.delete(Number(id.slice(TIMER_PREFIX.length)));
   }
+}
+
+/** Whether the run's operation has ended, and the replicated state assumes that this agent is still running. */
+function hasOutlivedOperation(state: ClusterState, { order }: AgentRun): boolean {
+  const operation = fencingOf(state, order.target);
+  if (operation?.phase !== 'ended' || operation.unsettled?.hasAgentEnded !== false) return false;
+  return operation.attempt === order.attempt && operation.incarnation === order.incarnation;
 }
 
 /** Whether the replicated state knows that the run's order may take effect. */
