@@ -19,6 +19,7 @@ export {
   type ResourceId,
   resourceId,
 } from './identifiers.ts';
+export { t } from './language/message.ts';
 export { listed } from './listed.ts';
 export { nearestWord } from './nearest.ts';
 export { type Log, type LogLevel, type MonotonicClock, type Random, silentLog, type WallClock } from './ports.ts';
