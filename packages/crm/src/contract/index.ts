@@ -68,4 +68,13 @@ export {
   Warning,
 } from './status-view.ts';
 export { hasRole, ROLES, roleOf, Scope, scopeOf, User, type UserCredentials, UserName, UserRole } from './users.ts';
+export {
+  ClusterVerdict,
+  HealthProblem,
+  HealthSeverity,
+  HealthState,
+  NextStep,
+  ServiceStatus,
+  StepAction,
+} from './verdict.ts';
 export { isSoftdog, WitnessStatus } from './witness-status.ts';

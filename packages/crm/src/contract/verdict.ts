@@ -1,0 +1,97 @@
+/**
+ * The health of the cluster and of each service, as the manager computes it. The CLI, the console, alerts and metrics
+ * display these values and derive none of their own.
+ */
+import { type Static, Type } from 'typebox';
+
+export const HealthState = Type.Union([
+  Type.Literal('healthy', { description: 'Running, and every problem is acknowledged.' }),
+  Type.Literal('degraded', { description: 'Running, with a problem that needs attention.' }),
+  Type.Literal('no-redundancy', { description: 'Running, but it would not fail over if its node failed now.' }),
+  Type.Literal('down', { description: 'It should be running and is not.' }),
+  Type.Literal('unknown', { description: 'This node cannot tell whether it is running.' }),
+  Type.Literal('stopped', { description: 'Stopped on purpose, by an operator or by the configuration.' }),
+  Type.Literal('maintenance', { description: 'Monitoring and failover are paused.' }),
+]);
+export type HealthState = Static<typeof HealthState>;
+
+export const HealthSeverity = Type.Union(
+  [Type.Literal('ok'), Type.Literal('warning'), Type.Literal('critical'), Type.Literal('unknown')],
+  { description: 'The result for a monitoring system. It also selects the color.' },
+);
+export type HealthSeverity = Static<typeof HealthSeverity>;
+
+const OptionalText = (description: string) => Type.Union([Type.String(), Type.Null()], { description });
+
+/** The command of a next step, for clients that offer it as a button. */
+export const StepAction = Type.Object({
+  type: Type.Union([
+    Type.Literal('start'),
+    Type.Literal('cleanup'),
+    Type.Literal('unstandby'),
+    Type.Literal('end-maintenance'),
+    Type.Literal('test-fencing'),
+    Type.Literal('recover', { description: 'Show the evidence and the choices that `nyxctl recover` shows.' }),
+    Type.Literal('explain', { description: 'Show the details of the resource or node.' }),
+  ]),
+  resource: Type.Optional(Type.String()),
+  node: Type.Optional(Type.String()),
+});
+export type StepAction = Static<typeof StepAction>;
+
+export const NextStep = Type.Object({
+  text: Type.String({ description: 'What the operator should do, including the `nyxctl` command if there is one.' }),
+  action: Type.Union([StepAction, Type.Null()]),
+});
+export type NextStep = Static<typeof NextStep>;
+
+/** One reason why the cluster is not healthy. */
+export const HealthProblem = Type.Object({
+  id: Type.String({ description: 'Identifies the cause. It is the same on every node and in every language.' }),
+  state: HealthState,
+  severity: HealthSeverity,
+  summary: Type.String({ description: 'What is wrong, in one short sentence.' }),
+  cause: OptionalText('Why, if the summary does not say it. An error from an agent appears only here.'),
+  nextStep: Type.Union([NextStep, Type.Null()]),
+  services: Type.Array(Type.String(), { description: 'The affected services.' }),
+  nodes: Type.Array(Type.String(), { description: 'The affected nodes.' }),
+  acknowledgeable: Type.Boolean(),
+  acknowledgment: Type.Union([
+    Type.Object({ by: Type.String(), reason: Type.String(), at: Type.String({ format: 'date-time' }) }),
+    Type.Null(),
+  ]),
+});
+export type HealthProblem = Static<typeof HealthProblem>;
+
+/** What clients use, together with the resources that it depends on. */
+export const ServiceStatus = Type.Object(
+  {
+    id: Type.String({ description: 'The id of a top-level primitive, group or clone.' }),
+    state: HealthState,
+    severity: HealthSeverity,
+    resources: Type.Array(Type.String(), { description: 'Its own entries of `resources`, in start order.' }),
+    dependencies: Type.Array(Type.String(), { description: 'The other entries of `resources` that it needs.' }),
+    nodes: Type.Array(Type.String(), { description: 'Where it runs or is promoted, or was last seen if unknown.' }),
+    since: OptionalText('Since when it has been running there, in ISO 8601.'),
+    failCount: Type.Integer({ description: 'The sum over its resources and dependencies on all nodes.' }),
+    takeoverNode: OptionalText('The node that would take it over if its node failed now.'),
+    cause: OptionalText('Why it is not healthy.'),
+    nextStep: Type.Union([NextStep, Type.Null()]),
+  },
+  { $id: 'ServiceStatus', additionalProperties: false },
+);
+export type ServiceStatus = Static<typeof ServiceStatus>;
+
+export const ClusterVerdict = Type.Object(
+  {
+    state: HealthState,
+    severity: HealthSeverity,
+    headline: Type.String({ description: 'Whether the services are running, and where, in one short sentence.' }),
+    takeover: OptionalText('What happens if a node fails now. Null unless a takeover can be promised.'),
+    problems: Type.Array(HealthProblem, {
+      description: 'The most urgent first and acknowledged ones last. The first has the cause and the next step.',
+    }),
+  },
+  { $id: 'ClusterVerdict', additionalProperties: false },
+);
+export type ClusterVerdict = Static<typeof ClusterVerdict>;
