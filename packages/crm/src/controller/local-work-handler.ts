@@ -4,7 +4,6 @@
  */
 
 import { assertNever } from '@nyx/foundation';
-import type { LinkView } from '@nyx/membership/client';
 import {
   type ClusterConfiguration,
   type FenceDevice,
@@ -20,8 +19,8 @@ import { HolderWatch } from './fencing/holder-watch.ts';
 import { PowerCheckHandler } from './fencing/power-check-handler.ts';
 import { instanceHistory, makesRun, operationsInFlight } from './instances/queries.ts';
 import { LaunchRetries } from './launch-retries.ts';
-import type { Observed, Result, Unfencing } from './messages.ts';
-import { isLeaving, isOnline } from './nodes/node-machine.ts';
+import type { Result, Unfencing } from './messages.ts';
+import { isLeaving } from './nodes/node-machine.ts';
 import type { Controller } from './planning/controller.ts';
 import { changedMetadata } from './replica/agent-metadata.ts';
 import type { Consequence, ConsequenceOf } from './replica/context.ts';
@@ -280,21 +279,6 @@ export class LocalWorkHandler {
     for (const { node, kind, operationId } of operationsInFlight(state)) {
       if (node === this.#self && makesRun(kind)) effects.agents.push({ type: 'cancel', operationId });
     }
-  }
-
-  /**
-   * Returns the link state changes that this node must report. Of two online peers, the one with the lower name
-   * reports.
-   */
-  linkChanges(before: readonly LinkView[], now: readonly LinkView[], replica: Replica): Observed['links'] {
-    return now.flatMap((link) => {
-      const known = before.find((other) => other.peer === link.peer && other.link === link.link);
-      const peerReports =
-        link.peer < this.#self && replica.state.nodes.some((node) => node.name === link.peer && isOnline(node));
-      if (!known || known.state === link.state || peerReports) return [];
-      const { peer, localAddress, peerAddress } = link;
-      return [{ peer, link: link.link, up: link.state === 'up', localAddress, peerAddress }];
-    });
   }
 }
 

@@ -397,11 +397,9 @@ export class ManagerCore {
   }
 
   #takeLinks(input: InputOf<'links'>): void {
-    const changed = this.#localWork.linkChanges(this.#ring.links, input.links, this.#replica);
-    const refusalsChanged = this.#ring.takeLinks(input);
+    if (this.#ring.takeLinks(input)) this.#effects.statusChanged = true;
     this.#ring.formerNodes.take(input.conflictingPeers, this.#replica, this.#effects);
-    if (refusalsChanged || changed.length > 0) this.#effects.statusChanged = true;
-    if (changed.length > 0 && this.#replica.inSync) this.#reports.observe({ links: changed }, this.#effects);
+    this.#reports.reportLinks(this.#effects);
   }
 
   #publishJournal(): void {

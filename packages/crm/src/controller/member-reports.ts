@@ -8,6 +8,7 @@ import type { Replica } from './replica/replica.ts';
 import type { RingWatch } from './ring-watch.ts';
 import { clientsReach } from './state/agent-attributes.ts';
 import { findNode } from './state/cluster-state.ts';
+import { unrecordedLinks } from './state/link-outages.ts';
 
 type Conditions = Required<Pick<Observed, 'networkFailure' | 'alertError' | 'copies'>> & Pick<Observed, 'fileDigest'>;
 
@@ -22,6 +23,7 @@ export class MemberReports {
   readonly #disk: DiskHandler;
   /** The agents that a previous manager left running have ended. */
   #isSwept = false;
+  #sentLinks = '';
   #sentVotes: { readonly epoch: string; readonly ringVotes: number | null } | null = null;
 
   constructor(self: string, replica: Replica, ring: RingWatch, disk: DiskHandler) {
@@ -56,6 +58,15 @@ export class MemberReports {
     const { state, epoch, memberNames } = this.#replica;
     const absent = this.#ring.absentChanges(state, epoch, memberNames);
     if (absent.length > 0) this.observe({ absent }, effects);
+  }
+
+  /** Reports the links whose recorded state is out of date. A report that is in transit is not repeated in its epoch. */
+  reportLinks(effects: Effects): void {
+    const { state, epoch, inSync } = this.#replica;
+    const links = inSync ? unrecordedLinks(state, this.#self, this.#ring.links) : [];
+    const report = JSON.stringify([epoch, links]);
+    if (links.length > 0 && report !== this.#sentLinks) this.observe({ links }, effects);
+    this.#sentLinks = report;
   }
 
   /** Reports a ring that still counts the votes of removed nodes, and the end of that condition. */

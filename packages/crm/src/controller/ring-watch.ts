@@ -45,9 +45,12 @@ export class RingWatch {
   #groupRingSeq = 0;
   #reportedAbsent = '';
 
-  /** Stores the ring's link status. Returns true if the rejected peers have changed. */
+  /** Stores the ring's link status. Returns true if the state of a link or the rejected peers have changed. */
   takeLinks({ links, refusedPeers, detectionSkewMs }: InputOf<'links'>): boolean {
-    const hasChanged = JSON.stringify(refusedPeers) !== JSON.stringify(this.refusedPeers);
+    const hasChanged =
+      JSON.stringify(refusedPeers) !== JSON.stringify(this.refusedPeers) ||
+      links.length !== this.links.length ||
+      links.some(({ state }, index) => state !== this.links[index]?.state);
     this.links = links;
     this.refusedPeers = refusedPeers;
     this.detectionSkewMs = detectionSkewMs;

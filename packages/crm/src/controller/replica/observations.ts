@@ -8,17 +8,19 @@ import { clearFailures, instanceRecord } from '../instances/instance.ts';
 import type { MessageOf, Observed } from '../messages.ts';
 import { findNode, type NodeRecord } from '../state/cluster-state.ts';
 import { isoTime, writeEntry, writeTrigger } from '../state/journal.ts';
+import { linkDownSince } from '../state/link-outages.ts';
 import type { ApplyContext } from './context.ts';
 import { announceConditions, applyAbsence } from './presence.ts';
 
 export function applyObserved(context: ApplyContext, observed: Observed): void {
   const { state, writer, sender } = context;
   for (const { link, up, peer, localAddress: address, peerAddress } of observed.links) {
+    const since = up ? null : linkDownSince(state, link, sender, peer);
     writeEntry(state, writer, {
       code: up ? 'link-up' : 'link-down',
       parameters: { link, node: sender, address, peer, peerAddress },
       node: peer,
-      data: { link, from: sender },
+      data: { link, from: sender, ...(since === null ? {} : { since }) },
     });
   }
   if (observed.quorum) {
