@@ -2,6 +2,8 @@
 import japanese from './ja.json' with { type: 'json' };
 import { withTranslations } from './message.ts';
 
+export { messageKey } from './message.ts';
+
 const TRANSLATIONS = { en: null, ja: new Map<string, string>(Object.entries(japanese)) };
 
 export type MessageLanguage = keyof typeof TRANSLATIONS;

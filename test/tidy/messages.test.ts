@@ -1,0 +1,33 @@
+/** Checks the Japanese catalog against the messages in the source code. `pnpm gen:messages` updates its keys. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { JAPANESE_FILE, markedMessages } from './messages.ts';
+
+const messages = markedMessages();
+const japanese = new Map<string, string>(Object.entries(JSON.parse(readFileSync(JAPANESE_FILE, 'utf8'))));
+
+/** Returns the matches of `pattern` in `text` that `other` lacks. */
+const lacking = (pattern: RegExp, text: string, other: string): readonly string[] =>
+  (text.match(pattern) ?? []).filter((match) => !other.includes(match));
+
+test('every message has a Japanese translation', () => {
+  expect(messages.filter(({ key }) => !japanese.get(key))).toEqual([]);
+});
+
+test('every translation is used', () => {
+  const keys = new Set(messages.map(({ key }) => key));
+  expect([...japanese.keys()].filter((key) => !keys.has(key))).toEqual([]);
+});
+
+test('a translation uses only values that its message has', () => {
+  expect([...japanese].filter(([key, text]) => lacking(/\{\d+\}/g, text, key).length > 0)).toEqual([]);
+});
+
+test('a translation keeps the commands and options of its message', () => {
+  const commands = /nyxctl [a-z-]+|--[a-z-]+/g;
+  expect([...japanese].filter(([key, text]) => lacking(commands, key, text).length > 0)).toEqual([]);
+});
+
+test('no message is rendered before a language can be selected', () => {
+  expect(messages.filter(({ isInFunction }) => !isInFunction)).toEqual([]);
+});
