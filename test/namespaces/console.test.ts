@@ -5,13 +5,10 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type ClusterSession, isServing } from '../../tools/lab/cluster-session.ts';
-import { goTo, untilWhole, Visitor } from '../../tools/lab/console-visitor.ts';
-import { findProgram } from '../../tools/lab/packages.ts';
+import { untilWhole } from '../../tools/lab/console-clusters.ts';
+import { goTo, Visitor } from '../../tools/lab/console-visitor.ts';
 import { beginCluster, DEADLINE_MS, otherThan, outputOf } from './bed.ts';
-import { canMakeNodes } from './permission.ts';
-
-const hasBrowser = findProgram('chromium') !== null;
-if (!hasBrowser) process.stderr.write('the tests of the console are skipped: chromium is not installed\n');
+import { canBrowse, confirmDialog, pressInPanel } from './console-bed.ts';
 
 /** For each screen, a selector that matches once the screen has loaded. */
 const CONTENT = {
@@ -45,26 +42,6 @@ async function isHealthy(session: ClusterSession): Promise<boolean> {
   return well.length === session.nodes.length;
 }
 
-/** Opens the panel of a node or resource and presses one of its action buttons. */
-async function ask(page: Page, panel: string, act: string): Promise<void> {
-  await goTo(page, `#/cluster/${panel}`);
-  // Match the whole button name, because "Start" is part of "Restart".
-  await page
-    .getByRole('complementary')
-    .getByRole('button', { name: new RegExp(`^${act}…?$`) })
-    .press('Enter');
-}
-
-/**
- * Clicks the dialog's confirm button once its preview of planned actions contains the text `follows`. The button moves
- * when the preview loads, so an earlier click could miss it.
- */
-async function confirm(page: Page, act: string, follows = 'Expected effects'): Promise<void> {
-  await page.locator('dialog .consequences', { hasText: follows }).waitFor();
-  await page.getByRole('dialog').getByRole('button', { name: act }).click();
-  await page.locator('dialog[data-weight]').waitFor({ state: 'detached' });
-}
-
 /** Applies an edited configuration. Returns a function that restores the previous one. */
 async function change({ lab, nodes }: ClusterSession, edit: (document: string) => string) {
   const api = lab.api(nodes[0] ?? '');
@@ -74,7 +51,7 @@ async function change({ lab, nodes }: ClusterSession, edit: (document: string) =
   return () => configure(before);
 }
 
-describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS }, () => {
+describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
   let running: ClusterSession | null = null;
   let visitor: Visitor;
   const cluster = (): ClusterSession => running ?? expect.unreachable('the cluster is not up');
@@ -160,7 +137,7 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
       await goTo(page, '#/cluster/resource/res_nginx');
       await page.getByRole('complementary').getByText('Agent').waitFor();
       expect(await visitor.barriersOf(page)).toEqual([]);
-      await ask(page, 'resource/res_nginx', 'Stop');
+      await pressInPanel(page, 'resource/res_nginx', 'Stop');
       await page.locator('dialog .consequences', { hasText: 'stop res_nginx' }).waitFor();
       expect(await visitor.barriersOf(page)).toEqual([]);
     },
@@ -169,29 +146,29 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
   it('stops and starts a service, and moves it off a node and back', async () => {
     const session = cluster();
     const page = await visitor.enter(session.nodes[0] ?? '');
-    await ask(page, 'resource/res_nginx', 'Restart');
+    await pressInPanel(page, 'resource/res_nginx', 'Restart');
     await page.getByRole('dialog').getByText('stop res_nginx').waitFor();
     await page.keyboard.press('Escape');
     await page.locator('dialog[data-weight]').waitFor({ state: 'detached' });
-    await ask(page, 'resource/res_nginx', 'Stop');
+    await pressInPanel(page, 'resource/res_nginx', 'Stop');
     const stop = page.getByRole('dialog').getByRole('button', { name: 'Stop' });
     expect(await stop.isDisabled()).toBe(true);
     await page.getByLabel('Type nyx-service to confirm').fill('nyx-service');
-    await confirm(page, 'Stop');
+    await confirmDialog(page, 'Stop');
     await says(page, 'nyx-service was stopped by an operator');
     await session.untilStatus('the end of the stop', DEADLINE_MS, ({ settled }) => settled);
-    await ask(page, 'resource/res_nginx', 'Start');
-    await confirm(page, 'Start', 'start res_nginx');
+    await pressInPanel(page, 'resource/res_nginx', 'Start');
+    await confirmDialog(page, 'Start', 'start res_nginx');
     // After being stopped, the service may start on either node, so look up the active node again.
     await untilWhole(session);
     const active = await session.activeNode();
     await says(page, `nyx-service runs on ${active}`);
 
-    await ask(page, `node/${active}`, 'Put in standby');
-    await confirm(page, 'Put in standby', 'move res_nginx');
+    await pressInPanel(page, `node/${active}`, 'Put in standby');
+    await confirmDialog(page, 'Put in standby', 'move res_nginx');
     await says(page, `nyx-service runs on ${otherThan(session, active)}`);
-    await ask(page, `node/${active}`, 'Bring online');
-    await confirm(page, 'Bring online');
+    await pressInPanel(page, `node/${active}`, 'Bring online');
+    await confirmDialog(page, 'Bring online');
     await isWell(page);
   });
 
@@ -201,8 +178,8 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
     const page = await visitor.enter(active);
     await session.nyxctl(active, 'maintenance', 'on', 'res_nginx');
     await says(page, 'nyx-service is in maintenance');
-    await ask(page, 'resource/res_nginx', 'End maintenance');
-    await confirm(page, 'End maintenance');
+    await pressInPanel(page, 'resource/res_nginx', 'End maintenance');
+    await confirmDialog(page, 'End maintenance');
     await isWell(page);
     const idle = otherThan(session, active);
     const panelSays = (text: string) => page.getByRole('complementary').getByText(text).waitFor();
@@ -330,10 +307,10 @@ describe.skipIf(!canMakeNodes || !hasBrowser)('the console', { timeout: TEST_MS 
   it('starts and ends cluster maintenance mode, and has a working link that skips to the content', async () => {
     const page = await visitor.enter(cluster().nodes[0] ?? '');
     await page.getByRole('button', { name: 'Cluster maintenance' }).click();
-    await confirm(page, 'Start maintenance', 'No running resources are affected');
+    await confirmDialog(page, 'Start maintenance', 'No running resources are affected');
     await says(page, 'Maintenance mode: monitoring and failover are paused');
     await page.getByRole('button', { name: 'End maintenance' }).click();
-    await confirm(page, 'End maintenance', 'No running resources are affected');
+    await confirmDialog(page, 'End maintenance', 'No running resources are affected');
     await isWell(page);
     await goTo(page, '#/incidents');
     await page.getByText('Skip to content').press('Enter');

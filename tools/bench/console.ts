@@ -11,7 +11,8 @@ import type { JournalEntry } from '@nyx/crm/contract';
 import type { BrowserContext, Page } from 'playwright-core';
 import { buildConsole } from '../../deploy/build/console.ts';
 import { ClusterSession } from '../lab/cluster-session.ts';
-import { untilWhole, Visitor } from '../lab/console-visitor.ts';
+import { untilWhole } from '../lab/console-clusters.ts';
+import { Visitor } from '../lab/console-visitor.ts';
 import { withOwnLab } from '../lab/ownership.ts';
 
 const SLOWER = 4;

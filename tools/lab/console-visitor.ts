@@ -1,7 +1,7 @@
 /** Drives the web console in a real browser, which connects through the lab's client machine. */
 import { AxeBuilder } from '@axe-core/playwright';
 import { type Browser, type BrowserContext, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
-import { type ClusterSession, isServing } from './cluster-session.ts';
+import type { ClusterSession } from './cluster-session.ts';
 import { DEADLINE_MS } from './deadline.ts';
 import { findProgram } from './packages.ts';
 
@@ -100,10 +100,3 @@ export class Visitor {
     this.#leave.abort();
   }
 }
-
-/**
- * Resolves once all nodes are online and all resources are started. Does not wait for steady client responses, because
- * the browser's CPU load can cause gaps.
- */
-export const untilWhole = (session: ClusterSession): Promise<unknown> =>
-  session.untilStatus('all nodes online and the service running', 2 * DEADLINE_MS, isServing);

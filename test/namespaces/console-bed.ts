@@ -1,0 +1,46 @@
+/** Test fixtures for the web console: a real browser and a real cluster. */
+import type { Page } from 'playwright-core';
+import { afterAll, afterEach, beforeAll } from 'vitest';
+import type { ClusterSession } from '../../tools/lab/cluster-session.ts';
+import { CONSOLE_CLUSTERS, untilWhole } from '../../tools/lab/console-clusters.ts';
+import { goTo, Visitor } from '../../tools/lab/console-visitor.ts';
+import { findProgram } from '../../tools/lab/packages.ts';
+import { useCluster } from './bed.ts';
+import { canMakeNodes } from './permission.ts';
+
+const hasBrowser = findProgram('chromium') !== null;
+if (!hasBrowser) process.stderr.write('the tests of the console are skipped: chromium is not installed\n');
+
+export const canBrowse = canMakeNodes && hasBrowser;
+
+/** Starts a cluster and a browser for the enclosing `describe`, and returns their accessor. */
+export function useConsole(name: keyof typeof CONSOLE_CLUSTERS): () => { session: ClusterSession; visitor: Visitor } {
+  const cluster = useCluster({ ...CONSOLE_CLUSTERS[name], isWatched: false }, untilWhole);
+  let visitor: Visitor;
+  beforeAll(async () => {
+    visitor = await Visitor.begin(cluster());
+  });
+  afterEach(() => visitor.closePages());
+  afterAll(() => visitor?.end());
+  return () => ({ session: cluster(), visitor });
+}
+
+/** Opens the panel of a node or resource and presses one of its action buttons. */
+export async function pressInPanel(page: Page, panel: string, act: string): Promise<void> {
+  await goTo(page, `#/cluster/${panel}`);
+  // Match the whole button name, because "Start" is part of "Restart".
+  await page
+    .getByRole('complementary')
+    .getByRole('button', { name: new RegExp(`^${act}…?$`) })
+    .press('Enter');
+}
+
+/**
+ * Clicks the dialog's confirm button once its preview of planned actions contains the text `follows`. The button moves
+ * when the preview loads, so an earlier click could miss it.
+ */
+export async function confirmDialog(page: Page, act: string, follows = 'Expected effects'): Promise<void> {
+  await page.locator('dialog .consequences', { hasText: follows }).waitFor();
+  await page.getByRole('dialog').getByRole('button', { name: act }).click();
+  await page.locator('dialog[data-weight]').waitFor({ state: 'detached' });
+}
