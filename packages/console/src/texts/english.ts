@@ -223,6 +223,10 @@ export const english = {
     overtaken: (base: number) =>
       `This draft is based on version ${base}. Applying it would undo the changes made since then.`,
     revert: 'Discard changes',
+    add: 'Add',
+    edit: 'Edit',
+    addMember: 'Add member',
+    addConstraint: 'Add constraint',
     versions: 'Versions',
     versionLine: (version: number) => `Version ${version}`,
     take: 'Load into editor',

@@ -218,6 +218,10 @@ export const japanese: Wording = {
     overtaken: (base) =>
       `この下書きはバージョン ${base} をもとにしています。その後の変更は含まれておらず、適用すると元に戻ります。`,
     revert: '現在の設定に戻す',
+    add: '追加',
+    edit: '編集',
+    addMember: 'メンバーを追加',
+    addConstraint: '制約を追加',
     versions: 'バージョン',
     versionLine: (version) => `バージョン ${version}`,
     take: 'エディタに読み込む',
