@@ -62,7 +62,7 @@ function Page() {
         </main>
         <Panel status={view} />
       </div>
-      <ActDialog />
+      <ActDialog status={view} />
       <Keys />
     </>
   );

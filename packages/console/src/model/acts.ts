@@ -2,7 +2,7 @@
  * The actions that an operator can take in the console, each with its API request, its dry run and its `nyxctl`
  * command.
  */
-import type { PlannedCommand, UserRole } from '@nyx/crm/contract';
+import type { HealthProblem, PlannedCommand, StepAction, UserRole } from '@nyx/crm/contract';
 
 /**
  * How disruptive an action is. `light`: easily undone. `moving`: clients notice it. `grave`: causes a lasting outage,
@@ -21,15 +21,18 @@ export interface Act {
     | 'cleanup'
     | 'start-maintenance'
     | 'end-maintenance'
+    | 'acknowledge'
+    | 'unacknowledge'
     | 'fence'
     | 'confirm-off';
   readonly weight: Weight;
-  /** The node or resource that the action applies to; empty for the whole cluster. */
+  /** The node, resource or problem that the action applies to; empty for the whole cluster. */
   readonly target: string;
   /** The destination node of a move. */
   readonly to: string | null;
   /** The input for the preview: a `what-if` assumption, or a command for `POST plan`. */
-  readonly assume: string | PlannedCommand;
+  readonly assume: string | PlannedCommand | null;
+  readonly method: 'POST' | 'DELETE';
   readonly path: string;
   readonly body: unknown;
   /** The equivalent `nyxctl` command. */
@@ -40,20 +43,27 @@ export interface Act {
 export const isPermitted = ({ name }: Act, role: UserRole | undefined): boolean =>
   role === 'administrator' || (role === 'operator' && name !== 'fence' && name !== 'confirm-off');
 
+const shellWord = (text: string): string => (/^[\w.,:/=@-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
+
+/** Appends the reason, if there is one, to a `nyxctl` command line. */
+export const withReason = (command: string, reason: string): string =>
+  reason.trim() === '' ? command : `${command} --reason=${shellWord(reason.trim())}`;
+
 const at = (collection: 'nodes' | 'resources', name: string, verb: string): string =>
   `${collection}/${encodeURIComponent(name)}/${verb}`;
 
-type Rest = Pick<Act, 'assume' | 'path' | 'body' | 'command'> & Partial<Pick<Act, 'to'>>;
+type Rest = Pick<Act, 'assume' | 'path' | 'body' | 'command'> & Partial<Pick<Act, 'to' | 'method'>>;
 const act = (name: Act['name'], weight: Weight, target: string, rest: Rest): Act => ({
   name,
   weight,
   target,
   to: null,
+  method: 'POST',
   ...rest,
 });
 
 export const ACTS = {
-  standby: (node: string, stopServices: boolean): Act =>
+  standby: (node: string, stopServices = false): Act =>
     act('standby', stopServices ? 'grave' : 'moving', node, {
       assume: `node ${node} standby`,
       path: at('nodes', node, 'standby'),
@@ -96,12 +106,13 @@ export const ACTS = {
       body: undefined,
       command: `nyxctl start ${resource}`,
     }),
+  /** Clears the failures of a resource, or all failures if `resource` is empty. */
   cleanup: (resource: string): Act =>
     act('cleanup', 'light', resource, {
       assume: `cleanup ${resource}`,
-      path: at('resources', resource, 'cleanup'),
+      path: resource === '' ? 'cleanup' : at('resources', resource, 'cleanup'),
       body: undefined,
-      command: `nyxctl cleanup ${resource}`,
+      command: `nyxctl cleanup ${resource}`.trim(),
     }),
   /** Turns maintenance mode on or off for a resource or node, or for the whole cluster if `kind` is null. */
   maintenance: (on: boolean, target: string, kind: 'resources' | 'nodes' | null): Act =>
@@ -123,11 +134,35 @@ export const ACTS = {
       body: { confirm: node },
       command: `nyxctl fence ${node} --confirm=${node}`,
     }),
-  confirmOff: (node: string): Act =>
-    act('confirm-off', 'grave', node, {
-      assume: { type: 'recover', confirm: [node] },
+  confirmOff: (...nodes: string[]): Act =>
+    act('confirm-off', 'grave', nodes.join(), {
+      assume: { type: 'recover', confirm: nodes },
       path: 'recovery',
-      body: { confirm: [node] },
-      command: `nyxctl recover --confirm=${node}`,
+      body: { confirm: nodes },
+      command: `nyxctl recover --confirm=${nodes.join()}`,
+    }),
+  acknowledge: ({ id, summary }: HealthProblem): Act =>
+    act('acknowledge', 'light', summary, {
+      assume: null,
+      path: `acknowledgments/${encodeURIComponent(id)}`,
+      body: undefined,
+      command: `nyxctl ack ${shellWord(id)}`,
+    }),
+  unacknowledge: ({ id, summary }: HealthProblem): Act =>
+    act('unacknowledge', 'light', summary, {
+      assume: null,
+      method: 'DELETE',
+      path: `acknowledgments/${encodeURIComponent(id)}`,
+      body: undefined,
+      command: `nyxctl unack ${shellWord(id)}`,
     }),
 } as const;
+
+/** Returns the action that carries out a next step, or `null` if the step is not a command. */
+export function actOfStep({ type, resource, node }: StepAction): Act | null {
+  if (type === 'start' && resource) return ACTS.start(resource);
+  if (type === 'unstandby' && node) return ACTS.unstandby(node);
+  if (type === 'cleanup') return ACTS.cleanup(resource ?? '');
+  if (type !== 'end-maintenance') return null;
+  return ACTS.maintenance(false, resource ?? node ?? '', resource ? 'resources' : node ? 'nodes' : null);
+}

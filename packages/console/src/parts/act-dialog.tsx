@@ -2,11 +2,13 @@
  * The confirmation dialog for an action, with a preview of its effects. The most disruptive actions require typing the
  * target's name. Cancel has the initial keyboard focus.
  */
-import type { CommandAcceptance, CommandPlan, WhatIfAnswer } from '@nyx/crm/contract';
+import type { CommandPlan, StatusView, StepAction, WhatIfAnswer } from '@nyx/crm/contract';
 import { signal } from '@preact/signals';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { type Act, isPermitted } from '../model/acts.ts';
-import { ApiError, post, session } from '../session.ts';
+import { type Act, actOfStep, isPermitted, withReason } from '../model/acts.ts';
+import { linkTo, panelAddress } from '../place.ts';
+import { LazyScreen } from '../screens/lazy-screen.tsx';
+import { ApiError, post, send, session } from '../session.ts';
 import { texts } from '../texts/index.ts';
 
 const asked = signal<Act | null>(null);
@@ -16,14 +18,43 @@ export const askFor = (act: Act): void => {
   asked.value = act;
 };
 
+/** True while the recovery dialog is open. */
+export const isRecovering = signal(false);
+
+interface ButtonProperties {
+  readonly act: Act;
+  readonly words?: string;
+  readonly isMain?: boolean | undefined;
+}
+
 /** A button that opens the confirmation dialog. Hidden if the user's role does not permit the action. */
-export const ActButton = ({ act, words }: { readonly act: Act; readonly words?: string }) =>
+export const ActButton = ({ act, words, isMain }: ButtonProperties) =>
   isPermitted(act, session.value?.role) ? (
-    <button type="button" data-weight={act.weight} onClick={() => askFor(act)}>
+    <button type="button" class={isMain ? 'main' : undefined} data-weight={act.weight} onClick={() => askFor(act)}>
       {words ?? texts().actWords(act)}
       {act.weight === 'light' ? '' : '…'}
     </button>
   ) : null;
+
+/** The button for a next step that the manager recommends. */
+export function StepButton({ action, isMain }: { readonly action: StepAction | null; readonly isMain?: boolean }) {
+  if (action === null) return null;
+  const act = actOfStep(action);
+  if (act) return <ActButton act={act} isMain={isMain} />;
+  const { type, resource, node } = action;
+  const { steps } = texts();
+  const name = resource ?? node;
+  const open = (): void => {
+    if (type === 'recover') isRecovering.value = true;
+    else if (type === 'explain' && name) location.hash = panelAddress(resource ? 'resource' : 'node', name);
+    else location.hash = linkTo('health');
+  };
+  return (
+    <button type="button" class={isMain ? 'main' : undefined} onClick={open}>
+      {type === 'recover' || type === 'test-fencing' ? steps[type] : steps.explain}
+    </button>
+  );
+}
 
 const refusalOf = (error: unknown): ApiError =>
   error instanceof ApiError ? error : new ApiError(0, texts().page.failed);
@@ -85,7 +116,7 @@ function Question({ act }: { readonly act: Act }) {
     if (!mayGo || state === 'working') return;
     setState('working');
     const why = reason.trim() === '' ? '' : `?reason=${encodeURIComponent(reason.trim())}`;
-    await post<CommandAcceptance>(act.path + why, act.body).then(close, (error) => setState(refusalOf(error)));
+    await send(act.method, act.path + why, act.body).then(close, (error) => setState(refusalOf(error)));
   };
   return (
     <dialog
@@ -99,7 +130,7 @@ function Question({ act }: { readonly act: Act }) {
       <form onSubmit={carryOut}>
         <h2 id="question">{t.ask.title(act)}</h2>
         {detail === '' ? null : <p>{detail}</p>}
-        <Consequences act={act} />
+        {act.assume === null ? null : <Consequences act={act} />}
         {act.weight === 'grave' ? (
           <label>
             {t.ask.type(act.target)}
@@ -112,12 +143,17 @@ function Question({ act }: { readonly act: Act }) {
             />
           </label>
         ) : null}
-        {act.weight === 'light' ? null : (
+        {
           <label>
             {t.ask.reason}
-            <input value={reason} maxLength={1000} onInput={({ currentTarget }) => setReason(currentTarget.value)} />
+            <input
+              value={reason}
+              required={act.name === 'acknowledge'}
+              maxLength={1000}
+              onInput={({ currentTarget }) => setReason(currentTarget.value)}
+            />
           </label>
-        )}
+        }
         {state instanceof ApiError ? (
           <p role="alert" class="refusal">
             {state.message} {state.remedy}
@@ -133,12 +169,19 @@ function Question({ act }: { readonly act: Act }) {
         </footer>
         <p class="command">
           {t.ask.same}
-          <code>{act.command}</code>
+          <code>{withReason(act.command, reason)}</code>
         </p>
       </form>
     </dialog>
   );
 }
 
-/** Renders the confirmation dialog while an action is waiting for confirmation. */
-export const ActDialog = () => (asked.value === null ? null : <Question key={asked.value.command} act={asked.value} />);
+/** Renders the dialogs that are open. */
+export const ActDialog = ({ status }: { readonly status: StatusView }) => (
+  <>
+    {isRecovering.value ? (
+      <LazyScreen load={async () => (await import('./recovery-dialog.tsx')).RecoveryDialog} status={status} />
+    ) : null}
+    {asked.value === null ? null : <Question key={asked.value.command} act={asked.value} />}
+  </>
+);

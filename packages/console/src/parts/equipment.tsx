@@ -8,7 +8,7 @@ import { Card, CardRow } from './card.tsx';
 import { useLatest } from './latest.ts';
 
 /** Returns a button that sends a POST request to `path`, together with the response or the error message. */
-function useTrial<Answer>(path: string, words: string) {
+function useTrial<Answer>(path: string, words: string, isMain = false) {
   const [isRunning, setRunning] = useState(false);
   const [outcome, setOutcome] = useState<{ readonly answer?: Answer; readonly refusal?: string }>({});
   const run = async (): Promise<void> => {
@@ -23,7 +23,7 @@ function useTrial<Answer>(path: string, words: string) {
   };
   // Use `aria-disabled`, because a `disabled` button would lose the keyboard focus.
   const button = (
-    <button type="button" aria-disabled={isRunning} onClick={run}>
+    <button type="button" class={isMain ? 'main' : undefined} aria-disabled={isRunning} onClick={run}>
       {isRunning ? texts().health.testing : words}
     </button>
   );
@@ -31,8 +31,17 @@ function useTrial<Answer>(path: string, words: string) {
   return { button: session.value?.role === 'administrator' ? button : null, refusal, answer: outcome.answer };
 }
 
-function TestNow({ path, words }: { readonly path: string; readonly words: string }) {
-  const { button, refusal, answer } = useTrial<TestReport>(path, words);
+/** A button that runs a test, followed by its result. */
+export function TestNow({
+  path,
+  words,
+  isMain,
+}: {
+  readonly path: string;
+  readonly words: string;
+  readonly isMain?: boolean;
+}) {
+  const { button, refusal, answer } = useTrial<TestReport>(path, words, isMain);
   return (
     <>
       {button}

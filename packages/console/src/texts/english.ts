@@ -155,9 +155,12 @@ export const english = {
       cleanup: 'Clear failures',
       'start-maintenance': 'Start maintenance',
       'end-maintenance': 'End maintenance',
+      acknowledge: 'Acknowledge',
+      unacknowledge: 'Withdraw acknowledgment',
       fence: 'Fence',
       'confirm-off': 'Confirm powered off',
     })[name],
+  steps: { recover: 'Unblock failover…', 'test-fencing': 'Check fence devices', explain: 'Show details' },
   ask: {
     title: ({ name, target, to }: Act): string =>
       ({
@@ -167,9 +170,11 @@ export const english = {
         restart: `Restart ${target}?`,
         stop: `Stop ${target}?`,
         start: `Start ${target}?`,
-        cleanup: `Clear the failures of ${target}?`,
+        cleanup: `Clear the failures of ${target === '' ? 'all resources' : target}?`,
         'start-maintenance': `Put ${target === '' ? 'the whole cluster' : target} in maintenance mode?`,
         'end-maintenance': `End maintenance mode for ${target === '' ? 'the cluster' : target}?`,
+        acknowledge: 'Acknowledge this warning?',
+        unacknowledge: 'Withdraw the acknowledgment?',
         fence: `Fence ${target} now?`,
         'confirm-off': `Have you verified that ${target} is powered off?`,
       })[name],
@@ -186,6 +191,8 @@ export const english = {
           'The affected resources are not started, stopped, monitored or recovered. A resource that fails stays down.',
         'end-maintenance':
           'The resources are probed again and recovered if needed. The preview assumes that their state is unchanged.',
+        acknowledge: `${target} The warning stays visible, but does not affect the cluster's health until its cause changes.`,
+        unacknowledge: `${target} The warning affects the cluster's health again.`,
         fence: `${target} immediately loses power or its access to shared devices, even if it is running services.`,
         'confirm-off': `If ${target} is still running, its services can run on two nodes at once and data may be lost. Check the host itself, not this page.`,
       })[name],

@@ -149,9 +149,12 @@ export const japanese: Wording = {
       cleanup: '故障の記録を消去',
       'start-maintenance': 'メンテナンスを開始',
       'end-maintenance': 'メンテナンスを終了',
+      acknowledge: '確認済みにする',
+      unacknowledge: '確認済みを取り消す',
       fence: 'フェンシング',
       'confirm-off': '電源断を確認',
     })[name],
+  steps: { recover: 'フェイルオーバーを再開…', 'test-fencing': 'フェンスデバイスを確認', explain: '詳細を表示' },
   ask: {
     title: ({ name, target, to }: Act): string => {
       const subject = target === '' ? 'クラスタ全体' : target;
@@ -162,9 +165,11 @@ export const japanese: Wording = {
         restart: `${target} を再起動しますか？`,
         stop: `${target} を停止しますか？`,
         start: `${target} を起動しますか？`,
-        cleanup: `${target} の故障の記録を消去しますか？`,
+        cleanup: `${subject} の故障の記録を消去しますか？`,
         'start-maintenance': `${subject} のメンテナンスを開始しますか？`,
         'end-maintenance': `${subject} のメンテナンスを終了しますか？`,
+        acknowledge: 'この警告を確認済みにしますか？',
+        unacknowledge: '確認済みを取り消しますか？',
         fence: `${target} を今すぐフェンシングしますか？`,
         'confirm-off': `${target} の電源が切れていることを、実際に確認しましたか？`,
       }[name];
@@ -181,6 +186,8 @@ export const japanese: Wording = {
         'start-maintenance': 'その間、起動・停止・監視・修復は一切行われません。故障したものは停止したままになります。',
         'end-maintenance':
           '状態を改めて確認し、異常があれば修復します。以下の計画は、状態が変わっていないことを前提としています。',
+        acknowledge: `${target} 警告は表示されたままですが、原因が変わるまでクラスタの状態には影響しません。`,
+        unacknowledge: `${target} この警告は再びクラスタの状態に影響します。`,
         fence: `何が稼働していても、${target} の電源または接続が直ちに切られます。`,
         'confirm-off': `${target} がまだ動いていると、サービスが二重に稼働し、データが失われるおそれがあります。この画面ではなく、機器そのものを確認してください。`,
       })[name],
