@@ -10,6 +10,7 @@ import { batch, computed, signal } from '@preact/signals';
 import { createParser } from 'eventsource-parser';
 import { parseSanitized } from './model/sanitize.ts';
 import { ApiError, get, send, session } from './session.ts';
+import { language } from './texts/index.ts';
 
 /** The number of events loaded initially. Older ones are fetched on demand. */
 const ENTRIES_AT_FIRST = 300;
@@ -99,12 +100,13 @@ export function followCluster(): void {
   setInterval(() => {
     if (document.visibilityState === 'visible') localMs.value = Date.now();
   }, TICK_MS);
-  session.subscribe(async (signedIn) => {
+  computed(() => ({ signedIn: session.value, language: language.value })).subscribe(async ({ signedIn }) => {
     following?.abort();
     following = null;
+    // The loaded events may be in another language.
+    journal.value = [];
     if (signedIn === null) {
       liveStatus.value = null;
-      journal.value = [];
       return;
     }
     const own = new AbortController();

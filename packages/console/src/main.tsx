@@ -14,7 +14,7 @@ import { IncidentsScreen } from './screens/incidents.tsx';
 import { LazyScreen } from './screens/lazy-screen.tsx';
 import { SignInScreen } from './screens/sign-in.tsx';
 import { comesByLink, session } from './session.ts';
-import { restoreLanguage, texts } from './texts/index.ts';
+import { language, restoreLanguage, texts } from './texts/index.ts';
 
 function Screen({ view }: { readonly view: StatusView }) {
   switch (place.value.screen) {
@@ -56,7 +56,8 @@ function Page() {
       </button>
       <TopBar status={view} />
       <StaleBanner status={view} />
-      <div class="body" data-old={silentS.value > 0} data-panel={openPanelOf(view) !== null}>
+      {/* The key makes the screens fetch their data again in the new language. */}
+      <div key={language.value} class="body" data-old={silentS.value > 0} data-panel={openPanelOf(view) !== null}>
         <main tabIndex={-1}>
           <Screen view={view} />
         </main>

@@ -7,7 +7,7 @@
 import type { CreatedSession } from '@nyx/api/client';
 import { signal } from '@preact/signals';
 import { parseSanitized } from './model/sanitize.ts';
-import { texts } from './texts/index.ts';
+import { language, texts } from './texts/index.ts';
 
 /** The session token, with its user name, role and expiry time. */
 type Session = CreatedSession;
@@ -82,6 +82,7 @@ export async function send(
       method,
       cache: 'no-store',
       headers: {
+        'accept-language': language.peek(),
         ...(token === undefined ? {} : { authorization: `Bearer ${token}` }),
         ...(body === undefined ? {} : { 'content-type': 'application/json' }),
       },

@@ -4,6 +4,8 @@
  * A number without a unit is rejected, because different cluster tools read `timeout: 20` as seconds, milliseconds or
  * minutes.
  */
+import { t } from './language/message.ts';
+
 const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1000, min: 60_000, h: 3_600_000, d: 86_400_000 };
 const DURATION = /^(\d+(?:\.\d+)?)(ms|s|min|h|d)$/;
 
@@ -25,4 +27,10 @@ export function formatDuration(milliseconds: number): string {
     if (milliseconds >= size && milliseconds % size === 0) return `${milliseconds / size}${unit}`;
   }
   return `${milliseconds}ms`;
+}
+
+/** Like {@link formatDuration}, but in the selected language. Not for a value that an operator is to type. */
+export function durationInWords(milliseconds: number): string {
+  const [, count = '', unit = ''] = DURATION.exec(formatDuration(milliseconds)) ?? [];
+  return { d: t`${count}d`, h: t`${count}h`, min: t`${count}min`, s: t`${count}s` }[unit] ?? t`${milliseconds}ms`;
 }

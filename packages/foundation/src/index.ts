@@ -1,6 +1,6 @@
 export { type AgentName, listedAgents, parseAgentName, systemdUnit } from './agent-name.ts';
 export { AssertionFailure, assert, assertNever } from './assert.ts';
-export { DURATION_UNITS, formatDuration, parseDurationMs } from './duration.ts';
+export { DURATION_UNITS, durationInWords, formatDuration, parseDurationMs } from './duration.ts';
 export { ERROR_CATALOGUE, type NyxErrorCode } from './errors/catalogue.ts';
 export type { ErrorDescription } from './errors/error-description.ts';
 export { isNyxError, NyxError, type NyxErrorData, type NyxErrorOptions } from './errors/nyx-error.ts';
@@ -19,8 +19,8 @@ export {
   type ResourceId,
   resourceId,
 } from './identifiers.ts';
-export { t } from './language/message.ts';
-export { listed } from './listed.ts';
+export { inEnglish, joinSentences, type MessageLanguage, selectedLanguage, t, translated } from './language/message.ts';
+export { joinClauses, listed, withPeriod } from './listed.ts';
 export { nearestWord } from './nearest.ts';
 export { type Log, type LogLevel, type MonotonicClock, type Random, silentLog, type WallClock } from './ports.ts';
 export { printable } from './printable.ts';

@@ -11,6 +11,7 @@ import type { Duplex } from 'node:stream';
 import { isNyxError, NyxError } from '@nyx/foundation';
 import { isHealthCheck, PUBLIC_ROUTES } from '../access/public-routes.ts';
 import { REQUEST_TIMEOUT_MS } from '../io/servers.ts';
+import { forReader, translatedResponse } from '../server/language.ts';
 import { pathOf, problemHeaders, problemOf } from '../server/problem.ts';
 import { RequestBodies, sendBody, WriteQueue } from './bodies.ts';
 import { ConnectionSlots } from './connection-slots.ts';
@@ -56,7 +57,7 @@ function answerProblem({ request, response }: Exchange, error: NyxError): void {
   // for each attempt. An HTTP/2 connection may be serving other requests.
   const ending = request.httpVersionMajor >= 2 ? {} : { connection: 'close' };
   response.writeHead(problem.status, { ...problemHeaders(problem), ...ending });
-  response.end(JSON.stringify(problem));
+  response.end(JSON.stringify(forReader(request, () => translatedResponse(problem))));
 }
 
 export class Exchanges {

@@ -3,6 +3,7 @@ import type { ClusterService, ConfigurationChange } from '@nyx/crm/contract';
 import { Type } from 'typebox';
 import { CONFIGURATION_BYTES_MAX } from '../listener/messages.ts';
 import { ChangeQuery, COMMAND_RESPONSES, executeCommand } from '../server/command-route.ts';
+import { forReader } from '../server/language.ts';
 import { isAdministrator, visibleConfiguration } from '../server/redaction.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
@@ -101,11 +102,13 @@ function checkRoute(app: App, service: ClusterService): void {
       },
     },
     async ({ body, query, caller }, { request }) =>
-      service.checkConfiguration(
-        body.document,
-        body.origin ?? query.origin ?? ORIGIN_DEFAULT,
-        caller,
-        isAdministrator(request) ? 'host' : 'document',
+      forReader(request, () =>
+        service.checkConfiguration(
+          body.document,
+          body.origin ?? query.origin ?? ORIGIN_DEFAULT,
+          caller,
+          isAdministrator(request) ? 'host' : 'document',
+        ),
       ),
   );
 }
@@ -124,7 +127,8 @@ function planRoute(app: App, service: ClusterService): void {
         response: { 200: Type.Ref('ConfigurationPlan') },
       },
     },
-    async ({ body, query, caller }) => service.planConfiguration(changeOf(body, query), caller),
+    async ({ body, query, caller, headers }) =>
+      forReader({ headers }, () => service.planConfiguration(changeOf(body, query), caller)),
   );
 }
 

@@ -5,6 +5,7 @@ import type { FastifyRequest } from 'fastify';
 import { Type } from 'typebox';
 import type { EventList } from '../schemas.ts';
 import { acceptsJsonAlone, eventText, streamEvents } from '../server/event-stream.ts';
+import { forReader } from '../server/language.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
 function listAfter(service: ClusterService, after: number): EventList {
@@ -75,7 +76,7 @@ export const eventRoutes: RoutePlugin = async (app, { service, streams }) => {
       const after = request.query.after ?? 0;
       const wantsList =
         request.query.format === 'json' || (request.query.format === undefined && acceptsJsonAlone(request));
-      if (wantsList) return listAfter(service, after);
+      if (wantsList) return forReader(request, () => listAfter(service, after));
       const next = pagesAfter(service, resumeAfter(request, after));
       streamEvents(reply, streams, next, (wake) => service.onEvent(wake));
       return reply;

@@ -3,6 +3,7 @@
  */
 import type { WhatIfAnswer, WhyAnswer, WhyNotAnswer } from '@nyx/crm/contract';
 import { Type } from 'typebox';
+import { forReader } from '../server/language.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
 const ResourceParams = Type.Object({ id: Type.String() });
@@ -24,7 +25,7 @@ export const explanationRoutes: RoutePlugin = async (app, { service }) => {
         response: { 200: Type.Unsafe<WhyAnswer>(Type.Ref('WhyAnswer')) },
       },
     },
-    async ({ params, caller }) => service.why(params.id, caller),
+    async ({ params, caller, headers }) => forReader({ headers }, () => service.why(params.id, caller)),
   );
 
   app.get(
@@ -49,7 +50,8 @@ export const explanationRoutes: RoutePlugin = async (app, { service }) => {
         response: { 200: Type.Unsafe<WhyNotAnswer>(Type.Ref('WhyNotAnswer')) },
       },
     },
-    async ({ params, query, caller }) => service.whyNot(params.id, query.node, query.role ?? null, caller),
+    async ({ params, query, caller, headers }) =>
+      forReader({ headers }, () => service.whyNot(params.id, query.node, query.role ?? null, caller)),
   );
 
   app.post(
@@ -75,6 +77,6 @@ export const explanationRoutes: RoutePlugin = async (app, { service }) => {
         response: { 200: Type.Unsafe<WhatIfAnswer>(Type.Ref('WhatIfAnswer')) },
       },
     },
-    async ({ body, caller }) => service.whatIf(body.assume, caller),
+    async ({ body, caller, headers }) => forReader({ headers }, () => service.whatIf(body.assume, caller)),
   );
 };

@@ -1,6 +1,7 @@
 /** `simulate` and `plan`: dry runs. They change nothing. */
 import { CommandPlan, PlannedCommand, type Simulation, SimulationRequest } from '@nyx/crm/contract';
 import { Type } from 'typebox';
+import { forReader } from '../server/language.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
 /** The size limit of a simulation request, large enough for hundreds of assumptions. */
@@ -22,7 +23,7 @@ export const simulationRoutes: RoutePlugin = async (app, { service }) => {
         response: { 200: Type.Unsafe<Simulation>(Type.Ref('Simulation')) },
       },
     },
-    async ({ body, caller }) => service.simulate(body, caller),
+    async ({ body, caller, headers }) => forReader({ headers }, () => service.simulate(body, caller)),
   );
 
   app.post(
@@ -39,6 +40,6 @@ export const simulationRoutes: RoutePlugin = async (app, { service }) => {
         response: { 200: Type.Unsafe<CommandPlan>(CommandPlan) },
       },
     },
-    async ({ body, caller }) => service.planCommand(body, caller),
+    async ({ body, caller, headers }) => forReader({ headers }, () => service.planCommand(body, caller)),
   );
 };

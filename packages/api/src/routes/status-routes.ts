@@ -1,8 +1,11 @@
 /**
  * `GET status` returns the status once or streams each change. `GET live` streams the status together with the events.
  */
+
+import { type MessageLanguage, selectedLanguage } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { acceptsEventStream, eventText, streamEvents } from '../server/event-stream.ts';
+import { forReader } from '../server/language.ts';
 import { type RouteOptions, type RoutePlugin, statusOf } from '../server/route-options.ts';
 import { pagesAfter } from './event-routes.ts';
 
@@ -15,14 +18,14 @@ const STATUS_INTERVAL_MS = 100;
  */
 const ALIVE_INTERVAL_MS = 1000;
 
-/** Serializes each status change once for all open streams, because the status can be large and the streams many. */
+/** Serializes each status change once per language, because the status can be large and the streams many. */
 class StatusFeed {
   readonly #options: RouteOptions;
   readonly #readers = new Set<() => void>();
   #stop: (() => void) | null = null;
   #timer: NodeJS.Timeout | null = null;
   #hasChanged = false;
-  #text: string | null = null;
+  readonly #texts = new Map<MessageLanguage, string>();
 
   constructor(options: RouteOptions) {
     this.#options = options;
@@ -30,8 +33,9 @@ class StatusFeed {
 
   /** Returns the last published status as a server-sent event. Streams compare this text to detect a change. */
   text(): string {
-    this.#text ??= eventText({ data: statusOf(this.#options) });
-    return this.#text;
+    const text = this.#texts.get(selectedLanguage()) ?? eventText({ data: statusOf(this.#options) });
+    this.#texts.set(selectedLanguage(), text);
+    return text;
   }
 
   follow(reader: () => void): () => void {
@@ -42,7 +46,7 @@ class StatusFeed {
       if (this.#readers.size > 0) return;
       this.#stop?.();
       this.#stop = null;
-      this.#text = null;
+      this.#texts.clear();
     };
   }
 
@@ -59,7 +63,7 @@ class StatusFeed {
 
   #publish(): void {
     this.#hasChanged = false;
-    this.#text = null;
+    this.#texts.clear();
     this.#timer = setTimeout(() => {
       this.#timer = null;
       if (this.#hasChanged) this.#publish();
@@ -161,7 +165,7 @@ export const statusRoutes: RoutePlugin = async (app, options) => {
       },
     },
     async (request, reply) => {
-      if (!acceptsEventStream(request)) return statusOf(options);
+      if (!acceptsEventStream(request)) return forReader(request, () => statusOf(options));
       streamEvents(reply, options.streams, changesOf(feed), (wake) => feed.follow(wake));
       return reply;
     },

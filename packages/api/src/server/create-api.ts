@@ -42,6 +42,7 @@ import * as schemas from '../schemas.ts';
 import { guardAccess, isForwarded } from './access.ts';
 import { cleanCallerTexts } from './caller-texts.ts';
 import { refuseManyEntries } from './json-size.ts';
+import { forReader, translatedResponse } from './language.ts';
 import { completeDocument, OPENAPI_BASE } from './openapi.ts';
 import { pathOf, sendProblem } from './problem.ts';
 import { rateLimit } from './rate-limit.ts';
@@ -260,6 +261,13 @@ export async function createApi(options: ApiOptions): Promise<FastifyInstance> {
   app.addHook('preValidation', async ({ body }) => refuseManyKeys(body));
   app.addHook('preValidation', async (request) => refuseUndescribed(request));
   cleanCallerTexts(app);
+  app.addHook('preSerialization', (request, reply, response, done) => {
+    reply.header('vary', 'accept-language');
+    done(
+      null,
+      forReader(request, () => translatedResponse(response)),
+    );
+  });
   hideDigests(app);
   app.addHook('onRoute', (route) => {
     if (route.method !== 'HEAD') known.set(route.url, [...(known.get(route.url) ?? []), ...[route.method].flat()]);

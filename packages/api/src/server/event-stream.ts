@@ -6,6 +6,7 @@
  */
 import type { ServerResponse } from 'node:http';
 import type { FastifyReply, FastifyRequest } from 'fastify';
+import { forReader, translatedResponse } from './language.ts';
 import { visibleText } from './redaction.ts';
 
 const KEEP_ALIVE_MS = 15_000;
@@ -17,11 +18,12 @@ interface StreamedEvent {
 }
 
 export const eventText = ({ id, event, data }: StreamedEvent): string =>
-  `${id === undefined ? '' : `id: ${id}\n`}${event === undefined ? '' : `event: ${event}\n`}data: ${JSON.stringify(data)}\n\n`;
+  `${id === undefined ? '' : `id: ${id}\n`}${event === undefined ? '' : `event: ${event}\n`}data: ${JSON.stringify(translatedResponse(data))}\n\n`;
 
 /**
  * Takes over the response from Fastify and writes the results of `next` until it returns `null`. `follow` registers a
- * callback for when `next` may have more data, and returns a function that unsubscribes.
+ * callback for when `next` may have more data, and returns a function that unsubscribes. `next` runs in the
+ * language of the request.
  */
 export function streamEvents(
   reply: FastifyReply,
@@ -40,7 +42,7 @@ export function streamEvents(
   raw.write(': nyx\n\n');
   const wake = (): void => {
     while (!raw.writableNeedDrain && !raw.writableEnded && !raw.destroyed) {
-      const text = next();
+      const text = forReader(reply.request, next);
       if (text === null) return;
       raw.write(visibleText(reply.request, text));
     }

@@ -8,7 +8,7 @@ import type { ClusterService } from '@nyx/crm/contract';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 
 /** A digest as a JSON field, and abbreviated in the reason why a node was refused or in the name of a diverged file. */
-const DIGEST = /("digest":")[0-9a-f]+| \([0-9a-f]{12}\)|-[0-9a-f]{12}(?=\.yaml)/g;
+const DIGEST = /("digest":")[0-9a-f]+| ?[(（][0-9a-f]{12}[)）]|-[0-9a-f]{12}(?=\.yaml)/g;
 
 export const isAdministrator = ({ principal }: FastifyRequest): boolean => principal?.role === 'administrator';
 

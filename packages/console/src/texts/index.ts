@@ -1,4 +1,4 @@
-/** Language selection. Text that comes from the cluster (events, explanations, warnings) is always in English. */
+/** Language selection. The API renders the cluster's messages in the same language. */
 import { computed, signal } from '@preact/signals';
 import { english, type Wording } from './english.ts';
 

@@ -4,6 +4,7 @@
  * decisions) and the submissions (commands). It is synchronous and deterministic: equal inputs give equal effects.
  */
 
+import { inEnglish } from '@nyx/foundation';
 import type { ClusterModel } from '@nyx/scheduler';
 import type { ClusterConfiguration } from '../configuration/index.ts';
 import type { CommandOutcome } from '../contract/commands.ts';
@@ -436,7 +437,7 @@ export class ManagerCore {
   schedulerModel(): ClusterModel | null {
     const { state, configuration, inSync } = this.#replica;
     if (configuration === null || !inSync) return null;
-    return clusterModel({ state, configuration, epochMs: this.#epochMs, quorate: this.quorate });
+    return inEnglish(() => clusterModel({ state, configuration, epochMs: this.#epochMs, quorate: this.quorate }));
   }
 
   /** The input for a dry run of a command. */

@@ -4,7 +4,7 @@
  */
 
 import { join } from 'node:path';
-import { type MonotonicClock, NyxError, type WallClock } from '@nyx/foundation';
+import { inEnglish, type MonotonicClock, NyxError, selectedLanguage, type WallClock } from '@nyx/foundation';
 import type { RingClient } from '@nyx/membership/client';
 import type { ClusterModel, Schedule } from '@nyx/scheduler';
 import type { ProgramAnswer, ProgramCall } from '../agent-programs/program-call.ts';
@@ -228,7 +228,7 @@ class Manager implements RunningManager {
     if (this.#over) return;
     const { clock, wallClock } = this.#options;
     this.#services.noteInput(input, clock.nowMs());
-    this.#carryOut(this.#core.step({ nowMs: clock.nowMs(), epochMs: wallClock.epochMs(), ...input }));
+    inEnglish(() => this.#carryOut(this.#core.step({ nowMs: clock.nowMs(), epochMs: wallClock.epochMs(), ...input })));
   }
 
   #carryOut(effects: Effects): void {
@@ -391,22 +391,17 @@ class Manager implements RunningManager {
     scope?: CheckScope,
   ): Promise<ConfigurationCheck> {
     if (scope === 'document') return this.#queryWorker.ask(caller, 'check', () => [document, origin, null, scope]);
+    const language = selectedLanguage();
     const agents = await this.#agentsNamed(document, caller);
-    return this.#queryWorker.ask(caller, 'check', () => [
-      document,
-      origin,
-      agents,
-      scope,
-      basisOf(this.#revisions(), document),
-    ]);
+    const stored = basisOf(this.#revisions(), document);
+    return this.#queryWorker.ask(caller, 'check', () => [document, origin, agents, scope, stored], language);
   }
 
   async planConfiguration(change: ConfigurationChange, caller: string): Promise<ConfigurationPlan> {
-    const [agents, stored] = [
-      await this.#agentsNamed(change.document, caller),
-      basisOf(this.#revisions(), change.document),
-    ];
-    return this.#queryWorker.ask(caller, 'plan', () => [this.#core.dryRunBasis(), change, agents, stored]);
+    const language = selectedLanguage();
+    const agents = await this.#agentsNamed(change.document, caller);
+    const stored = basisOf(this.#revisions(), change.document);
+    return this.#queryWorker.ask(caller, 'plan', () => [this.#core.dryRunBasis(), change, agents, stored], language);
   }
 
   planCommand(command: PlannedCommand, caller: string): Promise<CommandPlan> {

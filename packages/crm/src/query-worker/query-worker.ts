@@ -7,7 +7,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
-import { NyxError } from '@nyx/foundation';
+import { inEnglish, type MessageLanguage, NyxError, selectedLanguage } from '@nyx/foundation';
 import type { QueryHandlers, QueryName } from './query-handlers.ts';
 import { RoundRobinQueue } from './round-robin-queue.ts';
 import type { AnswerMessage, QueryMessage, ReadyMessage } from './serve-queries.ts';
@@ -37,6 +37,7 @@ const PROGRESS_MS = 10;
 
 interface PendingQuery {
   readonly question: QueryName;
+  readonly language: MessageLanguage;
   /** Returns the query's arguments. It is called when the query starts, so the query sees the latest cluster state. */
   readonly about: () => readonly unknown[];
   readonly answer: PromiseWithResolvers<unknown>;
@@ -84,7 +85,7 @@ export class QueryWorker {
 
   /**
    * Runs a query in the worker. `about` supplies the arguments when the query starts. Callers, identified by any
-   * string, are served round-robin.
+   * string, are served round-robin. The messages of the answer are in `language`.
    *
    * Rejects with the error of the query or of `about`, with `NYX_CLUSTER_TOO_MANY_QUERIES` if the caller has too many
    * queries waiting, and with `NYX_CLUSTER_QUERY_TOO_COSTLY` if the query exceeds a limit.
@@ -93,10 +94,11 @@ export class QueryWorker {
     caller: string,
     question: Name,
     about: () => Parameters<QueryHandlers[Name]>,
+    language = selectedLanguage(),
   ): Promise<ReturnType<QueryHandlers[Name]>> {
     const answer = Promise.withResolvers<unknown>();
     if (this.#closed) answer.reject(new NyxError('NYX_CLUSTER_NOT_READY', 'the cluster manager has stopped'));
-    else if (this.#turns.add(caller, { question, about, answer })) this.#next();
+    else if (this.#turns.add(caller, { question, language, about, answer })) this.#next();
     else {
       const message = 'This client already has too many queries waiting.';
       answer.reject(new NyxError('NYX_CLUSTER_TOO_MANY_QUERIES', message, { data: { retryAfterS: 5 } }));
@@ -123,7 +125,11 @@ export class QueryWorker {
     this.#current = asked;
     this.#begin();
     try {
-      const message: QueryMessage = { question: asked.question, about: asked.about() };
+      const message: QueryMessage = {
+        question: asked.question,
+        language: asked.language,
+        about: inEnglish(asked.about),
+      };
       this.#thread ??= this.#start();
       this.#thread.postMessage(message);
     } catch (error) {

@@ -1,7 +1,8 @@
 /** The code that runs inside the query worker thread. It answers one query at a time. */
 import { readlinkSync } from 'node:fs';
 import { parentPort } from 'node:worker_threads';
-import { assert, isNyxError, type NyxErrorCode, type NyxErrorData } from '@nyx/foundation';
+import { assert, isNyxError, type MessageLanguage, type NyxErrorCode, type NyxErrorData } from '@nyx/foundation';
+import { inLanguage } from '@nyx/foundation/language';
 import type { ValidationEnvironment } from '../configuration/index.ts';
 import { type QueryName, queryHandlers } from './query-handlers.ts';
 
@@ -10,6 +11,7 @@ const ANSWER_MAX = 16 * 1024 * 1024;
 
 export interface QueryMessage {
   readonly question: QueryName;
+  readonly language: MessageLanguage;
   readonly about: readonly unknown[];
 }
 
@@ -46,5 +48,7 @@ export function serveQueries(surroundings: Omit<ValidationEnvironment, 'agents'>
     }
   };
   port.postMessage({ type: 'ready', thread: readlinkSync('/proc/thread-self') } satisfies ReadyMessage);
-  port.on('message', (message: QueryMessage) => port.postMessage(answerTo(message)));
+  port.on('message', (message: QueryMessage) =>
+    port.postMessage(inLanguage(message.language, () => answerTo(message))),
+  );
 }

@@ -4,6 +4,7 @@
  * Like the code of an event, the code of a phrase is stored, so it keeps the meaning of its parameters.
  */
 
+import { inEnglish, translated } from '@nyx/foundation';
 import { type Static, Type } from 'typebox';
 import { CLUSTER_PHRASES } from './cluster-phrases.ts';
 import { FENCING_PHRASES } from './fencing-phrases.ts';
@@ -47,7 +48,7 @@ const renderParameter = (value: unknown): unknown =>
 
 /** Returns the text of a phrase. Never throws: a phrase that this release cannot render is shown as code and JSON. */
 export function renderPhrase(value: Phrase): string {
-  if (typeof value === 'string') return value;
+  if (typeof value === 'string') return translated(value);
   try {
     const parameters = Object.entries(value.parameters).map(([name, each]) => [name, renderParameter(each)]);
     const template = TEMPLATES.get(value.code);
@@ -58,6 +59,6 @@ export function renderPhrase(value: Phrase): string {
   return `${value.code} ${JSON.stringify(value.parameters)}`;
 }
 
-/** Renders a phrase at once, for a text that stays on this node or that the scheduler needs as a string. */
+/** Renders a phrase at once and in English, for a text that is stored or that the scheduler needs as a string. */
 export const phraseText = <Name extends Code>(code: Name, ...parameters: ArgumentsOf<Name>): string =>
-  renderPhrase(phrase(code, ...parameters));
+  inEnglish(() => renderPhrase(phrase(code, ...parameters)));

@@ -1,9 +1,9 @@
-import { ERROR_CATALOGUE, type NyxErrorCode } from '@nyx/foundation';
+import { ERROR_CATALOGUE, type NyxErrorCode, translated } from '@nyx/foundation';
 import type { Warning } from '../contract/status-view.ts';
 
 /** Creates a warning. The remedy defaults to the one that the error catalog has for the code. */
 export const warning = (code: NyxErrorCode, message: string, remedy?: string): Warning => ({
   code,
   message,
-  remedy: remedy ?? ERROR_CATALOGUE[code].remedy,
+  remedy: remedy ?? translated(ERROR_CATALOGUE[code].remedy),
 });

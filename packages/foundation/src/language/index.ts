@@ -1,12 +1,17 @@
 /** The languages in which Nyx can render its messages. */
+import { CatalogTranslator } from './catalog-translator.ts';
 import japanese from './ja.json' with { type: 'json' };
-import { withTranslations } from './message.ts';
+import { type MessageLanguage, type Translator, withTranslator } from './message.ts';
 
 export { messageKey } from './message.ts';
 
-const TRANSLATIONS = { en: null, ja: new Map<string, string>(Object.entries(japanese)) };
+let japaneseTranslator: Translator | undefined;
 
-export type MessageLanguage = keyof typeof TRANSLATIONS;
+function translatorOf(language: MessageLanguage): Translator | null {
+  if (language === 'en') return null;
+  japaneseTranslator ??= new CatalogTranslator(language, japanese, '');
+  return japaneseTranslator;
+}
 
 /**
  * Calls `render`, and renders the messages that it creates in `language`.
@@ -15,4 +20,4 @@ export type MessageLanguage = keyof typeof TRANSLATIONS;
  * not change state or fill a cache that outlives the call.
  */
 export const inLanguage = <Result>(language: MessageLanguage, render: () => Result): Result =>
-  withTranslations(TRANSLATIONS[language], render);
+  withTranslator(translatorOf(language), render);

@@ -1,0 +1,161 @@
+/**
+ * Renders messages from a catalog, and translates messages that were already rendered in English.
+ *
+ * For the latter, the catalog's keys are the rules of a grammar. A text is translated only if the whole of it is a
+ * message, or a sequence of messages. Each value is a name, another message, or foreign text that is kept as it is.
+ * See docs/decisions/0081-translating-messages.md.
+ */
+import type { MessageLanguage, Translator } from './message.ts';
+
+interface Pattern {
+  /** The literal parts of the English template. A value stands between each two. */
+  readonly parts: readonly string[];
+  readonly literalLength: number;
+  readonly translation: string;
+}
+
+/** One way to read a text. The reading with the fewest characters of foreign text wins. */
+interface Reading<Result> {
+  readonly result: Result;
+  readonly foreignLength: number;
+}
+
+const PLACEHOLDER = /\{(\d+)\}/g;
+/** A name, or several with commas between them. */
+const NAMES = /^(\S+, )*\S*$/;
+/** A shorter template, such as `{0} failed`, could match any text if its values were not restricted. */
+const DISTINCTIVE_LENGTH = 16;
+const OPENS_QUOTATION = /(: |[("])$/;
+/** Limits for one text, which a client or an agent may have chosen to be expensive. */
+const TEXT_LENGTH_MAX = 4000;
+const STEPS_MAX = 20_000;
+const CACHED_TEXTS_MAX = 1000;
+
+const fill = (template: string, values: readonly string[]): string =>
+  template.replace(PLACEHOLDER, (_, index) => values[index] ?? '');
+
+const wordsOf = (text: string): string[] => text.toLowerCase().match(/[a-z]+/g) ?? [];
+
+const better = <Result>(best: Reading<Result> | null, other: Reading<Result> | null): Reading<Result> | null =>
+  other && (!best || other.foreignLength < best.foreignLength) ? other : best;
+
+/** Parses one text. `patterns` are the candidates, the most specific first. */
+class MessageParser {
+  readonly #patterns: readonly Pattern[];
+  readonly #sentenceGap: string;
+  readonly #readings = new Map<string, Reading<string> | null>();
+  #steps = 0;
+
+  constructor(patterns: readonly Pattern[], sentenceGap: string) {
+    this.#patterns = patterns;
+    this.#sentenceGap = sentenceGap;
+  }
+
+  message(text: string): Reading<string> | null {
+    const known = this.#readings.get(text);
+    if (known !== undefined) return known;
+    let best: Reading<string> | null = null;
+    for (const pattern of this.#patterns) {
+      if (best?.foreignLength === 0 || ++this.#steps > STEPS_MAX) break;
+      best = better(best, this.#match(pattern, text));
+    }
+    if (best?.foreignLength !== 0) best = better(best, this.#paragraph(text));
+    this.#readings.set(text, best);
+    return best;
+  }
+
+  #match(pattern: Pattern, text: string): Reading<string> | null {
+    const [first = ''] = pattern.parts;
+    // A clause is capitalized when it starts a sentence.
+    const starts = text.startsWith(first) || text.startsWith(first.charAt(0).toUpperCase() + first.slice(1));
+    if (!starts || (pattern.parts.length > 1 && !text.endsWith(pattern.parts.at(-1) ?? ''))) return null;
+    const values = this.#values(pattern, 1, text.slice(first.length));
+    return values && { ...values, result: fill(pattern.translation, values.result) };
+  }
+
+  /** Reads `text` as the value before the part `index`, followed by the rest of the template. */
+  #values(pattern: Pattern, index: number, text: string): Reading<string[]> | null {
+    const part = pattern.parts[index];
+    if (part === undefined) return text === '' ? { result: [], foreignLength: 0 } : null;
+    const mayBeForeign =
+      pattern.literalLength >= DISTINCTIVE_LENGTH || OPENS_QUOTATION.test(pattern.parts[index - 1] ?? '');
+    let best: Reading<string[]> | null = null;
+    let end = text.indexOf(part, index === pattern.parts.length - 1 ? text.length - part.length : 0);
+    while (end >= 0 && best?.foreignLength !== 0 && ++this.#steps <= STEPS_MAX) {
+      const rest = this.#values(pattern, index + 1, text.slice(end + part.length));
+      const value = rest && this.#value(text.slice(0, end), mayBeForeign);
+      if (rest && value) {
+        const foreignLength = value.foreignLength + rest.foreignLength;
+        best = better(best, { result: [value.result, ...rest.result], foreignLength });
+      }
+      end = end < text.length ? text.indexOf(part, end + 1) : -1;
+    }
+    return best;
+  }
+
+  #value(text: string, mayBeForeign: boolean): Reading<string> | null {
+    if (NAMES.test(text)) return { result: text, foreignLength: 0 };
+    return this.message(text) ?? (mayBeForeign ? { result: text, foreignLength: text.length } : null);
+  }
+
+  #paragraph(text: string): Reading<string> | null {
+    let best: Reading<string> | null = null;
+    for (const { index } of text.matchAll(/(?<=[.?]) /g)) {
+      if (best?.foreignLength === 0 || ++this.#steps > STEPS_MAX) break;
+      const first = this.message(text.slice(0, index));
+      const rest = first && this.message(text.slice(index + 1));
+      if (!first || !rest) continue;
+      const foreignLength = first.foreignLength + rest.foreignLength;
+      best = better(best, { result: first.result + this.#sentenceGap + rest.result, foreignLength });
+    }
+    return best;
+  }
+}
+
+export class CatalogTranslator implements Translator {
+  readonly language: MessageLanguage;
+  readonly sentenceGap: string;
+  readonly #translations: ReadonlyMap<string, string>;
+  /** The patterns by their longest word, or by the empty string if they have none. */
+  readonly #patterns = new Map<string, Pattern[]>();
+  readonly #cache = new Map<string, string>();
+
+  constructor(language: MessageLanguage, catalog: Readonly<Record<string, string>>, sentenceGap: string) {
+    this.language = language;
+    this.sentenceGap = sentenceGap;
+    this.#translations = new Map(Object.entries(catalog).filter(([, translation]) => translation !== ''));
+    for (const [key, translation] of this.#translations) {
+      const parts = key.split(/\{\d+\}/);
+      // A template such as `{0}s` or `{0} {1}` would match too much.
+      if (/^([a-z]*| +)$/.test(parts.join(''))) continue;
+      // Letters next to a value are only a part of a word in the rendered text.
+      const words = wordsOf(key.replace(/[a-z]*\{\d+\}[a-z]*/gi, ' '));
+      const word = words.reduce((longest, each) => (each.length > longest.length ? each : longest), '');
+      const patterns = this.#patterns.get(word) ?? [];
+      patterns.push({ parts, literalLength: parts.join('').length, translation });
+      this.#patterns.set(word, patterns);
+    }
+  }
+
+  render(key: string, values: readonly string[]): string | null {
+    const translation = this.#translations.get(key);
+    return translation === undefined ? null : fill(translation, values);
+  }
+
+  translate(english: string): string {
+    if (english.length > TEXT_LENGTH_MAX || NAMES.test(english)) return english;
+    const text = this.#cache.get(english) ?? this.#parse(english);
+    if (this.#cache.size >= CACHED_TEXTS_MAX) this.#cache.clear();
+    this.#cache.set(english, text);
+    return text;
+  }
+
+  #parse(english: string): string {
+    const candidates = ['', ...new Set(wordsOf(english))]
+      .flatMap((word) => this.#patterns.get(word) ?? [])
+      .filter(({ parts }) => parts.every((part, index) => english.includes(index === 0 ? part.slice(1) : part)))
+      .sort((one, other) => other.literalLength - one.literalLength);
+    const parser = new MessageParser(candidates, this.sentenceGap);
+    return parser.message(english)?.result ?? english.replace(/\S.*/g, (line) => parser.message(line)?.result ?? line);
+  }
+}
