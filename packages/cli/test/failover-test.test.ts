@@ -22,8 +22,10 @@ afterEach(async () => {
   await bed.remove();
 });
 
+const logTakeover = () => bed.service.append('failover', 'moved', { data: { from: 'nyx-primary' } });
+
 /** Makes the web server stop when the node is powered off, and return when the cluster has settled. */
-function stopServerOnFencing(): void {
+function stopServerOnFencing(takesOver = true): void {
   const { port } = page.address() as AddressInfo;
   const { outcome } = bed.service;
   bed.service.settle = async () => {
@@ -37,6 +39,7 @@ function stopServerOnFencing(): void {
     bed.service.append('fencing-succeeded', 'fenced', { node: 'nyx-primary', data: { durationMs: 1900 } });
     const data = { operation: 'start', durationMs: 2400 };
     bed.service.append('operation-finished', 'started', { resource: 'res_nginx', data });
+    if (takesOver) logTakeover();
   };
 }
 
@@ -52,6 +55,13 @@ describe('failover test', () => {
     expect([asked, others]).toEqual([{ type: 'test-failover', node: 'nyx-primary' }, []]);
     expect(reported).toMatchObject({ type: 'report-failover-test', node: 'nyx-primary', isBack: true });
     expect(reported?.type === 'report-failover-test' && (reported.awayMs ?? 0) > 0).toBe(true);
+  });
+
+  it('does not record a test as passed if no other node took over', async () => {
+    stopServerOnFencing(false);
+    const { stdout } = await bed.ask('failover', 'test', '--yes', '--ask', url);
+    expect(stdout).toContain('No takeover was tested');
+    expect(bed.service.commands.map(({ type }) => type)).toEqual(['test-failover']);
   });
 
   it('fails if the service does not respond afterwards, even if the cluster has settled', async () => {
@@ -80,6 +90,7 @@ describe('failover test', () => {
     bed.service.show({ resources });
     bed.service.settle = async () => ({ ...bed.service.outcome, moved });
     bed.service.onCommand = ({ type }) => {
+      logTakeover();
       const activeOn = [type === 'move' ? 'nyx-primary' : 'nyx-secondary'];
       bed.service.show({ resources: resources.map((each) => ({ ...each, activeOn })) });
     };

@@ -1,6 +1,7 @@
 /** Tests the output and errors of `why`, `why-not` and `what-if`, on files and on a live cluster. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { statuses } from '@nyx/api/testing';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type NyxctlBed, nyxctlBed, runHere, timeless } from './nyxctl-bed.ts';
 import { CIB, CONFIGURATION } from './sample-clusters.ts';
@@ -85,6 +86,14 @@ describe('a live cluster', () => {
     bed.service.append('failover', 'res_ip runs on nyx-primary now', { resource: 'res_ip', cause: fenced.seq, data });
     const { stdout } = await bed.ask('why', 'res_ip');
     expect(stdout).toMatch(/Moved from nyx-secondary at .*:\snyx-secondary\sstopped\sanswering\./);
+  });
+
+  it('does not quote the previous failover during an outage', async () => {
+    const { resources } = statuses.healthyStatus();
+    bed.service.show({ resources: resources.map((each) => ({ ...each, state: 'unknown' })) });
+    const { stdout } = await bed.ask('why', 'res_ip');
+    bed.service.show({ resources });
+    expect(stdout).not.toContain('Moved from');
   });
 
   it('reports a later restart on the same node instead of the move', async () => {

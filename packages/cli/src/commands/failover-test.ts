@@ -45,9 +45,11 @@ export interface FailoverTestOutcome {
   readonly isMeasured: boolean;
   readonly slowest: string;
   readonly rejoined: boolean;
+  /** False if the node was back before another node took over. Such a test is not recorded as passed. */
+  readonly tookOver: boolean;
   /** After a reset by the watchdog: how long the peer will wait for that watchdog from now on. */
   readonly takeoverMs?: number;
-  /** After a reset by the watchdog: the services run on the tested node again, so a takeover may not have happened. */
+  /** After a reset by the watchdog: the services run on the tested node again. */
   readonly isBackOnNode?: boolean;
 }
 
@@ -247,6 +249,7 @@ async function carryOut(context: CommandContext, plan: Plan, timeoutMs: number):
   const watch: ServiceWatch | null = url === null ? null : watchService(url, PROBE_INTERVAL_MS);
   let downtimeMs: number | null = null;
   let slowest = '';
+  let startedSeq = 0;
   try {
     const { acceptance, outcome } = await api.startFailoverTest(node, { timeoutMs });
     if (outcome?.settled !== true)
@@ -274,12 +277,17 @@ async function carryOut(context: CommandContext, plan: Plan, timeoutMs: number):
     if (watch !== null && !(await answersBy(watch, deadlineMs)))
       throw await recordFailure(api, node, failure(`${url} has not responded since ${node} was powered off`));
     slowest = slowestPart(events);
+    startedSeq = acceptance.seq;
   } finally {
     downtimeMs = watch?.end() ?? null;
   }
   const rejoined = await awaitReturn(context, plan, deadlineMs);
-  await api.reportFailoverTest(node, { downtimeMs, slowest, rejoined });
-  const result = { node, downtimeMs, isMeasured: watch !== null, slowest, rejoined };
+  const { events } = await api.events(startedSeq);
+  // Clones that run everywhere have nothing to take over.
+  const tookOver =
+    plan.services.length === 0 || events.some(({ kind, data }) => kind === 'failover' && data.from === node);
+  if (tookOver) await api.reportFailoverTest(node, { downtimeMs, slowest, rejoined });
+  const result = { node, downtimeMs, isMeasured: watch !== null, slowest, rejoined, tookOver };
   if (!plan.usesWatchdog || !rejoined) return result;
   const status = await api.status();
   const takeoverMs = takeoverMsOf(status, node);
@@ -291,7 +299,7 @@ function printResult({ terminal, program }: CommandContext, findings: FailoverTe
   const { good, bad, dim } = terminal.styles;
   terminal.print(
     downtimeMs === null
-      ? 'The services failed over. The downtime is unknown because no service URL was probed.'
+      ? 'The services are running again. The downtime is unknown because no service URL was probed.'
       : good(`The service was unavailable to clients for ${spokenDuration(downtimeMs)}.`),
   );
   if (slowest !== '') terminal.print(`Slowest step: ${printable(slowest)}.`);
@@ -299,9 +307,9 @@ function printResult({ terminal, program }: CommandContext, findings: FailoverTe
     terminal.print(
       `The watchdog reset ${node}. If ${node} fails, its peer takes over after ${spokenDuration(takeoverMs)}.`,
     );
-  if (findings.isBackOnNode)
+  if (!findings.tookOver)
     terminal.print(
-      `The services run on ${node} again. If it rebooted before its peer took over, no takeover was tested.`,
+      `No takeover was tested, because ${node} was back before another node took over. Delay its boot and repeat the test.`,
     );
   terminal.print(
     rejoined

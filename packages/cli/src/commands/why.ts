@@ -53,7 +53,9 @@ export const whyCommand: Command = {
     const files = filesGiven(options);
     const place = { program, files, scores: options.has('scores'), actions: options.has('actions') };
     const isLive = files === '' && !options.has('json');
-    const arrival = isLive ? arrivalLines((await context.api().events(0)).events, answer, terminal) : [];
+    const arrival = isLive
+      ? arrivalLines((await context.api().events(0)).events, answer, await context.api().status(), terminal)
+      : [];
     return show(context, answer, () => [...whyLines(answer, terminal, place), ...arrival]);
   },
 };

@@ -48,13 +48,14 @@ function fencingFacts(status: StatusView, columns: number, styles: Styles): stri
   const peers = status.nodes.filter(
     ({ name, state }) => name !== status.seenBy && ['online', 'standby'].includes(state),
   );
+  const targets = peers.map(({ name }) => name).filter((name) => !delay.except?.includes(name));
   if (
     devices.length > 0 &&
     pending.length === 0 &&
-    peers.length > 0 &&
+    targets.length > 0 &&
     (status.witness?.castingVote ?? status.seenBy) === status.seenBy
   ) {
-    const who = peers.length === 1 ? peers[0]?.name : 'a node';
+    const who = peers.length > 1 && targets.length === peers.length ? 'a node' : targets.join(' or ');
     const when = delay.ms === 0 ? 'immediately' : `after ${spokenDuration(delay.ms)}`;
     const isSelective = status.witness && status.witness.arbiter !== 'fencing';
     const text = `if ${who} is lost${isSelective ? ' while it runs a service' : ''}, it is fenced ${when}: ${printable(delay.origin)}`;

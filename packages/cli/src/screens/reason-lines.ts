@@ -3,7 +3,7 @@
  * command to run.
  */
 
-import type { JournalEntry, WhatIfAnswer, WhyAnswer, WhyNotAnswer } from '@nyx/crm/contract';
+import type { JournalEntry, StatusView, WhatIfAnswer, WhyAnswer, WhyNotAnswer } from '@nyx/crm/contract';
 import { printable } from '@nyx/foundation';
 import type { ActionReason, Because, CandidateReasons, MemberReasons } from '@nyx/scheduler';
 import type { Terminal } from '../terminal.ts';
@@ -165,14 +165,19 @@ const isArrival = ({ kind, data }: JournalEntry): boolean =>
 
 /**
  * Uses the event log to describe when the resource started on its current node, and the root cause. Returns nothing if
- * the log has no such start. The most recent start or failover is used.
+ * the log has no such start, or if a member is not known to run since then: an earlier move does not explain an outage.
  */
 export function arrivalLines(
   events: readonly JournalEntry[],
   { members }: WhyAnswer,
+  status: StatusView,
   { columns }: Paper,
 ): readonly string[] {
   const resources = members.map(({ resource }) => resource);
+  if (
+    status.resources.some(({ id, state, since }) => resources.includes(id) && (state !== 'started' || since === null))
+  )
+    return [];
   const where = members.flatMap(({ currentNodes }) => currentNodes);
   const arrival = events.findLast((entry) => isArrival(entry) && resources.includes(entry.resource ?? ''));
   const { from, to = arrival?.node } = arrival?.data ?? {};

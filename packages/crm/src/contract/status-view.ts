@@ -208,6 +208,12 @@ export const FencingStatus = Type.Object(
       {
         ms: Type.Number(),
         origin: Type.String({ description: 'An explanation of how the fencing delay was computed.' }),
+        except: Type.Optional(
+          Type.Array(Type.String(), {
+            description:
+              'The nodes that no device would fence now, because they have no usable one or because no resource is managed.',
+          }),
+        ),
       },
       { description: 'How long this node would delay fencing if its peer became unreachable now.' },
     ),

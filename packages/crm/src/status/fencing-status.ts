@@ -1,12 +1,15 @@
 /** The status of fencing: the devices, the delay that would apply now, and the pending operations. */
 
-import { deviceDefects, type FenceDevice } from '../configuration/index.ts';
+import { t } from '@nyx/foundation';
+import { deviceDefects, devicesFor, type FenceDevice } from '../configuration/index.ts';
 import type { FencingStatus } from '../contract/status-view.ts';
+import { fencingObstacle } from '../controller/alerts/readiness.ts';
 import { fencingDelay, fencingTimesOf, withDelayOfDevice, withGracePeriod } from '../controller/fencing/delay.ts';
 import { fenceRaceWeights } from '../controller/instances/queries.ts';
 import { isOnline } from '../controller/nodes/node-machine.ts';
 import type { ClusterState } from '../controller/state/cluster-state.ts';
 import { pendingFencing } from '../controller/state/fencing-operation.ts';
+import { mayTakeOver } from '../controller/state/overrides.ts';
 import { usesWitness } from '../controller/witness/terms.ts';
 import { phrase, renderPhrase } from '../reporting/phrases.ts';
 import type { StatusInput } from './view-input.ts';
@@ -39,7 +42,7 @@ export function fencingStatus(input: StatusInput): FencingStatus {
         lastOffMs: durations.length === 0 ? null : Math.max(...durations),
       };
     }),
-    delay: currentDelay(input),
+    delay: { ...currentDelay(input), except: unfencedNodes(input) },
     pending: pendingFencing(state).map((operation) => ({
       target: operation.target,
       attempt: operation.attempt,
@@ -51,15 +54,23 @@ export function fencingStatus(input: StatusInput): FencingStatus {
   };
 }
 
+function unfencedNodes({ state, configuration }: StatusInput): string[] {
+  if (!configuration) return [];
+  const fences = configuration.fencing.enabled && mayTakeOver(state, configuration);
+  const hasDevice = (name: string): boolean =>
+    devicesFor(configuration, name).length > 0 && fencingObstacle({ state, configuration }, name) === null;
+  return configuration.nodes.map(({ name }) => name).filter((name) => !fences || !hasDevice(name));
+}
+
 /** Returns how long this node would wait before fencing its peer, if it lost the peer now. */
 function currentDelay(input: StatusInput): FencingStatus['delay'] {
   const { state, configuration, self } = input;
-  if (!configuration) return { ms: 0, origin: 'the cluster has no configuration yet' };
-  if (!configuration.fencing.enabled) return { ms: 0, origin: 'fencing is disabled in the configuration' };
+  if (!configuration) return { ms: 0, origin: t`the cluster has no configuration yet` };
+  if (!configuration.fencing.enabled) return { ms: 0, origin: t`fencing is disabled in the configuration` };
   const peer = configuration.nodes.find((node) => node.name !== self.name);
-  if (!peer) return { ms: 0, origin: 'there is no peer' };
+  if (!peer) return { ms: 0, origin: t`there is no peer` };
   // The resource locations on disk may be out of date, so the holder is unknown.
-  if (!input.isCurrent) return { ms: 0, origin: 'this node is not an active cluster member' };
+  if (!input.isCurrent) return { ms: 0, origin: t`this node is not an active cluster member` };
   const held = fenceRaceWeights(state);
   const inRace = fencingDelay(
     {

@@ -6,6 +6,7 @@
  * includes only the ring's view of a node. The shell checks whether the node responds on a network.
  */
 
+import { t } from '@nyx/foundation';
 import { floatingAddresses } from '../configuration/floating-addresses.ts';
 import { placedPrimitives } from '../configuration/index.ts';
 import type { Recovery, UnconfirmedNode } from '../contract/recovery.ts';
@@ -61,10 +62,10 @@ function departureOf(
   { name, condition }: NodeRecord,
 ): Pick<UnconfirmedNode, 'how' | 'at'> {
   const last = state.journal.findLast((entry) => entry.node === name && DEPARTURES.includes(entry.kind));
-  if (condition === 'never-seen' || !last) return { how: `${self.name} has never seen ${name}`, at: null };
+  if (condition === 'never-seen' || !last) return { how: t`${self.name} has never seen ${name}`, at: null };
   if (last.kind !== 'node-joined') return { how: messageOf(last), at: last.at };
   return {
-    how: `${name} was online when ${self.name} last saved the cluster state`,
+    how: t`${name} was online when ${self.name} last saved the cluster state`,
     at: state.journal.at(-1)?.at ?? null,
   };
 }
@@ -79,18 +80,18 @@ const unverifiedContacts = ({ refusedPeers }: StatusInput, absent: readonly Node
     .filter((refusal) => isForgeable(refusal) && absent.some(({ name }) => name === refusal.peer))
     .map(
       ({ peer, reason }) =>
-        `Datagrams that claim to be from ${peer} were rejected within the last minute (${reason}). Unless they are forged, ${peer} was running then.`,
+        t`Datagrams that claim to be from ${peer} were rejected within the last minute (${reason}). Unless they are forged, ${peer} was running then.`,
     );
 
 /** Describes any authenticated sign of life that the ring has from a node that is not in the group. */
 function describeRingContact({ membership, links, refusedPeers }: StatusInput, name: string): string | null {
   if (membership?.configuration.members.some((member) => member.name === name)) {
-    return 'it responds on the cluster network; only its cluster manager is down';
+    return t`it responds on the cluster network; only its cluster manager is down`;
   }
   const refused = refusedPeers.find((refusal) => refusal.peer === name && !isForgeable(refusal));
-  if (refused) return `it tried to join within the last minute and was rejected: ${refused.reason}`;
+  if (refused) return t`it tried to join within the last minute and was rejected: ${refused.reason}`;
   const up = links.find((link) => link.peer === name && link.state === 'up');
-  return up ? `link ${up.link} to it is up` : null;
+  return up ? t`link ${up.link} to it is up` : null;
 }
 
 /** Returns the addresses at which the host may respond if it is alive: its links and its floating addresses. */

@@ -1,4 +1,5 @@
 /** The status of replicated disks: the state of each replica, and the problems that an operator must fix. */
+import { t } from '@nyx/foundation';
 import { type ReplicatedDisk, replicatedDisks } from '../configuration/replicated-disks.ts';
 import type { ReplicaStatus, Warning } from '../contract/status-view.ts';
 import { isOnline } from '../controller/nodes/node-machine.ts';
@@ -39,12 +40,12 @@ function frozenWarnings({ state, configuration }: StatusInput, { resource }: Rep
 /** DRBD does not reconnect after a split brain, because that would discard the changes on one replica. */
 function splitBrainWarnings({ resource, name }: ReplicatedDisk, copies: readonly ReplicaStatus[]): Warning[] {
   if (copies.every(({ connection }) => connection !== 'StandAlone')) return [];
-  const changes = copies.map(({ node, differingKib }) => `${node} has ${differingKib} KiB of unreplicated changes`);
+  const changes = copies.map(({ node, differingKib }) => t`${node} has ${differingKib} KiB of unreplicated changes`);
   return [
     warning(
       'NYX_CLUSTER_DATA_PARTED',
-      `replication of ${resource} has stopped, possibly after a split brain: ${changes.join(', ')}`,
-      `On the node whose changes you want to discard (it must not be promoted), run: drbdadm disconnect ${name}; drbdadm connect --discard-my-data ${name}. On the other node, run: drbdadm connect ${name}`,
+      t`replication of ${resource} has stopped, possibly after a split brain: ${changes.join(', ')}`,
+      t`On the node whose changes you want to discard (it must not be promoted), run: drbdadm disconnect ${name}; drbdadm connect --discard-my-data ${name}. On the other node, run: drbdadm connect ${name}`,
     ),
   ];
 }
@@ -55,8 +56,8 @@ function lostDiskWarnings({ name }: ReplicatedDisk, copy: ReplicaStatus): Warnin
   return [
     warning(
       'NYX_CLUSTER_DATA_DISK_LOST',
-      `${node} has lost the backing disk of ${resource} and has no local copy of the data`,
-      `Replace the disk, then run on ${node}: drbdadm create-md ${name}; drbdadm attach ${name}`,
+      t`${node} has lost the backing disk of ${resource} and has no local copy of the data`,
+      t`Replace the disk, then run on ${node}: drbdadm create-md ${name}; drbdadm attach ${name}`,
     ),
   ];
 }

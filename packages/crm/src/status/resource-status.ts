@@ -6,7 +6,7 @@
  * shown as `unknown`, with the node on which the resource was last seen.
  */
 
-import { listed } from '@nyx/foundation';
+import { listed, t } from '@nyx/foundation';
 import { type ClusterModel, failureWords, intervalWords, placementWords, type ResourceActivity } from '@nyx/scheduler';
 import {
   type CloneConfiguration,
@@ -32,10 +32,10 @@ import { clusterModel } from '../controller/planning/cluster-model.ts';
 import { describeResourceWait } from '../controller/planning/resource-waits.ts';
 import { isNodeOnline } from '../controller/state/cluster-state.ts';
 import { pendingFencing } from '../controller/state/fencing-operation.ts';
-import { isoTime } from '../controller/state/journal.ts';
 import { effectiveOverrides, maintenanceOf, stopOf } from '../controller/state/overrides.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
 import { describeRequester } from '../reporting/template.ts';
+import { activeSince } from './active-since.ts';
 import type { StatusInput } from './view-input.ts';
 
 interface Subject {
@@ -90,7 +90,7 @@ export function resourceStatuses(input: StatusInput): ResourceStatus[] {
       activity: reachable,
       awaited: null,
     });
-    const why = `its \`requires\` setting lets it run before lost nodes are fenced, so it may also be running on ${listed(lost)}`;
+    const why = t`its \`requires\` setting lets it run before lost nodes are fenced, so it may also be running on ${listed(lost)}`;
     return { ...status, why };
   });
 }
@@ -132,7 +132,7 @@ function resourceStatus(
     state: resourceState(input, configuration, subject),
     managed: activity?.instances.every(({ managed }) => managed) ?? true,
     node: place ?? operation?.node ?? seenOn[0] ?? null,
-    since: place === undefined ? null : activeSince(instances, place),
+    since: place === undefined ? null : activeSince(state, names, place),
     activeOn,
     instances: clone && instanceStatuses(isKnown, configuration, clone, activity?.instances ?? []),
     operation: operation ? operationText(operation) : null,
@@ -144,18 +144,8 @@ function resourceStatus(
 }
 
 function operationText({ kind, operation, node, migration }: OperationInFlight): string {
-  if (migration) return `live migration from ${migration.source} to ${migration.target}`;
-  return `${kind === 'probe' ? 'probe' : operation} on ${node}`;
-}
-
-/** Returns the time of the resource's latest successful start, promotion or incoming migration on the node. */
-function activeSince(instances: readonly Instance[], node: string): string | null {
-  const begins = instances
-    .filter((instance) => instance.node === node)
-    .flatMap(({ history }) => history)
-    .filter(({ operation, exitCode }) => ['start', 'promote', 'migrate_from'].includes(operation) && exitCode === 0)
-    .flatMap(({ lastChangeMs }) => lastChangeMs ?? []);
-  return begins.length === 0 ? null : isoTime(Math.max(...begins));
+  if (migration) return t`live migration from ${migration.source} to ${migration.target}`;
+  return t`${kind === 'probe' ? 'probe' : operation} on ${node}`;
 }
 
 const instanceStatuses = (
@@ -210,37 +200,37 @@ function reasonOf(input: StatusInput, model: ClusterModel, subject: Subject): st
   const unverified = unverifiedNodes(input, subject);
   if (!isCurrent) {
     // A converted state has no resource records.
-    if (input.state.instances.length === 0) return 'its current state is unknown';
+    if (input.state.instances.length === 0) return t`its current state is unknown`;
     return unverified.length === 0
-      ? 'its current state is unknown; when this node was last a cluster member, it was stopped'
-      : `its current state is unknown; when this node was last a cluster member, it was running on ${listed(unverified)}`;
+      ? t`its current state is unknown; when this node was last a cluster member, it was stopped`
+      : t`its current state is unknown; when this node was last a cluster member, it was running on ${listed(unverified)}`;
   }
   if (unverified.length > 0 && waitReason === null) {
-    return `it was last seen on ${listed(unverified)}, where its state cannot be checked now`;
+    return t`it was last seen on ${listed(unverified)}, where its state cannot be checked now`;
   }
   if (subject.maintenance) return maintenanceText(subject.maintenance, activity);
   if (subject.stop && waitReason === null && activity?.activeOn.length === 0) {
-    return `stopped by ${describeRequester(subject.stop)}. To start it, run: nyxctl start ${subject.stop.resource}`;
+    return t`stopped by ${describeRequester(subject.stop)}. To start it, run: nyxctl start ${subject.stop.resource ?? id}`;
   }
   const forMember = input.configuration && describeWaitForMember(input.state, input.configuration, id);
   const placement = renderPhrase(
-    waitReason ?? forMember ?? (plan ? placementWords(model, plan, id) : 'it has not been scheduled yet'),
+    waitReason ?? forMember ?? (plan ? placementWords(model, plan, id) : t`it has not been scheduled yet`),
   );
   const failure = failureOf(activity);
   if (failure) return `${failureWords(failure)}; ${placement}`;
   const restarting = restartingNodes(input, subject);
   if (restarting.length === 0) return placement;
-  return `it is down on ${listed(restarting)} until a restart or package upgrade on the host has finished`;
+  return t`it is down on ${listed(restarting)} until a restart or package upgrade on the host has finished`;
 }
 
 function maintenanceText(override: Readonly<Override>, activity: PrimitiveActivity | undefined): string {
   const { activeOn = [], promotedOn = [] } = activity ?? {};
-  const promoted = promotedOn.length === 0 ? '' : `, promoted on ${listed(promotedOn)}`;
-  const seen =
-    activeOn.length === 0
-      ? 'when maintenance began, it was stopped'
-      : `when maintenance began, it was running on ${listed(activeOn)}${promoted}`;
-  return `put in maintenance mode by ${describeRequester(override)}. It is not monitored; ${seen}`;
+  const running =
+    promotedOn.length === 0
+      ? t`when maintenance began, it was running on ${listed(activeOn)}`
+      : t`when maintenance began, it was running on ${listed(activeOn)}, promoted on ${listed(promotedOn)}`;
+  const seen = activeOn.length === 0 ? t`when maintenance began, it was stopped` : running;
+  return t`put in maintenance mode by ${describeRequester(override)}. It is not monitored; ${seen}`;
 }
 
 function resourceState(input: StatusInput, configuration: ClusterConfiguration, subject: Subject): ResourceState {
@@ -278,5 +268,5 @@ function monitorInterval(instances: readonly Instance[]): string | null {
     .flatMap(({ history }) => history.map(({ intervalMs }) => intervalMs))
     .filter((ms) => ms > 0);
   const shortest = Math.min(...intervals);
-  return intervals.length === 0 ? null : `monitor every ${intervalWords(shortest)}`;
+  return intervals.length === 0 ? null : t`monitor every ${intervalWords(shortest)}`;
 }

@@ -2,6 +2,7 @@
  * Finds the members that the scheduler has put in standby because an operation with `on-fail: standby` failed there.
  */
 
+import { t } from '@nyx/foundation';
 import type { Warning } from '../contract/status-view.ts';
 import { isInStandby, isNodeOnline } from '../controller/state/cluster-state.ts';
 import { warning } from '../reporting/warning.ts';
@@ -18,7 +19,7 @@ export const standbyWarnings = (input: StatusInput): Warning[] =>
   standingByOnFail(input).map((name) =>
     warning(
       'NYX_CLUSTER_STANDBY_ON_FAIL',
-      `${name} is in standby because an operation with on-fail: standby failed there`,
-      `Fix the failure on ${name}, then run: nyxctl cleanup --node ${name}`,
+      t`${name} is in standby because an operation with on-fail: standby failed there`,
+      t`Fix the failure on ${name}, then run: nyxctl cleanup --node ${name}`,
     ),
   );

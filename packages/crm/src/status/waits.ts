@@ -6,16 +6,23 @@
  * all.
  */
 
-import { formatDuration, listed } from '@nyx/foundation';
+import { formatDuration, listed, t } from '@nyx/foundation';
 import { placedPrimitives } from '../configuration/index.ts';
 import type { Warning } from '../contract/status-view.ts';
+import { fencingObstacle } from '../controller/alerts/readiness.ts';
 import { describeAccessWait } from '../controller/fencing/access.ts';
 import { mayRunOn, operationsInFlight, stateOf } from '../controller/instances/queries.ts';
-import { isLeaving, isMember } from '../controller/nodes/node-machine.ts';
+import { isLeaving, isMember, isOnline } from '../controller/nodes/node-machine.ts';
 import { absenceTimeoutMs } from '../controller/planning/absence-watch.ts';
 import { pendingAbsentNodes } from '../controller/replica/presence.ts';
 import type { NodeRecord } from '../controller/state/cluster-state.ts';
-import { type FencingOperation, fencingOf, pendingFencing } from '../controller/state/fencing-operation.ts';
+import {
+  type FencingOperation,
+  fencingOf,
+  isUnderFencingOrder,
+  mayFenceNow,
+  pendingFencing,
+} from '../controller/state/fencing-operation.ts';
 import { mayTakeOver } from '../controller/state/overrides.ts';
 import { witnessFor } from '../controller/witness/terms.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
@@ -28,12 +35,37 @@ import { awaitsWatchdogOf, describeWitnessWait, lacksWin, witnessStatus } from '
  * Describes the progress of fencing that has not failed. The reason for a delay would obscure that, so only the fencing
  * status shows it.
  */
-function describeFencingProgress({ target, phase, delayMs, device }: FencingOperation): string {
+function describeFencingProgress(input: StatusInput, { target, phase, delayMs, device }: FencingOperation): string {
+  const holdup = phase === 'running' ? null : (describeUnfenceable(input, target) ?? describeQueue(input, target));
+  if (holdup !== null) return holdup;
   if (phase === 'delayed' && delayMs > 0) {
     const wholeSecondsMs = Math.ceil(delayMs / 1000) * 1000;
-    return `${target} will be fenced after a delay of at most ${formatDuration(wholeSecondsMs)}`;
+    return t`${target} will be fenced after a delay of at most ${formatDuration(wholeSecondsMs)}`;
   }
-  return device === null ? `${target} is about to be fenced` : `${target} is being fenced using ${device}`;
+  return device === null ? t`${target} is about to be fenced` : t`${target} is being fenced using ${device}`;
+}
+
+/** Returns `null` if a device or a watchdog is expected to fence the node. */
+function describeUnfenceable({ state, configuration }: StatusInput, name: string): string | null {
+  const obstacle = configuration && fencingObstacle({ state, configuration }, name);
+  return obstacle ? t`${name} must be fenced, but ${renderPhrase(obstacle)}` : null;
+}
+
+/** Returns `null` unless the fencing of the target has to wait for an order to power off another member. */
+function describeQueue({ state }: StatusInput, target: string): string | null {
+  const others = state.nodes.filter((node) => isMember(node) && node.name !== target);
+  if (others.some((node) => isOnline(node) && mayFenceNow(state, node.name, target))) return null;
+  const ahead = others.filter(({ name }) => isUnderFencingOrder(state, name));
+  if (ahead.length === 0) return null;
+  return t`fencing of ${target} waits until an earlier order to power off ${namesOf(ahead)} has finished or can no longer take effect`;
+}
+
+/** Describes what happens to a node that misses its deadline. */
+function describeOverdue(input: StatusInput, name: string): string {
+  const { state, configuration } = input;
+  if (!configuration?.fencing.enabled || !mayTakeOver(state, configuration))
+    return t`${name} counts as lost if it may be running resources, but is not fenced`;
+  return describeUnfenceable(input, name) ?? t`${name} is fenced if it may be running resources`;
 }
 
 /** Describes what the cluster is waiting for with regard to one node. Returns `null` if there is no wait. */
@@ -42,38 +74,37 @@ export function describeNodeWait(input: StatusInput, name: string, record: NodeR
   if (withWitness) return withWitness;
   const fencing = pendingFencing(input.state).find((operation) => operation.target === name);
   if (fencing?.phase === 'no-device')
-    return `failover is blocked: ${name} must be fenced, but ${renderPhrase(fencing.lastError ?? 'no device can fence it')}`;
+    return t`failover is blocked: ${name} must be fenced, but ${renderPhrase(fencing.lastError ?? t`no device can fence it`)}`;
   if (fencing) {
     return fencing.lastError === null
-      ? describeFencingProgress(fencing)
-      : `failover is blocked: ${name} could not be fenced (${renderPhrase(fencing.lastError)})`;
+      ? describeFencingProgress(input, fencing)
+      : t`failover is blocked: ${name} could not be fenced (${renderPhrase(fencing.lastError)})`;
   }
   if (name === input.self.name && ['joining', 'lastSurvivor', 'refused'].includes(input.localRole))
     return input.localRoleReason;
   if (!record) return null;
   const ended = fencingOf(input.state, name);
-  if (ended?.phase === 'powered-off') return `${name} will be powered on again after the takeover`;
-  if (ended?.phase === 'powering-on') return `${name} is being powered on again`;
+  if (ended?.phase === 'powered-off') return t`${name} will be powered on again after the takeover`;
+  if (ended?.phase === 'powering-on') return t`${name} is being powered on again`;
   if (ended?.unsettled?.action === 'off' && isMember(record))
-    return `the outcome of a canceled order to power off ${name} is unknown, so ${name} may still lose power`;
+    return t`the outcome of a canceled order to power off ${name} is unknown, so ${name} may still lose power`;
   if (record.condition === 'lost') {
     const { configuration, state } = input;
     if (configuration?.fencing.enabled === false) return null;
     return configuration === null || mayTakeOver(state, configuration)
-      ? `failover is blocked until ${name} is fenced`
-      : `${name} is not fenced automatically while all resources are unmanaged or in maintenance mode. To fence it, run: nyxctl fence ${name} --confirm=${name}`;
+      ? t`failover is blocked until ${name} is fenced`
+      : t`${name} is not fenced automatically while all resources are unmanaged or in maintenance mode. To fence it, run: nyxctl fence ${name} --confirm=${name}`;
   }
-  const then = `after that, ${name} is fenced if it may be running resources`;
   if (record.condition === 'manager-gone') {
-    return `the cluster manager on ${name} has ${formatDuration(absenceTimeoutMs('manager-gone', input.configuration))} to come back; ${then}`;
+    return t`the cluster manager on ${name} has ${formatDuration(absenceTimeoutMs('manager-gone', input.configuration))} to come back; after that, ${describeOverdue(input, name)}`;
   }
   const left = record.condition === 'left' ? mayRunOn(input.state, name) : [];
   if (left.length > 0)
-    return `${name} left the cluster and may still be running ${listed(left)}, which blocks a start on any other node`;
+    return t`${name} left the cluster and may still be running ${listed(left)}, which blocks a start on any other node`;
   if (record.condition === 'pending')
-    return `${name} has ${formatDuration(absenceTimeoutMs('pending', input.configuration))} to join; ${then}`;
-  if (record.condition === 'joining') return `${name} is synchronizing the cluster state`;
-  if (isLeaving(record)) return `${name} leaves the cluster once its resources have moved away`;
+    return t`${name} has ${formatDuration(absenceTimeoutMs('pending', input.configuration))} to join; after that, ${describeOverdue(input, name)}`;
+  if (record.condition === 'joining') return t`${name} is synchronizing the cluster state`;
+  if (isLeaving(record)) return t`${name} leaves the cluster once its resources have moved away`;
   if (record.condition !== 'online') return null;
   return input.configuration && describeAccessWait(input.state, input.configuration, name);
 }
@@ -93,7 +124,7 @@ export function describeNodeWaitWithRemedy(
     );
   const isAbsent = pendingAbsentNodes(input).some((node) => node.name === name);
   return awaited !== null && isStuck && isAbsent
-    ? `${awaited}. If ${name} is powered off, run: nyxctl recover`
+    ? t`${awaited}. If ${name} is powered off, run: nyxctl recover`
     : awaited;
 }
 
@@ -121,11 +152,15 @@ export function describeRecoveryRisk(input: StatusInput, absent: readonly NodeRe
   const names = namesOf(absent);
   const isSingle = absent.length === 1;
   const twice = describeMultipleActive(input, absent);
-  if (input.partitionRole !== 'non-primary' && !lacksWin(input))
-    return `If ${isSingle ? names : `one of ${names}`} is still running, ${twice}.`;
-  const changes = `${names} may have run the cluster without ${input.self.name}; any configuration changes made there will be overridden`;
-  const keepOff = lacksWin(input) ? ` Afterwards, keep ${names} off until the witness has recorded the recovery.` : '';
-  return `${changes}. If ${isSingle ? names : 'one of them'} is still running, ${twice}.${keepOff}`;
+  const risk = isSingle
+    ? t`If ${names} is still running, ${twice}.`
+    : t`If one of ${names} is still running, ${twice}.`;
+  if (input.partitionRole !== 'non-primary' && !lacksWin(input)) return risk;
+  return [
+    t`${names} may have run the cluster without ${input.self.name}; any configuration changes made there will be overridden.`,
+    isSingle ? risk : t`If one of them is still running, ${twice}.`,
+    ...(lacksWin(input) ? [t`Afterwards, keep ${names} off until the witness has recorded the recovery.`] : []),
+  ].join(' ');
 }
 
 /** Names the services that would run on two nodes at once. A group is named instead of its members. */
@@ -141,26 +176,26 @@ function describeMultipleActive(input: StatusInput, absent: readonly NodeRecord[
   ];
   const its = services.length === 1 ? 'its' : 'their';
   return services.length === 0
-    ? 'two nodes may each run the cluster on their own (split brain)'
-    : `${listed(services)} will run on two nodes at once, which can destroy ${its} data`;
+    ? t`two nodes may each run the cluster on their own (split brain)`
+    : t`${listed(services)} will run on two nodes at once, which can destroy ${its} data`;
 }
 
 /** Describes how an operator can end the wait for absent nodes, and the risk of doing so. */
 export const recoveryRemedy = (input: StatusInput, absent: readonly NodeRecord[]): string =>
-  `If you have verified that ${namesOf(absent)} ${isOrAre(absent)} powered off, run: nyxctl recover. ${describeRecoveryRisk(input, absent)}`;
+  t`If you have verified that ${namesOf(absent)} ${isOrAre(absent)} powered off, run: nyxctl recover. ${describeRecoveryRisk(input, absent)}`;
 
 /** Describes in one sentence what blocks the members. Returns `null` if they are not blocked. */
 export function describeClusterWait(input: StatusInput): string | null {
   const { self, members, state, partitionRole, configuration } = input;
   if (lacksWin(input) && input.witness?.situation === 'contending') return witnessStatus(input)?.reason ?? null;
-  if (!input.isCurrent) return `${self.name} is waiting: ${input.localRoleReason}`;
+  if (!input.isCurrent) return t`${self.name} is waiting: ${input.localRoleReason}`;
   if (partitionRole === 'non-primary') {
     const all = configuration?.nodes.length ?? state.nodes.length;
-    return `no quorum: of ${all} nodes, only ${listed(members)} ${isOrAre(members)} online, so no resources are started`;
+    return t`no quorum: of ${all} nodes, only ${listed(members)} ${isOrAre(members)} online, so no resources are started`;
   }
   const reasons = pendingAbsentNodes(input).flatMap((node) => {
     const awaited = describeNodeWait(input, node.name, node);
-    return awaited === null ? [] : [`${self.name} is waiting for ${node.name}; ${awaited}`];
+    return awaited === null ? [] : [t`${self.name} is waiting for ${node.name}; ${awaited}`];
   });
   return reasons.length === 0 ? null : reasons.join('; ');
 }
@@ -175,22 +210,26 @@ export function waitWarnings(input: StatusInput): Warning[] {
   if (input.localRole === 'lastSurvivor' && !('unobservedPeer' in agreement)) return [];
   const awaited = (remedy: string): Warning[] => [warning('NYX_CLUSTER_WAITING_FOR_PEERS', what, remedy)];
   if (agreement.kind === 'waiting' && state.committed.bootstrap === null) {
-    const without =
-      'If a node will never join, remove it from the configuration file on the other nodes and restart Nyx there';
-    return awaited(`Start the missing nodes: systemctl start nyxd. ${without}.`);
+    return awaited(
+      t`Start the missing nodes: systemctl start nyxd. If a node will never join, remove it from the configuration file on the other nodes and restart Nyx there.`,
+    );
   }
   const absent = pendingAbsentNodes(input);
   if (lacksWin(input) && input.witness?.situation === 'contending') {
     const { defeat, health } = input.witness;
-    const repair = health?.problem && witnessFor(state, self.name) ? ', or repair the witness' : '';
-    return defeat ? awaited(`Start or reconnect ${namesOf(absent)}${repair}. ${recoveryRemedy(input, absent)}`) : [];
+    const first =
+      health?.problem && witnessFor(state, self.name)
+        ? t`Start or reconnect ${namesOf(absent)}, or repair the witness.`
+        : t`Start or reconnect ${namesOf(absent)}.`;
+    return defeat ? awaited(`${first} ${recoveryRemedy(input, absent)}`) : [];
   }
   if (input.partitionRole !== 'non-primary') return [];
   if (agreement.kind === 'agreed' && agreement.behind.includes(self.name) && !input.isCurrent) return [];
   if (agreement.kind === 'agreed' && !input.isCurrent) {
     const others = listed(members.filter((name) => name !== self.name));
-    const restartRemedy = `If the missing nodes are powered off, run systemctl restart nyxd on ${others}, then run on this node: nyxctl recover`;
-    return awaited(`Start more nodes. ${restartRemedy}.`);
+    return awaited(
+      t`Start more nodes. If the missing nodes are powered off, run systemctl restart nyxd on ${others}, then run on this node: nyxctl recover.`,
+    );
   }
-  return awaited(`Start ${namesOf(absent)}. ${recoveryRemedy(input, absent)}`);
+  return awaited(t`Start ${namesOf(absent)}. ${recoveryRemedy(input, absent)}`);
 }

@@ -1,6 +1,6 @@
 /** The status of the witness: the replicated terms and reports, and what only this node knows while it is alone. */
 
-import { formatDuration } from '@nyx/foundation';
+import { formatDuration, t } from '@nyx/foundation';
 import type { WitnessStatus } from '../contract/witness-status.ts';
 import { witnessReadiness } from '../controller/alerts/readiness.ts';
 import { isSpared } from '../controller/fencing/targets.ts';
@@ -33,22 +33,24 @@ export function witnessStatus(input: StatusInput): WitnessStatus | null {
 function conditionOf(input: StatusInput, arbitration: Arbitration): Pick<WitnessStatus, 'state' | 'reason'> {
   const { state, configuration, witness, self } = input;
   if (!configuration || !witness || witness.situation === 'unagreed')
-    return { state: 'changing', reason: `${self.name} does not have the current cluster state yet` };
+    return { state: 'changing', reason: t`${self.name} does not have the current cluster state yet` };
   if (witness.situation === 'together') {
     const readiness = witnessReadiness({ state, configuration }, arbitration);
     return { state: readiness.state, reason: renderPhrase(readiness.reason) };
   }
-  if (!usesWitness(state)) return { state: 'unusable', reason: 'the witness is not used until both nodes are online' };
+  if (!usesWitness(state)) return { state: 'unusable', reason: t`the witness is not used until both nodes are online` };
   if (witness.situation === 'contending') {
     if (witness.defeat)
-      return { state: 'lost', reason: `${self.name} cannot continue alone: ${renderPhrase(witness.defeat)}` };
+      return { state: 'lost', reason: t`${self.name} cannot continue alone: ${renderPhrase(witness.defeat)}` };
     const peer = configuration.nodes.find(({ name }) => name !== self.name)?.name ?? '';
     return { state: 'contending', reason: phraseText('awaits-witness', { node: self.name, peer }) };
   }
   if (isSame(arbitration.recorded, [self.name]))
-    return { state: 'won', reason: `the witness has recorded that ${self.name} continues alone` };
-  const basis = input.isRecovered ? "on an operator's confirmation" : 'with its casting vote';
-  return { state: 'alone', reason: `${self.name} continues alone ${basis}, but the witness has not recorded that yet` };
+    return { state: 'won', reason: t`the witness has recorded that ${self.name} continues alone` };
+  const reason = input.isRecovered
+    ? t`${self.name} continues alone on an operator's confirmation, but the witness has not recorded that yet`
+    : t`${self.name} continues alone with its casting vote, but the witness has not recorded that yet`;
+  return { state: 'alone', reason };
 }
 
 function nodeOf(input: StatusInput, name: string): WitnessStatus['nodes'][number] {
@@ -96,13 +98,13 @@ export function describeWitnessWait(input: StatusInput, { name }: NodeRecord): s
   const isPresent = members.includes(name);
   if (lacksWin(input)) return isPresent ? null : phraseText('awaits-witness', { node: self.name, peer: name });
   if (awaitsWatchdogOf(input, name)) {
-    if (isPresent) return `${name} is about to be reset by its watchdog`;
+    if (isPresent) return t`${name} is about to be reset by its watchdog`;
     const time = formatDuration(Math.ceil((selfFencingMs(state, name) ?? 0) / 1000) * 1000);
-    return `${name} counts as fenced after at most ${time} without contact, because of its watchdog; no action is needed`;
+    return t`${name} counts as fenced after at most ${time} without contact, because of its watchdog; no action is needed`;
   }
   const isPending = pendingFencing(state).some(({ target }) => target === name);
   return configuration?.fencing.enabled && !isPending && isSpared({ state, configuration }, name)
-    ? `${name} is not fenced, because ${self.name} has nothing to take over from it that requires fencing`
+    ? t`${name} is not fenced, because ${self.name} has nothing to take over from it that requires fencing`
     : null;
 }
 
@@ -112,5 +114,5 @@ export function describeSelfFenced({ state, isCurrent }: StatusInput, node: Node
   const entry = state.journal.findLast(({ seq }) => seq === node.conditionSeq);
   // The event may have left the journal. The text is true of any fenced node that has not rejoined.
   if (entry && !('code' in entry && entry.code === 'self-fenced')) return null;
-  return `${node.name} has not rejoined. It has stopped its exclusive resources, but may still be up and running unpromoted clone instances`;
+  return t`${node.name} has not rejoined. It has stopped its exclusive resources, but may still be up and running unpromoted clone instances`;
 }

@@ -16,6 +16,7 @@ import {
   withoutNumber,
 } from '../../configuration/index.ts';
 import { type Phrase, phrase } from '../../reporting/phrases.ts';
+import { fencingObstacle } from '../alerts/readiness.ts';
 import { isMembershipDurableFor } from '../authority/durability.ts';
 import { describeWaitForMember, launchFailureEvent, reportedLaunchFailures } from '../instances/launch-reports.ts';
 import { hasLaunchFailure, isConfirmedUnpromoted, operationsInFlight, stateOf } from '../instances/queries.ts';
@@ -45,10 +46,11 @@ export function describeResourceWait(
     if (wait)
       return phrase(wait === 'witness' ? 'on-peer-without-win' : 'on-self-fencing-node', { role, node: node.name });
     const fencing = pendingFencing(state).find((operation) => operation.target === node.name);
+    const lacksDevice = fencing?.phase === 'delayed' && fencingObstacle({ state, configuration }, node.name) !== null;
     return phrase('on-lost-node', {
       role,
       node: node.name,
-      phase: fencing?.phase ?? null,
+      phase: lacksDevice ? 'no-device' : (fencing?.phase ?? null),
       error: fencing?.lastError ?? null,
     });
   }
