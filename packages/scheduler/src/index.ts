@@ -7,7 +7,7 @@ export type { XmlElement } from './cib/xml-tree.ts';
 export { ASSUMPTION_FORMS } from './explain/assumption.ts';
 export { type Consequences, consequences } from './explain/consequences.ts';
 export type { Paused } from './explain/paused.ts';
-export { failureWords, placementWords } from './explain/placement-words.ts';
+export { failureWords, noTakeoverWords, placementWords } from './explain/placement-words.ts';
 export type {
   ActionReason,
   Because,
@@ -22,7 +22,7 @@ export type {
 } from './explain/reasons.ts';
 export { whatIf } from './explain/what-if.ts';
 export { askWhy, askWhyNot, why, whyNot } from './explain/why.ts';
-export { intervalWords, resultWords } from './explain/words.ts';
+export { intervalWords, operationWords, resultWords } from './explain/words.ts';
 export type { OnFail } from './history/on-fail.ts';
 export {
   type EndedOperation,

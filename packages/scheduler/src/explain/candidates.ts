@@ -2,6 +2,7 @@
  * Describes each candidate node for running or promoting a resource: its total score and the contributions to that
  * score.
  */
+import { t } from '@nyx/foundation';
 import { addScores, INFINITY } from '../model/score.ts';
 import type { Candidate, ResourceAssignment, ScoreContribution } from '../plan/schedule.ts';
 import { stripInstance } from '../state/names.ts';
@@ -49,8 +50,8 @@ export function promotionReasons(
 ): readonly CandidateReasons[] {
   const seen = new Set<string>();
   const words = (part: ScoreContribution): string => {
-    if (isDependentBanned(lookup, part)) return `${stripInstance(part.source)} cannot run there`;
-    return part.source.startsWith('#') ? 'colocated resources' : contributionWords(part);
+    if (isDependentBanned(lookup, part)) return t`${stripInstance(part.source)} cannot run there`;
+    return part.source.startsWith('#') ? t`colocated resources` : contributionWords(part);
   };
   return bestFirst(
     members.flatMap(({ promotion, nextRole }) => {

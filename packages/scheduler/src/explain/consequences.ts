@@ -1,4 +1,5 @@
 /** Predicts the effect of a change by comparing the plan with the change against the plan without it. */
+import { t } from '@nyx/foundation';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { Schedule, SummaryEntry, SummaryVerb } from '../plan/schedule.ts';
 import { schedule } from '../schedule.ts';
@@ -70,10 +71,9 @@ function withoutAttributes(model: ClusterModel, before: ReadonlySet<string>, aft
 function sentenceOf(lookup: PlanIndex, entry: SummaryEntry, configured: ReadonlySet<string>): string {
   const { resource, reason, verb } = entry;
   const isRemoved = resource !== null && !configured.has(stripInstance(resource));
-  if (isRemoved) return `${changeWords(entry)}: it is no longer configured`;
+  if (isRemoved) return t`${changeWords(entry)}: it is no longer configured`;
   const isPlain = resource === null || !INTERRUPTING.has(verb) || reason === 'resource definition change';
   const [cause] = isPlain ? [] : causesToReasons(whyChanged(lookup, resource));
   if (cause) return `${changeWords(entry)}: ${cause.sentence}`;
-  const words = reason === null ? null : reasonWords(reason);
-  return words === null || words === reason ? changeWords(entry) : `${changeWords(entry)}: ${words}`;
+  return reason === null || verb === 'Fence' ? changeWords(entry) : `${changeWords(entry)}: ${reasonWords(reason)}`;
 }

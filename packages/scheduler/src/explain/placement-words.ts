@@ -2,18 +2,21 @@
  * Explains the placement of a resource in one sentence. The status display needs this for every resource, so it uses
  * only the existing plan. `why.ts` gives a fuller answer that may take many scheduler runs.
  */
-import { listed } from '@nyx/foundation';
+
+import { listed, t } from '@nyx/foundation';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import { formatScore } from '../model/score.ts';
-import type { ResourceAssignment, Schedule } from '../plan/schedule.ts';
+import type { ResourceAssignment, Schedule, ScoreContribution } from '../plan/schedule.ts';
 import { stripInstance } from '../state/names.ts';
 import type { PresentFailure } from '../status/resource-activity.ts';
 import { type Cause, causesToReasons } from './diagnosis/cause.ts';
 import { whyChanged } from './diagnosis/changes.ts';
+import { withoutNodes } from './diagnosis/failover.ts';
 import { whyNowhere, whyPromotedNowhere } from './diagnosis/places.ts';
 import { PlanIndex } from './diagnosis/plan-index.ts';
+import { plannedNodes } from './diagnosis/root-causes.ts';
 import { whyUnmanaged } from './diagnosis/unmanaged.ts';
-import { contributionWords, resultWords } from './words.ts';
+import { contributionWords, joinClauses, operationWords, resultWords } from './words.ts';
 
 /**
  * Explains why the plan assigns the primitive or instance to its node, or to no node. The ID of a cloned primitive
@@ -23,19 +26,37 @@ export function placementWords(model: ClusterModel, plan: Schedule, resource: st
   const assignment = plan.assignment.resources.find((each) => each.resource === resource);
   if (!assignment) return instancesWords(model, plan, resource);
   const { blocked, managed, nextNode, candidates } = assignment;
-  if (blocked) return withCauses('the resource is blocked', whyUnmanaged(new PlanIndex(model, plan), assignment));
-  if (!managed) return 'the cluster will not start or stop it';
+  if (blocked) return withCauses(t`the resource is blocked`, whyUnmanaged(new PlanIndex(model, plan), assignment));
+  if (!managed) return t`the cluster will not start or stop it`;
   if (nextNode === null) return nowhereWords(model, plan, assignment);
-  if (awaitsQuorum(model, plan, assignment)) return NO_QUORUM;
+  if (awaitsQuorum(model, plan, assignment)) return noQuorum();
   const held = heldBackWords(model, plan, [assignment], resource);
   if (held !== null) return held;
   const chosen = candidates.find(({ node }) => node === nextNode);
   const parts = (chosen?.contributions ?? [])
     .filter(({ score }) => score !== 0)
-    .map((contribution) => `${contributionWords(contribution)} ${formatScore(contribution.score)}`);
-  return parts.length === 0
-    ? `${nextNode} can run it and no other node is preferred`
-    : `${nextNode} is preferred: ${parts.join(', ')}`;
+    .map((contribution) => scoreWords(nextNode, contribution));
+  return parts.length === 0 ? t`the resource is assigned to ${nextNode}` : joinClauses(parts);
+}
+
+function scoreWords(node: string, part: ScoreContribution): string {
+  const score = formatScore(part.score);
+  return part.kind === 'stickiness'
+    ? t`the resource is already running on ${node} (stickiness ${score})`
+    : t`${node} gets a score of ${score} (${contributionWords(part)})`;
+}
+
+/**
+ * Explains why no other node would run or promote the resource if `node` failed. `model` and `plan` already assume that
+ * failure. The answer does not mention it, because the node is in fact online.
+ */
+export function noTakeoverWords(model: ClusterModel, plan: Schedule, resource: string, node: string): string {
+  const lookup = new PlanIndex(model, plan);
+  const isBlocked = plan.blocked.some((each) => lookup.refersTo(resource, each.resource));
+  const whyAbsent =
+    plannedNodes(lookup, resource).length > 0 && lookup.isPromotable(resource) ? whyPromotedNowhere : whyNowhere;
+  const causes = (isBlocked ? whyChanged : whyAbsent)(lookup, resource);
+  return causeWords(withoutNodes(causes, new Set([node]))) || t`no other node can take over ${resource}`;
 }
 
 /**
@@ -54,10 +75,13 @@ function heldBackWords(
   );
   const causes = entry ? whyChanged(new PlanIndex(model, plan), resource) : [];
   if (causes.length === 0) return null;
-  return withCauses(entry?.verb === 'Start' ? 'the resource cannot start' : 'the resource cannot be promoted', causes);
+  return withCauses(
+    entry?.verb === 'Start' ? t`the resource cannot start` : t`the resource cannot be promoted`,
+    causes,
+  );
 }
 
-const NO_QUORUM = 'the resource cannot start because this partition has no quorum';
+const noQuorum = (): string => t`the resource cannot start because this partition has no quorum`;
 
 /** True if the start is blocked by loss of quorum. The scheduler still assigns a node in that case. */
 const awaitsQuorum = (model: ClusterModel, plan: Schedule, { resource, currentNodes }: ResourceAssignment): boolean =>
@@ -73,43 +97,43 @@ const awaitsQuorum = (model: ClusterModel, plan: Schedule, { resource, currentNo
 function instancesWords(model: ClusterModel, plan: Schedule, primitive: string): string {
   const instances = plan.assignment.resources.filter(({ resource }) => stripInstance(resource) === primitive);
   const [first] = instances;
-  if (!first) return 'it has not been scheduled yet';
+  if (!first) return t`it has not been scheduled yet`;
   const placed = instances.filter(({ nextNode }) => nextNode !== null);
   const representative =
     instances.find(({ blocked, managed }) => blocked || !managed) ?? (placed.length === 0 ? first : null);
   if (representative) return placementWords(model, plan, representative.resource);
-  if (placed.every((each) => awaitsQuorum(model, plan, each))) return NO_QUORUM;
+  if (placed.every((each) => awaitsQuorum(model, plan, each))) return noQuorum();
   const held = heldBackWords(model, plan, placed, primitive);
   if (held !== null) return held;
   const nodesOf = (all: readonly ResourceAssignment[]): string => listed(all.flatMap(({ nextNode }) => nextNode ?? []));
   const clone = model.resources.find(({ id }) => id === first.top);
   if (clone?.kind !== 'clone' || clone.meta.promotable !== 'true')
-    return `the resource is assigned to ${nodesOf(placed)}`;
+    return t`the resource is assigned to ${nodesOf(placed)}`;
   const promoted = placed.filter(({ nextRole }) => nextRole === 'Promoted');
-  if (promoted.length > 0) return `the resource is assigned to ${nodesOf(placed)}, promoted on ${nodesOf(promoted)}`;
+  if (promoted.length > 0) return t`the resource is assigned to ${nodesOf(placed)}, promoted on ${nodesOf(promoted)}`;
   if (clone.meta['target-role'] === 'Unpromoted')
-    return `the resource is assigned to ${nodesOf(placed)}, and its target role is Unpromoted`;
-  return withCauses('it is not promoted on any node', whyPromotedNowhere(new PlanIndex(model, plan), primitive));
+    return t`the resource is assigned to ${nodesOf(placed)}, and its target role is Unpromoted`;
+  return withCauses(t`it is not promoted on any node`, whyPromotedNowhere(new PlanIndex(model, plan), primitive));
 }
 
-function withCauses(outcome: string, causes: readonly Cause[]): string {
-  const reasons = causesToReasons(causes).map(({ sentence }) => sentence);
-  return reasons.length === 0 ? outcome : `${outcome}: ${reasons.join('; ')}`;
-}
+const causeWords = (causes: readonly Cause[]): string =>
+  joinClauses(causesToReasons(causes).map(({ sentence }) => sentence));
+
+const withCauses = (outcome: string, causes: readonly Cause[]): string =>
+  causes.length === 0 ? outcome : `${outcome}: ${causeWords(causes)}`;
 
 /** Describes a failure that has not been recovered, such as `monitor failed on alpha: not running`. */
 export function failureWords({ node, operation, ignored }: PresentFailure): string {
-  const words = `${operation.operation} failed on ${node}: ${resultWords(operation)}`;
-  return ignored ? `${words} (ignored because on-fail is ignore)` : words;
+  const words = t`${operationWords(operation.operation)} failed on ${node}: ${resultWords(operation)}`;
+  return ignored ? t`${words} (ignored because on-fail is ignore)` : words;
 }
 
 function nowhereWords(model: ClusterModel, plan: Schedule, { resource }: ResourceAssignment): string {
   const before = memberBefore(model, resource);
   const predecessor = plan.assignment.resources.find((each) => each.resource === before);
   if (predecessor?.nextNode === null)
-    return `the resource must run with ${stripInstance(predecessor.resource)}, which runs nowhere`;
-  const reasons = causesToReasons(whyNowhere(new PlanIndex(model, plan), resource)).map(({ sentence }) => sentence);
-  return reasons.length === 0 ? 'no node can run the resource' : `it runs nowhere: ${reasons.join('; ')}`;
+    return t`the resource must run with ${stripInstance(predecessor.resource)}, which runs nowhere`;
+  return causeWords(whyNowhere(new PlanIndex(model, plan), resource)) || t`no node can run the resource`;
 }
 
 /** Returns the group member that precedes the primitive, or `null`. */

@@ -5,7 +5,7 @@
  * Reasons are derived from the plan, which records every contribution to each score. Only if that yields no reason is
  * the scheduler run repeatedly to find the facts that change its decision (`decisive.ts`).
  */
-import { NyxError } from '@nyx/foundation';
+import { NyxError, t } from '@nyx/foundation';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { ResourceAssignment } from '../plan/schedule.ts';
 import { nodeNames, requireNode, unknownName } from '../simulate/model-names.ts';
@@ -98,9 +98,9 @@ function requireResource({ model, lookup }: Explainer, resource: string): readon
   const members = lookup.members(resource);
   if (members.length > 0) return members;
   if (nodeNames(model).includes(resource)) {
-    throw new NyxError('NYX_SCHEDULER_UNKNOWN_NAME', `${resource} is a node, not a resource`, {
+    throw new NyxError('NYX_SCHEDULER_UNKNOWN_NAME', t`${resource} is a node, not a resource`, {
       data: { what: 'resource', name: resource },
-      remedy: 'To see the state of the node, run: nyxctl status',
+      remedy: t`To see the state of the node, run: nyxctl status`,
     });
   }
   const known = new Set([

@@ -1,5 +1,5 @@
 /** Formats parts of a plan as text for operators. */
-import { formatDuration, listed } from '@nyx/foundation';
+import { formatDuration, listed, t } from '@nyx/foundation';
 import { OCF } from '../history/result.ts';
 import type { OperationRecord } from '../model/history.ts';
 import type { GraphAction, ResourceAssignment, Schedule, ScoreContribution, SummaryEntry } from '../plan/schedule.ts';
@@ -24,57 +24,91 @@ export function momentWords(epochMs: number): string {
 /** Formats an ISO 8601 timestamp such as `2026-01-01T12:00:00.000Z` as `2026-01-01 12:00 UTC`. */
 export const writtenMomentWords = (at: string): string => `${at.slice(0, 16).replace('T', ' ')} UTC`;
 
+/** Joins complete clauses into one explanation. */
+export const joinClauses = (clauses: readonly string[]): string =>
+  clauses.length === 0 ? '' : clauses.reduce((first, second) => t`${first}; ${second}`);
+
+const OPERATIONS = new Map(
+  Object.entries({
+    start: () => t`start`,
+    stop: () => t`stop`,
+    monitor: () => t`monitor`,
+    probe: () => t`probe`,
+    promote: () => t`promote`,
+    demote: () => t`demote`,
+    're-promote': () => t`re-promote`,
+    move: () => t`move`,
+    migrate: () => t`migrate`,
+    restart: () => t`restart`,
+    recover: () => t`recover`,
+    reload: () => t`reload`,
+    notify: () => t`notify`,
+    cancel: () => t`cancel`,
+    delete: () => t`delete`,
+    running: () => t`start`,
+    stopped: () => t`stop`,
+    promoted: () => t`promote`,
+    demoted: () => t`demote`,
+  }),
+);
+
+/**
+ * Names an operation. A group's or clone's completion step, such as `running`, has the name of its operation. Other
+ * names, such as `migrate_to`, are the same in every language.
+ */
+export const operationWords = (operation: string): string => OPERATIONS.get(operation)?.() ?? operation;
+
 /** Describes one contribution to a score. */
 export function contributionWords({ kind, source, score }: ScoreContribution): string {
   switch (kind) {
     case 'location':
       // Constraints that the cluster generates have descriptive IDs that contain spaces, such as `move of web`.
-      return source.includes(' ') ? source : `constraint ${source}`;
+      return source.includes(' ') ? reasonWords(source) : t`constraint ${source}`;
     case 'node-score':
-      return `the node score of ${source}`;
+      return t`the node score of ${source}`;
     case 'stickiness':
-      return 'it is active there (stickiness)';
+      return t`it is active there (stickiness)`;
     case 'colocation':
-      return source.startsWith('#') ? 'the members of its group' : `constraint ${source}`;
+      return source.startsWith('#') ? t`the members of its group` : t`constraint ${source}`;
     case 'failures':
       return source.startsWith('migration-threshold')
-        ? `the resource failed on that node too many times (${source})`
-        : `a failure bans the resource from that node (${source})`;
+        ? t`the resource failed on that node too many times (${source})`
+        : t`a failure bans the resource from that node (${reasonWords(source)})`;
     case 'health':
-      return `node health (node-health-strategy ${source})`;
+      return t`node health (node-health-strategy ${source})`;
     case 'fabric-fenced':
-      return `the node is fabric-fenced (${source})`;
+      return t`the node is fabric-fenced (${source})`;
     case 'utilization':
-      return `node capacity (${source})`;
+      return t`node capacity`;
     case 'promotion':
-      return source === '' ? 'no promotion score was set' : `promotion score ${source.replace(/^master-/, 'of ')}`;
+      return source === '' ? t`no promotion score was set` : t`promotion score of ${source.replace(/^master-/, '')}`;
     case 'shutdown-lock':
-      return `a shutdown lock holds the resource on ${source} until that node rejoins`;
+      return t`a shutdown lock holds the resource on ${source} until that node rejoins`;
     case 'clone-limit':
       return score < 0
-        ? `${source} already has its maximum number of instances on that node`
-        : `an instance of ${source}`;
+        ? t`${source} already has its maximum number of instances on that node`
+        : t`an instance of ${source}`;
     case 'target-role':
-      return `the resource is set to be stopped (${source})`;
+      return t`the resource is set to be stopped (${reasonWords(source)})`;
     case 'ticket':
-      return `ticket ${source} is not granted or is in standby`;
+      return t`ticket ${source} is not granted or is in standby`;
     case 'quorum':
-      return `there is no quorum (${source})`;
+      return t`there is no quorum (${source})`;
     case 'asymmetric':
-      return 'no constraint allows the resource on that node';
+      return t`no constraint allows the resource on that node`;
     case 'node-unavailable':
-      return `the node cannot run resources (${source})`;
+      return t`the node cannot run resources (${source})`;
     default:
-      return source;
+      return reasonWords(source);
   }
 }
 
-const STATUS_WORDS: Readonly<Record<string, string>> = {
-  'timed-out': 'timed out',
-  cancelled: 'cancelled',
-  'not-installed': 'the agent is not installed',
-  'not-supported': 'the agent does not support it',
-  'not-connected': 'no connection',
+const STATUS_WORDS: Readonly<Record<string, () => string>> = {
+  'timed-out': () => t`timed out`,
+  cancelled: () => t`cancelled`,
+  'not-installed': () => t`the agent is not installed`,
+  'not-supported': () => t`the agent does not support it`,
+  'not-connected': () => t`no connection`,
 };
 
 /**
@@ -87,7 +121,7 @@ export function resultWords({
   expectedExitCode,
   exitReason,
 }: Pick<OperationRecord, 'status' | 'exitCode' | 'expectedExitCode' | 'exitReason'>): string {
-  const how = STATUS_WORDS[status] ?? exitCodeWords(exitCode, expectedExitCode);
+  const how = STATUS_WORDS[status]?.() ?? exitCodeWords(exitCode, expectedExitCode);
   // If the agent gave no reason, the exit reason already starts with the meaning of the exit code. Do not repeat it.
   if (exitReason?.startsWith(how)) return exitReason;
   return exitReason ? `${how}, ${exitReason}` : how;
@@ -95,10 +129,10 @@ export function resultWords({
 
 /** Describes an exit code. A monitor also fails if it finds a healthy resource in the wrong role. */
 function exitCodeWords(exitCode: number, expected: number): string {
-  if (exitCode === OCF.notRunning) return 'not running';
-  if (exitCode === expected || (exitCode !== OCF.ok && exitCode !== OCF.promoted)) return `exit code ${exitCode}`;
-  if (expected === OCF.notRunning) return 'running but should be stopped';
-  return exitCode === OCF.ok ? 'not promoted' : 'promoted but should not be';
+  if (exitCode === OCF.notRunning) return t`not running`;
+  if (exitCode === expected || (exitCode !== OCF.ok && exitCode !== OCF.promoted)) return t`exit code ${exitCode}`;
+  if (expected === OCF.notRunning) return t`running but should be stopped`;
+  return exitCode === OCF.ok ? t`not promoted` : t`promoted but should not be`;
 }
 
 type Place = { readonly role: string; readonly nodes: readonly string[] };
@@ -115,9 +149,16 @@ const nextPlace =
     return { role: nextRole, nodes: isNowhere ? [] : [nextNode] };
   };
 
-function placeWords({ role, nodes }: Place): string {
-  if (nodes.length === 0) return 'nowhere';
-  return `${role === 'Promoted' || role === 'Unpromoted' ? `${role} ` : ''}on ${listed(nodes)}`;
+function placeWords(places: readonly Place[]): string {
+  const nodesIn = (role: string): string =>
+    listed([...new Set(places.flatMap((each) => (each.role === role ? each.nodes : [])))].toSorted());
+  const [promoted, unpromoted, started] = ['Promoted', 'Unpromoted', 'Started'].map(nodesIn);
+  const parts = [
+    promoted && t`Promoted on ${promoted}`,
+    unpromoted && t`Unpromoted on ${unpromoted}`,
+    started && t`on ${started}`,
+  ];
+  return parts.filter(Boolean).join(', ') || t`nowhere`;
 }
 
 /**
@@ -127,26 +168,13 @@ function placeWords({ role, nodes }: Place): string {
 function placesWords(members: readonly ResourceAssignment[], place: (member: ResourceAssignment) => Place): string {
   const bases = [...new Set(members.map(({ resource }) => stripInstance(resource)))];
   const words = bases.map((base) => {
-    const own = members
-      .filter(({ resource }) => stripInstance(resource) === base)
-      .map((each) => placeWords(place(each)));
-    const somewhere = [...new Set(own.filter((each) => each !== 'nowhere'))].toSorted();
-    return { base, where: somewhere.length === 0 ? 'nowhere' : joinPlaces(somewhere) };
+    const own = members.filter(({ resource }) => stripInstance(resource) === base);
+    return { base, where: placeWords(own.map(place)) };
   });
   const [first] = words;
-  if (first === undefined) return 'nowhere';
+  if (first === undefined) return placeWords([]);
   if (words.every(({ where }) => where === first.where)) return first.where;
   return words.map(({ base, where }) => `${base} ${where}`).join(', ');
-}
-
-/** Merges `on a` and `on b` into `on a and b`. */
-function joinPlaces(places: readonly string[]): string {
-  const byRole = new Map<string, string[]>();
-  for (const place of places) {
-    const [role, nodes] = place.startsWith('on ') ? ['', place.slice(3)] : (place.split(' on ') as [string, string]);
-    byRole.set(role, [...(byRole.get(role) ?? []), nodes]);
-  }
-  return [...byRole].map(([role, nodes]) => `${role === '' ? '' : `${role} `}on ${listed(nodes)}`).join(', ');
 }
 
 function removedBy(plan: Schedule) {
@@ -176,54 +204,108 @@ export function nextWords(plan: Schedule, ids: ReadonlySet<string>): string {
   const { fenced, stopped } = removedBy(plan);
   const places = placesWords(members, nextPlace(fenced, stopped));
   const isLeft = members.some(({ managed, nextNode }) => !managed && fenced.has(nextNode));
-  return isLeft ? `${places}, because unmanaged or blocked resources do not fail over` : places;
+  return isLeft ? t`${places}, because unmanaged or blocked resources do not fail over` : places;
 }
 
 const fencingWords = (node: string | null, operation: string | null): string =>
-  operation === 'on' ? `unfence ${node}` : `fence ${node} (${operation})`;
+  operation === 'on' ? t`unfence ${node ?? ''}` : t`fence ${node ?? ''} (${operation ?? ''})`;
 
 /** Formats an entry of the plan summary as a sentence. */
 export function changeWords(entry: SummaryEntry): string {
   const { verb, resource, node, fromNode, toNode, fromRole, toRole, blocked, fenceOperation } = entry;
   if (verb === 'Fence') return fencingWords(node, fenceOperation);
-  const from = fromNode === null ? '' : ` from ${fromNode}`;
-  const to = toNode === null ? '' : ` to ${toNode}`;
-  const where = fromNode === toNode || fromNode === null || toNode === null;
-  const place = where ? (toNode ?? fromNode) : null;
-  const role = toRole === 'Promoted' && fromRole !== 'Promoted' && verb !== 'Promote' ? ' and promote it' : '';
-  const cannot = blocked ? ' (blocked)' : '';
-  const moved = place === null ? `${from}${to}` : ` on ${place}`;
-  return `${verb.toLowerCase()} ${resource}${moved}${role}${cannot}`;
+  const isMove = fromNode !== null && toNode !== null && fromNode !== toNode;
+  const step = isMove
+    ? t`${operationWords(verb.toLowerCase())} ${resource ?? ''} from ${fromNode} to ${toNode}`
+    : stepWords(verb.toLowerCase(), resource, toNode ?? fromNode);
+  const isPromotedToo = toRole === 'Promoted' && fromRole !== 'Promoted' && verb !== 'Promote';
+  const change = isPromotedToo ? t`${step} and promote it` : step;
+  return blocked ? t`${change} (blocked)` : change;
 }
 
-const REASONS: readonly (readonly [RegExp, (match: RegExpExecArray) => string])[] = [
-  [/^required (\S+) (\S+)$/, ([, what, task]) => `the ${task} of ${what} requires this action`],
-  [/^unrunnable (\S+) (\S+)$/, ([, what, task]) => `this action depends on the ${task} of ${what}, which is blocked`],
+function stepWords(operation: string, resource: string | null, node: string | null): string {
+  const name = operationWords(operation);
+  if (node === null) return resource === null ? name : `${name} ${resource}`;
+  return resource === null ? `${name} ${node}` : t`${name} ${resource} on ${node}`;
+}
+
+/**
+ * A plan is the same in every language: it records reasons and the sources of scores as fixed identifiers, many of them
+ * shared with `crm_simulate`. This table has the text for each.
+ */
+const REASONS: readonly (readonly [RegExp, (...names: string[]) => string])[] = [
+  [/^required by (\S+)$/, (id) => t`required by ${id}`],
+  [/^required (\S+) (\S+)$/, (id, task) => t`the ${operationWords(task)} of ${id} requires this action`],
   [
-    /^colocation with (\S+)$/,
-    ([, what]) => `the resource is colocated with ${what}, which cannot be assigned to a node`,
+    /^unrunnable (\S+) (\S+)$/,
+    (id, task) => t`this action depends on the ${operationWords(task)} of ${id}, which is blocked`,
   ],
-  [/^node availability$/, () => 'no node can run the resource'],
-  [/^resource definition change$/, () => 'its parameters have changed'],
-  [/^no quorum$/, () => 'this partition has no quorum'],
+  [/^colocation with (\S+)$/, (what) => t`the resource is colocated with ${what}, which cannot be assigned to a node`],
+  [/^node availability$/, () => t`no node can run the resource`],
+  [/^resource definition change$/, () => t`its parameters have changed`],
+  [/^no quorum$/, () => t`this partition has no quorum`],
   [
     /^quorum freeze$/,
     () =>
-      'this partition has no quorum, so it keeps its running resources but starts no others (no-quorum-policy is freeze)',
+      t`this partition has no quorum, so it keeps its running resources but starts no others (no-quorum-policy is freeze)`,
   ],
+  [/^a prerequisite action is blocked$/, () => t`a prerequisite action is blocked`],
+  // Fencing
+  [/^cluster does not have quorum$/, () => t`this partition has no quorum`],
+  [/^peer pending timed out/, () => t`peer pending timed out on joining the process group`],
+  [/^peer process is no longer available$/, () => t`peer process is no longer available`],
+  [/^peer is no longer part of the cluster$/, () => t`peer is no longer part of the cluster`],
+  [/^node has not been seen/, () => t`node has not been seen since the cluster started`],
+  [/^(?:node|guest) is unclean$/, () => t`node is unclean`],
+  [/^(\S+) is thought to be active there$/, (id) => t`${id} is thought to be active there`],
+  [/^(\S+) failed there$/, (id) => t`${id} failed there`],
+  [/connection is unrecoverable$|^its connection failed$/, () => t`the connection to the remote node has failed`],
+  [/^stop is unrunnable$/, () => t`a resource on the node cannot be stopped`],
+  [/^deadman ticket was lost$/, () => t`a required ticket was lost`],
+  [/^fencing was requested$/, () => t`fencing was requested`],
+  // Failures
+  [/^it failed$/, () => t`it failed`],
+  [/^container failed$/, () => t`its container failed`],
+  [/^(\S+) failed$/, (id) => t`${id} has failed`],
+  [/^failure on (\S+)$/, (node) => t`failure on ${node}`],
+  [/^failed stop on (\S+)$/, (node) => t`failed stop on ${node}`],
+  [
+    /^(\S+) of (\S+) on (\S+)(?: failed with a \w+ error)?$/,
+    (task, id, node) => t`${operationWords(task)} of ${id} failed on ${node}`,
+  ],
+  [
+    /^(\S+) of (\S+) failed, so it must stay stopped$/,
+    (task, id) => t`${operationWords(task)} of ${id} failed, so it must stay stopped`,
+  ],
+  [/^the failure expired$/, () => t`the failure expired`],
+  [/^reconnect interval is set$/, () => t`reconnect interval is set`],
+  [
+    /^its parameters have changed since the failure$|^action definition changed$/,
+    () => t`its parameters have changed since the failure`,
+  ],
+  // Placement
+  [/^(?:it is )?no longer configured$/, () => t`it is no longer configured`],
+  [/^unmanaged$/, () => t`unmanaged`],
+  [/^its node is shutting down$/, () => t`its node is shutting down`],
+  [/^no nested remote nodes$/, () => t`remote nodes cannot be nested`],
+  [/^the resource in bundle (\S+) /, (id) => t`the resource in bundle ${id} can run only in its containers`],
+  [/^it runs in (\S+)$/, (id) => t`it runs in ${id}`],
+  // The IDs of constraints that the manager generates
+  [/^move of (\S+)$/, (id) => t`move of ${id}`],
+  [/^ban of (\S+)$/, (id) => t`ban of ${id}`],
+  [/^launch failure of (\S+)$/, (id) => t`launch failure of ${id}`],
+  [/^clients reach (\S+) on (\S+)$/, (id, node) => t`clients reach ${id} on ${node}`],
 ];
 
-/** Converts the reason that the scheduler recorded for an action into a clause for operators. */
+/** Converts a reason that the plan records into a clause for operators. */
 export function reasonWords(reason: string): string {
   for (const [pattern, words] of REASONS) {
     const match = pattern.exec(reason);
-    if (match) return words(match);
+    if (match) return words(...match.slice(1));
   }
   return reason;
 }
 
 /** Describes an action, such as `stop web on node1` or `fence node1 (off)`. */
 export const actionWords = ({ kind, operation, resource, node }: GraphAction): string =>
-  kind === 'fence'
-    ? fencingWords(node, operation)
-    : [operation, resource, node === null ? null : `on ${node}`].filter((word) => word !== null).join(' ');
+  kind === 'fence' ? fencingWords(node, operation) : stepWords(operation ?? kind, resource, node);

@@ -2,7 +2,7 @@
  * Finds the resource agent that sets a node attribute, such as `ping` for `pingd`. If a rule bans a node because of
  * such an attribute, the real cause is that the agent is not running or that its check fails, not the rule.
  */
-import { listed } from '@nyx/foundation';
+import { listed, t } from '@nyx/foundation';
 import type { ClusterModel } from '../../model/cluster-model.ts';
 import type { PrimitiveModel } from '../../model/resource.ts';
 import { configuredPrimitives } from '../../simulate/model-names.ts';
@@ -25,60 +25,58 @@ const MEASURES: Readonly<Record<string, readonly Measure[]>> = {
     {
       attribute: ({ parameters }) => parameters.name ?? 'pingd',
       description: (attribute, { id, parameters }) =>
-        `${attribute} is set by ${id}, which counts the reachable ping targets ` +
-        `(${parameters.host_list ?? 'host_list'}): check the network between them and the nodes`,
+        t`${attribute} is set by ${id}, which counts the reachable ping targets (${parameters.host_list ?? 'host_list'}): check the network between them and the nodes`,
     },
   ],
   ethmonitor: [
     {
       attribute: ({ parameters }) => parameters.name ?? `ethmonitor-${parameters.interface}`,
       description: (attribute, { id, parameters }) =>
-        `${attribute} is set by ${id}, which monitors the network link of ` +
-        `${parameters.interface ?? 'an interface'}: check that link`,
+        t`${attribute} is set by ${id}, which monitors the network link of ${parameters.interface ?? t`an interface`}: check that link`,
     },
   ],
   pgsql: [
     {
       attribute: ({ id }) => `${id}-status`,
       description: (attribute, { id }) =>
-        `${attribute} is set by ${id}, which reports the PostgreSQL replication state`,
+        t`${attribute} is set by ${id}, which reports the PostgreSQL replication state`,
     },
     {
       attribute: ({ id }) => `${id}-data-status`,
       description: (attribute, { id }) =>
-        `${attribute} is set by ${id}, which reports whether the PostgreSQL data is up to date`,
+        t`${attribute} is set by ${id}, which reports whether the PostgreSQL data is up to date`,
     },
   ],
   SAPInstance: [
     {
       attribute: ({ parameters }) => `runs_ers_${parameters.InstanceName?.split('_')[0]}`,
       description: (attribute, { id }) =>
-        `${attribute} is set by ${id}, which reports where the SAP enqueue replication server runs`,
+        t`${attribute} is set by ${id}, which reports where the SAP enqueue replication server runs`,
     },
   ],
   HealthCPU: [
     {
       attribute: () => '#health-cpu',
-      description: (attribute, { id }) => `${attribute} is set by ${id}, which monitors CPU idle time`,
+      description: (attribute, { id }) => t`${attribute} is set by ${id}, which monitors CPU idle time`,
     },
   ],
   HealthIOWait: [
     {
       attribute: () => '#health-iowait',
-      description: (attribute, { id }) => `${attribute} is set by ${id}, which monitors CPU I/O wait time`,
+      description: (attribute, { id }) => t`${attribute} is set by ${id}, which monitors CPU I/O wait time`,
     },
   ],
   HealthSMART: [
     {
       attribute: () => '#health-smart',
-      description: (attribute, { id }) => `${attribute} is set by ${id}, which monitors the SMART status of the disks`,
+      description: (attribute, { id }) => t`${attribute} is set by ${id}, which monitors the SMART status of the disks`,
     },
   ],
   attribute: [
     {
       attribute: ({ id, parameters }) => parameters.name ?? `opa-${id}`,
       description: (attribute, { id }) =>
-        `${attribute} is set by ${id}, which sets the attribute for as long as the resource runs`,
+        t`${attribute} is set by ${id}, which sets the attribute for as long as the resource runs`,
     },
   ],
 };
@@ -104,7 +102,7 @@ export function attributeCauses(lookup: PlanIndex, attribute: string, node: stri
       {
         key: `${attribute} is set by ${primitive.id}, which is not running`,
         nodes: [node],
-        say: (nodes) => `${attribute} is set by ${primitive.id}, which is not running on ${listed(nodes)}`,
+        say: (nodes) => t`${attribute} is set by ${primitive.id}, which is not running on ${listed(nodes)}`,
         remedy: remedy({ command: `why-not ${primitive.id} ${node}` }),
         behind: whyAbsent(lookup, primitive.id, node),
       },
@@ -127,10 +125,14 @@ function whyAbsent(lookup: PlanIndex, resource: string, node: string): readonly 
 
 /** Returns the cause "no resource sets this attribute", which is typical after the resource was removed. */
 function unset(attribute: string): Cause {
-  const types = Object.keys(MEASURES).filter((type) => DEFAULT_NAMES[type] === attribute);
-  const such = types.length === 0 ? '' : ` (for example with the ${types.join(' or ')} agent)`;
-  return plainCause(`no configured resource sets ${attribute}, and no node has that attribute`, {
-    remedy: remedy({ instructions: `add a resource that sets ${attribute}${such}, or remove the constraint` }),
+  const type = Object.keys(MEASURES).find((each) => DEFAULT_NAMES[each] === attribute);
+  return plainCause(t`no configured resource sets ${attribute}, and no node has that attribute`, {
+    remedy: remedy({
+      instructions:
+        type === undefined
+          ? t`add a resource that sets ${attribute}, or remove the constraint`
+          : t`add a resource that sets ${attribute} (for example with the ${type} agent), or remove the constraint`,
+    }),
   });
 }
 

@@ -2,6 +2,7 @@
  * Defines a cause: a condition that affects a resource, with its own underlying causes. Causes only explain a plan and
  * never influence it.
  */
+import { t } from '@nyx/foundation';
 import type { Reason, Remedy } from '../reasons.ts';
 
 export interface Cause {
@@ -93,13 +94,13 @@ export function causesToReasons(causes: readonly Cause[]): readonly Reason[] {
       const end = lastLink(cause);
       if (end.passed <= LINKS_SHOWN) return [{ sentence, depth }, ...toReasons(cause.behind, depth + 1)];
       const [last, ...root] = toReasons([end.cause], depth + 1);
-      const link = last && { ...last, sentence: `and so on (${end.passed - 1} more steps): ${last.sentence}` };
+      const link = last && { ...last, sentence: t`and so on (${end.passed - 1} more steps): ${last.sentence}` };
       return [{ sentence, depth }, ...(link ? [link] : []), ...root];
     });
   const all = toReasons(causes, 0);
   if (all.length <= SENTENCES_MAX) return all;
   const rest = all.length - SENTENCES_MAX + 1;
-  return [...all.slice(0, SENTENCES_MAX - 1), { sentence: `and ${rest} more reasons`, depth: 0 }];
+  return [...all.slice(0, SENTENCES_MAX - 1), { sentence: t`and ${rest} more reasons`, depth: 0 }];
 }
 
 /** The maximum number of sentences in an explanation, to keep it readable. */

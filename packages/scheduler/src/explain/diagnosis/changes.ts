@@ -2,7 +2,7 @@
  * Traces the planned actions on a resource back to their cause: a failure, a node's state, another resource or a better
  * node.
  */
-import { listed } from '@nyx/foundation';
+import { listed, t } from '@nyx/foundation';
 import { formatScore, INFINITY } from '../../model/score.ts';
 import type { Candidate, ResourceAssignment, ScoreContribution, SummaryEntry } from '../../plan/schedule.ts';
 import { stripInstance } from '../../state/names.ts';
@@ -64,18 +64,16 @@ function causesOf(lookup: PlanIndex, member: ResourceAssignment, entry: SummaryE
 }
 
 const changedParameters = ({ resource }: ResourceAssignment): Cause =>
-  plainCause(`the parameters of ${stripInstance(resource)} have changed since it was started`);
+  plainCause(t`the parameters of ${stripInstance(resource)} have changed since it was started`);
 
 function multipleActiveCause(lookup: PlanIndex, { resource, currentNodes }: ResourceAssignment): Cause {
   const policy = lookup.setting(resource, 'multiple-active')?.value ?? 'stop_start';
   const base = stripInstance(resource);
   return plainCause(
-    `${base} is active on ${listed(currentNodes)} but may run on only one node (multiple-active is ${policy})`,
+    t`${base} is active on ${listed(currentNodes)} but may run on only one node (multiple-active is ${policy})`,
     {
       remedy: remedy({
-        instructions:
-          `find out what started ${base} outside the cluster; ` +
-          'usually it is a systemd service that is enabled at boot',
+        instructions: t`find out what started ${base} outside the cluster; usually it is a systemd service that is enabled at boot`,
       }),
     },
   );
@@ -106,8 +104,7 @@ function notMigrated(lookup: PlanIndex, { resource }: ResourceAssignment): reado
   if (!order) return [];
   return [
     plainCause(
-      `${stripInstance(resource)} cannot be live-migrated: ` +
-        `it depends on ${order.first} (constraint ${order.id}), which is also changing state`,
+      t`${stripInstance(resource)} cannot be live-migrated: it depends on ${order.first} (constraint ${order.id}), which is also changing state`,
     ),
   ];
 }
@@ -134,8 +131,8 @@ function becauseOf(lookup: PlanIndex, member: ResourceAssignment, reason: string
     const behind = how === 'required' ? whyChanged(lookup, other) : whyNotStarted(lookup, other);
     const order = orderWords(lookup, other, member.resource);
     const what =
-      how === 'required' ? describeOutcome(lookup, stripInstance(other)) : `${stripInstance(other)} cannot start`;
-    return [...nonInterleavedCauses(lookup, other, member), plainCause(`${order}, and ${what}`, { behind })];
+      how === 'required' ? describeOutcome(lookup, stripInstance(other)) : t`${stripInstance(other)} cannot start`;
+    return [...nonInterleavedCauses(lookup, other, member), plainCause(t`${order}, and ${what}`, { behind })];
   }
   if (reason === 'resource definition change') return [changedParameters(member)];
   if (reason === 'no quorum' || reason === 'quorum freeze') return [withoutQuorum(lookup)];
@@ -152,18 +149,18 @@ function tooFewBefore(lookup: PlanIndex, member: ResourceAssignment, id: string,
     if (isClone) {
       if (order.id !== id || 'sets' in order) return [];
       const wanted = lookup.cloneOf(order.first)?.meta['clone-min'] ?? '1';
-      const enough =
-        wanted === '1'
-          ? `an instance of ${order.first} is running`
-          : `${wanted} instances of ${order.first} are running`;
-      return [plainCause(`${name} starts only when ${enough} (constraint ${id}), but too few can start`)];
+      return [
+        plainCause(
+          wanted === '1'
+            ? t`${name} starts only when an instance of ${order.first} is running (constraint ${id}), but too few can start`
+            : t`${name} starts only when ${wanted} instances of ${order.first} are running (constraint ${id}), but too few can start`,
+        ),
+      ];
     }
     const set = 'sets' in order ? order.sets.find((each) => each.id === id) : undefined;
     if (!set) return [];
     const behind = set.resources.flatMap((each) => whyNowhere(lookup, each));
-    const words =
-      `${name} starts only after one of ${listed(set.resources)} ` +
-      `(constraint ${order.id}), and none of them can start`;
+    const words = t`${name} starts only after one of ${listed(set.resources)} (constraint ${order.id}), and none of them can start`;
     return [plainCause(words, { behind })];
   });
 }
@@ -173,9 +170,8 @@ function notProbed(lookup: PlanIndex, resource: string): Cause {
   const away = lookup.model.nodes.filter(({ presence }) => presence === 'joining').map(({ name }) => name);
   const sentence =
     away.length === 0
-      ? `${stripInstance(resource)} cannot yet be probed everywhere`
-      : `${stripInstance(resource)} cannot yet be probed on ${listed(away)}, ` +
-        `which ${away.length > 1 ? 'have' : 'has'} not joined yet`;
+      ? t`${stripInstance(resource)} cannot yet be probed everywhere`
+      : t`${stripInstance(resource)} cannot yet be probed on ${listed(away)}, which ${away.length > 1 ? 'have' : 'has'} not joined yet`;
   return plainCause(sentence, {
     remedy: remedy({ command: 'status' }),
   });
@@ -208,13 +204,20 @@ export function whyNotStarted(lookup: PlanIndex, resource: string): readonly Cau
 
 function withoutQuorum(lookup: PlanIndex): Cause {
   const away = lookup.model.nodes.filter(({ name }) => lookup.verdict(name)?.online !== true).map(({ name }) => name);
-  const absent = away.length === 0 ? '' : ` because ${listed(away)} ${away.length === 1 ? 'is' : 'are'} offline`;
+  const option = lookup.nameOf('no-quorum-policy');
   const { noQuorumPolicy } = lookup.model.options;
   return plainCause(
-    `this partition has no quorum${absent} (${lookup.nameOf('no-quorum-policy')} is ${noQuorumPolicy})`,
+    away.length === 0
+      ? t`this partition has no quorum (${option} is ${noQuorumPolicy})`
+      : t`this partition has no quorum because ${listed(away)} ${away.length === 1 ? 'is' : 'are'} offline (${option} is ${noQuorumPolicy})`,
     {
       remedy: remedy({
-        instructions: away.length === 0 ? null : `bring ${away.length === 1 ? away[0] : 'enough nodes'} back online`,
+        instructions:
+          away.length === 0
+            ? null
+            : away.length === 1
+              ? t`bring ${listed(away)} back online`
+              : t`bring enough nodes back online`,
         command: 'recover',
         assumption: 'quorum gained',
       }),
@@ -230,10 +233,10 @@ function orderWords(lookup: PlanIndex, first: string, then: string): string {
       : lookup.refersTo(each.first, first) && lookup.refersTo(each.then, then),
   );
   const [after, before] = [stripInstance(then), stripInstance(first)];
-  if (!order) return `${after} comes after ${before} in its group`;
+  if (!order) return t`${after} comes after ${before} in its group`;
   const name = 'sets' in order ? after : order.then;
   const other = 'sets' in order ? before : order.first;
-  return `${name} starts only after ${other} (constraint ${order.id})`;
+  return t`${name} starts only after ${other} (constraint ${order.id})`;
 }
 
 /**
@@ -255,8 +258,7 @@ function nonInterleavedCauses(
   if (touched.length === 0 || touched.length >= places.size) return [];
   return [
     plainCause(
-      `the ordering of ${first.id} and ${then.id} applies to all instances because interleave is not true; ` +
-        `with interleave=true on both, only ${listed([...new Set(touched)])} would be affected`,
+      t`the ordering of ${first.id} and ${then.id} applies to all instances because interleave is not true; with interleave=true on both, only ${listed([...new Set(touched)])} would be affected`,
       { remedy: remedy({ assumption: `set ${first.id} interleave=true and set ${then.id} interleave=true` }) },
     ),
   ];
@@ -290,9 +292,10 @@ export function whyPrefersNode(
   const base = stripInstance(family);
   const name = lookup.nameOf('resource-stickiness');
   const weak =
-    `${base} has ${stickinessScore === 0 ? 'no' : 'too little'} preference ` +
-    `for staying on ${from} (${name} is ${formatScore(stickinessScore)})`;
-  const tie = `${weak}; ties go to the node with fewer resources, then to the first by name`;
+    stickinessScore === 0
+      ? t`${base} has no preference for staying on ${from} (${name} is 0)`
+      : t`${base} has too little preference for staying on ${from} (${name} is ${formatScore(stickinessScore)})`;
+  const tie = t`${weak}; ties go to the node with fewer resources, then to the first by name`;
   const enough = strongerThan(partsOn(to));
   const setting = `${member.top} ${name}=${enough}`;
   const stay = enough < INFINITY ? remedy({ assumption: `set ${setting}` }) : null;
@@ -321,16 +324,20 @@ export function whyStays(
   const causes = mergeCauses([...speak(place, true), ...speak(other, false)]);
   const preferences = mergeCauses(speak(other, true));
   const move = remedy({ command: `move ${member.top} ${other}`, assumption: `move ${member.top} to ${other}` });
+  const [name, score] = [lookup.nameOf('resource-stickiness'), formatScore(stickinessScore)];
+  const sticks =
+    preferences.length > 0
+      ? t`it is already running on ${place}, which carries more weight (${name} is ${score})`
+      : t`it is already running on ${place}, which favors that node (${name} is ${score})`;
   const stays =
     stickinessScore > 0
-      ? `it is already running on ${place}, which ${preferences.length > 0 ? 'carries more weight' : 'favors that node'} ` +
-        `(${lookup.nameOf('resource-stickiness')} is ${formatScore(stickinessScore)})`
-      : 'both nodes have the same score; ties go to the node with fewer resources, then to the first by name';
+      ? sticks
+      : t`both nodes have the same score; ties go to the node with fewer resources, then to the first by name`;
   return [
     ...causes,
     ...preferences,
     plainCause(
-      causes.length > 0 && stickinessScore === 0 ? `${other} does not have a higher score than ${place}` : stays,
+      causes.length > 0 && stickinessScore === 0 ? t`${other} does not have a higher score than ${place}` : stays,
       {
         remedy: move,
         isWeighed: stickinessScore > 0 || causes.length + preferences.length > 0,
@@ -360,7 +367,9 @@ export function scoreCauses(
   if (kind === 'location') return preferringLocation(lookup, source, member.resource, node);
   if (kind === 'node-score')
     return [
-      plainCause(`${node} has a base score (${formatScore(score)}) that counts toward the placement of every resource`),
+      plainCause(
+        t`${node} has a base score (${formatScore(score)}) that counts toward the placement of every resource`,
+      ),
     ];
   if (kind !== 'colocation' || source.startsWith('#')) return [];
   const [constraint] = lookup.colocations(source, member.resource);
@@ -368,8 +377,7 @@ export function scoreCauses(
     return constraint
       ? [
           plainCause(
-            `constraint ${source} colocates ${stripInstance(member.resource)} with other resources ` +
-              `(${formatScore(score)})`,
+            t`constraint ${source} colocates ${stripInstance(member.resource)} with other resources (${formatScore(score)})`,
           ),
         ]
       : [];
@@ -377,11 +385,12 @@ export function scoreCauses(
   const { dependent, primary, primaryRole } = constraint;
   if (lookup.refersTo(dependent, member.resource)) {
     const where = plannedNodes(lookup, primary, primaryRole);
-    const tie = constraint.score < 0 ? 'away from' : 'with';
-    const place = where.length === 0 ? '' : `, which is assigned to ${listed(where)}`;
-    const words =
-      `constraint ${source} prefers to place ${dependent} ${tie} ` +
-      `${primary} (${formatScore(constraint.score)})${place}`;
+    const weight = formatScore(constraint.score);
+    const tie =
+      constraint.score < 0
+        ? t`constraint ${source} prefers to place ${dependent} away from ${primary} (${weight})`
+        : t`constraint ${source} prefers to place ${dependent} with ${primary} (${weight})`;
+    const words = where.length === 0 ? tie : t`${tie}, which is assigned to ${listed(where)}`;
     return [plainCause(words, { behind: whyChanged(lookup, primary) })];
   }
   // The resource being explained is the colocation's primary, so the dependent's location preferences add to its node
@@ -390,12 +399,14 @@ export function scoreCauses(
     const parts = each.candidates.find((candidate) => candidate.node === node)?.contributions ?? [];
     return parts.flatMap((part) => (part.kind === 'location' ? scoreCauses(lookup, each, part, node) : []));
   });
-  const better = score < 0 ? 'worse' : 'better';
+
   return behind.length === 0
     ? []
     : [
         plainCause(
-          `${dependent}, which is colocated with ${primary} (constraint ${source}), scores ${better} on ${node}`,
+          score < 0
+            ? t`${dependent}, which is colocated with ${primary} (constraint ${source}), scores worse on ${node}`
+            : t`${dependent}, which is colocated with ${primary} (constraint ${source}), scores better on ${node}`,
           {
             behind,
           },

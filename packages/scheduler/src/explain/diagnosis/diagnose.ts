@@ -1,5 +1,5 @@
 /** Diagnoses a resource: reports that it is healthy, or reports its most serious problem with the causes. */
-import { listed } from '@nyx/foundation';
+import { listed, t } from '@nyx/foundation';
 import type { ResourceAssignment } from '../../plan/schedule.ts';
 import { stripInstance } from '../../state/names.ts';
 import { anyWeighed, type Cause, mergeCauses } from './cause.ts';
@@ -47,7 +47,7 @@ export function diagnose(lookup: PlanIndex, resource: string): Diagnosis {
   const idle = explainInaction(lookup, resource);
   if (idle)
     return problemDiagnosis(
-      idle.sentence === '' ? `${outcome}, and the cluster will not start or stop it` : idle.sentence,
+      idle.sentence === '' ? t`${outcome}, and the cluster will not start or stop it` : idle.sentence,
       idle.causes,
     );
   const members = lookup.members(resource);
@@ -98,14 +98,14 @@ function placed(
   if (lookup.cloneOf(resource)) return clonePlaced(lookup, resource, outcome, kept);
   if (free.length > 0) {
     const obstacles = whyNoFailover(lookup, resource, here);
-    if (obstacles === null) return healthyDiagnosis(`${outcome}, and can fail over to ${listed(free)}`);
+    if (obstacles === null) return healthyDiagnosis(t`${outcome}, and can fail over to ${listed(free)}`);
     // The resource could not fail over, but no cause was found to report, so the diagnosis does not mention failover.
     if (obstacles.length === 0) return healthyDiagnosis(outcome);
-    return problemDiagnosis(`${outcome}, and cannot fail over to any other node`, obstacles);
+    return problemDiagnosis(t`${outcome}, and cannot fail over to any other node`, obstacles);
   }
   return others.length === 0
     ? healthyDiagnosis(outcome)
-    : problemDiagnosis(`${outcome}, and cannot fail over to any other node`, [...kept.values()].flat());
+    : problemDiagnosis(t`${outcome}, and cannot fail over to any other node`, [...kept.values()].flat());
 }
 
 /**
@@ -123,12 +123,12 @@ function clonePlaced(
   const others = allNodes(lookup).filter((node) => !promoted.includes(node));
   const unfit = promoted.length === 0 ? [] : others.map((node) => whyNotPromoted(lookup, clone, node));
   if (unfit.length > 0 && unfit.every((causes) => hardCauses(causes).length > 0)) {
-    return problemDiagnosis(`${outcome}, and cannot be promoted on any other node`, unfit.flat());
+    return problemDiagnosis(t`${outcome}, and cannot be promoted on any other node`, unfit.flat());
   }
   const causes = missing.flatMap((node) => kept.get(node) ?? []);
   return causes.length === 0
     ? healthyDiagnosis(outcome)
-    : problemDiagnosis(`${outcome}, but not on ${listed(missing)}`, causes);
+    : problemDiagnosis(t`${outcome}, but not on ${listed(missing)}`, causes);
 }
 
 /**
@@ -154,10 +154,10 @@ function whyNotOn(lookup: PlanIndex, members: readonly ResourceAssignment[], nod
 export function diagnoseAbsence(lookup: PlanIndex, resource: string, node: string, role: 'Promoted' | null): Diagnosis {
   const members = lookup.members(resource);
   const outcome = describeOutcome(lookup, resource);
-  const couldRun = `${resource} could run on ${node}, but ${outcome.slice(resource.length + 1)}`;
+  const couldRun = t`${resource} could run on ${node}, but ${describeOutcome(lookup, resource, t`it`)}`;
   if (role === 'Promoted') {
     const causes = whyNotPromoted(lookup, resource, node);
-    return problemDiagnosis(`${resource} will not be promoted on ${node}`, causes);
+    return problemDiagnosis(t`${resource} will not be promoted on ${node}`, causes);
   }
   const kept = whyNotOn(lookup, members, node);
   const [, group] = lookup.lineage(resource);
@@ -170,14 +170,14 @@ export function diagnoseAbsence(lookup: PlanIndex, resource: string, node: strin
     kept.every(({ isGroupColocation }) => isGroupColocation)
   ) {
     const ofGroup = diagnoseAbsence(lookup, group.id, node, null);
-    return { ...ofGroup, sentence: `${resource} runs with its group; ${ofGroup.sentence}`, isDecidedByScore: false };
+    return { ...ofGroup, sentence: t`${resource} runs with its group; ${ofGroup.sentence}`, isDecidedByScore: false };
   }
   if (kept.length > 0) {
     const isFree = hardCauses(kept).length === 0 && plannedNodes(lookup, resource).length > 0;
-    return problemDiagnosis(isFree ? couldRun : `${resource} cannot run on ${node}`, kept);
+    return problemDiagnosis(isFree ? couldRun : t`${resource} cannot run on ${node}`, kept);
   }
   const idle = explainInaction(lookup, resource);
-  if (idle) return problemDiagnosis(`${resource} will not move to ${node}`, idle.causes);
+  if (idle) return problemDiagnosis(t`${resource} will not move to ${node}`, idle.causes);
   const [first] = members;
   const place = first?.nextNode;
   if (!first || !place)

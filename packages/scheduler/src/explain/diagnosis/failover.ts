@@ -32,11 +32,15 @@ export function whyNoFailover(
   if (!waits && plannedNodes(lookup, resource).length > 0) return null;
   const absent = lookup.members(resource).find(({ nextNode }) => nextNode === null);
   const causes = waits ? whyChanged(lookup, resource) : whyNowhere(lookup, absent?.resource ?? resource);
-  return withoutNodes(causes, new Set(gone), new Map());
+  return withoutNodes(causes, new Set(gone));
 }
 
 /** Removes the causes that apply only to the nodes that the failover check assumed to be down. */
-function withoutNodes(causes: readonly Cause[], gone: ReadonlySet<string>, known: Map<Cause, Cause>): readonly Cause[] {
+export function withoutNodes(
+  causes: readonly Cause[],
+  gone: ReadonlySet<string>,
+  known = new Map<Cause, Cause>(),
+): readonly Cause[] {
   return causes.flatMap((cause) => {
     const nodes = cause.nodes.filter((node) => !gone.has(node));
     if (nodes.length === 0 && cause.nodes.length > 0) return [];

@@ -1,4 +1,6 @@
 /** Explains resource failures: the node, the fail count and the agent's exit reason. */
+
+import { listed, t } from '@nyx/foundation';
 import { isProbe, judgeResult, OCF } from '../../history/result.ts';
 import type { OperationRecord } from '../../model/history.ts';
 import { INFINITY, parseScore } from '../../model/score.ts';
@@ -6,7 +8,7 @@ import type { ResourceAssignment } from '../../plan/schedule.ts';
 import { allRecordsOf } from '../../state/history-index.ts';
 import { metaDurationMs } from '../../state/meta.ts';
 import { stripInstance } from '../../state/names.ts';
-import { momentWords, resultWords } from '../words.ts';
+import { momentWords, operationWords, resultWords } from '../words.ts';
 import { type Cause, mergeCauses, plainCause, remedy } from './cause.ts';
 import type { PlanIndex } from './plan-index.ts';
 
@@ -35,9 +37,9 @@ export function failureOn({ model }: PlanIndex, resource: string, node: string):
 
 /** Describes a failure, for example `web failed 3 times on alpha (monitor: not running, "port 80 is in use")`. */
 export function failureWords({ resource, node, count, last }: NodeFailure): string {
-  const times = count > 1 && count < INFINITY ? ` ${count} times` : '';
-  const how = last ? ` (${last.operation}: ${quoted(last)})` : '';
-  return `${resource} failed${times} on ${node}${how}`;
+  const failed =
+    count > 1 && count < INFINITY ? t`${resource} failed ${count} times on ${node}` : t`${resource} failed on ${node}`;
+  return last ? `${failed} (${operationWords(last.operation)}: ${quoted(last)})` : failed;
 }
 
 function quoted({ exitReason, ...record }: OperationRecord): string {
@@ -49,7 +51,7 @@ function quoted({ exitReason, ...record }: OperationRecord): string {
 export const failureCause = (failure: NodeFailure): Cause =>
   plainCause(failureWords(failure), {
     remedy: remedy({
-      instructions: `fix the cause of the ${failure.resource} failure (see nyxctl logs ${failure.resource} --node ${failure.node}), then clear the failure`,
+      instructions: t`fix the cause of the ${failure.resource} failure (see nyxctl logs ${failure.resource} --node ${failure.node}), then clear the failure`,
       command: `cleanup ${failure.resource}`,
       assumption: `cleanup ${failure.resource}`,
     }),
@@ -64,11 +66,16 @@ export function tooManyFailures(lookup: PlanIndex, failure: NodeFailure): Cause 
   const last = lookup.model.failCounts
     .filter((each) => each.node === node && stripInstance(each.resource) === resource)
     .reduce((latest, { lastFailureMs }) => Math.max(latest, lastFailureMs), 0);
-  const until = timeoutMs > 0 && last > 0 ? `${momentWords(last + timeoutMs)} (failure-timeout)` : 'a cleanup';
-  const limit = threshold < INFINITY && count < INFINITY ? `, migration-threshold is ${threshold}` : '';
+  const failed =
+    threshold < INFINITY && count < INFINITY
+      ? t`${failureWords(failure)}, migration-threshold is ${threshold}`
+      : failureWords(failure);
   return {
     ...failureCause(failure),
-    say: () => `${failureWords(failure)}${limit}, so it is banned from that node until ${until}`,
+    say: () =>
+      timeoutMs > 0 && last > 0
+        ? t`${failed}, so it is banned from that node until ${momentWords(last + timeoutMs)} (failure-timeout)`
+        : t`${failed}, so it is banned from that node until a cleanup`,
   };
 }
 
@@ -85,7 +92,7 @@ function stoppedByFailure(lookup: PlanIndex, resource: string): readonly Cause[]
       .flatMap(({ node }) => failureOn(lookup, resource, node) ?? [])
       .map((failure) => ({
         ...failureCause(failure),
-        say: () => `${failureWords(failure)}, and its ${name} operation has on-fail=stop`,
+        say: () => t`${failureWords(failure)}, and its ${name} operation has on-fail=stop`,
       })),
   );
 }
@@ -101,12 +108,12 @@ export function failuresBehind(lookup: PlanIndex, member: ResourceAssignment, no
 }
 
 /** Descriptions of the OCF exit codes that ban a resource from the node regardless of its fail count (hard errors). */
-const LACKS: Readonly<Record<number, string>> = {
-  [OCF.invalidParameter]: "the resource's parameters are invalid on that node",
-  [OCF.unimplemented]: 'the agent does not implement the operation',
-  [OCF.insufficientPrivileges]: 'the agent has insufficient privileges',
-  [OCF.notInstalled]: 'required software is not installed',
-  [OCF.notConfigured]: 'its agent reports a configuration error',
+const LACKS: Readonly<Record<number, () => string>> = {
+  [OCF.invalidParameter]: () => t`the resource's parameters are invalid on that node`,
+  [OCF.unimplemented]: () => t`the agent does not implement the operation`,
+  [OCF.insufficientPrivileges]: () => t`the agent has insufficient privileges`,
+  [OCF.notInstalled]: () => t`a required program or configuration file is missing or invalid`,
+  [OCF.notConfigured]: () => t`its agent reports a configuration error`,
 };
 
 function banOfNode(lookup: PlanIndex, failure: NodeFailure): readonly Cause[] {
@@ -114,8 +121,9 @@ function banOfNode(lookup: PlanIndex, failure: NodeFailure): readonly Cause[] {
   if (last?.exitCode === OCF.notConfigured && lookup.model.options.notConfiguredIsFatal) return [];
   const lack = last && LACKS[last.status === 'not-installed' ? OCF.notInstalled : last.exitCode];
   if (!lack) return count > 0 ? [tooManyFailures(lookup, failure)] : [];
-  const how = `${isProbe(last) ? 'probe' : last.operation}: ${quoted(last)}`;
-  return [{ ...failureCause(failure), say: () => `${resource} cannot run on ${node}: ${lack} (${how})` }];
+  const how = `${operationWords(isProbe(last) ? 'probe' : last.operation)}: ${quoted(last)}`;
+  const say = (nodes: readonly string[]): string => t`${resource} cannot run on ${listed(nodes)}: ${lack()} (${how})`;
+  return [{ ...failureCause(failure), key: say([]), nodes: [node], say }];
 }
 
 /** Returns failures with the OCF exit code "not configured", which bans the resource from every node. */
@@ -127,7 +135,7 @@ function bansOfAllNodes(lookup: PlanIndex, { top }: ResourceAssignment): readonl
     .filter(({ last }) => last?.exitCode === OCF.notConfigured)
     .map((failure) => ({
       ...failureCause(failure),
-      say: () => `${failureWords(failure)}: its agent reports a configuration error, so it is banned from all nodes`,
+      say: () => t`${failureWords(failure)}: its agent reports a configuration error, so it is banned from all nodes`,
       isEverywhere: true,
     }));
 }

@@ -3,11 +3,13 @@
  * never has, or to a rule that matches no node. The scheduler ignores them, which the operator probably does not
  * expect.
  */
-import { nearestWord } from '@nyx/foundation';
+
+import { nearestWord, t } from '@nyx/foundation';
 import type { ClusterModel } from '../../model/cluster-model.ts';
 import type { LocationConstraint } from '../../model/constraint.ts';
 import { nodeNames } from '../../simulate/model-names.ts';
 import { configuredTree } from '../facts/fact.ts';
+import { joinClauses } from '../words.ts';
 import { allNodes } from './places.ts';
 import type { PlanIndex } from './plan-index.ts';
 import { conditionWords, describeMatchingValues, holdsOn } from './rules.ts';
@@ -35,7 +37,7 @@ export function ineffectiveConstraints(lookup: PlanIndex): readonly IneffectiveC
 
 const guess = (name: string, known: readonly string[]): string => {
   const nearest = nearestWord(name, known);
-  return nearest === null ? '' : ` (did you mean ${nearest}?)`;
+  return nearest === null ? '' : t` (did you mean ${nearest}?)`;
 };
 
 function unknownResources({ unknownReferences = [], resources }: ClusterModel): readonly IneffectiveConstraint[] {
@@ -43,7 +45,7 @@ function unknownResources({ unknownReferences = [], resources }: ClusterModel): 
   return unknownReferences.map(({ constraint, name, others }) => ({
     constraint,
     resources: others,
-    sentence: `constraint ${constraint} has no effect: there is no resource ${name}${guess(name, known)}`,
+    sentence: t`constraint ${constraint} has no effect: there is no resource ${name}${guess(name, known)}`,
   }));
 }
 
@@ -53,7 +55,7 @@ function unknownNode(model: ClusterModel, { id, resource, node }: LocationConstr
   return {
     constraint: id,
     resources: [resource],
-    sentence: `constraint ${id} has no effect: there is no node ${node}${guess(node, nodeNames(model))}`,
+    sentence: t`constraint ${id} has no effect: there is no node ${node}${guess(node, nodeNames(model))}`,
   };
 }
 
@@ -69,16 +71,14 @@ function ruleThatNeverHolds(
   if (!rules || rules.some(({ score, scoreAttribute }) => score <= 0 || scoreAttribute !== undefined)) return null;
   if (nodes.length === 0 || rules.some(({ condition }) => nodes.some((node) => holdsOn(lookup, condition, node))))
     return null;
-  const asked = rules.map(({ condition }) => conditionWords(condition)).join(' or ');
+  const asked = rules.map(({ condition }) => conditionWords(condition)).join(t` or `);
   const found = rules
     .map(({ condition }) => describeMatchingValues(lookup, condition, nodes))
     .filter((words) => words !== '');
   return {
     constraint: id,
     resources: [resource],
-    sentence:
-      `constraint ${id} currently has no effect: there is no node where ` +
-      `${asked}${found.length === 0 ? '' : `; ${found.join(', ')}`}`,
+    sentence: joinClauses([t`constraint ${id} currently has no effect: there is no node where ${asked}`, ...found]),
   };
 }
 
@@ -101,9 +101,7 @@ function rolesThatNeverAre(lookup: PlanIndex): readonly IneffectiveConstraint[] 
     const isOfPromotion = role === 'Promoted' || role === 'promote' || role === 'demote';
     if (resource === undefined || !isOfPromotion || lookup.lineage(resource).length === 0) return [];
     if (lookup.isPromotable(resource)) return [];
-    const sentence =
-      `constraint ${constraint} has no effect: ` +
-      `${resource} is never promoted because it does not have promotable=true`;
+    const sentence = t`constraint ${constraint} has no effect: ${resource} is never promoted because it does not have promotable=true`;
     const all = named.flatMap(([id, other]) => (id === constraint ? (other ?? []) : []));
     return [{ constraint, resources: all, sentence }];
   });

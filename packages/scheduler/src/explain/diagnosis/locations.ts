@@ -1,10 +1,11 @@
 /** Explains how a location constraint bans or prefers a node. */
-import { listed } from '@nyx/foundation';
+
+import { listed, t } from '@nyx/foundation';
 import type { LocationConstraint } from '../../model/constraint.ts';
 import type { Condition } from '../../model/rule.ts';
 import { formatScore, INFINITY } from '../../model/score.ts';
 import type { Remedy } from '../reasons.ts';
-import { momentWords } from '../words.ts';
+import { momentWords, reasonWords } from '../words.ts';
 import { type Cause, plainCause, remedy } from './cause.ts';
 import type { PlanIndex } from './plan-index.ts';
 import { conditionWords, describeMatchingValues, forbiddingRule, holdsOn, isForPromotion } from './rules.ts';
@@ -26,24 +27,25 @@ const LEFT_BEHIND = /^cli-(?:ban|prefer|standby)-/;
 const undoing = (id: string): Remedy | null =>
   LEFT_BEHIND.test(id)
     ? remedy({
-        instructions: `remove constraint ${id} if it is no longer needed`,
+        instructions: t`remove constraint ${id} if it is no longer needed`,
         assumption: `remove constraint ${id}`,
       })
     : null;
-const leftBehind = (id: string): string => (LEFT_BEHIND.test(id) ? '; it is left over from a move or ban' : '');
+const constraintCause = (id: string, sentence: string): Cause =>
+  plainCause(LEFT_BEHIND.test(id) ? t`${sentence}; it is left over from a move or ban` : sentence, {
+    remedy: undoing(id),
+  });
 
 /** Explains how the location constraint bans the resource from the node. */
 export function forbiddingLocation(lookup: PlanIndex, id: string, resource: string, node: string): readonly Cause[] {
   if (id === 'resource-discovery=exclusive') return notLookedFor(lookup, resource, node);
   return constraintsOf(lookup, id, resource).flatMap((constraint) => {
-    if (!constraint.rules) return constraint.node === node ? [banCause(constraint, node, '')] : [];
+    if (!constraint.rules) return constraint.node === node ? [banCause(constraint, node, null)] : [];
     return constraint.rules
       .filter((rule) => rule.score <= -INFINITY && holdsOn(lookup, rule.condition, node))
       .map((rule) => {
         const end = endOfBan(rule.condition, node);
-        return end === null
-          ? forbiddingRule(lookup, constraint, rule, node)
-          : banCause(constraint, node, ` until ${momentWords(end)}`);
+        return end === null ? forbiddingRule(lookup, constraint, rule, node) : banCause(constraint, node, end);
       });
   });
 }
@@ -56,8 +58,7 @@ function notLookedFor(lookup: PlanIndex, resource: string, node: string): readon
       ...plainCause(`constraint ${id} allows no other node`),
       nodes: [node],
       say: (nodes) =>
-        `constraint ${id} limits ${named} to the nodes it names ` +
-        `(discovery is exclusive), so it cannot run on ${listed(nodes)}`,
+        t`constraint ${id} limits ${named} to the nodes it names (discovery is exclusive), so it cannot run on ${listed(nodes)}`,
     }));
 }
 
@@ -73,24 +74,26 @@ function endOfBan(condition: Condition, node: string): number | null {
   return isOfNode && dated?.operation === 'lt' ? (dated.endMs ?? null) : null;
 }
 
-function banCause({ id, resource, role }: LocationConstraint, node: string, until: string): Cause {
+function banCause({ id, resource, role }: LocationConstraint, node: string, endMs: number | null): Cause {
   // These constraints come from a move or ban command, not from the configuration, so describe the command.
-  if (id === `move of ${resource}`) return plainCause(`a move of ${resource} away from ${node} was requested`);
-  if (id === `launch failure of ${resource}`) return plainCause(`${node} cannot launch the agent of ${resource}`);
+  if (id === `move of ${resource}`) return plainCause(t`a move of ${resource} away from ${node} was requested`);
+  if (id === `launch failure of ${resource}`) return plainCause(t`${node} cannot launch the agent of ${resource}`);
   if (id === `ban of ${resource}`) {
-    return plainCause(`${resource} was banned from ${node} with crm_resource --ban, by an operator or by its agent`, {
+    return plainCause(t`${resource} was banned from ${node} with crm_resource --ban, by an operator or by its agent`, {
       remedy: remedy({
-        instructions: `if the agent set the ban, first fix the problem that it logged on ${node}`,
+        instructions: t`if the agent set the ban, first fix the problem that it logged on ${node}`,
         command: `cleanup ${resource}`,
         assumption: `remove constraint ${id}`,
       }),
     });
   }
-  const sentence =
+  // The manager names the ban of an unusable replica after its reason.
+  if (role === 'Promoted' && id.includes(' ')) return plainCause(reasonWords(id));
+  const ban =
     role === 'Promoted'
-      ? `constraint ${id} bans ${resource} from being promoted on ${node}${until}`
-      : `constraint ${id} bans ${resource} from ${node}${until}`;
-  return plainCause(sentence + leftBehind(id), { remedy: undoing(id) });
+      ? t`constraint ${id} bans ${resource} from being promoted on ${node}`
+      : t`constraint ${id} bans ${resource} from ${node}`;
+  return constraintCause(id, endMs === null ? ban : t`${ban} until ${momentWords(endMs)}`);
 }
 
 /** Describes a location preference for or against the node, such as `constraint home prefers alpha for web (100)`. */
@@ -98,24 +101,29 @@ export function preferringLocation(lookup: PlanIndex, id: string, resource: stri
   return constraintsOf(lookup, id, resource).flatMap((constraint) => {
     if (!constraint.rules) {
       const { score = 0 } = constraint;
-      return constraint.node === node && score !== 0 ? [preference(constraint, score, node, '')] : [];
+      return constraint.node === node && score !== 0 ? [preference(constraint, score, node, null)] : [];
     }
     return constraint.rules
       .filter((rule) => !isForPromotion(constraint, rule) && holdsOn(lookup, rule.condition, node))
       .map((rule) => {
         const isNamed = describeMatchingValues(lookup, rule.condition, [node]) === '';
-        return preference(constraint, rule.score, node, isNamed ? '' : `, where ${conditionWords(rule.condition)}`);
+        return preference(constraint, rule.score, node, isNamed ? null : conditionWords(rule.condition));
       });
   });
 }
 
-function preference({ id, resource }: LocationConstraint, score: number, node: string, why: string): Cause {
-  if (id === `move of ${resource}`) return plainCause(`a move of ${resource} to ${node} was requested`);
-  const wants = score < 0 ? 'avoids' : 'prefers';
-  return plainCause(
-    `constraint ${id} ${wants} ${node} for ${resource}${why} (${formatScore(score)})${leftBehind(id)}`,
-    {
-      remedy: undoing(id),
-    },
-  );
+function preference(
+  { id, resource }: LocationConstraint,
+  score: number,
+  node: string,
+  condition: string | null,
+): Cause {
+  if (id === `move of ${resource}`) return plainCause(t`a move of ${resource} to ${node} was requested`);
+  if (id.includes(' ')) return plainCause(reasonWords(id));
+  const wanted =
+    score < 0
+      ? t`constraint ${id} avoids ${node} for ${resource}`
+      : t`constraint ${id} prefers ${node} for ${resource}`;
+  const sentence = condition === null ? wanted : t`${wanted}, where ${condition}`;
+  return constraintCause(id, `${sentence} (${formatScore(score)})`);
 }

@@ -1,7 +1,8 @@
 /** Explains why a node currently cannot run resources, or cannot start new ones. */
 
-import { listed } from '@nyx/foundation';
+import { listed, t } from '@nyx/foundation';
 import type { Remedy } from '../reasons.ts';
+import { reasonWords } from '../words.ts';
 import { type Cause, remedy } from './cause.ts';
 import type { PlanIndex } from './plan-index.ts';
 import { nodeMaintenance } from './requests.ts';
@@ -13,7 +14,7 @@ interface Unavailability {
 }
 
 const back = (node: string): Remedy =>
-  remedy({ instructions: `bring ${node} back online`, command: 'status', assumption: `node ${node} up` });
+  remedy({ instructions: t`bring ${node} back online`, command: 'status', assumption: `node ${node} up` });
 const isOrAre = (nodes: readonly string[]): string => (nodes.length > 1 ? 'are' : 'is');
 const wait = (): Remedy => remedy({ command: 'status' });
 
@@ -21,32 +22,32 @@ function unavailabilityOf({ model, plan }: Pick<PlanIndex, 'model' | 'plan'>, na
   const verdict = plan.nodes.find(({ node }) => node === name);
   const node = model.nodes.find((each) => each.name === name);
   if (verdict?.unclean) {
-    const reason = verdict.reason === null ? '' : ` (${verdict.reason})`;
+    const reason = verdict.reason === null ? '' : ` (${reasonWords(verdict.reason)})`;
     const lost = (each: string): Remedy => remedy({ command: 'recover', assumption: `node ${each} up` });
-    return { say: (nodes) => `${listed(nodes)} must be fenced first${reason}`, remedy: lost };
+    return { say: (nodes) => t`${listed(nodes)} must be fenced first${reason}`, remedy: lost };
   }
   if (node?.presence === 'joining') {
-    return { say: (nodes) => `${listed(nodes)} ${nodes.length > 1 ? 'have' : 'has'} not joined yet`, remedy: wait };
+    return { say: (nodes) => t`${listed(nodes)} ${nodes.length > 1 ? 'have' : 'has'} not joined yet`, remedy: wait };
   }
   if (verdict && !verdict.online) {
     return node === undefined
-      ? { say: (nodes) => `${listed(nodes)} ${isOrAre(nodes)} not connected`, remedy: back }
-      : { say: (nodes) => `${listed(nodes)} ${isOrAre(nodes)} offline`, remedy: back };
+      ? { say: (nodes) => t`${listed(nodes)} ${isOrAre(nodes)} not connected`, remedy: back }
+      : { say: (nodes) => t`${listed(nodes)} ${isOrAre(nodes)} offline`, remedy: back };
   }
   if (node?.shutdownRequested)
-    return { say: (nodes) => `${listed(nodes)} ${isOrAre(nodes)} shutting down`, remedy: wait };
+    return { say: (nodes) => t`${listed(nodes)} ${isOrAre(nodes)} shutting down`, remedy: wait };
   if (verdict?.standby && !node?.standby) {
     const forget = (): Remedy =>
-      remedy({ instructions: 'fix the failed resource on that node, then clear the failure', command: 'cleanup' });
+      remedy({ instructions: t`fix the failed resource on that node, then clear the failure`, command: 'cleanup' });
     return {
-      say: (nodes) => `${listed(nodes)} ${isOrAre(nodes)} in standby because of a resource failure`,
+      say: (nodes) => t`${listed(nodes)} ${isOrAre(nodes)} in standby because of a resource failure`,
       remedy: forget,
     };
   }
   if (verdict?.standby) {
     const assumption = (each: string): string => `node ${each} unstandby`;
     return {
-      say: (nodes) => `${listed(nodes)} ${isOrAre(nodes)} in standby`,
+      say: (nodes) => t`${listed(nodes)} ${isOrAre(nodes)} in standby`,
       remedy: (each) => remedy({ command: `unstandby ${each}`, assumption: assumption(each) }),
     };
   }

@@ -1,13 +1,22 @@
 /** Describes in one sentence where a resource runs and what the plan will do with it. */
-import { listed } from '@nyx/foundation';
+
+import { listed, t } from '@nyx/foundation';
 import type { ResourceAssignment, SummaryEntry, SummaryVerb } from '../../plan/schedule.ts';
 import { stripInstance } from '../../state/names.ts';
+import { joinClauses } from '../words.ts';
 import type { PlanIndex } from './plan-index.ts';
 
 /** The nodes on which a resource runs, and the nodes on which it is promoted. */
 interface Places {
   readonly on: readonly string[];
   readonly promoted: readonly string[];
+}
+
+/** The resources that a sentence is about. */
+interface Subject {
+  readonly name: string;
+  readonly isPlural: boolean;
+  readonly isPromotable: boolean;
 }
 
 const sorted = (nodes: readonly string[]): readonly string[] => [...new Set(nodes)].toSorted();
@@ -35,80 +44,100 @@ function placesNext(members: readonly ResourceAssignment[]): Places {
  * Describes where a resource is now, such as `runs on alpha`, including where it is promoted. Uses "may be" for
  * unreachable nodes.
  */
-function restWords(lookup: PlanIndex, { on, promoted }: Places, isPromotable: boolean): string {
+function restWords(lookup: PlanIndex, subject: Subject, { on, promoted }: Places): string {
   const isOffline = (node: string): boolean => lookup.verdict(node)?.online === false;
   const offline = { on: on.filter(isOffline), promoted: promoted.filter(isOffline) };
   const known = { on: on.filter((node) => !isOffline(node)), promoted: promoted.filter((node) => !isOffline(node)) };
-  if (offline.on.length === 0) return knownWords(known, isPromotable);
-  const isMaybePromoted = isPromotable && offline.promoted.length > 0;
-  const unreachable = `which ${offline.on.length === 1 ? 'is' : 'are'} unreachable`;
-  const uncertain = `may be ${isMaybePromoted ? '' : 'running '}${whereWords(offline, isPromotable)}, ${unreachable}`;
-  return known.on.length === 0 ? uncertain : `${knownWords(known, isPromotable && !isMaybePromoted)}, and ${uncertain}`;
+  if (offline.on.length === 0) return knownWords(subject, known);
+  const isMaybePromoted = subject.isPromotable && offline.promoted.length > 0;
+  const [nodes, is] = [listed(offline.on), offline.on.length === 1 ? 'is' : 'are'];
+  if (known.on.length === 0) {
+    return isMaybePromoted
+      ? t`${subject.name} may be ${roleWords(offline)}, which ${is} unreachable`
+      : t`${subject.name} may be running on ${nodes}, which ${is} unreachable`;
+  }
+  const certain = knownWords({ ...subject, isPromotable: subject.isPromotable && !isMaybePromoted }, known);
+  return isMaybePromoted
+    ? t`${certain}, and may be ${roleWords(offline)}, which ${is} unreachable`
+    : t`${certain}, and may be running on ${nodes}, which ${is} unreachable`;
 }
 
-function knownWords(places: Places, isPromotable: boolean): string {
-  const { on, promoted } = places;
-  if (isPromotable && promoted.length > 0) return `is ${whereWords(places, true)}`;
-  return `runs ${whereWords(places, false)}${isPromotable && on.length > 0 ? ', and is not promoted on any node' : ''}`;
+function knownWords({ name, isPlural, isPromotable }: Subject, { on, promoted }: Places): string {
+  if (on.length === 0) return isPlural ? t`${name} run nowhere` : t`${name} runs nowhere`;
+  const is = isPlural ? 'are' : 'is';
+  if (isPromotable && promoted.length > 0) {
+    const others = on.filter((node) => !promoted.includes(node));
+    return others.length === 0
+      ? t`${name} ${is} promoted on ${listed(on)}`
+      : t`${name} ${is} promoted on ${listed(promoted)} and unpromoted on ${listed(others)}`;
+  }
+  const runs = isPlural ? t`${name} run on ${listed(on)}` : t`${name} runs on ${listed(on)}`;
+  return isPromotable ? t`${runs}, and ${is} not promoted on any node` : runs;
 }
 
-/** Returns a phrase such as `on alpha`, or `promoted on alpha` for a promotable clone. */
-function whereWords({ on, promoted }: Places, isPromotable: boolean): string {
-  if (on.length === 0) return 'nowhere';
-  if (!isPromotable || promoted.length === 0) return `on ${listed(on)}`;
+/** Lists the roles of a clone that is promoted on some node. */
+function roleWords({ on, promoted }: Places): string {
   const others = on.filter((node) => !promoted.includes(node));
   return others.length === 0
-    ? `promoted on ${listed(on)}`
-    : `promoted on ${listed(promoted)} and unpromoted on ${listed(others)}`;
+    ? t`promoted on ${listed(on)}`
+    : t`promoted on ${listed(promoted)} and unpromoted on ${listed(others)}`;
 }
 
-const TREATMENTS: Readonly<Record<Exclude<SummaryVerb, 'Fence'>, string>> = {
-  Start: 'started',
-  Stop: 'stopped',
-  Move: 'moved',
-  Migrate: 'moved',
-  Restart: 'restarted',
-  Recover: 'recovered',
-  Reload: 'reloaded',
-  Promote: 'promoted',
-  Demote: 'demoted',
-  'Re-promote': 'demoted and promoted again',
+const TREATMENTS: Readonly<Record<Exclude<SummaryVerb, 'Fence' | 'Migrate'>, (nodes: string) => string>> = {
+  Start: (nodes) => t`started on ${nodes}`,
+  Stop: (nodes) => t`stopped on ${nodes}`,
+  Move: (nodes) => t`moved to ${nodes}`,
+  Restart: (nodes) => t`restarted on ${nodes}`,
+  Recover: (nodes) => t`recovered on ${nodes}`,
+  Reload: (nodes) => t`reloaded on ${nodes}`,
+  Promote: (nodes) => t`promoted on ${nodes}`,
+  Demote: (nodes) => t`demoted on ${nodes}`,
+  'Re-promote': (nodes) => t`demoted and promoted again on ${nodes}`,
 };
 
 /** Describes actions that leave the resource on the same nodes, such as `restarted on alpha and beta`. */
 function treatmentWords(entries: readonly SummaryEntry[]): string {
-  const nodes = new Map<string, string[]>();
+  const nodes = new Map<keyof typeof TREATMENTS, string[]>();
   for (const { verb, toNode, fromNode } of entries) {
-    const words = verb === 'Fence' ? 'fenced' : TREATMENTS[verb];
-    nodes.set(words, [...(nodes.get(words) ?? []), toNode ?? fromNode ?? '']);
+    const kind = verb === 'Migrate' ? 'Move' : verb;
+    if (kind !== 'Fence') nodes.set(kind, [...(nodes.get(kind) ?? []), toNode ?? fromNode ?? '']);
   }
-  return [...nodes].map(([words, where]) => `${words} on ${listed(sorted(where))}`).join(' and ');
+  return listed([...nodes].map(([kind, where]) => TREATMENTS[kind](listed(sorted(where)))));
 }
 
-function changeOfPlaces(lookup: PlanIndex, now: Places, next: Places, isPromotable: boolean): string {
-  if (now.on.length === 0) return `will start ${whereWords(next, isPromotable)}`;
-  if (next.on.length === 0) return `${restWords(lookup, now, isPromotable)}, and will be stopped`;
+function changeOfPlaces(lookup: PlanIndex, subject: Subject, now: Places, next: Places): string {
+  const { name, isPromotable } = subject;
+  const current = restWords(lookup, subject, now);
+  if (now.on.length === 0)
+    return isPromotable && next.promoted.length > 0
+      ? t`${name} will start ${roleWords(next)}`
+      : t`${name} will start on ${listed(next.on)}`;
+  if (next.on.length === 0) return t`${current}, and will be stopped`;
   if (now.promoted.join() !== next.promoted.join()) {
-    if (next.promoted.length === 0) return `will be demoted on ${listed(now.promoted)}`;
+    if (next.promoted.length === 0) return t`${name} will be demoted on ${listed(now.promoted)}`;
     const former = now.promoted.filter((node) => !next.promoted.includes(node));
-    const instead = former.length === 0 ? '' : ` instead of ${listed(former)}`;
-    return `will be promoted on ${listed(next.promoted)}${instead}`;
+
+    return former.length === 0
+      ? t`${name} will be promoted on ${listed(next.promoted)}`
+      : t`${name} will be promoted on ${listed(next.promoted)} instead of ${listed(former)}`;
   }
-  if (now.on.length === 1 && next.on.length === 1) return `will move from ${now.on[0]} to ${next.on[0]}`;
+  if (now.on.length === 1 && next.on.length === 1)
+    return t`${name} will move from ${listed(now.on)} to ${listed(next.on)}`;
   const more = next.on.filter((node) => !now.on.includes(node));
   const fewer = now.on.filter((node) => !next.on.includes(node));
-  const starts = more.length === 0 ? [] : [`start on ${listed(more)}`];
-  const stops = fewer.length === 0 ? [] : [`be stopped on ${listed(fewer)}`];
-  return `${restWords(lookup, now, isPromotable)}, and will ${listed([...starts, ...stops])}`;
+  if (fewer.length === 0) return t`${current}, and will start on ${listed(more)}`;
+  if (more.length === 0) return t`${current}, and will be stopped on ${listed(fewer)}`;
+  return t`${current}, and will start on ${listed(more)} and be stopped on ${listed(fewer)}`;
 }
 
 /**
  * Describes the state and planned changes of one primitive and all its instances. The text follows the resource name.
  */
-function predicate(lookup: PlanIndex, members: readonly ResourceAssignment[]): string {
+function sentenceAbout(lookup: PlanIndex, members: readonly ResourceAssignment[], names: readonly string[]): string {
   const ids = new Set(members.map(({ resource }) => resource));
   const entries = lookup.plan.summary.filter(({ resource }) => resource !== null && ids.has(resource));
   const isPromotable = members.some(({ resource }) => lookup.isPromotable(resource));
+  const subject = { name: listed(names), isPlural: names.length > 1, isPromotable };
   const now = placesNow(members);
   const next = placesNext(members);
   if (entries.some(({ verb, blocked }) => verb === 'Stop' && blocked)) {
@@ -116,39 +145,33 @@ function predicate(lookup: PlanIndex, members: readonly ResourceAssignment[]): s
     // the manager is back, so do not report a stop.
     const isAway = (node: string): boolean =>
       lookup.model.nodes.some(({ name, presence }) => name === node && presence === 'joining');
-    if (now.on.every(isAway)) return `may be running on ${listed(now.on)}, where the cluster manager is not responding`;
-    return `must be stopped on ${listed(now.on)}, but the stop is blocked`;
+    if (now.on.every(isAway))
+      return t`${subject.name} may be running on ${listed(now.on)}, where the cluster manager is not responding`;
+    return t`${subject.name} must be stopped on ${listed(now.on)}, but the stop is blocked`;
   }
   if (entries.length > 0 && entries.every(({ blocked }) => blocked)) {
-    return `${restWords(lookup, now, isPromotable)}, and cannot be ${treatmentWords(entries)} yet`;
+    return t`${restWords(lookup, subject, now)}, and cannot be ${treatmentWords(entries)} yet`;
   }
-  if (!isSame(now, next)) return changeOfPlaces(lookup, now, next, isPromotable);
-  return entries.length > 0 ? `will be ${treatmentWords(entries)}` : restWords(lookup, now, isPromotable);
+  if (!isSame(now, next)) return changeOfPlaces(lookup, subject, now, next);
+  return entries.length > 0 ? t`${subject.name} will be ${treatmentWords(entries)}` : restWords(lookup, subject, now);
 }
 
 /**
  * Returns a sentence such as `web runs on alpha`. Group members that differ are listed as exceptions:
  * `site runs on alpha, but web runs nowhere`.
  */
-export function describeOutcome(lookup: PlanIndex, resource: string): string {
-  const members = lookup.members(resource);
-  const bases = [...new Set(members.map((each) => stripInstance(each.resource)))];
-  const byWords = new Map<string, string[]>();
-  for (const base of bases) {
-    const words = predicate(
-      lookup,
-      members.filter((each) => stripInstance(each.resource) === base),
-    );
-    byWords.set(words, [...(byWords.get(words) ?? []), base]);
-  }
-  // Describe the group by the state that most of its running members share. Stopped members are listed as exceptions.
-  const weight = ([words, names]: [string, string[]]): number => (words === 'runs nowhere' ? 0 : names.length);
-  const [first, ...others] = [...byWords].toSorted((left, right) => weight(right) - weight(left));
-  if (first === undefined) return `the state of ${resource} is unknown`;
-  const exceptions = others.map(([words, names]) =>
-    names.length === 1 ? `${names[0]} ${words}` : `${listed(names)} ${inPlural(words)}`,
-  );
-  return `${resource} ${first[0]}${exceptions.length === 0 ? '' : `, but ${listed(exceptions)}`}`;
+export function describeOutcome(lookup: PlanIndex, resource: string, name = resource): string {
+  const primitives = Map.groupBy(lookup.members(resource), (each) => stripInstance(each.resource));
+  const alike = Map.groupBy(primitives, ([, members]) => sentenceAbout(lookup, members, []));
+  const outcomes = [...alike.values()].map((all) => {
+    const members = all[0]?.[1] ?? [];
+    const isNowhere = placesNow(members).on.length + placesNext(members).on.length === 0;
+    return { members, names: all.map(([id]) => id), weight: isNowhere ? 0 : all.length };
+  });
+  const [first, ...others] = outcomes.toSorted((left, right) => right.weight - left.weight);
+  if (first === undefined) return t`the state of ${resource} is unknown`;
+  const main = sentenceAbout(lookup, first.members, [name]);
+  if (others.length === 0) return main;
+  const exceptions = others.map(({ members, names }) => sentenceAbout(lookup, members, names));
+  return t`${main}, but ${joinClauses(exceptions)}`;
 }
-
-const inPlural = (words: string): string => words.replace(/^runs /, 'run ').replace(/^is /, 'are ');

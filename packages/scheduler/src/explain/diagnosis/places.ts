@@ -2,7 +2,7 @@
  * Explains why a resource cannot run on a node, or on any node, down to the root cause. For example, a colocation
  * dependent is stopped for the same reason as its primary.
  */
-import { listed } from '@nyx/foundation';
+import { listed, t } from '@nyx/foundation';
 import type { ColocationConstraint, ColocationSetConstraint } from '../../model/constraint.ts';
 import { addScores, formatScore, INFINITY } from '../../model/score.ts';
 import type { Candidate, ResourceAssignment, ScoreContribution } from '../../plan/schedule.ts';
@@ -85,7 +85,7 @@ function lowering(
   if (part.kind === 'health') return [unhealthyNodeCause(lookup, node, part.source)];
   if (part.kind === 'location') return preferringLocation(lookup, part.source, member.resource, node);
   if (part.source.startsWith('#')) return besideMembers(lookup, member, node);
-  return [plainCause(`${contributionWords(part)} lowers the score of ${node} (${formatScore(part.score)})`)];
+  return [plainCause(t`${contributionWords(part)} lowers the score of ${node} (${formatScore(part.score)})`)];
 }
 
 /**
@@ -94,7 +94,7 @@ function lowering(
  */
 function disconnected(member: ResourceAssignment, { node, available }: Candidate): readonly Cause[] {
   return member.nextNode === null && !available
-    ? [plainCause(`the connection to the remote node ${node} will be stopped`)]
+    ? [plainCause(t`the connection to the remote node ${node} will be stopped`)]
     : [];
 }
 
@@ -115,14 +115,14 @@ function missingInterleavedInstance(
       kind === 'mandatory' && [firstAction, thenAction].every((each) => each === 'start' || each === 'promote');
     const places = plannedNodes(lookup, first);
     if (!isNeeded || places.includes(node)) return [];
-    const after = `${then} runs only on nodes where ${first} has started (constraint ${id}, with interleave)`;
+    const after = t`${then} runs only on nodes where ${first} has started (constraint ${id}, with interleave)`;
     if (places.length === 0)
       return [
-        plainCause(`${after}, and ${first} runs nowhere`, { behind: whyNowhere(lookup, first), isEverywhere: true }),
+        plainCause(t`${after}, and ${first} runs nowhere`, { behind: whyNowhere(lookup, first), isEverywhere: true }),
       ];
     const absent = lookup.members(first).filter((each) => each.nextNode === null);
     const behind = fewest(absent.map((each) => whyNotTaken(lookup, each, node)));
-    return [plainCause(`${after}, and ${first} does not run on ${node}`, { behind })];
+    return [plainCause(t`${after}, and ${first} does not run on ${node}`, { behind })];
   });
 }
 
@@ -164,10 +164,10 @@ function causeOf(
     case 'shutdown-lock':
       return [
         plainCause(
-          `${base} may run only on ${source}, which was shut down gracefully, until that node rejoins (shutdown lock)`,
+          t`${base} may run only on ${source}, which was shut down gracefully, until that node rejoins (shutdown lock)`,
           {
             remedy: remedy({
-              instructions: `bring ${source} back online`,
+              instructions: t`bring ${source} back online`,
               command: 'status',
               assumption: `node ${source} up`,
             }),
@@ -195,7 +195,7 @@ function besideMembers(lookup: PlanIndex, member: ResourceAssignment, node: stri
   return elsewhere
     ? [
         plainCause(
-          `${own.id} runs with ${stripInstance(elsewhere.resource)}, which is assigned to ${elsewhere.nextNode}`,
+          t`${own.id} runs with ${stripInstance(elsewhere.resource)}, which is assigned to ${elsewhere.nextNode ?? ''}`,
           {
             isGroupColocation: true,
           },
@@ -232,46 +232,59 @@ function withinSets(
   const opposed = hardCauses(behind);
   const words =
     score < 0
-      ? `${stripInstance(member.resource)} must not run with ${listed(others)} (constraint ${id})`
-      : `${stripInstance(member.resource)} must run with ${listed(others)} (constraint ${id})`;
+      ? t`${stripInstance(member.resource)} must not run with ${listed(others)} (constraint ${id})`
+      : t`${stripInstance(member.resource)} must run with ${listed(others)} (constraint ${id})`;
   return [plainCause(words, { behind: opposed, isOutscored: opposed.length === 0 })];
 }
 
-const inRole = (role: string | undefined): string => (role === 'Promoted' ? ' is promoted' : ' runs');
+const mustRunWith = ({ id, dependent, primary, primaryRole }: ColocationConstraint): string =>
+  primaryRole === 'Promoted'
+    ? t`${dependent} must run where ${primary} is promoted (constraint ${id})`
+    : t`${dependent} must run where ${primary} runs (constraint ${id})`;
+
+const mustPromoteWith = ({ id, dependent, primary, primaryRole }: ColocationConstraint): string =>
+  primaryRole === 'Promoted'
+    ? t`${dependent} must be promoted where ${primary} is promoted (constraint ${id})`
+    : t`${dependent} must be promoted where ${primary} runs (constraint ${id})`;
 
 function besides(
   lookup: PlanIndex,
   member: ResourceAssignment,
   node: string,
-  { id, dependent, dependentRole, primary, primaryRole, score }: ColocationConstraint,
+  constraint: ColocationConstraint,
 ): readonly Cause[] {
+  const { id, dependent, dependentRole, primary, primaryRole, score } = constraint;
   if (!lookup.refersTo(dependent, member.resource)) {
     // The resource being explained is the colocation's primary. It avoids nodes where its mandatory dependent cannot
     // run.
     const behind = hardCauses(lookup.members(dependent).flatMap((each) => whyBanned(lookup, each, node)));
-    const how = dependentRole === 'Promoted' ? 'be promoted' : 'run';
-    const tie = `${dependent} must ${how} where ${primary}${inRole(primaryRole)} (constraint ${id})`;
-    return behind.length === 0 ? [] : [plainCause(`${tie}, but cannot run on ${node}`, { behind })];
+    const tie = dependentRole === 'Promoted' ? mustPromoteWith(constraint) : mustRunWith(constraint);
+    return behind.length === 0 ? [] : [plainCause(t`${tie}, but cannot run on ${node}`, { behind })];
   }
   const places = plannedNodes(lookup, primary, primaryRole);
-  const other = `${primary}${inRole(primaryRole)}`;
+
   if (score < 0) {
-    const words = `${dependent} must not run where ${other} (constraint ${id}), which is on ${listed(places)}`;
+    const words =
+      primaryRole === 'Promoted'
+        ? t`${dependent} must not run where ${primary} is promoted (constraint ${id}), which is on ${listed(places)}`
+        : t`${dependent} must not run where ${primary} runs (constraint ${id}), which is on ${listed(places)}`;
     return [plainCause(words)];
   }
   const isPromotion = primaryRole === 'Promoted';
   // Avoid a circular explanation: we are already explaining why the primary is not promoted on this node.
   if (lookup.questions.isOpen(promotionOn(primary, node))) return [];
-  const must = `${dependent} must run where ${other} (constraint ${id})`;
+  const must = mustRunWith(constraint);
   if (places.length === 0) {
     const behind = isPromotion ? whyPromotedNowhere(lookup, primary) : whyNowhere(lookup, primary);
-    const nowhere = isPromotion ? 'is not promoted on any node' : 'runs nowhere';
-    return [plainCause(`${must}, and ${primary} ${nowhere}`, { behind, isEverywhere: true })];
+    const nowhere = isPromotion
+      ? t`${must}, and ${primary} is not promoted on any node`
+      : t`${must}, and ${primary} runs nowhere`;
+    return [plainCause(nowhere, { behind, isEverywhere: true })];
   }
   const [first] = lookup.members(primary);
   const behind = isPromotion ? whyNotPromoted(lookup, primary, node) : first ? whyNotTaken(lookup, first, node) : [];
   const isOutscored = behind.every((cause) => cause.isOutscored || cause.isGroupColocation);
-  return [plainCause(`${must}, which is on ${listed(places)}`, { behind, isOutscored })];
+  return [plainCause(t`${must}, which is on ${listed(places)}`, { behind, isOutscored })];
 }
 
 /** Returns the causes that would prevent the resource from starting on the node, including being unmanaged. */
@@ -289,7 +302,7 @@ export function whyNowhere(lookup: PlanIndex, resource: string): readonly Cause[
   return lookup.questions.ask(`${resource} nowhere`, () => {
     if (lookup.model.options.stopAllResources) {
       return [
-        plainCause('all resources must be stopped (stop-all-resources is true)', {
+        plainCause(t`all resources must be stopped (stop-all-resources is true)`, {
           remedy: remedy({ assumption: 'set cluster stop-all-resources=false' }),
         }),
       ];
@@ -338,7 +351,7 @@ export function whyNotPromoted(lookup: PlanIndex, clone: string, node: string): 
 
 function neverPromoted(lookup: PlanIndex, resource: string): Cause {
   const id = lookup.cloneOf(resource)?.id;
-  return plainCause(`${resource} is never promoted because it does not have promotable=true`, {
+  return plainCause(t`${resource} is never promoted because it does not have promotable=true`, {
     remedy: id === undefined ? null : remedy({ assumption: `set ${id} promotable=true` }),
   });
 }
@@ -393,15 +406,15 @@ export const isDependentBanned = ({ model }: PlanIndex, { kind, source }: ScoreC
 function bannedDependents(lookup: PlanIndex, member: ResourceAssignment, node: string): readonly Cause[] {
   return lookup.model.constraints.colocations.flatMap((constraint) => {
     if ('sets' in constraint || constraint.score < INFINITY || constraint.primaryRole !== 'Promoted') return [];
-    const { id, dependent, primary } = constraint;
+    const { dependent, primary } = constraint;
     const followers = lookup.members(dependent);
     const isAsked = followers.some(({ resource }) => lookup.questions.isOpen(placeOn(resource, node)));
     if (isAsked || !lookup.refersTo(primary, member.resource)) return [];
     const behind = informativeCauses(followers.flatMap((each) => whyBanned(lookup, each, node))).filter(
       ({ isGroupColocation }) => !isGroupColocation,
     );
-    const must = `${dependent} must run where ${primary} is promoted (constraint ${id})`;
-    return behind.length === 0 ? [] : [plainCause(`${must}, but cannot run on ${node}`, { behind, isWeighed: true })];
+    const must = mustRunWith(constraint);
+    return behind.length === 0 ? [] : [plainCause(t`${must}, but cannot run on ${node}`, { behind, isWeighed: true })];
   });
 }
 
@@ -410,7 +423,7 @@ function promotionScoreCause(lookup: PlanIndex, { resource, promotion }: Resourc
   const base = stripInstance(resource);
   const own = promotion?.contributions.find(({ kind }) => kind === 'promotion');
   const ask = remedy({
-    instructions: `find out why the agent does not allow promotion (see nyxctl logs ${base})`,
+    instructions: t`find out why the agent does not allow promotion (see nyxctl logs ${base})`,
     assumption: `set ${node} master-${base}=100`,
   });
   const attribute = `master-${base}`;
@@ -420,14 +433,15 @@ function promotionScoreCause(lookup: PlanIndex, { resource, promotion }: Resourc
       key: `${base} has no promotion score`,
       nodes: [node],
       say: (nodes) =>
-        `the agent of ${base} has not allowed promotion on ${listed(nodes)} (the ` +
-        `promotion score ${attribute} is not set ${isAnywhere ? 'there' : 'on any node'})`,
+        isAnywhere
+          ? t`the agent of ${base} has not allowed promotion on ${listed(nodes)} (the promotion score ${attribute} is not set there)`
+          : t`the agent of ${base} has not allowed promotion on ${listed(nodes)} (the promotion score ${attribute} is not set on any node)`,
       remedy: ask,
       behind: [],
     };
   }
   return plainCause(
-    `the agent of ${base} does not allow promotion on ${node} (its promotion score is ${formatScore(own.score)})`,
+    t`the agent of ${base} does not allow promotion on ${node} (its promotion score is ${formatScore(own.score)})`,
     { remedy: ask },
   );
 }
@@ -442,7 +456,7 @@ function outscoredCauses(lookup: PlanIndex, clone: string, here: ResourceAssignm
   const places = listed(plannedNodes(lookup, clone, 'Promoted'));
   return [
     plainCause(
-      `promotion is preferred on ${places} (scores: ${[...scores, own].join(', ')}), and promoted-max is ${max}`,
+      t`promotion is preferred on ${places} (scores: ${[...scores, own].join(', ')}), and promoted-max is ${max}`,
       {
         remedy: remedy({ command: `move ${clone} ${here.nextNode}`, assumption: `move ${clone} to ${here.nextNode}` }),
         isOutscored: true,

@@ -2,6 +2,7 @@
  * Wraps a cluster model and its plan with the cached lookups that explanations need: members, settings and node
  * attributes.
  */
+import { t } from '@nyx/foundation';
 import type { ClusterModel } from '../../model/cluster-model.ts';
 import type { NodeModel } from '../../model/node.ts';
 import type { ResourceModel } from '../../model/resource.ts';
@@ -144,4 +145,4 @@ const isChildOf = (child: ResourceModel, parent: ResourceModel): boolean => {
 
 /** Describes a setting as a clause, such as `is-managed of web is false`. */
 export const settingWords = ({ name, value, owner }: Setting): string =>
-  owner === null ? `the default of ${name} is ${value}` : `${name} of ${owner} is ${value}`;
+  owner === null ? t`the default of ${name} is ${value}` : t`${name} of ${owner} is ${value}`;

@@ -2,7 +2,7 @@
  * Explains why a resource is deliberately stopped or unmanaged, either by an operator's command or by the
  * configuration. Each cause includes the command that reverts it.
  */
-import { listed } from '@nyx/foundation';
+import { listed, t } from '@nyx/foundation';
 import type { OverrideModel } from '../../model/cluster-model.ts';
 import { stripInstance } from '../../state/names.ts';
 import type { Remedy } from '../reasons.ts';
@@ -12,7 +12,7 @@ import { type PlanIndex, type Setting, settingWords } from './plan-index.ts';
 
 /** Describes who set an override, for example `by root at 2026-01-01 12:00 UTC ("upgrade")`. */
 const describeRequester = ({ by, at, reason }: OverrideModel): string =>
-  `by ${by} at ${writtenMomentWords(at)}${reason === '' ? '' : ` ("${reason}")`}`;
+  t`by ${by} at ${writtenMomentWords(at)}${reason === '' ? '' : ` ("${reason}")`}`;
 
 /** Returns the override of the given kind on the resource or on one of its parents. */
 function overrideOf(lookup: PlanIndex, kind: OverrideModel['kind'], resource: string): OverrideModel | undefined {
@@ -34,7 +34,7 @@ export function otherSetting({ name, owner }: Setting, value: string): Remedy {
 export function stoppedOnPurpose(lookup: PlanIndex, resource: string): Cause {
   const override = overrideOf(lookup, 'stop', resource);
   if (override) {
-    return plainCause(`${override.resource} was stopped ${describeRequester(override)}`, {
+    return plainCause(t`${override.resource ?? resource} was stopped ${describeRequester(override)}`, {
       remedy: remedy({
         command: `start ${override.resource}`,
         assumption: `set ${override.resource} target-role=Started`,
@@ -44,7 +44,7 @@ export function stoppedOnPurpose(lookup: PlanIndex, resource: string): Cause {
   }
   const restarted = lookup.model.restarting?.find((id) => lookup.refersTo(id, resource));
   if (restarted !== undefined) {
-    return plainCause(`${restarted} is being restarted and will start again after it has stopped`, {
+    return plainCause(t`${restarted} is being restarted and will start again after it has stopped`, {
       remedy: remedy({ command: 'status' }),
       isEverywhere: true,
     });
@@ -52,7 +52,7 @@ export function stoppedOnPurpose(lookup: PlanIndex, resource: string): Cause {
   const setting = lookup.setting(resource, 'target-role');
   return setting && setting.value.toLowerCase() !== 'started'
     ? plainCause(settingWords(setting), { remedy: otherSetting(setting, 'Started'), isEverywhere: true })
-    : plainCause(`${stripInstance(resource)} is set to be stopped`, { isEverywhere: true });
+    : plainCause(t`${stripInstance(resource)} is set to be stopped`, { isEverywhere: true });
 }
 
 /**
@@ -61,7 +61,7 @@ export function stoppedOnPurpose(lookup: PlanIndex, resource: string): Cause {
 export function unmanaged(lookup: PlanIndex, resource: string): readonly Cause[] {
   const override = overrideOf(lookup, 'maintenance', resource);
   const asked = override && [
-    plainCause(`${override.resource} was put in maintenance mode ${describeRequester(override)}`, {
+    plainCause(t`${override.resource ?? resource} was put in maintenance mode ${describeRequester(override)}`, {
       remedy: remedy({
         command: `maintenance off ${override.resource}`,
         assumption: `set ${override.resource} maintenance=false`,
@@ -83,20 +83,20 @@ export function clusterMaintenance({ model }: PlanIndex): Cause {
     ({ kind, node, resource }) => kind === 'maintenance' && (node ?? resource) === null,
   );
   if (override) {
-    return plainCause(`the cluster was put in maintenance mode ${describeRequester(override)}`, {
+    return plainCause(t`the cluster was put in maintenance mode ${describeRequester(override)}`, {
       remedy: remedy({ command: 'maintenance off', assumption }),
     });
   }
   return model.overrides
-    ? plainCause('the configuration puts the cluster in maintenance mode (maintenance is true)', {
+    ? plainCause(t`the configuration puts the cluster in maintenance mode (maintenance is true)`, {
         remedy: remedy({
-          instructions: 'remove the maintenance setting from the configuration',
+          instructions: t`remove the maintenance setting from the configuration`,
           command: 'edit',
           assumption,
         }),
       })
-    : plainCause('the cluster is in maintenance mode (maintenance-mode is true)', {
-        remedy: remedy({ instructions: 'turn off maintenance mode', assumption }),
+    : plainCause(t`the cluster is in maintenance mode (maintenance-mode is true)`, {
+        remedy: remedy({ instructions: t`turn off maintenance mode`, assumption }),
       });
 }
 
@@ -107,14 +107,14 @@ export function nodeMaintenance({ model }: Pick<PlanIndex, 'model'>, node: strin
   if (override) {
     return {
       say: (nodes: readonly string[]) =>
-        `${listed(nodes)} ${nodes.length > 1 ? 'were' : 'was'} put in maintenance mode ${describeRequester(override)}`,
+        t`${listed(nodes)} ${nodes.length > 1 ? 'were' : 'was'} put in maintenance mode ${describeRequester(override)}`,
       remedy: remedy({ command: `maintenance off ${node}`, assumption }),
     };
   }
-  const say = (nodes: readonly string[]) => `${listed(nodes)} ${nodes.length > 1 ? 'are' : 'is'} in maintenance mode`;
+  const say = (nodes: readonly string[]) => t`${listed(nodes)} ${nodes.length > 1 ? 'are' : 'is'} in maintenance mode`;
   return model.overrides
     ? { say, remedy: remedy({ command: `node unset ${node} maintenance`, assumption }) }
-    : { say, remedy: remedy({ instructions: `take ${node} out of maintenance mode`, assumption }) };
+    : { say, remedy: remedy({ instructions: t`take ${node} out of maintenance mode`, assumption }) };
 }
 
 /**
@@ -123,14 +123,11 @@ export function nodeMaintenance({ model }: Pick<PlanIndex, 'model'>, node: strin
  */
 export function upToDateDataCause(lookup: PlanIndex, resource: string, away: readonly Cause[]): Cause | null {
   const override = overrideOf(lookup, 'promotion', resource);
-  if (!override) return null;
+  if (!override?.node || !override.resource) return null;
   const { node, at } = override;
-  const lost =
-    `bring ${node} back online. Only if it is permanently lost, ` +
-    `allow promotion with outdated data: /run/nyx/programs/drbd-unfence-peer ${override.resource}`;
+  const lost = t`bring ${node} back online. Only if it is permanently lost, allow promotion with outdated data: /run/nyx/programs/drbd-unfence-peer ${override.resource}`;
   return plainCause(
-    `only ${node} has had up-to-date data for ${override.resource} ` +
-      `since ${writtenMomentWords(at)}; the other nodes are outdated`,
+    t`only ${node} has had up-to-date data for ${override.resource} since ${writtenMomentWords(at)}; the other nodes are outdated`,
     { behind: away, remedy: remedy({ instructions: away.length === 0 ? null : lost, command: 'status' }) },
   );
 }

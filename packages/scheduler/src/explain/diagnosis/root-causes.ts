@@ -1,9 +1,10 @@
 /** Root causes that rule out a node: instance limits, negative scores, tickets, node capacity and node health. */
-import { listed } from '@nyx/foundation';
+
+import { listed, t } from '@nyx/foundation';
 import { formatScore } from '../../model/score.ts';
 import type { ResourceAssignment, ScoreContribution } from '../../plan/schedule.ts';
 import { stripInstance } from '../../state/names.ts';
-import { contributionWords } from '../words.ts';
+import { contributionWords, joinClauses } from '../words.ts';
 import { type Cause, plainCause, remedy } from './cause.ts';
 import type { PlanIndex } from './plan-index.ts';
 
@@ -21,13 +22,12 @@ export const plannedNodes = (lookup: PlanIndex, resource: string, role?: string)
 
 /** Returns the cause "no location constraint allows the resource on the node" in an opt-in cluster. */
 export function notAllowed({ model }: PlanIndex, { resource, top }: ResourceAssignment, node: string): Cause {
-  const setting = model.overrides === undefined ? 'symmetric-cluster is false' : 'opt-in is true';
+  const setting = model.overrides === undefined ? t`symmetric-cluster is false` : t`opt-in is true`;
   return {
     key: `${resource} is not allowed`,
     nodes: [node],
     say: (nodes) =>
-      `the cluster runs a resource only where a constraint allows it (${setting}), ` +
-      `and none allows ${stripInstance(resource)} on ${listed(nodes)}`,
+      t`the cluster runs a resource only where a constraint allows it (${setting}), and none allows ${stripInstance(resource)} on ${listed(nodes)}`,
     remedy: remedy({
       command: `constraint add locate ${top} prefer ${node}`,
       assumption: 'set cluster symmetric-cluster=true',
@@ -48,13 +48,12 @@ export function belowZero(
   behind: readonly Cause[],
 ): Cause {
   return plainCause(
-    `the total score of ${node} is negative (${formatScore(sum)}), ` +
-      `so ${stripInstance(resource)} will not run there even if no other node is available`,
+    t`the total score of ${node} is negative (${formatScore(sum)}), so ${stripInstance(resource)} will not run there even if no other node is available`,
     {
       behind,
       isWeighed: true,
       remedy: remedy({
-        instructions: `to keep ${node} as a last resort, give the other nodes a positive score instead of giving it a negative one`,
+        instructions: t`to keep ${node} as a last resort, give the other nodes a positive score instead of giving it a negative one`,
       }),
     },
   );
@@ -67,14 +66,14 @@ export function belowZero(
 export const asScored = ({ resource }: ResourceAssignment, node: string, part: ScoreContribution): Cause => ({
   ...plainCause(`${stripInstance(resource)} ${contributionWords(part)}`),
   nodes: [node],
-  say: (nodes) => `${stripInstance(resource)} is banned from ${listed(nodes)}: ${contributionWords(part)}`,
+  say: (nodes) => t`${stripInstance(resource)} is banned from ${listed(nodes)}: ${contributionWords(part)}`,
 });
 
 export function enoughInstances(lookup: PlanIndex, { resource, top }: ResourceAssignment): Cause {
   const clone = lookup.cloneOf(resource);
   const max = clone?.meta['clone-max'];
-  const limit = max === undefined ? '' : ` (${lookup.nameOf('clone-max')} is ${max})`;
-  return plainCause(`${top} already has its maximum number of instances${limit}`, {
+  const limit = max === undefined ? '' : t` (${lookup.nameOf('clone-max')} is ${max})`;
+  return plainCause(t`${top} already has its maximum number of instances${limit}`, {
     remedy: max === undefined ? null : remedy({ assumption: `set ${top} clone-max=${Number(max) + 1}` }),
     isOutscored: true,
   });
@@ -83,13 +82,13 @@ export function enoughInstances(lookup: PlanIndex, { resource, top }: ResourceAs
 export function ticketNotHeld({ model }: PlanIndex, ticket: string, resource: string): Cause {
   const state = model.tickets.find(({ id }) => id === ticket);
   const constraint = model.constraints.tickets.find((each) => each.ticket === ticket);
-  const named = constraint === undefined ? '' : ` (constraint ${constraint.id})`;
+  const named = constraint === undefined ? '' : t` (constraint ${constraint.id})`;
   const sentence = state?.granted
-    ? `${resource} requires ticket ${ticket}${named}, which is in standby`
-    : `${resource} requires ticket ${ticket}${named}, which is not granted to this cluster`;
+    ? t`${resource} requires ticket ${ticket}${named}, which is in standby`
+    : t`${resource} requires ticket ${ticket}${named}, which is not granted to this cluster`;
   return plainCause(sentence, {
     remedy: remedy({
-      instructions: state?.granted ? null : `grant ${ticket} to this cluster after the other site has released it`,
+      instructions: state?.granted ? null : t`grant ${ticket} to this cluster after the other site has released it`,
       command: `ticket ${state?.granted ? 'activate' : 'grant'} ${ticket}`,
       assumption: `ticket ${ticket} ${state?.granted ? 'active' : 'granted'}`,
     }),
@@ -105,15 +104,17 @@ export function insufficientCapacityCause(lookup: PlanIndex, { resource }: Resou
   const short = Object.entries(needs).flatMap(([name, amount]) => {
     const size = lookup.node(node)?.utilization?.[name] ?? 0;
     const free = size - others.reduce((sum, each) => sum + (neededBy(lookup, each.resource)[name] ?? 0), 0);
-    return free < amount ? [`${amount} ${name} but ${node} has only ${Math.max(0, free)} of ${size} free`] : [];
+    return free < amount
+      ? [
+          t`${stripInstance(resource)} needs ${amount} ${name} but ${node} has only ${Math.max(0, free)} of ${size} free`,
+        ]
+      : [];
   });
   const sentence =
-    short.length === 0
-      ? `${stripInstance(resource)} needs more capacity than the node has free`
-      : `${stripInstance(resource)} needs ${listed(short)}`;
+    short.length === 0 ? t`${stripInstance(resource)} needs more capacity than the node has free` : joinClauses(short);
   return plainCause(sentence, {
     remedy: remedy({
-      instructions: `move other resources off the node, or lower the utilization of ${stripInstance(resource)}`,
+      instructions: t`move other resources off the node, or lower the utilization of ${stripInstance(resource)}`,
     }),
   });
 }
@@ -125,9 +126,9 @@ function neededBy(lookup: PlanIndex, resource: string): Readonly<Record<string, 
 
 /** Returns the cause "the node is still fabric-fenced": unfencing has not restored its access. */
 export const fabricFencedCause = (node: string, reason: string): Cause =>
-  plainCause(`${node} is fabric-fenced: ${reason}`, {
+  plainCause(t`${node} is fabric-fenced: ${reason}`, {
     remedy: remedy({
-      instructions: `fix the problem that prevents unfencing ${node}; unfencing is retried automatically`,
+      instructions: t`fix the problem that prevents unfencing ${node}; unfencing is retried automatically`,
       command: 'status',
     }),
   });
@@ -137,10 +138,10 @@ export function unhealthyNodeCause(lookup: PlanIndex, node: string, strategy: st
   const bad = Object.entries({ ...attributes, ...transientAttributes }).filter(
     ([name, value]) => name.startsWith('#health') && value !== 'green' && !(Number(value) >= 0),
   );
-  const words = bad.map(([name, value]) => `${name} of ${node} is ${value}`);
-  return plainCause(`${listed(words)}, and node-health-strategy is ${strategy}`, {
+  const words = bad.map(([name, value]) => t`${name} of ${node} is ${value}`);
+  return plainCause(t`${joinClauses(words)}, and node-health-strategy is ${strategy}`, {
     remedy: remedy({
-      instructions: `fix the health problem on ${node}`,
+      instructions: t`fix the health problem on ${node}`,
       assumption: bad[0] ? `set ${node} ${bad[0][0]}=green` : null,
     }),
   });

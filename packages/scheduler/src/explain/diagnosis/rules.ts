@@ -1,5 +1,6 @@
 /** Describes the rules of location constraints: their conditions, and the values that make them match on a node. */
-import { listed } from '@nyx/foundation';
+
+import { listed, t } from '@nyx/foundation';
 import type { LocationConstraint, LocationRule } from '../../model/constraint.ts';
 import type {
   AttributeCondition,
@@ -11,57 +12,57 @@ import type {
 } from '../../model/rule.ts';
 import { holds, type RuleContext } from '../../rules/evaluate.ts';
 import type { Remedy } from '../reasons.ts';
-import { momentWords } from '../words.ts';
+import { joinClauses, momentWords } from '../words.ts';
 import { attributeCauses } from './attribute-sources.ts';
 import { type Cause, plainCause, remedy } from './cause.ts';
 import { nodeUnavailableCause } from './nodes.ts';
 import type { PlanIndex } from './plan-index.ts';
 import { upToDateDataCause } from './requests.ts';
 
-const COMPARISONS: Readonly<Record<AttributeCondition['comparison'], string>> = {
-  lt: 'is less than',
-  lte: 'is at most',
-  gt: 'is more than',
-  gte: 'is at least',
-  eq: 'is',
-  ne: 'is not',
-  defined: 'is set',
-  notDefined: 'is not set',
+const COMPARISONS: Readonly<Record<AttributeCondition['comparison'], (value: string) => string>> = {
+  lt: (value) => t`less than ${value}`,
+  lte: (value) => t`at most ${value}`,
+  gt: (value) => t`more than ${value}`,
+  gte: (value) => t`at least ${value}`,
+  eq: (value) => value,
+  ne: (value) => t`not ${value}`,
+  defined: () => t`set`,
+  notDefined: () => t`not set`,
 };
 
-const nameOf = (attribute: string): string => (attribute === '#uname' ? 'the node name' : attribute);
+const nameOf = (attribute: string): string => (attribute === '#uname' ? t`the node name` : attribute);
 
-function attributeWords({ attribute, comparison, value }: AttributeCondition): string {
-  return [nameOf(attribute), COMPARISONS[comparison], value].filter((word) => word !== undefined).join(' ');
-}
+const acceptedValues = ({ comparison, value = '' }: AttributeCondition): string => COMPARISONS[comparison](value);
+
+const operatorWords = (kind: CombinedCondition['kind']): string => (kind === 'and' ? t` and ` : t` or `);
 
 const rangeWords = (name: string, { from, to }: CalendarRange): string =>
-  from === to ? `${name} ${from}` : `${name} ${from ?? ''} to ${to ?? ''}`;
+  from === to ? `${name} ${from}` : t`${name} ${from ?? ''} to ${to ?? ''}`;
 
 const specWords = (spec: DateSpec): string =>
   listed(Object.entries(spec).map(([name, range]) => rangeWords(name, range as CalendarRange)));
 
 function dateWords({ operation, startMs, endMs, spec }: DateCondition): string {
-  const after = startMs === undefined ? null : `after ${momentWords(startMs)}`;
-  const before = endMs === undefined ? null : `before ${momentWords(endMs)}`;
-  if (operation === 'date-spec') return `the current UTC time matches ${specWords(spec ?? {})}`;
-  return `the time is ${[after, before].filter((words) => words !== null).join(' and ')}`;
+  const [start, end] = [momentWords(startMs ?? 0), momentWords(endMs ?? 0)];
+  if (operation === 'date-spec') return t`the current UTC time matches ${specWords(spec ?? {})}`;
+  if (endMs === undefined) return t`the time is after ${start}`;
+  return startMs === undefined ? t`the time is before ${end}` : t`the time is after ${start} and before ${end}`;
 }
 
 /** Describes a rule condition as a clause that can follow "where". */
 export function conditionWords(condition: Condition): string {
   switch (condition.kind) {
     case 'attribute':
-      return attributeWords(condition);
+      return t`${nameOf(condition.attribute)} is ${acceptedValues(condition)}`;
     case 'date':
       return dateWords(condition);
     case 'and':
     case 'or':
-      return oneAttributeWords(condition) ?? condition.parts.map(conditionWords).join(` ${condition.kind} `);
+      return oneAttributeWords(condition) ?? condition.parts.map(conditionWords).join(operatorWords(condition.kind));
     case 'resource':
-      return `the agent is ${[condition.class, condition.provider, condition.type].filter(Boolean).join(':')}`;
+      return t`the agent is ${[condition.class, condition.provider, condition.type].filter(Boolean).join(':')}`;
     default:
-      return `the operation is ${condition.name}`;
+      return t`the operation is ${condition.name}`;
   }
 }
 
@@ -76,10 +77,10 @@ function oneAttributeWords({ kind, parts }: CombinedCondition): string | null {
   if (comparisons.some(({ attribute }) => attribute !== first.attribute)) return null;
   const name = nameOf(first.attribute);
   if (kind === 'and' && comparisons.every(({ comparison }) => comparison === 'ne')) {
-    return `${name} is neither ${comparisons.map(({ value }) => value).join(' nor ')}`;
+    return t`${name} is neither ${comparisons.map(({ value }) => value).join(t` nor `)}`;
   }
-  const asked = comparisons.map((each) => attributeWords(each).slice(`${name} is `.length));
-  return `${name} is ${asked.join(` ${kind} `)}`;
+  const asked = comparisons.map(acceptedValues);
+  return t`${name} is ${asked.join(operatorWords(kind))}`;
 }
 
 const contextOn = (lookup: PlanIndex, node: string): RuleContext => ({
@@ -106,8 +107,8 @@ export function describeMatchingValues(lookup: PlanIndex, condition: Condition, 
   const attributes = new Set(grounds.flatMap((each) => (each.kind === 'attribute' ? [each.attribute] : [])));
   attributes.delete('#uname');
   const values = [...attributes].map((attribute) => valueWords(lookup, attribute, nodes));
-  const dated = grounds.some(({ kind }) => kind === 'date') ? [`it is now ${momentWords(lookup.model.nowMs)}`] : [];
-  return listed([...values, ...dated]);
+  const dated = grounds.some(({ kind }) => kind === 'date') ? [t`it is now ${momentWords(lookup.model.nowMs)}`] : [];
+  return joinClauses([...values, ...dated]);
 }
 
 function valueWords(lookup: PlanIndex, attribute: string, nodes: readonly string[]): string {
@@ -116,8 +117,11 @@ function valueWords(lookup: PlanIndex, attribute: string, nodes: readonly string
     const value = lookup.attribute(node, attribute);
     byValue.set(value, [...(byValue.get(value) ?? []), node]);
   }
-  const places = [...byValue].map(([value, own]) => `${value === null ? 'not set' : value} on ${listed(own)}`);
-  return `${attribute} is ${places.join(' and ')}`;
+  return joinClauses(
+    [...byValue].map(([value, own]) =>
+      value === null ? t`${attribute} is not set on ${listed(own)}` : t`${attribute} is ${value} on ${listed(own)}`,
+    ),
+  );
 }
 
 /**
@@ -150,17 +154,20 @@ export function forbiddingRule(
   if (only) return onlyOn(lookup, constraint, only, promotion);
   const where = conditionWords(rule.condition);
   const isTimed = attributesIn(rule.condition).length === 0;
-  const link = isTimed ? 'while' : 'where';
-  const ban = promotion
-    ? `constraint ${id} bans ${resource} from being promoted ${link} ${where}`
-    : `constraint ${id} bans ${resource} from ${isTimed ? 'every node' : 'nodes'} ${link} ${where}`;
+  const promotionBan = isTimed
+    ? t`constraint ${id} bans ${resource} from being promoted while ${where}`
+    : t`constraint ${id} bans ${resource} from being promoted where ${where}`;
+  const placementBan = isTimed
+    ? t`constraint ${id} bans ${resource} from every node while ${where}`
+    : t`constraint ${id} bans ${resource} from nodes where ${where}`;
+  const ban = promotion ? promotionBan : placementBan;
   const grounds = groundsOf(lookup, rule.condition, node);
   const read = new Set(grounds.flatMap((each) => (each.kind === 'attribute' ? [each.attribute] : [])));
   return {
     key: `rule ${id} ${where}`,
     nodes: [node],
     say: (nodes) =>
-      [ban, describeMatchingValues(lookup, rule.condition, nodes)].filter((clause) => clause !== '').join('; '),
+      joinClauses([ban, describeMatchingValues(lookup, rule.condition, nodes)].filter((clause) => clause !== '')),
     remedy: otherValue(lookup, rule.condition, grounds, node),
     behind: [...read].flatMap((attribute) => attributeCauses(lookup, attribute, node)),
     isEverywhere: isTimed,
@@ -177,11 +184,11 @@ function onlyOn(
   const claim = promotion ? upToDateDataCause(lookup, resource, away) : null;
   if (claim) return claim;
   const names = listed(only);
-  const guard =
-    'the replication software adds this kind of constraint when other nodes may ' +
-    `have outdated data: remove it only if ${names} is permanently lost`;
-  const what = promotion ? 'be promoted' : 'run';
-  return plainCause(`constraint ${id} allows ${resource} to ${what} only on ${names}`, {
+  const guard = t`the replication software adds this kind of constraint when other nodes may have outdated data: remove it only if ${names} is permanently lost`;
+  const sentence = promotion
+    ? t`constraint ${id} allows ${resource} to be promoted only on ${names}`
+    : t`constraint ${id} allows ${resource} to run only on ${names}`;
+  return plainCause(sentence, {
     behind: [...away, ...(promotion ? [plainCause(guard)] : [])],
   });
 }

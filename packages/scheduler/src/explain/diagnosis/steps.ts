@@ -1,9 +1,11 @@
 /** Lists the planned actions on a resource, each with its purpose and the actions that it waits for. */
+
+import { listed, t } from '@nyx/foundation';
 import type { OrderConstraint } from '../../model/constraint.ts';
 import type { GraphAction, Schedule } from '../../plan/schedule.ts';
 import { purposeOf } from '../purposes.ts';
 import type { ActionReason } from '../reasons.ts';
-import { actionWords } from '../words.ts';
+import { actionWords, operationWords } from '../words.ts';
 import type { PlanIndex } from './plan-index.ts';
 
 /** An index of the transition graph for finding the real (non-pseudo) actions that precede an action. */
@@ -82,9 +84,9 @@ export function stepsOf(lookup: PlanIndex, ids: ReadonlySet<string>): readonly A
 export function orderWords(lookup: PlanIndex, resource: string): readonly string[] {
   return lookup.model.constraints.orders.flatMap((order) => {
     if ('sets' in order) {
-      const all = order.sets.map(({ resources }) => resources.join(' and '));
+      const all = order.sets.map(({ resources }) => listed(resources));
       const isNamed = order.sets.some(({ resources }) => resources.some((id) => lookup.refersTo(id, resource)));
-      return isNamed ? [`constraint ${order.id}: ${all.join(', then ')}`] : [];
+      return isNamed ? [t`constraint ${order.id}: ${all.join(t`, then `)}`] : [];
     }
     const isNamed = lookup.refersTo(order.first, resource) || lookup.refersTo(order.then, resource);
     return isNamed ? [simpleOrder(order)] : [];
@@ -94,12 +96,16 @@ export function orderWords(lookup: PlanIndex, resource: string): readonly string
 const OPPOSITE = { start: 'stop', stop: 'start', promote: 'demote', demote: 'promote' } as const;
 
 function simpleOrder({ id, first, firstAction, then, thenAction, kind, symmetrical }: OrderConstraint): string {
+  const [before, after] = [operationWords(firstAction), operationWords(thenAction)];
   if (kind === 'serialize') {
-    return `constraint ${id}: ${firstAction} ${first} and ${thenAction} ${then} never run at the same time`;
+    return t`constraint ${id}: ${before} ${first} and ${after} ${then} never run at the same time`;
   }
-  const both = kind === 'optional' ? ', if both are scheduled' : '';
-  const undoing = [`${OPPOSITE[thenAction]} ${then}`, `${OPPOSITE[firstAction]} ${first}`];
-  const isReversed = symmetrical ?? true;
-  const back = isReversed ? `; in reverse, ${undoing.join(', then ')}` : `; ${undoing.join(' and ')} in any order`;
-  return `constraint ${id}: ${firstAction} ${first}, then ${thenAction} ${then}${both}${back}`;
+  const forward =
+    kind === 'optional'
+      ? t`constraint ${id}: ${before} ${first}, then ${after} ${then}, if both are scheduled`
+      : t`constraint ${id}: ${before} ${first}, then ${after} ${then}`;
+  const [undoThen, undoFirst] = [operationWords(OPPOSITE[thenAction]), operationWords(OPPOSITE[firstAction])];
+  return (symmetrical ?? true)
+    ? t`${forward}; in reverse, ${undoThen} ${then}, then ${undoFirst} ${first}`
+    : t`${forward}; ${undoThen} ${then} and ${undoFirst} ${first} in any order`;
 }

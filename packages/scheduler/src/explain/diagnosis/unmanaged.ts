@@ -1,5 +1,5 @@
 /** Explains why the cluster takes no action on a resource: it is unmanaged or blocked, or its failure is ignored. */
-import { listed } from '@nyx/foundation';
+import { listed, t } from '@nyx/foundation';
 import type { ResourceAssignment } from '../../plan/schedule.ts';
 import { stripInstance } from '../../state/names.ts';
 import { resourceActivity } from '../../status/resource-activity.ts';
@@ -38,7 +38,7 @@ export function explainInaction(lookup: PlanIndex, resource: string): Inaction |
   if (first) {
     const { resource: name, node } = first.failure;
     return {
-      sentence: `${name} has failed on ${node} and will not be recovered`,
+      sentence: t`${name} has failed on ${node} and will not be recovered`,
       causes: mergeCauses([...whyUnmanaged(lookup, first.member), failureCause(first.failure)]),
     };
   }
@@ -61,7 +61,7 @@ function onFail(lookup: PlanIndex, { resource, last }: NodeFailure): string {
   const named = own?.kind === 'primitive' ? own.operations.filter(({ name }) => name === last?.operation) : [];
   const operation = named.find(({ intervalMs }) => intervalMs === last?.intervalMs) ?? named[0];
   const setting = operation?.onFail ?? lookup.model.operationDefaults?.onFail;
-  return setting === undefined ? '' : `its ${last?.operation} operation has on-fail=${setting}`;
+  return setting === undefined ? '' : t`its ${last?.operation ?? 'monitor'} operation has on-fail=${setting}`;
 }
 
 function ignoredFailure(lookup: PlanIndex, members: readonly ResourceAssignment[]): Inaction | null {
@@ -71,10 +71,10 @@ function ignoredFailure(lookup: PlanIndex, members: readonly ResourceAssignment[
     const found = failureOn(lookup, resource, failure.node);
     if (!found) continue;
     return {
-      sentence: `${found.resource} has failed on ${failure.node}, and the failure is ignored`,
+      sentence: t`${found.resource} has failed on ${failure.node}, and the failure is ignored`,
       causes: [
-        plainCause(onFail(lookup, found) || 'the failed operation has on-fail=ignore', {
-          remedy: remedy({ instructions: `change on-fail if the cluster should recover ${found.resource}` }),
+        plainCause(onFail(lookup, found) || t`the failed operation has on-fail=ignore`, {
+          remedy: remedy({ instructions: t`change on-fail if the cluster should recover ${found.resource}` }),
         }),
         failureCause(found),
       ],
@@ -99,7 +99,7 @@ export function whyUnmanaged(lookup: PlanIndex, member: ResourceAssignment): rea
   );
   if (pin) {
     const behind = unmanaged(lookup, pin.dependent);
-    return [plainCause(`${pin.dependent} needs it on ${pin.node} and cannot be stopped`, { behind })];
+    return [plainCause(t`${pin.dependent} needs it on ${pin.node} and cannot be stopped`, { behind })];
   }
   if (!blocked) return [withoutFencing()];
   const twice = multipleActiveBlock(lookup, member);
@@ -109,8 +109,8 @@ export function whyUnmanaged(lookup: PlanIndex, member: ResourceAssignment): rea
   if (need && failures.length === 0) return [ticketNotHeld(lookup, need.ticket, stripInstance(resource))];
   return failures.map((failure) => {
     const setting = onFail(lookup, failure);
-    const why = setting === '' ? 'without fencing the cluster cannot confirm that the resource has stopped' : setting;
-    return plainCause(`${why}, so an operator must intervene`, { behind: [failureCause(failure)] });
+    const why = setting === '' ? t`without fencing the cluster cannot confirm that the resource has stopped` : setting;
+    return plainCause(t`${why}, so an operator must intervene`, { behind: [failureCause(failure)] });
   });
 }
 
@@ -127,10 +127,10 @@ function multipleActiveBlock(lookup: PlanIndex, member: ResourceAssignment): Cau
   if (!twice) return null;
   const base = stripInstance(twice.resource);
   return plainCause(
-    `${base} was found running on ${listed(twice.currentNodes.toSorted())}, and multiple-active is block`,
+    t`${base} was found running on ${listed(twice.currentNodes.toSorted())}, and multiple-active is block`,
     {
       remedy: remedy({
-        instructions: `stop ${base} manually on all nodes but one, then probe it again`,
+        instructions: t`stop ${base} manually on all nodes but one, then probe it again`,
         command: `cleanup ${base}`,
       }),
     },
@@ -138,6 +138,6 @@ function multipleActiveBlock(lookup: PlanIndex, member: ResourceAssignment): Cau
 }
 
 const withoutFencing = (): Cause =>
-  plainCause('fencing is enabled but no fence device is configured, so no resource is started or stopped', {
-    remedy: remedy({ instructions: 'configure a fence device' }),
+  plainCause(t`fencing is enabled but no fence device is configured, so no resource is started or stopped`, {
+    remedy: remedy({ instructions: t`configure a fence device` }),
   });

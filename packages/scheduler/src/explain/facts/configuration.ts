@@ -2,6 +2,7 @@
  * Lists the facts about settings: meta attributes, operations, utilization, resource defaults, cluster options, and the
  * absence of a fence device.
  */
+import { listed, t } from '@nyx/foundation';
 import type { ClusterModel } from '../../model/cluster-model.ts';
 import { type ClusterOptions, DEFAULT_OPTIONS } from '../../model/options.ts';
 import type { OperationModel, ResourceModel } from '../../model/resource.ts';
@@ -40,7 +41,7 @@ const metaFacts = (resource: ResourceModel): readonly Fact[] =>
   Object.entries(resource.meta).map(([name, value]) => ({
     id: `meta ${name} of ${resource.id}`,
     kind: SHAPE.has(name) ? ('shape' as const) : ('meta' as const),
-    sentence: `${name} of ${resource.id} is ${value}`,
+    sentence: t`${name} of ${resource.id} is ${value}`,
     resources: [resource.id],
     nodes: [],
     without: (model: ClusterModel) =>
@@ -51,7 +52,7 @@ const defaultFacts = (model: ClusterModel): readonly Fact[] =>
   Object.entries(model.resourceDefaults ?? {}).map(([name, value]) => ({
     id: `default ${name}`,
     kind: 'default' as const,
-    sentence: `the default of ${name} is ${value}`,
+    sentence: t`the default of ${name} is ${value}`,
     resources: [],
     nodes: [],
     without: (changed: ClusterModel) => ({
@@ -67,7 +68,7 @@ function utilizationFacts(resource: ResourceModel): readonly Fact[] {
     {
       id: `utilization of ${resource.id}`,
       kind: 'utilization',
-      sentence: `${resource.id} needs ${needs.join(' and ')} of node capacity`,
+      sentence: t`${resource.id} needs ${listed(needs)} of node capacity`,
       resources: [resource.id],
       nodes: [],
       without: (model) => changeResource(model, resource.id, (each) => ({ ...each, utilization: {} })),
@@ -90,7 +91,7 @@ function operationFacts(resource: ResourceModel): readonly Fact[] {
       .map((setting) => ({
         id: `${SETTINGS[setting]} of ${operation.name} ${index} of ${resource.id}`,
         kind: 'operation-setting' as const,
-        sentence: `${SETTINGS[setting]} of ${resource.id}'s ${operation.name} is ${operation[setting]}`,
+        sentence: t`${SETTINGS[setting]} of ${resource.id}'s ${operation.name} is ${String(operation[setting])}`,
         resources: [resource.id],
         nodes: [],
         without: (model: ClusterModel) =>
@@ -111,7 +112,7 @@ const fencingLevelFacts = (model: ClusterModel): readonly Fact[] =>
   (model.fencingLevels ?? []).map(({ target, level }) => ({
     id: `fencing-level ${level} of ${target}`,
     kind: 'fencing-level' as const,
-    sentence: `${target} has fencing level ${level}`,
+    sentence: t`${target} has fencing level ${level}`,
     resources: [],
     nodes: [target],
     without: (changed: ClusterModel) => ({
@@ -126,7 +127,7 @@ function optionFacts(model: ClusterModel): readonly Fact[] {
     .map((name) => ({
       id: `option ${optionName(name)}`,
       kind: 'option' as const,
-      sentence: `option ${optionName(name)} is ${model.options[name]}`,
+      sentence: t`option ${optionName(name)} is ${String(model.options[name])}`,
       resources: [],
       nodes: [],
       without: (changed: ClusterModel) => withDefault(changed, name),
@@ -153,7 +154,7 @@ function noFenceDevice(model: ClusterModel, resources: readonly ResourceModel[])
     {
       id: 'no-fence-device',
       kind: 'no-fence-device',
-      sentence: 'no fence device is configured',
+      sentence: t`no fence device is configured`,
       resources: [],
       nodes: [],
       without: (changed) => ({ ...changed, fenceDevices: withSomeDevice(changed) }),

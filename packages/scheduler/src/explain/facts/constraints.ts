@@ -1,4 +1,6 @@
 /** Lists the facts about constraints and tickets. Each constraint is one fact, even if it has resource sets. */
+
+import { t } from '@nyx/foundation';
 import type { ClusterModel } from '../../model/cluster-model.ts';
 import type {
   ColocationConstraint,
@@ -11,6 +13,7 @@ import type {
   TicketConstraint,
 } from '../../model/constraint.ts';
 import { formatScore, INFINITY } from '../../model/score.ts';
+import { operationWords } from '../words.ts';
 import type { Fact, FactKind } from './fact.ts';
 
 interface Described {
@@ -23,14 +26,14 @@ export function constraintFacts(model: ClusterModel): readonly Fact[] {
   const { locations, colocations, orders, tickets } = model.constraints;
   return [
     ...unheldTickets(model),
-    ...listed('locations', 'location', locations, describeLocation),
-    ...listed('colocations', 'colocation', colocations, describeColocation),
-    ...listed('orders', 'order', orders, describeOrder),
-    ...listed('tickets', 'ticket-constraint', tickets, describeTicket),
+    ...sectionFacts('locations', 'location', locations, describeLocation),
+    ...sectionFacts('colocations', 'colocation', colocations, describeColocation),
+    ...sectionFacts('orders', 'order', orders, describeOrder),
+    ...sectionFacts('tickets', 'ticket-constraint', tickets, describeTicket),
   ];
 }
 
-function listed<Constraint extends { readonly id: string }>(
+function sectionFacts<Constraint extends { readonly id: string }>(
   section: keyof ConstraintsModel,
   kind: FactKind,
   constraints: readonly Constraint[],
@@ -59,19 +62,19 @@ function listed<Constraint extends { readonly id: string }>(
   });
 }
 
-const inRole = (role: string | undefined): string => (role === undefined || role === 'Started' ? '' : ` as ${role}`);
+const inRole = (role: string | undefined): string => (role === undefined || role === 'Started' ? '' : t` as ${role}`);
 
 function describeLocation({ id, resource, node, score = 0, rules, role }: LocationConstraint): Described {
   const what = `${resource}${inRole(role)}`;
   if (rules || node === undefined) {
-    return { sentence: `constraint ${id} uses a rule to decide where ${what} may run`, resources: [resource] };
+    return { sentence: t`constraint ${id} uses a rule to decide where ${what} may run`, resources: [resource] };
   }
   const sentence =
     score <= -INFINITY
-      ? `constraint ${id} bans ${what} from ${node}`
+      ? t`constraint ${id} bans ${what} from ${node}`
       : score < 0
-        ? `constraint ${id} avoids ${node} for ${what} (${score})`
-        : `constraint ${id} prefers ${node} for ${what} (${formatScore(score)})`;
+        ? t`constraint ${id} avoids ${node} for ${what} (${score})`
+        : t`constraint ${id} prefers ${node} for ${what} (${formatScore(score)})`;
   return { sentence, resources: [resource], nodes: [node] };
 }
 
@@ -81,16 +84,14 @@ function describeColocation(constraint: ColocationConstraint | ColocationSetCons
   const { id } = constraint;
   if ('sets' in constraint) {
     const resources = resourcesOf(constraint.sets);
-    return { sentence: `constraint ${id} colocates ${resources.join(', ')}`, resources };
+    return { sentence: t`constraint ${id} colocates ${resources.join(', ')}`, resources };
   }
   const { dependent, dependentRole, primary, primaryRole, score } = constraint;
   const strength = Math.abs(score) >= INFINITY ? '' : ` (${score})`;
   const sentence =
     score < 0
-      ? `constraint ${id} keeps ${dependent}${inRole(dependentRole)} away from ` +
-        `${primary}${inRole(primaryRole)}${strength}`
-      : `constraint ${id} colocates ${dependent}${inRole(dependentRole)} with ` +
-        `${primary}${inRole(primaryRole)}${strength}`;
+      ? t`constraint ${id} keeps ${dependent}${inRole(dependentRole)} away from ${primary}${inRole(primaryRole)}${strength}`
+      : t`constraint ${id} colocates ${dependent}${inRole(dependentRole)} with ${primary}${inRole(primaryRole)}${strength}`;
   return { sentence, resources: [dependent, primary] };
 }
 
@@ -98,18 +99,18 @@ function describeOrder(constraint: OrderConstraint | OrderSetConstraint): Descri
   const { id } = constraint;
   if ('sets' in constraint) {
     const resources = resourcesOf(constraint.sets);
-    return { sentence: `constraint ${id} orders ${resources.join(', ')}`, resources };
+    return { sentence: t`constraint ${id} orders ${resources.join(', ')}`, resources };
   }
   const { first, firstAction, then, thenAction } = constraint;
   return {
-    sentence: `constraint ${id} requires ${first} to ${firstAction} before ${then} may ${thenAction}`,
+    sentence: t`constraint ${id} requires ${first} to ${operationWords(firstAction)} before ${then} may ${operationWords(thenAction)}`,
     resources: [first, then],
   };
 }
 
 function describeTicket({ id, ticket, resource, role }: TicketConstraint): Described {
   return {
-    sentence: `constraint ${id} makes ${resource}${inRole(role)} depend on ticket ${ticket}`,
+    sentence: t`constraint ${id} makes ${resource}${inRole(role)} depend on ticket ${ticket}`,
     resources: [resource],
   };
 }
@@ -124,7 +125,7 @@ function unheldTickets(model: ClusterModel): readonly Fact[] {
       {
         id: `ticket ${id}`,
         kind: 'ticket' as const,
-        sentence: ticket?.granted ? `ticket ${id} is in standby` : `ticket ${id} is not granted`,
+        sentence: ticket?.granted ? t`ticket ${id} is in standby` : t`ticket ${id} is not granted`,
         resources: model.constraints.tickets.filter((each) => each.ticket === id).map((each) => each.resource),
         nodes: [],
         without: (changed: ClusterModel): ClusterModel => ({

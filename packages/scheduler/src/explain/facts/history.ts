@@ -2,14 +2,15 @@
  * Lists the facts from the operation history: failures, active and promoted resources, in-flight actions and missing
  * probes.
  */
+
+import { t } from '@nyx/foundation';
 import { judgeResult } from '../../history/result.ts';
 import type { ClusterModel } from '../../model/cluster-model.ts';
 import type { InFlightAction, OperationRecord, ResourceHistory } from '../../model/history.ts';
-import { formatScore } from '../../model/score.ts';
 import type { Schedule } from '../../plan/schedule.ts';
 import { allRecordsOf } from '../../state/history-index.ts';
 import { stripInstance } from '../../state/names.ts';
-import { resultWords } from '../words.ts';
+import { operationWords, resultWords } from '../words.ts';
 import type { Fact } from './fact.ts';
 
 /** Returns the history facts of the model. `plan` supplies the current state of each resource. */
@@ -69,11 +70,17 @@ function describeFailure(model: ClusterModel, node: string, resource: string): s
   const count = model.failCounts
     .filter((entry) => isOf(entry, node, resource))
     .reduce((sum, entry) => Math.min(1_000_000, sum + entry.count), 0);
-  const times =
-    count === 0 ? '' : count >= 1_000_000 ? ' fatally' : count === 1 ? ' once' : ` ${formatScore(count)} times`;
+  const sentence = failCountWords(resource, node, count);
   const last = failed.toSorted((left, right) => right.callId - left.callId)[0];
-  const how = last ? ` (${last.operation}: ${resultWords(last)})` : '';
-  return `${resource} failed${times} on ${node}${how}`;
+  return last ? `${sentence} (${operationWords(last.operation)}: ${resultWords(last)})` : sentence;
+}
+
+function failCountWords(resource: string, node: string, count: number): string {
+  if (count === 0) return t`${resource} failed on ${node}`;
+  if (count === 1) return t`${resource} failed once on ${node}`;
+  return count >= 1_000_000
+    ? t`${resource} failed fatally on ${node}`
+    : t`${resource} failed ${count} times on ${node}`;
 }
 
 function inFlightFact(action: InFlightAction, index: number): Fact {
@@ -82,7 +89,10 @@ function inFlightFact(action: InFlightAction, index: number): Fact {
   return {
     id: `in-flight ${index} ${what} on ${action.node}`,
     kind: 'in-flight',
-    sentence: `${what} on ${action.node} is in progress`,
+    sentence:
+      action.resource === undefined
+        ? t`fencing of ${action.node} is in progress`
+        : t`${operationWords(action.kind)} of ${action.resource} on ${action.node} is in progress`,
     resources: action.resource === undefined ? [] : [stripInstance(action.resource)],
     nodes: [action.node],
     without: (model) => ({ ...model, inFlight: model.inFlight.filter((each) => !same(each)) }),
@@ -103,7 +113,7 @@ function parameterFacts(model: ClusterModel, plan: Schedule): readonly Fact[] {
     .map(({ node, resource }) => ({
       id: `parameters of ${resource} on ${node}`,
       kind: 'parameters' as const,
-      sentence: `${resource} was started on ${node} with parameters that may differ from the current ones`,
+      sentence: t`${resource} was started on ${node} with parameters that may differ from the current ones`,
       resources: [stripInstance(resource)],
       nodes: [node],
       without: (changed: ClusterModel) => withoutDigests(changed, node, resource),
@@ -153,8 +163,8 @@ function activeFacts(plan: Schedule): readonly Fact[] {
         }),
       });
       return [
-        ...(currentRole === 'Promoted' ? [leave('promoted', `${base} is promoted on ${node}`, STARTED)] : []),
-        leave('active', `${base} is active on ${node}`, FOUND_STOPPED),
+        ...(currentRole === 'Promoted' ? [leave('promoted', t`${base} is promoted on ${node}`, STARTED)] : []),
+        leave('active', t`${base} is active on ${node}`, FOUND_STOPPED),
       ];
     }),
   );
@@ -168,7 +178,7 @@ function unknownFacts(plan: Schedule): readonly Fact[] {
       {
         id: `unknown-state ${resource} on ${node}`,
         kind: 'unknown-state' as const,
-        sentence: `${resource} has not been probed on ${node} yet`,
+        sentence: t`${resource} has not been probed on ${node} yet`,
         resources: [stripInstance(resource)],
         nodes: [node],
         without: (model: ClusterModel) => ({

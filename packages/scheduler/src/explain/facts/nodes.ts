@@ -2,17 +2,18 @@
  * Lists the facts about nodes: loss of quorum, absence, standby, maintenance mode, shutdown, and node attributes that
  * affect scheduling.
  */
+import { t } from '@nyx/foundation';
 import type { ClusterModel } from '../../model/cluster-model.ts';
 import type { NodeModel, NodePresence } from '../../model/node.ts';
 import type { Condition } from '../../model/rule.ts';
 import { configuredTree, type Fact, withoutKey } from './fact.ts';
 
 const PRESENCE_WORDS: Readonly<Record<Exclude<NodePresence, 'member'>, (node: string) => string>> = {
-  joining: (node) => `${node} has not joined yet`,
-  failed: (node) => `${node} has lost its cluster manager`,
-  lost: (node) => `${node} is lost and not fenced`,
-  left: (node) => `${node} is offline`,
-  neverSeen: (node) => `${node} has not been seen since the cluster started`,
+  joining: (node) => t`${node} has not joined yet`,
+  failed: (node) => t`${node} has lost its cluster manager`,
+  lost: (node) => t`${node} is lost and not fenced`,
+  left: (node) => t`${node} is offline`,
+  neverSeen: (node) => t`${node} has not been seen since the cluster started`,
 };
 
 export function nodeFacts(model: ClusterModel): readonly Fact[] {
@@ -26,7 +27,7 @@ function quorumFact(model: ClusterModel): readonly Fact[] {
     {
       id: 'quorum',
       kind: 'quorum',
-      sentence: 'this partition has no quorum',
+      sentence: t`this partition has no quorum`,
       resources: [],
       nodes: [],
       without: (changed) => ({ ...changed, quorate: true }),
@@ -55,21 +56,21 @@ function stateFacts(node: NodeModel): readonly Fact[] {
   if (kind === 'member' && node.presence !== 'member') {
     add('presence', PRESENCE_WORDS[node.presence](name), (each) => ({ ...each, presence: 'member' }));
   }
-  if (node.standby) add('standby', `${name} is in standby`, (each) => ({ ...each, standby: false }));
+  if (node.standby) add('standby', t`${name} is in standby`, (each) => ({ ...each, standby: false }));
   if (node.maintenance || node.remoteState?.maintenance) {
-    add('maintenance', `${name} is in maintenance mode`, (each) => ({
+    add('maintenance', t`${name} is in maintenance mode`, (each) => ({
       ...each,
       maintenance: false,
       ...(each.remoteState ? { remoteState: { ...each.remoteState, maintenance: false } } : {}),
     }));
   }
   if (node.shutdownRequested) {
-    add('leaving', `${name} is shutting down`, (each) => ({ ...each, shutdownRequested: false }));
+    add('leaving', t`${name} is shutting down`, (each) => ({ ...each, shutdownRequested: false }));
   }
   if (node.fenceRequested !== undefined) {
     add(
       'fence-request',
-      `${name} is scheduled for fencing: ${node.fenceRequested}`,
+      t`${name} is scheduled for fencing: ${node.fenceRequested}`,
       ({ fenceRequested: _, ...each }) => each,
     );
   }
@@ -84,8 +85,8 @@ function attributeFacts(node: NodeModel, read: (name: string) => boolean): reado
       id: `attribute ${name} of ${node.name}`,
       kind: 'attribute' as const,
       sentence: name.startsWith(PROMOTION_SCORE)
-        ? `the promotion score of ${name.slice(PROMOTION_SCORE.length)} on ${node.name} is ${value}`
-        : `attribute ${name} of ${node.name} is ${value}`,
+        ? t`the promotion score of ${name.slice(PROMOTION_SCORE.length)} on ${node.name} is ${value}`
+        : t`attribute ${name} of ${node.name} is ${value}`,
       resources: name.startsWith(PROMOTION_SCORE) ? [name.slice(PROMOTION_SCORE.length)] : [],
       nodes: [node.name],
       without: (model: ClusterModel) =>
