@@ -1,5 +1,5 @@
 /** Sets a cluster option by its configuration name (`no-quorum-policy`) and rejects invalid values. */
-import { NyxError, parseDurationMs } from '@nyx/foundation';
+import { NyxError, parseDurationMs, t } from '@nyx/foundation';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import { type ClusterOptions, DEFAULT_OPTIONS } from '../model/options.ts';
 import { parseScore } from '../model/score.ts';
@@ -27,9 +27,9 @@ export function withOption(model: ClusterModel, name: string, text: string): Clu
 
 function readValue(key: keyof ClusterOptions, name: string, text: string): boolean | number | string {
   const refuse = (allowed: string): NyxError =>
-    new NyxError('NYX_SCHEDULER_ASSUMPTION', `invalid value "${text}" for ${name}`, {
+    new NyxError('NYX_SCHEDULER_ASSUMPTION', t`invalid value "${text}" for ${name}`, {
       data: { text },
-      remedy: `Valid values: ${allowed}.`,
+      remedy: t`Valid values: ${allowed}.`,
     });
   const words = WORDS[key];
   if (words) {
@@ -37,10 +37,10 @@ function readValue(key: keyof ClusterOptions, name: string, text: string): boole
     return text;
   }
   if (typeof DEFAULT_OPTIONS[key] === 'boolean') {
-    if (text !== 'true' && text !== 'false') throw refuse('true or false');
+    if (text !== 'true' && text !== 'false') throw refuse(t`true or false`);
     return text === 'true';
   }
   const number = key.endsWith('Ms') ? parseDurationMs(text) : parseScore(text);
-  if (number === null) throw refuse(key.endsWith('Ms') ? 'a duration with a unit' : 'an integer or INFINITY');
+  if (number === null) throw refuse(key.endsWith('Ms') ? t`a duration with a unit` : t`an integer or INFINITY`);
   return number;
 }

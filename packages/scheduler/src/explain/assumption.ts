@@ -1,5 +1,6 @@
 /** Parses a `what-if` assumption such as `node nyx-primary down` and applies it to the cluster model. */
-import { NyxError, nearestWord } from '@nyx/foundation';
+
+import { NyxError, nearestWord, t } from '@nyx/foundation';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { ConstraintsModel } from '../model/constraint.ts';
 import { INFINITY } from '../model/score.ts';
@@ -9,6 +10,7 @@ import { findPrimitive, requireClusterNode, unknownName } from '../simulate/mode
 import { withOption } from './assumed-options.ts';
 import { changeResource, configuredTree } from './facts/fact.ts';
 import { nameInModel } from './setting-names.ts';
+import { operationWords } from './words.ts';
 
 /** The model with an assumption applied, and a sentence that describes the assumption. */
 export interface Assumed {
@@ -29,17 +31,17 @@ const injected = (model: ClusterModel, injection: Injection, sentence: string): 
 });
 
 const NODE_STATES = {
-  up: ['up', (node: string) => `${node} is online with no resources running yet`],
-  down: ['down', (node: string) => `${node} has shut down cleanly`],
-  unclean: ['unclean', (node: string) => `${node} is lost and not fenced`],
-  lost: ['unclean', (node: string) => `${node} is lost and not fenced`],
-  standby: ['standby', (node: string) => `${node} is in standby`],
-  online: ['online', (node: string) => `${node} is not in standby`],
-  unstandby: ['online', (node: string) => `${node} is not in standby`],
-  maintenance: ['maintenance', (node: string) => `${node} is in maintenance mode`],
-  managed: ['managed', (node: string) => `${node} is not in maintenance mode`],
-  leaving: ['shutdown', (node: string) => `${node} is shutting down`],
-  fenced: ['fence', (node: string) => `${node} is scheduled for fencing`],
+  up: ['up', (node: string) => t`${node} is online with no resources running yet`],
+  down: ['down', (node: string) => t`${node} has shut down cleanly`],
+  unclean: ['unclean', (node: string) => t`${node} is lost and not fenced`],
+  lost: ['unclean', (node: string) => t`${node} is lost and not fenced`],
+  standby: ['standby', (node: string) => t`${node} is in standby`],
+  online: ['online', (node: string) => t`${node} is not in standby`],
+  unstandby: ['online', (node: string) => t`${node} is not in standby`],
+  maintenance: ['maintenance', (node: string) => t`${node} is in maintenance mode`],
+  managed: ['managed', (node: string) => t`${node} is not in maintenance mode`],
+  leaving: ['shutdown', (node: string) => t`${node} is shutting down`],
+  fenced: ['fence', (node: string) => t`${node} is scheduled for fencing`],
 } as const;
 
 const TICKET_STATES = ['granted', 'revoked', 'standby', 'active'] as const;
@@ -50,7 +52,7 @@ const FORMS: readonly Form[] = [
     pattern: /^node (?<node>\S+) (?<state>\S+)$/,
     apply: (model, { node = '', state = '' }) => {
       const known = NODE_STATES[state as keyof typeof NODE_STATES];
-      if (!known) throw unknownWord('node state', state, Object.keys(NODE_STATES));
+      if (!known) throw unknownWord(t`node state`, state, Object.keys(NODE_STATES));
       return injected(model, { kind: 'node', node, state: known[0] }, known[1](node));
     },
   },
@@ -68,7 +70,9 @@ const FORMS: readonly Form[] = [
       injected(
         model,
         { kind: 'cleanup', resource, ...(node === undefined ? {} : { node }) },
-        `the failures of ${resource}${node === undefined ? '' : ` on ${node}`} are cleared`,
+        node === undefined
+          ? t`the failures of ${resource} are cleared`
+          : t`the failures of ${resource} on ${node} are cleared`,
       ),
   },
   {
@@ -93,7 +97,7 @@ const FORMS: readonly Form[] = [
       injected(
         model,
         { kind: 'quorum', quorate: state === 'gained' },
-        state === 'gained' ? 'this partition has quorum' : 'this partition has no quorum',
+        state === 'gained' ? t`this partition has quorum` : t`this partition has no quorum`,
       ),
   },
   {
@@ -101,8 +105,8 @@ const FORMS: readonly Form[] = [
     pattern: /^ticket (?<ticket>\S+) (?<state>\S+)$/,
     apply: (model, { ticket = '', state = '' }) => {
       const known = TICKET_STATES.find((word) => word === state);
-      if (!known) throw unknownWord('ticket state', state, TICKET_STATES);
-      return injected(model, { kind: 'ticket', ticket, state: known }, `ticket ${ticket} is ${state}`);
+      if (!known) throw unknownWord(t`ticket state`, state, TICKET_STATES);
+      return injected(model, { kind: 'ticket', ticket, state: known }, t`ticket ${ticket} is ${state}`);
     },
   },
 ];
@@ -132,17 +136,17 @@ function assumeOne(model: ClusterModel, text: string): Assumed {
     const match = pattern.exec(text);
     if (match) return apply(model, match.groups ?? {});
   }
-  throw new NyxError('NYX_SCHEDULER_ASSUMPTION', `"${text}" is not a valid assumption`, {
+  throw new NyxError('NYX_SCHEDULER_ASSUMPTION', t`"${text}" is not a valid assumption`, {
     data: { text },
-    remedy: `Use one of: ${ASSUMPTION_FORMS.join('; ')}.`,
+    remedy: t`Use one of: ${ASSUMPTION_FORMS.join('; ')}.`,
   });
 }
 
 function unknownWord(what: string, word: string, known: readonly string[]): NyxError {
   const nearest = nearestWord(word, known);
-  return new NyxError('NYX_SCHEDULER_ASSUMPTION', `"${word}" is not a valid ${what}`, {
+  return new NyxError('NYX_SCHEDULER_ASSUMPTION', t`"${word}" is not a valid ${what}`, {
     data: { text: word },
-    remedy: nearest === null ? `Use one of: ${known.join(', ')}.` : `Did you mean "${nearest}"?`,
+    remedy: nearest === null ? t`Use one of: ${known.join(', ')}.` : t`Did you mean "${nearest}"?`,
   });
 }
 
@@ -154,7 +158,7 @@ function assumeFailure(model: ClusterModel, resource: string, operation: string,
   return injected(
     model,
     { kind: 'operation', resource, operation, intervalMs, node, exitCode },
-    `${operation} of ${resource} failed on ${node}`,
+    t`${operationWords(operation)} of ${resource} failed on ${node}`,
   );
 }
 
@@ -170,7 +174,9 @@ function assumeMove(model: ClusterModel, resource: string, node: string): Assume
   const others = constraints.locations.filter(({ id }) => id !== location.id);
   return {
     model: { ...model, constraints: { ...constraints, locations: [...others, location] } },
-    sentence: `${resource} is requested to ${isPromotable ? 'be promoted' : 'run'} on ${node}`,
+    sentence: isPromotable
+      ? t`${resource} is requested to be promoted on ${node}`
+      : t`${resource} is requested to run on ${node}`,
   };
 }
 
@@ -193,11 +199,11 @@ function removeConstraint(model: ClusterModel, id: string): Assumed {
     orders: others(constraints.orders),
     tickets: others(constraints.tickets),
   };
-  return { model: { ...model, constraints: changed }, sentence: `constraint ${id} is removed` };
+  return { model: { ...model, constraints: changed }, sentence: t`constraint ${id} is removed` };
 }
 
 function setValue(model: ClusterModel, owner: string, name: string, value: string): Assumed {
-  const sentence = `${name} of ${owner} is ${value}`;
+  const sentence = t`${name} of ${owner} is ${value}`;
   if (owner === 'cluster') return { model: withOption(model, name, value), sentence };
   if (model.nodes.some((node) => node.name === owner)) {
     return injected(model, { kind: 'attribute', node: owner, name, value }, sentence);

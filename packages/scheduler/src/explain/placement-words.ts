@@ -3,7 +3,7 @@
  * only the existing plan. `why.ts` gives a fuller answer that may take many scheduler runs.
  */
 
-import { listed, t } from '@nyx/foundation';
+import { joinClauses, listed, t } from '@nyx/foundation';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import { formatScore } from '../model/score.ts';
 import type { ResourceAssignment, Schedule, ScoreContribution } from '../plan/schedule.ts';
@@ -16,7 +16,7 @@ import { whyNowhere, whyPromotedNowhere } from './diagnosis/places.ts';
 import { PlanIndex } from './diagnosis/plan-index.ts';
 import { plannedNodes } from './diagnosis/root-causes.ts';
 import { whyUnmanaged } from './diagnosis/unmanaged.ts';
-import { contributionWords, joinClauses, operationWords, resultWords } from './words.ts';
+import { contributionWords, operationWords, resultWords } from './words.ts';
 
 /**
  * Explains why the plan assigns the primitive or instance to its node, or to no node. The ID of a cloned primitive
@@ -120,7 +120,7 @@ const causeWords = (causes: readonly Cause[]): string =>
   joinClauses(causesToReasons(causes).map(({ sentence }) => sentence));
 
 const withCauses = (outcome: string, causes: readonly Cause[]): string =>
-  causes.length === 0 ? outcome : `${outcome}: ${causeWords(causes)}`;
+  causes.length === 0 ? outcome : t`${outcome}: ${causeWords(causes)}`;
 
 /** Describes a failure that has not been recovered, such as `monitor failed on alpha: not running`. */
 export function failureWords({ node, operation, ignored }: PresentFailure): string {

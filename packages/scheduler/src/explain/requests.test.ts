@@ -185,7 +185,7 @@ describe('the ability of a service to fail over', () => {
 
   it('is confirmed by why-not if the service only follows another resource', () => {
     expect(whyNot(withData({}), 'nyx-service', THERE).sentence).toBe(
-      `nyx-service could run on ${THERE}, but runs on ${HERE}`,
+      `nyx-service could run on ${THERE}, but it runs on ${HERE}`,
     );
   });
 });

@@ -1,5 +1,5 @@
 /** Formats parts of a plan as text for operators. */
-import { formatDuration, listed, t } from '@nyx/foundation';
+import { formatDuration, inEnglish, listed, t, translated } from '@nyx/foundation';
 import { OCF } from '../history/result.ts';
 import type { OperationRecord } from '../model/history.ts';
 import type { GraphAction, ResourceAssignment, Schedule, ScoreContribution, SummaryEntry } from '../plan/schedule.ts';
@@ -23,10 +23,6 @@ export function momentWords(epochMs: number): string {
 
 /** Formats an ISO 8601 timestamp such as `2026-01-01T12:00:00.000Z` as `2026-01-01 12:00 UTC`. */
 export const writtenMomentWords = (at: string): string => `${at.slice(0, 16).replace('T', ' ')} UTC`;
-
-/** Joins complete clauses into one explanation. */
-export const joinClauses = (clauses: readonly string[]): string =>
-  clauses.length === 0 ? '' : clauses.reduce((first, second) => t`${first}; ${second}`);
 
 const OPERATIONS = new Map(
   Object.entries({
@@ -121,10 +117,10 @@ export function resultWords({
   expectedExitCode,
   exitReason,
 }: Pick<OperationRecord, 'status' | 'exitCode' | 'expectedExitCode' | 'exitReason'>): string {
-  const how = STATUS_WORDS[status]?.() ?? exitCodeWords(exitCode, expectedExitCode);
+  const how = (): string => STATUS_WORDS[status]?.() ?? exitCodeWords(exitCode, expectedExitCode);
   // If the agent gave no reason, the exit reason already starts with the meaning of the exit code. Do not repeat it.
-  if (exitReason?.startsWith(how)) return exitReason;
-  return exitReason ? `${how}, ${exitReason}` : how;
+  if (exitReason?.startsWith(inEnglish(how))) return translated(exitReason);
+  return exitReason ? t`${how()}, ${exitReason}` : how();
 }
 
 /** Describes an exit code. A monitor also fails if it finds a healthy resource in the wrong role. */
@@ -303,7 +299,7 @@ export function reasonWords(reason: string): string {
     const match = pattern.exec(reason);
     if (match) return words(...match.slice(1));
   }
-  return reason;
+  return translated(reason);
 }
 
 /** Describes an action, such as `stop web on node1` or `fence node1 (off)`. */

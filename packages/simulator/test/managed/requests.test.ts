@@ -280,7 +280,7 @@ describe('explanations for blocked resources', () => {
     cluster.ask('node-1', { type: 'standby', nodes: 'all', stopServices: true });
     cluster.settle();
     expect(cluster.core('node-1').state.blocked).toEqual([
-      { resource: 'disk', why: 'it runs nowhere: node-1 and node-2 are in standby' },
+      { resource: 'disk', why: 'node-1 and node-2 are in standby' },
       { resource: 'address', why: 'the resource must run with disk, which runs nowhere' },
       { resource: 'web', why: 'the resource must run with address, which runs nowhere' },
     ]);
@@ -308,6 +308,6 @@ describe('explanations for blocked resources', () => {
         operation.operation === 'start' && operation.resource === 'disk' ? { exitCode: 1, takesEffect: false } : null,
     });
     const [disk] = cluster.core('node-1').state.blocked;
-    expect(disk?.why).toMatch(/^it runs nowhere: disk failed on node-1 \(start: .*; disk failed on node-2 \(start: /);
+    expect(disk?.why).toMatch(/^disk failed on node-1 \(start: .*; disk failed on node-2 \(start: /);
   });
 });

@@ -1,6 +1,6 @@
 /** Explains resource failures: the node, the fail count and the agent's exit reason. */
 
-import { listed, t } from '@nyx/foundation';
+import { inEnglish, listed, t } from '@nyx/foundation';
 import { isProbe, judgeResult, OCF } from '../../history/result.ts';
 import type { OperationRecord } from '../../model/history.ts';
 import { INFINITY, parseScore } from '../../model/score.ts';
@@ -39,12 +39,12 @@ export function failureOn({ model }: PlanIndex, resource: string, node: string):
 export function failureWords({ resource, node, count, last }: NodeFailure): string {
   const failed =
     count > 1 && count < INFINITY ? t`${resource} failed ${count} times on ${node}` : t`${resource} failed on ${node}`;
-  return last ? `${failed} (${operationWords(last.operation)}: ${quoted(last)})` : failed;
+  return last ? t`${failed} (${operationWords(last.operation)}: ${quoted(last)})` : failed;
 }
 
 function quoted({ exitReason, ...record }: OperationRecord): string {
   const words = resultWords(record);
-  return exitReason && exitReason !== words ? `${words}, "${exitReason}"` : words;
+  return exitReason && exitReason !== inEnglish(() => resultWords(record)) ? t`${words}, "${exitReason}"` : words;
 }
 
 /** Returns a failure as a cause. The remedy is to fix the problem first and then clear the failure. */
@@ -121,7 +121,7 @@ function banOfNode(lookup: PlanIndex, failure: NodeFailure): readonly Cause[] {
   if (last?.exitCode === OCF.notConfigured && lookup.model.options.notConfiguredIsFatal) return [];
   const lack = last && LACKS[last.status === 'not-installed' ? OCF.notInstalled : last.exitCode];
   if (!lack) return count > 0 ? [tooManyFailures(lookup, failure)] : [];
-  const how = `${operationWords(isProbe(last) ? 'probe' : last.operation)}: ${quoted(last)}`;
+  const how = t`${operationWords(isProbe(last) ? 'probe' : last.operation)}: ${quoted(last)}`;
   const say = (nodes: readonly string[]): string => t`${resource} cannot run on ${listed(nodes)}: ${lack()} (${how})`;
   return [{ ...failureCause(failure), key: say([]), nodes: [node], say }];
 }

@@ -4,12 +4,11 @@
  * expect.
  */
 
-import { nearestWord, t } from '@nyx/foundation';
+import { joinClauses, nearestWord, t } from '@nyx/foundation';
 import type { ClusterModel } from '../../model/cluster-model.ts';
 import type { LocationConstraint } from '../../model/constraint.ts';
 import { nodeNames } from '../../simulate/model-names.ts';
 import { configuredTree } from '../facts/fact.ts';
-import { joinClauses } from '../words.ts';
 import { allNodes } from './places.ts';
 import type { PlanIndex } from './plan-index.ts';
 import { conditionWords, describeMatchingValues, holdsOn } from './rules.ts';

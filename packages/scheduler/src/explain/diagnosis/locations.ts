@@ -125,5 +125,5 @@ function preference(
       ? t`constraint ${id} avoids ${node} for ${resource}`
       : t`constraint ${id} prefers ${node} for ${resource}`;
   const sentence = condition === null ? wanted : t`${wanted}, where ${condition}`;
-  return constraintCause(id, `${sentence} (${formatScore(score)})`);
+  return constraintCause(id, t`${sentence} (${formatScore(score)})`);
 }

@@ -22,9 +22,9 @@ function unavailabilityOf({ model, plan }: Pick<PlanIndex, 'model' | 'plan'>, na
   const verdict = plan.nodes.find(({ node }) => node === name);
   const node = model.nodes.find((each) => each.name === name);
   if (verdict?.unclean) {
-    const reason = verdict.reason === null ? '' : ` (${reasonWords(verdict.reason)})`;
+    const reason = reasonWords(verdict.reason ?? 'node is unclean');
     const lost = (each: string): Remedy => remedy({ command: 'recover', assumption: `node ${each} up` });
-    return { say: (nodes) => t`${listed(nodes)} must be fenced first${reason}`, remedy: lost };
+    return { say: (nodes) => t`${listed(nodes)} must be fenced first (${reason})`, remedy: lost };
   }
   if (node?.presence === 'joining') {
     return { say: (nodes) => t`${listed(nodes)} ${nodes.length > 1 ? 'have' : 'has'} not joined yet`, remedy: wait };

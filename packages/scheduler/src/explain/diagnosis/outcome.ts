@@ -1,9 +1,8 @@
 /** Describes in one sentence where a resource runs and what the plan will do with it. */
 
-import { listed, t } from '@nyx/foundation';
+import { joinClauses, listed, t } from '@nyx/foundation';
 import type { ResourceAssignment, SummaryEntry, SummaryVerb } from '../../plan/schedule.ts';
 import { stripInstance } from '../../state/names.ts';
-import { joinClauses } from '../words.ts';
 import type { PlanIndex } from './plan-index.ts';
 
 /** The nodes on which a resource runs, and the nodes on which it is promoted. */

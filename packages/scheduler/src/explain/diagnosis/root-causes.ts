@@ -1,10 +1,10 @@
 /** Root causes that rule out a node: instance limits, negative scores, tickets, node capacity and node health. */
 
-import { listed, t } from '@nyx/foundation';
+import { joinClauses, listed, t } from '@nyx/foundation';
 import { formatScore } from '../../model/score.ts';
 import type { ResourceAssignment, ScoreContribution } from '../../plan/schedule.ts';
 import { stripInstance } from '../../state/names.ts';
-import { contributionWords, joinClauses } from '../words.ts';
+import { contributionWords } from '../words.ts';
 import { type Cause, plainCause, remedy } from './cause.ts';
 import type { PlanIndex } from './plan-index.ts';
 

@@ -1,6 +1,6 @@
 /** Describes the rules of location constraints: their conditions, and the values that make them match on a node. */
 
-import { listed, t } from '@nyx/foundation';
+import { joinClauses, listed, t } from '@nyx/foundation';
 import type { LocationConstraint, LocationRule } from '../../model/constraint.ts';
 import type {
   AttributeCondition,
@@ -12,7 +12,7 @@ import type {
 } from '../../model/rule.ts';
 import { holds, type RuleContext } from '../../rules/evaluate.ts';
 import type { Remedy } from '../reasons.ts';
-import { joinClauses, momentWords } from '../words.ts';
+import { momentWords } from '../words.ts';
 import { attributeCauses } from './attribute-sources.ts';
 import { type Cause, plainCause, remedy } from './cause.ts';
 import { nodeUnavailableCause } from './nodes.ts';
