@@ -14,7 +14,6 @@ export const monitoringOf = ({ nodes, resources }: StatusView): MonitoringView =
     isLeaving: false,
     attributes: { rack: `r${id}` },
   })),
-  services: [{ id: 'nyx-service', isAway: resources.some(({ state }) => state === 'failed') }],
   thresholds: resources.map(({ id }, index) => ({ resource: id, failures: index === 0 ? null : 3 })),
   locations: [
     { constraint: '3', resource: 'nyx-service', node: 'nyx-primary', role: null, score: 50 },

@@ -1,5 +1,7 @@
 /** Sample statuses of the reference deployment, used to test screens and schemas. */
 import type { LinkStatus, NodeStatus, ResourceStatus, StatusView } from '@nyx/crm/contract';
+import { withVerdict } from '@nyx/crm/core';
+import { withUnknownVerdict } from '@nyx/crm/verdict';
 
 const link = (index: number, change: Partial<LinkStatus> = {}): LinkStatus => ({
   peer: 'nyx-secondary',
@@ -62,8 +64,53 @@ const service = (change: Partial<ResourceStatus> = {}): ResourceStatus[] =>
     ...change,
   }));
 
-export function healthyStatus(change: Partial<StatusView> = {}): StatusView {
-  return {
+type Facts = Parameters<typeof withVerdict>[0];
+type Health = NonNullable<ReturnType<Facts['assessments']['get']>>['health'];
+
+/** The facts that the manager knows in addition to the status. `health` is that of nyx-service. */
+type Known = Partial<Facts> & { readonly health?: Health };
+
+const OUTAGE = { is: 'down', causeSeq: null, isSudden: true, isUncertain: false, lastUpAgoMs: 0 } as const;
+
+const lostOn = (node: string, error: string): Known => ({
+  health: { ...OUTAGE, node, isUncertain: true, cause: { type: 'node-lost', node, awaitsFencing: true } },
+  warnings: [
+    {
+      code: 'NYX_CLUSTER_FENCING_FAILS',
+      message: `Failover is blocked: ${node} could not be fenced.`,
+      remedy: `If you have verified that ${node} is powered off, run: nyxctl recover`,
+      problem: { kind: 'fencing', severity: 'critical', nodes: [node], causes: [error] },
+    },
+  ],
+});
+
+/** Adds the manager's verdict, for one service that consists of all resources. */
+function assessed(
+  status: Facts['status'],
+  { health = { is: 'up', node: 'nyx-primary' }, ...known }: Known,
+): StatusView {
+  if (status.manager.state === 'down') return withUnknownVerdict(status, 'down');
+  const id = 'nyx-service';
+  const nodes = 'node' in health && health.node ? [health.node] : [];
+  const assessment = { health, nodes, isCritical: true, isPlanned: false, stopped: new Map(), unmanaged: [] };
+  return withVerdict({
+    status,
+    isCurrent: status.manager.state === 'dc' || status.manager.state === 'member',
+    services: [{ id, resources: status.resources.map((each) => each.id), dependencies: [], parts: [id] }],
+    assessments: new Map([[id, assessment]]),
+    takeovers: { gaps: status.takeoverGaps ?? [], successors: new Map(status.takeoverGaps && [[id, 'nyx-secondary']]) },
+    warnings: status.warnings,
+    failures: status.failures,
+    links: [],
+    acknowledgments: [],
+    servicesWith: () => [id],
+    absenceOf: () => null,
+    ...known,
+  });
+}
+
+export function healthyStatus(change: Partial<StatusView> = {}, known: Known = {}): StatusView {
+  const status: Facts['status'] = {
     cluster: 'nyx',
     seenBy: 'nyx-primary',
     at: '2026-01-01T12:00:00.000Z',
@@ -105,104 +152,126 @@ export function healthyStatus(change: Partial<StatusView> = {}): StatusView {
     lastEvent: 41,
     ...change,
   };
+  return { ...assessed(status, known), ...change };
 }
 
 /** A status in which the node named secondary, which ran the service, is lost and cannot be fenced. */
 export const lostUnfencedStatus = (): StatusView =>
-  healthyStatus({
-    quorum: {
-      quorate: true,
-      votes: 1,
-      expectedVotes: 2,
-      twoNode: true,
-      waitingFor: [],
-      reason: '1 of 2 expected votes is present, and two-node needs only 1.',
-    },
-    settled: true,
-    fencing: {
-      enabled: true,
-      devices: [],
-      delay: { ms: 0, origin: 'no device could be slower' },
-      pending: [
+  healthyStatus(
+    {
+      quorum: {
+        quorate: true,
+        votes: 1,
+        expectedVotes: 2,
+        twoNode: true,
+        waitingFor: [],
+        reason: '1 of 2 expected votes is present, and two-node needs only 1.',
+      },
+      settled: true,
+      fencing: {
+        enabled: true,
+        devices: [],
+        delay: { ms: 0, origin: 'no device could be slower' },
+        pending: [
+          {
+            target: 'nyx-secondary',
+            attempt: 0,
+            state: 'no-device',
+            reason: 'nyx-secondary stopped responding and may still be running resources',
+            lastError: null,
+          },
+        ],
+      },
+      nodes: [
+        primary(),
+        secondary({
+          state: 'lost',
+          links: [
+            link(0, { state: 'down', sinceMs: 42_000, roundTripUs: null, flaps: 1 }),
+            link(1, { state: 'down', sinceMs: 42_000, roundTripUs: null, flaps: 1 }),
+          ],
+          pending: 'failover is blocked: no fence device is configured for nyx-secondary',
+        }),
+      ],
+      resources: service({
+        state: 'blocked',
+        node: 'nyx-secondary',
+        activeOn: ['nyx-secondary'],
+        why: 'It may still run on nyx-secondary, which is lost and not fenced.',
+      }),
+      takeoverGaps: null,
+      warnings: [
         {
-          target: 'nyx-secondary',
-          attempt: 0,
-          state: 'no-device',
-          reason: 'nyx-secondary stopped responding and may still be running resources',
-          lastError: null,
+          code: 'NYX_CLUSTER_NO_FENCE_DEVICE',
+          message: 'Failover is blocked: nyx-secondary is lost and has no fence device.',
+          remedy: 'Make sure that it is off, then: nyxctl fence nyx-secondary --confirm=nyx-secondary',
         },
       ],
     },
-    nodes: [
-      primary(),
-      secondary({
-        state: 'lost',
-        links: [
-          link(0, { state: 'down', sinceMs: 42_000, roundTripUs: null, flaps: 1 }),
-          link(1, { state: 'down', sinceMs: 42_000, roundTripUs: null, flaps: 1 }),
-        ],
-        pending: 'failover is blocked: no fence device is configured for nyx-secondary',
-      }),
-    ],
-    resources: service({
-      state: 'blocked',
-      node: 'nyx-secondary',
-      activeOn: ['nyx-secondary'],
-      why: 'It may still run on nyx-secondary, which is lost and not fenced.',
-    }),
-    takeoverGaps: null,
-    warnings: [
-      {
-        code: 'NYX_CLUSTER_NO_FENCE_DEVICE',
-        message: 'Failover is blocked: nyx-secondary is lost and has no fence device.',
-        remedy: 'Make sure that it is off, then: nyxctl fence nyx-secondary --confirm=nyx-secondary',
-      },
-    ],
-  });
+    lostOn('nyx-secondary', 'no device can fence it'),
+  );
 
 export const linkDownStatus = (): StatusView =>
-  healthyStatus({
-    nodes: [
-      primary(),
-      secondary({ links: [link(0, { state: 'down', sinceMs: 12_400, roundTripUs: null, flaps: 2 }), link(1)] }),
-    ],
-  });
+  healthyStatus(
+    {
+      nodes: [
+        primary(),
+        secondary({ links: [link(0, { state: 'down', sinceMs: 12_400, roundTripUs: null, flaps: 2 }), link(1)] }),
+      ],
+    },
+    { links: [{ link: 0, nodes: ['nyx-primary', 'nyx-secondary'], since: '2026-01-01T11:59:47.600Z' }] },
+  );
 
 export const failedResourceStatus = (): StatusView =>
-  healthyStatus({
-    settled: false,
-    resources: service().map((resource) =>
-      resource.id === 'res_nginx'
-        ? {
-            ...resource,
-            state: 'failed',
-            operation: 'start on nyx-primary',
-            failCounts: { 'nyx-primary': 2 },
-            why: 'It failed 2 times on nyx-primary and moves after the third.',
-          }
-        : resource.id === 'res_mattermost'
-          ? { ...resource, state: 'stopped', node: null, activeOn: [], why: 'It waits for res_nginx in its group.' }
-          : resource,
-    ),
-    failures: [
-      {
-        resource: 'res_nginx',
-        node: 'nyx-primary',
-        operation: 'monitor',
-        exitCode: 7,
-        reason: 'not running: the main process ended',
-        at: '2026-01-01T11:58:30.000Z',
+  healthyStatus(
+    {
+      settled: false,
+      resources: service().map((resource) =>
+        resource.id === 'res_nginx'
+          ? {
+              ...resource,
+              state: 'failed',
+              operation: 'start on nyx-primary',
+              failCounts: { 'nyx-primary': 2 },
+              why: 'It failed 2 times on nyx-primary and moves after the third.',
+            }
+          : resource.id === 'res_mattermost'
+            ? { ...resource, state: 'stopped', node: null, activeOn: [], why: 'It waits for res_nginx in its group.' }
+            : resource,
+      ),
+      failures: [
+        {
+          resource: 'res_nginx',
+          node: 'nyx-primary',
+          operation: 'monitor',
+          exitCode: 7,
+          reason: 'not running: the main process ended',
+          at: '2026-01-01T11:58:30.000Z',
+        },
+        {
+          resource: 'res_nginx',
+          node: 'nyx-primary',
+          operation: 'start',
+          exitCode: 1,
+          reason: 'nginx: [emerg] bind() to 0.0.0.0:80 failed (98: Address already in use)',
+          at: '2026-01-01T11:59:56.000Z',
+        },
+      ],
+    },
+    {
+      health: {
+        ...OUTAGE,
+        node: null,
+        cause: {
+          type: 'failed',
+          resource: 'res_nginx',
+          node: 'nyx-primary',
+          operation: 'start',
+          reason: 'nginx: [emerg] bind() to 0.0.0.0:80 failed (98: Address already in use)',
+        },
       },
-      {
-        resource: 'res_nginx',
-        node: 'nyx-primary',
-        operation: 'start',
-        exitCode: 1,
-        reason: 'nginx: [emerg] bind() to 0.0.0.0:80 failed (98: Address already in use)',
-        at: '2026-01-01T11:59:56.000Z',
-      },
-    ],
-  });
+    },
+  );
 
 /** The manager is down, so the status has only the ring's information. */
 export const managerDownStatus = (): StatusView =>
@@ -256,59 +325,62 @@ export const divergedStatus = (): StatusView =>
 
 /** A node is being fenced while the service moves. */
 export const failoverStatus = (): StatusView =>
-  healthyStatus({
-    seenBy: 'nyx-secondary',
-    dc: 'nyx-secondary',
-    settled: false,
-    quorum: {
-      quorate: true,
-      votes: 1,
-      expectedVotes: 2,
-      twoNode: true,
-      waitingFor: [],
-      reason: '1 of 2 expected votes is present, and two-node needs only 1.',
-    },
-    fencing: {
-      enabled: true,
-      devices: [
-        { id: 'power-primary', agent: 'fence_ipmilan', targets: ['nyx-primary'], state: 'failing', lastOffMs: 1850 },
-        {
-          id: 'power-secondary',
-          agent: 'fence_ipmilan',
-          targets: ['nyx-secondary'],
-          state: 'working',
-          lastOffMs: 1920,
-        },
-      ],
-      delay: { ms: 2150, origin: 'the slowest recent off of power-secondary, 1.9 s, and 250 ms of detection skew' },
-      pending: [
-        {
-          target: 'nyx-primary',
-          attempt: 2,
-          state: 'retrying',
-          reason: 'nyx-primary stopped responding and may still be running resources',
-          lastError: 'fence_ipmilan: connection to 10.0.9.1 timed out',
-        },
-      ],
-    },
-    nodes: [
-      primary({
-        state: 'fencing',
-        dc: false,
-        links: [
-          link(0, { peer: 'nyx-primary', state: 'down', sinceMs: 3100, roundTripUs: null, flaps: 1 }),
-          link(1, { peer: 'nyx-primary', state: 'down', sinceMs: 3100, roundTripUs: null, flaps: 1 }),
+  healthyStatus(
+    {
+      seenBy: 'nyx-secondary',
+      dc: 'nyx-secondary',
+      settled: false,
+      quorum: {
+        quorate: true,
+        votes: 1,
+        expectedVotes: 2,
+        twoNode: true,
+        waitingFor: [],
+        reason: '1 of 2 expected votes is present, and two-node needs only 1.',
+      },
+      fencing: {
+        enabled: true,
+        devices: [
+          { id: 'power-primary', agent: 'fence_ipmilan', targets: ['nyx-primary'], state: 'failing', lastOffMs: 1850 },
+          {
+            id: 'power-secondary',
+            agent: 'fence_ipmilan',
+            targets: ['nyx-secondary'],
+            state: 'working',
+            lastOffMs: 1920,
+          },
         ],
-        pending: 'nyx-primary is being fenced with power-primary (attempt 2)',
+        delay: { ms: 2150, origin: 'the slowest recent off of power-secondary, 1.9 s, and 250 ms of detection skew' },
+        pending: [
+          {
+            target: 'nyx-primary',
+            attempt: 2,
+            state: 'retrying',
+            reason: 'nyx-primary stopped responding and may still be running resources',
+            lastError: 'fence_ipmilan: connection to 10.0.9.1 timed out',
+          },
+        ],
+      },
+      nodes: [
+        primary({
+          state: 'fencing',
+          dc: false,
+          links: [
+            link(0, { peer: 'nyx-primary', state: 'down', sinceMs: 3100, roundTripUs: null, flaps: 1 }),
+            link(1, { peer: 'nyx-primary', state: 'down', sinceMs: 3100, roundTripUs: null, flaps: 1 }),
+          ],
+          pending: 'nyx-primary is being fenced with power-primary (attempt 2)',
+        }),
+        secondary({ dc: true, links: [] }),
+      ],
+      resources: service({
+        state: 'unknown',
+        why: 'It was last seen on nyx-primary, which is being fenced; then it starts on nyx-secondary.',
       }),
-      secondary({ dc: true, links: [] }),
-    ],
-    resources: service({
-      state: 'unknown',
-      why: 'It was last seen on nyx-primary, which is being fenced; then it starts on nyx-secondary.',
-    }),
-    takeoverGaps: null,
-  });
+      takeoverGaps: null,
+    },
+    lostOn('nyx-primary', 'fence_ipmilan: connection to 10.0.9.1 timed out'),
+  );
 
 /** One replica is resynchronizing, and the replicas of another volume are in split brain. */
 export const replicasDifferStatus = (): StatusView => {

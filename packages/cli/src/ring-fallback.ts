@@ -3,6 +3,7 @@
  * quorum.
  */
 import type { LinkStatus, NodeState, NodeStatus, StatusView, Warning } from '@nyx/crm/contract';
+import { withUnknownVerdict } from '@nyx/crm/verdict';
 import type { NyxError } from '@nyx/foundation';
 import type { RingStatus } from '@nyx/membership/client';
 
@@ -75,11 +76,12 @@ function refusalWarning({ peer, reason, cause }: RingStatus['refusedPeers'][numb
 export function statusOfRing(ring: RingStatus, error: NyxError, at: string): StatusView {
   const { quorum, self } = ring.membership;
   const { quorate, votes, expectedVotes, twoNode, waitingFor } = quorum;
-  return {
+  const reason = whyAway(ring, error);
+  const status: Omit<StatusView, 'verdict' | 'services'> = {
     cluster: ring.cluster,
     seenBy: self.name,
     at,
-    manager: { state: 'down', reason: whyAway(ring, error) },
+    manager: { state: 'down', reason },
     quorum: { quorate, votes, expectedVotes, twoNode, waitingFor: [...waitingFor], reason: quorum.reason },
     dc: null,
     settled: false,
@@ -95,4 +97,5 @@ export function statusOfRing(ring: RingStatus, error: NyxError, at: string): Sta
     warnings: ring.refusedPeers.map(refusalWarning),
     lastEvent: 0,
   };
+  return withUnknownVerdict(status, reason === STARTING ? 'starting' : 'down');
 }

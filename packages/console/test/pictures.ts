@@ -33,6 +33,8 @@ export const picture = (change: Partial<StatusView> = {}): StatusView => ({
   cluster: 'nyx',
   seenBy: 'beta',
   at: '2026-12-21T03:00:00.000Z',
+  verdict: { state: 'healthy', severity: 'ok', headline: 'shop is running on alpha.', takeover: null, problems: [] },
+  services: [],
   manager: { state: 'member', reason: '' },
   quorum: { quorate: true, votes: 2, expectedVotes: 2, twoNode: true, waitingFor: [], reason: '' },
   dc: 'alpha',

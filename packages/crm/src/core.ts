@@ -37,4 +37,5 @@ export { MANAGER_GROUP } from './io/ring-session.ts';
 export { type LogWrite, StateLog } from './io/state-log.ts';
 export { messageOf, type StoredEntry } from './reporting/catalog.ts';
 export { renderPhrase } from './reporting/phrases.ts';
+export { withVerdict } from './status/verdict/verdict.ts';
 export { whatIfQuestion } from './status/witness-what-if.ts';

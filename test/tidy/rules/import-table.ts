@@ -11,7 +11,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   agents: ['@nyx/foundation*'],
   witness: ['@nyx/foundation*'],
   crm: ['@nyx/foundation*', '@nyx/scheduler*', '@nyx/membership/client'],
-  api: ['@nyx/foundation*', '@nyx/crm/contract'],
+  api: ['@nyx/foundation*', '@nyx/crm/contract', '@nyx/crm/verdict'],
   doctor: [
     '@nyx/witness',
     '@nyx/foundation*',
@@ -45,6 +45,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     '@nyx/crm/joining',
     '@nyx/crm/planning',
     '@nyx/crm/redactor',
+    '@nyx/crm/verdict',
     '@nyx/scheduler',
     // `nyxctl` imports these to inspect a host on which Nyx is not running.
     '@nyx/agents',

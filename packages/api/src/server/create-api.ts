@@ -61,6 +61,8 @@ const PARAMETER_LENGTH_MAX = 3 * 255;
 
 const SHARED_SCHEMAS = [
   contract.StatusView,
+  contract.ClusterVerdict,
+  contract.ServiceStatus,
   contract.NodeStatus,
   contract.LinkStatus,
   contract.InstanceStatus,

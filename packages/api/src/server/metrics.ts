@@ -214,14 +214,17 @@ function witnessMetrics({ state, castingVote, nodes }: WitnessStatus): string[] 
 }
 
 /** Returns the service-level metrics: whether each service is down, and whether it would survive a node failure. */
-function serviceMetrics({ nodes, takeoverGaps }: StatusView, { services }: MonitoringView): string[] {
+function serviceMetrics({ nodes, takeoverGaps, services }: StatusView): string[] {
   const gaps = takeoverGaps ?? [];
   return [
     family(
       'nyx_service_down',
       'gauge',
       '1 if a service (top-level resource) should be running and is known to be down; 0 otherwise.',
-      services.map(({ id, isAway }) => [{ service: id }, Number(isAway)]),
+      services.map(({ id, state, severity }) => [
+        { service: id },
+        Number(severity === 'critical' && (state === 'down' || state === 'unknown')),
+      ]),
     ),
     family(
       'nyx_takeover_missing',
@@ -252,7 +255,7 @@ export function formatMetrics(input: MetricsInput): string {
   const expiresMs = certificateExpires === null ? Number.NaN : Date.parse(certificateExpires);
   return `${[
     ...clusterMetrics(status),
-    ...serviceMetrics(status, monitoring),
+    ...serviceMetrics(status),
     ...memberMetrics(status, states),
     ...linkMetrics(status),
     ...fencingMetrics(status, counts),

@@ -14,6 +14,7 @@ import type {
   StatusView,
   Warning,
 } from '@nyx/crm/contract';
+import { withLocalWarnings } from '@nyx/crm/verdict';
 import type { MonotonicClock } from '@nyx/foundation';
 import type { Invitations } from '../access/invitations.ts';
 import type { Tokens } from '../access/tokens.ts';
@@ -60,7 +61,5 @@ export type RoutePlugin = FastifyPluginAsyncTypebox<RouteOptions>;
 
 /** Returns the cluster status with the API's own warnings added. */
 export function statusOf({ service, warnings }: Pick<RouteOptions, 'service' | 'warnings'>): StatusView {
-  const status = service.status();
-  const more = warnings();
-  return more.length === 0 ? status : { ...status, warnings: [...status.warnings, ...more] };
+  return withLocalWarnings(service.status(), warnings());
 }

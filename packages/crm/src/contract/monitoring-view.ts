@@ -29,8 +29,6 @@ export interface MonitoringView {
   /** The local node's ring id as `representative/sequence`; null until the ring has reported a membership. */
   readonly ring: string | null;
   readonly nodes: readonly MonitoredNode[];
-  /** The top-level resources. `isAway` is true if the resource should be running and is known to be down. */
-  readonly services: readonly { readonly id: string; readonly isAway: boolean }[];
   /** For each primitive, the number of failures on a node after which it moves away; null if there is no limit. */
   readonly thresholds: readonly { readonly resource: string; readonly failures: number | null }[];
   /**

@@ -6,6 +6,7 @@
  */
 import { type Static, Type } from 'typebox';
 import type { Override } from './overrides.ts';
+import type { ClusterVerdict, ServiceStatus } from './verdict.ts';
 import type { WitnessStatus } from './witness-status.ts';
 
 const Nullable = <Schema extends Parameters<typeof Type.Union>[0][number]>(schema: Schema) =>
@@ -296,6 +297,8 @@ export const StatusView = Type.Object(
     cluster: Type.String(),
     seenBy: Type.String({ description: 'The node that handled the request.' }),
     at: Type.String({ format: 'date-time' }),
+    verdict: Type.Ref('ClusterVerdict'),
+    services: Type.Array(Type.Ref('ServiceStatus')),
     manager: Type.Object({
       state: Type.Union([
         Type.Literal('dc', { description: 'This node is the DC.' }),
@@ -359,6 +362,8 @@ export const StatusView = Type.Object(
 export interface StatusView
   extends Omit<
     Static<typeof StatusView>,
+    | 'verdict'
+    | 'services'
     | 'overrides'
     | 'fencing'
     | 'witness'
@@ -370,6 +375,8 @@ export interface StatusView
     | 'failures'
     | 'warnings'
   > {
+  verdict: ClusterVerdict;
+  services: ServiceStatus[];
   overrides: Override[];
   fencing: FencingStatus;
   witness?: WitnessStatus;

@@ -32,9 +32,7 @@ export interface StatusSources {
 
 export function localStatus(sources: StatusSources): StatusView {
   try {
-    const view = statusView(statusInputOf(sources));
-    // A frozen cluster must not claim that failover is ready.
-    return sources.freeze.isFrozen ? { ...view, takeoverGaps: null } : view;
+    return statusView(statusInputOf(sources));
   } catch (error) {
     if (!sources.freeze.isFrozen) throw error;
     // The status must report the fault even if the scheduler fails on this state.
@@ -65,6 +63,7 @@ function inputWithoutPlan(sources: StatusSources): StatusInput {
     localRole: localRole.state,
     localRoleReason: localRole.reason,
     isCurrent: inSync,
+    isFrozen: freeze.isFrozen,
     state,
     partitionRole: inSync ? partitionRole : 'non-primary',
     agreement,

@@ -1,5 +1,5 @@
 /** The phrases that explain why a resource is blocked or cannot fail over. */
-import { listed } from '@nyx/foundation';
+import { listed, t } from '@nyx/foundation';
 import { RESOURCE_EVENTS } from './resource-events.ts';
 import type { Names, With } from './template.ts';
 
@@ -72,6 +72,11 @@ export const RESOURCE_PHRASES = {
     `Check the log on ${node} for the cause, such as a full disk: journalctl -u nyxd -n 20`,
 
   // Why no failover is possible
+  'pinned-to-node': ({ resource, node }: With<'resource' | 'node'>) =>
+    t`location constraints allow ${resource} only on ${node}`,
+  'failed-on-successors': ({ resource, nodes }: With<'resource'> & { nodes: Names }) =>
+    t`${resource} cannot run on ${listed(nodes)} until its failures there are cleared`,
+  'no-successor': ({ resource }: With<'resource'>) => t`no other node is currently eligible for ${resource}`,
   'no-other-node': () => 'there is no other node',
   'no-usable-device': ({ node }: With<'node'>) => `no usable fence device is configured for ${node}`,
   'successors-unreachable': ({ nodes }: { nodes: Names }) => `clients cannot reach ${listed(nodes)}`,

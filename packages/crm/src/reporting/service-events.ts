@@ -1,9 +1,9 @@
 /** The events that operators are alerted to by default: whether the services run, and whether they could fail over. */
-import { listed } from '@nyx/foundation';
+import { listed, t } from '@nyx/foundation';
 import { type Static, Type } from 'typebox';
 import { Phrase, renderPhrase } from './phrases.ts';
 import { describeUnavailable, type UnavailableNode } from './resource-phrases.ts';
-import { type EventOf, event, isOrAre, type Names } from './template.ts';
+import { type EventOf, event, type Names } from './template.ts';
 
 /** A takeover gap as it is replicated. The status shows it with its reason rendered. */
 export const RecordedGap = Type.Object({ node: Type.String(), resources: Type.Array(Type.String()), why: Phrase });
@@ -27,53 +27,88 @@ export type OutageCause = Readonly<
     }
 >;
 
-function describeCause(cause: OutageCause): string {
+/** Describes the cause of an outage of `count` resources, in whole sentences. */
+export function describeOutageCause(cause: OutageCause, count: number): string {
   switch (cause.type) {
     case 'replica-frozen':
-      return `${renderPhrase(cause.reason)}. ${renderPhrase(cause.remedy)}.`;
+      return t`${renderPhrase(cause.reason)}. ${renderPhrase(cause.remedy)}.`;
     case 'unreachable':
-      return `Clients cannot reach ${cause.node}: ${cause.reason}.`;
+      return t`Clients cannot reach ${cause.node}: ${cause.reason}.`;
+    // These sentences do not say where the resources ran, because some may only depend on a resource of that node.
     case 'node-lost':
       return cause.awaitsFencing
-        ? `It was running on ${cause.node}, which is not responding and has not been fenced yet. If ${cause.node} is powered off, run: nyxctl recover.`
-        : `It was running on ${cause.node}, which is not responding.`;
+        ? t`${cause.node} is not responding and has not been fenced yet. If ${cause.node} is powered off, run: nyxctl recover.`
+        : t`${cause.node} is not responding.`;
     case 'awaits-witness':
-      return `${cause.node} is absent, and the witness has not allowed its peer to continue alone. Check the witness, and run on both nodes: nyxctl status.`;
+      return t`${cause.node} is absent, and the witness has not allowed its peer to continue alone. Check the witness, and run on both nodes: nyxctl status.`;
     case 'awaits-watchdog':
-      return `It was running on ${cause.node}, which is not responding. Nyx takes over when the watchdog of ${cause.node} has expired.`;
+      return t`${cause.node} is not responding. Nyx takes over when the watchdog of ${cause.node} has expired.`;
     case 'failed':
       return cause.operation === 'monitor'
-        ? `${cause.resource} failed on ${cause.node}: ${cause.reason}.`
-        : `${cause.resource} failed to ${cause.operation} on ${cause.node}: ${cause.reason}.`;
-    case 'no-node':
-      return `No node can run it: ${cause.nodes.map(describeUnavailable).join(', ')}.`;
-    case 'stopped': {
-      const { lastNode: node, lastNodeState: state, startingOn } = cause;
-      const blockedBy = cause.blockedBy && renderPhrase(cause.blockedBy);
-      const but = node !== null && state !== null ? `, but ${describeUnavailable({ node, state })}` : '';
-      const last = node === null ? 'It has never been started.' : `It was running on ${node}${but}.`;
-      if (startingOn !== null) return `${last} It is starting on ${startingOn}.`;
-      return blockedBy === null ? last : `${last} ${blockedBy.charAt(0).toUpperCase()}${blockedBy.slice(1)}.`;
+        ? t`${cause.resource} failed on ${cause.node}: ${cause.reason}.`
+        : t`${cause.resource} failed to ${cause.operation} on ${cause.node}: ${cause.reason}.`;
+    case 'no-node': {
+      const nodes = cause.nodes.map(describeUnavailable).join(', ');
+      return count === 1 ? t`No node can run it: ${nodes}.` : t`No node can run them: ${nodes}.`;
     }
+    case 'stopped':
+      return [describeLastNode(cause, count === 1), ...describeProspect(cause, count === 1)].join(' ');
   }
+}
+
+type StopCause = Extract<OutageCause, { type: 'stopped' }>;
+
+function describeLastNode({ lastNode: node, lastNodeState: state }: StopCause, isOne: boolean): string {
+  if (node === null) return isOne ? t`It has never been started.` : t`They have never been started.`;
+  if (state === null) return isOne ? t`It was running on ${node}.` : t`They were running on ${node}.`;
+  const obstacle = describeUnavailable({ node, state });
+  return isOne ? t`It was running on ${node}, but ${obstacle}.` : t`They were running on ${node}, but ${obstacle}.`;
+}
+
+function describeProspect({ startingOn, blockedBy }: StopCause, isOne: boolean): readonly string[] {
+  if (startingOn !== null)
+    return [isOne ? t`It is starting on ${startingOn}.` : t`They are starting on ${startingOn}.`];
+  if (blockedBy === null) return [];
+  const reason = renderPhrase(blockedBy);
+  return [isOne ? t`Reason: ${reason}.` : t`One of them is blocked: ${reason}.`];
+}
+
+/** Describes the first causes. A pronoun stands for all resources, so only one cause may use it. */
+function describeCauses(causes: readonly OutageCause[], count: number): string {
+  const stops = causes.filter((cause) => cause.type === 'stopped');
+  const specific = causes.filter(({ type }) => type !== 'stopped').map((cause) => describeOutageCause(cause, count));
+  const stop = stops.find(({ startingOn, blockedBy }) => startingOn ?? blockedBy) ?? stops[0];
+  if (specific.length > 0 || !stop) return [...new Set(specific)].slice(0, REASONS_MAX).join(' ');
+  if (stops.every(({ lastNode }) => lastNode === stop.lastNode)) return describeOutageCause(stop, count);
+  const unavailable = stops.flatMap(({ lastNode: node, lastNodeState: state }) =>
+    node && state ? t`${describeUnavailable({ node, state })}.` : [],
+  );
+  return [...new Set(unavailable), ...describeProspect({ ...stop, startingOn: null }, false)].join(' ');
 }
 
 /** Rounds to one unit: `6 seconds`, `3 minutes`. */
 function roundedDuration(ms: number): string {
   const seconds = Math.round(ms / 1000);
-  const [count, unit] =
-    seconds < 120
-      ? [seconds, 'second']
-      : seconds < 7200
-        ? [Math.round(seconds / 60), 'minute']
-        : [Math.round(seconds / 3600), 'hour'];
-  return `${count} ${unit}${count === 1 ? '' : 's'}`;
+  if (seconds < 120) return seconds === 1 ? t`1 second` : t`${seconds} seconds`;
+  return seconds < 7200 ? t`${Math.round(seconds / 60)} minutes` : t`${Math.round(seconds / 3600)} hours`;
 }
 
 function describeDowntime(ms: number | null, isEstimated: boolean): string {
-  if (ms === null) return 'The downtime is unknown.';
-  const time = ms < 1000 ? 'less than a second' : `${isEstimated ? 'about ' : ''}${roundedDuration(ms)}`;
-  return isEstimated ? `Estimated downtime: ${time}.` : `Clients got no response for ${time}.`;
+  if (ms === null) return t`The downtime is unknown.`;
+  if (ms === 0) return t`There was no outage.`;
+  if (ms < 1000)
+    return isEstimated
+      ? t`Estimated downtime: less than a second.`
+      : t`Clients got no response for less than a second.`;
+  const time = roundedDuration(ms);
+  return isEstimated ? t`Estimated downtime: about ${time}.` : t`Clients got no response for ${time}.`;
+}
+
+function describeReturn(services: Names, nodes: Names, wasDown: boolean): string {
+  const [names, places, isOne] = [listed(services), listed(nodes), services.length === 1];
+  if (nodes.length === 0) return isOne ? t`${names} is running again.` : t`${names} are running again.`;
+  if (!wasDown) return isOne ? t`${names} is running on ${places}.` : t`${names} are running on ${places}.`;
+  return isOne ? t`${names} is running again on ${places}.` : t`${names} are running again on ${places}.`;
 }
 
 /** An alert may be read on a phone, so it gives only the first reasons. */
@@ -83,37 +118,31 @@ export const SERVICE_EVENTS = {
   'service-down': event<{ services: Names; isCertain: boolean; causes: readonly OutageCause[] }>(
     'service-down',
     ({ services, isCertain, causes }) => {
-      const all = [...new Set(causes.map(describeCause))];
-      // Resources that were lost together can differ only in a sentence at the end, such as where they are starting.
-      const isRepeated = (reason: string): boolean => all.some((other) => other.startsWith(`${reason} `));
-      const reasons = all.filter((reason) => !isRepeated(reason)).slice(0, REASONS_MAX);
-      return `${listed(services)} ${isCertain ? isOrAre(services) : 'may be'} down. ${reasons.join(' ')}`;
+      const names = listed(services);
+      const certain = services.length === 1 ? t`${names} is down.` : t`${names} are down.`;
+      return `${isCertain ? certain : t`${names} may be down.`} ${describeCauses(causes, services.length)}`.trim();
     },
   ),
   'service-back': event<{ services: Names; nodes: Names; downtimeMs: number | null; isEstimated: boolean }>(
     'service-back',
-    ({ services, nodes, downtimeMs, isEstimated }) => {
-      const where = nodes.length === 0 ? '' : ` on ${listed(nodes)}`;
-      return downtimeMs === 0
-        ? `${listed(services)} ${isOrAre(services)} running${where}. There was no outage.`
-        : `${listed(services)} ${isOrAre(services)} running again${where}. ${describeDowntime(downtimeMs, isEstimated)}`;
-    },
+    ({ services, nodes, downtimeMs, isEstimated }) =>
+      `${describeReturn(services, nodes, downtimeMs !== 0)} ${describeDowntime(downtimeMs, isEstimated)}`,
   ),
   'redundancy-lost': event<{ gaps: readonly RecordedGap[] }>('redundancy-lost', ({ gaps }) =>
     gaps
       .slice(0, REASONS_MAX)
       .map(
         ({ node, resources, why }) =>
-          `No failover is possible for ${listed(resources)} on ${node}: ${renderPhrase(why)}.`,
+          t`No failover is possible for ${listed(resources)} on ${node}: ${renderPhrase(why)}.`,
       )
       .join(' '),
   ),
-  'redundancy-back': event('redundancy-back', () => 'Failover is possible again.'),
+  'redundancy-back': event('redundancy-back', () => t`Failover is possible again.`),
   'witness-lost': event<{ reason: Phrase; consequence: Phrase }>(
     'witness-lost',
-    ({ reason, consequence }) => `${renderPhrase(reason)}. Until that is fixed, ${renderPhrase(consequence)}.`,
+    ({ reason, consequence }) => t`${renderPhrase(reason)}. Until that is fixed, ${renderPhrase(consequence)}.`,
   ),
-  'witness-back': event('witness-back', () => 'Both nodes can use the witness again.'),
+  'witness-back': event('witness-back', () => t`Both nodes can use the witness again.`),
 };
 
 export type ServiceEvent = EventOf<typeof SERVICE_EVENTS>;

@@ -2,9 +2,7 @@
 import { hasSecret, REDACTED } from '@nyx/foundation';
 import { type ClusterConfiguration, placedPrimitives } from '../configuration/index.ts';
 import type { MonitoredLocation, MonitoredNode, MonitoringView } from '../contract/monitoring-view.ts';
-import { assessServices } from '../controller/alerts/services.ts';
 import { isLeaving } from '../controller/nodes/node-machine.ts';
-import { clusterModel } from '../controller/planning/cluster-model.ts';
 import { findNode } from '../controller/state/cluster-state.ts';
 import type { StatusInput } from './view-input.ts';
 
@@ -15,7 +13,6 @@ export function monitoringView(input: StatusInput): MonitoringView {
     configuredAt: state.committed.documentRevision?.at ?? null,
     ring: ring ? `${ring.representative}/${ring.seq}` : null,
     nodes: configuration ? configuration.nodes.map((node) => monitoredNode(input, node)) : [],
-    services: configuration ? services(input, configuration) : [],
     thresholds: configuration
       ? placedPrimitives(configuration).map(({ primitive, meta }) => ({
           resource: primitive.id,
@@ -41,16 +38,6 @@ function monitoredNode(
     isLeaving: isLeaving(findNode(state, name)),
     attributes: { ...withoutSecretValues(attributes), ...Object.fromEntries(written) },
   };
-}
-
-function services(input: StatusInput, configuration: ClusterConfiguration): MonitoringView['services'] {
-  const { state, epochMs, membership, isCurrent } = input;
-  const model = clusterModel({ state, configuration, epochMs, quorate: membership?.quorum.quorate ?? false });
-  // A node whose state is out of date cannot know whether a service is down.
-  return [...assessServices({ state, configuration, epochMs }, model)].map(([id, health]) => ({
-    id,
-    isAway: isCurrent && health.is === 'down',
-  }));
 }
 
 const locations = ({ constraints }: ClusterConfiguration): readonly MonitoredLocation[] =>

@@ -18,11 +18,12 @@ import { fencingStatus } from './fencing-status.ts';
 import { replicaStatuses } from './replica-status.ts';
 import { resourceStatuses } from './resource-status.ts';
 import { standingByOnFail } from './standby-on-fail.ts';
+import { collectHealthFacts, type HealthFacts } from './verdict/health-facts.ts';
+import { withVerdict } from './verdict/verdict.ts';
 import type { StatusInput } from './view-input.ts';
 import { describeNodeWaitWithRemedy } from './waits.ts';
 import { warningsOf } from './warnings.ts';
 import { describeSelfFenced, witnessStatus } from './witness-status.ts';
-import { witnessWarnings } from './witness-warnings.ts';
 
 const MANAGER_STATES = {
   joining: 'joining',
@@ -40,7 +41,8 @@ export function statusView(input: StatusInput): StatusView {
   const { state, membership } = input;
   const resources = resourceStatuses(input);
   const witness = witnessStatus(input);
-  return {
+  const warnings = warningsOf(input, resources);
+  const status: HealthFacts['status'] = {
     cluster: input.cluster,
     seenBy: input.self.name,
     at: isoTime(input.epochMs),
@@ -74,13 +76,18 @@ export function statusView(input: StatusInput): StatusView {
     failures: listFailures(state)
       .slice(-FAILURES_SHOWN)
       .map(({ intervalMs: _, ...failure }) => failure),
-    warnings: [...warningsOf(input, resources), ...(witness ? witnessWarnings(input, witness) : [])],
+    warnings: warnings.map(({ problem: _, ...warning }) => warning),
     lastEvent: state.lastSeq,
   };
+  return withVerdict(collectHealthFacts(input, status, warnings));
 }
 
-function takeoverGaps({ state, isCurrent }: StatusInput, witness: WitnessStatus | null): StatusView['takeoverGaps'] {
-  const gaps = isCurrent ? state.alerting.takeoverGaps : null;
+function takeoverGaps(
+  { state, isCurrent, isFrozen }: StatusInput,
+  witness: WitnessStatus | null,
+): StatusView['takeoverGaps'] {
+  // A frozen cluster must not claim that failover is ready.
+  const gaps = isCurrent && !isFrozen ? state.alerting.takeoverGaps : null;
   // The DC updates the gaps a second after a change. Until then, they must not contradict the state of the witness.
   const isOutdated =
     witness?.state === 'ready'

@@ -17,6 +17,8 @@ export interface StatusInput {
   readonly localRoleReason: string;
   /** True if `state` is the group's current state. Otherwise it is the last state that this node knew. */
   readonly isCurrent: boolean;
+  /** A member's state is inconsistent, so the cluster recovers nothing. */
+  readonly isFrozen: boolean;
   readonly state: ClusterState;
   /** The role of the partition. It is `non-primary` while this member is not in sync. */
   readonly partitionRole: PartitionRole;

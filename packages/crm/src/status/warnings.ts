@@ -1,6 +1,6 @@
 /** The warnings of the status: problems that an operator should fix, each with its remedy. */
 
-import { listed } from '@nyx/foundation';
+import { listed, t } from '@nyx/foundation';
 import type { RingStatus } from '@nyx/membership/client';
 import { deviceDefects, devicesFor, unfencingDevices, unsafeRequirements } from '../configuration/index.ts';
 import type { ResourceStatus, Warning } from '../contract/status-view.ts';
@@ -22,16 +22,19 @@ import { isChecked } from './fencing-status.ts';
 import { linkWarnings } from './link-warnings.ts';
 import { replicaWarnings } from './replica-status.ts';
 import { standbyWarnings } from './standby-on-fail.ts';
+import { type DetailedWarning, stepOf } from './verdict/problem.ts';
 import type { StatusInput } from './view-input.ts';
 import { recoveryRemedy, waitWarnings } from './waits.ts';
-import { awaitsWatchdogOf } from './witness-status.ts';
+import { awaitsWatchdogOf, witnessStatus } from './witness-status.ts';
+import { witnessWarnings } from './witness-warnings.ts';
 
 /** Returns all warnings. `resources` is the resource list of the same status. */
-export function warningsOf(input: StatusInput, resources: readonly ResourceStatus[]): Warning[] {
+export function warningsOf(input: StatusInput, resources: readonly ResourceStatus[]): DetailedWarning[] {
+  const witness = witnessStatus(input);
   return [
-    ...input.localWarnings,
+    ...asLocal(input.localWarnings),
     ...waitWarnings(input),
-    ...diskWarnings(input),
+    ...asLocal(diskWarnings(input)),
     ...networkWarnings(input),
     ...alertWarnings(input),
     ...fencingWarnings(input),
@@ -40,15 +43,20 @@ export function warningsOf(input: StatusInput, resources: readonly ResourceStatu
     ...unfencingWarnings(input),
     ...configurationWarnings(input),
     ...requirementWarnings(input),
-    ...linkWarnings(input),
+    ...asLocal(linkWarnings(input)),
     ...replicaWarnings(input),
     ...activityWarnings(resources),
     ...launchWarnings(input),
     ...banWarnings(input),
     ...standbyWarnings(input),
     ...removalWarnings(input),
+    ...(witness ? witnessWarnings(input, witness) : []),
   ];
 }
+
+/** Marks the warnings that a node observes by itself. */
+const asLocal = (warnings: readonly Warning[]): DetailedWarning[] =>
+  warnings.map((each, index) => ({ ...each, problem: { isLocal: true, identity: [each.code, index] } }));
 
 /** Converts the ring's rejection of a peer into a refusal. The manager gets no messages from such a peer. */
 function refusalByRing({ peer, reason, cause }: RingStatus['refusedPeers'][number]) {
@@ -145,9 +153,9 @@ function deviceRemedy(
   return 'Repair the fence device. Nyx checks it every minute.';
 }
 
-function fencingWarnings(input: StatusInput): Warning[] {
+function fencingWarnings(input: StatusInput): DetailedWarning[] {
   const { state, configuration } = input;
-  const warnings: Warning[] = [];
+  const warnings: DetailedWarning[] = [];
   // A single node cannot run a service twice.
   if (configuration?.fencing.enabled === false && configuration.nodes.length > 1) {
     const [{ name } = { name: 'NODE' }] = configuration.nodes;
@@ -164,54 +172,76 @@ function fencingWarnings(input: StatusInput): Warning[] {
     const defect = deviceDefects(devices).get(device.id);
     if (defect) {
       const remedy = `${defect.remedy} Until then, Nyx does not use the device. To change it, run: nyxctl edit`;
-      warnings.push(warning('NYX_CONFIG_UNSAFE_FENCE_DEVICE', defect.problem, remedy));
+      const problem = { identity: [device.id], nodes: device.targets };
+      warnings.push({ ...warning('NYX_CONFIG_UNSAFE_FENCE_DEVICE', defect.problem, remedy), problem });
       continue;
     }
     const record = state.devices[device.id];
-    const deviceError = record?.distrustReason
-      ? `fence device ${device.id} is no longer trusted: ${renderPhrase(record.distrustReason)}`
-      : record?.failure &&
-        isChecked(state, device) &&
-        `fence device ${device.id} is not working: ${renderPhrase(record.failure)}`;
-    if (!record || !deviceError) continue;
-    warnings.push(warning('NYX_CLUSTER_FENCING_FAILS', deviceError, deviceRemedy(device.id, record)));
+    const error = record?.distrustReason ?? (isChecked(state, device) ? record?.failure : null);
+    if (!record || !error) continue;
+    const summary = record.distrustReason
+      ? t`fence device ${device.id} is no longer trusted`
+      : t`fence device ${device.id} is not working`;
+    const remedy = deviceRemedy(device.id, record);
+    const nextStep = stepOf(remedy, { type: 'test-fencing' });
+    warnings.push({
+      ...warning('NYX_CLUSTER_FENCING_FAILS', `${summary}: ${renderPhrase(error)}`, remedy),
+      problem: { summary, causes: [renderPhrase(error)], nextStep, nodes: device.targets },
+    });
   }
-  for (const { target, phase, attempt, lastError } of pendingFencing(state)) {
-    if (awaitsWatchdogOf(input, target)) continue;
-    const error = renderPhrase(lastError ?? 'no device can fence it');
-    if (phase === 'no-device') {
-      const remedy = withoutFencing(input, target, `Configure a fence device for ${target}.`);
-      warnings.push(warning('NYX_CLUSTER_NO_FENCE_DEVICE', `${target} must be fenced, but ${error}`, remedy));
-    } else if (lastError !== null) {
-      const remedy = withoutFencing(input, target, 'Repair the fence device. Nyx retries automatically.');
-      const message = `fencing of ${target} failed (attempt ${attempt}): ${error}`;
-      warnings.push(warning('NYX_CLUSTER_FENCING_FAILS', message, remedy));
-    }
-  }
-  return warnings;
+  return [...warnings, ...failedFencingWarnings(input)];
 }
+
+const failedFencingWarnings = (input: StatusInput): DetailedWarning[] =>
+  pendingFencing(input.state).flatMap(({ target, phase, attempt, lastError }): DetailedWarning[] => {
+    const hasDevice = phase !== 'no-device';
+    if (awaitsWatchdogOf(input, target) || (hasDevice && lastError === null)) return [];
+    const error = renderPhrase(lastError ?? t`no device can fence it`);
+    const repair = hasDevice
+      ? t`Repair the fence device. Nyx retries automatically.`
+      : t`Configure a fence device for ${target}.`;
+    const remedy = withoutFencing(input, target, repair);
+    const base = hasDevice
+      ? warning('NYX_CLUSTER_FENCING_FAILS', t`fencing of ${target} failed (attempt ${attempt}): ${error}`, remedy)
+      : warning('NYX_CLUSTER_NO_FENCE_DEVICE', t`${target} must be fenced, but ${error}`, remedy);
+    const problem = {
+      kind: 'fencing',
+      identity: ['failed'],
+      severity: 'critical',
+      summary: t`Failover is blocked: ${target} could not be fenced.`,
+      causes: [error],
+      nextStep: stepOf(remedy, { type: 'recover', node: target }),
+      nodes: [target],
+    } as const;
+    return [{ ...base, problem }];
+  });
 
 /**
  * Includes nodes that run no resources, because their failure would still block a replicated disk and every start. A
  * node that is waiting to be fenced gets its warning from `fencingWarnings`.
  */
-function missingDeviceWarnings({ state, configuration }: StatusInput): Warning[] {
+function missingDeviceWarnings({ state, configuration }: StatusInput): DetailedWarning[] {
   if (!configuration?.fencing.enabled || configuration.watchdog?.selfFencing || configuration.nodes.length < 2)
     return [];
   // The state of the witness says whether a watchdog replaces the device.
   if (configuration.witness) return [];
-  const protection =
-    configuration.nodes.length === 2 ? 'a witness (nyxctl witness add) or a fence device' : 'a fence device';
+  const remedyFor = (name: string): string => {
+    const command = `nyxctl fence add power-${name} fence_ipmilan targets=[${name}] ip=ADDRESS`;
+    return configuration.nodes.length === 2
+      ? t`Add a witness (nyxctl witness add) or a fence device, for example: ${command}`
+      : t`Add a fence device, for example: ${command}`;
+  };
   return state.nodes
     .filter(({ name }) => !pendingFencing(state).some(({ target }) => target === name))
     .filter((node) => isOnline(node) && devicesFor(configuration, node.name).length === 0)
-    .map(({ name }) =>
-      warning(
+    .map(({ name }) => ({
+      ...warning(
         'NYX_CLUSTER_NO_FENCE_DEVICE',
         `${name} has no fence device: if it fails, failover is blocked until an operator confirms that it is powered off`,
-        `Add ${protection}, for example: nyxctl fence add power-${name} fence_ipmilan targets=[${name}] ip=ADDRESS`,
+        remedyFor(name),
       ),
-    );
+      problem: { nodes: [name] },
+    }));
 }
 
 function sparedNodeWarnings({ state, configuration, plan, epochMs }: StatusInput): Warning[] {

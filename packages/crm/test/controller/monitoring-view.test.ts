@@ -1,12 +1,11 @@
-/** Tests the data for monitoring: configured values, node attributes, and which services are down. */
+/** Tests the data for monitoring: configured values and node attributes. */
 import { assert } from '@nyx/foundation';
 import { expect, test } from 'vitest';
 import { withChange } from '../../src/controller/state/agent-attributes.ts';
-import { withCommitted } from '../../src/controller/state/cluster-state.ts';
 import { cachingEnvironment } from '../../src/io/environment.ts';
 import { monitoringView } from '../../src/status/monitoring-view.ts';
 import type { StatusInput } from '../../src/status/view-input.ts';
-import { applyRuns, document, GROUP, settledState } from './two-nodes.ts';
+import { document, GROUP, settledState } from './two-nodes.ts';
 
 const CONSTRAINTS = `constraints:
   - { locate: service, prefer: alpha }
@@ -55,19 +54,5 @@ test('omits private attributes and attributes that do not belong to a node', () 
   expect(nodes.map(({ name, isMember, attributes }) => [name, isMember, attributes])).toEqual([
     ['alpha', true, { permanent: 'here' }],
     ['beta', false, { transient: 'here' }],
-  ]);
-});
-
-test('reports a stopped service as down, unless this node is out of date or an operator stopped the service', () => {
-  const state = settledState();
-  for (const resource of GROUP) {
-    for (const node of ['alpha', 'beta']) applyRuns(state, { resource, node }, [['monitor', 0, 7]]);
-  }
-  const servicesOf = (change: Partial<StatusInput>) => monitoringView(inputWith({ state, ...change })).services;
-  expect(servicesOf({})).toEqual([{ id: 'service', isAway: true }]);
-  expect(servicesOf({ isCurrent: false })).toEqual([{ id: 'service', isAway: false }]);
-  const stop = { kind: 'stop', node: null, resource: 'service', by: 'root', reason: '', at: '' } as const;
-  expect(servicesOf({ state: withCommitted(state, { overrides: [stop] }) })).toEqual([
-    { id: 'service', isAway: false },
   ]);
 });

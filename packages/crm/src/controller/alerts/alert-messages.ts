@@ -3,7 +3,7 @@
 import { type Static, Type } from 'typebox';
 import { RecordedGap, type ServiceEvent } from '../../reporting/service-events.ts';
 import { Count, Epoch, Name, Nullable, OneOf, ReadonlyList } from '../../schema-parts.ts';
-import { INCIDENT } from '../state/incidents.ts';
+import { INCIDENT, Successor } from '../state/incidents.ts';
 
 /** Updates the incidents and logs their events. Ignored unless `epoch` is current and the sender is the DC. */
 export const IncidentUpdate = Type.Object({
@@ -14,6 +14,8 @@ export const IncidentUpdate = Type.Object({
   ended: ReadonlyList(INCIDENT.subject),
   /** The nodes whose failure would leave a resource with no node to run on. `null` if unknown, absent if unchanged. */
   takeoverGaps: Type.Optional(Nullable(ReadonlyList(RecordedGap))),
+  /** Absent if unchanged, and below feature level 5. */
+  successors: Type.Optional(ReadonlyList(Successor)),
   /** The events to log, which cause the alerts. */
   entries: Type.Array(
     Type.Object({

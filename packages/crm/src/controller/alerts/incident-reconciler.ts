@@ -12,13 +12,13 @@ import type { Effects } from '../effects.ts';
 import { operationsInFlight } from '../instances/queries.ts';
 import type { Environment } from '../replica/context.ts';
 import { plannedRevision } from '../state/cluster-state.ts';
-import { isService, type ServiceIncident, type Subject, WITNESS_SUBJECT } from '../state/incidents.ts';
+import { isService, type ServiceIncident, type Subject, type Successor, WITNESS_SUBJECT } from '../state/incidents.ts';
 import type { IncidentUpdate } from './alert-messages.ts';
 import { backEntry, downEntry, redundancyBackEntry, redundancyLostEntry } from './incident-events.ts';
 import { ALERT_GRACE_PERIOD_MS, reviewIncidents } from './incidents.ts';
 import { assessServices, OUTAGE, type ServiceHealth, type ServiceView } from './services.ts';
 import { areAllMembersLeaving, SHUTDOWN_ALERT_TIMER } from './shutdown-alert.ts';
-import { holdersIn, takeoverGap } from './takeover.ts';
+import { holdersIn, recordsSuccessors, successorsOf, takeoverGap } from './takeover.ts';
 import { assessWitness, witnessEntries } from './witness-incident.ts';
 
 const REVIEW_TIMER = 'alerts/review';
@@ -41,6 +41,7 @@ export interface IncidentView extends ServiceView {
 interface Round {
   readonly revision: number;
   readonly gaps: readonly RecordedGap[];
+  readonly successors: readonly Successor[];
   readonly left: readonly string[];
 }
 
@@ -127,7 +128,8 @@ export class IncidentReconciler {
     else effects.timers.push({ type: 'arm', id: REVIEW_TIMER, delayMs: review.nextReviewMs });
     const haveGapsChanged = JSON.stringify(takeoverGaps) !== JSON.stringify(state.alerting.takeoverGaps);
     const { incidents, ended, outagesToReport, recoveriesToReport } = review;
-    if (incidents.length + ended.length === 0 && !haveGapsChanged) return;
+    const changes = { ...(haveGapsChanged && { takeoverGaps }), ...this.#changedSuccessors(view) };
+    if (incidents.length + ended.length + Object.keys(changes).length === 0) return;
     const isOfService = ({ subject }: ServiceIncident): boolean => isService(subject);
     const entries: IncidentUpdate['entries'] = [];
     if (outagesToReport.some(isOfService))
@@ -145,9 +147,15 @@ export class IncidentReconciler {
       epoch,
       incidents: incidents.map(({ isAlertedOutsidePrimary: _, ...incident }) => incident),
       ended,
-      ...(haveGapsChanged ? { takeoverGaps } : {}),
+      ...changes,
       entries,
     });
+  }
+
+  #changedSuccessors(view: IncidentView): Pick<IncidentUpdate, 'successors'> {
+    if (this.#round?.left.length !== 0 || !recordsSuccessors(view)) return {};
+    const { successors } = this.#round;
+    return JSON.stringify(successors) === JSON.stringify(view.state.alerting.successors ?? []) ? {} : { successors };
   }
 
   #forgetAllBut(incidents: readonly ServiceIncident[]): void {
@@ -175,11 +183,13 @@ export class IncidentReconciler {
     if (this.#isTakeoverDue) {
       this.#isTakeoverDue = false;
       const isBegun = this.#round !== null && this.#round.left.length > 0;
-      const round = isBegun && this.#round ? this.#round : { revision, gaps: [], left: holdersIn(view, plan) };
+      const round =
+        isBegun && this.#round ? this.#round : { revision, gaps: [], successors: [], left: holdersIn(view, plan) };
       const [node, ...left] = round.left;
       const gap = node === undefined ? null : takeoverGap(view, model, plan, node);
       const gaps = gap === null ? round.gaps : [...round.gaps, gap];
-      this.#round = { ...round, gaps, left };
+      const more = node !== undefined && recordsSuccessors(view) ? successorsOf(view, model, plan, node) : [];
+      this.#round = { ...round, gaps, successors: [...round.successors, ...more], left };
       if (left.length === 0) found = node === undefined ? null : gaps;
     }
     const isUpToDate = this.#round?.revision === revision && this.#round.left.length === 0;

@@ -120,6 +120,7 @@ function updatedIncident(
   epochMs: number,
 ): ServiceIncident | null {
   switch (health.is) {
+    case 'maintenance':
     case 'unknown':
       return before ?? null;
     case 'stopped':

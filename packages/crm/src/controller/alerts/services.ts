@@ -1,13 +1,15 @@
 /**
- * Lists the services and determines whether each is available to its clients.
+ * Determines whether each top-level resource is available. The verdict, alerts and metrics all use this assessment.
  *
- * A service is a top-level primitive, group or clone that should be running. It is up if all its members run on online
- * nodes and none has failed. One instance of a clone is enough; for a promotable clone, that instance must be promoted.
+ * A resource is up if its members and the resources that they need run on online nodes, and none has failed. One
+ * instance of a clone is enough; for a promotable clone, that instance must be promoted.
  */
 
 import type { ClusterModel } from '@nyx/scheduler';
 import { floatingAddresses } from '../../configuration/floating-addresses.ts';
-import { namesInState, type PlacedPrimitive, placedPrimitives } from '../../configuration/index.ts';
+import { namesInState, type PlacedPrimitive, placedPrimitives, withoutNumber } from '../../configuration/index.ts';
+import { serviceLayout, topLevelOf } from '../../configuration/service-layout.ts';
+import type { Override } from '../../contract/overrides.ts';
 import type { StoredEntry } from '../../reporting/catalog.ts';
 import type { OutageCause } from '../../reporting/service-events.ts';
 import { listFailures } from '../instances/failures.ts';
@@ -26,16 +28,16 @@ import {
   type NodeRecord,
 } from '../state/cluster-state.ts';
 import type { ServiceIncident } from '../state/incidents.ts';
-import { isoTime } from '../state/journal.ts';
 import { effectiveOverrides, isKeptStopped, maintenanceOf } from '../state/overrides.ts';
+import type { PartitionRole } from '../sync/primary-component.ts';
 import { peerWaitOf } from '../witness/peer-wait.ts';
 import { unavailability, unavailableNodes } from './unavailable-nodes.ts';
 
 /** The health of a service. */
 export type ServiceHealth =
   | { readonly is: 'up'; readonly node: string | null }
-  /** `stopped`: the service need not run. `unknown`: it is in maintenance mode, or its state cannot be checked now. */
-  | { readonly is: 'stopped' | 'unknown' }
+  /** `stopped`: the service need not run. `unknown`: its state cannot be checked now. */
+  | { readonly is: 'stopped' | 'maintenance' | 'unknown' }
   | (Pick<ServiceIncident, 'node' | 'causeSeq' | 'isSudden' | 'isUncertain'> & {
       readonly is: 'down';
       /** How long ago the service was last known to be up, or `null` if that is unknown. */
@@ -49,57 +51,159 @@ export const OUTAGE = { is: 'down', causeSeq: null, isSudden: true, isUncertain:
 
 export interface ServiceView extends ConfiguredState {
   readonly epochMs: number;
+  readonly partitionRole: PartitionRole;
 }
 
-/** The id of the top-level resource that a primitive belongs to. */
-export const serviceOf = ({ primitive, group, clone }: PlacedPrimitive): string => clone?.id ?? group ?? primitive.id;
-
-/** Returns the health of each service by id, in configuration order. `model` is the scheduler's current input. */
-export function assessServices(view: ServiceView, model: ClusterModel): ReadonlyMap<string, ServiceHealth> {
-  const activities = activityIn(model, view.configuration);
-  const services = Map.groupBy(placedPrimitives(view.configuration), serviceOf);
-  return new Map([...services].map(([id, members]) => [id, assessService(view, members, activities)]));
+/** Why a primitive is stopped on purpose. */
+interface Stop {
+  /** The primitive that is kept stopped: itself, or one that it needs. */
+  readonly origin: string;
+  /** By its target role, and not by an operator. */
+  readonly isConfigured: boolean;
 }
 
-function assessService(
-  view: ServiceView,
-  members: readonly PlacedPrimitive[],
-  activities: ReadonlyMap<string, PrimitiveActivity>,
-): ServiceHealth {
-  if (members.some((member) => isKeptStopped(view.state, member))) return { is: 'stopped' };
-  // Non-critical members may be stopped in favor of other resources, so they cause no outage. A service that was
-  // reported down while it was critical still gets its recovery alert.
-  const critical = members.filter(({ meta }) => meta.critical);
-  const memberHealth = (critical.length > 0 ? critical : members).map((member) =>
-    assessMember(view, member, activities.get(member.primitive.id)),
+export interface ResourceAssessment {
+  readonly health: ServiceHealth;
+  /** False if it may be stopped in favor of other resources. */
+  readonly isCritical: boolean;
+  /** It is down only because of a start, restart or move that is in progress. */
+  readonly isPlanned: boolean;
+  /** Where it runs or is promoted, or was last seen if that is not known. */
+  readonly nodes: readonly string[];
+  /** The members that are stopped on purpose. */
+  readonly stopped: ReadonlyMap<string, Stop>;
+  /** The members with `is-managed: false`. */
+  readonly unmanaged: readonly string[];
+}
+
+/** Returns the health of each top-level resource for alerts, in which a non-critical resource causes no outage. */
+export const assessServices = (view: ServiceView, model: ClusterModel): ReadonlyMap<string, ServiceHealth> =>
+  new Map(
+    [...assessResources(view, model)].map(([id, { health, isCritical }]) => [
+      id,
+      health.is === 'down' && !isCritical ? { is: 'stopped' } : health,
+    ]),
   );
-  const health = memberHealth.find(({ is }) => is !== 'up') ?? memberHealth.at(-1) ?? { is: 'unknown' };
-  return health.is === 'down' && critical.length === 0 ? { is: 'stopped' } : health;
+
+/** Assesses each top-level resource, by id in configuration order. `model` is the scheduler's current input. */
+export function assessResources(view: ServiceView, model: ClusterModel): ReadonlyMap<string, ResourceAssessment> {
+  const { state, configuration } = view;
+  const activities = activityIn(model, configuration);
+  const healths = assessMembers(view, activities);
+  const stops = intendedStops(view, healths);
+  inheritOutages(view, healths, stops);
+  const unplanned = new Set(
+    state.alerting.incidents.filter(({ isSudden, isAlerted }) => isSudden || isAlerted).map(({ subject }) => subject),
+  );
+  const assess = (id: string, members: readonly PlacedPrimitive[]): ResourceAssessment => {
+    const wanted = members.filter(({ primitive }) => !stops.has(primitive.id));
+    const critical = wanted.filter(({ meta }) => meta.critical);
+    const all = (critical.length > 0 ? critical : wanted).flatMap(({ primitive }) => healths.get(primitive.id) ?? []);
+    const health = all.find(({ is }) => is === 'down' || is === 'unknown') ??
+      all.find(({ is }) => is !== 'up') ??
+      all.at(-1) ?? { is: 'stopped' };
+    const isOrderly = health.is === 'down' && !health.isSudden && health.cause?.type === 'stopped';
+    return {
+      health,
+      isCritical: critical.length > 0,
+      isPlanned: isOrderly && !state.settled && !unplanned.has(id),
+      nodes: nodesOf(state, health, activities.get(members[0]?.primitive.id ?? '')),
+      stopped: new Map(
+        members.flatMap(({ primitive }) => {
+          const stop = stops.get(primitive.id);
+          return stop ? [[primitive.id, stop]] : [];
+        }),
+      ),
+      unmanaged: members.filter(({ meta }) => !meta.isManaged).map(({ primitive }) => primitive.id),
+    };
+  };
+  return new Map([...serviceLayout(configuration).members].map(([id, members]) => [id, assess(id, members)]));
+}
+
+function nodesOf(state: ClusterState, health: ServiceHealth, activity?: PrimitiveActivity): readonly string[] {
+  if (health.is === 'down') return health.isUncertain && health.node !== null ? [health.node] : [];
+  const { promotedOn = [], activeOn = [] } = activity ?? {};
+  const nodes = promotedOn.length > 0 ? promotedOn : activeOn;
+  return health.is === 'up' ? nodes.filter((node) => isNodeOnline(state, node)) : nodes;
+}
+
+/** Assesses each primitive by itself. */
+function assessMembers(view: ServiceView, activities: ReadonlyMap<string, PrimitiveActivity>) {
+  const { state, configuration } = view;
+  const overrides = effectiveOverrides(state, configuration);
+  // The queries search these lists. Giving each primitive only its own records keeps the total cost linear.
+  const instances = Map.groupBy(state.instances, ({ resource }) => withoutNumber(resource));
+  const blocked = Map.groupBy(state.blocked, ({ resource }) => resource);
+  return new Map<string, ServiceHealth>(
+    placedPrimitives(configuration).map((placed) => {
+      const { id } = placed.primitive;
+      const own = { ...state, instances: instances.get(id) ?? [], blocked: blocked.get(id) ?? [] };
+      return [id, assessMember({ ...view, state: own }, placed, activities.get(id), overrides)];
+    }),
+  );
+}
+
+/** Returns the primitives that are kept stopped, and those that are not running because they need one of them. */
+function intendedStops({ state, configuration }: ServiceView, healths: ReadonlyMap<string, ServiceHealth>) {
+  const stops = new Map<string, Stop>();
+  for (const placed of placedPrimitives(configuration)) {
+    const { id } = placed.primitive;
+    if (isKeptStopped(state, placed)) stops.set(id, { origin: id, isConfigured: placed.meta.targetRole === 'Stopped' });
+  }
+  const { neededBy } = serviceLayout(configuration);
+  for (const [id, stop] of stops)
+    for (const { dependent } of neededBy.get(id) ?? []) {
+      // Dependents stop first, so one that is still up is about to stop, unless the cluster has settled.
+      const keepsRunning = state.settled && healths.get(dependent)?.is === 'up';
+      if (!stops.has(dependent) && !keepsRunning) stops.set(dependent, stop);
+    }
+  return stops;
+}
+
+/** Passes each outage on to the primitives that need the resource, unless they are down for a reason of their own. */
+function inheritOutages(
+  view: ServiceView,
+  healths: Map<string, ServiceHealth>,
+  stops: ReadonlyMap<string, Stop>,
+): void {
+  const { neededBy } = serviceLayout(view.configuration);
+  const hasOwnCause = (health?: ServiceHealth): boolean => health?.is === 'down' && health.cause?.type !== 'stopped';
+  const sources = new Set([...healths.keys()].filter((id) => hasOwnCause(healths.get(id)) && !stops.has(id)));
+  for (const id of sources) {
+    const outage = healths.get(id);
+    for (const { dependent, acceptsUnpromoted } of neededBy.get(id) ?? []) {
+      const own = healths.get(dependent);
+      if (outage?.is !== 'down' || acceptsUnpromoted || sources.has(dependent)) continue;
+      if (own?.is === 'up') healths.set(dependent, { ...outage, node: own.node });
+      else if (own?.is === 'down') healths.set(dependent, { ...outage, node: own.node, isUncertain: own.isUncertain });
+      sources.add(dependent);
+    }
+  }
 }
 
 function assessMember(
   view: ServiceView,
   placed: PlacedPrimitive,
   activity: PrimitiveActivity | undefined,
+  overrides: readonly Override[],
 ): ServiceHealth {
   const { state, configuration } = view;
   const mustBePromoted = placed.clone?.promotion != null && placed.meta.targetRole === 'Started';
-  const isUp = (name: string): boolean => isNodeOnline(state, name);
   const isHealthy = ({ role, failure }: PrimitiveActivity['instances'][number]): boolean =>
     (failure === null || failure.ignored) && (!mustBePromoted || role === 'Promoted');
-  const instance = activity?.instances.find((each) => isHealthy(each) && each.activeOn.some(isUp));
-  const overrides = effectiveOverrides(state, configuration);
-  const [place = null] = activity?.activeOn ?? [];
-  const frozen = suspendedVolume(state, configuration, serviceOf(placed));
+  const frozen = placed.clone && suspendedVolume(state, configuration, topLevelOf(placed));
   // Every loss of a peer briefly freezes the disk by design, so the outage gets the longer grace period of a planned
   // one.
   if (frozen) {
     const cause: OutageCause = { type: 'replica-frozen', reason: frozen.why, remedy: frozen.remedy };
     return { ...OUTAGE, node: frozen.node, isSudden: false, cause };
   }
-  if (maintenanceOf(overrides, placed, place)) return { is: 'unknown' };
-  const node = instance?.activeOn.find(isUp);
+  const node = activity?.instances
+    .flatMap((each) => (isHealthy(each) ? each.activeOn : []))
+    .find((name) => isNodeOnline(state, name) && !maintenanceOf(overrides, placed, name));
   if (node !== undefined) return unreachableAddressOutage(view, placed, node) ?? { is: 'up', node };
+  const places = (mustBePromoted ? activity?.promotedOn : activity?.activeOn) ?? [];
+  if ([null, ...places].some((place) => maintenanceOf(overrides, placed, place))) return { is: 'maintenance' };
   return assessDownMember(view, placed, activity, mustBePromoted);
 }
 
@@ -144,14 +248,17 @@ function assessDownMember(
   const ranBefore = names.some((name) => state.transition.ranBefore.includes(name));
   const failure = isFailed ? lastFailure(state, names) : undefined;
   const sinceStopMs = ranBefore && !isFailed ? null : msSinceLastHealthy(failure);
+  // The primary partition may have started the resource after this one stopped it.
+  const mayRunElsewhere =
+    view.partitionRole === 'non-primary' && state.nodes.some(({ condition }) => condition === 'lost');
   return {
     is: 'down',
     node,
     causeSeq: isLostOrFenced ? record.conditionSeq : (failure?.seq ?? null),
     isSudden: isFailed || isLostOrFenced || ranBefore,
-    isUncertain: lost !== undefined && configuration.fencing.enabled,
+    isUncertain: mayRunElsewhere || (lost !== undefined && configuration.fencing.enabled),
     lastUpAgoMs: isLostOrFenced ? silenceOf(state, record) : sinceStopMs,
-    cause: outageCause(view, { placed, names, lost, record }),
+    cause: outageCause(view, { placed, names, lost, record, isFailed }),
   };
 }
 
@@ -175,25 +282,32 @@ function msSinceLastHealthy(failure: StoredEntry | undefined): number {
 interface Absence {
   readonly placed: PlacedPrimitive;
   readonly names: readonly string[];
+  readonly isFailed: boolean;
   readonly lost: NodeRecord | undefined;
   /** The node on which the resource last ran. */
   readonly record: NodeRecord | undefined;
 }
 
-const FRESH_MS = 3_600_000;
+/** Returns the latest failure, unless the resource has recovered from it. `state` has only its records. */
+function unrecoveredFailure(state: ClusterState, { isFailed, placed }: Absence) {
+  const failure = listFailures(state).at(-1);
+  if (!failure || isFailed) return failure;
+  const failedAt = Math.max(...state.instances.flatMap(({ failures }) => failures.map(({ latest }) => latest.callId)));
+  const recovery = placed.clone?.promotion ? 'promote' : 'start';
+  const hasRecovered = state.instances.some(({ history }) =>
+    history.some(({ operation, exitCode, callId }) => operation === recovery && exitCode === 0 && callId > failedAt),
+  );
+  return hasRecovered ? undefined : failure;
+}
 
-function outageCause(
-  { state, configuration, epochMs }: ServiceView,
-  { placed, names, lost, record }: Absence,
-): OutageCause {
+function outageCause({ state, configuration }: ServiceView, absence: Absence): OutageCause {
+  const { placed, names, lost, record } = absence;
   for (const peer of state.nodes) {
     const wait = peerWaitOf({ state, configuration }, peer);
     if (wait === 'witness' || (wait && peer === lost)) return { type: `awaits-${wait}`, node: peer.name };
   }
   if (lost) return { type: 'node-lost', node: lost.name, awaitsFencing: configuration.fencing.enabled };
-  const failure = listFailures(state).findLast(
-    ({ resource, at }) => names.includes(resource) && at > isoTime(Math.max(0, epochMs - FRESH_MS)),
-  );
+  const failure = unrecoveredFailure(state, absence);
   if (failure) {
     const { node, operation, reason } = failure;
     return { type: 'failed', resource: placed.primitive.id, node, operation, reason };

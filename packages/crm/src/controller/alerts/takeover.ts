@@ -5,10 +5,12 @@
  * test is refused if there is a gap.
  */
 
-import { type ClusterModel, inject, placementWords, type Schedule } from '@nyx/scheduler';
+import { type ClusterModel, INFINITY, inject, type Schedule } from '@nyx/scheduler';
 import { floatingAddresses } from '../../configuration/floating-addresses.ts';
-import { type ClusterConfiguration, primitiveOf } from '../../configuration/index.ts';
-import { type Phrase, phrase } from '../../reporting/phrases.ts';
+import { type ClusterConfiguration, primitiveOf, withoutNumber } from '../../configuration/index.ts';
+import { isExcludedFrom } from '../../configuration/node-exclusion.ts';
+import { topLevelOf } from '../../configuration/service-layout.ts';
+import { hasPhraseCode, type Phrase, phrase, renderPhrase } from '../../reporting/phrases.ts';
 import type { RecordedGap } from '../../reporting/service-events.ts';
 import { votesOf, wouldHaveQuorum } from '../authority/authority.ts';
 import { isOnline } from '../nodes/node-machine.ts';
@@ -17,10 +19,13 @@ import { unpromotableVolumes } from '../planning/unpromotable-volumes.ts';
 import type { Environment } from '../replica/context.ts';
 import { isUnreachableForClients } from '../state/agent-attributes.ts';
 import { type ConfiguredState, onlineNames } from '../state/cluster-state.ts';
+import type { Successor } from '../state/incidents.ts';
+import { effectiveOverrides } from '../state/overrides.ts';
+import { featureLevelRefusal } from '../sync/feature-level.ts';
 import { usesWitness } from '../witness/terms.ts';
 import { arbitrationObstacle, fencingObstacle, needsFencing } from './readiness.ts';
-import { serviceOf } from './services.ts';
-import { unavailableNodes } from './unavailable-nodes.ts';
+import type { ResourceAssessment } from './services.ts';
+import { unavailability, unavailableNodes } from './unavailable-nodes.ts';
 
 export interface TakeoverView extends ConfiguredState {
   readonly schedule: Environment['schedule'];
@@ -38,7 +43,7 @@ export function takeoverGap(view: TakeoverView, model: ClusterModel, plan: Sched
   const { configuration } = view;
   const gap = (ids: readonly string[], why: Phrase): RecordedGap => ({
     node,
-    resources: [...new Set(ids.flatMap((id) => primitiveOf(configuration, id) ?? []).map(serviceOf))],
+    resources: [...new Set(ids.flatMap((id) => primitiveOf(configuration, id) ?? []).map(topLevelOf))],
     why,
   });
   const obstacle = obstacleTo(view, node);
@@ -48,18 +53,106 @@ export function takeoverGap(view: TakeoverView, model: ClusterModel, plan: Sched
     (id) => !usesWitness(view.state) || needsFencing(configuration, id),
   );
   if (unfenceable !== null && (waiting.length > 0 || !usesWitness(view.state))) return gap(waiting, unfenceable);
-  const without = inject(model, [{ kind: 'node', node, state: 'down' }]);
-  const then = view.schedule(without);
+  const then = planWithout(view, model, node);
   const { stopped, demoted } = endedResources(plan, then, new Set([node]), configuration);
   const ended = [...stopped, ...demoted].filter((id) => primitiveOf(configuration, id) !== undefined);
-  const [first] = ended;
-  if (first === undefined) {
+  if (ended.length === 0) {
     const hidden = unreachableAddresses(view, heldBy(configuration, plan, node), then);
     const [ids, successors] = [hidden.map(({ id }) => id), new Set(hidden.map(({ successor }) => successor))];
     return ids.length === 0 ? null : gap(ids, phrase('successors-unreachable', { nodes: [...successors] }));
   }
   const unfit = unpromotableVolumes(view.state, configuration).find(({ primitive }) => demoted.includes(primitive));
-  return gap(ended, unfit?.why ?? placementWords(without, then, first));
+  if (unfit) return gap(ended, unfit.why);
+  const why = placementObstacle(view, then, node, ended);
+  // Release 0.1.0 cannot render these phrases.
+  return gap(ended, featureLevelRefusal(view.state, 5) === null ? why : renderPhrase(why));
+}
+
+const planWithout = (view: TakeoverView, model: ClusterModel, node: string): Schedule =>
+  view.schedule(inject(model, [{ kind: 'node', node, state: 'down' }]));
+
+/**
+ * Explains why the plan `then` has no node for the primitives `ended`. The scheduler's own explanation would describe
+ * the assumed failure of `node` as a fact.
+ */
+function placementObstacle(view: ConfiguredState, then: Schedule, node: string, ended: readonly string[]): Phrase {
+  const { state, configuration } = view;
+  const others = state.nodes.filter(({ name }) => name !== node);
+  const all = ended.flatMap((id) => primitiveOf(configuration, id) ?? []);
+  for (const placed of all) {
+    const allowed = others.filter(({ name }) => !isExcludedFrom(configuration, placed, name));
+    if (allowed.length === 0) return phrase('pinned-to-node', { resource: topLevelOf(placed), node });
+  }
+  const ids = new Set(ended);
+  for (const { resource, candidates } of then.assignment.resources) {
+    if (!ids.has(withoutNumber(resource))) continue;
+    const nodes = candidates
+      .filter(({ contributions }) => contributions.some(({ kind, score }) => kind === 'failures' && score <= -INFINITY))
+      .flatMap((candidate) => (candidate.available ? candidate.node : []));
+    if (nodes.length > 0) return phrase('failed-on-successors', { resource: withoutNumber(resource), nodes });
+  }
+  return phrase('no-successor', { resource: all.map(topLevelOf)[0] ?? '' });
+}
+
+/** Whether the DC replicates the successors. Of two nodes, the successor is always the other one. */
+export const recordsSuccessors = ({ state, configuration }: ConfiguredState): boolean =>
+  configuration.nodes.length > 2 && featureLevelRefusal(state, 5) === null;
+
+/** Returns where the top-level resources of `node` would run, or be promoted, if it failed now. */
+export function successorsOf(view: TakeoverView, model: ClusterModel, plan: Schedule, node: string): Successor[] {
+  const held = new Set(heldBy(view.configuration, plan, node));
+  const found = new Map<string, Successor>();
+  for (const { resource: name, nextNode, nextRole } of planWithout(view, model, node).assignment.resources) {
+    const placed = primitiveOf(view.configuration, name);
+    if (!placed || !held.has(placed.primitive.id) || nextNode === null || nextRole === 'Unpromoted') continue;
+    const resource = topLevelOf(placed);
+    found.set(resource, { resource, from: node, to: nextNode });
+  }
+  return [...found.values()];
+}
+
+export interface TakeoverOutlook {
+  /** They name only resources that are running. */
+  readonly gaps: readonly RecordedGap[];
+  /** The node that would take over, by top-level resource. */
+  readonly successors: ReadonlyMap<string, string>;
+}
+
+/**
+ * Returns the DC's last result, corrected by the checks that need no scheduler run, because that result is a second or
+ * more behind the state. Without `isChecked`, only those checks apply and no takeover is promised.
+ */
+export function currentTakeovers(
+  view: ConfiguredState,
+  assessments: ReadonlyMap<string, ResourceAssessment>,
+  isChecked: boolean,
+): TakeoverOutlook {
+  const { state, configuration } = view;
+  const overrides = effectiveOverrides(state, configuration);
+  const available = state.nodes
+    .filter((node) => unavailability(state, node) === null)
+    .map(({ name }) => name)
+    .filter((name) => !overrides.some(({ kind, node }) => kind === 'maintenance' && node === name));
+  const recorded = new Map(state.alerting.successors?.map((each) => [`${each.resource} ${each.from}`, each.to]));
+  const running = [...assessments].filter(([, { health, nodes }]) => health.is === 'up' && nodes.length === 1);
+  const gaps: RecordedGap[] = [];
+  const successors = new Map<string, string>();
+  for (const [node, entries] of Map.groupBy(running, ([, { nodes }]) => nodes[0] ?? '')) {
+    const held = entries.map(([id]) => id);
+    const why = obstacleTo(view, node) ?? (usesWitness(state) ? null : fencingObstacle(view, node));
+    if (why) gaps.push({ node, resources: held, why });
+    if (why || !isChecked) continue;
+    const gap = state.alerting.takeoverGaps?.find((each) => each.node === node);
+    const stranded = new Set(gap?.resources);
+    const resources = held.filter((id) => stranded.has(id));
+    if (gap && resources.length > 0 && !hasPhraseCode(gap.why, 'nodes-unavailable')) gaps.push({ ...gap, resources });
+    const others = available.filter((name) => name !== node);
+    for (const id of held) {
+      const to = recordsSuccessors(view) ? recorded.get(`${id} ${node}`) : others.length === 1 && others[0];
+      if (to && others.includes(to) && !stranded.has(id)) successors.set(id, to);
+    }
+  }
+  return { gaps, successors };
 }
 
 /** Returns the floating addresses in `held` that the plan `then` moves to a node that clients cannot reach. */
@@ -85,7 +178,7 @@ function heldBy(configuration: ClusterConfiguration, { assignment }: Schedule, n
 }
 
 /** Returns the reason why no resource at all can fail over from the node, or `null`. */
-function obstacleTo({ state, configuration }: TakeoverView, node: string): Phrase | null {
+function obstacleTo({ state, configuration }: ConfiguredState, node: string): Phrase | null {
   const others = state.nodes.filter(({ name }) => name !== node);
   const nodes = unavailableNodes(state, others);
   if (nodes.length === others.length)

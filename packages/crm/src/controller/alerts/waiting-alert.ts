@@ -6,6 +6,7 @@
 
 import { listed } from '@nyx/foundation';
 import { placedPrimitives } from '../../configuration/index.ts';
+import { topLevelOf } from '../../configuration/service-layout.ts';
 import { isOrAre } from '../../reporting/template.ts';
 import type { AlertEffect, Effects } from '../effects.ts';
 import type { Replica } from '../replica/replica.ts';
@@ -13,7 +14,6 @@ import type { ServiceIncident } from '../state/incidents.ts';
 import { isoTime } from '../state/journal.ts';
 import { isKeptStopped } from '../state/overrides.ts';
 import { usesWitness } from '../witness/terms.ts';
-import { serviceOf } from './services.ts';
 
 const TIMER = 'alerts/waiting';
 /** After a power failure, the boot times of the hosts can differ by more than half a minute. */
@@ -41,7 +41,7 @@ export class WaitingAlert {
     const present = replica.memberNames;
     const absent = configuration.nodes.map(({ name }) => name as string).filter((name) => !present.includes(name));
     const wanted = placedPrimitives(configuration).filter((placed) => !isKeptStopped(state, placed));
-    const services = [...new Set(wanted.map(serviceOf))];
+    const services = [...new Set(wanted.map(topLevelOf))];
     if (!replica.isLowestMember || services.length === 0 || absent.length === 0) return;
     // Record the incidents, so that the cluster sends a recovery alert after this node has rejoined.
     state.alerting.incidents = services.map((subject): ServiceIncident => {

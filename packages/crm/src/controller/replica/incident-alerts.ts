@@ -27,6 +27,7 @@ export function applyIncidentUpdate(context: ApplyContext, update: MessageOf<'in
   const gone = new Set<Subject>([...update.ended, ...changed.map(({ subject }) => subject)]);
   state.alerting.incidents = [...state.alerting.incidents.filter(({ subject }) => !gone.has(subject)), ...changed];
   if (update.takeoverGaps !== undefined) state.alerting.takeoverGaps = update.takeoverGaps;
+  if (update.successors) state.alerting.successors = update.successors;
   for (const { event, ...about } of update.entries) writeEntry(state, writer, { ...about, ...event });
 }
 

@@ -44,7 +44,7 @@ import { Arbitration } from '../witness/terms.ts';
 import { AgentAttribute } from './agent-attributes.ts';
 import { DocumentRevision, EarlierRevision } from './document-revisions.ts';
 import { FencingOperation, RequestedFencing } from './fencing-operation.ts';
-import { PendingAlert, ServiceIncident } from './incidents.ts';
+import { PendingAlert, ServiceIncident, StoredAcknowledgment, Successor } from './incidents.ts';
 
 /**
  * The head of the lineage. `digest` covers sequence, predecessor, ring, author, document and attributes, so two nodes
@@ -286,6 +286,10 @@ const AlertingState = Type.Object({
   incidents: ReadonlyList(ServiceIncident),
   /** The nodes whose loss would leave a resource with no node to run on. `null` until first computed. */
   takeoverGaps: Nullable(ReadonlyList(RecordedGap)),
+  /** Computed with the gaps, from feature level 5 and for more than two nodes. */
+  successors: Type.Optional(ReadonlyList(Successor)),
+  /** Absent until the first acknowledgment, which needs feature level 5. */
+  acknowledgments: Type.Optional(ReadonlyList(StoredAcknowledgment)),
   /** The alerts that are still to be delivered, in event log order. */
   pendingAlerts: ReadonlyList(PendingAlert),
   /** The last event log entry that has been checked for alerts. */

@@ -62,3 +62,11 @@ export const hasAlert = (list: readonly AlertKey[], { alert, seq }: AlertKey): b
 export const PENDING_ALERTS_MAX = 100;
 /** Events older than this are no longer alerted. */
 export const ALERT_MAX_AGE_MS = 86_400_000;
+
+/** The node `to` would take over a top-level resource if the node `from` failed. */
+export const Successor = ReadonlyFields({ resource: Text, from: Text, to: Text });
+export type Successor = Static<typeof Successor>;
+
+/** An operator's acknowledgment of the problem `id`. `summary` is its English text, for the event log. */
+export const StoredAcknowledgment = ReadonlyFields({ id: Text, summary: Text, by: Text, reason: Text, at: Text });
+export type StoredAcknowledgment = Static<typeof StoredAcknowledgment>;

@@ -1,0 +1,131 @@
+/** The problems of the membership, the nodes and the links, and those that the warnings describe. */
+import { type NyxErrorCode, t } from '@nyx/foundation';
+import type { NodeStatus } from '../../contract/status-view.ts';
+import type { HealthFacts } from './health-facts.ts';
+import { type ProblemDraft, stepOf } from './problem.ts';
+
+/** The warnings whose problem is more than a plain warning. */
+const WARNING_PROBLEMS: Readonly<Record<string, Partial<ProblemDraft>>> = {
+  NYX_CLUSTER_STATE_INCONSISTENT: { kind: 'manager', severity: 'critical', state: 'no-redundancy' },
+  NYX_CLUSTER_MESSAGE_INVALID: { kind: 'manager', severity: 'critical' },
+  NYX_CLUSTER_WAITING_FOR_PEERS: { kind: 'quorum', severity: 'critical' },
+  NYX_CLUSTER_MULTIPLY_ACTIVE: { kind: 'resource', severity: 'critical' },
+  NYX_CLUSTER_STOP_BLOCKED: { kind: 'resource', severity: 'critical' },
+  NYX_CLUSTER_DATA_PARTED: { kind: 'data', severity: 'critical' },
+  NYX_CLUSTER_DATA_DISK_LOST: { kind: 'data' },
+  NYX_CLUSTER_NO_FENCE_DEVICE: { kind: 'device' },
+  NYX_CLUSTER_FENCING_FAILS: { kind: 'device' },
+  NYX_CONFIG_UNSAFE_FENCE_DEVICE: { kind: 'device' },
+  NYX_CLUSTER_WITNESS_UNUSABLE: { kind: 'witness' },
+  NYX_CLUSTER_WITNESS_DISARMED: { kind: 'witness' },
+  NYX_CLUSTER_WATCHDOG_NOT_ARMED: { kind: 'witness' },
+} satisfies Partial<Record<NyxErrorCode, Partial<ProblemDraft>>>;
+
+export function clusterProblems(facts: HealthFacts): readonly ProblemDraft[] {
+  const warned = warningProblems(facts);
+  const membership = membershipProblems(facts, warned);
+  const unfenced = warned.flatMap(({ kind, nodes = [] }) => (kind === 'fencing' ? nodes : []));
+  // The absent nodes are the cause of lost quorum, and a failing device is the cause of failed fencing.
+  const nodes = membership.length > 0 ? [] : facts.status.nodes.filter(({ name }) => !unfenced.includes(name));
+  const isRepeated = ({ kind, nodes: targets }: ProblemDraft): boolean =>
+    kind === 'quorum' || (kind === 'device' && unfenced.some((name) => targets?.includes(name)));
+  return [
+    ...membership,
+    ...warned.filter((problem) => !isRepeated(problem)),
+    ...nodes.flatMap((node) => nodeProblems(facts, node)),
+    ...linkProblems(facts),
+  ];
+}
+
+const warningProblems = ({ warnings }: HealthFacts): readonly ProblemDraft[] =>
+  warnings
+    // Frozen I/O is reported as an outage.
+    .filter(({ code }) => code !== ('NYX_CLUSTER_DATA_FROZEN' satisfies NyxErrorCode))
+    .map(({ code, message, remedy, problem }) => ({
+      kind: 'warning',
+      identity: [code],
+      summary: message,
+      nextStep: stepOf(remedy),
+      ...WARNING_PROBLEMS[code],
+      ...problem,
+    }));
+
+function membershipProblems(facts: HealthFacts, warned: readonly ProblemDraft[]): readonly ProblemDraft[] {
+  const { manager, quorum, seenBy, nodes, configuration } = facts.status;
+  const wait = warned.find(({ kind }) => kind === 'quorum');
+  const services = facts.services.map(({ id }) => id);
+  const own = { kind: 'manager', identity: [manager.state], state: 'unknown', nodes: [seenBy], services } as const;
+  if (manager.state === 'refused') {
+    const nextStep = warned[0]?.nextStep ?? stepOf(t`Check the log on ${seenBy}: journalctl -u nyxd -n 20`);
+    const summary = t`${seenBy} cannot join the cluster.`;
+    return [{ ...own, severity: 'critical', summary, causes: [manager.reason], nextStep }];
+  }
+  if (wait || !quorum.quorate) {
+    const remedy = wait?.nextStep?.text ?? t`Start or reconnect the missing nodes.`;
+    return [
+      {
+        kind: 'quorum',
+        identity: [],
+        state: facts.isCurrent ? 'no-redundancy' : 'unknown',
+        severity: 'critical',
+        summary: quorum.quorate
+          ? t`This partition is waiting for other nodes and starts no resources.`
+          : t`This partition has no quorum and starts no resources.`,
+        causes: [wait?.summary ?? quorum.reason],
+        nextStep: stepOf(remedy, wait && configuration.version > 0 ? { type: 'recover' } : null),
+        nodes: nodes.filter(({ state }) => !['online', 'standby', 'joining'].includes(state)).map(({ name }) => name),
+        services,
+      },
+    ];
+  }
+  if (facts.isCurrent && configuration.version > 0) return [];
+  const summary = t`${seenBy} is joining the cluster.`;
+  return [{ ...own, severity: 'unknown', summary, causes: [manager.reason], nextStep: null }];
+}
+
+function nodeProblems({ status, absenceOf }: HealthFacts, node: NodeStatus): readonly ProblemDraft[] {
+  const { name, state, pending } = node;
+  const about = { kind: 'node', identity: [state, absenceOf(name)], nodes: [name], causes: [pending] } as const;
+  const start = stepOf(t`Make sure that ${name} is powered on and connected, and run there: systemctl start nyxd`);
+  const fencing = status.fencing.pending.find(({ target }) => target === name);
+  if (fencing) {
+    const summary =
+      fencing.state === 'self-fencing' ? t`Nyx is waiting for the watchdog of ${name}.` : t`${name} must be fenced.`;
+    const causes = [fencing.reason, pending];
+    return [{ ...about, kind: 'fencing', severity: 'critical', summary, causes, nextStep: null }];
+  }
+  switch (state) {
+    case 'lost':
+    case 'fencing':
+      return [{ ...about, severity: 'critical', summary: t`${name} is not responding.`, nextStep: start }];
+    case 'fenced': {
+      // With a witness, the node may only have stopped its resources.
+      const summary = status.witness
+        ? t`${name} counts as fenced and has not rejoined.`
+        : t`${name} was fenced and has not rejoined.`;
+      return [{ ...about, summary, nextStep: start }];
+    }
+    case 'left':
+      return [{ ...about, summary: t`${name} has left the cluster.`, nextStep: start }];
+    case 'never-seen':
+      return [{ ...about, summary: t`${name} has not been seen yet.`, nextStep: start }];
+    case 'joining':
+      return [{ ...about, summary: t`${name} is joining the cluster.`, nextStep: null }];
+    case 'standby':
+    case 'online': {
+      // A standby after a failure has its own warning.
+      if (!node.standby) return pending === null ? [] : [{ ...about, summary: pending, causes: [], nextStep: null }];
+      const nextStep = stepOf(t`To bring it online, run: nyxctl unstandby ${name}`, { type: 'unstandby', node: name });
+      return [{ ...about, kind: 'standby', identity: [], summary: t`${name} is in standby.`, nextStep }];
+    }
+  }
+}
+
+const linkProblems = ({ links }: HealthFacts): readonly ProblemDraft[] =>
+  links.map(({ link, nodes, since }) => ({
+    kind: 'link',
+    identity: [link, since],
+    summary: t`Link ${link} between ${nodes[0]} and ${nodes[1]} is down.`,
+    nextStep: stepOf(t`Check the cable, the interfaces and the firewall of link ${link} on both nodes.`),
+    nodes,
+  }));

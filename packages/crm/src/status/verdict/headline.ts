@@ -1,0 +1,84 @@
+/** The first sentences of the status: whether the services run, and what happens if a node fails. */
+import { t } from '@nyx/foundation';
+import type { HealthProblem, ServiceStatus } from '../../contract/verdict.ts';
+import { hasClusterMaintenance } from '../../controller/state/overrides.ts';
+import type { HealthFacts } from './health-facts.ts';
+import { outageCondition } from './outage-problems.ts';
+import { listedBriefly, type StatedCondition, stateSentence } from './wording.ts';
+
+const isRunning = ({ state }: ServiceStatus): boolean => ['healthy', 'degraded', 'no-redundancy'].includes(state);
+
+const sentencesFor = (condition: StatedCondition, names: readonly string[]): readonly string[] =>
+  names.length === 0 ? [] : [stateSentence(condition, names)];
+
+/** Maintenance mode is always mentioned, because the cluster recovers nothing while a forgotten one is on. */
+export function headlineOf(
+  facts: HealthFacts,
+  services: readonly ServiceStatus[],
+  problems: readonly HealthProblem[],
+): string {
+  const { status, isCurrent } = facts;
+  if ((!isCurrent || status.configuration.version === 0) && problems[0]) return problems[0].summary;
+  const targets = status.overrides.flatMap(({ kind, node, resource }) =>
+    kind === 'maintenance' ? (node ?? resource ?? []) : [],
+  );
+  const maintenance = hasClusterMaintenance(status.overrides)
+    ? [t`The cluster is in maintenance mode.`]
+    : sentencesFor('maintenance', [...new Set(targets)]);
+  const outages = outageSentences(facts, services);
+  const main = outages.length > 0 ? outages : [...runningSentences(services), ...stopSentences(facts, services)];
+  return [...main, ...maintenance].join(' ') || t`No resources are configured.`;
+}
+
+function outageSentences({ assessments }: HealthFacts, services: readonly ServiceStatus[]): readonly string[] {
+  const conditionOf = (id: string) => {
+    const assessment = assessments.get(id);
+    return assessment && outageCondition(assessment);
+  };
+  const affected = services.map(({ id }) => id).filter(conditionOf);
+  // A dependency can be down while its service is stopped or in maintenance mode.
+  const groups = Map.groupBy(affected.length > 0 ? affected : assessments.keys(), conditionOf);
+  return (['down', 'uncertain', 'unknown', 'starting'] as const).flatMap((condition) =>
+    sentencesFor(condition, groups.get(condition) ?? []),
+  );
+}
+
+function runningSentences(services: readonly ServiceStatus[]): readonly string[] {
+  const running = services.filter(isRunning);
+  const names = listedBriefly(running.map(({ id }) => id));
+  const nodes = [...new Set(running.flatMap((service) => service.nodes))];
+  if (running.length === 0) return [];
+  if (running.length === 1) return [t`${names} is running on ${listedBriefly(nodes)}.`];
+  if (running.length <= 3)
+    return [nodes.length === 1 ? t`${names} are running on ${listedBriefly(nodes)}.` : t`${names} are running.`];
+  return running.length === services.length
+    ? [t`All ${running.length} services are running.`]
+    : [t`${running.length} of ${services.length} services are running.`];
+}
+
+/** Names the stopped services and members. A spare is named only if no service runs. */
+function stopSentences({ assessments }: HealthFacts, services: readonly ServiceStatus[]): readonly string[] {
+  const isIdle = !services.some(isRunning);
+  const stops = services.flatMap(({ id, state, nodes }) => {
+    const members = [...(assessments.get(id)?.stopped ?? [])]
+      .filter(([member, { origin, isConfigured }]) => isIdle || !isConfigured || member !== origin)
+      .map(([name]) => ({ name, isActive: false }));
+    return state === 'stopped' && members.length > 0 ? [{ name: id, isActive: nodes.length > 0 }] : members;
+  });
+  const namesOf = (isActive: boolean) => stops.filter((each) => each.isActive === isActive).map(({ name }) => name);
+  return [...sentencesFor('stopped', namesOf(false)), ...sentencesFor('stopping', namesOf(true))];
+}
+
+/** Promises a takeover only for the services that have a takeover node. */
+export function takeoverSentence(services: readonly ServiceStatus[]): string | null {
+  if (services.some(({ state }) => state === 'down' || state === 'unknown')) return null;
+  const single = services.filter(({ state, nodes }) => state !== 'stopped' && nodes.length === 1);
+  const covered = single.filter(({ takeoverNode }) => takeoverNode !== null);
+  const [first] = covered;
+  if (!first) return null;
+  const others = single.filter(({ takeoverNode }) => takeoverNode === null).map(({ id }) => id);
+  if (others.length > 0) return t`Every running service except ${listedBriefly(others)} can fail over.`;
+  return covered.every(({ nodes, takeoverNode }) => nodes[0] === first.nodes[0] && takeoverNode === first.takeoverNode)
+    ? t`If ${first.nodes[0] ?? ''} fails now, ${first.takeoverNode ?? ''} takes over.`
+    : t`If any one node fails now, another node takes over its services.`;
+}

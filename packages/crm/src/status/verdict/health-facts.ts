@@ -1,0 +1,76 @@
+/** The facts from which the verdict is computed, and their collection from the manager's state. */
+import { inLanguage } from '@nyx/foundation/language';
+import { placedPrimitives } from '../../configuration/index.ts';
+import { type ServiceDefinition, serviceLayout, topLevelOf } from '../../configuration/service-layout.ts';
+import type { FailureStatus, StatusView } from '../../contract/status-view.ts';
+import { assessResources, type ResourceAssessment } from '../../controller/alerts/services.ts';
+import { currentTakeovers, type TakeoverOutlook } from '../../controller/alerts/takeover.ts';
+import { listFailures } from '../../controller/instances/failures.ts';
+import { clusterModel } from '../../controller/planning/cluster-model.ts';
+import { acknowledgmentsIn } from '../../controller/replica/acknowledgments.ts';
+import { findNode } from '../../controller/state/cluster-state.ts';
+import type { StoredAcknowledgment } from '../../controller/state/incidents.ts';
+import { type LinkOutage, linkOutages } from '../../controller/state/link-outages.ts';
+import type { StatusInput } from '../view-input.ts';
+import { warningsOf } from '../warnings.ts';
+import type { DetailedWarning } from './problem.ts';
+
+export interface HealthFacts {
+  readonly status: Omit<StatusView, 'verdict' | 'services'>;
+  /** False if the node has only the last state that it knew. */
+  readonly isCurrent: boolean;
+  readonly services: readonly ServiceDefinition[];
+  /** By top-level resource. */
+  readonly assessments: ReadonlyMap<string, ResourceAssessment>;
+  readonly takeovers: TakeoverOutlook;
+  readonly warnings: readonly DetailedWarning[];
+  /** Unlike those of the status, these are complete. */
+  readonly failures: readonly FailureStatus[];
+  readonly links: readonly LinkOutage[];
+  readonly acknowledgments: readonly StoredAcknowledgment[];
+  /** Returns the services that consist of, or depend on, any of these primitives or top-level resources. */
+  readonly servicesWith: (resources: readonly string[]) => readonly string[];
+  /** Returns a value that differs for each absence of the node. */
+  readonly absenceOf: (node: string) => number | null;
+}
+
+export function collectHealthFacts(
+  input: StatusInput,
+  status: HealthFacts['status'],
+  warnings: readonly DetailedWarning[],
+): HealthFacts {
+  const { state, configuration, epochMs, isCurrent, partitionRole } = input;
+  const services = configuration ? serviceLayout(configuration).services : [];
+  const view = configuration && isCurrent ? { state, configuration, epochMs, partitionRole } : null;
+  const assessments = view
+    ? assessResources(view, clusterModel({ ...view, quorate: status.quorum.quorate }))
+    : new Map<string, ResourceAssessment>();
+  const placed = configuration ? placedPrimitives(configuration) : [];
+  const tops = new Map<string, string>(placed.map((each) => [each.primitive.id, topLevelOf(each)]));
+  const users = Map.groupBy(
+    services.flatMap(({ id, parts }) => parts.map((part) => ({ id, part }))),
+    ({ part }) => part,
+  );
+  // The English message identifies the cause of a warning.
+  const english = warnings.length === 0 ? [] : inLanguage('en', () => warningsOf(input, status.resources));
+  return {
+    status,
+    isCurrent,
+    services,
+    assessments,
+    takeovers: view
+      ? currentTakeovers(view, assessments, status.takeoverGaps !== null)
+      : { gaps: [], successors: new Map() },
+    warnings: warnings.map((each, index) => ({
+      ...each,
+      problem: { identity: [each.code, english[index]?.message], ...each.problem },
+    })),
+    failures: isCurrent ? listFailures(state) : [],
+    links: view ? linkOutages(view) : [],
+    acknowledgments: isCurrent ? acknowledgmentsIn(state) : [],
+    servicesWith: (resources) => [
+      ...new Set(resources.flatMap((each) => users.get(tops.get(each) ?? each)?.map(({ id }) => id) ?? [])),
+    ],
+    absenceOf: (node) => findNode(state, node)?.conditionSeq ?? null,
+  };
+}

@@ -1,0 +1,163 @@
+/** The problems of resources that are down or could not fail over. Each is added to the problem that causes it, if any. */
+import { t } from '@nyx/foundation';
+import type { NextStep } from '../../contract/verdict.ts';
+import type { ResourceAssessment } from '../../controller/alerts/services.ts';
+import { hasPhraseCode, renderPhrase } from '../../reporting/phrases.ts';
+import { describeOutageCause, type OutageCause, type RecordedGap } from '../../reporting/service-events.ts';
+import type { HealthFacts } from './health-facts.ts';
+import { type ProblemDraft, stepOf, worstState } from './problem.ts';
+import { listedBriefly, type StatedCondition, stateSentence } from './wording.ts';
+
+export const explainStep = (resource: string): NextStep =>
+  stepOf(t`To see the details, run: nyxctl why ${resource}`, { type: 'explain', resource });
+
+export const cleanupStep = (resource: string): NextStep =>
+  stepOf(t`Fix the cause, then run: nyxctl cleanup ${resource}`, { type: 'cleanup', resource });
+
+/** Classifies a resource that should be running and is not known to be. Returns `null` for any other. */
+export function outageCondition({ health, isPlanned }: ResourceAssessment): StatedCondition | null {
+  if (health.is !== 'down') return health.is === 'unknown' ? 'unknown' : null;
+  if (health.isUncertain) return 'uncertain';
+  return isPlanned ? 'starting' : 'down';
+}
+
+/** Returns the problems together with the outages. */
+export function withOutages(facts: HealthFacts, problems: readonly ProblemDraft[]): readonly ProblemDraft[] {
+  const outages = [...facts.assessments].flatMap(([id, assessment]) => {
+    const condition = outageCondition(assessment);
+    if (condition === null) return [];
+    const { health, isCritical } = assessment;
+    const cause = health.is === 'down' ? health.cause : null;
+    const state = condition === 'down' || condition === 'starting' ? ('down' as const) : ('unknown' as const);
+    return [{ id, condition, cause, state, isCritical }];
+  });
+  const blocking = problems.filter(({ kind }) => kind === 'quorum' || kind === 'fencing' || kind === 'node');
+  const blockerOf = ({ cause }: (typeof outages)[number]): ProblemDraft | undefined => {
+    const node = cause && awaitedNode(cause);
+    return blocking.find(({ kind, nodes }) => kind === 'quorum' || (node && nodes?.includes(node)));
+  };
+  const blocked = Map.groupBy(outages, blockerOf);
+  const extended = problems.map((problem): ProblemDraft => {
+    const caused = blocked.get(problem);
+    if (!caused) return problem;
+    const effects = [...Map.groupBy(caused, ({ condition }) => condition)].map(([condition, all]) =>
+      stateSentence(condition, idsOf(all)),
+    );
+    const frozen = caused.map(({ cause }) => (cause?.type === 'replica-frozen' ? renderPhrase(cause.reason) : null));
+    const services = problem.services ?? facts.servicesWith(idsOf(caused));
+    const causes = [...(problem.causes ?? []), ...frozen, ...effects];
+    return { ...problem, state: worstState(caused), severity: 'critical', services, causes };
+  });
+  const byCause = Map.groupBy(blocked.get(undefined) ?? [], ({ id: _, ...rest }) => JSON.stringify(rest));
+  const own = [...byCause.values()].flatMap((all) =>
+    all.slice(0, 1).map(({ id, condition, cause, state, isCritical }): ProblemDraft => {
+      const isMinor = condition === 'starting' || !isCritical;
+      return {
+        kind: 'outage',
+        identity: [idsOf(all), cause?.type],
+        state,
+        severity: condition === 'unknown' ? 'unknown' : isMinor ? 'warning' : 'critical',
+        summary: stateSentence(condition, idsOf(all)),
+        causes: [cause ? causeText(cause, all.length) : unknownReason(facts, id)],
+        nextStep: outageStep(facts, id, cause),
+        services: facts.servicesWith(idsOf(all)),
+        nodes: cause && 'node' in cause ? [cause.node] : [],
+      };
+    }),
+  );
+  return [...extended, ...own];
+}
+
+const idsOf = (all: readonly { readonly id: string }[]): string[] => all.map(({ id }) => id);
+
+const causeText = (cause: OutageCause, count: number): string =>
+  cause.type === 'replica-frozen' ? renderPhrase(cause.reason) : describeOutageCause(cause, count);
+
+const unknownReason = ({ status }: HealthFacts, top: string): string | undefined =>
+  status.resources.find(({ id, group, state }) => (group ?? id) === top && state !== 'started')?.why;
+
+/** Returns the absent node that the outage waits for. */
+function awaitedNode(cause: OutageCause): string | null {
+  if (cause.type === 'node-lost' || cause.type === 'awaits-watchdog' || cause.type === 'awaits-witness')
+    return cause.node;
+  const wait = cause.type === 'stopped' ? cause.blockedBy : cause.type === 'replica-frozen' ? cause.remedy : null;
+  if (wait === null || typeof wait === 'string') return null;
+  if (hasPhraseCode(wait, 'recover-if-off')) return String(wait.parameters.lost);
+  return hasPhraseCode(wait, 'on-lost-node') ? String(wait.parameters.node) : null;
+}
+
+function outageStep({ status }: HealthFacts, resource: string, cause: OutageCause | null): NextStep | null {
+  if (cause?.type === 'replica-frozen') return stepOf(renderPhrase(cause.remedy));
+  if (cause?.type === 'unreachable') return stepOf(t`Repair the network of ${cause.node}.`);
+  if (!status.settled) return null;
+  if (cause?.type === 'failed') return cleanupStep(cause.resource);
+  const node = cause?.type === 'no-node' && cause.nodes.find(({ state }) => state === 'standby')?.node;
+  if (node) return stepOf(t`To bring ${node} online, run: nyxctl unstandby ${node}`, { type: 'unstandby', node });
+  const left = cause === null && status.nodes.find(({ state, pending }) => state === 'left' && pending !== null)?.name;
+  return left
+    ? stepOf(t`Start ${left}. If it is powered off, run: nyxctl recover`, { type: 'recover', node: left })
+    : explainStep(resource);
+}
+
+const ABSENCES = ['quorum', 'fencing', 'node', 'standby'] as const;
+
+/** The kinds of problems that cause a takeover gap, by the code of the gap's reason. */
+const GAP_CAUSES: Readonly<Record<string, readonly ProblemDraft['kind'][]>> = {
+  'nodes-unavailable': ABSENCES,
+  'successors-inquorate': ['quorum', 'fencing', 'node'],
+  'no-usable-device': ['device'],
+  'devices-broken': ['device'],
+  'no-device-or-watchdog': ['witness'],
+  'only-casting-vote': ['witness'],
+  'witness-problem': ['witness'],
+};
+
+/** Returns the problems together with the takeover gaps. */
+export function withGaps(facts: HealthFacts, problems: readonly ProblemDraft[]): readonly ProblemDraft[] {
+  const caused = Map.groupBy(facts.takeovers.gaps, ({ node, why }) => {
+    const kinds = typeof why === 'string' ? [] : (GAP_CAUSES[why.code] ?? []);
+    return problems.find(({ kind, nodes }) => kinds.includes(kind) && (kind !== 'device' || nodes?.includes(node)));
+  });
+  const defined = new Set(idsOf(facts.services));
+  const describe = ({ node, resources }: RecordedGap): string => {
+    const named = resources.filter((id) => defined.has(id));
+    const names = listedBriefly(named.length > 0 ? named : resources);
+    return t`If ${node} fails now, no other node takes over ${names}.`;
+  };
+  const extended = problems.map((problem): ProblemDraft => {
+    const gaps = caused.get(problem);
+    if (!gaps) return problem;
+    const services = facts.servicesWith(gaps.flatMap(({ resources }) => resources));
+    return {
+      ...problem,
+      state: worstState([{ state: problem.state ?? 'degraded' }, { state: 'no-redundancy' }]),
+      services: [...new Set([...(problem.services ?? []), ...services])],
+      causes: [...(problem.causes ?? []), ...gaps.map(describe)],
+    };
+  });
+  const own = (caused.get(undefined) ?? []).map(
+    (gap): ProblemDraft => ({
+      kind: 'failover',
+      identity: [gap.why],
+      state: 'no-redundancy',
+      summary: describe(gap),
+      causes: [renderPhrase(gap.why)],
+      nextStep: gapStep(gap),
+      services: facts.servicesWith(gap.resources),
+      nodes: [gap.node],
+    }),
+  );
+  if (facts.status.nodes.length > 1 || own.length > 0) return [...extended, ...own];
+  const summary = t`The cluster has only one node.`;
+  return [...extended, { kind: 'failover', identity: [], state: 'no-redundancy', summary, nextStep: inviteStep() }];
+}
+
+const inviteStep = (): NextStep => stepOf(t`To add a node, run: nyxctl invite`);
+
+function gapStep({ why, resources: [resource = ''] }: RecordedGap): NextStep {
+  if (hasPhraseCode(why, 'no-other-node')) return inviteStep();
+  if (typeof why === 'string') return explainStep(resource);
+  if (hasPhraseCode(why, 'failed-on-successors')) return cleanupStep(String(why.parameters.resource));
+  if (!hasPhraseCode(why, 'pinned-to-node')) return explainStep(resource);
+  return stepOf(t`Allow another node in the location constraints, or acknowledge this warning.`);
+}

@@ -1,0 +1,170 @@
+/** The problems of resources, other than outages: overrides, remembered failures, and members that do not run. */
+import { t } from '@nyx/foundation';
+import { SCORE_INFINITY } from '../../configuration/cluster-configuration.ts';
+import { withoutNumber } from '../../configuration/index.ts';
+import type { Override } from '../../contract/overrides.ts';
+import type { ResourceStatus } from '../../contract/status-view.ts';
+import { BY_CONFIGURATION } from '../../controller/state/overrides.ts';
+import { describeOutageCause } from '../../reporting/service-events.ts';
+import type { HealthFacts } from './health-facts.ts';
+import { cleanupStep, explainStep } from './outage-problems.ts';
+import { type ProblemDraft, stepOf } from './problem.ts';
+import { listedBriefly, stateSentence } from './wording.ts';
+
+export const resourceProblems = (facts: HealthFacts): readonly ProblemDraft[] =>
+  facts.isCurrent
+    ? [
+        ...facts.status.overrides.map((override) => OVERRIDE_PROBLEMS[override.kind](facts, override)),
+        ...configuredStopProblems(facts),
+        ...unmanagedProblems(facts),
+        ...facts.status.resources.flatMap((resource) => memberProblems(facts, resource)),
+        ...failureProblems(facts),
+      ]
+    : [];
+
+function describeRequest({ by, reason, at }: Override): string {
+  if (by === BY_CONFIGURATION) return t`It is set in the configuration.`;
+  const time = `${at.slice(0, 10)} ${at.slice(11, 16)} UTC`;
+  return reason === '' ? t`Requested by ${by} at ${time}.` : t`Requested by ${by} at ${time}: ${reason}`;
+}
+
+const OVERRIDE_PROBLEMS: Record<Override['kind'], (facts: HealthFacts, override: Override) => ProblemDraft> = {
+  stop({ servicesWith, assessments }, override) {
+    const resource = override.resource ?? '';
+    const services = servicesWith([resource]);
+    return {
+      kind: 'stop',
+      identity: [resource, override.at],
+      state: services.some((id) => assessments.get(id)?.health.is === 'stopped') ? 'stopped' : 'degraded',
+      summary: t`${resource} was stopped by ${override.by}.`,
+      causes: [describeRequest(override)],
+      nextStep: stepOf(t`To start it, run: nyxctl start ${resource}`, { type: 'start', resource }),
+      services,
+    };
+  },
+  maintenance({ servicesWith, assessments }, override) {
+    const { node, resource, by, at } = override;
+    const target = node ?? resource;
+    const affected = resource
+      ? [resource]
+      : [...assessments].flatMap(([id, { nodes }]) => (node === null || nodes.includes(node) ? id : []));
+    const command = `nyxctl maintenance off ${target ?? ''}`.trim();
+    const action = { type: 'end-maintenance', ...(node && { node }), ...(resource && { resource }) } as const;
+    return {
+      kind: 'maintenance',
+      identity: [target, by === BY_CONFIGURATION || at],
+      state: 'maintenance',
+      summary: target === null ? t`The cluster is in maintenance mode.` : stateSentence('maintenance', [target]),
+      causes: [describeRequest(override), t`Monitoring and failover are paused.`],
+      nextStep:
+        by === BY_CONFIGURATION ? editStep('maintenance') : stepOf(t`To end maintenance mode, run: ${command}`, action),
+      services: servicesWith(affected),
+      nodes: node === null ? [] : [node],
+    };
+  },
+  promotion: ({ servicesWith }, { node, resource, at }) => ({
+    kind: 'data',
+    identity: [resource, at],
+    state: 'no-redundancy',
+    summary: t`Only ${node ?? ''} has up-to-date data for ${resource ?? ''}.`,
+    nextStep: stepOf(t`Reconnect the other replica, and wait until it has synchronized.`),
+    services: servicesWith([resource ?? '']),
+    nodes: [node ?? ''],
+  }),
+};
+
+const editStep = (setting: string) => stepOf(t`To remove the setting ${setting}, run: nyxctl edit`);
+
+/** A spare is no problem. A target role is one if it stops other resources too, or leaves no service running. */
+function configuredStopProblems({ assessments, services, servicesWith }: HealthFacts): readonly ProblemDraft[] {
+  const isStopped = (id: string): boolean => assessments.get(id)?.health.is === 'stopped';
+  const isIdle = services.every(({ id }) => isStopped(id));
+  const stops = [...assessments].flatMap(([top, { stopped }]) =>
+    [...stopped].flatMap(([id, { origin, isConfigured }]) =>
+      isConfigured && (isIdle || id !== origin) ? [{ name: isStopped(top) ? top : id, origin }] : [],
+    ),
+  );
+  if (stops.length === 0) return [];
+  const names = [...new Set(stops.map(({ name }) => name))];
+  const origins = [...new Set(stops.map(({ origin }) => origin))];
+  return [
+    {
+      kind: 'stop',
+      identity: [names, origins],
+      state: names.some(isStopped) ? 'stopped' : 'degraded',
+      summary: stateSentence('stopped', names),
+      causes: [t`The configuration sets target-role: Stopped for ${listedBriefly(origins)}.`],
+      nextStep: editStep('target-role'),
+      services: servicesWith(names),
+    },
+  ];
+}
+
+const unmanagedProblems = ({ assessments, servicesWith }: HealthFacts): readonly ProblemDraft[] =>
+  [...assessments.values()]
+    .filter(({ unmanaged }) => unmanaged.length > 0)
+    .map(({ unmanaged }) => ({
+      kind: 'resource',
+      identity: unmanaged,
+      state: 'no-redundancy',
+      summary: t`Nyx does not manage or recover ${listedBriefly(unmanaged)}.`,
+      nextStep: editStep('is-managed'),
+      services: servicesWith(unmanaged),
+    }));
+
+/** Reports a primitive that is not in its intended state, although its top-level resource has no outage. */
+function memberProblems(facts: HealthFacts, resource: ResourceStatus): readonly ProblemDraft[] {
+  const { id, group, state, why, activeOn } = resource;
+  const { status, assessments, servicesWith } = facts;
+  const assessment = assessments.get(group ?? id);
+  if (!status.settled || status.fencing.pending.length > 0 || state === 'maintenance') return [];
+  if (assessment?.health.is !== 'up' && assessment?.health.is !== 'stopped') return [];
+  const isStopped = assessment.stopped.has(id);
+  // A failed instance of a clone, and a failure that is ignored, are among the remembered failures.
+  if (isStopped ? activeOn.length === 0 : state === 'started' || state === 'failed') return [];
+  const services = servicesWith([id]);
+  const about = {
+    kind: 'resource',
+    identity: [id, state],
+    causes: [why],
+    services,
+    nextStep: explainStep(id),
+  } as const;
+  if (isStopped) {
+    if (state === 'started') return [{ ...about, summary: stateSentence('stopping', [id]) }];
+    return [{ ...about, severity: 'critical', summary: t`${id} could not be stopped.`, nextStep: cleanupStep(id) }];
+  }
+  if (state === 'starting') return [{ ...about, summary: stateSentence('starting', [id]), nextStep: null }];
+  if (state === 'unknown') return [{ ...about, summary: stateSentence('unknown', [id]) }];
+  return activeOn.length > 0
+    ? [{ ...about, severity: 'critical', summary: t`${id} is blocked.` }]
+    : [{ ...about, summary: t`${id} is not running.` }];
+}
+
+function failureProblems({ status, failures, assessments, servicesWith }: HealthFacts): readonly ProblemDraft[] {
+  const inOutages = new Set(
+    [...assessments.values()].map(
+      ({ health }) => health.is === 'down' && health.cause?.type === 'failed' && health.cause.resource,
+    ),
+  );
+  const latest = new Map(failures.map((failure) => [`${withoutNumber(failure.resource)} ${failure.node}`, failure]));
+  return status.resources.flatMap(({ id, failCounts }) =>
+    status.nodes.flatMap(({ name: node }): readonly ProblemDraft[] => {
+      const failure = latest.get(`${id} ${node}`);
+      if (!failure || inOutages.has(id)) return [];
+      const count = failCounts[node] ?? 1;
+      const isCounted = count > 1 && count < SCORE_INFINITY;
+      return [
+        {
+          kind: 'failure',
+          identity: [id, count, failure.at],
+          summary: isCounted ? t`${id} has failed ${count} times on ${node}.` : t`${id} has failed on ${node}.`,
+          causes: [describeOutageCause({ type: 'failed', ...failure }, 1)],
+          nextStep: cleanupStep(id),
+          services: servicesWith([id]),
+          nodes: [node],
+        },
+      ];
+    }),
+  );
+}

@@ -1,0 +1,111 @@
+/** Computes the verdict and the state of each service. See docs/reference/health.md. */
+import { t } from '@nyx/foundation';
+import type { ServiceDefinition } from '../../configuration/service-layout.ts';
+import type { ResourceStatus, StatusView } from '../../contract/status-view.ts';
+import type { HealthProblem, HealthState, ServiceStatus } from '../../contract/verdict.ts';
+import type { ResourceAssessment } from '../../controller/alerts/services.ts';
+import { clusterProblems } from './cluster-problems.ts';
+import { headlineOf, takeoverSentence } from './headline.ts';
+import type { HealthFacts } from './health-facts.ts';
+import { withGaps, withOutages } from './outage-problems.ts';
+import { completeProblem, type ProblemDraft, rankProblems, worstSeverity, worstState } from './problem.ts';
+import { resourceProblems } from './resource-problems.ts';
+
+/** Returns the status of `facts` with its verdict and services. It does not run the scheduler. */
+export function withVerdict(facts: HealthFacts): StatusView {
+  const { status, assessments } = facts;
+  const states = facts.services.map(({ id }) => ({ state: availabilityOf(assessments.get(id)) }));
+  const ranked = rankProblems(
+    problemsOf(facts),
+    states.some(({ state }) => state === 'healthy') ? 'healthy' : worstState(states),
+  );
+  const byService = Map.groupBy(
+    ranked.problems.flatMap((problem) => problem.services.map((id) => ({ id, problem }))),
+    ({ id }) => id,
+  );
+  const resources = new Map(status.resources.map((resource) => [resource.id, resource]));
+  const services = facts.services.map((service) =>
+    serviceStatus(facts, service, byService.get(service.id)?.map(({ problem }) => problem) ?? [], resources),
+  );
+  const headline = headlineOf(facts, services, ranked.problems);
+  return { ...status, verdict: { ...ranked, headline, takeover: takeoverSentence(services) }, services };
+}
+
+function problemsOf(facts: HealthFacts): readonly HealthProblem[] {
+  const { status, assessments } = facts;
+  const drafts = withGaps(facts, withOutages(facts, [...clusterProblems(facts), ...resourceProblems(facts)]));
+  const names = new Set([
+    ...assessments.keys(),
+    ...status.nodes.map(({ name }) => name),
+    ...[...status.resources, ...status.fencing.devices].map(({ id }) => id),
+  ]);
+  const acknowledged = new Map(facts.acknowledgments.map(({ id, by, reason, at }) => [id, { by, reason, at }]));
+  const problems = [...drafts, ...progressProblems(facts, drafts)].map((draft) => completeProblem(draft, names));
+  return problems.map((problem) => ({
+    ...problem,
+    acknowledgment: (problem.acknowledgeable && acknowledged.get(problem.id)) || null,
+  }));
+}
+
+/** Reports work in progress, unless a more specific problem accounts for it. */
+function progressProblems({ status }: HealthFacts, others: readonly ProblemDraft[]): readonly ProblemDraft[] {
+  const isExplained = others.some(
+    ({ state, severity }) => state === 'down' || state === 'unknown' || severity === 'critical',
+  );
+  if (!status.settled && !isExplained)
+    return [{ kind: 'busy', identity: [], summary: t`Changes are in progress.`, nextStep: null }];
+  if (status.witness?.state !== 'changing' || isExplained) return [];
+  const causes = [status.witness.reason];
+  return [{ kind: 'witness', identity: [], summary: t`The witness is not ready.`, causes, nextStep: null }];
+}
+
+/** The state of a service before its problems are considered. */
+function availabilityOf(assessment: ResourceAssessment | undefined): HealthState {
+  if (!assessment) return 'unknown';
+  const { health } = assessment;
+  if (health.is === 'down') return health.isUncertain ? 'unknown' : 'down';
+  return health.is === 'up' ? 'healthy' : health.is;
+}
+
+function serviceStatus(
+  { assessments, takeovers, status }: HealthFacts,
+  { id, resources, dependencies }: ServiceDefinition,
+  problems: readonly HealthProblem[],
+  byId: ReadonlyMap<string, ResourceStatus>,
+): ServiceStatus {
+  const assessment = assessments.get(id);
+  const own = resources.flatMap((each) => byId.get(each) ?? []);
+  const availability = availabilityOf(assessment);
+  const isRunning = availability === 'healthy';
+  const open = problems.filter(({ acknowledgment }) => acknowledgment === null);
+  const lacksRedundancy = ({ state }: HealthProblem): boolean => state !== 'degraded' && state !== 'stopped';
+  const whileRunning = open.some(lacksRedundancy) ? 'no-redundancy' : open.length > 0 ? 'degraded' : 'healthy';
+  const [first] = isRunning ? open : problems;
+  const isConfiguredStop = availability === 'stopped' && !first;
+  const canFailOver = isRunning && status.settled && !problems.some(lacksRedundancy);
+  return {
+    id,
+    state: isRunning ? whileRunning : availability,
+    severity: worstSeverity(open),
+    resources: [...resources],
+    dependencies: [...dependencies],
+    nodes: [...(assessment?.nodes ?? new Set(own.flatMap(({ node }) => node ?? [])))],
+    since:
+      (isRunning &&
+        own
+          .flatMap(({ since }) => since ?? [])
+          .sort()
+          .at(-1)) ||
+      null,
+    failCount: [...resources, ...dependencies]
+      .flatMap((each) => Object.values(byId.get(each)?.failCounts ?? {}))
+      .reduce((sum, count) => sum + count, 0),
+    takeoverNode: (canFailOver && takeovers.successors.get(id)) || null,
+    cause: isConfiguredStop ? t`The configuration sets target-role: Stopped for ${id}.` : serviceCause(first),
+    nextStep: first?.nextStep ?? null,
+  };
+}
+
+/** The summary of an outage would only repeat the state of the service. */
+const serviceCause = (problem: HealthProblem | undefined): string | null =>
+  (problem?.id.startsWith('outage') ? problem.cause : null) ?? problem?.summary ?? null;

@@ -1,0 +1,25 @@
+/** The sentences that the headline and the problems share. */
+import { listed, t } from '@nyx/foundation';
+
+const NAMES_MAX = 4;
+
+/** Lists a few names, and counts the rest. */
+export const listedBriefly = (names: readonly string[]): string =>
+  names.length <= NAMES_MAX
+    ? listed(names)
+    : t`${names.slice(0, NAMES_MAX - 1).join(', ')} and ${names.length - NAMES_MAX + 1} more`;
+
+const SENTENCES = {
+  down: (names, isOne) => (isOne ? t`${names} is down.` : t`${names} are down.`),
+  uncertain: (names) => t`${names} may be down.`,
+  unknown: (names) => t`The state of ${names} is not known yet.`,
+  starting: (names, isOne) => (isOne ? t`${names} is starting.` : t`${names} are starting.`),
+  stopping: (names, isOne) => (isOne ? t`${names} has not stopped yet.` : t`${names} have not stopped yet.`),
+  stopped: (names, isOne) => (isOne ? t`${names} is stopped.` : t`${names} are stopped.`),
+  maintenance: (names, isOne) => (isOne ? t`${names} is in maintenance mode.` : t`${names} are in maintenance mode.`),
+} satisfies Record<string, (names: string, isOne: boolean) => string>;
+
+export type StatedCondition = keyof typeof SENTENCES;
+
+export const stateSentence = (condition: StatedCondition, names: readonly string[]): string =>
+  SENTENCES[condition](listedBriefly(names), names.length === 1);
