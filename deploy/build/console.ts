@@ -11,6 +11,8 @@ import { editorSchema } from '../../packages/crm/src/configuration/index.ts';
 const PACKAGE = join(import.meta.dirname, '..', '..', 'packages', 'console');
 /** Console files smaller than this many bytes are not compressed, because they would gain nothing. */
 const COMPRESSED_FROM_BYTES = 500;
+/** The background of the tab's icon while the cluster needs attention, by the severity of the verdict. */
+const ICON_COLORS = { warning: '#b86e00', critical: '#c9252b', unknown: '#757680' };
 
 /** Replaces the contents of `directory` with the built console. Rejects if the sources do not compile. */
 export async function buildConsole(directory = join(PACKAGE, 'dist'), metafilePath?: string): Promise<void> {
@@ -48,7 +50,10 @@ export async function buildConsole(directory = join(PACKAGE, 'dist'), metafilePa
     .replace('main.css', `assets/${basename(output?.cssBundle ?? '')}`)
     .replace('font.woff2', `assets/${font}`);
   writeFileSync(join(directory, 'index.html'), page);
-  writeFileSync(join(directory, 'icon.svg'), readFileSync(join(PACKAGE, 'src', 'icon.svg')));
+  const icon = readFileSync(join(PACKAGE, 'src', 'icon.svg'), 'utf8');
+  writeFileSync(join(directory, 'icon.svg'), icon);
+  for (const [severity, color] of Object.entries(ICON_COLORS))
+    writeFileSync(join(directory, `icon-${severity}.svg`), icon.replace(/#\w{6}/, color));
   writeFileSync(join(directory, 'schema.json'), JSON.stringify(editorSchema()));
   for (const name of [
     ...readdirSync(assets).map((each) => join('assets', each)),

@@ -97,8 +97,9 @@ let following: AbortController | null = null;
 
 /** Follows the cluster while a user is signed in, reconnecting as needed. */
 export function followCluster(): void {
+  // The clock also runs in a background tab, whose title must stop saying "Healthy" when the node dies.
   setInterval(() => {
-    if (document.visibilityState === 'visible') localMs.value = Date.now();
+    localMs.value = Date.now();
   }, TICK_MS);
   computed(() => ({ signedIn: session.value, language: language.value })).subscribe(async ({ signedIn }) => {
     following?.abort();

@@ -1,52 +1,69 @@
-/** The cluster diagram: the nodes with their links and resources, and below them the resources that are not running. */
+/**
+ * Shows where everything runs. A small cluster is a diagram of its nodes with their links and resources. A large one is
+ * a table of services next to a list of nodes.
+ */
 import type { StatusView } from '@nyx/crm/contract';
 import type { ComponentChildren } from 'preact';
 import { useRef } from 'preact/hooks';
-import { Host, Nowhere } from './host.tsx';
-import { LinkLines } from './link-lines.tsx';
+import { CompactHost, Host } from './host.tsx';
+import { LinkLines, WitnessMark } from './link-lines.tsx';
 import { useMoving } from './moving.ts';
+import { Nowhere } from './resource-chains.tsx';
+import { ServiceTable } from './service-table.tsx';
+
+/** The most that fits a laptop's screen as a diagram, in which every card has a row for every resource. */
+const DIAGRAM_MAX = { nodes: 3, resources: 8 };
 
 interface StageProperties {
   readonly status: StatusView;
   /** Returns extra content for the footer of a node's card. */
   readonly footOf?: (node: string) => ComponentChildren;
+  /** Buttons that apply to the services as a whole. */
+  readonly tools?: ComponentChildren;
 }
 
-function Nodes({ status, footOf }: StageProperties) {
+function Diagram({ status, footOf, tools }: StageProperties) {
   const stage = useRef<HTMLDivElement>(null);
   useMoving(stage);
   const { nodes } = status;
-  const [first, second] = nodes;
-  if (nodes.length !== 2 || !first || !second) {
-    return (
-      <div class="stage" ref={stage}>
-        {nodes.map((node) => (
-          <div class="node-slot" key={node.name}>
-            <Host status={status} node={node}>
-              {footOf?.(node.name)}
-            </Host>
-            {node.links.length === 0 ? null : <LinkLines node={node} />}
-          </div>
-        ))}
-      </div>
-    );
-  }
+  const [first, ...others] = nodes.map((node) => (
+    <Host key={node.name} status={status} node={node}>
+      {footOf?.(node.name)}
+    </Host>
+  ));
   return (
-    <div class="stage" ref={stage} data-nodes="two">
-      <Host status={status} node={first}>
-        {footOf?.(first.name)}
-      </Host>
-      <LinkLines node={first.links.length > 0 ? first : second} />
-      <Host status={status} node={second}>
-        {footOf?.(second.name)}
-      </Host>
-    </div>
+    <>
+      <div class="stage" ref={stage} data-nodes={nodes.length}>
+        {first}
+        {nodes.length === 2 ? (
+          <div class="interconnect">
+            <WitnessMark status={status} />
+            <LinkLines links={nodes.flatMap(({ links }) => links)} />
+          </div>
+        ) : null}
+        {others}
+      </div>
+      <Nowhere status={status} />
+      {tools}
+    </>
   );
 }
 
-export const ClusterDiagram = (properties: StageProperties) => (
-  <>
-    <Nodes {...properties} />
-    <Nowhere status={properties.status} />
-  </>
-);
+export function ClusterDiagram(properties: StageProperties) {
+  const { status, footOf, tools } = properties;
+  if (status.nodes.length <= DIAGRAM_MAX.nodes && status.resources.length <= DIAGRAM_MAX.resources)
+    return <Diagram {...properties} />;
+  return (
+    <div class="inventory">
+      <ServiceTable status={status} tools={tools} />
+      <div class="node-list">
+        {status.nodes.map((node) => (
+          <CompactHost key={node.name} status={status} node={node}>
+            {footOf?.(node.name)}
+          </CompactHost>
+        ))}
+        <WitnessMark status={status} />
+      </div>
+    </div>
+  );
+}

@@ -34,7 +34,7 @@ export function Keys() {
       else if (key === 'Escape' && place.value.panel !== null) closePanel();
       else if (key === '/') {
         event.preventDefault();
-        location.hash = linkTo('incidents');
+        if (!document.getElementById('find')) location.hash = linkTo('incidents');
         requestAnimationFrame(() => requestAnimationFrame(() => document.getElementById('find')?.focus()));
       }
     };

@@ -1,18 +1,38 @@
-/** Draws the links between the responding node and one peer. */
-import type { NodeStatus } from '@nyx/crm/contract';
+/** Draws what connects the nodes: the links from the responding node to a peer, and the witness. */
+import type { NodeStatus, StatusView, WitnessStatus } from '@nyx/crm/contract';
+import { linkTo } from '../place.ts';
 import { texts } from '../texts/index.ts';
 import { roundTripWords } from '../texts/times.ts';
 
-export const LinkLines = ({ node }: { readonly node: NodeStatus }) => {
+export function LinkLines({ links }: Pick<NodeStatus, 'links'>) {
   const t = texts().node;
-  return (
-    <ul class="wires" aria-label={`${t.links}: ${node.name}`}>
-      {node.links.map(({ link, state, roundTripUs }) => (
+  return links.length === 0 ? null : (
+    <ul class="wires" aria-label={t.links}>
+      {links.map(({ link, state, roundTripUs }) => (
         <li key={link} data-tone={state === 'up' ? 'good' : 'bad'}>
-          <span>{t.link(link)}</span>
-          <b>{state === 'up' ? roundTripWords(roundTripUs) : t.linkDown}</b>
+          <span>{t.link(link)}</span> <b>{state === 'up' ? roundTripWords(roundTripUs) : t.linkDown}</b>
         </li>
       ))}
     </ul>
   );
+}
+
+const TONE_OF_WITNESS: Partial<Record<WitnessStatus['state'], string>> = {
+  ready: 'good',
+  unusable: 'bad',
+  lost: 'bad',
 };
+
+export function WitnessMark({ status: { witness } }: { readonly status: StatusView }) {
+  const t = texts().health;
+  return witness ? (
+    <a
+      class="witness"
+      href={linkTo('health')}
+      title={witness.reason}
+      data-tone={TONE_OF_WITNESS[witness.state] ?? 'warn'}
+    >
+      {t.witness} <b>{t.witnessStates[witness.state]}</b>
+    </a>
+  ) : null;
+}

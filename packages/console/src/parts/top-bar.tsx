@@ -1,13 +1,13 @@
 /** The top bar: the cluster name, the navigation, the node that supplies the data, and the user menu. */
 import type { StatusView } from '@nyx/crm/contract';
 import { useEffect, useState } from 'preact/hooks';
-import { seenMs, silentS } from '../live.ts';
-import { clusterVerdictOf, statusLabelOf } from '../model/verdict.ts';
+import { seenMs } from '../live.ts';
 import { linkTo, place, SCREENS } from '../place.ts';
 import { keepSession, send, session } from '../session.ts';
 import { LANGUAGES, type Language, language, setLanguage, texts } from '../texts/index.ts';
 import { secondsOf } from '../texts/times.ts';
 import { LOOKS, type Look, look, setTheme } from './look.ts';
+import { displayedHealth } from './verdict-banner.tsx';
 
 function Own() {
   const t = texts().page;
@@ -69,17 +69,20 @@ const Seen = ({ node }: { readonly node: string }) => (
   </p>
 );
 
-/** Puts the cluster's health and name in the tab title, so that the health is visible from every screen. */
+/** Puts the cluster's health and name in the tab's title and icon, so that the health is visible from every screen. */
 function Title({ status }: { readonly status: StatusView }) {
-  const mood = silentS.value > 0 ? 'uncertain' : statusLabelOf(clusterVerdictOf(status, []));
-  const title = `${texts().verdict[mood]} · ${status.cluster}`;
+  const { state, severity } = displayedHealth(status);
+  const title = `${texts().healthStates[state]} · ${status.cluster}`;
   useEffect(() => {
     const before = document.title;
+    const icon = document.querySelector('link[rel="icon"]');
     document.title = title;
+    if (severity !== 'ok') icon?.setAttribute('href', `/icon-${severity}.svg`);
     return () => {
       document.title = before;
+      icon?.setAttribute('href', '/icon.svg');
     };
-  }, [title]);
+  }, [title, severity]);
   return null;
 }
 

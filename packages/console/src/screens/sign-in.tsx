@@ -54,6 +54,8 @@ export function SignInScreen() {
       <form onSubmit={submit}>
         <img src="/icon.svg" alt="" width="56" height="56" />
         <h1>{t.signIn.title}</h1>
+        {/* The node does not reveal its name before sign-in, not even in its certificate. */}
+        <b class="muted">{location.hostname}</b>
         <label>
           {t.signIn.name}
           <input

@@ -2,7 +2,6 @@
 import type { StatusView, WhatIfAnswer } from '@nyx/crm/contract';
 import { useEffect, useState } from 'preact/hooks';
 import { assumedStatus } from '../model/assumed.ts';
-import { type Service, servicesOf } from '../model/services.ts';
 import { ClusterDiagram } from '../parts/cluster-diagram.tsx';
 import { ApiError, post } from '../session.ts';
 import { texts } from '../texts/index.ts';
@@ -31,15 +30,13 @@ const deathOf = (node: string): string => `node ${node} lost`;
 /**
  * Lists the failures to simulate: the loss of each node, the failure of each running resource, and the loss of quorum.
  */
-function failuresOf({ nodes, witness }: StatusView, services: readonly Service[]): readonly Question[] {
+function failuresOf({ nodes, witness, resources }: StatusView): readonly Question[] {
   const t = texts().simulate;
   const present = nodes.filter(({ state }) => state === 'online' || state === 'standby');
   return [
     ...present.map(({ name }) => ({ title: t.dies(name), assume: deathOf(name) })),
-    ...services.flatMap(({ members }) =>
-      members.flatMap(({ id, node, state }) =>
-        node === null || state !== 'started' ? [] : [{ title: t.fails(id, node), assume: `${id} failed on ${node}` }],
-      ),
+    ...resources.flatMap(({ id, node, state }) =>
+      node === null || state !== 'started' ? [] : [{ title: t.fails(id, node), assume: `${id} failed on ${node}` }],
     ),
     ...(witness ? [{ title: t.witnessDown, assume: 'witness down' }] : []),
     { title: t.quorum, assume: 'quorum lost' },
@@ -159,7 +156,7 @@ const Answer = ({ answer }: { readonly answer: WhatIfAnswer }) => {
 
 export function SimulateScreen({ status }: { readonly status: StatusView }) {
   const t = texts().simulate;
-  const questions = failuresOf(status, servicesOf(status));
+  const questions = failuresOf(status);
   const answers = useAnswers(questions, status.configuration.version);
   const [chosen, setChosen] = useState('');
   const answer = answers.get(chosen);
@@ -206,7 +203,7 @@ export function SimulateScreen({ status }: { readonly status: StatusView }) {
           <Answer answer={drawn} />
         ) : gap ? (
           <p class="refusal" role="status">
-            {texts().verdict.noFailover(gap.node, `${gap.why}.`)}
+            {gap.why}
           </p>
         ) : (
           <p class="muted">{t.choose}</p>

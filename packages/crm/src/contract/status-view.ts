@@ -149,6 +149,12 @@ export const ResourceStatus = Type.Object(
         description: 'The active instances of a clone. Null for other resources.',
       }),
     ),
+    lastSeen: Type.Optional(
+      Type.Array(Type.Ref('InstanceStatus'), {
+        description:
+          'The instances of a clone that cannot be checked now, because of an unreachable node or maintenance mode, as they were last seen. Absent if there are none.',
+      }),
+    ),
     operation: Nullable(Type.String({ description: 'The operation in progress, such as `start on nyx-secondary`.' })),
     failCounts: Type.Record(Type.String(), Type.Integer()),
     detection: Nullable(
@@ -164,7 +170,8 @@ export const ResourceStatus = Type.Object(
   },
   { $id: 'ResourceStatus', additionalProperties: false },
 );
-export interface ResourceStatus extends Omit<Static<typeof ResourceStatus>, 'instances'> {
+export interface ResourceStatus extends Omit<Static<typeof ResourceStatus>, 'instances' | 'lastSeen'> {
+  lastSeen?: InstanceStatus[];
   instances: InstanceStatus[] | null;
 }
 

@@ -125,6 +125,7 @@ function resourceStatus(
   const detections = active.flatMap(({ detection }) => detection ?? []);
   const implementations = active.flatMap(({ implementation }) => implementation ?? []);
   const place = promotedOn[0] ?? activeOn[0];
+  const lastSeen = clone && instanceStatuses((node) => !isKnown(node), configuration, clone, activity?.instances ?? []);
   return {
     id,
     agent: primitive.agent,
@@ -135,6 +136,7 @@ function resourceStatus(
     since: place === undefined ? null : activeSince(state, names, place),
     activeOn,
     instances: clone && instanceStatuses(isKnown, configuration, clone, activity?.instances ?? []),
+    ...(lastSeen?.length ? { lastSeen } : {}),
     operation: operation ? operationText(operation) : null,
     failCounts: failCounts(instances),
     detection: activeOn.length === 0 ? null : (detections[0] ?? monitorInterval(instances)),
@@ -149,13 +151,13 @@ function operationText({ kind, operation, node, migration }: OperationInFlight):
 }
 
 const instanceStatuses = (
-  isKnown: (node: string) => boolean,
+  isIncluded: (node: string) => boolean,
   configuration: ClusterConfiguration,
   { promotion }: CloneConfiguration,
   instances: readonly ResourceActivity[],
 ): InstanceStatus[] =>
   instances.flatMap(({ resource, role, activeOn, failure }) =>
-    activeOn.filter(isKnown).map((node) => ({
+    activeOn.filter(isIncluded).map((node) => ({
       id: nameInState(configuration, resource),
       node,
       role: promotion === null ? 'Started' : role === 'Promoted' ? role : 'Unpromoted',

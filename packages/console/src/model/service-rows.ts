@@ -1,0 +1,34 @@
+/** Sorts and searches the rows of the table of services. */
+import type { HealthSeverity, ResourceStatus, ServiceStatus, StatusView } from '@nyx/crm/contract';
+import { presencesOf } from './placement.ts';
+
+export interface ServiceRow {
+  readonly service: ServiceStatus;
+  /** The resources of the service in start order, followed by its dependencies. */
+  readonly members: readonly ResourceStatus[];
+  /** The members that match the search. Empty if the name or the nodes of the service already match. */
+  readonly matches: readonly ResourceStatus[];
+}
+
+const URGENCY: readonly HealthSeverity[] = ['critical', 'unknown', 'warning', 'ok'];
+
+/**
+ * Returns the services that match every word of `query`, ignoring case: the most urgent first, and otherwise in the
+ * manager's order. A word matches part of the name of a service, group, resource, node or agent.
+ */
+export function serviceRowsOf(status: StatusView, query: string): readonly ServiceRow[] {
+  const words = query.toLowerCase().split(/\s+/);
+  const isMatch = (names: readonly (string | null)[]): boolean =>
+    words.every((word) => names.some((name) => name?.toLowerCase().includes(word)));
+  const byId = new Map(status.resources.map((resource) => [resource.id, resource]));
+  return status.services
+    .toSorted((a, b) => URGENCY.indexOf(a.severity) - URGENCY.indexOf(b.severity))
+    .flatMap((service) => {
+      const members = [...service.resources, ...service.dependencies].flatMap((id) => byId.get(id) ?? []);
+      if (isMatch([service.id, ...service.nodes])) return [{ service, members, matches: [] }];
+      const matches = members.filter((each) =>
+        isMatch([service.id, each.id, each.group, each.agent, ...presencesOf(status, each).map(({ node }) => node)]),
+      );
+      return matches.length === 0 ? [] : [{ service, members, matches }];
+    });
+}

@@ -1,0 +1,57 @@
+/** Shows the problems of the manager's verdict, each with its cause, its next step and its acknowledgment. */
+import type { ClusterVerdict, HealthProblem, StatusView } from '@nyx/crm/contract';
+import { minuteMs } from '../live.ts';
+import { ACTS } from '../model/acts.ts';
+import { toneOfHealth } from '../model/placement.ts';
+import { texts } from '../texts/index.ts';
+import { moment } from '../texts/times.ts';
+import { ActButton, StepButton } from './act-dialog.tsx';
+
+/** Divides the problems between the banner, which shows `first`, and the lists below the diagram. */
+export function divideProblems({ problems }: ClusterVerdict) {
+  const [first, ...others] = problems.filter(({ acknowledgment }) => acknowledgment === null);
+  return { first, others, acknowledged: problems.filter(({ acknowledgment }) => acknowledgment !== null) };
+}
+
+interface ProblemProperties {
+  readonly status: StatusView;
+  readonly problem: HealthProblem;
+  /** True if the next step is the main button of the screen. */
+  readonly isMain?: boolean;
+}
+
+export function ProblemDetails({ status, problem, isMain = false }: ProblemProperties) {
+  const { summary, cause, nextStep, acknowledgeable, acknowledgment: known } = problem;
+  return (
+    <div class="problem" data-tone={known ? 'none' : toneOfHealth(problem)}>
+      {isMain && summary === status.verdict.headline ? null : <p class="summary">{summary}</p>}
+      {cause === null ? null : <p class="cause">{cause}</p>}
+      {known ? (
+        <p>{texts().problems.acknowledgedBy(known.by, moment(known.at, minuteMs.value), known.reason)}</p>
+      ) : (
+        nextStep && <p class="muted">{nextStep.text}</p>
+      )}
+      <div class="acts">
+        {nextStep?.action && !known ? <StepButton action={nextStep.action} isMain={isMain} /> : null}
+        {acknowledgeable || known ? <ActButton act={ACTS[known ? 'unacknowledge' : 'acknowledge'](problem)} /> : null}
+      </div>
+    </div>
+  );
+}
+
+export function ProblemLists({ status }: { readonly status: StatusView }) {
+  const problems = divideProblems(status.verdict);
+  const lists = (['others', 'acknowledged'] as const).filter((list) => problems[list].length > 0);
+  return (
+    <div id="problems" tabIndex={-1}>
+      {lists.map((list) => (
+        <section key={list} class="problems">
+          <h2>{texts().problems[list]}</h2>
+          {problems[list].map((problem) => (
+            <ProblemDetails key={problem.id} status={status} problem={problem} />
+          ))}
+        </section>
+      ))}
+    </div>
+  );
+}
