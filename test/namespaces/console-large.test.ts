@@ -5,6 +5,41 @@ import { canBrowse, useConsole } from './console-bed.ts';
 describe.skipIf(!canBrowse)('the console on the large cluster', () => {
   const bed = useConsole('large');
 
+  it('loads less than 100 kB of files for the first screen, in Japanese too', async () => {
+    const page = await bed().visitor.enter('nyx-primary', { locale: 'ja' });
+    await page.locator('.latest .incident').first().waitFor();
+    const files = await page.evaluate<[string, number][]>(`document.fonts.ready.then(() => performance.getEntries()
+      .filter(({ name, transferSize }) => transferSize && !name.includes('/api/'))
+      .map(({ name, transferSize }) => [name, transferSize]))`);
+    expect(files.join()).toContain('japanese');
+    expect(
+      files.reduce((sum, [, bytes]) => sum + bytes, 0),
+      files.join('\n'),
+    ).toBeLessThan(100_000);
+  });
+
+  it('finds where a service runs, and turns green while its only problem is acknowledged', async () => {
+    const page = await bed().visitor.enter('nyx-primary', { viewport: { width: 390, height: 664 } });
+    await page.locator('.service').first().getByText('license-server').waitFor();
+    expect(await page.evaluate('document.documentElement.scrollWidth - innerWidth')).toBe(0);
+    await page.getByRole('searchbox').fill('spam');
+    await page.locator('.member', { hasText: 'mail-spam-filter' }).waitFor();
+    expect(await page.locator('.service').allTextContents()).toEqual([
+      expect.stringMatching(/^mail-gatewayHealthynyx-/),
+    ]);
+
+    await page.locator('.verdict').getByRole('button', { name: 'Acknowledge' }).click();
+    await page.getByLabel('Reason').fill('The dongle is in nyx-5');
+    await page.keyboard.press('Enter');
+    await page.locator('.verdict[data-state="healthy"]').waitFor();
+    await page
+      .locator('.problem', { hasText: /Acknowledged by hacluster .*dongle/ })
+      .getByRole('button')
+      .click();
+    await page.getByLabel('Reason').press('Enter');
+    await page.locator('.verdict[data-state="no-redundancy"]').waitFor();
+  });
+
   it('has no accessibility violations', async () => {
     const { visitor } = bed();
     expect(await visitor.barriersOf(await visitor.enter('nyx-primary'))).toEqual([]);

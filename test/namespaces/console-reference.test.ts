@@ -1,9 +1,36 @@
 /** Tests the web console on the shape of the reference deployment. */
 import { describe, expect, it } from 'vitest';
-import { canBrowse, useConsole } from './console-bed.ts';
+import { untilWhole } from '../../tools/lab/console-clusters.ts';
+import { canBrowse, confirmDialog, useConsole } from './console-bed.ts';
 
 describe.skipIf(!canBrowse)('the console on the reference cluster', () => {
   const bed = useConsole('reference');
+
+  it('is not green while the service is stopped above its running volume, and offers the start first', async () => {
+    const { session, visitor } = bed();
+    const viewport = { width: 390, height: 664 };
+    const page = await visitor.enter('nyx-primary', { viewport });
+    await session.nyxctl('nyx-primary', 'stop', 'nyx-service');
+    const start = page.locator('.verdict[data-state="stopped"][data-severity="warning"] button.main');
+    expect(await start.evaluate((button) => button.getBoundingClientRect().bottom)).toBeLessThan(viewport.height);
+    await expect.poll(() => page.title()).toMatch(/^Stopped/);
+    await start.click();
+    await confirmDialog(page, 'Start');
+    await untilWhole(session);
+  });
+
+  it('keeps the role of an instance that cannot be checked, and leaves the other instance green', async () => {
+    const { session, visitor } = bed();
+    const active = await session.activeNode();
+    const page = await visitor.enter(active);
+    await session.nyxctl(active, 'maintenance', 'on', active);
+    const card = page.locator('.host[data-tone="warn"]');
+    await card.getByText('promoted · maintenance', { exact: true }).waitFor();
+    await page.locator('.host li[data-tone="good"]', { hasText: 'unpromoted' }).waitFor();
+    await card.getByRole('button', { name: 'End maintenance' }).click();
+    await confirmDialog(page, 'End maintenance');
+    await untilWhole(session);
+  });
 
   it('has no accessibility violations', async () => {
     const { visitor } = bed();

@@ -388,6 +388,7 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
       await page.route(/\/api\/v1\/live/, (route) => route.abort());
       await page.reload();
       await page.getByRole('alert').getByText('has not responded for').waitFor();
+      await page.locator('.verdict[data-state="unknown"]', { hasNotText: /Healthy|takes over/ }).waitFor();
       // Skip the incidents screen: it gets its data only from the blocked event stream.
       for (const screen of SCREENS.filter((each) => each !== 'incidents')) {
         await openScreen(page, screen);
