@@ -1,5 +1,6 @@
 /** Finds the messages that the source code marks for translation with the `t` tag. */
 import { join } from 'node:path';
+import { ERROR_CATALOGUE } from '@nyx/foundation';
 import { messageKey } from '@nyx/foundation/language';
 import { ROOT, repositoryFiles } from './repository.ts';
 import { isTest, type SyntaxNode, walk } from './source-file.ts';
@@ -14,7 +15,13 @@ export interface MarkedMessage {
   readonly isInFunction: boolean;
 }
 
-/** Returns every use of the tag in product code, in source order. */
+/** The remedies of the error catalog are constants, which `translated` looks up. Only a terminal shows the omitted ones. */
+const defaultRemedies = (): readonly MarkedMessage[] =>
+  Object.entries(ERROR_CATALOGUE)
+    .filter(([code]) => !/^NYX_(CLI|LAB)_/.test(code))
+    .map(([code, { remedy }]) => ({ key: remedy, place: code, isInFunction: true }));
+
+/** Returns every use of the tag in product code, in source order, followed by the default remedies of errors. */
 export function markedMessages(): readonly MarkedMessage[] {
   const found: MarkedMessage[] = [];
   for (const file of repositoryFiles()) {
@@ -32,5 +39,5 @@ export function markedMessages(): readonly MarkedMessage[] {
       });
     });
   }
-  return found;
+  return [...found, ...defaultRemedies()];
 }

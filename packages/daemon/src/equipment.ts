@@ -3,7 +3,7 @@ import { type Agents, type AlertPayload, FENCE_PARAMETERS_BY_EXECUTOR } from '@n
 import { deliverAlert, type ResolveSecret, type RunningManager } from '@nyx/crm';
 import type { AgentManual, Equipment, TestReport } from '@nyx/crm/contract';
 import type { Examiner } from '@nyx/doctor';
-import { isNyxError, NyxError, type NyxErrorCode } from '@nyx/foundation';
+import { isNyxError, NyxError, type NyxErrorCode, t } from '@nyx/foundation';
 
 interface EquipmentParts {
   readonly manager: Pick<RunningManager, 'status' | 'noteDeviceTest'>;
@@ -21,7 +21,7 @@ function named<Entry extends { readonly id: string }>(
   if (found) return found;
   throw new NyxError(
     code,
-    `${id} is not configured (configured: ${entries.map((entry) => entry.id).join(', ') || 'none'})`,
+    t`${id} is not configured (configured: ${entries.map((entry) => entry.id).join(', ') || 'none'})`,
   );
 }
 
@@ -58,7 +58,7 @@ async function testAlert(parts: EquipmentParts, id: string, by: string): Promise
     event: 'test',
     seq: 0,
     at,
-    text: `This is a test alert sent by ${by} from ${seenBy}. No action is needed.`,
+    text: t`This is a test alert sent by ${by} from ${seenBy}. No action is needed.`,
     node: seenBy,
     nodeId: nodes.find(({ name }) => name === seenBy)?.id ?? null,
     resource: null,
@@ -67,8 +67,8 @@ async function testAlert(parts: EquipmentParts, id: string, by: string): Promise
   const reason = await deliverAlert({ sender: agents.alerts, resolveSecret }, alert, news);
   const works = reason === null;
   const message = works
-    ? `${seenBy} sent a test alert to ${id}`
-    : `${seenBy} could not send a test alert to ${id}: ${reason}`;
+    ? t`${seenBy} sent a test alert to ${id}`
+    : t`${seenBy} could not send a test alert to ${id}: ${reason}`;
   return { works, attempts: [{ works, message }] };
 }
 

@@ -6,6 +6,7 @@
  * not start with a dot, so it cannot escape the agent directories.
  */
 import { NyxError } from './errors/nyx-error.ts';
+import { t } from './language/message.ts';
 
 export type AgentName =
   | { readonly class: 'ocf'; readonly provider: string; readonly type: string }
@@ -31,7 +32,7 @@ export function parseAgentName(text: string): AgentName | NyxError {
       return { class: agentClass, type: first };
     }
   }
-  return new NyxError('NYX_AGENT_NAME_INVALID', `${JSON.stringify(text)} is not a valid agent name`, {
+  return new NyxError('NYX_AGENT_NAME_INVALID', t`${JSON.stringify(text)} is not a valid agent name`, {
     data: { agent: text },
   });
 }

@@ -3,6 +3,8 @@
  *
  * The webhook URL is a secret, because it is all that is needed to post. No message in this file includes it.
  */
+
+import { t } from '@nyx/foundation';
 import type { Delivery } from '../contract.ts';
 
 /** True if `webhook` is an http or https URL. */
@@ -12,11 +14,11 @@ export function isWebhookAddress(webhook: string): boolean {
 }
 
 function failureReason(error: unknown): string {
-  if (!(error instanceof Error)) return 'the request could not be sent';
-  if (error.name === 'TimeoutError') return 'the server did not answer in time';
-  if (error.name === 'AbortError') return 'the request was canceled';
+  if (!(error instanceof Error)) return t`the request could not be sent`;
+  if (error.name === 'TimeoutError') return t`the server did not answer in time`;
+  if (error.name === 'AbortError') return t`the request was canceled`;
   const { code } = (error.cause ?? error) as { code?: unknown };
-  return typeof code === 'string' ? `the server cannot be reached (${code})` : 'the server cannot be reached';
+  return typeof code === 'string' ? t`the server cannot be reached (${code})` : t`the server cannot be reached`;
 }
 
 /**
@@ -29,7 +31,7 @@ export async function postJson(
   timeoutMs: number,
   signal?: AbortSignal,
 ): Promise<Delivery> {
-  if (!isWebhookAddress(webhook)) return { delivered: false, reason: 'the webhook is not an http or https URL' };
+  if (!isWebhookAddress(webhook)) return { delivered: false, reason: t`the webhook is not an http or https URL` };
   const timeout = AbortSignal.timeout(timeoutMs);
   try {
     const response = await fetch(webhook, {
@@ -43,7 +45,7 @@ export async function postJson(
     await response.body?.cancel();
     return response.ok
       ? { delivered: true }
-      : { delivered: false, reason: `the server answered with status ${response.status}` };
+      : { delivered: false, reason: t`the server answered with status ${response.status}` };
   } catch (error) {
     return { delivered: false, reason: failureReason(error) };
   }

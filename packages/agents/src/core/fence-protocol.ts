@@ -4,6 +4,8 @@
  * Builds the agent's input and interprets its reply. An action counts as successful only if the agent confirms it with
  * exit code 0.
  */
+
+import { t } from '@nyx/foundation';
 import type { FenceAction, FenceRequest, FenceResult } from '../contract.ts';
 import type { AgentMetadata } from './agent-metadata.ts';
 
@@ -61,12 +63,13 @@ export function fenceInput(
     if (name !== 'action' && !isOwn(name)) lines.push([name, value]);
   }
   const bad = lines.find(([name, value]) => UNPRINTABLE_IN_PROTOCOL.test(name + value));
-  if (bad) return { refused: `the parameter ${bad[0]} contains a line break, which cannot be passed to a fence agent` };
+  if (bad)
+    return { refused: t`the parameter ${bad[0]} contains a line break, which cannot be passed to a fence agent` };
   const text = lines.map(([name, value]) => `${name}=${value}\n`).join('');
   const byteCount = new TextEncoder().encode(text).length;
   return byteCount > FENCE_INPUT_BYTES_MAX
     ? {
-        refused: `the fence agent's parameters total ${byteCount} bytes, more than the limit of ${FENCE_INPUT_BYTES_MAX}`,
+        refused: t`the fence agent's parameters total ${byteCount} bytes, more than the limit of ${FENCE_INPUT_BYTES_MAX}`,
       }
     : { text };
 }

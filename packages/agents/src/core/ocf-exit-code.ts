@@ -1,4 +1,5 @@
 /** The exit codes of OCF resource agents, named as in the OCF resource agent API 1.1. */
+import { t } from '@nyx/foundation';
 export const OCF_EXIT = {
   success: 0,
   genericError: 1,
@@ -30,4 +31,4 @@ const MEANINGS: Readonly<Record<number, string>> = {
 };
 
 /** Returns a human-readable description of an OCF exit code. */
-export const describeOcfExit = (exitCode: number): string => MEANINGS[exitCode] ?? `unknown exit code ${exitCode}`;
+export const describeOcfExit = (exitCode: number): string => MEANINGS[exitCode] ?? t`unknown exit code ${exitCode}`;

@@ -5,7 +5,7 @@
  * Slave, `1` for `true`, timeouts without a unit (seconds), and missing attributes. Any output with a root element is
  * accepted, and no input makes the parser throw.
  */
-import { NyxError } from '@nyx/foundation';
+import { NyxError, t } from '@nyx/foundation';
 import { SaxesParser, type SaxesTagPlain } from 'saxes';
 import type {
   AdvertisedAction,
@@ -185,7 +185,7 @@ export function parseAgentMetadata(agent: string, output: string): AgentMetadata
   if (document === null) {
     return new NyxError(
       'NYX_AGENT_METADATA_UNREADABLE',
-      `${agent} printed no metadata: there is no <resource-agent> element in its output`,
+      t`${agent} printed no metadata: there is no <resource-agent> element in its output`,
       { data: { agent } },
     );
   }

@@ -2,6 +2,7 @@
  * Finds the settings of a systemd unit that defeat cluster management: its state does not follow the service, or the
  * host can start it without the cluster. The properties are documented in org.freedesktop.systemd1(5).
  */
+import { t } from '@nyx/foundation';
 
 export interface UnitHazard {
   readonly code: 'NYX_CONFIG_UNIT_STATE_MEANINGLESS' | 'NYX_CONFIG_STARTED_OUTSIDE_CLUSTER';
@@ -47,48 +48,52 @@ const isEnabled = (unit: Unit): boolean => unit('UnitFileState').startsWith('ena
 /** Returns the reasons why the unit's state may say nothing about its service. */
 export function stateHazards(unit: Unit): readonly UnitHazard[] {
   const [code, name] = ['NYX_CONFIG_UNIT_STATE_MEANINGLESS', unit('Id')] as const;
-  const ownUnit = 'Use an OCF agent, or a unit that runs the daemon as its main process.';
+  const ownUnit = t`Use an OCF agent, or a unit that runs the daemon as its main process.`;
   if (unit('RemainAfterExit') !== 'yes') {
     if (unit('Type') !== 'oneshot') return [];
-    const message = `${name} has Type=oneshot and becomes inactive when its command ends, so every start counts as failed`;
-    return [{ code, message, remedy: `${ownUnit} If there is no daemon, set RemainAfterExit=yes.` }];
+    const message = t`${name} has Type=oneshot and becomes inactive when its command ends, so every start counts as failed`;
+    return [{ code, message, remedy: t`${ownUnit} If there is no daemon, set RemainAfterExit=yes.` }];
   }
   const parts = propertyItems(unit, 'ConsistsOf').toSorted();
   if (/^\{ path=(?:\/usr)?\/bin\/true [^}]*\}$/.test(unit('ExecStart'))) {
     const instead = parts.length > 0 ? parts : [name.replace(/\.service$/, '@INSTANCE')];
-    const message = `${name} only groups other units and stays active when they fail, so Nyx cannot detect a failure of the service`;
-    const remedy = `Manage the unit that runs the daemon instead: ${instead.map((part) => `systemd:${part}`).join(', ')}.`;
+    const message = t`${name} only groups other units and stays active when they fail, so Nyx cannot detect a failure of the service`;
+    const remedy = t`Manage the unit that runs the daemon instead: ${instead.map((part) => `systemd:${part}`).join(', ')}.`;
     return [{ code, message, remedy }];
   }
   const script = unit('SourcePath');
   if (script.includes('/init.d/')) {
-    const message = `${name} is generated from ${script} and has no main process, so Nyx cannot detect a failure of the service`;
-    const remedy = `Use the agent lsb:${script.split('/').at(-1)}, which runs the script's own status check and watches its processes.`;
+    const message = t`${name} is generated from ${script} and has no main process, so Nyx cannot detect a failure of the service`;
+    const remedy = t`Use the agent lsb:${script.split('/').at(-1)}, which runs the script's own status check and watches its processes.`;
     return [{ code, message, remedy }];
   }
-  const message = `${name} has RemainAfterExit=yes and stays active after its processes exit, so Nyx cannot detect a failure of the service`;
+  const message = t`${name} has RemainAfterExit=yes and stays active after its processes exit, so Nyx cannot detect a failure of the service`;
   return [
-    { code, message, remedy: `${ownUnit} If there is no daemon, set \`operations: { monitor: [] }\` on the resource.` },
+    {
+      code,
+      message,
+      remedy: t`${ownUnit} If there is no daemon, set \`operations: { monitor: [] }\` on the resource.`,
+    },
   ];
 }
 
 const outsideStart = (message: string, command: string): UnitHazard => ({
   code: 'NYX_CONFIG_STARTED_OUTSIDE_CLUSTER',
   message,
-  remedy: `Run \`${command}\` on every node.`,
+  remedy: t`Run \`${command}\` on every node.`,
   command,
 });
 
 function starterHazard(unit: Unit, starter: Unit): UnitHazard | null {
   const [name, other] = [unit('Id'), starter('Id')];
   if (!isEnabled(starter) && starter('ActiveState') !== 'active') return null;
-  const message = `${other} can start ${name} on this host, even if the cluster is running it on another node`;
+  const message = t`${other} can start ${name} on this host, even if the cluster is running it on another node`;
   if (propertyItems(unit, 'TriggeredBy').includes(other)) {
     // Stopping a socket also stops a service that requires it, and masking it keeps that service from starting.
     const isRequired = propertyItems(starter, 'RequiredBy').includes(name);
     const verb = starter('UnitFileState') === 'static' ? 'mask' : 'disable';
     if (!isRequired) return outsideStart(message, `systemctl ${verb} --now ${shellWord(other)}`);
-    const remedy = `Disable ${other} on every node, and add systemd:${other} to the service's group, before the service.`;
+    const remedy = t`Disable ${other} on every node, and add systemd:${other} to the service's group, before the service.`;
     return { code: 'NYX_CONFIG_STARTED_OUTSIDE_CLUSTER', message, remedy };
   }
   // Debian's generator adds this dependency, and `systemctl disable` does not remove it.
@@ -101,7 +106,7 @@ function starterHazard(unit: Unit, starter: Unit): UnitHazard | null {
   // NYX_CONFIG_STARTED_AT_BOOT reports the dependency that enables a unit or an init script.
   const isByEnabling = unit('UnitFileState') === 'enabled' || unit('SourcePath').includes('/init.d/');
   if (other.endsWith('.target') && isByEnabling) return null;
-  const remedy = `On every node, remove the dependency of ${other} on ${name}. Alternatively, disable ${other} and let the cluster manage it too.`;
+  const remedy = t`On every node, remove the dependency of ${other} on ${name}. Alternatively, disable ${other} and let the cluster manage it too.`;
   return { code: 'NYX_CONFIG_STARTED_OUTSIDE_CLUSTER', message, remedy };
 }
 
@@ -115,13 +120,13 @@ export function startHazards({ unit, starters, busFiles, restartFiles }: UnitFac
     }),
     ...busFiles.map((file) =>
       outsideStart(
-        `a D-Bus request can start ${name} on this host through ${file}, even if the cluster is running it on another node`,
+        t`a D-Bus request can start ${name} on this host through ${file}, even if the cluster is running it on another node`,
         `dpkg-divert --local --rename --add ${shellWord(file)}`,
       ),
     ),
     ...restartFiles.map((file) =>
       outsideStart(
-        `${file} sets Restart= for ${name}, so systemd restarts the service and hides its failures from the cluster`,
+        t`${file} sets Restart= for ${name}, so systemd restarts the service and hides its failures from the cluster`,
         `sed -i '/^\\s*Restart\\s*=/d' ${shellWord(file)} && systemctl daemon-reload`,
       ),
     ),

@@ -4,6 +4,8 @@
  *
  * The properties are documented in org.freedesktop.systemd1(5).
  */
+
+import { t } from '@nyx/foundation';
 import { OCF_EXIT } from './ocf-exit-code.ts';
 
 export interface UnitState {
@@ -125,24 +127,24 @@ export function unusable(unit: string, { loadState, loadError }: UnitState): str
     case 'loaded':
       return null;
     case 'not-found':
-      return `this host has no unit ${unit}`;
+      return t`this host has no unit ${unit}`;
     case 'masked':
-      return `the unit ${unit} is masked on this host; run systemctl unmask ${unit}`;
+      return t`the unit ${unit} is masked on this host; run systemctl unmask ${unit}`;
     default:
-      return `systemd cannot load the unit ${unit}: ${loadError || loadState}`;
+      return t`systemd cannot load the unit ${unit}: ${loadError || loadState}`;
   }
 }
 
-const RESULTS: Readonly<Record<string, string>> = {
-  timeout: 'the unit hit one of its systemd timeouts',
-  watchdog: "the unit's systemd watchdog timed out",
-  signal: "the unit's process was killed by a signal",
-  'core-dump': "the unit's process crashed",
-  'oom-kill': 'a process of the unit was killed for lack of memory',
-  protocol: 'the service did not follow the startup protocol that its unit type requires',
-  resources: 'systemd lacked the resources to start the unit',
-  'start-limit-hit': 'the unit hit its start rate limit',
-};
+const resultTexts = (): Readonly<Record<string, string>> => ({
+  timeout: t`the unit hit one of its systemd timeouts`,
+  watchdog: t`the unit's systemd watchdog timed out`,
+  signal: t`the unit's process was killed by a signal`,
+  'core-dump': t`the unit's process crashed`,
+  'oom-kill': t`a process of the unit was killed for lack of memory`,
+  protocol: t`the service did not follow the startup protocol that its unit type requires`,
+  resources: t`systemd lacked the resources to start the unit`,
+  'start-limit-hit': t`the unit hit its start rate limit`,
+});
 
 /**
  * Explains why a unit is not running although its start succeeded. The argument is systemd's most recent log output
@@ -153,16 +155,16 @@ export function startWithoutEffect(systemdLog: string): string {
   // do not, because systemd unloads inactive units.
   const skipped = systemdLog.split('\n').findLast((line) => line.includes('skipped'));
   if (skipped !== undefined) return skipped.trim();
-  return 'the unit exited after starting, so it cannot be monitored (a oneshot unit needs RemainAfterExit=yes)';
+  return t`the unit exited after starting, so it cannot be monitored (a oneshot unit needs RemainAfterExit=yes)`;
 }
 
 /**
  * Explains why a unit stopped running, from its properties and `errorLine`, the most informative line of its output.
  */
 export function unitFailure({ activeState, result, exitStatus }: UnitState, errorLine: string): string {
-  if (activeState !== 'failed') return 'the unit is inactive: it exited or was stopped outside the cluster';
+  if (activeState !== 'failed') return t`the unit is inactive: it exited or was stopped outside the cluster`;
   const what =
-    result === 'exit-code' ? `the unit's process exited with code ${exitStatus}` : (RESULTS[result] ?? result);
+    result === 'exit-code' ? t`the unit's process exited with code ${exitStatus}` : (resultTexts()[result] ?? result);
   return errorLine === '' ? what : `${errorLine} (${what})`;
 }
 

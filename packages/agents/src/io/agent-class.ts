@@ -3,8 +3,7 @@
  * own file in this directory.
  */
 
-import type { NyxErrorCode } from '@nyx/foundation';
-import { secretsInParameter } from '@nyx/foundation';
+import { type NyxErrorCode, secretsInParameter, t } from '@nyx/foundation';
 import type { OperationRequest, OperationResult, OperationStatus } from '../contract.ts';
 import { OUTPUT_TAIL_MAX } from '../contract.ts';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
@@ -55,7 +54,7 @@ export const notLaunched = (reason: string, startedAtMs: number): RunOutcome =>
 
 /** Returns the outcome of an action that the agent class does not implement. */
 export const unimplemented = ({ agent, action }: OperationRequest, startedAtMs: number): RunOutcome => ({
-  ...withoutRun('done', `${agent} has no action ${action}`, startedAtMs),
+  ...withoutRun('done', t`${agent} has no action ${action}`, startedAtMs),
   exitCode: OCF_EXIT.unimplemented,
 });
 

@@ -2,6 +2,7 @@
 import { constants } from 'node:fs';
 import { access, readdir, readFile, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { t } from '@nyx/foundation';
 import { agentBaseEnvironment } from './agent-environment.ts';
 
 /** The directory of LSB init scripts. */
@@ -39,7 +40,7 @@ async function firstExecutable(candidates: readonly AgentFile[], missing: string
       await access(candidate.path, constants.X_OK);
       return candidate;
     } catch (error) {
-      if ((error as NodeJS.ErrnoException).code === 'EACCES') reason = `${candidate.path} is not executable`;
+      if ((error as NodeJS.ErrnoException).code === 'EACCES') reason = t`${candidate.path} is not executable`;
     }
   }
   return { missing: reason };
@@ -53,7 +54,7 @@ export const findOcfAgent = (
 ): Promise<AgentFileOrMissing> =>
   firstExecutable(
     ocfRoots.map((ocfRoot) => ({ path: join(ocfRoot, 'resource.d', provider, type), ocfRoot })),
-    `the provider ${provider} has no agent ${type} under ${ocfRoots.join(', ')}`,
+    t`the provider ${provider} has no agent ${type} under ${ocfRoots.join(', ')}`,
   );
 
 /** Returns the first executable for the fence agent on `searchPath`, or the reason why none was found. */
@@ -61,9 +62,9 @@ export const findFenceAgent = (searchPath: readonly string[], agent: string): Pr
   FENCE_AGENT.test(agent)
     ? firstExecutable(
         searchPath.map((directory) => ({ path: join(directory, agent), ocfRoot: null })),
-        `there is no fence agent ${agent} in ${searchPath.join(', ')}`,
+        t`there is no fence agent ${agent} in ${searchPath.join(', ')}`,
       )
-    : Promise.resolve({ missing: `${JSON.stringify(agent)} is not a valid fence agent name` });
+    : Promise.resolve({ missing: t`${JSON.stringify(agent)} is not a valid fence agent name` });
 
 /** True if the program is on the `PATH` that agents get. */
 export async function hasProgram(program: string): Promise<boolean> {
@@ -74,7 +75,10 @@ export async function hasProgram(program: string): Promise<boolean> {
 
 /** Returns the init script `name`, or the reason why it was not found. */
 export const findInitScript = (directory: string, name: string): Promise<AgentFileOrMissing> =>
-  firstExecutable([{ path: join(directory, name), ocfRoot: null }], `there is no init script ${join(directory, name)}`);
+  firstExecutable(
+    [{ path: join(directory, name), ocfRoot: null }],
+    t`there is no init script ${join(directory, name)}`,
+  );
 
 /** Returns the names of all init scripts in `directory`. */
 export async function listInitScripts(directory: string): Promise<string[]> {
@@ -101,7 +105,7 @@ export async function missingInterpreterError(path: string, firstLine: string): 
     await access(interpreter, constants.X_OK);
     return null;
   } catch {
-    return `${path} needs the interpreter ${interpreter}, which is not installed`;
+    return t`${path} needs the interpreter ${interpreter}, which is not installed`;
   }
 }
 

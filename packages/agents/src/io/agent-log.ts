@@ -3,7 +3,7 @@
  *
  * Output is logged as it arrives, because an agent that hangs may never end before its node is fenced.
  */
-import { type Log, printable } from '@nyx/foundation';
+import { type Log, printable, t } from '@nyx/foundation';
 import type { AgentLogLine, OperationRequest } from '../contract.ts';
 import { parseOutputLine } from '../core/output-level.ts';
 import { printableOutput, withoutSecrets } from '../core/printable-text.ts';
@@ -50,7 +50,7 @@ function privateKeyFilter(): (line: string) => string {
     const begins = /-----BEGIN [A-Z ]{0,20}PRIVATE KEY/.test(line);
     if (!begins && !isInKey) return line;
     isInKey = !/-----END [A-Z ]{0,20}PRIVATE KEY/.test(line);
-    return begins ? '(a private key was omitted)' : '';
+    return begins ? t`(a private key was omitted)` : '';
   };
 }
 
@@ -128,7 +128,7 @@ export class AgentLog {
 
   #reportSuppressed(budget: Budget): void {
     if (budget.suppressed === 0) return;
-    const message = `the rate limit suppressed ${budget.suppressed} of the agent's lines`;
+    const message = t`the rate limit suppressed ${budget.suppressed} of the agent's lines`;
     this.write(budget.request, { level: 'warn', message });
     budget.suppressed = 0;
     budget.isReported = true;

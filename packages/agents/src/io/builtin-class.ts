@@ -1,4 +1,6 @@
 /** Runs built-in agents with the same timeouts and result format as external agents. */
+
+import { t } from '@nyx/foundation';
 import {
   BUILTIN_PROVIDER,
   type BuiltinAgent,
@@ -56,7 +58,7 @@ export class BuiltinAgentClass implements ResourceAgentClass {
     const agent = agentNamed(request.agent);
     if (!agent) {
       const known = [...BUILTIN_AGENTS.keys()].map((name) => `ocf:${BUILTIN_PROVIDER}:${name}`).join(', ');
-      const reason = `there is no built-in agent ${request.agent}; available: ${known}`;
+      const reason = t`there is no built-in agent ${request.agent}; available: ${known}`;
       const outcome = withoutRun('not-installed', reason, startedAtMs, 'NYX_AGENT_NOT_INSTALLED');
       return { outcome: Promise.resolve(outcome), cancel() {} };
     }

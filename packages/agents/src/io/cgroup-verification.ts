@@ -7,7 +7,7 @@
  * a stop follows it. If the host has no cgroups, or the resource was started outside its cgroup, the agent's result is
  * used as is.
  */
-import type { MonotonicClock } from '@nyx/foundation';
+import { type MonotonicClock, t } from '@nyx/foundation';
 import type { OperationRequest } from '../contract.ts';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
 import type { RunOutcome } from './agent-class.ts';
@@ -46,7 +46,7 @@ const NAMED_MAX = 5;
 const formatProcesses = (processes: readonly GroupProcess[]): string => {
   const named = processes.slice(0, NAMED_MAX).map(({ name, pid }) => `${name} (${pid})`);
   const more = processes.length - named.length;
-  return named.join(', ') + (more > 0 ? ` and ${more} more` : '');
+  return more > 0 ? t`${named.join(', ')} and ${more} more` : named.join(', ');
 };
 
 /**
@@ -65,7 +65,7 @@ export async function verifyWithCgroup(
   if (request.action === 'monitor' && outcome.exitCode === OCF_EXIT.notRunning) {
     const left = remaining().filter(({ name }) => !ANNOUNCERS.has(name));
     if (left.length === 0) return outcome;
-    const exitReason = `the agent reports "not running", but these processes still run: ${formatProcesses(left)}`;
+    const exitReason = t`the agent reports "not running", but these processes still run: ${formatProcesses(left)}`;
     return { ...outcome, exitCode: OCF_EXIT.genericError, exitReason };
   }
   if (request.action !== 'stop' || outcome.exitCode !== OCF_EXIT.success) return outcome;
@@ -75,13 +75,13 @@ export async function verifyWithCgroup(
   const durationMs = outcome.durationMs + clock.nowMs() - startedMs;
   if (ended.stuck.length > 0) {
     const stuck = formatProcesses(ended.stuck);
-    const exitReason = `the agent reports a successful stop, but these processes cannot be killed: ${stuck}`;
+    const exitReason = t`the agent reports a successful stop, but these processes cannot be killed: ${stuck}`;
     return { ...outcome, durationMs, exitCode: OCF_EXIT.genericError, exitReason };
   }
   const exitReason =
     ended.signalled.length === 0
       ? ''
-      : `killed processes that the agent left running: ${formatProcesses(ended.signalled)}`;
+      : t`killed processes that the agent left running: ${formatProcesses(ended.signalled)}`;
   return { ...outcome, durationMs, exitReason };
 }
 

@@ -6,6 +6,7 @@
 import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { t } from '@nyx/foundation';
 import { createControlGroup } from '@nyx/foundation/files';
 
 /** The cgroup directory, or the reason why it is unavailable. */
@@ -46,9 +47,9 @@ export function makeControlGroupRoot(name: string): ControlGroupRoot {
   let directory = '';
   try {
     const mountPoint = controlGroupMount(readFileSync('/proc/self/mounts', 'utf8'));
-    if (mountPoint === null) return { missing: 'this host has no cgroup2 hierarchy mounted' };
+    if (mountPoint === null) return { missing: t`this host has no cgroup2 hierarchy mounted` };
     const own = ownControlGroup(readFileSync('/proc/self/cgroup', 'utf8'));
-    if (own === null) return { missing: 'this process is not in a cgroup2 control group' };
+    if (own === null) return { missing: t`this process is not in a cgroup2 control group` };
     directory = join(mountPoint, own, name);
     // Do not create parents: another mount may hide the hierarchy, and the result would then be an ordinary directory
     // and not a cgroup.
@@ -57,6 +58,6 @@ export function makeControlGroupRoot(name: string): ControlGroupRoot {
   } catch (error) {
     const { code = String(error) } = error as NodeJS.ErrnoException;
     if (code === 'EEXIST') return { directory };
-    return { missing: `Nyx cannot create control groups on this host (${code})` };
+    return { missing: t`Nyx cannot create control groups on this host (${code})` };
   }
 }

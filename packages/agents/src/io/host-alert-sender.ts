@@ -1,5 +1,5 @@
 /** Delivers alerts from this host through HTTP, sendmail or an alert agent. */
-import { embeddedSecretValues, type Log } from '@nyx/foundation';
+import { embeddedSecretValues, type Log, t } from '@nyx/foundation';
 import { mattermostAlert } from '../builtin/mattermost-alert.ts';
 import { isWebhookAddress, postJson } from '../builtin/post-json.ts';
 import type { AlertAddress, AlertDelivery, AlertPayload, AlertSender, Delivery } from '../contract.ts';
@@ -72,7 +72,7 @@ export class HostAlertSender implements AlertSender {
     timeoutMs: number,
   ): Promise<Delivery> {
     if (user !== null && !(await this.#succeeds('id', ['-u', '--', user], timeoutMs))) {
-      return { delivered: false, reason: `this host has no user ${user}` };
+      return { delivered: false, reason: t`this host has no user ${user}` };
     }
     const home = user === null ? {} : { HOME: '/' };
     const environment = {
@@ -115,7 +115,7 @@ export class HostAlertSender implements AlertSender {
     // Run `test -x` to check that the program exists, because a child process can be killed. With a direct file system
     // call, each retry on a hung file system would block another thread.
     if (!(await this.#succeeds('test', ['-x', file], timeoutMs))) {
-      return `${file} is missing or not executable on this host`;
+      return t`${file} is missing or not executable on this host`;
     }
     const asUser = user === null ? {} : { file: 'runuser', args: ['-u', user, '--', 'env', file, ...args] };
     const process = await startAgentProcess({ ...request, ...asUser }, this.#surroundings);
@@ -126,11 +126,11 @@ export class HostAlertSender implements AlertSender {
 function failure(program: string, { end }: AgentProcessOutcome, errorLine: string): string {
   const how =
     end.kind === 'exited'
-      ? `${program} exited with code ${end.exitCode}`
+      ? t`${program} exited with code ${end.exitCode}`
       : end.kind === 'not-started'
-        ? `${program} could not be started: ${end.reason}`
+        ? t`${program} could not be started: ${end.reason}`
         : end.kind === 'timed-out'
-          ? `${program} timed out`
-          : `${program} was killed by a signal`;
+          ? t`${program} timed out`
+          : t`${program} was killed by a signal`;
   return `${how}${errorLine === '' ? '' : `: ${errorLine}`}`;
 }

@@ -9,6 +9,7 @@
 
 import { constants, type Stats } from 'node:fs';
 import { open, opendir, readFile, readlink, realpath, stat } from 'node:fs/promises';
+import { t } from '@nyx/foundation';
 import { createDirectories, trustedRealPath } from '@nyx/foundation/files';
 
 /** How long a file call may take before the file system counts as hung. */
@@ -47,7 +48,7 @@ class CallQueue {
     const timer = setTimeout(
       () => {
         this.#waiting.delete(begin);
-        reject(new Unresponsive(`the file system that holds ${this.#running?.path ?? path} is not responding`));
+        reject(new Unresponsive(t`the file system that holds ${this.#running?.path ?? path} is not responding`));
       },
       Math.max(0, limitMs - blockedMs),
     );

@@ -1,5 +1,5 @@
 /** Lists and describes the systemd units and init scripts on this host that can be used as resources. */
-import { NyxError, parseAgentName, systemdUnit } from '@nyx/foundation';
+import { NyxError, parseAgentName, systemdUnit, t } from '@nyx/foundation';
 import type { HostUnit } from '../contract.ts';
 import type { AgentMetadata } from '../core/agent-metadata.ts';
 import { hostNeeds } from '../core/host-needs.ts';
@@ -54,7 +54,7 @@ export class HostServices {
   async #scriptMetadata(agent: string, script: string): Promise<AgentMetadata | NyxError> {
     const file = await findInitScript(this.#initScripts, script);
     if ('missing' in file) return notInstalled(agent, file.missing);
-    const command = (await isSystemdHost()) ? `systemctl disable ${script}` : `update-rc.d ${script} disable`;
+    const command = (await isSystemdHost()) ? `systemctl disable ${script}` : t`update-rc.d ${script} disable`;
     return scriptMetadata(script, (await this.#isEnabled(script)) ? command : null);
   }
 
@@ -116,10 +116,10 @@ export class HostServices {
 }
 
 const unreadable = (agent: string, cause: Error): NyxError =>
-  new NyxError('NYX_AGENT_METADATA_UNREADABLE', `The systemd unit of ${agent} cannot be read: ${cause.message}`, {
+  new NyxError('NYX_AGENT_METADATA_UNREADABLE', t`The systemd unit of ${agent} cannot be read: ${cause.message}`, {
     cause,
     data: { agent },
   });
 
 const notInstalled = (agent: string, message: string | null): NyxError =>
-  new NyxError('NYX_AGENT_NOT_INSTALLED', message ?? `${agent} is not installed on this host`, { data: { agent } });
+  new NyxError('NYX_AGENT_NOT_INSTALLED', message ?? t`${agent} is not installed on this host`, { data: { agent } });

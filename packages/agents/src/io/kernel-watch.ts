@@ -7,6 +7,7 @@
  * programs, failures are detected only by the recurring monitors.
  */
 import { networkInterfaces } from 'node:os';
+import { t } from '@nyx/foundation';
 import type { DeathDetection, OperationRequest } from '../contract.ts';
 import { readNetworkNotice, type WatchedPart, watchedPart } from '../core/kernel-notices.ts';
 import { EventProgram } from './event-program.ts';
@@ -63,7 +64,7 @@ export class KernelWatch implements DeathWatch {
     const { kind } = watched.part;
     return this.#programs[kind].isRunning
       ? { by: 'kernel event' }
-      : { by: 'monitor interval', reason: `the program that watches for ${kind} changes on this host is not running` };
+      : { by: 'monitor interval', reason: t`the program that watches for ${kind} changes on this host is not running` };
   }
 
   /**

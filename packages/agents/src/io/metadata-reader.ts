@@ -4,7 +4,7 @@
  * Results are cached by file path and modification time. Failures are not cached, so a repaired agent is queried again.
  */
 import { stat } from 'node:fs/promises';
-import { NyxError } from '@nyx/foundation';
+import { NyxError, t } from '@nyx/foundation';
 import type { AgentMetadata } from '../core/agent-metadata.ts';
 import { errorSummaryLine } from '../core/error-summary-line.ts';
 import { parseAgentMetadata } from '../core/parse-metadata.ts';
@@ -28,12 +28,12 @@ function failure(agent: string, outcome: AgentProcessOutcome): NyxError | null {
   const errorLine = errorSummaryLine(printableTail(outcome.stderr, REASON_CHARACTERS_MAX));
   const what =
     end.kind === 'exited'
-      ? `the metadata action of ${agent} exited with code ${end.exitCode}`
+      ? t`the metadata action of ${agent} exited with code ${end.exitCode}`
       : end.kind === 'timed-out'
-        ? `the metadata action of ${agent} timed out after ${TIMEOUT_MS} ms`
+        ? t`the metadata action of ${agent} timed out after ${TIMEOUT_MS} ms`
         : end.kind === 'not-started'
-          ? `the metadata action of ${agent} could not be started: ${end.reason}`
-          : `the metadata action of ${agent} was killed by a signal`;
+          ? t`the metadata action of ${agent} could not be started: ${end.reason}`
+          : t`the metadata action of ${agent} was killed by a signal`;
   return new NyxError('NYX_AGENT_METADATA_UNREADABLE', `${what}${errorLine ? `: ${errorLine}` : ''}`, {
     data: { agent },
   });

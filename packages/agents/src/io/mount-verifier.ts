@@ -7,6 +7,7 @@
  * resource counts as stopped when its mount point is no longer in the mount table.
  */
 import { basename } from 'node:path';
+import { t } from '@nyx/foundation';
 import type { OperationRequest } from '../contract.ts';
 import { directoryOf, exclusiveDeviceOf, FILESYSTEM_AGENT } from '../core/filesystem-parameters.ts';
 import { handOverParameters } from '../core/implementation.ts';
@@ -73,7 +74,7 @@ const asBindMount = ({ agent, parameters }: OperationRequest, directory: string)
 
 const stillMounted = (what: string, left: readonly Mount[]): Remains => {
   const mountPoints = left.map(({ mountPoint }) => mountPoint).toReversed();
-  return { reason: `${what} is still mounted at ${mountPoints.join(', ')}`, mountPoints };
+  return { reason: t`${what} is still mounted at ${mountPoints.join(', ')}`, mountPoints };
 };
 
 const failed = (outcome: RunOutcome, { reason }: Remains): RunOutcome => ({
@@ -229,9 +230,7 @@ export class MountVerifier implements ResourceAgentClass {
     // If the configuration names the wrong device, such as swap space or a disk with mounted partitions, the device is
     // busy and the start fails on every node. Let the stop succeed, or all nodes would be fenced.
     if (!own && !hasActiveFileSystem(number)) return null;
-    const reason =
-      `${device} is still in use, probably after a lazy unmount or in another mount namespace; ` +
-      'stop the processes that use it';
+    const reason = t`${device} is still in use, probably after a lazy unmount or in another mount namespace; stop the processes that use it`;
     return { reason, mountPoints: [] };
   }
 }

@@ -1,5 +1,5 @@
 /** Lists the agents on this host, reads their metadata, and validates parameters against it. */
-import { NyxError, nearestWord, parseAgentName } from '@nyx/foundation';
+import { NyxError, nearestWord, parseAgentName, t } from '@nyx/foundation';
 import { BUILTIN_PROVIDER } from '../builtin/builtin-agent.ts';
 import { BUILTIN_AGENTS, BUILTIN_REPLACEMENTS } from '../builtin/builtin-agents.ts';
 import type { AgentCatalogue, AgentHostState, HostUnit } from '../contract.ts';
@@ -51,7 +51,7 @@ export class NodeAgentCatalogue implements AgentCatalogue {
     const name = parseAgentName(agent);
     if (name instanceof NyxError) return this.#withNearest(agent, name);
     if (name.class === 'ocf' && name.provider === BUILTIN_PROVIDER) {
-      return BUILTIN_AGENTS.get(name.type)?.metadata ?? this.#unknown(agent, `there is no built-in agent ${agent}`);
+      return BUILTIN_AGENTS.get(name.type)?.metadata ?? this.#unknown(agent, t`there is no built-in agent ${agent}`);
     }
     if (name.class !== 'ocf' && name.class !== 'fence') {
       const metadata = await this.#services.metadata(agent);
@@ -100,7 +100,7 @@ export class NodeAgentCatalogue implements AgentCatalogue {
     const remedy = command
       ? `Run: ${command}`
       : nearest
-        ? `Did you mean ${nearest}? Otherwise install the package that contains ${agent}.`
+        ? t`Did you mean ${nearest}? Otherwise install the package that contains ${agent}.`
         : error.remedy;
     return new NyxError(error.code, error.message, { data: { ...error.data, nearest }, remedy });
   }

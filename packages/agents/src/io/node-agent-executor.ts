@@ -4,7 +4,7 @@
  *
  * The guarantees are documented on the `AgentExecutor` interface.
  */
-import { assert, type MonotonicClock, printable, type WallClock } from '@nyx/foundation';
+import { assert, type MonotonicClock, printable, t, type WallClock } from '@nyx/foundation';
 import type {
   AgentExecutor,
   DeathDetection,
@@ -109,9 +109,9 @@ export class NodeAgentExecutor implements AgentExecutor {
 
   execute(request: OperationRequest): Promise<OperationResult> {
     const refusal = this.#isClosed
-      ? 'the agent executor on this node has been shut down'
+      ? t`the agent executor on this node has been shut down`
       : this.#singles.has(request.operationId)
-        ? `an operation with the ID ${request.operationId} is already in progress`
+        ? t`an operation with the ID ${request.operationId} is already in progress`
         : null;
     if (refusal !== null) {
       // If the ID is in use, that operation may have reached its agent.
@@ -133,7 +133,7 @@ export class NodeAgentExecutor implements AgentExecutor {
     const lane = this.#lane(single.request.resource);
     if (lane.queue.remove(operationId)) {
       const nowMs = this.#parts.wallClock.epochMs();
-      const outcome = withoutRun('cancelled', 'the operation was canceled before it started', nowMs);
+      const outcome = withoutRun('cancelled', t`the operation was canceled before it started`, nowMs);
       this.#settleSingle(operationId, operationResult(single.request, outcome, this.#waitedMs(single)));
       this.#pump(single.request.resource);
     } else lane.run?.cancel();
@@ -259,7 +259,7 @@ export class NodeAgentExecutor implements AgentExecutor {
       if (run) run.cancel();
       else
         resolve(
-          withoutRun('cancelled', 'the operation was canceled before it started', this.#parts.wallClock.epochMs()),
+          withoutRun('cancelled', t`the operation was canceled before it started`, this.#parts.wallClock.epochMs()),
         );
     };
     return { outcome, cancel };

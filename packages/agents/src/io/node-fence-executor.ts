@@ -4,7 +4,7 @@
  * An action succeeds only if the agent exits in time and reports success. After a timeout, a signal or a failure to run
  * the agent, the target's state is unknown.
  */
-import { type Log, NyxError } from '@nyx/foundation';
+import { type Log, NyxError, t } from '@nyx/foundation';
 import type { FenceExecutor, FenceRequest, FenceResult, OperationStatus } from '../contract.ts';
 import { OUTPUT_TAIL_MAX } from '../contract.ts';
 import type { AgentMetadata } from '../core/agent-metadata.ts';
@@ -67,18 +67,18 @@ function endingOf(request: FenceRequest, metadata: AgentMetadata | null, outcome
       const errorLine =
         errorSummaryLine(stderrTail) ||
         errorSummaryLine(stdoutTail) ||
-        `${request.agent} exited with code ${end.exitCode}`;
+        t`${request.agent} exited with code ${end.exitCode}`;
       const power = fencePower(request, metadata, { exitCode: end.exitCode, stdout: stdoutTail });
       return { status: 'done', power, exitCode: end.exitCode, exitReason: hasSucceeded ? '' : errorLine, ...output };
     }
     case 'signalled':
-      return { ...ending('error', `${request.agent} was killed by ${end.signal}`), ...output };
+      return { ...ending('error', t`${request.agent} was killed by ${end.signal}`), ...output };
     case 'cancelled':
-      return { ...ending('cancelled', 'the fencing action was canceled'), ...output };
+      return { ...ending('cancelled', t`the fencing action was canceled`), ...output };
     case 'timed-out':
-      return { ...ending('timed-out', `${request.agent} timed out after ${request.timeoutMs} ms`), ...output };
+      return { ...ending('timed-out', t`${request.agent} timed out after ${request.timeoutMs} ms`), ...output };
     case 'not-started':
-      return ending('error', `${request.agent} could not be started: ${end.reason}`, 'NYX_AGENT_NOT_RUNNABLE');
+      return ending('error', t`${request.agent} could not be started: ${end.reason}`, 'NYX_AGENT_NOT_RUNNABLE');
   }
 }
 
@@ -110,9 +110,9 @@ export class NodeFenceExecutor implements FenceExecutor {
     const isDuplicate = this.#running.has(request.operationId);
     if (!isDuplicate) this.#running.set(request.operationId, running);
     const result = isDuplicate
-      ? ending('error', `an operation with the ID ${request.operationId} is already in progress`)
+      ? ending('error', t`an operation with the ID ${request.operationId} is already in progress`)
       : await this.#perform(request, running).catch((error: unknown) =>
-          ending('error', `${request.agent} could not be run: ${String(error)}`, 'NYX_AGENT_NOT_RUNNABLE'),
+          ending('error', t`${request.agent} could not be run: ${String(error)}`, 'NYX_AGENT_NOT_RUNNABLE'),
         );
     if (!isDuplicate) this.#running.delete(request.operationId);
     const { operationId, device, action, target = null } = request;
@@ -170,13 +170,13 @@ export class NodeFenceExecutor implements FenceExecutor {
     timeoutMs: number,
     running: Running,
   ): Promise<Ending> {
-    if (timeoutMs <= 0) return ending('timed-out', `${request.agent} timed out after ${request.timeoutMs} ms`);
+    if (timeoutMs <= 0) return ending('timed-out', t`${request.agent} timed out after ${request.timeoutMs} ms`);
     const { records, surroundings } = this.#parts;
     const { file, metadata, parameters } = invocation;
     const environment = { ...this.#parts.environment, ...invocation.environment };
     const input = fenceInput({ ...request, parameters }, metadata);
     if ('refused' in input) return ending('error', input.refused, 'NYX_AGENT_PARAMETER_INVALID');
-    if (running.isCancelled) return ending('cancelled', 'the fencing action was canceled');
+    if (running.isCancelled) return ending('cancelled', t`the fencing action was canceled`);
     const { operationId, device, agent, action } = request;
     const record = records.begin({ operationId, resource: device, agent, action, timeoutMs });
     try {
@@ -204,8 +204,8 @@ export class NodeFenceExecutor implements FenceExecutor {
     const { device, agent, action, target, operationId } = request;
     const of = target === undefined ? '' : ` of ${target}`;
     const message = succeeded
-      ? `fencing action ${action}${of} by ${device} succeeded`
-      : `fencing action ${action}${of} by ${device} failed: ${result.exitReason}`;
+      ? t`fencing action ${action}${of} by ${device} succeeded`
+      : t`fencing action ${action}${of} by ${device} failed: ${result.exitReason}`;
     this.#parts.log.log(succeeded ? 'info' : 'error', message, {
       device,
       agent,

@@ -12,6 +12,7 @@
 import { randomUUID } from 'node:crypto';
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { t } from '@nyx/foundation';
 import { ensureOwnDirectorySync, replaceFileSync } from '@nyx/foundation/files';
 import type { LeftoverOperation, OperationRequest } from '../contract.ts';
 import {
@@ -110,7 +111,7 @@ export class RunRecord {
       writeStored(this.#path, this.#stored);
     } catch (cause) {
       const { code = String(cause) } = cause as NodeJS.ErrnoException;
-      throw new RecordNotWritten(`cannot write to ${directory} (${code})`, { cause });
+      throw new RecordNotWritten(t`cannot write to ${directory} (${code})`, { cause });
     }
   }
 

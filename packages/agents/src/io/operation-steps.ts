@@ -2,6 +2,8 @@
  * Builds one operation from several steps, such as agent runs and checks, that share one timeout and are canceled
  * together.
  */
+
+import { t } from '@nyx/foundation';
 import type { OperationRequest } from '../contract.ts';
 import { type OperationRun, type ResourceAgentClass, type RunOutcome, withoutRun } from './agent-class.ts';
 import type { AgentProcessContext } from './agent-process.ts';
@@ -35,14 +37,14 @@ export function inSteps(
   let running: OperationRun | null = null;
   let isCancelled = false;
   let isCutShort = false;
-  const cancelled = withoutRun('cancelled', 'the operation was canceled', startedAtMs);
+  const cancelled = withoutRun('cancelled', t`the operation was canceled`, startedAtMs);
   const steps: OperationSteps = {
     remainingMs: () => request.timeoutMs - elapsedMs(),
     async run(agentClass, parameters = request.parameters) {
       if (isCancelled) return cancelled;
       const timeoutMs = request.timeoutMs - Math.floor(elapsedMs() / CHARGED_UNIT_MS) * CHARGED_UNIT_MS;
       if (timeoutMs <= 0)
-        return withoutRun('timed-out', `the operation timed out after ${request.timeoutMs} ms`, startedAtMs);
+        return withoutRun('timed-out', t`the operation timed out after ${request.timeoutMs} ms`, startedAtMs);
       running = agentClass.run({ ...request, parameters, timeoutMs });
       return running.outcome.finally(() => {
         running = null;
@@ -57,7 +59,7 @@ export function inSteps(
   };
   return {
     outcome: body(steps)
-      .catch((error: unknown) => withoutRun('error', `the operation could not be run: ${String(error)}`, startedAtMs))
+      .catch((error: unknown) => withoutRun('error', t`the operation could not be run: ${String(error)}`, startedAtMs))
       .then((outcome) => ({ ...(isCutShort ? cancelled : outcome), startedAtMs, durationMs: elapsedMs() })),
     cancel() {
       isCancelled = true;

@@ -2,6 +2,8 @@
  * Runs resource agents that are external programs, with one process per operation, in the resource's cgroup. A {@link
  * ProgramConvention} defines how the programs of an agent class are found, called and interpreted.
  */
+
+import { t } from '@nyx/foundation';
 import { type OperationRequest, OUTPUT_TAIL_MAX } from '../contract.ts';
 import { errorSummaryLine } from '../core/error-summary-line.ts';
 import { describeOcfExit, OCF_EXIT } from '../core/ocf-exit-code.ts';
@@ -58,17 +60,18 @@ export function describeEnd(
       return {
         status: 'error',
         exitCode: failed.exitCode,
-        exitReason: `the agent was killed by ${end.signal}`,
+        exitReason: t`the agent was killed by ${end.signal}`,
       };
     case 'cancelled':
-      return { status: 'cancelled', exitCode: failed.exitCode, exitReason: 'the operation was canceled' };
+      return { status: 'cancelled', exitCode: failed.exitCode, exitReason: t`the operation was canceled` };
     case 'timed-out': {
-      const remains = end.stuck ? ', and the agent is still running after SIGKILL' : '';
-      const exitReason = `the operation timed out after ${request.timeoutMs} ms${remains}`;
+      const exitReason = end.stuck
+        ? t`the operation timed out after ${request.timeoutMs} ms, and the agent is still running after SIGKILL`
+        : t`the operation timed out after ${request.timeoutMs} ms`;
       return { status: 'timed-out', exitCode: failed.exitCode, exitReason };
     }
     case 'not-started':
-      return { status: 'not-launched', ...failed, exitReason: `the agent could not be started: ${end.reason}` };
+      return { status: 'not-launched', ...failed, exitReason: t`the agent could not be started: ${end.reason}` };
   }
 }
 
@@ -157,7 +160,7 @@ export class ProgramClass implements ResourceAgentClass {
       if (flaw !== null) return notLaunched(flaw, now());
       const argument = this.#convention.argument(request);
       if (argument === null) return unimplemented(request, now());
-      if (isCancelled) return withoutRun('cancelled', 'the operation was canceled', now());
+      if (isCancelled) return withoutRun('cancelled', t`the operation was canceled`, now());
       const record = this.#records.begin(request);
       try {
         const group = this.#groups.groupFor(request);
@@ -196,7 +199,7 @@ export class ProgramClass implements ResourceAgentClass {
         ? notLaunched(error instanceof Error ? error.message : String(error), now())
         : withoutRun(
             'error',
-            `the operation could not be completed: ${String(error)}`,
+            t`the operation could not be completed: ${String(error)}`,
             now(),
             'NYX_AGENT_NOT_RUNNABLE',
           ),

@@ -9,7 +9,7 @@
 
 import { type FSWatcher, readdirSync, readFileSync, rmdirSync, statSync, watch } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { printable } from '@nyx/foundation';
+import { printable, t } from '@nyx/foundation';
 import { createControlGroup } from '@nyx/foundation/files';
 import type { DeathDetection, OperationRequest } from '../contract.ts';
 import type { GroupProcess } from './cgroup-verification.ts';
@@ -106,11 +106,11 @@ export class ResourceGroups implements AgentGroups {
       return { by: 'monitor interval', reason: this.#root.missing };
     }
     if (!this.#isPopulated(resource)) {
-      return { by: 'monitor interval', reason: 'the resource has no processes in its control group' };
+      return { by: 'monitor interval', reason: t`the resource has no processes in its control group` };
     }
     return this.#watched.has(resource)
       ? { by: 'kernel event' }
-      : { by: 'monitor interval', reason: "Nyx is not watching the resource's control group for process exits" };
+      : { by: 'monitor interval', reason: t`Nyx is not watching the resource's control group for process exits` };
   }
 
   /** Calls `onDeath` whenever the last process of the resource exits, or its cgroup is removed or replaced. */

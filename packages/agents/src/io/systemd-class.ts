@@ -7,7 +7,7 @@
  */
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { parseAgentName, systemdUnit } from '@nyx/foundation';
+import { parseAgentName, systemdUnit, t } from '@nyx/foundation';
 import type { OperationRequest } from '../contract.ts';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
 import { CLUSTER_UNIT } from '../core/unit-drop-in.ts';
@@ -203,7 +203,7 @@ export class SystemdClass implements ResourceAgentClass {
       return missing === null ? { exitCode, exitReason: '' } : notInstalled(missing);
     }
     if (request.expectedExitCodes?.includes(exitCode)) return { exitCode, exitReason: '' };
-    if (isPackageStop) return { exitCode, exitReason: 'the unit was stopped during a package upgrade', isPackageStop };
+    if (isPackageStop) return { exitCode, exitReason: t`the unit was stopped during a package upgrade`, isPackageStop };
     return { exitCode, exitReason: unitFailure(state, await units.lastErrorLine(state)) };
   }
 
@@ -222,7 +222,7 @@ export class SystemdClass implements ResourceAgentClass {
 const notInstalled = (missing: string | null): Answer => ({
   exitCode: OCF_EXIT.notInstalled,
   exitReason: '',
-  missing: missing ?? 'systemd does not know the unit',
+  missing: missing ?? t`systemd does not know the unit`,
 });
 
 /** Returns the outcome of an operation during which `SystemdUnits` threw `error`. */

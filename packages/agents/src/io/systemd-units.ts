@@ -9,7 +9,7 @@
 import { access, rm, rmdir } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { assert, type MonotonicClock } from '@nyx/foundation';
+import { assert, type MonotonicClock, t } from '@nyx/foundation';
 import { ensureOwnDirectory, replaceFile } from '@nyx/foundation/files';
 import { errorSummaryLine } from '../core/error-summary-line.ts';
 import { printableTail } from '../core/printable-text.ts';
@@ -29,7 +29,7 @@ const exists = (path: string): Promise<boolean> =>
 /** True if the host was booted with systemd, using the same check as sd_booted(3). */
 export const isSystemdHost = (): Promise<boolean> => exists('/run/systemd/system');
 
-export const NO_SYSTEMD = 'systemd is not running on this host';
+export const NO_SYSTEMD = t`systemd is not running on this host`;
 
 const POLL_MS = 100;
 /** How long a unit may stay stopped for a package upgrade before the cluster starts it again. */
@@ -42,7 +42,7 @@ const LOG_CHARACTERS_MAX = 4096;
 export class SystemdTimeout extends Interrupted {
   constructor({ end }: Interrupted, lastError: string) {
     super(end);
-    this.message = `systemd did not answer before the timeout (${lastError}). Check it with: systemctl is-system-running`;
+    this.message = t`systemd did not answer before the timeout (${lastError}). Check it with: systemctl is-system-running`;
   }
 }
 

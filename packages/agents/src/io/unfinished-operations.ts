@@ -4,6 +4,8 @@
  * A process in uninterruptible sleep survives SIGKILL until its system call completes. A `mount` that timed out on a
  * stalled disk therefore mounts the file system when the disk recovers, possibly after another node has mounted it.
  */
+
+import { t } from '@nyx/foundation';
 import { OCF_EXIT } from '../core/ocf-exit-code.ts';
 import { type ResourceAgentClass, withoutRun } from './agent-class.ts';
 import type { AgentProcessContext } from './agent-process.ts';
@@ -14,7 +16,7 @@ import { inSteps } from './operation-steps.ts';
 const MONITOR_WAIT_MS = 1000;
 
 const describeUnfinished = ({ action, pid }: UnfinishedOperation): string =>
-  `process ${pid} of an earlier ${action} was killed but has not exited, so the ${action} can still take effect`;
+  t`process ${pid} of an earlier ${action} was killed but has not exited, so the ${action} can still take effect`;
 
 /**
  * Wraps an agent class. A stop first waits for the processes of interrupted operations, and times out if they remain. A

@@ -6,7 +6,7 @@
  * even for correct ones, and there is also a limit across addresses. Sign-in codes cannot be guessed and are never
  * blocked, so an attacker cannot lock the operator out.
  */
-import { type MonotonicClock, NyxError } from '@nyx/foundation';
+import { type MonotonicClock, NyxError, t } from '@nyx/foundation';
 import { clientNetworkOf } from './client-address.ts';
 
 const FAILURES_MAX = 10;
@@ -49,7 +49,7 @@ export class FailureLimit {
   throwIfBlocked(address: string): void {
     const retryAfterS = Math.ceil(this.waitMs(address) / 1000);
     if (retryAfterS === 0) return;
-    const detail = `Too many wrong ${this.#counted} from ${address}. Try again in ${retryAfterS} s.`;
+    const detail = t`Too many wrong ${this.#counted} from ${address}. Try again in ${retryAfterS} s.`;
     throw new NyxError('NYX_API_TOO_MANY_FAILURES', detail, { data: { retryAfterS } });
   }
 
@@ -96,7 +96,7 @@ export class PasswordLimit {
   async check(address: string | null, isCorrect: () => Promise<boolean>): Promise<boolean> {
     if (address === null) return isCorrect();
     const network = clientNetworkOf(address);
-    const crowd = this.#familiar.has(network) ? 'addresses where users have signed in' : 'unknown addresses';
+    const crowd = this.#familiar.has(network) ? t`addresses where users have signed in` : t`unknown addresses`;
     this.#byNetwork.throwIfBlocked(network);
     this.#byCrowd.throwIfBlocked(crowd);
     // Count the failure in advance, so that parallel requests cannot exceed the limit.

@@ -10,7 +10,7 @@ import {
   roleOf,
   type StoredInvitation,
 } from '@nyx/crm/contract';
-import { NyxError, type Random, type WallClock } from '@nyx/foundation';
+import { NyxError, type Random, t, type WallClock } from '@nyx/foundation';
 import { INVITATION_SECRET_BYTES } from '../invitation.ts';
 import { digestOfSecret } from '../io/list-file.ts';
 import type { InvitationSummary } from '../schemas.ts';
@@ -86,7 +86,7 @@ export class Invitations {
   /** Throws `NYX_API_INVITATION_OVER` if another host has used the invitation. */
   requireUsableBy({ credential }: Principal, { name }: JoiningNode): void {
     const [used] = this.#valid(({ id, node }) => id === credential.id && node !== null && node !== name);
-    if (used) throw new NyxError('NYX_API_INVITATION_OVER', `The invitation was already used by ${used.node}.`);
+    if (used) throw new NyxError('NYX_API_INVITATION_OVER', t`The invitation was already used by ${used.node}.`);
   }
 
   /** Adds the invited host. Rejects with `NYX_API_INVITATION_OVER` if the invitation has ended or another host has used it. */
@@ -96,7 +96,7 @@ export class Invitations {
     const requireValid = (): StoredInvitation => {
       const [invitation] = this.#valid((each) => each.id === id);
       if (invitation) return invitation;
-      throw new NyxError('NYX_API_INVITATION_OVER', `The invitation ${id} ended while ${host.name} was joining.`);
+      throw new NyxError('NYX_API_INVITATION_OVER', t`The invitation ${id} ended while ${host.name} was joining.`);
     };
     const requester = { ...requesterOf(invited), reason: `invited ${host.name}` };
     if (requireValid().node !== host.name)

@@ -1,5 +1,6 @@
 /** The identity behind an API request. The manager derives it from the request's credential alone. */
 import type { Requester, UserRole } from '@nyx/crm/contract';
+import { t } from '@nyx/foundation';
 
 export interface Principal {
   /**
@@ -26,6 +27,6 @@ export interface Authenticator {
 
 /** Names a principal in the event log. A token is never mistaken for the user who has the same name. */
 export const describePrincipal = ({ user, credential: { kind, id } }: Principal): string =>
-  kind === 'token' || kind === 'invitation' ? `${user} with ${kind} ${id}` : user;
+  kind === 'token' || kind === 'invitation' ? t`${user} with ${kind} ${id}` : user;
 
 export const requesterOf = (principal: Principal): Requester => ({ by: describePrincipal(principal), reason: '' });

@@ -1,6 +1,6 @@
 /** Creates, lists, revokes and authenticates API tokens. A token is 256 random bits, and is displayed only once. */
 import { type ClusterService, hasRole, roleOf, type StoredToken, type UserRole } from '@nyx/crm/contract';
-import { NyxError, type Random, type WallClock } from '@nyx/foundation';
+import { NyxError, type Random, t, type WallClock } from '@nyx/foundation';
 import type { LegacyTokens } from '../io/legacy-tokens.ts';
 import { digestOfSecret } from '../io/list-file.ts';
 import type { Sessions } from '../io/sessions.ts';
@@ -32,8 +32,8 @@ interface TokenRequest {
 export function ownerFor({ user, credential }: Principal, named: string | undefined): string {
   if (credential.kind === 'socket') return named ?? USER_DEFAULT;
   if (named === undefined || named === user) return user;
-  throw new NyxError('NYX_API_FORBIDDEN', `${user} cannot create a credential for the user ${named}.`, {
-    remedy: 'Run the command as root on a node.',
+  throw new NyxError('NYX_API_FORBIDDEN', t`${user} cannot create a credential for the user ${named}.`, {
+    remedy: t`Run the command as root on a node.`,
   });
 }
 

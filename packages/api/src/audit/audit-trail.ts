@@ -1,7 +1,7 @@
 /** This node's audit trail: writes each record to a file and to the log, and answers queries. See decision 0067. */
 import { randomBytes } from 'node:crypto';
 import type { AuditQuery, AuditRecord, NodeAuditRecords, Warning } from '@nyx/crm/contract';
-import { type Log, NyxError, printable, type WallClock, within } from '@nyx/foundation';
+import { type Log, NyxError, printable, t, type WallClock, within } from '@nyx/foundation';
 import { AUDIT_CLASSES, type AuditClass, AuditFile } from './audit-file.ts';
 import { isFailure, newestOf, readRecords, selection } from './read-records.ts';
 import { RepeatCounter } from './repeat-counter.ts';
@@ -81,7 +81,7 @@ export class AuditTrail {
     file.append('\n');
     const { code, message, remedy } = new NyxError(
       'NYX_API_AUDIT_NOT_STORED',
-      `${this.#options.node} cannot write its audit trail (${file.failure}).`,
+      t`${this.#options.node} cannot write its audit trail (${file.failure}).`,
     );
     return [{ code, message, remedy }];
   }

@@ -8,7 +8,7 @@ import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import type { Warning } from '@nyx/crm/contract';
-import { assert, NyxError, type WallClock } from '@nyx/foundation';
+import { assert, NyxError, t, type WallClock } from '@nyx/foundation';
 import type { CertificateView, KeyAndChain } from '../schemas.ts';
 import { type AuthoritySecret, authoritySerial } from './authority-secret.ts';
 import type { IssueTask } from './issue-certificate.ts';
@@ -96,8 +96,8 @@ function expiryProblems({ certificatePem }: KeyAndChain, nowMs: number): NyxErro
   if (leftMs > Math.min(WARNED_BEFORE_MS, (to.getTime() - from.getTime()) / 4)) return [];
   const message =
     leftMs > 0
-      ? `The site certificate of this node expires at ${to.toISOString()}.`
-      : `The site certificate of this node expired at ${to.toISOString()}.`;
+      ? t`The site certificate of this node expires at ${to.toISOString()}.`
+      : t`The site certificate of this node expired at ${to.toISOString()}.`;
   return [new NyxError('NYX_API_CERTIFICATE_EXPIRING', message)];
 }
 
@@ -156,7 +156,7 @@ export class NodeCertificates {
     try {
       this.#site = await readSiteCertificate(directory);
     } catch (error) {
-      const message = `The site certificate in ${directory} cannot be used. ${(error as Error).message}`;
+      const message = t`The site certificate in ${directory} cannot be used. ${(error as Error).message}`;
       problems.push(new NyxError('NYX_API_CERTIFICATE_INVALID', message));
     }
     if (this.#site !== null) problems.push(...expiryProblems(this.#site, nowMs));

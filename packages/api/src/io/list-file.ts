@@ -1,7 +1,7 @@
 /** A JSON file with a short list of entries, rewritten in full on each change. Secrets are stored only as digests. */
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
-import { NyxError } from '@nyx/foundation';
+import { NyxError, t } from '@nyx/foundation';
 import { type Static, type TSchema, Type } from 'typebox';
 import { Value } from 'typebox/value';
 import { isMissing, writeStoredFile } from './stored-file.ts';
@@ -38,7 +38,7 @@ async function readEntries(path: string, { key, entry, entriesMax }: ListFileFor
     text = await readFile(path, 'utf8');
   } catch (cause) {
     if (isMissing(cause)) return [];
-    throw new NyxError('NYX_API_STORED_FILE_INVALID', `${path} cannot be read: ${(cause as Error).message}.`, {
+    throw new NyxError('NYX_API_STORED_FILE_INVALID', t`${path} cannot be read: ${(cause as Error).message}.`, {
       cause,
     });
   }
@@ -46,11 +46,11 @@ async function readEntries(path: string, { key, entry, entriesMax }: ListFileFor
   try {
     value = JSON.parse(text);
   } catch (cause) {
-    throw new NyxError('NYX_API_STORED_FILE_INVALID', `${path} is not valid JSON.`, { cause });
+    throw new NyxError('NYX_API_STORED_FILE_INVALID', t`${path} is not valid JSON.`, { cause });
   }
   const version = (value as { formatVersion?: unknown } | null)?.formatVersion;
   if (typeof version === 'number' && version !== FORMAT_VERSION) {
-    const detail = `${path} has format version ${version}; this version of Nyx supports only ${FORMAT_VERSION}.`;
+    const detail = t`${path} has format version ${version}; this version of Nyx supports only ${FORMAT_VERSION}.`;
     throw new NyxError('NYX_API_STORED_FILE_INVALID', detail);
   }
   const file = Type.Object({
@@ -59,7 +59,7 @@ async function readEntries(path: string, { key, entry, entriesMax }: ListFileFor
   });
   if (!Value.Check(file, value)) {
     const [first] = Value.Errors(file, value);
-    const detail = `${path} does not contain valid ${key}: ${first?.instancePath ?? ''} ${first?.message ?? ''}.`;
+    const detail = t`${path} does not contain valid ${key}: ${first?.instancePath ?? ''} ${first?.message ?? ''}.`;
     throw new NyxError('NYX_API_STORED_FILE_INVALID', detail);
   }
   return (value as Record<string, unknown[]>)[key] ?? [];

@@ -1,6 +1,7 @@
 /** Starts and kills the listener process, directly or through systemd. Nothing here waits for the process. */
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
+import { t } from '@nyx/foundation';
 import { printable } from '@nyx/foundation/printable';
 
 /** How the listener runs: as a systemd unit that restarts by itself, or as a program that the manager starts. */
@@ -33,7 +34,7 @@ export function listenerUnit(unit: string): ListenerProcess {
         isKilling = false;
       });
     },
-    remedy: `If this persists, see: systemctl status ${unit}`,
+    remedy: t`If this persists, see: systemctl status ${unit}`,
   };
 }
 
@@ -72,6 +73,6 @@ export function listenerChild(
       });
     },
     kill: () => void child?.kill('SIGKILL'),
-    remedy: 'The manager restarts it. If this persists, see the log of nyxd.',
+    remedy: t`The manager restarts it. If this persists, see the log of nyxd.`,
   };
 }

@@ -6,7 +6,7 @@
  */
 import { argon2, timingSafeEqual } from 'node:crypto';
 import { promisify } from 'node:util';
-import { NyxError, type Random } from '@nyx/foundation';
+import { NyxError, type Random, t } from '@nyx/foundation';
 
 const digest = promisify(argon2);
 
@@ -61,7 +61,7 @@ export class Passwords {
    */
   async matches(password: string, kept: string | null): Promise<boolean> {
     if (this.#waiting.length >= WAITING_MAX) {
-      const detail = 'Too many sign-in attempts are in progress.';
+      const detail = t`Too many sign-in attempts are in progress.`;
       throw new NyxError('NYX_API_SIGN_IN_BUSY', detail, { data: { retryAfterS: 1 } });
     }
     const [, memory, passes, parallelism, salt = '', wanted = ''] = FORM.exec(kept ?? DUMMY_HASH) ?? [];

@@ -7,7 +7,7 @@ import { isIPv6 } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { Warning } from '@nyx/crm/contract';
-import { isNyxError, type Log, NyxError } from '@nyx/foundation';
+import { isNyxError, type Log, NyxError, t } from '@nyx/foundation';
 import type { ListenerSettings } from '../listener/control-protocol.ts';
 import type { CertificateView } from '../schemas.ts';
 import type { ServerCertificate } from './certificate.ts';
@@ -47,22 +47,22 @@ const listenerDown = (message: string, remedy?: string): NyxError =>
   new NyxError('NYX_API_LISTENER_DOWN', message, remedy === undefined ? {} : { remedy });
 
 const asProblem = (error: unknown): NyxError =>
-  isNyxError(error) ? error : listenerDown(`The API is not reachable remotely: ${(error as Error).message}.`);
+  isNyxError(error) ? error : listenerDown(t`The API is not reachable remotely: ${(error as Error).message}.`);
 
 function bindProblem(host: string, port: number, code: string): NyxError {
   const problem = (reason: string, remedy?: string) =>
-    listenerDown(`The API cannot listen on ${endpointText(host, port)}: ${reason}.`, remedy);
+    listenerDown(t`The API cannot listen on ${endpointText(host, port)}: ${reason}.`, remedy);
   if (code === 'EADDRINUSE')
     return problem(
-      'the port is already in use',
-      `Nyx keeps trying. Find the other process with: ss -ltnp 'sport = :${port}'`,
+      t`the port is already in use`,
+      t`Nyx keeps trying. Find the other process with: ss -ltnp 'sport = :${port}'`,
     );
   if (code === 'EACCES')
     return problem(
-      'the listener may not use a privileged port',
-      'Set ports.api to 1024 or higher, or give nyx-listener.service the capability CAP_NET_BIND_SERVICE.',
+      t`the listener may not use a privileged port`,
+      t`Set ports.api to 1024 or higher, or give nyx-listener.service the capability CAP_NET_BIND_SERVICE.`,
     );
-  return problem(code === 'EADDRNOTAVAIL' ? 'this host does not have that address' : `error ${code}`);
+  return problem(code === 'EADDRNOTAVAIL' ? t`this host does not have that address` : `error ${code}`);
 }
 
 export class RemoteAccess {
@@ -171,7 +171,7 @@ export class RemoteAccess {
     } catch (error) {
       this.#certificateError = isNyxError(error)
         ? error
-        : listenerDown(`The API certificate cannot be issued: ${(error as Error).message}.`);
+        : listenerDown(t`The API certificate cannot be issued: ${(error as Error).message}.`);
       this.#endStart();
       return;
     }
@@ -224,11 +224,14 @@ export class RemoteAccess {
     const { kind } = this.#control.state;
     const problems = [this.#checkError, this.#certificateError].filter((error) => error !== null);
     if (missing.length > 0) {
-      const message = `The API cannot listen on ${missing.join(', ')}: this host has no such address.`;
-      problems.push(listenerDown(message, 'Bring the interface up, or correct listener.addresses. Nyx keeps trying.'));
+      const message = t`The API cannot listen on ${missing.join(', ')}: this host has no such address.`;
+      problems.push(listenerDown(message, t`Bring the interface up, or correct listener.addresses. Nyx keeps trying.`));
     }
     if (kind !== 'up' && hosts.length > 0 && !this.#isStarting) {
-      const message = `The API is not reachable remotely: the listener is not ${kind === 'down' ? 'running' : 'responding'}.`;
+      const message =
+        kind === 'down'
+          ? t`The API is not reachable remotely: the listener is not running.`
+          : t`The API is not reachable remotely: the listener is not responding.`;
       problems.push(listenerDown(message, this.#process.remedy));
     }
     for (const { host, port, result } of this.#results())

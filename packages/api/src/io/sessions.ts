@@ -4,7 +4,7 @@
  * Sessions are not stored. A session token is self-contained; see `session-token.ts`.
  */
 import { type ClusterService, roleOf, scopeOf, type UserCredentials, type UserRole } from '@nyx/crm/contract';
-import { type MonotonicClock, NyxError, type Random, type WallClock } from '@nyx/foundation';
+import { type MonotonicClock, NyxError, type Random, t, type WallClock } from '@nyx/foundation';
 import { PasswordLimit } from '../access/failure-limits.ts';
 import type { Authenticator, Principal } from '../access/principal.ts';
 import type { CreatedSession, SignInCode } from '../schemas.ts';
@@ -71,9 +71,9 @@ export class Sessions implements Authenticator {
   user(name: string): UserCredentials {
     const user = this.#users.find((each) => each.name === name);
     if (user) return user;
-    throw new NyxError('NYX_CLUSTER_UNKNOWN_USER', `The cluster has no user ${name}.`, {
+    throw new NyxError('NYX_CLUSTER_UNKNOWN_USER', t`The cluster has no user ${name}.`, {
       data: { name },
-      remedy: `Create the user with: nyxctl passwd ${name}`,
+      remedy: t`Create the user with: nyxctl passwd ${name}`,
     });
   }
 
@@ -89,7 +89,7 @@ export class Sessions implements Authenticator {
   async signIn(name: string, password: string, address: string | null): Promise<CreatedSession> {
     const user = this.#users.find((each) => each.name === name);
     if ((await this.isPasswordOf(user, password, address)) && user) return this.#completeSignIn(user, address);
-    throw new NyxError('NYX_API_SIGN_IN_FAILED', 'The user name or password is wrong.');
+    throw new NyxError('NYX_API_SIGN_IN_FAILED', t`The user name or password is wrong.`);
   }
 
   /**
@@ -109,7 +109,7 @@ export class Sessions implements Authenticator {
     if (known && user && known.endMs > this.#nowMs) return this.#completeSignIn(user, address);
     throw new NyxError(
       'NYX_API_SIGN_IN_FAILED',
-      'The sign-in code was already used, has expired, or was issued by another node.',
+      t`The sign-in code was already used, has expired, or was issued by another node.`,
     );
   }
 

@@ -7,7 +7,7 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { NyxError } from '@nyx/foundation';
+import { NyxError, t } from '@nyx/foundation';
 import type { KeyAndChain } from '../schemas.ts';
 import { readStoredFile, writeStoredFile } from './stored-file.ts';
 
@@ -38,25 +38,25 @@ function parsed<Value>(parse: () => Value, message: string, remedy: string): Val
 function normalize({ keyPem, certificatePem }: KeyAndChain): KeyAndChain {
   const [leaf, chain] = parsed(
     () => [new X509Certificate(certificatePem), certificatesIn(certificatePem)] as const,
-    'The certificate is incomplete or not in PEM format.',
-    "Use a PEM file with the node's certificate, followed by its intermediate certificates.",
+    t`The certificate is incomplete or not in PEM format.`,
+    t`Use a PEM file with the node's certificate, followed by its intermediate certificates.`,
   );
   const key = parsed(
     () => createPrivateKey(keyPem),
-    'The private key is encrypted or not in PEM format.',
-    'Convert the key with: openssl pkey -in FILE -out NEW_FILE',
+    t`The private key is encrypted or not in PEM format.`,
+    t`Convert the key with: openssl pkey -in FILE -out NEW_FILE`,
   );
   if (!leaf.checkPrivateKey(key)) {
     throw rejection(
-      'The private key does not match the first certificate.',
-      "Use the key of this certificate, and put the node's certificate before the intermediate certificates.",
+      t`The private key does not match the first certificate.`,
+      t`Use the key of this certificate, and put the node's certificate before the intermediate certificates.`,
     );
   }
   const site = { keyPem: String(key.export({ type: 'pkcs8', format: 'pem' })), certificatePem: chain.join('') };
   parsed(
     () => process.getBuiltinModule('node:tls').createSecureContext({ key: site.keyPem, cert: site.certificatePem }),
-    'The certificate has a key or signature that is too weak or unsuitable for TLS.',
-    'Request a certificate with an ECDSA key, or an RSA key of at least 2048 bits.',
+    t`The certificate has a key or signature that is too weak or unsuitable for TLS.`,
+    t`Request a certificate with an ECDSA key, or an RSA key of at least 2048 bits.`,
   );
   return site;
 }
@@ -67,18 +67,18 @@ function checkChain(chain: readonly X509Certificate[], nowMs: number): void {
     const { validFromDate: from, validToDate: to, keyUsage } = certificate;
     if (nowMs < from.getTime() || nowMs > to.getTime()) {
       throw rejection(
-        `Certificate ${index + 1} of the chain is valid only from ${from.toISOString()} to ${to.toISOString()}.`,
-        "Use a current certificate, or correct this host's clock.",
+        t`Certificate ${index + 1} of the chain is valid only from ${from.toISOString()} to ${to.toISOString()}.`,
+        t`Use a current certificate, or correct this host's clock.`,
       );
     }
     if (index === 0 && keyUsage?.includes(SERVER_AUTHENTICATION) === false) {
-      throw rejection('The certificate is not valid for TLS servers.', 'Request one with the key usage serverAuth.');
+      throw rejection(t`The certificate is not valid for TLS servers.`, t`Request one with the key usage serverAuth.`);
     }
     const issuer = chain[index + 1];
     if (issuer !== undefined && !(certificate.checkIssued(issuer) && certificate.verify(issuer.publicKey))) {
       throw rejection(
-        `Certificate ${index + 1} of the chain was not issued by certificate ${index + 2}.`,
-        'Order the chain so that each certificate is followed by its issuer.',
+        t`Certificate ${index + 1} of the chain was not issued by certificate ${index + 2}.`,
+        t`Order the chain so that each certificate is followed by its issuer.`,
       );
     }
   }

@@ -7,7 +7,7 @@
 
 import { basename, dirname, join } from 'node:path';
 import type { ClusterService, Doctor, Equipment, Registry, ReplicatedVolume, Warning } from '@nyx/crm/contract';
-import { isNyxError, type Log, type MonotonicClock, NyxError, type Random, type WallClock } from '@nyx/foundation';
+import { isNyxError, type Log, type MonotonicClock, NyxError, type Random, t, type WallClock } from '@nyx/foundation';
 import { ensureOwnDirectory } from '@nyx/foundation/files';
 import { Invitations } from '../access/invitations.ts';
 import { type KeyGroup, SessionKeys } from '../access/session-keys.ts';
@@ -80,7 +80,7 @@ class ApiParts {
   warn(error: unknown, log: Log): NyxError {
     const known = isNyxError(error)
       ? error
-      : new NyxError('NYX_API_LISTENER_DOWN', `The API is not reachable remotely: ${(error as Error).message}.`, {
+      : new NyxError('NYX_API_LISTENER_DOWN', t`The API is not reachable remotely: ${(error as Error).message}.`, {
           cause: error,
         });
     log.log('warn', known.message, { code: known.code });

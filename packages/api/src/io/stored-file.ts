@@ -1,6 +1,6 @@
 /** Reads the API's small files, and writes them so that they survive a power failure intact. */
 import { readFile } from 'node:fs/promises';
-import { NyxError } from '@nyx/foundation';
+import { NyxError, t } from '@nyx/foundation';
 import { replaceFile } from '@nyx/foundation/files';
 
 /** Atomically replaces the file at `path`, readable only by its owner. Throws `NYX_API_NOT_STORED` on failure. */
@@ -9,7 +9,7 @@ export async function writeStoredFile(path: string, text: string): Promise<void>
     await replaceFile(path, text);
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
-    throw new NyxError('NYX_API_NOT_STORED', `${path} cannot be written: ${reason}`, { cause: error });
+    throw new NyxError('NYX_API_NOT_STORED', t`${path} cannot be written: ${reason}`, { cause: error });
   }
 }
 
@@ -19,7 +19,7 @@ export async function readStoredFile(path: string): Promise<string | null> {
     return await readFile(path, 'utf8');
   } catch (cause) {
     if (isMissing(cause)) return null;
-    const message = `${path} cannot be read: ${(cause as Error).message}.`;
+    const message = t`${path} cannot be read: ${(cause as Error).message}.`;
     throw new NyxError('NYX_API_STORED_FILE_INVALID', message, { cause });
   }
 }

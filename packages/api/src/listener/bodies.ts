@@ -7,7 +7,7 @@
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Writable } from 'node:stream';
-import { NyxError } from '@nyx/foundation';
+import { NyxError, t } from '@nyx/foundation';
 import { BODY_BYTES_MAX, CONFIGURATION_BYTES_MAX } from './messages.ts';
 
 /**
@@ -66,11 +66,11 @@ export class RequestBodies {
   #refusal(caller: string | null, bodyBytes: number, moreBytes: number): NyxError | null {
     if (bodyBytes <= BODY_BYTES_MAX) return null;
     if (caller === null)
-      return new NyxError('NYX_API_BODY_TOO_LARGE', 'The body of an unauthenticated request exceeds 16 KiB.');
+      return new NyxError('NYX_API_BODY_TOO_LARGE', t`The body of an unauthenticated request exceeds 16 KiB.`);
     if (bodyBytes > CONFIGURATION_BYTES_MAX)
-      return new NyxError('NYX_API_BODY_TOO_LARGE', 'The request body exceeds 1 MiB.');
+      return new NyxError('NYX_API_BODY_TOO_LARGE', t`The request body exceeds 1 MiB.`);
     if ((this.#heldBytes.get(caller) ?? 0) + moreBytes <= CALLER_BYTES_MAX) return null;
-    const detail = `The requests that ${caller} has in progress exceed the limit of 16 MiB for their combined bodies.`;
+    const detail = t`The requests that ${caller} has in progress exceed the limit of 16 MiB for their combined bodies.`;
     return new NyxError('NYX_API_BODIES_PENDING', detail, { data: { retryAfterS: 1 } });
   }
 

@@ -8,7 +8,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Http2ServerRequest } from 'node:http2';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { isNyxError, NyxError } from '@nyx/foundation';
+import { isNyxError, NyxError, t } from '@nyx/foundation';
 import { isHealthCheck, PUBLIC_ROUTES } from '../access/public-routes.ts';
 import { REQUEST_TIMEOUT_MS } from '../io/servers.ts';
 import { forReader, translatedResponse } from '../server/language.ts';
@@ -31,7 +31,7 @@ const ANONYMOUS_TIMEOUT_MS = 5000;
 const HEALTH_CHECK_TIMEOUT_MS = 2000;
 
 /** The name under which all requests share one memory limit until their tokens are verified. */
-const UNVERIFIED = 'the group of unverified clients';
+const UNVERIFIED = t`the group of unverified clients`;
 
 type Carrier = Pick<Duplex, 'destroyed' | 'destroy'>;
 
@@ -112,7 +112,8 @@ export class Exchanges {
       void sendBody(response, answer, isPublic ? this.#anonymousQueue(request) : new WriteQueue());
     } catch (error) {
       if (carrier.destroyed) return;
-      const unreachable = () => new NyxError('NYX_API_UNREACHABLE', 'The manager is not responding.', { cause: error });
+      const unreachable = () =>
+        new NyxError('NYX_API_UNREACHABLE', t`The manager is not responding.`, { cause: error });
       answerProblem({ request, response }, isNyxError(error) ? error : unreachable());
     }
   }
@@ -156,8 +157,8 @@ export class Exchanges {
 function routeOf({ url = '', method = '' }: IncomingMessage): string {
   // HTTP/2 allows `put`, but Node.js would forward it as `PUT`.
   if (method !== method.toUpperCase())
-    throw new NyxError('NYX_API_INVALID_REQUEST', 'The HTTP method must be in uppercase.');
+    throw new NyxError('NYX_API_INVALID_REQUEST', t`The HTTP method must be in uppercase.`);
   if (/[^\x21-\x7e]/.test(url))
-    throw new NyxError('NYX_API_INVALID_REQUEST', 'The path contains characters that are not allowed in a URL.');
+    throw new NyxError('NYX_API_INVALID_REQUEST', t`The path contains characters that are not allowed in a URL.`);
   return `${method} ${pathOf(url)}`;
 }

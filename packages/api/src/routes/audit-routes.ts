@@ -1,6 +1,6 @@
 /** Routes under `audit`: the merged audit trail of all nodes. */
 import { AuditListing, AuditQuery, LocalAction } from '@nyx/crm/contract';
-import { NyxError, within } from '@nyx/foundation';
+import { NyxError, t, within } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { newestOf } from '../audit/read-records.ts';
 import { limitPerCaller } from '../server/caller-limit.ts';
@@ -24,7 +24,7 @@ async function listRecords({ service, audit, askAuditTrails }: RouteOptions, que
 }
 
 export const auditRoutes: RoutePlugin = async (app, options) => {
-  const limited = limitPerCaller(2, 'Two queries of the audit trail are already running for this caller.');
+  const limited = limitPerCaller(2, t`Two queries of the audit trail are already running for this caller.`);
   app.get(
     '/audit',
     {
@@ -54,7 +54,7 @@ export const auditRoutes: RoutePlugin = async (app, options) => {
     },
     async ({ clientAddress }, reply) => {
       if (clientAddress !== null)
-        throw new NyxError('NYX_API_INVALID_REQUEST', 'Local actions can be recorded only through the local socket.');
+        throw new NyxError('NYX_API_INVALID_REQUEST', t`Local actions can be recorded only through the local socket.`);
       reply.code(204);
       return null;
     },

@@ -1,6 +1,6 @@
 /** `GET events`: the event log, as a resumable stream or as a list. */
 import type { ClusterService } from '@nyx/crm/contract';
-import { NyxError } from '@nyx/foundation';
+import { NyxError, t } from '@nyx/foundation';
 import type { FastifyRequest } from 'fastify';
 import { Type } from 'typebox';
 import type { EventList } from '../schemas.ts';
@@ -21,7 +21,7 @@ function resumeAfter(request: FastifyRequest, after: number): number {
   const seen = request.headers['last-event-id'];
   if (seen === undefined || seen === '') return after;
   if (typeof seen === 'string' && /^\d{1,15}$/.test(seen)) return Number(seen);
-  throw new NyxError('NYX_API_INVALID_REQUEST', 'The Last-Event-ID header is not a valid event id.');
+  throw new NyxError('NYX_API_INVALID_REQUEST', t`The Last-Event-ID header is not a valid event id.`);
 }
 
 /** The number of events per write. The client must read one page before the next is sent. */

@@ -1,6 +1,6 @@
 /** `invitations` and `join`: adding a host to the cluster. */
 import { JoiningNode, JoinPreview } from '@nyx/crm/contract';
-import { NyxError } from '@nyx/foundation';
+import { NyxError, t } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { formatInvitation } from '../invitation.ts';
 import { ChangeReport } from '../schemas.ts';
@@ -85,7 +85,7 @@ export const joiningRoutes: RoutePlugin = async (app, options) => {
       if (fingerprint === null || address === null) {
         throw new NyxError(
           'NYX_API_LISTENER_DOWN',
-          'Cannot create an invitation, because the API of this node is not reachable from other hosts.',
+          t`Cannot create an invitation, because the API of this node is not reachable from other hosts.`,
         );
       }
       const { id, secret, expires } = await invitations.create(principalOf(request));

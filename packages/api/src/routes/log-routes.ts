@@ -1,12 +1,13 @@
 /** The route that merges a resource's agent logs from all nodes. */
 import { mergeLogParts, ResourceLogListing, ResourceLogQuery } from '@nyx/crm/contract';
+import { t } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { limitPerCaller } from '../server/caller-limit.ts';
 import { requireKnownNode, requireResource } from '../server/command-route.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
 export const logRoutes: RoutePlugin = async (app, { service, askResourceLogs }) => {
-  const limited = limitPerCaller(2, 'Two queries of agent logs are already running for this caller.');
+  const limited = limitPerCaller(2, t`Two queries of agent logs are already running for this caller.`);
   app.get(
     '/resources/:id/logs',
     {

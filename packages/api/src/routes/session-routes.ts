@@ -1,7 +1,7 @@
 /** Routes under `session`: sign in, sign out, get the caller's identity, and change the caller's password. */
 
 import { roleOf } from '@nyx/crm/contract';
-import { NyxError } from '@nyx/foundation';
+import { NyxError, t } from '@nyx/foundation';
 import type { FastifyRequest } from 'fastify';
 import { Type } from 'typebox';
 import { ownerFor } from '../access/tokens.ts';
@@ -18,7 +18,7 @@ type App = Parameters<RoutePlugin>[0];
 function signedIn(request: FastifyRequest): string {
   const { user, credential } = principalOf(request);
   if (credential.kind === 'session') return user;
-  throw new NyxError('NYX_API_NOT_SIGNED_IN', `The caller ${request.caller} is not a signed-in user.`);
+  throw new NyxError('NYX_API_NOT_SIGNED_IN', t`The caller ${request.caller} is not a signed-in user.`);
 }
 
 interface SignIn {
@@ -37,7 +37,7 @@ async function signIn(
     return sessions.signIn(name, password, address);
   throw new NyxError(
     'NYX_API_INVALID_REQUEST',
-    'A sign-in request must contain either "name" and "password", or only "code".',
+    t`A sign-in request must contain either "name" and "password", or only "code".`,
   );
 }
 
@@ -155,7 +155,7 @@ function ownRoutes(app: App, { service, sessions, clock }: RouteOptions): void {
       const before = sessions.user(signedIn(request));
       // A wrong old password fails only this request. The session is still valid, so the user stays signed in.
       if (!(await sessions.isPasswordOf(before, request.body.old, request.clientAddress)))
-        throw new NyxError('NYX_API_WRONG_PASSWORD', 'The old password is wrong.');
+        throw new NyxError('NYX_API_WRONG_PASSWORD', t`The old password is wrong.`);
       const { name, sessionSecret: replaces } = before;
       const user = await sessions.credentials(name, request.body.new, roleOf(before));
       await submit(name, { type: 'put-user', user, replaces });

@@ -1,6 +1,6 @@
 /** Routes under `tokens`: manage the tokens for remote access to the API. */
 
-import { formatDuration, NyxError, parseDurationMs } from '@nyx/foundation';
+import { formatDuration, NyxError, parseDurationMs, t } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { ChangeReport, TokenName, UserName } from '../schemas.ts';
 import { principalOf } from '../server/access.ts';
@@ -25,8 +25,8 @@ function lifetimeMsOf(expiresIn: string | undefined): number {
   if (expiresIn === undefined) return Number.POSITIVE_INFINITY;
   const lifetimeMs = parseDurationMs(expiresIn) ?? 0;
   if (lifetimeMs > 0 && lifetimeMs <= LIFETIME_MAX_MS) return lifetimeMs;
-  throw new NyxError('NYX_API_INVALID_REQUEST', `Invalid token lifetime: ${expiresIn}.`, {
-    remedy: `Use a duration such as 12h or 90d, up to ${formatDuration(LIFETIME_MAX_MS)}.`,
+  throw new NyxError('NYX_API_INVALID_REQUEST', t`Invalid token lifetime: ${expiresIn}.`, {
+    remedy: t`Use a duration such as 12h or 90d, up to ${formatDuration(LIFETIME_MAX_MS)}.`,
   });
 }
 

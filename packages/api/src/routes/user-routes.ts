@@ -1,6 +1,6 @@
 /** Routes under `users`: manage the users who can sign in on any node. */
 import { type ClusterCommand, roleOf, type User, type UserCredentials } from '@nyx/crm/contract';
-import { NyxError } from '@nyx/foundation';
+import { NyxError, t } from '@nyx/foundation';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { Type } from 'typebox';
 import { authenticatorOf } from '../access/authenticator.ts';
@@ -31,7 +31,7 @@ function currentAdministrator(request: FastifyRequest, authenticator: Authentica
     ? authenticator.authenticate(bearerTokenOf(request.headers))
     : principalOf(request);
   if (principal?.role === 'administrator') return principal.user;
-  throw new NyxError('NYX_API_UNAUTHENTICATED', 'The session or token was revoked during the request.');
+  throw new NyxError('NYX_API_UNAUTHENTICATED', t`The session or token was revoked during the request.`);
 }
 
 function endingRoutes(app: App, sessions: Sessions, change: Change): void {

@@ -4,7 +4,7 @@
  * down. `GET addresses` lists those addresses.
  */
 import type { NodeStatus } from '@nyx/crm/contract';
-import { shared } from '@nyx/foundation';
+import { shared, t } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { createApiClient } from '../client/index.ts';
 import { PeerAddresses, type PeerView } from '../schemas.ts';
@@ -33,7 +33,7 @@ async function viewOf(
   const { fingerprint, address, names: own = [] } = await certificate();
   const unavailable = (reason: string): PeerView => ({ node: peer.name, status: null, reason });
   if (fingerprint === null || address === null)
-    return unavailable('the listener of this node is down or disabled, so the node does not query its peers');
+    return unavailable(t`the listener of this node is down or disabled, so the node does not query its peers`);
   const token = sessions.peerToken(service.status().seenBy);
   const port = address.slice(address.lastIndexOf(':') + 1);
   const asked = hostsOf(peer, reported).map(async (host) => {
@@ -42,7 +42,7 @@ async function viewOf(
     if (status.seenBy !== peer.name) throw new Error("a different node answered at this peer's address");
     return { client, status };
   });
-  let view = unavailable('the status of the node could not be retrieved at any known address');
+  let view = unavailable(t`the status of the node could not be retrieved at any known address`);
   const learned = Promise.any(asked).then(async ({ client, status }) => {
     view = { node: peer.name, status, reason: null };
     const { names = [] } = await client.certificate();

@@ -6,7 +6,7 @@
  */
 import type { RequestListener, ServerResponse } from 'node:http';
 import { isIP } from 'node:net';
-import { type MonotonicClock, NyxError, printable } from '@nyx/foundation';
+import { type MonotonicClock, NyxError, printable, t } from '@nyx/foundation';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { bearerTokenOf, missingTokenError } from '../access/bearer-token.ts';
 import { CLIENT_ADDRESS_HEADER, clientNetworkOf } from '../access/client-address.ts';
@@ -27,7 +27,7 @@ declare module 'fastify' {
   }
 }
 
-const LOCAL_USER = 'the local socket';
+const LOCAL_USER = t`the local socket`;
 const LOCAL_USER_LENGTH_MAX = 64;
 /** An event stream outlives the expiry of its credential by at most this time. */
 const EXPIRY_CHECK_MS = 5000;
@@ -104,11 +104,11 @@ class RemoteAccess {
   #reject(token: string, { clientAddress }: FastifyRequest): never {
     // A console tab that was left open sends its expired session many times, so that does not count as guessing.
     if (isSessionToken(token))
-      throw new NyxError('NYX_API_UNAUTHENTICATED', 'The session has ended.', { remedy: 'Sign in again.' });
+      throw new NyxError('NYX_API_UNAUTHENTICATED', t`The session has ended.`, { remedy: t`Sign in again.` });
     const network = clientNetworkOf(clientAddress ?? '');
     this.#wrongTokens.throwIfBlocked(network);
     this.#wrongTokens.countFailure(network);
-    throw new NyxError('NYX_API_UNAUTHENTICATED', 'The token is unknown, has expired or was revoked.');
+    throw new NyxError('NYX_API_UNAUTHENTICATED', t`The token is unknown, has expired or was revoked.`);
   }
 }
 
@@ -129,7 +129,7 @@ export function guardAccess(
   app.addHook('onClose', async () => clearInterval(expiryCheck));
   app.decorateRequest('principal', null);
   app.decorateRequest('clientAddress', null);
-  app.decorateRequest('caller', 'an anonymous client');
+  app.decorateRequest('caller', t`an anonymous client`);
   app.addHook('onRoute', ({ method, url }) => void accessOf(String(method), url));
   app.addHook('onRequest', async (request, reply) => {
     if (!isForwarded(request)) return identify(request, localPrincipal(request));

@@ -3,7 +3,7 @@
  * checks that a named node or resource exists.
  */
 import type { ClusterCommand, ClusterService } from '@nyx/crm/contract';
-import { formatDuration, NyxError, nearestWord, parseDurationMs } from '@nyx/foundation';
+import { formatDuration, joinSentences, NyxError, nearestWord, parseDurationMs, t } from '@nyx/foundation';
 import type { FastifyReply } from 'fastify';
 import { type Static, Type } from 'typebox';
 import type { CommandAnswer } from '../schemas.ts';
@@ -53,7 +53,7 @@ function waitMs(query: ChangeQuery): number | null {
   if (milliseconds !== null && milliseconds > 0 && milliseconds <= WAIT_MAX_MS) return milliseconds;
   throw new NyxError(
     'NYX_API_INVALID_REQUEST',
-    `Invalid timeout=${query.timeout} in the query. Use a duration from 1ms to ${formatDuration(WAIT_MAX_MS)}.`,
+    t`Invalid timeout=${query.timeout} in the query. Use a duration from 1ms to ${formatDuration(WAIT_MAX_MS)}.`,
   );
 }
 
@@ -74,27 +74,26 @@ export async function executeCommand(
 
 function refuseUnknown(
   code: 'NYX_API_UNKNOWN_NODE' | 'NYX_API_UNKNOWN_RESOURCE',
-  noun: string,
   name: string,
   known: readonly string[],
 ): void {
   if (known.includes(name)) return;
   const near = nearestWord(name, known);
-  const offer = near === null ? '' : ` Did you mean ${near}?`;
-  throw new NyxError(code, `The cluster has no ${noun} ${JSON.stringify(name)}.${offer}`, { data: { name, known } });
+  const problem =
+    code === 'NYX_API_UNKNOWN_NODE'
+      ? t`The cluster has no node ${JSON.stringify(name)}.`
+      : t`The cluster has no resource ${JSON.stringify(name)}.`;
+  throw new NyxError(code, joinSentences([problem, near && t`Did you mean ${near}?`]), { data: { name, known } });
 }
 
 export function requireKnownNode(service: ClusterService, name: string): void {
   const known = service.status().nodes.map((node) => node.name);
-  refuseUnknown('NYX_API_UNKNOWN_NODE', 'node', name, known);
+  refuseUnknown('NYX_API_UNKNOWN_NODE', name, known);
 }
 
 /** Throws unless `id` is the ID of a resource or of a group. */
 export function requireResource(service: ClusterService, id: string): void {
   const { resources } = service.status();
   const groups = resources.map((resource) => resource.group).filter((group) => group !== null);
-  refuseUnknown('NYX_API_UNKNOWN_RESOURCE', 'resource', id, [
-    ...resources.map((resource) => resource.id),
-    ...new Set(groups),
-  ]);
+  refuseUnknown('NYX_API_UNKNOWN_RESOURCE', id, [...resources.map((resource) => resource.id), ...new Set(groups)]);
 }

@@ -6,7 +6,7 @@
 import swagger from '@fastify/swagger';
 import { type TypeBoxTypeProvider, TypeBoxValidatorCompiler } from '@fastify/type-provider-typebox';
 import * as contract from '@nyx/crm/contract';
-import { type Log, NyxError, nearestWord } from '@nyx/foundation';
+import { joinSentences, type Log, NyxError, nearestWord, t } from '@nyx/foundation';
 import fastify, { type FastifyInstance, type FastifyRequest } from 'fastify';
 import { authenticatorOf } from '../access/authenticator.ts';
 import { auditRequests } from '../audit/audit-requests.ts';
@@ -177,19 +177,22 @@ function refuseUnknownRoute(app: FastifyInstance, known: KnownRoutes): void {
       reply.header('allow', methods.join(', '));
       throw new NyxError(
         'NYX_API_METHOD_NOT_ALLOWED',
-        `${path} supports ${methods.join(', ')}, not ${request.method}.`,
+        t`${path} supports ${methods.join(', ')}, not ${request.method}.`,
       );
     }
     const near = nearestWord(path, known.keys());
-    const offer = near === null ? '' : ` Did you mean ${near}?`;
-    throw new NyxError('NYX_API_UNKNOWN_ROUTE', `There is no route ${request.method} ${path}.${offer}`);
+    const offer = near && t`Did you mean ${near}?`;
+    throw new NyxError(
+      'NYX_API_UNKNOWN_ROUTE',
+      joinSentences([t`There is no route ${request.method} ${path}.`, offer]),
+    );
   });
 }
 
 /** Rejects a body with too many keys before validation, which costs more per key than parsing. */
 function refuseManyKeys(body: unknown): void {
   if (typeof body !== 'object' || body === null || Object.keys(body).length <= BODY_KEYS_MAX) return;
-  throw new NyxError('NYX_API_INVALID_REQUEST', `The body has more than ${BODY_KEYS_MAX} keys or entries.`);
+  throw new NyxError('NYX_API_INVALID_REQUEST', t`The body has more than ${BODY_KEYS_MAX} keys or entries.`);
 }
 
 /**
@@ -204,7 +207,7 @@ function refuseUndescribed({ query, body, routeOptions, is404 }: FastifyRequest)
   ] as const) {
     const [key] = schema === undefined ? Object.keys(given ?? {}) : [];
     if (key === undefined) continue;
-    const detail = `The ${part} has an unknown key ${JSON.stringify(key)}. No keys are allowed.`;
+    const detail = t`The ${part} has an unknown key ${JSON.stringify(key)}. No keys are allowed.`;
     throw new NyxError('NYX_API_INVALID_REQUEST', detail);
   }
 }

@@ -1,5 +1,5 @@
 /** Bounds the cost of parsing a JSON body. One megabyte of `{},` becomes tens of megabytes of objects in the manager. */
-import { NyxError } from '@nyx/foundation';
+import { NyxError, t } from '@nyx/foundation';
 
 /** Only a configuration makes a body large, and that is a single string. */
 const ENTRIES_MAX = 8192;
@@ -14,6 +14,6 @@ export function refuseManyEntries(json: string): void {
     else if (character === '\\') index++;
     else if (!isInString && (character === ',' || character === '[' || character === '{')) entries++;
     if (entries > ENTRIES_MAX)
-      throw new NyxError('NYX_API_INVALID_REQUEST', `The body has more than ${ENTRIES_MAX} keys or entries.`);
+      throw new NyxError('NYX_API_INVALID_REQUEST', t`The body has more than ${ENTRIES_MAX} keys or entries.`);
   }
 }

@@ -10,7 +10,7 @@ interface Reader {
 /** The fields of responses that hold a message, or a list of messages. */
 const MESSAGE_FIELDS = new Set([
   ...['answers', 'blockedBy', 'cause', 'detail', 'error', 'exitReason', 'headline', 'how', 'lastError', 'message'],
-  ...['origin', 'passed', 'pending', 'reason', 'remarks', 'remedy', 'risk', 'sentence', 'summary', 'title', 'why'],
+  ...['origin', 'passed', 'pending', 'reason', 'remarks', 'remedy', 'risk', 'sentence', 'summary', 'problem', 'why'],
 ]);
 /** The fields whose content is for programs, or is named by the operator. */
 const DATA_FIELDS = new Set(['attributes', 'data', 'meta', 'object', 'parameters', 'params']);

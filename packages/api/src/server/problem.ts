@@ -5,7 +5,16 @@
  * An internal error of the manager gets a generic response. Its real message may contain sensitive data, so it goes
  * only to the log.
  */
-import { ERROR_CATALOGUE, isNyxError, NyxError, type NyxErrorCode, nearestWord } from '@nyx/foundation';
+import {
+  ERROR_CATALOGUE,
+  isNyxError,
+  joinSentences,
+  NyxError,
+  type NyxErrorCode,
+  nearestWord,
+  t,
+  withPeriod,
+} from '@nyx/foundation';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { Problem } from '../schemas.ts';
 
@@ -115,12 +124,12 @@ interface FrameworkError {
   readonly validationContext?: string;
 }
 
-const PART_NAMES: Readonly<Record<string, string>> = {
-  body: 'The body',
-  querystring: 'The query',
-  params: 'The path',
-  headers: 'A header',
-};
+const partNames = (): Readonly<Record<string, string>> => ({
+  body: t`The body`,
+  querystring: t`The query`,
+  params: t`The path`,
+  headers: t`A header`,
+});
 
 /**
  * Describes the validation error in one part of a request. If the body is a union discriminated by `type`, only the
@@ -131,7 +140,7 @@ function describePart(request: FastifyRequest, part: string, issues: readonly Va
   const forms = schema.anyOf?.filter((form) => typeOf(form) !== undefined) ?? [];
   if (forms.length === 0) return describeIssue(keysOf(schema), part, issues);
   const named = forms.find((form) => typeOf(form) === (request.body as { type?: unknown } | null)?.type);
-  if (named === undefined) return `The type of the body must be one of: ${forms.map(typeOf).join(', ')}.`;
+  if (named === undefined) return t`The type of the body must be one of: ${forms.map(typeOf).join(', ')}.`;
   const verdict: unknown = request.compileValidationSchema(named, 'body')(request.body);
   return describeIssue(keysOf(named), part, (verdict as { error?: readonly ValidationIssue[] }).error ?? []);
 }
@@ -155,29 +164,31 @@ const keysOf = ({ properties = {}, anyOf = [] }: SchemaWithKeys): readonly strin
  */
 function messageOfIssue(issue: ValidationIssue, _index: number, all: readonly ValidationIssue[]): readonly string[] {
   if (issue.keyword === 'anyOf') return [];
-  if (issue.keyword === 'const') return [`must be ${JSON.stringify(issue.params.allowedValue)}`];
+  if (issue.keyword === 'const') return [t`must be ${JSON.stringify(issue.params.allowedValue)}`];
   const isOfConstant =
     issue.keyword === 'type' && issue.params.type === 'string' && all.some((one) => one.keyword === 'const');
   return isOfConstant ? [] : [issue.message];
 }
 
 function describeIssue(known: readonly string[], part: string, issues: readonly ValidationIssue[]): string {
-  const where = PART_NAMES[part] ?? 'The request';
+  const where = partNames()[part] ?? t`The request`;
   // Find an unknown key through the validation issue for that single key. The summary issue that lists all unknown keys
   // comes later, and the validator omits it if there are many issues.
   const extra = issues.find((issue) => issue.schemaPath.endsWith('/additionalProperties'));
   const unknown = extra?.instancePath.split('/').at(-1)?.replaceAll('~1', '/').replaceAll('~0', '~');
   if (unknown !== undefined) {
     const near = nearestWord(unknown, known);
-    const offer = near === null ? '' : ` Did you mean ${JSON.stringify(near)}?`;
-    const list = known.length === 0 ? 'No keys are allowed.' : `Allowed keys: ${known.join(', ')}.`;
-    return `${where} has an unknown key ${JSON.stringify(unknown)}.${offer} ${list}`;
+    const offer = near && t`Did you mean ${JSON.stringify(near)}?`;
+    const list = known.length === 0 ? t`No keys are allowed.` : t`Allowed keys: ${known.join(', ')}.`;
+    return joinSentences([t`${where} has an unknown key ${JSON.stringify(unknown)}.`, offer, list]);
   }
   const [first] = issues;
-  if (first === undefined) return `${where} is invalid.`;
-  const place = first.instancePath === '' ? '' : ` at ${first.instancePath}`;
+  if (first === undefined) return t`${where} is invalid.`;
   const messages = issues.filter((issue) => issue.instancePath === first.instancePath).flatMap(messageOfIssue);
-  return `${where} is invalid${place}: ${[...new Set(messages)].join(', or ')}.`;
+  const expected = [...new Set(messages)].join(', or ');
+  return first.instancePath === ''
+    ? t`${where} is invalid: ${expected}.`
+    : t`${where} is invalid at ${first.instancePath}: ${expected}.`;
 }
 
 const CODE_OF_FRAMEWORK: Readonly<Record<string, NyxErrorCode>> = {
@@ -199,8 +210,8 @@ function asNyxError(thrown: unknown, request: FastifyRequest): NyxError | null {
   const status = error.statusCode ?? 500;
   if (status >= 500) return null;
   const code = CODE_OF_FRAMEWORK[error.code ?? ''] ?? 'NYX_API_INVALID_REQUEST';
-  const message = error.message ?? 'The request cannot be read';
-  return new NyxError(code, message.endsWith('.') ? message : `${message}.`);
+  const message = error.message ?? t`The request cannot be read`;
+  return new NyxError(code, withPeriod(message));
 }
 
 /** Sends `thrown` as a problem response. `onFault` receives internal errors, whose details the response omits. */
@@ -212,7 +223,7 @@ export function sendProblem(
 ): FastifyReply {
   const known = asNyxError(thrown, request);
   if (known === null) onFault(thrown);
-  const error = known ?? new NyxError('NYX_API_INTERNAL', 'The request failed with an internal error in the manager.');
+  const error = known ?? new NyxError('NYX_API_INTERNAL', t`The request failed with an internal error in the manager.`);
   const problem = problemOf(error, pathOf(request.url));
   return reply.code(problem.status).headers(problemHeaders(problem)).send(problem);
 }

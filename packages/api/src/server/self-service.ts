@@ -1,6 +1,6 @@
 /** Submits the changes that users make to their own credentials. Each is written to the disks of all nodes. */
 import type { ClusterCommand } from '@nyx/crm/contract';
-import { NyxError } from '@nyx/foundation';
+import { NyxError, t } from '@nyx/foundation';
 import { rateLimit } from './rate-limit.ts';
 import type { RouteOptions } from './route-options.ts';
 
@@ -15,7 +15,7 @@ export function selfService({ service, clock }: Pick<RouteOptions, 'service' | '
   return async (user: string, command: ClusterCommand): Promise<void> => {
     const retryAfterS = Math.ceil(waitMs(`${command.type} ${user}`) / 1000);
     if (retryAfterS > 0) {
-      const detail = `${user} has made this change ${CHANGES_PER_HOUR} times in an hour. Try again in ${Math.ceil(retryAfterS / 60)} min.`;
+      const detail = t`${user} has made this change ${CHANGES_PER_HOUR} times in an hour. Try again in ${Math.ceil(retryAfterS / 60)} min.`;
       throw new NyxError('NYX_API_TOO_MANY_CHANGES', detail, { data: { retryAfterS } });
     }
     await service.submit(command, { by: user, reason: '', isSelfService: true });

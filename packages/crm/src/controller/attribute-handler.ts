@@ -3,6 +3,7 @@
  * partition, and on the DC ends the delay of dampened attributes.
  */
 
+import { t } from '@nyx/foundation';
 import type { Refusal } from '../reporting/refusals.ts';
 import type { Effects, InputOf } from './effects.ts';
 import type { ConsequenceOf } from './replica/context.ts';
@@ -15,7 +16,7 @@ const TIMER = 'attributes/';
 
 const NOT_IN_SYNC: Refusal = {
   code: 'NYX_CLUSTER_NOT_READY',
-  message: 'this node has not received the cluster state yet',
+  message: t`this node has not received the cluster state yet`,
 };
 
 export class AttributeHandler {

@@ -1,6 +1,6 @@
 /** Explains a denial of `authority/authority.ts`. The status and refused commands use the same text. */
 
-import { listed } from '@nyx/foundation';
+import { listed, t } from '@nyx/foundation';
 import { phraseText } from '../reporting/phrases.ts';
 import type { Refusal } from '../reporting/refusals.ts';
 import { type Denial, denialOf, type Partition } from './authority/authority.ts';
@@ -10,12 +10,12 @@ const lostNodes = ({ state }: Pick<Partition, 'state'>): string =>
   listed(state.nodes.filter(({ condition }) => condition === 'lost').map(({ name }) => name));
 
 const REASONS: Readonly<Record<Denial, (partition: Pick<Partition, 'state'>) => string>> = {
-  'no-quorum': () => 'this partition does not have quorum',
-  frozen: () => 'the cluster state is inconsistent',
+  'no-quorum': () => t`this partition does not have quorum`,
+  frozen: () => t`the cluster state is inconsistent`,
   'peer-not-fenced': (partition) =>
-    `${lostNodes(partition)} is unreachable and not fenced, so it may still be running the cluster on its own`,
-  'witness-not-won': () => 'this node has lost its peer, and the witness has not allowed it to continue alone',
-  'watchdog-not-armed': () => 'the node has not armed its watchdog yet',
+    t`${lostNodes(partition)} is unreachable and not fenced, so it may still be running the cluster on its own`,
+  'witness-not-won': () => t`this node has lost its peer, and the witness has not allowed it to continue alone`,
+  'watchdog-not-armed': () => t`the node has not armed its watchdog yet`,
   'membership-not-durable': () => phraseText('membership-not-durable'),
 };
 
@@ -27,7 +27,7 @@ export function commitRefusal(partition: Partition): Refusal | null {
   if (denial === null) return null;
   const message = denialReason(partition, denial);
   if (denial !== 'peer-not-fenced') {
-    return { code: 'NYX_CLUSTER_NOT_QUORATE', message: `${message}, so it cannot change the cluster` };
+    return { code: 'NYX_CLUSTER_NOT_QUORATE', message: t`${message}, so it cannot change the cluster` };
   }
   const { state, configuration } = partition;
   const code = 'NYX_CLUSTER_PEER_LOST';
@@ -35,7 +35,7 @@ export function commitRefusal(partition: Partition): Refusal | null {
   const peer = lostNodes(partition);
   return {
     code,
-    message: `${message}; automatic fencing is suspended while all resources are unmanaged or in maintenance mode`,
-    remedy: `Fence it with: nyxctl fence ${peer} --confirm=${peer}. A change that makes any resource managed again also fences it.`,
+    message: t`${message}; automatic fencing is suspended while all resources are unmanaged or in maintenance mode`,
+    remedy: t`Fence it with: nyxctl fence ${peer} --confirm=${peer}. A change that makes any resource managed again also fences it.`,
   };
 }

@@ -5,6 +5,7 @@
  * last primary partition is accurate.
  */
 
+import { t } from '@nyx/foundation';
 import type { Phrase } from '../reporting/phrases.ts';
 import type { Effects, InputOf } from './effects.ts';
 import type { Snapshot } from './messages.ts';
@@ -165,7 +166,7 @@ export class DiskHandler {
     if (id === TERMS_TIMER) this.storeTerms(replica, effects);
     if (id !== SNAPSHOT_TIMER) return;
     for (const [token, purpose] of this.#purposes) {
-      if (purpose.type === 'snapshot') this.takeWritten(token, 'the write timed out', replica, effects);
+      if (purpose.type === 'snapshot') this.takeWritten(token, t`the write timed out`, replica, effects);
     }
   }
 

@@ -6,6 +6,7 @@
  * replicated, because it must work when replication does not.
  */
 
+import { t } from '@nyx/foundation';
 import type { ClusterCommand } from '../contract/commands.ts';
 import type { Warning } from '../contract/status-view.ts';
 import { renderEvent } from '../reporting/catalog.ts';
@@ -102,7 +103,7 @@ export class Freeze {
 
   takeTimer(id: string, isDc: boolean, effects: Effects): void {
     const { integrity, state, epoch } = this.#replica;
-    if (id === RESTART_TIMER) effects.restart = 'an operator asked to resynchronize the cluster state';
+    if (id === RESTART_TIMER) effects.restart = t`an operator asked to resynchronize the cluster state`;
     if (id !== DIGEST_TIMER) return;
     if (this.#wantsDigest(isDc)) effects.send.push(integrity.digestMessage(state, epoch));
     this.#isDigestDue = false;

@@ -1,22 +1,25 @@
 /** Explains which actions of a plan the DC holds back, and why. */
+
+import { t } from '@nyx/foundation';
 import type { GraphAction } from '@nyx/scheduler';
+import { describeOperation } from '../reporting/resource-events.ts';
 import { denialReason } from './denials.ts';
 import type { GateInput, GateName, GateResult } from './planning/gates.ts';
 import { startDenialOf } from './planning/safety.ts';
 
-const REASONS: Readonly<Record<Exclude<GateName, 'authority'>, string>> = {
-  launch: 'the node cannot launch the agent',
-  'first-probes': 'the first probes of all resources have not finished',
-  exclusivity: 'the resource may still be running or promoted on another node',
-  unfencing: 'the node has not been unfenced',
-  reprobe: 'the resources that were running on the node are being probed again',
-  shutdown: 'the node may still be running resources',
-  'removal-order': 'a resource that was removed from the configuration has to stop first',
-  'migration-source': 'the resource has to stop on the source of its live migration first',
-};
+const gateReasons = (): Readonly<Record<Exclude<GateName, 'authority'>, string>> => ({
+  launch: t`the node cannot launch the agent`,
+  'first-probes': t`the first probes of all resources have not finished`,
+  exclusivity: t`the resource may still be running or promoted on another node`,
+  unfencing: t`the node has not been unfenced`,
+  reprobe: t`the resources that were running on the node are being probed again`,
+  shutdown: t`the node may still be running resources`,
+  'removal-order': t`a resource that was removed from the configuration has to stop first`,
+  'migration-source': t`the resource has to stop on the source of its live migration first`,
+});
 
 export function gateReason(input: GateInput, gate: GateName, action: GraphAction): string {
-  return gate === 'authority' ? denialReason(input, startDenialOf(input, action) ?? 'no-quorum') : REASONS[gate];
+  return gate === 'authority' ? denialReason(input, startDenialOf(input, action) ?? 'no-quorum') : gateReasons()[gate];
 }
 
 /** Returns one sentence for each held action. */
@@ -24,6 +27,8 @@ export const heldActionSentences = (input: GateInput, held: GateResult['held']):
   held.map(({ action, gate }) => {
     const { kind, operation, recordedAs, node } = action;
     const subject =
-      recordedAs === null ? `${kind} of ${node}` : `${kind === 'probe' ? kind : operation} of ${recordedAs} on ${node}`;
-    return `The ${subject} is held back by the ${gate} gate: ${gateReason(input, gate, action)}.`;
+      recordedAs === null
+        ? t`${kind} of ${node}`
+        : describeOperation(kind === 'probe' ? kind : operation, recordedAs, node);
+    return t`The ${subject} is held back by the ${gate} gate: ${gateReason(input, gate, action)}.`;
   });

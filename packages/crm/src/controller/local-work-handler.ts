@@ -3,7 +3,7 @@
  * metadata and attribute writes, and carries out a graceful shutdown.
  */
 
-import { assertNever } from '@nyx/foundation';
+import { assertNever, t } from '@nyx/foundation';
 import {
   type ClusterConfiguration,
   type FenceDevice,
@@ -155,7 +155,7 @@ export class LocalWorkHandler {
         const sent = this.#sending.get(input.operationId);
         this.#sending.delete(input.operationId);
         const wasCanceled = this.#canceledMigrations.delete(input.operationId) && result.status === 'cancelled';
-        const exitReason = sent && wasCanceled ? `the migration target ${sent.target} was fenced` : result.exitReason;
+        const exitReason = sent && wasCanceled ? t`the migration target ${sent.target} was fenced` : result.exitReason;
         effects.send.push({ type: 'result', ...result, exitReason, ...(sent ? { sent } : {}) });
         return;
       }

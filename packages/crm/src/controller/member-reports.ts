@@ -1,5 +1,6 @@
 /** What this member reports to the others about itself: that it has caught up, its own problems, and its view of the ring. */
 
+import { t } from '@nyx/foundation';
 import { votesOf } from './authority/authority.ts';
 import type { DiskHandler } from './disk-handler.ts';
 import type { Effects, InputOf } from './effects.ts';
@@ -119,7 +120,7 @@ export class MemberReports {
   /** Reports the writes that were withheld because of a fault as failed, so that the other members do not wait for them. */
   failWithheldWrites(effects: Effects): void {
     for (const token of this.#disk.withheld.splice(0))
-      this.#endWrite(token, 'its cluster state is inconsistent', effects);
+      this.#endWrite(token, t`its cluster state is inconsistent`, effects);
   }
 
   #endWrite(token: string | null, diskError: string | null, effects: Effects): void {

@@ -3,7 +3,7 @@
  * tracked until its outcome is decided in the agreed order.
  */
 
-import { listed } from '@nyx/foundation';
+import { listed, t } from '@nyx/foundation';
 import { applyPlan, type ClusterModel, type Schedule } from '@nyx/scheduler';
 import { primitiveOf } from '../configuration/index.ts';
 import type { ClusterCommand, CommandAcceptance, CommandOutcome } from '../contract/commands.ts';
@@ -58,7 +58,7 @@ const PARTITION_DEADLINE_MS = 5000;
 export function refusalBeforeSending(view: SubmissionView, command: ClusterCommand, self: string): Refusal | null {
   const { configuration } = view;
   if (!view.ready || !configuration)
-    return { code: 'NYX_CLUSTER_NOT_READY', message: `cannot accept commands yet: ${view.reason}` };
+    return { code: 'NYX_CLUSTER_NOT_READY', message: t`cannot accept commands yet: ${view.reason}` };
   // An older member cannot decode an unknown command, so this check cannot wait until the command is delivered.
   const tooNew = featureLevelRefusal(view.state, commandLevel(command));
   if (tooNew) return tooNew;
@@ -68,7 +68,7 @@ export function refusalBeforeSending(view: SubmissionView, command: ClusterComma
   if (command.type === 'standby' && !command.stopServices) {
     const names = namedNodes(configuration, command.nodes);
     if ('code' in names) return names;
-    return serviceStop(configured, names, `with ${names.join(' and ')} in standby`);
+    return serviceStop(configured, names, t`with ${listed(names)} in standby`);
   }
   if (command.type === 'leave' && !command.stopServices)
     return peerRestartRefusal(view.state, self, view.epochMs) ?? leaveRefusal(configured, self);
@@ -95,21 +95,23 @@ function moveRefusal(view: ConfiguredView, resource: string, to: string | null):
       .flatMap(({ nextNode, nextRole }) => (isPromotable && nextRole !== 'Promoted' ? [] : (nextNode ?? [])));
   const assignedNodes = assignedNodesIn(plan);
   const code = 'NYX_CLUSTER_MOVE_REFUSED';
-  const remedy = `To see why, run: nyxctl ${to === null ? `why ${resource}` : `why-not ${resource} ${to}${isPromotable ? ' --role promoted' : ''}`}`;
+  const remedy = t`To see why, run: nyxctl ${to === null ? `why ${resource}` : `why-not ${resource} ${to}${isPromotable ? ' --role promoted' : ''}`}`;
   if (to === null && assignedNodes.length === 0)
     return {
       code,
-      message: `cannot move ${resource}: no other node can ${isPromotable ? 'promote' : 'run'} it`,
+      message: isPromotable
+        ? t`cannot move ${resource}: no other node can promote it`
+        : t`cannot move ${resource}: no other node can run it`,
       remedy,
     };
-  if (to !== null && !assignedNodes.includes(to)) return { code, message: `cannot move ${resource} to ${to}`, remedy };
+  if (to !== null && !assignedNodes.includes(to)) return { code, message: t`cannot move ${resource} to ${to}`, remedy };
   const later = planAfterMove(view, model, plan);
   const [elsewhere] = later === null ? [] : assignedNodesIn(later).filter((node) => !assignedNodes.includes(node));
   if (elsewhere === undefined) return null;
   return {
     code,
-    message: `${resource} would not stay on ${listed(assignedNodes)}: its preference for ${elsewhere} outweighs its stickiness, so it would move there immediately`,
-    remedy: `Raise its stickiness, or lower its preference for ${elsewhere}. To see the scores, run: nyxctl why ${resource} --scores`,
+    message: t`${resource} would not stay on ${listed(assignedNodes)}: its preference for ${elsewhere} outweighs its stickiness, so it would move there immediately`,
+    remedy: t`Raise its stickiness, or lower its preference for ${elsewhere}. To see the scores, run: nyxctl why ${resource} --scores`,
   };
 }
 
@@ -130,7 +132,7 @@ function leaveRefusal(view: ConfiguredView, self: string): Refusal | null {
     .filter((node) => node.condition === 'online' && node.name !== self)
     .map(({ name }) => name);
   if (refusal || wouldHaveQuorum(view.configuration, { voters: staying })) return refusal;
-  return serviceStop({ ...view, quorate: false }, [self], `without the vote of ${self}`);
+  return serviceStop({ ...view, quorate: false }, [self], t`without the vote of ${self}`);
 }
 
 /** Computes the failover gap again: the gaps in the state lag, and omit nodes that are needed only for their vote. */
@@ -141,7 +143,7 @@ function failoverTestRefusal(view: ConfiguredView, node: string): Refusal | null
   return (
     gap && {
       code: 'NYX_CLUSTER_FAILOVER_TEST_REFUSED',
-      message: `the services would not be able to fail over from ${node}: ${renderPhrase(gap.why)}`,
+      message: t`the services would not be able to fail over from ${node}: ${renderPhrase(gap.why)}`,
     }
   );
 }
@@ -176,8 +178,8 @@ function withoutStarts(plan: Schedule): Schedule {
 }
 
 const describeStops = ({ stopped, demoted }: EndedResources): readonly string[] => [
-  ...(stopped.length === 0 ? [] : [`${stopped.join(', ')} would have no node to run on`]),
-  ...(demoted.length === 0 ? [] : [`${demoted.join(', ')} would have no node to be promoted on`]),
+  ...(stopped.length === 0 ? [] : [t`${stopped.join(', ')} would have no node to run on`]),
+  ...(demoted.length === 0 ? [] : [t`${demoted.join(', ')} would have no node to be promoted on`]),
 ];
 
 /** A request whose effect or cancellation is not yet on every disk. */
@@ -232,7 +234,7 @@ export class Submissions {
         return;
       case 'ticket-written': {
         const { writeId, commandId } = consequence;
-        const answerWithoutDisks = effectNotDurable({ summary: 'the ticket change' });
+        const answerWithoutDisks = effectNotDurable({ summary: t`the ticket change` });
         if (commandId === null) effects.attributesWritten.push({ writeId, refusal: TICKET_NOT_DURABLE });
         else this.#awaitDisks(commandId, { answer: { writeId }, answerWithoutDisks }, view);
         return;
@@ -358,22 +360,21 @@ export class Submissions {
 
 const OUTCOME_UNKNOWN: Refusal = {
   code: 'NYX_CLUSTER_OUTCOME_UNKNOWN',
-  message: 'the cluster membership changed while the command was in progress, so its outcome is unknown',
+  message: t`the cluster membership changed while the command was in progress, so its outcome is unknown`,
 };
 
 /** The ticket change still applies in this partition, where it may stop resources that run without quorum. */
 const TICKET_NOT_DURABLE: Refusal = {
   code: 'NYX_CLUSTER_NOT_DURABLE',
-  message:
-    'the ticket was changed only in this partition, which cannot change the cluster; the change is lost if the other nodes continue without this partition',
+  message: t`the ticket was changed only in this partition, which cannot change the cluster; the change is lost if the other nodes continue without this partition`,
 };
 
 const effectNotDurable = ({ summary }: Pick<CommandAcceptance, 'summary'>): Refusal => ({
   code: 'NYX_CLUSTER_NOT_DURABLE',
-  message: `the command took effect (${summary}), but too few nodes could write it to disk; it is lost if the nodes lose power now`,
+  message: t`the command took effect (${summary}), but too few nodes could write it to disk; it is lost if the nodes lose power now`,
 });
 
 const cancellationNotDurable = ({ message }: Refusal): Refusal => ({
   code: 'NYX_CLUSTER_OUTCOME_UNKNOWN',
-  message: `${message}. The change was canceled, but too few nodes could write the cancellation to disk; the change may still take effect if the nodes lose power now`,
+  message: t`${message}. The change was canceled, but too few nodes could write the cancellation to disk; the change may still take effect if the nodes lose power now`,
 });

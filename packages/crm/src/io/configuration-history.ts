@@ -1,5 +1,5 @@
 /** Looks up documents in the configuration history, which is ordered from newest to oldest. */
-import { NyxError } from '@nyx/foundation';
+import { NyxError, t } from '@nyx/foundation';
 import type { ClusterQueries } from '../contract/cluster-service.ts';
 import type { RevisionWithDocument } from '../contract/configuration-history.ts';
 import type { KeptDocument } from '../controller/state/document-revisions.ts';
@@ -17,7 +17,7 @@ export function revisionAt(history: readonly KeptDocument[], version: number, cu
   const versions = history.map(({ documentRevision }) => documentRevision.version).toReversed();
   throw new NyxError(
     'NYX_CLUSTER_UNKNOWN_VERSION',
-    `version ${version} is not in the configuration history; available versions: ${versions.join(', ')}`,
+    t`version ${version} is not in the configuration history; available versions: ${versions.join(', ')}`,
   );
 }
 

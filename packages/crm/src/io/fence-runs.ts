@@ -1,5 +1,6 @@
 /** Carries out the fencing runs that the manager core requests on this node. Each run is answered by `fence-ended`. */
 import type { FenceRequest, FenceResult } from '@nyx/agents/contract';
+import { t } from '@nyx/foundation';
 import type { DeviceUse } from '../configuration/index.ts';
 import type { AgentWork, InputBody } from '../controller/effects.ts';
 import type { FenceExecutorPort } from '../ports.ts';
@@ -30,7 +31,7 @@ interface Answer {
   readonly result: FenceResult | null;
 }
 
-const CANCELED = 'the fencing action was canceled';
+const CANCELED = t`the fencing action was canceled`;
 
 export class FenceRuns {
   readonly #parts: FenceRunParts;
@@ -101,7 +102,7 @@ export class FenceRuns {
     if (run.isCanceled || result?.status === 'cancelled') return { ...answer, reason: explain(CANCELED) };
     const isFenced = result?.succeeded && /^\s*status:\s*off\s*$/im.test(result.stdoutTail);
     const reason = isFenced
-      ? `${node} cannot fence other nodes because ${use.device} reports that it is fenced itself`
+      ? t`${node} cannot fence other nodes because ${use.device} reports that it is fenced itself`
       : '';
     return { ...answer, reason };
   }
@@ -121,7 +122,7 @@ export class FenceRuns {
       const result = await fencing.execute({ ...request, operationId, action });
       const { status, exitCode, exitReason } = result;
       const succeeded = result.succeeded === true && status === 'done' && (action === 'status' || exitCode === 0);
-      const failure = exitReason || `${use.agent} failed with status ${status} and exit code ${exitCode}`;
+      const failure = exitReason || t`${use.agent} failed with status ${status} and exit code ${exitCode}`;
       const durationMs = Number.isFinite(result.durationMs) ? Math.max(0, result.durationMs) : 0;
       return { reason: succeeded ? '' : explain(failure), durationMs, result };
     } catch (error) {

@@ -4,7 +4,7 @@
  */
 
 import { join } from 'node:path';
-import { inEnglish, type MonotonicClock, NyxError, selectedLanguage, type WallClock } from '@nyx/foundation';
+import { inEnglish, type MonotonicClock, NyxError, selectedLanguage, t, type WallClock } from '@nyx/foundation';
 import type { RingClient } from '@nyx/membership/client';
 import type { ClusterModel, Schedule } from '@nyx/scheduler';
 import type { ProgramAnswer, ProgramCall } from '../agent-programs/program-call.ts';
@@ -292,12 +292,12 @@ class Manager implements RunningManager {
       await this.#session.leaveCluster();
       this.#finish({
         kind: 'left',
-        reason: 'all managed resources on this node have stopped, and the node is leaving the cluster',
+        reason: t`all managed resources on this node have stopped, and the node is leaving the cluster`,
       });
     } catch (error) {
       this.#finish({
         kind: 'ring-lost',
-        reason: `could not ask the local ring process to leave the cluster: ${String(error)}`,
+        reason: t`could not ask the local ring process to leave the cluster: ${String(error)}`,
       });
     }
   }
@@ -319,7 +319,7 @@ class Manager implements RunningManager {
   }
 
   async stop(): Promise<void> {
-    this.#finish({ kind: 'stopped', reason: 'a stop was requested' });
+    this.#finish({ kind: 'stopped', reason: t`a stop was requested` });
     await this.#disk.settled();
     await this.#store.close();
   }
@@ -444,7 +444,7 @@ class Manager implements RunningManager {
     const model = this.#core.schedulerModel();
     if (model === null) {
       const { reason } = this.#core.status().manager;
-      throw new NyxError('NYX_CLUSTER_NOT_READY', `this node does not have the cluster state yet: ${reason}`);
+      throw new NyxError('NYX_CLUSTER_NOT_READY', t`this node does not have the cluster state yet: ${reason}`);
     }
     return model;
   }
@@ -464,7 +464,7 @@ class Manager implements RunningManager {
       refuseUnlessSilent(await withAnswers(this.#core.recovery(), this.#options.network), command.confirm);
     }
     if (command.type === 'announce-restart') await this.#options.ring.checkRestart();
-    if (this.#over) throw new NyxError('NYX_CLUSTER_NOT_READY', 'the cluster manager has stopped');
+    if (this.#over) throw new NyxError('NYX_CLUSTER_NOT_READY', t`the cluster manager has stopped`);
     return this.#commands.submit(command, requester);
   }
 

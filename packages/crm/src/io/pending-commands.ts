@@ -1,5 +1,5 @@
 /** The commands that this manager has submitted to its core and that have no reply yet. */
-import { NyxError } from '@nyx/foundation';
+import { NyxError, t } from '@nyx/foundation';
 import type { ClusterCommand, CommandAcceptance, Requester } from '../contract/commands.ts';
 import type { InputBody, Reply } from '../controller/effects.ts';
 
@@ -34,7 +34,7 @@ export class PendingCommands {
 
   /** Rejects all pending commands, because the manager has stopped for `reason`. */
   close(reason: string): void {
-    const message = `the manager stopped while the command was in progress: ${reason}`;
+    const message = t`the manager stopped while the command was in progress: ${reason}`;
     for (const waiting of this.#waiting.values()) waiting.reject(new NyxError('NYX_CLUSTER_OUTCOME_UNKNOWN', message));
     this.#waiting.clear();
   }

@@ -2,7 +2,7 @@
  * Probes absent nodes before an operator confirms that they are powered off. A host whose cluster daemon or heartbeat
  * links have failed still answers from its kernel, and may still be running resources.
  */
-import { NyxError, shared } from '@nyx/foundation';
+import { joinClauses, NyxError, shared, t } from '@nyx/foundation';
 import type { Recovery, UnconfirmedNode } from '../contract/recovery.ts';
 import type { NetworkEvidencePort } from '../ports.ts';
 
@@ -42,14 +42,14 @@ export async function withAnswers(recovery: Recovery, network: Network): Promise
 export function refuseUnlessSilent({ absent, blockedBy }: Recovery, off: readonly string[]): void {
   const other = off.find((name) => !absent.some((node) => node.name === name));
   if (other !== undefined) {
-    const what = blockedBy === null ? '' : `; ${blockedBy}`;
+    const problem = t`the cluster is not waiting for confirmation that ${other} is powered off`;
     throw new NyxError(
       'NYX_CLUSTER_NOTHING_TO_RECOVER',
-      `the cluster is not waiting for confirmation that ${other} is powered off${what}`,
+      blockedBy === null ? problem : joinClauses([problem, blockedBy]),
     );
   }
   const answering = absent.filter(({ name, answers }) => off.includes(name) && answers !== null);
   if (answering.length === 0) return;
-  const evidence = answering.map(({ name, answers }) => `${name} is not powered off: ${answers}`).join('; ');
+  const evidence = answering.map(({ name, answers }) => t`${name} is not powered off: ${answers}`).join('; ');
   throw new NyxError('NYX_CLUSTER_PEER_ANSWERS', evidence, { data: { nodes: answering.map(({ name }) => name) } });
 }

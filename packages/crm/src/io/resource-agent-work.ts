@@ -4,7 +4,7 @@
  */
 
 import type { OperationRequest, OperationResult, RecurringReport } from '@nyx/agents/contract';
-import type { Log } from '@nyx/foundation';
+import { type Log, t } from '@nyx/foundation';
 import type { AgentWork, Ending, InputBody, ResourceAgentWork } from '../controller/effects.ts';
 import type { OperationInFlight } from '../controller/instances/instance.ts';
 import { DETECTION_SUSPENDED } from '../controller/instances/instance.ts';
@@ -244,7 +244,7 @@ function endingOf(result: OperationResult): Ending {
     return {
       status: 'error',
       exitCode: 1,
-      exitReason: 'the executor returned a malformed result',
+      exitReason: t`the executor returned a malformed result`,
       durationMs: 0,
     };
   }

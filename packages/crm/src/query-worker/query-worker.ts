@@ -7,7 +7,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
-import { inEnglish, type MessageLanguage, NyxError, selectedLanguage } from '@nyx/foundation';
+import { inEnglish, type MessageLanguage, NyxError, selectedLanguage, t } from '@nyx/foundation';
 import type { QueryHandlers, QueryName } from './query-handlers.ts';
 import { RoundRobinQueue } from './round-robin-queue.ts';
 import type { AnswerMessage, QueryMessage, ReadyMessage } from './serve-queries.ts';
@@ -64,7 +64,7 @@ function useOf(thread: string): ProcessorUse {
 }
 
 const tooCostly = (what: string): NyxError =>
-  new NyxError('NYX_CLUSTER_QUERY_TOO_COSTLY', `The query was canceled because it exceeded its limit (${what}).`);
+  new NyxError('NYX_CLUSTER_QUERY_TOO_COSTLY', t`The query was canceled because it exceeded its limit (${what}).`);
 
 export class QueryWorker {
   readonly #program: URL;
@@ -97,10 +97,10 @@ export class QueryWorker {
     language = selectedLanguage(),
   ): Promise<ReturnType<QueryHandlers[Name]>> {
     const answer = Promise.withResolvers<unknown>();
-    if (this.#closed) answer.reject(new NyxError('NYX_CLUSTER_NOT_READY', 'the cluster manager has stopped'));
+    if (this.#closed) answer.reject(new NyxError('NYX_CLUSTER_NOT_READY', t`the cluster manager has stopped`));
     else if (this.#turns.add(caller, { question, language, about, answer })) this.#next();
     else {
-      const message = 'This client already has too many queries waiting.';
+      const message = t`This client already has too many queries waiting.`;
       answer.reject(new NyxError('NYX_CLUSTER_TOO_MANY_QUERIES', message, { data: { retryAfterS: 5 } }));
     }
     return answer.promise as Promise<ReturnType<QueryHandlers[Name]>>;
@@ -109,7 +109,7 @@ export class QueryWorker {
   /** Terminates the thread and rejects all pending queries. */
   close(): void {
     this.#closed = true;
-    const ended = new NyxError('NYX_CLUSTER_NOT_READY', 'the cluster manager has stopped');
+    const ended = new NyxError('NYX_CLUSTER_NOT_READY', t`the cluster manager has stopped`);
     this.#end(ended);
     for (let asked = this.#turns.take(); asked !== null; asked = this.#turns.take()) asked.answer.reject(ended);
   }
@@ -147,7 +147,7 @@ export class QueryWorker {
     this.#timer = setInterval(() => {
       const tookMs = performance.now() - beganMs;
       if (this.#use === null) {
-        if (tookMs > startMs) this.#end(tooCostly(`${startMs / 1000} s to start the worker`));
+        if (tookMs > startMs) this.#end(tooCostly(t`${startMs / 1000} s to start the worker`));
         return;
       }
       const { workedMs, isRunnable } = this.#use();
@@ -155,7 +155,7 @@ export class QueryWorker {
       if (!isRunnable && workedMs - lastWorkedMs < PROGRESS_MS) blockedMs += LOOK_EVERY_MS;
       lastWorkedMs = workedMs;
       const ownMs = workedMs - before.workedMs;
-      if (ownMs > workMs) this.#end(tooCostly(`${workMs / 1000} s of CPU time`));
+      if (ownMs > workMs) this.#end(tooCostly(t`${workMs / 1000} s of CPU time`));
       else if (blockedMs > hangMs) this.#end(tooCostly(`${hangMs / 1000} s`));
     }, LOOK_EVERY_MS);
   }
@@ -180,7 +180,7 @@ export class QueryWorker {
     thread.on('error', (error: NodeJS.ErrnoException) => {
       if (thread !== this.#thread) return;
       const outOfMemory = error.code === 'ERR_WORKER_OUT_OF_MEMORY';
-      this.#end(outOfMemory ? tooCostly(`${heapMegabytes} MB of memory`) : error);
+      this.#end(outOfMemory ? tooCostly(t`${heapMegabytes} MB of memory`) : error);
     });
     thread.on('exit', () => {
       if (thread === this.#thread) this.#end(new Error('the query worker exited unexpectedly'));
@@ -207,6 +207,6 @@ export class QueryWorker {
 
 function take(message: AnswerMessage, answer: PromiseWithResolvers<unknown>): void {
   if (message.type === 'answer') answer.resolve(message.answer);
-  else if (message.type === 'too-long') answer.reject(tooCostly('the maximum result size'));
+  else if (message.type === 'too-long') answer.reject(tooCostly(t`the maximum result size`));
   else answer.reject(new NyxError(message.code, message.message, { remedy: message.remedy, data: message.data }));
 }

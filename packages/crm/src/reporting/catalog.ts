@@ -1,10 +1,11 @@
 /**
- * The message catalog: the kind and the English text of every event.
+ * The message catalog: the kind and the text of every event.
  *
  * The state machine records only codes and parameters. They are rendered here when an event leaves the core. Stored
  * events outlive a release, so a code keeps the meaning of its parameters. To change them, add a new code.
  */
 
+import { translated } from '@nyx/foundation';
 import type { JournalEntry, JournalKind } from '../contract/journal.ts';
 import { COMMAND_EVENTS, PENDING_CHANGE_EVENTS } from './command-events.ts';
 import { FENCING_EVENTS } from './fencing-events.ts';
@@ -62,7 +63,8 @@ export function renderEvent({ code, parameters }: CodedEvent): string {
   return `${code} ${JSON.stringify(parameters)}`;
 }
 
-export const messageOf = (entry: StoredEntry): string => ('message' in entry ? entry.message : renderEvent(entry));
+export const messageOf = (entry: StoredEntry): string =>
+  'message' in entry ? translated(entry.message) : renderEvent(entry);
 
 /** Returns the entry as clients see it, with its text. */
 export const renderEntry = (entry: StoredEntry): JournalEntry => ({ ...entry, message: messageOf(entry) });

@@ -1,5 +1,5 @@
 /** The events of fencing and unfencing. In a failure, `reason` is the error of the fence agent. */
-import { formatDuration } from '@nyx/foundation';
+import { durationInWords, t } from '@nyx/foundation';
 import { type Phrase, renderPhrase } from './phrases.ts';
 import { event } from './template.ts';
 
@@ -8,67 +8,67 @@ type Attempt = { target: string; device: string | null };
 export const FENCING_EVENTS = {
   'fencing-delayed': event<{ by?: string; target: string; delayMs: number; reason: Phrase }>(
     'fencing-delayed',
-    ({ by = 'the DC', target, delayMs, reason }) =>
-      `${by} waits another ${Math.round(delayMs)} ms before it fences ${target}: ${renderPhrase(reason)}`,
+    ({ by = t`the DC`, target, delayMs, reason }) =>
+      t`${by} waits another ${Math.round(delayMs)} ms before it fences ${target}: ${renderPhrase(reason)}`,
   ),
   'fencing-started': event<Attempt & { by: string; agent: string | null; action: string; attempt: number }>(
     'fencing-started',
     ({ by, target, device, agent, action, attempt }) =>
-      `${by} is fencing ${target} using ${device} (${agent}, ${action}, attempt ${attempt})`,
+      t`${by} is fencing ${target} using ${device} (${agent}, ${action}, attempt ${attempt})`,
   ),
   'fencing-succeeded': event<Attempt>(
     'fencing-succeeded',
-    ({ target, device }) => `${target} was fenced using ${device} (verified)`,
+    ({ target, device }) => t`${target} was fenced using ${device} (verified)`,
   ),
   'found-powered-off': event<Attempt>(
     'fencing-succeeded',
-    ({ target, device }) => `${target} counts as fenced: ${device} reports that it is powered off`,
+    ({ target, device }) => t`${target} counts as fenced: ${device} reports that it is powered off`,
   ),
   'fencing-failed': event<Attempt & { reason: Phrase }>(
     'fencing-failed',
-    ({ target, device, reason }) => `fencing of ${target} using ${device} failed: ${renderPhrase(reason)}`,
+    ({ target, device, reason }) => t`fencing of ${target} using ${device} failed: ${renderPhrase(reason)}`,
   ),
   'fencing-postponed': event<Attempt>(
     'fencing-failed',
     ({ target, device }) =>
-      `fencing of ${target} is postponed: ${device} responded after this node's turn in the fence race had ended`,
+      t`fencing of ${target} is postponed: ${device} responded after this node's turn in the fence race had ended`,
   ),
   'fencing-canceled': event<Attempt & { mayTakeEffect: boolean }>(
     'fencing-failed',
     ({ target, device, mayTakeEffect }) =>
       mayTakeEffect
-        ? `fencing of ${target} was canceled because ${target} responded; the order may have reached ${device}, so its outcome is unknown`
-        : `fencing of ${target} was canceled because ${target} responded; no order was sent to ${device}`,
+        ? t`fencing of ${target} was canceled because ${target} responded; the order may have reached ${device}, so its outcome is unknown`
+        : t`fencing of ${target} was canceled because ${target} responded; no order was sent to ${device}`,
   ),
   'fencing-disproved': event<Attempt>('fencing-failed', ({ target, device }) =>
     device === null
-      ? `${target} was reported as off, but kept running; its resources may have been active on two nodes at once`
-      : `${device} reported ${target} as off, but ${target} kept running; its resources may have been active on two nodes at once`,
+      ? t`${target} was reported as off, but kept running; its resources may have been active on two nodes at once`
+      : t`${device} reported ${target} as off, but ${target} kept running; its resources may have been active on two nodes at once`,
   ),
   'fabric-fencing-late': event<Attempt>(
     'fencing-failed',
     ({ target, device }) =>
-      `fabric fencing of ${target} using ${device} finished too late to count: ${target} may have been unfenced in the meantime`,
+      t`fabric fencing of ${target} using ${device} finished too late to count: ${target} may have been unfenced in the meantime`,
   ),
-  'powered-on': event<Attempt>('powered-on', ({ target, device }) => `${target} was powered on again using ${device}`),
+  'powered-on': event<Attempt>('powered-on', ({ target, device }) => t`${target} was powered on again using ${device}`),
   'power-on-failed': event<Attempt & { reason: Phrase }>(
     'power-on-failed',
     ({ target, device, reason }) =>
-      `${target} could not be powered on again using ${device}: ${renderPhrase(reason)}. Power it on manually`,
+      t`${target} could not be powered on again using ${device}: ${renderPhrase(reason)}. Power it on manually`,
   ),
   'power-on-withheld': event<{ target: string; probationMs: number }>(
     'power-on-failed',
     ({ target, probationMs }) =>
-      `${target} stays powered off: Nyx has already powered it on once, and it did not stay in the cluster for ${formatDuration(probationMs)}. Repair ${target}, then power it on`,
+      t`${target} stays powered off: Nyx has already powered it on once, and it did not stay in the cluster for ${durationInWords(probationMs)}. Repair ${target}, then power it on`,
   ),
   'failover-test-aborted': event<{ target: string; reason: Phrase }>(
     'command',
     ({ target, reason }) =>
-      `the failover test was aborted because ${target} could not be powered off: ${renderPhrase(reason)}`,
+      t`the failover test was aborted because ${target} could not be powered off: ${renderPhrase(reason)}`,
   ),
-  'unfencing-succeeded': event<{ node: string }>('unfencing-succeeded', ({ node }) => `${node} was unfenced`),
+  'unfencing-succeeded': event<{ node: string }>('unfencing-succeeded', ({ node }) => t`${node} was unfenced`),
   'unfencing-failed': event<{ node: string; reason: Phrase }>(
     'unfencing-failed',
-    ({ node, reason }) => `unfencing of ${node} failed: ${renderPhrase(reason)}`,
+    ({ node, reason }) => t`unfencing of ${node} failed: ${renderPhrase(reason)}`,
   ),
 };

@@ -1,8 +1,9 @@
 /** The events of transitions. The DC sends the parameters of the first two in its `dispatch` message. */
 
+import { listed, t } from '@nyx/foundation';
 import { type Static, Type } from 'typebox';
 import { Count, Nullable, Text } from '../schema-parts.ts';
-import { event, type Names } from './template.ts';
+import { event, joinWithCommas, type Names } from './template.ts';
 
 /** One change of a plan. `action` is a scheduler verb in lower case, or `unfence`. A fenced node is in `to`. */
 const PlanStep = Type.Object({ action: Text, resource: Nullable(Text), from: Nullable(Text), to: Nullable(Text) });
@@ -21,34 +22,47 @@ export type ChangedAttributes = Static<typeof ChangedAttributes>;
 function describeStep({ action, resource, from, to }: Static<typeof PlanStep>): string {
   switch (action) {
     case 'stop':
-      return `stop ${resource} on ${from}`;
+      return t`stop ${resource} on ${from}`;
     case 'move':
     case 'migrate':
-      return `move ${resource} from ${from} to ${to}`;
+      return t`move ${resource} from ${from} to ${to}`;
     case 'fence':
+      return t`fence ${to}`;
     case 'unfence':
-      return `${action} ${to}`;
+      return t`unfence ${to}`;
+    case 'start':
+      return t`start ${resource} on ${to ?? from}`;
+    case 'restart':
+      return t`restart ${resource} on ${to ?? from}`;
+    case 'recover':
+      return t`recover ${resource} on ${to ?? from}`;
+    case 'reload':
+      return t`reload ${resource} on ${to ?? from}`;
+    case 'promote':
+      return t`promote ${resource} on ${to ?? from}`;
+    case 'demote':
+      return t`demote ${resource} on ${to ?? from}`;
     default:
-      return `${action} ${resource ?? ''} on ${to ?? from}`;
+      return t`${action} ${resource ?? ''} on ${to ?? from}`;
   }
 }
 
 function describeAttribute({ scope, owner, name, value }: Static<typeof ChangedAttribute>): string {
-  const now = value === null ? 'unset' : value || 'empty';
+  const now = value === null ? t`unset` : value || t`empty`;
   const resource = /^master-(.+)$/.exec(name)?.[1];
-  if (resource !== undefined) return `the promotion score of ${resource} on ${owner} is now ${now}`;
-  return `attribute ${name} of ${scope === 'ticket' ? `ticket ${owner}` : owner} is now ${now}`;
+  if (resource !== undefined) return t`the promotion score of ${resource} on ${owner} is now ${now}`;
+  return t`attribute ${name} of ${scope === 'ticket' ? t`ticket ${owner}` : owner} is now ${now}`;
 }
 
 export const PLAN_EVENTS = {
   'transition-started': event<PlanAnnouncement>('transition-started', ({ steps, probes }) =>
-    [...steps.map(describeStep), ...(probes.length === 0 ? [] : [`probe ${probes.join(' and ')}`])].join(', '),
+    joinWithCommas([...steps.map(describeStep), ...(probes.length === 0 ? [] : [t`probe ${listed(probes)}`])]),
   ),
   'attributes-changed': event<ChangedAttributes>('attribute', ({ changes, omitted }) => {
-    const latest = changes.map(describeAttribute).join(', ');
-    return omitted === 0 ? latest : `${latest}, and ${omitted} more attributes have changed`;
+    const latest = joinWithCommas(changes.map(describeAttribute));
+    return omitted === 0 ? latest : t`${latest}, and ${omitted} more attributes have changed`;
   }),
   'cluster-settled': event<{ blocked: Names }>('settled', ({ blocked }) =>
-    blocked.length === 0 ? 'the cluster has settled' : `the cluster has settled; blocked: ${blocked.join(', ')}`,
+    blocked.length === 0 ? t`the cluster has settled` : t`the cluster has settled; blocked: ${blocked.join(', ')}`,
   ),
 };

@@ -1,5 +1,5 @@
 /** The events of resource operations and their results. */
-import { listed } from '@nyx/foundation';
+import { listed, t } from '@nyx/foundation';
 import { resultWords } from '@nyx/scheduler';
 import { event, type Names } from './template.ts';
 
@@ -23,78 +23,106 @@ type ExclusiveRole = 'active' | 'promoted';
 type Relocation = { resource: string; from: string; to: string };
 
 function describe({ resource, node, operation, intervalMs, isProbe, notification }: OperationParameters): string {
-  if (isProbe) return `probe of ${resource} on ${node}`;
-  if (notification) return `${notification.type}-${notification.operation} notification of ${resource} on ${node}`;
-  return intervalMs > 0 ? `recurring ${operation} of ${resource} on ${node}` : `${operation} of ${resource} on ${node}`;
+  if (isProbe) return describeOperation('probe', resource, node);
+  if (notification) return t`${notification.type}-${notification.operation} notification of ${resource} on ${node}`;
+  if (intervalMs > 0) return t`recurring ${operation} of ${resource} on ${node}`;
+  return describeOperation(operation, resource, node);
 }
 
-const remark = (exitReason: string): string => (exitReason ? ` (${exitReason})` : '');
-const unmanaged = ({ isManaged }: Failure): string =>
-  isManaged ? '' : '; it is unmanaged, so Nyx does not recover it';
+/** Names an operation. One without a common term keeps the name of the agent's action in every language. */
+export function describeOperation(operation: string, resource: string, node: string | null): string {
+  switch (operation) {
+    case 'probe':
+      return t`probe of ${resource} on ${node}`;
+    case 'start':
+      return t`start of ${resource} on ${node}`;
+    case 'stop':
+      return t`stop of ${resource} on ${node}`;
+    case 'promote':
+      return t`promote of ${resource} on ${node}`;
+    case 'demote':
+      return t`demote of ${resource} on ${node}`;
+    default:
+      return t`${operation} of ${resource} on ${node}`;
+  }
+}
+
+const completed = (operation: OperationParameters & { exitReason: string }): string =>
+  operation.exitReason
+    ? t`${describe(operation)} completed (${operation.exitReason})`
+    : t`${describe(operation)} completed`;
+
+const withRecovery = ({ isManaged }: Failure, failure: string): string =>
+  isManaged ? failure : t`${failure}; it is unmanaged, so Nyx does not recover it`;
 
 export const RESOURCE_EVENTS = {
   'operation-started': event<OperationParameters>('operation-started', describe),
-  'operation-completed': event<OperationParameters & { exitReason: string }>(
-    'operation-finished',
-    (operation) => `${describe(operation)} completed${remark(operation.exitReason)}`,
-  ),
+  'operation-completed': event<OperationParameters & { exitReason: string }>('operation-finished', completed),
   'probe-found-duplicate': event<OperationParameters & { exitReason: string; role: ExclusiveRole; alsoOn: Names }>(
     'operation-finished',
     (probe) =>
-      `${describe(probe)} completed${remark(probe.exitReason)}; it is ${probe.role} there and also on ${listed(probe.alsoOn)}`,
+      probe.role === 'promoted'
+        ? t`${completed(probe)}; it is promoted there and also on ${listed(probe.alsoOn)}`
+        : t`${completed(probe)}; it is active there and also on ${listed(probe.alsoOn)}`,
   ),
   'operation-failed': event<OperationParameters & ResultParameters>(
     'operation-failed',
-    (operation) => `${describe(operation)} failed: ${resultWords(operation)}`,
+    (operation) => t`${describe(operation)} failed: ${resultWords(operation)}`,
   ),
-  'resource-failed': event<Failure & { operation: string }>(
-    'failure',
-    (failure) =>
-      `${failure.resource} failed on ${failure.node}: ${failure.operation} ${resultWords(failure)}${unmanaged(failure)}`,
+  'resource-failed': event<Failure & { operation: string }>('failure', (failure) =>
+    withRecovery(
+      failure,
+      t`${failure.resource} failed on ${failure.node}: ${failure.operation} ${resultWords(failure)}`,
+    ),
   ),
-  'resource-failure-detected': event<Failure & { isKernelEvent: boolean }>(
-    'failure',
-    (failure) =>
-      `${failure.resource} failed on ${failure.node} (detected by ${failure.isKernelEvent ? 'a kernel event' : 'its monitor'}): ${resultWords(failure)}${unmanaged(failure)}`,
+  'resource-failure-detected': event<Failure & { isKernelEvent: boolean }>('failure', (failure) =>
+    withRecovery(
+      failure,
+      failure.isKernelEvent
+        ? t`${failure.resource} failed on ${failure.node} (detected by a kernel event): ${resultWords(failure)}`
+        : t`${failure.resource} failed on ${failure.node} (detected by its monitor): ${resultWords(failure)}`,
+    ),
   ),
   'launch-failed-unprobed': event<LaunchFailure>(
     'launch-failed',
     ({ resource, node, reason }) =>
-      `${node} cannot launch the agent to probe ${resource} (${reason}); ${resource} may be running there, so it cannot start on another node`,
+      t`${node} cannot launch the agent to probe ${resource} (${reason}); ${resource} may be running there, so it cannot start on another node`,
   ),
   'launch-failed-running': event<LaunchFailure>(
     'launch-failed',
     ({ resource, node, reason }) =>
-      `${node} cannot launch the agent of ${resource} (${reason}); ${resource} is left running there, and cannot be monitored, stopped or moved`,
+      t`${node} cannot launch the agent of ${resource} (${reason}); ${resource} is left running there, and cannot be monitored, stopped or moved`,
   ),
   'launch-failed-stopped': event<LaunchFailure>(
     'launch-failed',
     ({ resource, node, reason }) =>
-      `${node} cannot launch the agent of ${resource} (${reason}); ${resource} cannot start there`,
+      t`${node} cannot launch the agent of ${resource} (${reason}); ${resource} cannot start there`,
   ),
   'launch-recovered': event<{ resource: string; node: string }>(
     'launch-recovered',
-    ({ resource, node }) => `${node} can launch the agent of ${resource} again`,
+    ({ resource, node }) => t`${node} can launch the agent of ${resource} again`,
   ),
   'multiple-active': event<{ resource: string; role: ExclusiveRole; nodes: Names }>(
     'multiply-active',
     ({ resource, role, nodes }) =>
-      `${resource} is ${role} on ${listed(nodes)} at the same time; only one node is allowed. Find out what started it, and check its data.`,
+      role === 'promoted'
+        ? t`${resource} is promoted on ${listed(nodes)} at the same time; only one node is allowed. Find out what started it, and check its data.`
+        : t`${resource} is active on ${listed(nodes)} at the same time; only one node is allowed. Find out what started it, and check its data.`,
   ),
   'resource-moved': event<Relocation>(
     'failover',
-    ({ resource, from, to }) => `${resource} is now running on ${to} (previously on ${from})`,
+    ({ resource, from, to }) => t`${resource} is now running on ${to} (previously on ${from})`,
   ),
   'promotion-moved': event<Relocation>(
     'failover',
-    ({ resource, from, to }) => `${resource} is now promoted on ${to} (previously on ${from})`,
+    ({ resource, from, to }) => t`${resource} is now promoted on ${to} (previously on ${from})`,
   ),
   'package-stop': event<{ resource: string; node: string }>(
     'command',
-    ({ resource, node }) => `${resource} was stopped on ${node} during a package upgrade; starting it again`,
+    ({ resource, node }) => t`${resource} was stopped on ${node} during a package upgrade; starting it again`,
   ),
   'restart-continued': event<{ resource: string }>(
     'command',
-    ({ resource }) => `starting ${resource} again to complete its restart`,
+    ({ resource }) => t`starting ${resource} again to complete its restart`,
   ),
 };

@@ -1,75 +1,87 @@
 /** The phrases that explain why a resource is blocked or cannot fail over. */
 import { listed, t } from '@nyx/foundation';
 import { RESOURCE_EVENTS } from './resource-events.ts';
-import type { Names, With } from './template.ts';
+import { joinWithCommas, type Names, type With } from './template.ts';
 
 /** Why a node cannot run resources. */
 export type UnavailableNode = { readonly node: string; readonly state: keyof typeof NODE_STATES };
 
 const NODE_STATES = {
-  'fabric-fenced': 'is fabric-fenced',
-  fenced: 'is fenced',
-  leaving: 'is leaving the cluster',
-  left: 'has left the cluster',
-  lost: 'is not responding',
-  'not-joined': 'has not joined yet',
-  standby: 'is in standby',
-  starting: 'is starting',
+  'fabric-fenced': (node: string) => t`${node} is fabric-fenced`,
+  fenced: (node: string) => t`${node} is fenced`,
+  leaving: (node: string) => t`${node} is leaving the cluster`,
+  left: (node: string) => t`${node} has left the cluster`,
+  lost: (node: string) => t`${node} is not responding`,
+  'not-joined': (node: string) => t`${node} has not joined yet`,
+  standby: (node: string) => t`${node} is in standby`,
+  starting: (node: string) => t`${node} is starting`,
 };
 
-export const describeUnavailable = ({ node, state }: UnavailableNode): string => `${node} ${NODE_STATES[state]}`;
+export const describeUnavailable = ({ node, state }: UnavailableNode): string => NODE_STATES[state](node);
+
+export const mayBeOn = (role: string, node: string): string =>
+  role === 'promoted' ? t`it may be promoted on ${node}` : t`it may be running on ${node}`;
+
+export const mayStillBeOn = (role: string, node: string): string =>
+  role === 'promoted' ? t`it may still be promoted on ${node}` : t`it may still be running on ${node}`;
 
 const ABSENCE_TEXT = {
-  left: 'which left the cluster without stopping the resource, because stopping it was not allowed. The resource starts when that node rejoins. If that node is powered off, run: nyxctl recover',
-  pending: 'which still has time to rejoin',
-  'manager-gone': 'where the cluster manager is not running',
+  left: (doubt: string) =>
+    t`${doubt}, which left the cluster without stopping the resource, because stopping it was not allowed. The resource starts when that node rejoins. If that node is powered off, run: nyxctl recover`,
+  pending: (doubt: string) => t`${doubt}, which still has time to rejoin`,
+  'manager-gone': (doubt: string) => t`${doubt}, where the cluster manager is not running`,
 };
 
 const FENCING_PHASE_TEXT = {
-  delayed: 'will be fenced after a delay',
-  running: 'is being fenced',
-  retrying: 'could not be fenced; Nyx keeps retrying',
-  'no-device': 'has no usable fence device',
+  delayed: (doubt: string) => t`${doubt}, which is lost and will be fenced after a delay`,
+  running: (doubt: string) => t`${doubt}, which is lost and is being fenced`,
+  retrying: (doubt: string) => t`${doubt}, which is lost and could not be fenced; Nyx keeps retrying`,
+  'no-device': (doubt: string) => t`${doubt}, which is lost and has no usable fence device`,
 } as const;
 
 const DISK_FLAWS = {
-  Inconsistent: 'is not fully synchronized',
-  Outdated: 'is outdated',
-  Failed: 'has no backing disk',
-  Diskless: 'has no backing disk',
+  Inconsistent: (resource: string, node: string) => t`the replica of ${resource} on ${node} is not fully synchronized`,
+  Outdated: (resource: string, node: string) => t`the replica of ${resource} on ${node} is outdated`,
+  Failed: (resource: string, node: string) => t`the replica of ${resource} on ${node} has no backing disk`,
+  Diskless: (resource: string, node: string) => t`the replica of ${resource} on ${node} has no backing disk`,
 };
 
 export const RESOURCE_PHRASES = {
   // What a resource waits for
   'on-returning-node': ({ node }: With<'node'>) =>
-    `it may be running on ${node}, which was unreachable and is still synchronizing`,
+    t`it may be running on ${node}, which was unreachable and is still synchronizing`,
   'on-lost-node': ({
     role,
     node,
     phase,
     error,
-  }: With<'role' | 'node'> & { phase: keyof typeof FENCING_PHASE_TEXT | null; error: string | null }) =>
-    `it may still be ${role} on ${node}, which is lost and ${phase ? FENCING_PHASE_TEXT[phase] : 'must be fenced'}${error ? ` (${error}). If ${node} is powered off, run: nyxctl recover` : ''}`,
+  }: With<'role' | 'node'> & { phase: keyof typeof FENCING_PHASE_TEXT | null; error: string | null }) => {
+    const doubt = mayStillBeOn(role, node);
+    const lost = phase ? FENCING_PHASE_TEXT[phase](doubt) : t`${doubt}, which is lost and must be fenced`;
+    return error ? t`${lost} (${error}). If ${node} is powered off, run: nyxctl recover` : lost;
+  },
   'on-absent-node': ({ role, node, condition }: With<'role' | 'node'> & { condition: keyof typeof ABSENCE_TEXT }) =>
-    `it may be ${role} on ${node}, ${ABSENCE_TEXT[condition]}`,
+    ABSENCE_TEXT[condition](mayBeOn(role, node)),
   'probe-after-migration': ({ nodes }: { nodes: Names }) =>
-    `it will be probed on ${nodes.join(', ')} after its live migration ends`,
-  'being-probed': ({ nodes }: { nodes: Names }) => `it is being probed on ${nodes.join(', ')}`,
-  'membership-not-durable': () => 'too few nodes can write the cluster membership to disk',
+    t`it will be probed on ${nodes.join(', ')} after its live migration ends`,
+  'being-probed': ({ nodes }: { nodes: Names }) => t`it is being probed on ${nodes.join(', ')}`,
+  'membership-not-durable': () => t`too few nodes can write the cluster membership to disk`,
   'awaits-group-member': ({ resource, node }: With<'resource' | 'node'>) =>
-    `it waits for ${resource}, whose agent ${node} cannot launch`,
+    t`it waits for ${resource}, whose agent ${node} cannot launch`,
   'launch-failed-unprobed': RESOURCE_EVENTS['launch-failed-unprobed'].text,
   'launch-failed-running': RESOURCE_EVENTS['launch-failed-running'].text,
   'launch-failed-stopped': RESOURCE_EVENTS['launch-failed-stopped'].text,
 
   // Replicated disks
   'replica-unfit': ({ resource, node, disk }: With<'resource' | 'node'> & { disk: keyof typeof DISK_FLAWS }) =>
-    `the replica of ${resource} on ${node} ${DISK_FLAWS[disk]}`,
+    DISK_FLAWS[disk](resource, node),
   'io-suspended': ({ resource, node, lost }: With<'resource' | 'node'> & { lost: string | null }) =>
-    `I/O on ${resource} is suspended on ${node} until ${lost ? `${lost} is fenced` : `the cluster has recorded that ${node} has the up-to-date data`}`,
-  'recover-if-off': ({ lost }: With<'lost'>) => `If ${lost} is powered off, run: nyxctl recover`,
+    lost
+      ? t`I/O on ${resource} is suspended on ${node} until ${lost} is fenced`
+      : t`I/O on ${resource} is suspended on ${node} until the cluster has recorded that ${node} has the up-to-date data`,
+  'recover-if-off': ({ lost }: With<'lost'>) => t`If ${lost} is powered off, run: nyxctl recover`,
   'check-log': ({ node }: With<'node'>) =>
-    `Check the log on ${node} for the cause, such as a full disk: journalctl -u nyxd -n 20`,
+    t`Check the log on ${node} for the cause, such as a full disk: journalctl -u nyxd -n 20`,
 
   // Why no failover is possible
   'pinned-to-node': ({ resource, node }: With<'resource' | 'node'>) =>
@@ -77,25 +89,26 @@ export const RESOURCE_PHRASES = {
   'failed-on-successors': ({ resource, nodes }: With<'resource'> & { nodes: Names }) =>
     t`${resource} cannot run on ${listed(nodes)} until its failures there are cleared`,
   'no-successor': ({ resource }: With<'resource'>) => t`no other node is currently eligible for ${resource}`,
-  'no-other-node': () => 'there is no other node',
-  'no-usable-device': ({ node }: With<'node'>) => `no usable fence device is configured for ${node}`,
-  'successors-unreachable': ({ nodes }: { nodes: Names }) => `clients cannot reach ${listed(nodes)}`,
-  'nodes-unavailable': ({ nodes }: { nodes: readonly UnavailableNode[] }) => nodes.map(describeUnavailable).join(', '),
-  'successors-inquorate': ({ nodes }: { nodes: Names }) => `${nodes.join(' and ')} alone would not have quorum`,
+  'no-other-node': () => t`there is no other node`,
+  'no-usable-device': ({ node }: With<'node'>) => t`no usable fence device is configured for ${node}`,
+  'successors-unreachable': ({ nodes }: { nodes: Names }) => t`clients cannot reach ${listed(nodes)}`,
+  'nodes-unavailable': ({ nodes }: { nodes: readonly UnavailableNode[] }) =>
+    joinWithCommas(nodes.map(describeUnavailable)),
+  'successors-inquorate': ({ nodes }: { nodes: Names }) => t`${listed(nodes)} alone would not have quorum`,
   'join-not-written': ({ node }: With<'node'>) =>
-    `${node} could not write to its state disk that its peer has rejoined, so a takeover would need nyxctl recover`,
+    t`${node} could not write to its state disk that its peer has rejoined, so a takeover would need nyxctl recover`,
   'ring-outdated': ({ node }: With<'node'>) =>
-    `the ring on ${node} expects more votes than the configuration has, and would lose quorum. Update nyx.yaml there and run: nyxctl reload`,
+    t`the ring on ${node} expects more votes than the configuration has, and would lose quorum. Update nyx.yaml there and run: nyxctl reload`,
   'devices-broken': ({ node, devices }: With<'node'> & { devices: Names }) =>
-    `${devices.join(' and ')} currently cannot fence ${node}`,
+    t`${listed(devices)} currently cannot fence ${node}`,
 
   // The names of implicit constraints in the scheduler's explanations
-  'move-constraint': ({ resource }: With<'resource'>) => `move of ${resource}`,
-  'ban-constraint': ({ resource }: With<'resource'>) => `ban of ${resource}`,
-  'launch-constraint': ({ resource }: With<'resource'>) => `launch failure of ${resource}`,
-  'reach-constraint': ({ resource, node }: With<'resource' | 'node'>) => `clients reach ${resource} on ${node}`,
+  'move-constraint': ({ resource }: With<'resource'>) => t`move of ${resource}`,
+  'ban-constraint': ({ resource }: With<'resource'>) => t`ban of ${resource}`,
+  'launch-constraint': ({ resource }: With<'resource'>) => t`launch failure of ${resource}`,
+  'reach-constraint': ({ resource, node }: With<'resource' | 'node'>) => t`clients reach ${resource} on ${node}`,
 
   // Exit reasons in place of an agent's
-  'no-result': () => 'the node did not report a result',
-  'source-fenced': ({ source }: With<'source'>) => `the migration source ${source} was fenced`,
+  'no-result': () => t`the node did not report a result`,
+  'source-fenced': ({ source }: With<'source'>) => t`the migration source ${source} was fenced`,
 };

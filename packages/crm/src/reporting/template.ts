@@ -1,4 +1,6 @@
 /** The form of a catalog entry, and the phrases that templates of several subjects share. */
+
+import { t } from '@nyx/foundation';
 import type { Requester } from '../contract/commands.ts';
 import type { JournalKind } from '../contract/journal.ts';
 
@@ -31,3 +33,7 @@ export const describeRequester = ({ by, reason }: Requester): string => (reason 
 
 /** The text parameters of a phrase, by name. */
 export type With<Name extends string> = Record<Name, string>;
+
+/** Joins short clauses with commas. */
+export const joinWithCommas = (clauses: Names): string =>
+  clauses.length === 0 ? '' : clauses.reduce((text, clause) => t`${text}, ${clause}`);

@@ -1,35 +1,40 @@
 /** The events of the witness and of self-fencing with two nodes. */
-import { formatDuration } from '@nyx/foundation';
+import { durationInWords, t } from '@nyx/foundation';
 import { type Phrase, renderPhrase } from './phrases.ts';
 import { event, type Names, type With } from './template.ts';
 
 export const WITNESS_EVENTS = {
-  'witness-won': event<With<'node'>>('quorum', ({ node }) => `the witness has recorded that ${node} continues alone`),
-  'witness-ready': event<Record<never, never>>('quorum', () => 'the witness can decide for either node'),
+  'witness-won': event<With<'node'>>('quorum', ({ node }) => t`the witness has recorded that ${node} continues alone`),
+  'witness-ready': event<Record<never, never>>('quorum', () => t`the witness can decide for either node`),
   'witness-unusable': event<With<'node'> & { problem: Phrase }>(
     'quorum',
-    ({ node, problem }) => `${node} cannot use the witness: ${renderPhrase(problem)}`,
+    ({ node, problem }) => t`${node} cannot use the witness: ${renderPhrase(problem)}`,
   ),
   'casting-vote-given': event<With<'node'>>(
     'quorum',
-    ({ node }) => `${node} has the casting vote: if the nodes lose contact, only ${node} continues`,
+    ({ node }) => t`${node} has the casting vote: if the nodes lose contact, only ${node} continues`,
   ),
   'arbitration-by-fencing': event<Record<never, never>>(
     'quorum',
-    () => 'no witness is in use: if the nodes lose contact, only the `fencing` configuration applies',
+    () => t`no witness is in use: if the nodes lose contact, only the \`fencing\` configuration applies`,
   ),
   'self-reset-ordered': event<With<'target'>>(
     'fencing-started',
-    ({ target }) => `${target} has no fence device, so it stops feeding its watchdog, which resets it`,
+    ({ target }) => t`${target} has no fence device, so it stops feeding its watchdog, which resets it`,
   ),
   'takeover-waits': event<{ awaited: 'witness' | 'watchdog'; waiting: Names; blocked: Names }>(
     'settled',
-    ({ awaited, waiting, blocked }) =>
-      `the takeover of ${waiting.join(', ')} is waiting for ${awaited === 'witness' ? 'a win at the witness' : "the lost node's watchdog"}${blocked.length === 0 ? '' : `; blocked: ${blocked.join(', ')}`}`,
+    ({ awaited, waiting, blocked }) => {
+      const wait =
+        awaited === 'witness'
+          ? t`the takeover of ${waiting.join(', ')} is waiting for a win at the witness`
+          : t`the takeover of ${waiting.join(', ')} is waiting for the lost node's watchdog`;
+      return blocked.length === 0 ? wait : t`${wait}; blocked: ${blocked.join(', ')}`;
+    },
   ),
   'self-fenced': event<With<'target'> & { silentMs: number }>(
     'fencing-succeeded',
     ({ target, silentMs }) =>
-      `${target} counts as fenced: after ${formatDuration(silentMs)} without contact, it has stopped its exclusive resources or its watchdog has reset it`,
+      t`${target} counts as fenced: after ${durationInWords(silentMs)} without contact, it has stopped its exclusive resources or its watchdog has reset it`,
   ),
 };

@@ -1,44 +1,45 @@
 /** The phrases about the witness. */
-import { listed } from '@nyx/foundation';
+import { listed, t } from '@nyx/foundation';
+import { mayBeOn, mayStillBeOn } from './resource-phrases.ts';
 import type { Names, With } from './template.ts';
 
 export const WITNESS_PHRASES = {
-  'record-missing': () => "the cluster's record is missing; Nyx writes it again when both nodes are online",
-  'record-corrupt': () => "the cluster's record is corrupt; Nyx writes it again when both nodes are online",
-  'record-foreign': ({ key }: With<'key'>) => `the record ${key} belongs to another cluster; delete it from the store`,
+  'record-missing': () => t`the cluster's record is missing; Nyx writes it again when both nodes are online`,
+  'record-corrupt': () => t`the cluster's record is corrupt; Nyx writes it again when both nodes are online`,
+  'record-foreign': ({ key }: With<'key'>) => t`the record ${key} belongs to another cluster; delete it from the store`,
   'record-outdated': ({ found, known }: { found: number; known: number }) =>
-    `the cluster's record has generation ${found}, but this node has seen ${known}; Nyx writes it again when both nodes are online`,
-  'record-names-peer': ({ peer }: With<'peer'>) => `${peer} has continued alone and may have newer data`,
-  'witness-late': () => 'the witness has not answered in time',
-  'peer-has-casting-vote': ({ peer }: With<'peer'>) => `${peer} has the casting vote and may have newer data`,
-  'terms-changing': () => 'the nodes lost contact while they were changing how a partition is decided',
+    t`the cluster's record has generation ${found}, but this node has seen ${known}; Nyx writes it again when both nodes are online`,
+  'record-names-peer': ({ peer }: With<'peer'>) => t`${peer} has continued alone and may have newer data`,
+  'witness-late': () => t`the witness has not answered in time`,
+  'peer-has-casting-vote': ({ peer }: With<'peer'>) => t`${peer} has the casting vote and may have newer data`,
+  'terms-changing': () => t`the nodes lost contact while they were changing how a partition is decided`,
   'awaits-witness': ({ node, peer }: With<'node' | 'peer'>) =>
-    `${peer} is absent, and the witness has not allowed ${node} to continue alone`,
+    t`${peer} is absent, and the witness has not allowed ${node} to continue alone`,
   'on-peer-without-win': ({ role, node }: With<'role' | 'node'>) =>
-    `it may be ${role} on ${node}, which is unreachable, and the witness has not allowed this node to continue alone`,
+    t`${mayBeOn(role, node)}, which is unreachable, and the witness has not allowed this node to continue alone`,
   'on-self-fencing-node': ({ role, node }: With<'role' | 'node'>) =>
-    `it may still be ${role} on ${node}, which is lost and counts as fenced once its watchdog has expired`,
+    t`${mayStillBeOn(role, node)}, which is lost and counts as fenced once its watchdog has expired`,
   'io-awaits-witness': ({ resource, node }: With<'resource' | 'node'>) =>
-    `I/O on ${resource} is suspended on ${node} until the witness allows ${node} to continue alone`,
-  'witness-replaces-race': () => 'only the node that is allowed to continue alone may fence',
+    t`I/O on ${resource} is suspended on ${node} until the witness allows ${node} to continue alone`,
+  'witness-replaces-race': () => t`only the node that is allowed to continue alone may fence`,
 
   // Whether the witness could decide now
-  'witness-decides': () => 'either node can take over if the other fails',
-  'fencing-decides': () => 'a node continues without its peer only after it has fenced the peer',
+  'witness-decides': () => t`either node can take over if the other fails`,
+  'fencing-decides': () => t`a node continues without its peer only after it has fenced the peer`,
   'only-casting-vote': ({ node }: With<'node'>) =>
-    `only ${node} can continue alone, because it has the casting vote while the witness is not in use`,
-  'witness-still-needed': () => 'a node that cannot use the witness cannot continue without its peer',
+    t`only ${node} can continue alone, because it has the casting vote while the witness is not in use`,
+  'witness-still-needed': () => t`a node that cannot use the witness cannot continue without its peer`,
   'witness-problem': ({ nodes, problem }: With<'problem'> & { nodes: Names }) =>
-    `${listed(nodes)} cannot use the witness: ${problem}`,
-  'witness-unchecked': ({ nodes }: { nodes: Names }) => `waiting for ${listed(nodes)} to check the witness`,
-  'witness-not-recorded': () => 'the witness has not recorded both nodes yet',
-  'witness-being-removed': () => 'the witness stays in use until both nodes have stored its removal',
-  'witness-being-disarmed': () => 'the witness and the watchdogs are being disarmed',
+    t`${listed(nodes)} cannot use the witness: ${problem}`,
+  'witness-unchecked': ({ nodes }: { nodes: Names }) => t`waiting for ${listed(nodes)} to check the witness`,
+  'witness-not-recorded': () => t`the witness has not recorded both nodes yet`,
+  'witness-being-removed': () => t`the witness stays in use until both nodes have stored its removal`,
+  'witness-being-disarmed': () => t`the witness and the watchdogs are being disarmed`,
   'terms-not-stored': ({ nodes }: { nodes: Names }) =>
-    `waiting for ${listed(nodes)} to store the new arbitration terms`,
-  'watchdog-pending': ({ node }: With<'node'>) => `waiting for ${node} to arm its watchdog`,
-  'watchdog-failed': ({ node, error }: With<'node' | 'error'>) => `${node} cannot arm its watchdog: ${error}`,
-  'watchdogs-suspended': () => 'no watchdog is armed while all resources are unmanaged or in maintenance mode',
+    t`waiting for ${listed(nodes)} to store the new arbitration terms`,
+  'watchdog-pending': ({ node }: With<'node'>) => t`waiting for ${node} to arm its watchdog`,
+  'watchdog-failed': ({ node, error }: With<'node' | 'error'>) => t`${node} cannot arm its watchdog: ${error}`,
+  'watchdogs-suspended': () => t`no watchdog is armed while all resources are unmanaged or in maintenance mode`,
   'no-device-or-watchdog': ({ node }: With<'node'>) =>
-    `${node} has neither a usable fence device nor an armed watchdog`,
+    t`${node} has neither a usable fence device nor an armed watchdog`,
 };

@@ -6,6 +6,7 @@
  */
 import { execFile } from 'node:child_process';
 import { connect, isIPv4 } from 'node:net';
+import { t } from '@nyx/foundation';
 import type { ArpProber } from './arp-prober.ts';
 import { ownInterfaces } from './own-interfaces.ts';
 import { UNUSED_ADDRESS } from './service-network.ts';
@@ -40,7 +41,7 @@ async function byArp(address: string, survey: ArpProber): Promise<string | null>
     const answer = answers.find((each) => each.address === address);
     // A host that also replies for an unused address is doing proxy ARP, so its reply proves nothing.
     const isProxy = answers.some((each) => each !== answer && each.hardwareAddress === answer?.hardwareAddress);
-    return answer && !isProxy ? `${address} answers on ${on.name} (ARP, ${answer.hardwareAddress})` : null;
+    return answer && !isProxy ? t`${address} answers on ${on.name} (ARP, ${answer.hardwareAddress})` : null;
   });
   return (await Promise.all(looks)).find((answer) => answer !== null) ?? null;
 }
@@ -52,10 +53,10 @@ function byTcp(address: string, port: number): Promise<string | null> {
       socket.destroy();
       resolve(answer);
     };
-    socket.on('connect', () => settle(`${address} accepts connections (TCP, port ${port})`));
+    socket.on('connect', () => settle(t`${address} accepts connections (TCP, port ${port})`));
     socket.on('timeout', () => settle(null));
     socket.on('error', (error: NodeJS.ErrnoException) =>
-      settle(error.code === 'ECONNREFUSED' ? `${address} is alive: it refuses connections (TCP, port ${port})` : null),
+      settle(error.code === 'ECONNREFUSED' ? t`${address} is alive: it refuses connections (TCP, port ${port})` : null),
     );
   });
 }
@@ -63,7 +64,7 @@ function byTcp(address: string, port: number): Promise<string | null> {
 function byPing(address: string): Promise<string | null> {
   return new Promise((resolve) => {
     execFile('ping', ['-n', '-q', '-c', '1', '-w', '2', address], { timeout: LIMIT_MS }, (error) =>
-      resolve(error === null ? `${address} answers pings (ICMP)` : null),
+      resolve(error === null ? t`${address} answers pings (ICMP)` : null),
     );
   });
 }

@@ -1,4 +1,6 @@
 /** Monitors the network interfaces of the heartbeat links, to detect that this node itself has lost all links. */
+
+import { t } from '@nyx/foundation';
 import { describeInterfaceFault, type InterfaceFault, interfaceFault, type OwnInterface } from './own-interfaces.ts';
 
 export class LinkInterfaces {
@@ -27,6 +29,6 @@ export class LinkInterfaces {
     if (faults.length === 0 || faults.length < names.length) return null;
     const isOwn = faults.every(([, fault]) => fault !== 'no-carrier');
     const details = faults.map(([name, fault]) => describeInterfaceFault(name, fault));
-    return { reason: `all heartbeat links are down: ${details.join(', ')}`, isOwn };
+    return { reason: t`all heartbeat links are down: ${details.join(', ')}`, isOwn };
   }
 }

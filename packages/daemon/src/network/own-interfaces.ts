@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { BlockList, isIPv4 } from 'node:net';
 import { networkInterfaces } from 'node:os';
+import { t } from '@nyx/foundation';
 
 /** An interface that is up and has carrier and an IPv4 address. */
 export interface OwnInterface {
@@ -47,8 +48,8 @@ export type InterfaceFault = 'down' | 'no-carrier' | 'gone';
 
 /** Describes the fault as a clause. `subject` names the interface. */
 export function describeInterfaceFault(subject: string, fault: InterfaceFault): string {
-  if (fault === 'no-carrier') return `${subject} has no carrier`;
-  return fault === 'down' ? `${subject} is down` : `${subject} is gone`;
+  if (fault === 'no-carrier') return t`${subject} has no carrier`;
+  return fault === 'down' ? t`${subject} is down` : t`${subject} is gone`;
 }
 
 /** Returns why the interface cannot carry traffic, or `null` if it is up and has carrier. */

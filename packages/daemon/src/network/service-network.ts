@@ -1,4 +1,6 @@
 /** Monitors one client network: checks this host's interface and probes other hosts on that network with ARP. */
+
+import { t } from '@nyx/foundation';
 import type { ArpProber } from './arp-prober.ts';
 import { describeInterfaceFault, interfaceFault, neighborsOn, type OwnInterface } from './own-interfaces.ts';
 import { type ArpReply, PingTargets, type ProbedAddresses } from './ping-targets.ts';
@@ -50,7 +52,7 @@ export class ServiceNetwork {
     // Report an interface fault as a network failure, unless the interface is missing and has never been seen working.
     // That case is a configuration error.
     if (fault !== null && (this.#wasSeen || fault !== 'gone')) {
-      const subject = `${name}, the interface for ${this.#floating.join(', ')},`;
+      const subject = t`${name}, the interface for ${this.#floating.join(', ')},`;
       return { failure: describeInterfaceFault(subject, fault), peerHeard: false };
     }
     this.#wasSeen ||= fault === null;
@@ -74,8 +76,7 @@ export class ServiceNetwork {
     const failure =
       silent.length === 0
         ? null
-        : `no host replies on ${on.name}, the interface for ${this.#floating.join(', ')} ` +
-          `(probed: ${silent.join(', ')})`;
+        : t`no host replies on ${on.name}, the interface for ${this.#floating.join(', ')} (probed: ${silent.join(', ')})`;
     return { failure, peerHeard: genuine.some(isOfPeer) };
   }
 

@@ -30,7 +30,7 @@ export const messageKey = (parts: readonly string[]): string =>
  * Tag whole sentences, because word order differs between languages. A translation may reorder the values, and omit
  * those that only English grammar needs.
  */
-export function t(parts: TemplateStringsArray, ...values: readonly (string | number)[]): string {
+export function t(parts: TemplateStringsArray, ...values: readonly (string | number | null)[]): string {
   const translation = selected?.render(messageKey(parts), values.map(String).map(translated));
   return translation ?? parts.reduce((text, part, index) => `${text}${values[index - 1]}${part}`);
 }

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
 import { connect as connectTcp, isIP, type Socket } from 'node:net';
 import { connect as connectTls, createSecureContext, getCACertificates, type SecureContext, TLSSocket } from 'node:tls';
-import { NyxError } from '@nyx/foundation';
+import { NyxError, t } from '@nyx/foundation';
 import type { StoreLocation } from './store.ts';
 
 /** Parsing the system's CAs blocks the thread for tens of milliseconds, so it is done once. */
@@ -18,7 +18,7 @@ async function contextFor({ fingerprint, caFile }: StoreLocation): Promise<Secur
   try {
     return createSecureContext({ ca: await readFile(caFile) });
   } catch (cause) {
-    throw new NyxError('NYX_WITNESS_UNTRUSTED', `the CA file ${caFile} of the witness is unreadable`, { cause });
+    throw new NyxError('NYX_WITNESS_UNTRUSTED', t`the CA file ${caFile} of the witness is unreadable`, { cause });
   }
 }
 
@@ -29,8 +29,8 @@ function verify(socket: TLSSocket, { fingerprint }: StoreLocation): void {
   if (fingerprint === null ? socket.authorized : found === digitsOf(fingerprint)) return;
   const message =
     fingerprint === null
-      ? `the certificate of the witness is not trusted (${socket.authorizationError})`
-      : `the certificate of the witness has the unexpected fingerprint ${found}`;
+      ? t`the certificate of the witness is not trusted (${socket.authorizationError})`
+      : t`the certificate of the witness has the unexpected fingerprint ${found}`;
   throw new NyxError('NYX_WITNESS_UNTRUSTED', message, { data: { fingerprint: found } });
 }
 

@@ -2,7 +2,7 @@
  * Records as etcd keys, through the JSON gateway of etcd 3.4 and later. The version is the key's `mod_revision`, which is 0
  * for a missing key. Range requests are linearizable by default.
  */
-import { NyxError } from '@nyx/foundation';
+import { NyxError, t } from '@nyx/foundation';
 import { credentialPair, statusError } from './protocol-parts.ts';
 import type { StoreProtocol } from './store.ts';
 import type { StoreConnections, StoreResponse } from './store-connections.ts';
@@ -14,8 +14,8 @@ const fieldsOf = (value: unknown): Readonly<Record<string, unknown>> => Object(v
 /** etcd's gRPC codes are ambiguous. Its own client also tells errors apart by these fixed texts. */
 function errorOf({ status, body }: StoreResponse): NyxError {
   if (body.includes('database space exceeded'))
-    return new NyxError('NYX_WITNESS_FULL', 'the etcd database of the witness is full', {
-      remedy: 'Compact and defragment it, then run: etcdctl alarm disarm',
+    return new NyxError('NYX_WITNESS_FULL', t`the etcd database of the witness is full`, {
+      remedy: t`Compact and defragment it, then run: etcdctl alarm disarm`,
     });
   const denial = /authentication (failed|is not enabled)|user name is empty|permission denied/.exec(body)?.[0];
   return denial ? statusError(401, denial) : statusError(status);
@@ -29,7 +29,7 @@ function resultOf(response: StoreResponse): Readonly<Record<string, unknown>> {
   } catch {
     // Reported below, without the parser's message, which quotes the body.
   }
-  throw statusError(response.status, 'not from etcd');
+  throw statusError(response.status, t`not from etcd`);
 }
 
 export function etcdProtocol(connections: StoreConnections, credentials: string | null): StoreProtocol {
@@ -53,7 +53,7 @@ export function etcdProtocol(connections: StoreConnections, credentials: string 
       const { kvs } = await call('kv/range', { key: etcdKey(key) }, deadline);
       if (!Array.isArray(kvs) || kvs.length === 0) return null;
       const { value = '', mod_revision: version } = fieldsOf(kvs[0]);
-      if (typeof value !== 'string' || typeof version !== 'string') throw statusError(200, 'not from etcd');
+      if (typeof value !== 'string' || typeof version !== 'string') throw statusError(200, t`not from etcd`);
       return { text: Buffer.from(value, 'base64').toString(), version };
     },
     async swap(key, version, text, deadline) {

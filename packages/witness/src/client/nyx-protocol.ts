@@ -1,10 +1,12 @@
 /** The client side of the Nyx witness server's protocol. See `server/witness-server.ts`. */
+
+import { t } from '@nyx/foundation';
 import { malformedCredentials, preconditionFor, statusError } from './protocol-parts.ts';
 import type { StoreProtocol } from './store.ts';
 import type { StoreConnections } from './store-connections.ts';
 
 export function nyxProtocol(connections: StoreConnections, token: string | null): StoreProtocol {
-  if (token === null || !/^[!-~]+$/.test(token)) throw malformedCredentials('that `nyxd witness token` prints');
+  if (token === null || !/^[!-~]+$/.test(token)) throw malformedCredentials(t`that \`nyxd witness token\` prints`);
   const authorization = `Bearer ${token}`;
   const pathOf = (key: string): string => `${connections.basePath}/v1/records/${encodeURIComponent(key)}`;
   return {

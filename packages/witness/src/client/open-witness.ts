@@ -1,5 +1,5 @@
 /** Gives the protocol of each backend the guarantees of a `WitnessStore`. */
-import { formatDuration, isNyxError, NyxError } from '@nyx/foundation';
+import { formatDuration, isNyxError, NyxError, t } from '@nyx/foundation';
 import { etcdProtocol } from './etcd-protocol.ts';
 import { nyxProtocol } from './nyx-protocol.ts';
 import { s3Protocol } from './s3-protocol.ts';
@@ -12,8 +12,8 @@ function urlOf({ url, backend, fingerprint, caFile }: StoreLocation): URL {
   const parsed = URL.parse(url);
   const needsTls = backend === 'nyx' || fingerprint !== null || caFile !== null;
   if (parsed?.protocol === 'https:' || (parsed?.protocol === 'http:' && !needsTls)) return parsed;
-  throw new NyxError('NYX_WITNESS_UNUSABLE', 'the URL of the witness is not a valid https:// URL', {
-    remedy: 'Correct the URL.',
+  throw new NyxError('NYX_WITNESS_UNUSABLE', t`the URL of the witness is not a valid https:// URL`, {
+    remedy: t`Correct the URL.`,
   });
 }
 
@@ -25,14 +25,14 @@ export function openWitness(location: StoreLocation, credentials: string | null)
   const connections = new StoreConnections(urlOf(location), location);
   const { read, swap, discard } = PROTOCOLS[location.backend](connections, credentials?.trim() ?? null, location);
   const unreachable = (detail: string): NyxError =>
-    new NyxError('NYX_WITNESS_UNREACHABLE', `the witness at ${connections.host} is unreachable (${detail})`);
+    new NyxError('NYX_WITNESS_UNREACHABLE', t`the witness at ${connections.host} is unreachable (${detail})`);
   const connectionError = ({ code, name, syscall }: NodeJS.ErrnoException): NyxError =>
-    unreachable(syscall === 'getaddrinfo' ? `its host name cannot be resolved: ${code}` : (code ?? name));
+    unreachable(syscall === 'getaddrinfo' ? t`its host name cannot be resolved: ${code}` : (code ?? name));
   const limited = <Result>(call: (deadline: AbortSignal) => Promise<Result>): Promise<Result> =>
     new Promise((resolve, reject) => {
       const deadline = new AbortController();
       const timer = setTimeout(() => {
-        reject(unreachable(`no answer within ${formatDuration(location.timeoutMs)}`));
+        reject(unreachable(t`no answer within ${formatDuration(location.timeoutMs)}`));
         deadline.abort();
       }, location.timeoutMs);
       call(deadline.signal)

@@ -1,16 +1,16 @@
 /** Parts that the protocols share. No error quotes a response body, because a store may echo credentials in it. */
-import { NyxError } from '@nyx/foundation';
+import { NyxError, t } from '@nyx/foundation';
 
 /** The error for an unexpected HTTP status. `detail` is the store's own error code, if it has sent one. */
 export function statusError(status: number, detail = `HTTP ${status}`): NyxError {
   if (status === 401 || status === 403)
-    return new NyxError('NYX_WITNESS_DENIED', `the witness rejected the credentials (${detail})`);
-  if (status === 507) return new NyxError('NYX_WITNESS_FULL', `the witness is full (${detail})`);
-  return new NyxError('NYX_WITNESS_UNUSABLE', `the witness sent an unexpected response (${detail})`);
+    return new NyxError('NYX_WITNESS_DENIED', t`the witness rejected the credentials (${detail})`);
+  if (status === 507) return new NyxError('NYX_WITNESS_FULL', t`the witness is full (${detail})`);
+  return new NyxError('NYX_WITNESS_UNUSABLE', t`the witness sent an unexpected response (${detail})`);
 }
 
 export const malformedCredentials = (form: string): NyxError =>
-  new NyxError('NYX_WITNESS_DENIED', `the witness needs credentials of the form ${form}`);
+  new NyxError('NYX_WITNESS_DENIED', t`the witness needs credentials of the form ${form}`);
 
 /** Splits credentials at their first colon. */
 export function credentialPair(credentials: string, form: string): readonly [string, string] {

@@ -1,5 +1,5 @@
 /** Records as objects in an S3 bucket, written with conditional `PutObject` requests. The version is the ETag. */
-import { NyxError } from '@nyx/foundation';
+import { NyxError, t } from '@nyx/foundation';
 import aws4 from 'aws4';
 import { credentialPair, preconditionFor, statusError } from './protocol-parts.ts';
 import type { StoreLocation, StoreProtocol } from './store.ts';
@@ -12,18 +12,18 @@ function errorOf(response: StoreResponse): NyxError {
   const unusable = (message: string, remedy: string) => new NyxError('NYX_WITNESS_UNUSABLE', message, { remedy });
   switch (code) {
     case 'NoSuchBucket':
-      return unusable('the bucket of the witness does not exist', 'Create the bucket, or correct the URL.');
+      return unusable(t`the bucket of the witness does not exist`, t`Create the bucket, or correct the URL.`);
     case 'RequestTimeTooSkewed':
-      return unusable("this node's clock differs too much from the witness's clock", 'Synchronize the clocks.');
+      return unusable(t`this node's clock differs too much from the witness's clock`, t`Synchronize the clocks.`);
     case 'AuthorizationHeaderMalformed':
     case 'PermanentRedirect':
-      return unusable('the bucket of the witness is in another region', 'Correct the region and the URL.');
+      return unusable(t`the bucket of the witness is in another region`, t`Correct the region and the URL.`);
     case 'AccessDenied':
-      return new NyxError('NYX_WITNESS_DENIED', 'the credentials give no access to the bucket of the witness', {
-        remedy: 'Allow s3:GetObject, s3:PutObject and s3:ListBucket.',
+      return new NyxError('NYX_WITNESS_DENIED', t`the credentials give no access to the bucket of the witness`, {
+        remedy: t`Allow s3:GetObject, s3:PutObject and s3:ListBucket.`,
       });
     case 'NotImplemented':
-      return new NyxError('NYX_WITNESS_UNSAFE', 'the witness does not support conditional writes');
+      return new NyxError('NYX_WITNESS_UNSAFE', t`the witness does not support conditional writes`);
     default:
       return statusError(code?.endsWith('QuotaExceeded') ? 507 : response.status, code);
   }

@@ -1,7 +1,7 @@
 /** Sends HTTP requests to one store over persistent connections. Redirects are never followed. */
 import { Agent, type IncomingMessage, type OutgoingHttpHeaders, request } from 'node:http';
 import { Socket } from 'node:net';
-import { NyxError } from '@nyx/foundation';
+import { NyxError, t } from '@nyx/foundation';
 import { readBoundedBody } from '../bounded-body.ts';
 import { connectToStore } from './connect.ts';
 import type { StoreLocation } from './store.ts';
@@ -79,7 +79,7 @@ export class StoreConnections {
 
   async #exchange({ method, path, headers, body }: StoreRequest, signal: AbortSignal): Promise<StoreResponse> {
     signal.throwIfAborted();
-    if (this.#isClosed) throw new NyxError('NYX_WITNESS_UNREACHABLE', 'the connection to the witness was closed');
+    if (this.#isClosed) throw new NyxError('NYX_WITNESS_UNREACHABLE', t`the connection to the witness was closed`);
     const outgoing = request({ agent: this.#agent, method, path, headers: { ...headers, host: this.host } });
     const abort = (): void => void outgoing.destroy();
     signal.addEventListener('abort', abort);
@@ -90,7 +90,7 @@ export class StoreConnections {
       const text = await readBoundedBody(response, RESPONSE_BYTES_MAX);
       if (text !== null) return { status: response.statusCode ?? 0, etag: response.headers.etag, body: text };
       abort();
-      throw new NyxError('NYX_WITNESS_UNUSABLE', `the witness sent more than ${RESPONSE_BYTES_MAX} bytes`);
+      throw new NyxError('NYX_WITNESS_UNUSABLE', t`the witness sent more than ${RESPONSE_BYTES_MAX} bytes`);
     } finally {
       signal.removeEventListener('abort', abort);
     }

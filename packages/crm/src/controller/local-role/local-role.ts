@@ -1,5 +1,6 @@
 /** Runs the state machine in `local-role-machine.ts` and its timer, and keeps the reason for the current state. */
 
+import { t } from '@nyx/foundation';
 import type { SnapshotFrom } from 'xstate';
 import type { Effects } from '../effects.ts';
 import type { PowerStatusHandler, PowerStatusReply } from '../fencing/power-status-handler.ts';
@@ -19,7 +20,7 @@ function proposeToContinue({ epoch, round }: Replica, effects: Effects): void {
 
 export class LocalRole {
   /** The reason for the current state, as text for operators. */
-  reason = 'this node has not contacted the other nodes yet';
+  reason = t`this node has not contacted the other nodes yet`;
   #snapshot: SnapshotFrom<typeof localRoleMachine> = begin(localRoleMachine, undefined).snapshot;
   /** The peer that must be reported as powered off before this node may become the primary partition. */
   #unobservedPeer: string | null = null;
@@ -49,12 +50,12 @@ export class LocalRole {
       return this.take({ type }, agreement.reason, effects);
     }
     if (agreement.behind.includes(name)) {
-      this.take({ type: 'BEHIND' }, `this node is copying the cluster state from ${agreement.source}`, effects);
+      this.take({ type: 'BEHIND' }, t`this node is copying the cluster state from ${agreement.source}`, effects);
     } else if (!agreement.inSync.includes(name)) {
-      const reason = 'this node has a newer cluster state than the other members and needs a majority to continue';
+      const reason = t`this node has a newer cluster state than the other members and needs a majority to continue`;
       this.take({ type: 'WAITING' }, reason, effects);
     } else if (!isNodeOnline(state, name)) {
-      this.take({ type: 'BEHIND' }, 'this node is starting from the cluster state on its disk', effects);
+      this.take({ type: 'BEHIND' }, t`this node is starting from the cluster state on its disk`, effects);
     }
   }
 
@@ -63,17 +64,21 @@ export class LocalRole {
     const self = findNode(state, name);
     if (!self) return;
     if (!isMember(self)) {
-      effects.restart = 'the other nodes consider this node offline although it is running';
+      effects.restart = t`the other nodes consider this node offline although it is running`;
       return;
     }
     if (!isOnline(self)) return;
     if (this.state === 'catchingUp')
-      this.take({ type: 'CAUGHT_UP' }, 'this node has the current cluster state', effects);
+      this.take({ type: 'CAUGHT_UP' }, t`this node has the current cluster state`, effects);
     const isDc = state.dc === name;
     if (isDc && this.state === 'member') {
-      this.take({ type: 'BECAME_DC' }, 'this node is the DC, because it has been online longest', effects);
+      this.take({ type: 'BECAME_DC' }, t`this node is the DC, because it has been online longest`, effects);
     } else if (!isDc && this.state === 'dc') {
-      this.take({ type: 'REPLACED_AS_DC' }, `${state.dc ?? 'no node'} is the DC`, effects);
+      this.take(
+        { type: 'REPLACED_AS_DC' },
+        state.dc === null ? t`no node is the DC` : t`${state.dc} is the DC`,
+        effects,
+      );
     }
   }
 

@@ -12,6 +12,8 @@
  *
  * With a witness, the manager gives an *order* at run time. It adds one condition: the peer must answer heartbeats.
  */
+
+import { t } from '@nyx/foundation';
 import type { GuardTerms, WatchdogView } from '../../contract.ts';
 
 /** Number of health checks, and therefore feeds, per watchdog timeout. */
@@ -151,7 +153,7 @@ export class WatchdogCore {
   view(nowMs: number): WatchdogView {
     if (this.#timeoutMs === null) {
       const isWaiting = this.#unusableFor === null && this.#starvedFor !== null;
-      const reason = this.#unusableFor ?? this.#starvedFor ?? 'the watchdog device has not been opened yet';
+      const reason = this.#unusableFor ?? this.#starvedFor ?? t`the watchdog device has not been opened yet`;
       return { state: isWaiting ? 'starved' : 'unusable', timeoutMs: null, reason, fedMsAgo: null };
     }
     const state = this.#starvedFor === null ? 'fed' : 'starved';
@@ -225,27 +227,27 @@ export class WatchdogCore {
   }
 
   #reasonUnderOrder(order: WatchdogOrder, facts: WatchdogFacts, nowMs: number): string | null {
-    if (order.isReset) return 'the cluster has ordered this node to fence itself';
+    if (order.isReset) return t`the cluster has ordered this node to fence itself`;
     const [failed] = facts.unhealthy;
     if (failed && nowMs - (this.#healthyAtMs ?? nowMs) > RECOVERY_MS)
-      return `${failed.name} has not recovered: ${failed.reason}`;
+      return t`${failed.name} has not recovered: ${failed.reason}`;
     const isAnswered = (facts.peerAnsweredMs ?? Number.POSITIVE_INFINITY) <= order.detectionMs;
-    return isAnswered ? null : 'the peer does not answer heartbeats';
+    return isAnswered ? null : t`the peer does not answer heartbeats`;
   }
 
   #configuredReason(facts: WatchdogFacts, nowMs: number): string | null {
     const [failed] = facts.unhealthy;
-    if (failed) return `${failed.name} is unhealthy: ${failed.reason}`;
+    if (failed) return t`${failed.name} is unhealthy: ${failed.reason}`;
     if (!this.#hasBeenQuorate || !facts.runsResources) return null;
     const formingMs = nowMs - (this.#operationalAtMs ?? nowMs);
     if (formingMs > Math.max(FORMING_MS_MIN, FORMING_DETECTIONS * this.#detectionMs)) {
-      return `this node has been unable to form a membership ring for ${Math.round(formingMs)} ms`;
+      return t`this node has been unable to form a membership ring for ${Math.round(formingMs)} ms`;
     }
-    if (!facts.quorate) return 'this node runs resources and has lost quorum';
+    if (!facts.quorate) return t`this node runs resources and has lost quorum`;
     if (facts.twoNode || facts.answeredMs <= this.#detectionMs) return null;
     return Number.isFinite(facts.answeredMs)
-      ? `this node runs resources and has had no reply from a quorum of nodes for ${Math.round(facts.answeredMs)} ms`
-      : 'this node runs resources and has had no reply from a quorum of nodes yet';
+      ? t`this node runs resources and has had no reply from a quorum of nodes for ${Math.round(facts.answeredMs)} ms`
+      : t`this node runs resources and has had no reply from a quorum of nodes yet`;
   }
 }
 

@@ -4,7 +4,7 @@
  * session must be verified, unless it is a handshake message. Dropped datagrams are counted by reason, and reported if
  * an operator must act.
  */
-import type { NodeId } from '@nyx/foundation';
+import { type NodeId, t } from '@nyx/foundation';
 import {
   DATAGRAM_FORMAT,
   type DatagramHeader,
@@ -73,25 +73,25 @@ export class DatagramAdmission {
     const { link, sourceAddress, bytes, nowMs } = datagram;
     const peer = this.#options.peerAt(link, sourceAddress);
     if (!peer) {
-      const words = "the sender's address is not in the node list";
+      const words = t`the sender's address is not in the node list`;
       return rejection(this.#options.ledger.refuseAddress('unlisted-address', sourceAddress, words, nowMs));
     }
     const reading = decodeHeader(bytes);
     if (!reading.ok) return this.#refuse(reading.reason, peer, describeUnreadable(reading), datagram);
     const { header } = reading;
     if (!isSameTag(header.clusterTag, this.#keyring.clusterTag)) {
-      return this.#refuse('other-cluster', peer, 'the peer belongs to a cluster with a different name', datagram);
+      return this.#refuse('other-cluster', peer, t`the peer belongs to a cluster with a different name`, datagram);
     }
     if (header.sender !== peer.id) {
-      const words = `the sender claims to be node ${header.sender}, but its address belongs to ${peer.node.name}`;
+      const words = t`the sender claims to be node ${header.sender}, but its address belongs to ${peer.node.name}`;
       return this.#refuse('wrong-sender', peer, words, datagram);
     }
     if (header.recipient !== this.#options.self) {
-      const words = `the peer's datagrams are addressed to node ${header.recipient}, but this is node ${this.#options.self}`;
+      const words = t`the peer's datagrams are addressed to node ${header.recipient}, but this is node ${this.#options.self}`;
       return this.#refuse('wrong-recipient', peer, words, datagram);
     }
     if (header.link !== link) {
-      const words = `the peer's datagrams for link ${header.link} arrive on link ${link}`;
+      const words = t`the peer's datagrams for link ${header.link} arrive on link ${link}`;
       return this.#refuse('wrong-link', peer, words, datagram);
     }
     if (!this.#keyring.keyIds.includes(header.keyId)) return this.#refuseUnknownKey(peer, header, datagram);
@@ -109,7 +109,7 @@ export class DatagramAdmission {
     const sealed = bytes.subarray(HEADER_BYTES);
     const opened = key.open(nonceOf(header.counter), bytes.subarray(0, HEADER_BYTES), sealed);
     if (!opened) {
-      const words = "the peer's datagrams fail authentication, so they are corrupted or forged";
+      const words = t`the peer's datagrams fail authentication, so they are corrupted or forged`;
       return this.#refuse('not-authentic', peer, words, datagram);
     }
     window?.mark(header.counter);
@@ -148,7 +148,7 @@ export class DatagramAdmission {
    * another hello, because it would otherwise stay unreachable and be fenced.
    */
   #refuseUnknownKey(peer: PeerLinks, header: DatagramHeader, datagram: ArrivedDatagram): Rejection {
-    const words = `the peer uses cluster key ${header.keyId}, but this node has ${this.#keyring.keyIds.join(' and ')}`;
+    const words = t`the peer uses cluster key ${header.keyId}, but this node has ${this.#keyring.keyIds.join(' and ')}`;
     const { accepted } = peer.handshake;
     const isAccepted = accepted !== null && isSameSession(accepted.session, header.session);
     return { ...this.#refuse('unknown-key', peer, words, datagram), wantsHello: isAccepted ? peer : null };
@@ -164,7 +164,7 @@ export class DatagramAdmission {
     const { ledger } = this.#options;
     const { name } = peer.node;
     if (!peer.isReachable) return rejection(ledger.refuseClaimedPeer(reason, name, words, nowMs));
-    const forged = `${name} has this address and is connected, so the datagrams are probably forged or corrupted`;
+    const forged = t`${name} has this address and is connected, so the datagrams are probably forged or corrupted`;
     return rejection(ledger.refuseAddress(reason, sourceAddress, forged, nowMs));
   }
 }
@@ -175,8 +175,8 @@ const rejection = (trace: LinksTrace | null): Rejection => ({ admitted: false, t
 
 const describeUnreadable = ({ reason, format }: { readonly reason: DropReason; readonly format: number }): string =>
   reason === 'unknown-format'
-    ? `the peer uses datagram format ${format}, but this node supports format ${DATAGRAM_FORMAT}`
-    : "the sender's datagrams are truncated or are not Nyx datagrams";
+    ? t`the peer uses datagram format ${format}, but this node supports format ${DATAGRAM_FORMAT}`
+    : t`the sender's datagrams are truncated or are not Nyx datagrams`;
 
 export function isSameSession(a: Uint8Array, b: Uint8Array): boolean {
   for (let index = 0; index < a.length; index += 1) if (a[index] !== b[index]) return false;

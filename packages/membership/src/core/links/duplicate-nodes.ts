@@ -5,7 +5,7 @@
  * node that send new, authentic datagrams during the same period belong to two hosts. The finding is only reported: an
  * attacker could cause it by replaying a recorded session. See `docs/internals/membership/protection.md`.
  */
-import type { NodeName } from '@nyx/foundation';
+import { type NodeName, t } from '@nyx/foundation';
 import type { RefusedPeer } from '../../contract.ts';
 import { type DatagramHeader, decodeHeader, HEADER_BYTES, nonceOf } from '../protection/datagram-header.ts';
 import { type ArrivedDatagram, isSameSession } from './admission.ts';
@@ -95,8 +95,8 @@ export class DuplicateNodes {
     if (overlapping.length === 0) return null;
     const addresses = [...new Set(overlapping.map(({ address }) => address))].sort();
     return addresses.length === 1
-      ? `two hosts run as the node ${name}, both with the address ${addresses[0]}`
-      : `two hosts run as the node ${name}, with the addresses ${addresses.join(' and ')}`;
+      ? t`two hosts run as the node ${name}, both with the address ${addresses[0]}`
+      : t`two hosts run as the node ${name}, with the addresses ${addresses.join(' and ')}`;
   }
 
   #isAuthentic(header: DatagramHeader, { bytes, nowMs }: ArrivedDatagram): boolean {

@@ -6,7 +6,7 @@
  * frame. It reports reachability to the ring, which decides membership. See `docs/internals/membership/links.md` and
  * `docs/internals/membership/protection.md`.
  */
-import { assert, assertNever, type Incarnation, type NodeId, type Random } from '@nyx/foundation';
+import { assert, assertNever, type Incarnation, type NodeId, type Random, t } from '@nyx/foundation';
 import type { Keyring } from '../protection/keyring.ts';
 import { type ArrivedDatagram, DatagramAdmission } from './admission.ts';
 import { ConflictingPeers } from './conflicting-peers.ts';
@@ -282,7 +282,7 @@ export class LinksCore {
         this.#admit(peer, nowMs);
         break;
       case 'format-refused': {
-        const words = `the peer uses only unsupported datagram formats (${outcome.formats.join(', ')})`;
+        const words = t`the peer uses only unsupported datagram formats (${outcome.formats.join(', ')})`;
         this.#traceIfAny(this.#ledger.refuse('format-refused', peer.node.name, words, nowMs));
         break;
       }

@@ -4,6 +4,7 @@
  * Nodes with different node lists or quorum settings cannot safely form a ring. They reject each other, and both report which
  * settings differ.
  */
+import { t } from '@nyx/foundation';
 
 const DIFFERENCES_SHOWN = 3;
 
@@ -14,7 +15,7 @@ export function settingsText(settings: Readonly<Record<string, string>>): string
 }
 
 /** Rejection reason for a peer that does not list this node. */
-export const NOT_LISTED_REASON = 'the peer does not have this node in its node list';
+export const NOT_LISTED_REASON = t`the peer does not have this node in its node list`;
 
 /** Returns one sentence with both values of each differing setting, or an empty string if none differs. */
 export function describeDifferences(
@@ -26,8 +27,8 @@ export function describeDifferences(
   const differing = names.filter((name) => own[name] !== other.get(name));
   const described = differing
     .slice(0, DIFFERENCES_SHOWN)
-    .map((name) => `${name} is ${own[name] ?? 'not set'} here and ${other.get(name) ?? 'not set'} on ${otherName}`);
+    .map((name) => t`${name} is ${own[name] ?? 'not set'} here and ${other.get(name) ?? 'not set'} on ${otherName}`);
   if (differing.length > DIFFERENCES_SHOWN)
-    described.push(`and ${differing.length - DIFFERENCES_SHOWN} more settings differ`);
+    described.push(t`and ${differing.length - DIFFERENCES_SHOWN} more settings differ`);
   return described.join('; ');
 }

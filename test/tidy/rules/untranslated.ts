@@ -1,0 +1,53 @@
+/** Rejects English text without the `t` tag in the code whose messages reach the console or an alert. */
+import { isNode, isTest, type RepositoryFile, type SourceFile, type SyntaxNode, walk } from '../source-file.ts';
+import type { Violation } from '../violation.ts';
+
+const TRANSLATED = /^packages\/(SCOPE)/;
+
+/** Three words in a row, or two next to a value. `_` stands for a value. */
+const PROSE = /[a-z_]+[,:;]? [a-z]+[,:;]? [a-z_]|[a-z]+ _ [a-z]/i;
+const COMMAND = /^(nyxctl|systemctl|journalctl|drbdadm|apt|ip|chmod|chown) /;
+
+/** Calls whose text is for developers, for the log or for the OpenAPI document. */
+const ENGLISH_CALL = /^(assert\w*|invariant|Error|guard|raise|change|adoptState|log|createMachine)$/;
+const ENGLISH_KEY = /^(description|schema)$/;
+
+const nameOf = (node: unknown): string => (isNode(node) ? String(node.name ?? nameOf(node.property)) : '');
+
+function textOf({ type, value, quasis }: SyntaxNode): string {
+  if (type === 'TemplateLiteral')
+    return (quasis as { value: { raw: string } }[]).map(({ value }) => value.raw).join('_');
+  return type === 'Literal' && typeof value === 'string' ? value : '';
+}
+
+interface Prose {
+  readonly node: SyntaxNode;
+  readonly text: string;
+  readonly isTagged: boolean;
+}
+
+/** Returns the literals that are English text for operators. */
+export function proseIn({ root }: SourceFile): readonly Prose[] {
+  const found: Prose[] = [];
+  const exempt = new Set<SyntaxNode | null>();
+  walk(root, (node, parent) => {
+    const isInExempt = exempt.has(parent) && !node.type.endsWith('FunctionExpression');
+    if (isInExempt || ENGLISH_CALL.test(nameOf(node.callee)) || ENGLISH_KEY.test(nameOf(node.key))) exempt.add(node);
+    const text = textOf(node);
+    if (!exempt.has(node) && PROSE.test(text)) found.push({ node, text, isTagged: nameOf(parent?.tag) === 't' });
+  });
+  return found;
+}
+
+export function untranslated({ path, source }: RepositoryFile): readonly Violation[] {
+  if (!source || isTest(path) || !TRANSLATED.test(path)) return [];
+  return proseIn(source)
+    .filter(({ text, isTagged }) => !isTagged && !COMMAND.test(text))
+    .map(({ node, text }) => ({
+      path,
+      line: source.lineAt(node.start),
+      rule: 'untranslated',
+      message: `"${text}" would appear in English in every language`,
+      remedy: 'Tag the whole sentence with `t`, and run pnpm gen:messages.',
+    }));
+}
