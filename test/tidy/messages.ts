@@ -29,7 +29,7 @@ export function markedMessages(): readonly MarkedMessage[] {
     if (!source) continue;
     const functions: SyntaxNode[] = [];
     walk(source.root, (node) => {
-      if (/Function(Declaration|Expression)$/.test(node.type)) functions.push(node);
+      if (/Function(Declaration|Expression)$|^PropertyDefinition$/.test(node.type)) functions.push(node);
       if (node.type !== 'TaggedTemplateExpression' || (node.tag as SyntaxNode).name !== 't') return;
       const { quasis } = node.quasi as { quasis: readonly { value: { cooked: string } }[] };
       found.push({

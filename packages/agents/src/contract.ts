@@ -407,6 +407,8 @@ export type AlertAddress =
 export interface AlertDelivery {
   readonly address: AlertAddress;
   readonly payload: AlertPayload;
+  /** Renders messages in the recipient's language. It is passed in so that `nyxctl` bundles no translations. */
+  readonly localize?: <Result>(render: () => Result) => Result;
   /** The timeout of the delivery attempt. */
   readonly timeoutMs: number;
 }

@@ -1,6 +1,7 @@
 import { chmodSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { inLanguage } from '@nyx/foundation/language';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { AlertAddress, AlertPayload, Delivery } from '../src/index.ts';
 import { AgentBed } from './agent-bed.ts';
@@ -50,6 +51,8 @@ const webhook = (): string => `http://127.0.0.1:${(server.address() as AddressIn
 const send = (address: AlertAddress, payload = PAYLOAD): Promise<Delivery> =>
   bed.agents({ mailProgram: bed.path('sendmail') }).alerts.send({ address, payload, timeoutMs: 20_000 });
 
+const decoded = (base64: string): string => Buffer.from(base64, 'base64').toString();
+
 const program = (script: string): Extract<AlertAddress, { to: 'ocf' }> => {
   const path = bed.initScript('alert', script);
   return { to: 'ocf', program: path, recipient: 'ops', parameters: { secret_key: 'opensesame' }, user: null };
@@ -91,15 +94,36 @@ test("sends mail through the host's sendmail and reports its errors", async () =
   bed.program('sendmail', `printf '%s\n' "$@" > ${bed.path('arguments')}; cat > ${bed.path('mail')}`);
   expect(await send({ to: 'mail', recipients })).toEqual({ delivered: true });
   expect(bed.read('arguments').trim().split('\n')).toEqual(['-i', '--', ...recipients]);
-  const [head = '', body] = bed.read('mail').split('\n\n');
+  const [head = '', body = ''] = bed.read('mail').split('\n\n');
   expect(head.split('\n')).toContain('To: root, ops@example.org');
   // The dash in the text is not ASCII, so the header must be encoded.
   expect(head).toMatch(/^[\x20-\x7e\n]*$/);
-  expect(body).toBe(PAYLOAD.text);
+  expect(decoded(body).split('\r\n')[0]).toBe(PAYLOAD.text);
   bed.program('sendmail', 'echo "sendmail: fatal: the queue is full" >&2; exit 75');
   expect(await send({ to: 'mail', recipients })).toMatchObject({
     reason: expect.stringContaining('the queue is full'),
   });
+});
+
+test("writes the text, title and subject in the recipient's language, in a mail that is safe for 7-bit relays", async () => {
+  const payload = { ...PAYLOAD, text: 'fencing of nyx-primary using power-primary failed: Unable to connect' };
+  const text = 'power-primary による nyx-primary のフェンシングに失敗しました: Unable to connect';
+  const { alerts } = bed.agents({ mailProgram: bed.path('sendmail') });
+  const sendJapanese = (address: AlertAddress) =>
+    alerts.send({ address, payload, timeoutMs: 20_000, localize: (render) => inLanguage('ja', render) });
+  await sendJapanese({ to: 'webhook', webhook: webhook() });
+  await sendJapanese({ to: 'mattermost', webhook: webhook() });
+  expect(posts).toMatchObject([
+    { ...payload, text },
+    { attachments: [{ title: 'Nyx: フェンシング', text: `nyx: ${text} (イベント 812)` }] },
+  ]);
+  bed.program('sendmail', `cat > ${bed.path('mail')}`);
+  await sendJapanese({ to: 'mail', recipients: ['root'] });
+  expect(bed.read('mail')).toMatch(/^([\x20-\x7e]{0,76}\n)+$/);
+  const [head = '', body = ''] = bed.read('mail').split('\n\n');
+  const subject = [...head.matchAll(/=\?UTF-8\?B\?(.*)\?=/g)].map(([, word = '']) => decoded(word)).join('');
+  expect(subject).toBe(`Nyx nyx: フェンシング: ${text}`);
+  expect(decoded(body)).toContain(`${text}\r\n\r\nクラスタ: nyx\r\n`);
 });
 
 test('passes the event and the parameters to an alert agent in its environment', async () => {

@@ -3,8 +3,10 @@
  *
  * Follows Mattermost's incoming webhook format: a JSON object sent by POST.
  */
+
+import { t } from '@nyx/foundation';
 import type { AlertPayload } from '../contract.ts';
-import { isSelfExplanatory } from '../core/self-explanatory-alert.ts';
+import { alertLabel } from '../core/alert-label.ts';
 
 /** The fields of an incoming webhook that Nyx uses. */
 export interface MattermostPost {
@@ -42,9 +44,9 @@ function colourOf({ kind, event }: AlertPayload): string {
 }
 
 export function mattermostAlert(payload: AlertPayload): MattermostPost {
-  const isPlain = isSelfExplanatory(payload);
-  const title = isPlain ? payload.cluster : `Nyx: ${payload.kind}`;
-  const text = isPlain ? payload.text : `${payload.cluster}: ${payload.text} (event ${payload.seq})`;
+  const label = alertLabel(payload);
+  const title = label === null ? payload.cluster : `Nyx: ${label}`;
+  const text = label === null ? payload.text : t`${payload.cluster}: ${payload.text} (event ${payload.seq})`;
   return {
     username: 'Nyx',
     attachments: [{ fallback: `${title}: ${text}`, color: colourOf(payload), title, text, fields: [] }],

@@ -64,7 +64,7 @@ export function stateHazards(unit: Unit): readonly UnitHazard[] {
   const script = unit('SourcePath');
   if (script.includes('/init.d/')) {
     const message = t`${name} is generated from ${script} and has no main process, so Nyx cannot detect a failure of the service`;
-    const remedy = t`Use the agent lsb:${script.split('/').at(-1)}, which runs the script's own status check and watches its processes.`;
+    const remedy = t`Use the agent lsb:${script.split('/').at(-1) ?? script}, which runs the script's own status check and watches its processes.`;
     return [{ code, message, remedy }];
   }
   const message = t`${name} has RemainAfterExit=yes and stays active after its processes exit, so Nyx cannot detect a failure of the service`;

@@ -1,5 +1,5 @@
 /** Delivers alerts from this host through HTTP, sendmail or an alert agent. */
-import { embeddedSecretValues, type Log, t } from '@nyx/foundation';
+import { embeddedSecretValues, inEnglish, type Log, t, translated } from '@nyx/foundation';
 import { mattermostAlert } from '../builtin/mattermost-alert.ts';
 import { isWebhookAddress, postJson } from '../builtin/post-json.ts';
 import type { AlertAddress, AlertDelivery, AlertPayload, AlertSender, Delivery } from '../contract.ts';
@@ -35,21 +35,29 @@ export class HostAlertSender implements AlertSender {
     this.#mailProgram = mailProgram;
   }
 
-  async send({ address, payload, timeoutMs }: AlertDelivery): Promise<Delivery> {
+  async send({ address, payload: english, localize = inEnglish, timeoutMs }: AlertDelivery): Promise<Delivery> {
+    const payload = { ...english, text: localize(() => translated(english.text)) };
     switch (address.to) {
       case 'mattermost':
-        return postJson(address.webhook, mattermostAlert(payload), timeoutMs);
+        return postJson(
+          address.webhook,
+          localize(() => mattermostAlert(payload)),
+          timeoutMs,
+        );
       case 'webhook':
         return postJson(address.webhook, payload, timeoutMs);
       case 'mail':
-        return this.#mail(address.recipients, payload, timeoutMs);
+        return this.#mail(
+          address.recipients,
+          localize(() => alertMail(payload, address.recipients)),
+          timeoutMs,
+        );
       case 'ocf':
         return this.#runAlertAgent(address, payload, timeoutMs);
     }
   }
 
-  async #mail(recipients: readonly string[], payload: AlertPayload, timeoutMs: number): Promise<Delivery> {
-    const input = alertMail(payload, recipients);
+  async #mail(recipients: readonly string[], input: string, timeoutMs: number): Promise<Delivery> {
     const args = ['-i', '--', ...recipients];
     const environment = agentBaseEnvironment({});
     const outcome = await this.#run({ file: this.#mailProgram, args, environment, input, timeoutMs });
@@ -130,7 +138,7 @@ function failure(program: string, { end }: AgentProcessOutcome, errorLine: strin
       : end.kind === 'not-started'
         ? t`${program} could not be started: ${end.reason}`
         : end.kind === 'timed-out'
-          ? t`${program} timed out`
+          ? t`${program} did not finish in time`
           : t`${program} was killed by a signal`;
-  return `${how}${errorLine === '' ? '' : `: ${errorLine}`}`;
+  return errorLine === '' ? how : t`${how}: ${errorLine}`;
 }

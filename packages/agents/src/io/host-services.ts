@@ -9,7 +9,7 @@ import { runs, type UnitState, unusable } from '../core/unit-state.ts';
 import { findInitScript, isInitScriptEnabled, listInitScripts } from './agent-files.ts';
 import type { AgentProcessContext } from './agent-process.ts';
 import { HostCommands } from './host-commands.ts';
-import { isSystemdHost, NO_SYSTEMD, SystemdUnits } from './systemd-units.ts';
+import { isSystemdHost, noSystemdReason, SystemdUnits } from './systemd-units.ts';
 import { readUnitFacts } from './unit-facts.ts';
 
 const TIMEOUT_MS = 30_000;
@@ -43,7 +43,7 @@ export class HostServices {
     const state = states?.[0] ?? null;
     const isScript = name.class === 'service' && (state === null || state.loadState === 'not-found');
     if (isScript) return this.#scriptMetadata(agent, type);
-    const missing = state === null ? NO_SYSTEMD : unusable(unit, state);
+    const missing = state === null ? noSystemdReason() : unusable(unit, state);
     if (state === null || missing !== null) return notInstalled(agent, missing);
     const isGenerated = state.fileState === 'generated';
     // `systemctl disable` does not undo `enabled-runtime`. The unit's hazards name the unit that starts it.
@@ -54,7 +54,7 @@ export class HostServices {
   async #scriptMetadata(agent: string, script: string): Promise<AgentMetadata | NyxError> {
     const file = await findInitScript(this.#initScripts, script);
     if ('missing' in file) return notInstalled(agent, file.missing);
-    const command = (await isSystemdHost()) ? `systemctl disable ${script}` : t`update-rc.d ${script} disable`;
+    const command = (await isSystemdHost()) ? `systemctl disable ${script}` : `update-rc.d ${script} disable`;
     return scriptMetadata(script, (await this.#isEnabled(script)) ? command : null);
   }
 

@@ -203,10 +203,10 @@ export class NodeFenceExecutor implements FenceExecutor {
   #log(request: FenceRequest, result: Ending, succeeded: boolean, durationMs: number): void {
     const { device, agent, action, target, operationId } = request;
     const of = target === undefined ? '' : ` of ${target}`;
-    const message = succeeded
-      ? t`fencing action ${action}${of} by ${device} succeeded`
-      : t`fencing action ${action}${of} by ${device} failed: ${result.exitReason}`;
-    this.#parts.log.log(succeeded ? 'info' : 'error', message, {
+    const logLine = succeeded
+      ? `fencing action ${action}${of} by ${device} succeeded`
+      : `fencing action ${action}${of} by ${device} failed: ${result.exitReason}`;
+    this.#parts.log.log(succeeded ? 'info' : 'error', logLine, {
       device,
       agent,
       action,

@@ -33,7 +33,7 @@ import { controlGroupHierarchy } from './control-group-root.ts';
 import { HostCommands, Interrupted } from './host-commands.ts';
 import { OPERATION_MARKER, type OperationRecords, RecordNotWritten } from './operation-records.ts';
 import { afterEarlierSteps, describeEnd } from './program-class.ts';
-import { isSystemdHost, NO_SYSTEMD, SystemdTimeout, SystemdUnits } from './systemd-units.ts';
+import { isSystemdHost, noSystemdReason, SystemdTimeout, SystemdUnits } from './systemd-units.ts';
 
 /** The timeout for removing a unit's drop-in file, which happens in the background. */
 const RELEASE_TIMEOUT_MS = 60_000;
@@ -85,7 +85,7 @@ export class SystemdClass implements ResourceAgentClass {
     let isCancelled = false;
     const execute = async (): Promise<RunOutcome> => {
       if (!(await isSystemdHost()))
-        return withoutRun('not-installed', NO_SYSTEMD, startedAtMs, 'NYX_AGENT_NOT_INSTALLED');
+        return withoutRun('not-installed', noSystemdReason(), startedAtMs, 'NYX_AGENT_NOT_INSTALLED');
       const record = this.#records.begin(request);
       try {
         const environment = { [OPERATION_MARKER]: record.marker };

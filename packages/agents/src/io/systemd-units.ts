@@ -29,7 +29,7 @@ const exists = (path: string): Promise<boolean> =>
 /** True if the host was booted with systemd, using the same check as sd_booted(3). */
 export const isSystemdHost = (): Promise<boolean> => exists('/run/systemd/system');
 
-export const NO_SYSTEMD = t`systemd is not running on this host`;
+export const noSystemdReason = (): string => t`systemd is not running on this host`;
 
 const POLL_MS = 100;
 /** How long a unit may stay stopped for a package upgrade before the cluster starts it again. */

@@ -27,6 +27,6 @@ export interface Authenticator {
 
 /** Names a principal in the event log. A token is never mistaken for the user who has the same name. */
 export const describePrincipal = ({ user, credential: { kind, id } }: Principal): string =>
-  kind === 'token' || kind === 'invitation' ? t`${user} with ${kind} ${id}` : user;
+  kind === 'token' ? t`${user} with token ${id}` : kind === 'invitation' ? t`${user} with invitation ${id}` : user;
 
 export const requesterOf = (principal: Principal): Requester => ({ by: describePrincipal(principal), reason: '' });

@@ -11,7 +11,7 @@ import { describePrincipal, type Principal } from './principal.ts';
 import { PUBLIC_ROUTES } from './public-routes.ts';
 
 /** The lowest role that may call a route, or the kind of credential that the route takes instead. */
-export type Access = UserRole | 'public' | 'authenticated' | 'invitation' | 'viewer-or-peer';
+export type Access = UserRole | 'public' | 'authenticated' | 'invitation' | 'viewer or peer';
 
 export const ROUTE_TABLE: Readonly<Record<string, Access>> = {
   ...Object.fromEntries(PUBLIC_ROUTES.map((route) => [route, 'public'])),
@@ -20,8 +20,8 @@ export const ROUTE_TABLE: Readonly<Record<string, Access>> = {
   'POST /api/v1/join/preview': 'invitation',
   'POST /api/v1/join': 'invitation',
 
-  'GET /api/v1/status': 'viewer-or-peer',
-  'GET /api/v1/certificate': 'viewer-or-peer',
+  'GET /api/v1/status': 'viewer or peer',
+  'GET /api/v1/certificate': 'viewer or peer',
 
   'GET /metrics': 'viewer',
   'GET /api/v1/live': 'viewer',
@@ -124,8 +124,8 @@ export function authorize(principal: Principal, access: Access): void {
         : t`An invitation can only be used to join the cluster.`;
     throw new NyxError('NYX_API_FORBIDDEN', detail, { remedy: t`Join with: nyxctl join ADDRESS` });
   }
-  if (access === 'viewer-or-peer' && credential.kind === 'node') return;
-  const needed = access === 'viewer-or-peer' ? 'viewer' : access;
+  if (access === 'viewer or peer' && credential.kind === 'node') return;
+  const needed = access === 'viewer or peer' ? 'viewer' : access;
   if (hasRole(role, needed)) return;
   throw new NyxError(
     'NYX_API_FORBIDDEN',

@@ -31,7 +31,7 @@ const ANONYMOUS_TIMEOUT_MS = 5000;
 const HEALTH_CHECK_TIMEOUT_MS = 2000;
 
 /** The name under which all requests share one memory limit until their tokens are verified. */
-const UNVERIFIED = t`the group of unverified clients`;
+const unverifiedClients = (): string => t`the group of unverified clients`;
 
 type Carrier = Pick<Duplex, 'destroyed' | 'destroy'>;
 
@@ -141,7 +141,7 @@ export class Exchanges {
     const { request, response } = exchange;
     const known = this.#upstream.knownCaller(request);
     // Read during the verification. A paused HTTP/2 request would retain the whole buffer behind each of its chunks.
-    const body = this.#bodies.read(request, response, known?.name ?? UNVERIFIED);
+    const body = this.#bodies.read(request, response, known?.name ?? unverifiedClients());
     // A refused body is reported after the verification, so that the client's next attempt counts as verified.
     body.catch(() => {});
     const caller = known ?? (await this.#upstream.verify(exchange));

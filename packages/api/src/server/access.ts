@@ -27,7 +27,7 @@ declare module 'fastify' {
   }
 }
 
-const LOCAL_USER = t`the local socket`;
+const localUser = (): string => t`the local socket`;
 const LOCAL_USER_LENGTH_MAX = 64;
 /** An event stream outlives the expiry of its credential by at most this time. */
 const EXPIRY_CHECK_MS = 5000;
@@ -59,7 +59,7 @@ function clientAddressOf({ headers }: FastifyRequest): string {
 }
 
 function localPrincipal({ headers }: FastifyRequest): Principal {
-  const user = printable(String(headers[CALLER_HEADER] ?? LOCAL_USER)).slice(0, LOCAL_USER_LENGTH_MAX);
+  const user = printable(String(headers[CALLER_HEADER] ?? localUser())).slice(0, LOCAL_USER_LENGTH_MAX);
   return { user, role: 'administrator', credential: { kind: 'socket', id: '' }, expires: null };
 }
 

@@ -5,7 +5,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { ApiClient } from '@nyx/api/client';
 import type { JournalEntry, StatusView } from '@nyx/crm/contract';
-import { listed, NyxError, printable } from '@nyx/foundation';
+import { listed, NyxError, printable, t } from '@nyx/foundation';
 import {
   SERVICE_ADDRESS_WORDS,
   type ServiceWatch,
@@ -186,9 +186,10 @@ async function agree(context: CommandContext, plan: Plan, options: GivenOptions)
 export function slowestPart(events: readonly JournalEntry[]): string {
   const parts = events.flatMap(({ kind, data, resource, node }): { readonly words: string; readonly ms: number }[] => {
     const ms = typeof data.durationMs === 'number' ? data.durationMs : 0;
-    if (kind === 'fencing-succeeded') return [{ words: `fencing ${node}`, ms }];
+    if (kind === 'fencing-succeeded') return [{ words: t`fencing ${node}`, ms }];
     if (kind !== 'operation-finished' || typeof data.operation !== 'string') return [];
-    return ['start', 'promote'].includes(data.operation) ? [{ words: `${data.operation} of ${resource}`, ms }] : [];
+    if (data.operation === 'start') return [{ words: t`start of ${resource}`, ms }];
+    return data.operation === 'promote' ? [{ words: t`promote of ${resource}`, ms }] : [];
   });
   const [slowest] = parts.toSorted((left, right) => right.ms - left.ms);
   return slowest === undefined ? '' : `${slowest.words}, ${spokenDuration(slowest.ms)}`;

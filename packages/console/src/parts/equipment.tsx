@@ -93,12 +93,7 @@ export function WitnessCard({ witness }: { readonly witness: WitnessStatus }) {
     <CardRow
       key={name}
       name={name}
-      detail={[
-        name === castingVote && t.castingVote,
-        problem && !reason.includes(problem) && problem,
-        watchdog?.driver,
-        watchdog?.error,
-      ]
+      detail={[name === castingVote && t.castingVote, problem, watchdog?.driver, watchdog?.error]
         .filter(Boolean)
         .join(' · ')}
     >

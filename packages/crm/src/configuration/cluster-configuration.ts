@@ -5,7 +5,7 @@
  * file, because that order breaks ties. Durations are in milliseconds. IDs and names are those in the file.
  */
 
-import type { NodeId, NodeName, ResourceId } from '@nyx/foundation';
+import type { MessageLanguage, NodeId, NodeName, ResourceId } from '@nyx/foundation';
 import type { LinkPolicy, MulticastOptions, TimingProfile } from '@nyx/membership';
 import type {
   Condition,
@@ -409,6 +409,8 @@ export interface AlertConfiguration {
   readonly id: string;
   readonly receiver: AlertRecipient;
   readonly events: readonly AlertEvent[];
+  /** Absent for English. */
+  readonly language?: MessageLanguage;
   /** The timeout for one delivery. */
   readonly timeoutMs: number;
 }

@@ -307,6 +307,7 @@ const toAlert = (id: string, value: NonNullable<DocumentValue['alerts']>[string]
   id,
   receiver: toReceiver(value),
   events: value.events ?? alertEvents(value.to),
+  ...(value.language && value.language !== 'en' ? { language: value.language } : {}),
   timeoutMs: orNull(value.timeout) ?? ALERT_TIMEOUT_MS,
 });
 

@@ -339,5 +339,6 @@ const alertEntry = (alert: AlertConfiguration): DocumentPart =>
   entries({
     ...receiverEntries(alert.receiver),
     events: alert.events.join() === alertEvents(alert.receiver.to).join() ? null : alert.events,
+    language: alert.language ?? null,
     timeout: durationUnless(ALERT_TIMEOUT_MS, alert.timeoutMs),
   });

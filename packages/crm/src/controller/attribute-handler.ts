@@ -14,10 +14,10 @@ import type { ClusterState } from './state/cluster-state.ts';
 
 const TIMER = 'attributes/';
 
-const NOT_IN_SYNC: Refusal = {
+const notInSync = (): Refusal => ({
   code: 'NYX_CLUSTER_NOT_READY',
   message: t`this node has not received the cluster state yet`,
-};
+});
 
 export class AttributeHandler {
   readonly #self: string;
@@ -37,7 +37,7 @@ export class AttributeHandler {
    */
   write(input: InputOf<'write-attributes'>, replica: Replica, effects: Effects): void {
     const { writeId, changes } = input;
-    const refusal = replica.inSync ? refusalByLimits(replica.state.agentAttributes, changes) : NOT_IN_SYNC;
+    const refusal = replica.inSync ? refusalByLimits(replica.state.agentAttributes, changes) : notInSync();
     if (refusal) effects.attributesWritten.push({ writeId, refusal });
     else effects.send.push({ type: 'attributes', writeId, changes: changes.map((change) => ({ ...change })) });
   }

@@ -22,13 +22,18 @@ export function gateReason(input: GateInput, gate: GateName, action: GraphAction
   return gate === 'authority' ? denialReason(input, startDenialOf(input, action) ?? 'no-quorum') : gateReasons()[gate];
 }
 
+function describeNodeAction({ kind, node }: GraphAction): string {
+  if (kind === 'shutdown') return t`shutdown of ${node}`;
+  return kind === 'fence' ? t`fence of ${node}` : t`${kind} action of ${node}`;
+}
+
 /** Returns one sentence for each held action. */
 export const heldActionSentences = (input: GateInput, held: GateResult['held']): readonly string[] =>
   held.map(({ action, gate }) => {
     const { kind, operation, recordedAs, node } = action;
     const subject =
       recordedAs === null
-        ? t`${kind} of ${node}`
+        ? describeNodeAction(action)
         : describeOperation(kind === 'probe' ? kind : operation, recordedAs, node);
     return t`The ${subject} is held back by the ${gate} gate: ${gateReason(input, gate, action)}.`;
   });

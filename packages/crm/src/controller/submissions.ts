@@ -10,6 +10,7 @@ import type { ClusterCommand, CommandAcceptance, CommandOutcome } from '../contr
 import { renderEvent } from '../reporting/catalog.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
 import type { Refusal } from '../reporting/refusals.ts';
+import { joinWithCommas } from '../reporting/template.ts';
 import { takeoverGap } from './alerts/takeover.ts';
 import { type Partition, wouldHaveQuorum } from './authority/authority.ts';
 import { isDurable } from './authority/durability.ts';
@@ -68,7 +69,7 @@ export function refusalBeforeSending(view: SubmissionView, command: ClusterComma
   if (command.type === 'standby' && !command.stopServices) {
     const names = namedNodes(configuration, command.nodes);
     if ('code' in names) return names;
-    return serviceStop(configured, names, t`with ${listed(names)} in standby`);
+    return serviceStop(configured, names, (outcome) => t`${outcome} with ${listed(names)} in standby`);
   }
   if (command.type === 'leave' && !command.stopServices)
     return peerRestartRefusal(view.state, self, view.epochMs) ?? leaveRefusal(configured, self);
@@ -127,12 +128,12 @@ function planAfterMove(view: ConfiguredView, model: ClusterModel, plan: Schedule
 
 /** Unlike a node in standby, a node that leaves also removes its vote. */
 function leaveRefusal(view: ConfiguredView, self: string): Refusal | null {
-  const refusal = serviceStop(view, [self], `without ${self}`);
+  const refusal = serviceStop(view, [self], (outcome) => t`${outcome} without ${self}`);
   const staying = view.state.nodes
     .filter((node) => node.condition === 'online' && node.name !== self)
     .map(({ name }) => name);
   if (refusal || wouldHaveQuorum(view.configuration, { voters: staying })) return refusal;
-  return serviceStop({ ...view, quorate: false }, [self], t`without the vote of ${self}`);
+  return serviceStop({ ...view, quorate: false }, [self], (outcome) => t`${outcome} without the vote of ${self}`);
 }
 
 /** Computes the failover gap again: the gaps in the state lag, and omit nodes that are needed only for their vote. */
@@ -149,7 +150,11 @@ function failoverTestRefusal(view: ConfiguredView, node: string): Refusal | null
 }
 
 /** Refuses to evacuate the nodes if a service would have no node left. `how` names the cause in the message. */
-function serviceStop(view: ConfiguredView, names: readonly string[], how: string): Refusal | null {
+function serviceStop(
+  view: ConfiguredView,
+  names: readonly string[],
+  under: (outcome: string) => string,
+): Refusal | null {
   const { state, configuration, quorate } = view;
   const attributes = { ...state.committed.attributes };
   for (const name of names) attributes[name] = { standby: true };
@@ -160,7 +165,7 @@ function serviceStop(view: ConfiguredView, names: readonly string[], how: string
   if (ended.length === 0) return null;
   return {
     code: 'NYX_CLUSTER_SERVICE_STOPS',
-    message: `${ended.join(', ')} ${how}`,
+    message: under(joinWithCommas(ended)),
   };
 }
 
@@ -235,7 +240,7 @@ export class Submissions {
       case 'ticket-written': {
         const { writeId, commandId } = consequence;
         const answerWithoutDisks = effectNotDurable({ summary: t`the ticket change` });
-        if (commandId === null) effects.attributesWritten.push({ writeId, refusal: TICKET_NOT_DURABLE });
+        if (commandId === null) effects.attributesWritten.push({ writeId, refusal: ticketNotDurable() });
         else this.#awaitDisks(commandId, { answer: { writeId }, answerWithoutDisks }, view);
         return;
       }
@@ -309,11 +314,11 @@ export class Submissions {
   abandon(cause: string | null, effects: Effects): void {
     for (const commandId of [...this.#open]) {
       if (commandId === cause) continue;
-      effects.replies.push({ commandId, refusal: OUTCOME_UNKNOWN });
+      effects.replies.push({ commandId, refusal: outcomeUnknown() });
       this.#open.delete(commandId);
     }
     for (const [commandId, request] of this.#unwritten)
-      if (commandId !== cause) reply(commandId, request, OUTCOME_UNKNOWN, effects);
+      if (commandId !== cause) reply(commandId, request, outcomeUnknown(), effects);
     this.#unwritten.clear();
   }
 
@@ -331,8 +336,8 @@ export class Submissions {
     if (!id.startsWith(DEADLINE_TIMER)) return;
     const commandId = id.slice(DEADLINE_TIMER.length);
     const request = this.#unwritten.get(commandId);
-    if (request) reply(commandId, request, OUTCOME_UNKNOWN, effects);
-    else if (this.#open.has(commandId)) effects.replies.push({ commandId, refusal: OUTCOME_UNKNOWN });
+    if (request) reply(commandId, request, outcomeUnknown(), effects);
+    else if (this.#open.has(commandId)) effects.replies.push({ commandId, refusal: outcomeUnknown() });
     for (const pending of [this.#deadlines, this.#open, this.#unwritten]) pending.delete(commandId);
   }
 
@@ -358,16 +363,16 @@ export class Submissions {
   }
 }
 
-const OUTCOME_UNKNOWN: Refusal = {
+const outcomeUnknown = (): Refusal => ({
   code: 'NYX_CLUSTER_OUTCOME_UNKNOWN',
   message: t`the cluster membership changed while the command was in progress, so its outcome is unknown`,
-};
+});
 
 /** The ticket change still applies in this partition, where it may stop resources that run without quorum. */
-const TICKET_NOT_DURABLE: Refusal = {
+const ticketNotDurable = (): Refusal => ({
   code: 'NYX_CLUSTER_NOT_DURABLE',
   message: t`the ticket was changed only in this partition, which cannot change the cluster; the change is lost if the other nodes continue without this partition`,
-};
+});
 
 const effectNotDurable = ({ summary }: Pick<CommandAcceptance, 'summary'>): Refusal => ({
   code: 'NYX_CLUSTER_NOT_DURABLE',

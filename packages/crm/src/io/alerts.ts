@@ -4,6 +4,7 @@
  */
 import type { AlertAddress, AlertPayload } from '@nyx/agents/contract';
 import type { Log, NyxErrorCode, WallClock } from '@nyx/foundation';
+import { inLanguage } from '@nyx/foundation/language';
 import type { AlertConfiguration, ParameterValue } from '../configuration/index.ts';
 import { AlertQueue, type QueuedAlert } from '../controller/alerts/alert-queue.ts';
 import type { AlertEffect } from '../controller/effects.ts';
@@ -111,13 +112,18 @@ async function addressesOf(
 /** Makes one delivery attempt. Resolves with the failure reason, or `null` on success. Never rejects. */
 export async function deliverAlert(
   { sender, resolveSecret }: Pick<AlertsOptions, 'sender' | 'resolveSecret'>,
-  { receiver, timeoutMs }: AlertConfiguration,
+  { receiver, language = 'en', timeoutMs }: AlertConfiguration,
   payload: AlertPayload,
 ): Promise<string | null> {
   try {
     let reason: string | null = null;
     for (const address of await addressesOf(receiver, resolveSecret)) {
-      const delivery = await sender.send({ address, payload, timeoutMs });
+      const delivery = await sender.send({
+        address,
+        payload,
+        timeoutMs,
+        localize: (render) => inLanguage(language, render),
+      });
       if (!delivery.delivered) reason ??= delivery.reason;
     }
     return reason;

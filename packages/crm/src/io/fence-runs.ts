@@ -31,7 +31,7 @@ interface Answer {
   readonly result: FenceResult | null;
 }
 
-const CANCELED = t`the fencing action was canceled`;
+const canceledReason = (): string => t`the fencing action was canceled`;
 
 export class FenceRuns {
   readonly #parts: FenceRunParts;
@@ -74,7 +74,7 @@ export class FenceRuns {
       durationMs += Math.max(0, ...answers.map((answer) => answer.durationMs));
       // A prompt failure does not stop the run: the agent may lack this action, and `off` would fail as promptly.
       if (run.isCanceled || durationMs > (query.respondWithinMs ?? Number.POSITIVE_INFINITY)) {
-        const failure = run.isCanceled ? CANCELED : answers.find(({ reason }) => reason !== '')?.reason;
+        const failure = run.isCanceled ? canceledReason() : answers.find(({ reason }) => reason !== '')?.reason;
         return { succeeded: false, reason: failure ?? '', durationMs, query: failure ? 'failed' : 'late' };
       }
       power = (['off', 'on'] as const).find((status) =>
@@ -99,7 +99,7 @@ export class FenceRuns {
     const { node, explain } = this.#parts;
     const answer = await this.#execute(run, use, node, 'status');
     const { result } = answer;
-    if (run.isCanceled || result?.status === 'cancelled') return { ...answer, reason: explain(CANCELED) };
+    if (run.isCanceled || result?.status === 'cancelled') return { ...answer, reason: explain(canceledReason()) };
     const isFenced = result?.succeeded && /^\s*status:\s*off\s*$/im.test(result.stdoutTail);
     const reason = isFenced
       ? t`${node} cannot fence other nodes because ${use.device} reports that it is fenced itself`
@@ -117,7 +117,7 @@ export class FenceRuns {
     const operationId = `fence-${target}-${run.number}-${use.device}-${action}`;
     try {
       const request = await requestTo(use, target);
-      if (run.isCanceled) return { reason: explain(CANCELED), durationMs: 0, result: null };
+      if (run.isCanceled) return { reason: explain(canceledReason()), durationMs: 0, result: null };
       run.operations.add(operationId);
       const result = await fencing.execute({ ...request, operationId, action });
       const { status, exitCode, exitReason } = result;

@@ -1,5 +1,5 @@
 /** Carries out the core's requests to the witness's store and to the watchdog, and answers each one exactly once. */
-import { isNyxError } from '@nyx/foundation';
+import { isNyxError, joinSentences, withPeriod } from '@nyx/foundation';
 import type { RingClient } from '@nyx/membership/client';
 import type { WitnessLocation } from '../configuration/witness-settings.ts';
 import type { InputBody } from '../controller/effects.ts';
@@ -49,7 +49,9 @@ export class WitnessRunner {
       return { kind: 'done' };
     } catch (error) {
       // The reason is embedded in sentences that have their own period.
-      const reason = isNyxError(error) ? `${error.message}. ${error.remedy.replace(/\.$/, '')}` : String(error);
+      const reason = isNyxError(error)
+        ? joinSentences([withPeriod(error.message), error.remedy]).replace(/\.$/, '')
+        : String(error);
       return { kind: 'failed', reason };
     }
   }

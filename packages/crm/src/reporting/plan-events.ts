@@ -3,6 +3,7 @@
 import { listed, t } from '@nyx/foundation';
 import { type Static, Type } from 'typebox';
 import { Count, Nullable, Text } from '../schema-parts.ts';
+import { describeOperation } from './resource-events.ts';
 import { event, joinWithCommas, type Names } from './template.ts';
 
 /** One change of a plan. `action` is a scheduler verb in lower case, or `unfence`. A fenced node is in `to`. */
@@ -43,7 +44,7 @@ function describeStep({ action, resource, from, to }: Static<typeof PlanStep>): 
     case 'demote':
       return t`demote ${resource} on ${to ?? from}`;
     default:
-      return t`${action} ${resource ?? ''} on ${to ?? from}`;
+      return describeOperation(action, resource ?? '', to ?? from);
   }
 }
 

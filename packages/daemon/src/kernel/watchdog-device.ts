@@ -13,6 +13,7 @@ import { closeSync, existsSync, readFileSync, readlinkSync, realpathSync, statSy
 import { basename } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { promisify } from 'node:util';
+import { t } from '@nyx/foundation';
 import { openDeviceForWriting } from '@nyx/foundation/files';
 import type { WatchdogDevice, WatchdogHost, WatchdogSettings } from '@nyx/membership';
 import { errorText } from './availability.ts';
@@ -54,9 +55,9 @@ export async function openWatchdogHost(runDirectory: string, isService: boolean)
       // A container or a test shares the kernel of a machine that it must not reset.
       const ownsKernel = isService && process.ppid === 1 && !isContained();
       if (path === '/dev/watchdog' && !existsSync(path) && ownsKernel) await loadSoftdog();
-      if (!existsSync(path)) throw new Error(`${path} does not exist`);
+      if (!existsSync(path)) throw new Error(t`${path} does not exist`);
       if (!isLabModel(path) && sysfsAttribute(path, 'nowayout') === '1')
-        throw new Error(`${path} could never be disarmed; load its driver with nowayout=0`);
+        throw new Error(t`${path} could never be disarmed; load its driver with nowayout=0`);
       await delay(KEEPER_EXIT_MS);
     },
   };
@@ -66,7 +67,7 @@ async function loadSoftdog(): Promise<void> {
   try {
     await promisify(execFile)('modprobe', ['softdog', 'nowayout=0', 'soft_noboot=0'], { timeout: MODPROBE_TIMEOUT_MS });
   } catch (cause) {
-    throw new Error(`this host has no watchdog, and softdog cannot be loaded (${errorText(cause).trim()})`, { cause });
+    throw new Error(t`this host has no watchdog, and softdog cannot be loaded (${errorText(cause).trim()})`, { cause });
   }
 }
 
@@ -88,7 +89,7 @@ class KernelWatchdog implements WatchdogDevice {
     const { path } = this;
     const isModel = isLabModel(path);
     // A regular file at this path (left by a stray shell redirection, for example) would never reset the host.
-    if (!isModel && !statSync(path).isCharacterDevice()) throw new Error(`${path} is not a character device`);
+    if (!isModel && !statSync(path).isCharacterDevice()) throw new Error(t`${path} is not a character device`);
     const inherited = this.#fd ?? this.#keeper?.take() ?? null;
     this.#fd = inherited ?? openDeviceForWriting(path);
     if (isModel) {
@@ -116,7 +117,7 @@ class KernelWatchdog implements WatchdogDevice {
   disarm(): void {
     if (this.#fd === null) return;
     if (this.#ioctl(WDIOC_SETOPTIONS, WDIOS_DISABLECARD) === null && this.#library?.lastError() === 'EBUSY')
-      throw new Error(`the driver of ${this.path} was loaded with nowayout`);
+      throw new Error(t`the driver of ${this.path} was loaded with nowayout`);
     this.#write('V');
     this.#keeper?.release();
     closeSync(this.#fd);
@@ -140,7 +141,7 @@ class KernelWatchdog implements WatchdogDevice {
       return sysfsAttribute(this.path, 'identity') ?? 'unknown';
     if ((support.readUInt32LE() & OPTION_MAGIC_CLOSE) === 0) {
       throw new Error(
-        `the driver of ${this.path} stops the watchdog whenever the device is closed, so the host would not be reset if nyxd crashes`,
+        t`the driver of ${this.path} stops the watchdog whenever the device is closed, so the host would not be reset if nyxd crashes`,
       );
     }
     return support.toString('latin1', IDENTITY_OFFSET).split('\0')[0] ?? '';
@@ -152,7 +153,7 @@ class KernelWatchdog implements WatchdogDevice {
     if (mayFeed()) this.#ioctl(WDIOC_SETTIMEOUT, this.#seconds);
     const seconds = this.#ioctl(WDIOC_GETTIMEOUT, 0) ?? Number(sysfsAttribute(this.path, 'timeout'));
     if (seconds > 0) return seconds * SECOND_MS;
-    throw new Error(`${this.path} does not report its timeout`);
+    throw new Error(t`${this.path} does not report its timeout`);
   }
 }
 

@@ -20,7 +20,6 @@ interface Reading<Result> {
   readonly foreignLength: number;
 }
 
-const PLACEHOLDER = /\{(\d+)\}/g;
 /** A name, or several with commas between them. */
 const NAMES = /^(\S+, )*\S*$/;
 /** A shorter template, such as `{0} failed`, could match any text if its values were not restricted. */
@@ -31,8 +30,16 @@ const TEXT_LENGTH_MAX = 4000;
 const STEPS_MAX = 20_000;
 const CACHED_TEXTS_MAX = 1000;
 
+/** Translations put spaces around a value, as a Latin name needs. Between two Japanese words, they are dropped. */
 const fill = (template: string, values: readonly string[]): string =>
-  template.replace(PLACEHOLDER, (_, index) => values[index] ?? '');
+  template.replace(/( ?)\{(\d+)\}( ?)/g, (match, before, index, after, offset) => {
+    const value = values[index] ?? '';
+    const gap = (space: string, left = '', right = ''): string =>
+      /^[\u3000-\u9fff]{2}$/.test(left + right) ? '' : space;
+    return (
+      gap(before, template[offset - 1], value[0]) + value + gap(after, value.at(-1), template[offset + match.length])
+    );
+  });
 
 const wordsOf = (text: string): string[] => text.toLowerCase().match(/[a-z]+/g) ?? [];
 

@@ -6,7 +6,7 @@
  * read after the previous feed returned. A stall can then delay at most one feed. Under the manager's order, a
  * kernel timer limits that delay.
  */
-import type { Log, MonotonicClock } from '@nyx/foundation';
+import { type Log, type MonotonicClock, t } from '@nyx/foundation';
 import type { GuardTerms, WatchdogGuarantee, WatchdogSettings, WatchdogView } from '../contract.ts';
 import { lateFeedsMs } from '../core/guard/guard-terms.ts';
 import { FEED_GRACE_MS, WatchdogCore, type WatchdogEffects, type WatchdogFacts } from '../core/guard/watchdog-core.ts';
@@ -97,16 +97,16 @@ export class Watchdog {
   /** See `WatchdogOrders` for this method, `disarm` and `reset`. Calls must not overlap. */
   async arm({ device, timeoutMs }: WatchdogSettings): Promise<WatchdogGuarantee> {
     const { host, store, detectionMs } = this.#owner;
-    if (!host) throw new Error('this ring process has no access to watchdog devices');
+    if (!host) throw new Error(t`this ring process has no access to watchdog devices`);
     const previous = this.#order;
     if (!previous) await host.prepare(device);
     this.#refuseAfterReset();
     store.refuseFailed(device);
     const order = previous ?? { device, timeoutMs, detectionMs, isReset: false };
     if (order.device !== device || order.timeoutMs !== timeoutMs)
-      throw new Error(`${order.device} is already armed with a timeout of ${order.timeoutMs} ms`);
+      throw new Error(t`${order.device} is already armed with a timeout of ${order.timeoutMs} ms`);
     if (this.#device && this.#device.path !== device)
-      throw new Error(`this node already uses the watchdog ${this.#device.path}`);
+      throw new Error(t`this node already uses the watchdog ${this.#device.path}`);
     this.#setOrder(order);
     this.#device ??= host.device(order);
     this.#check();
@@ -137,7 +137,7 @@ export class Watchdog {
 
   reset(isTest: boolean): void {
     const { store, log } = this.#owner;
-    if (!this.#order) throw new Error('the watchdog is not armed');
+    if (!this.#order) throw new Error(t`the watchdog is not armed`);
     if (this.#order.isReset) return;
     store.refuseFailed(this.#order.device);
     // The next ring process may not open the device, so it could not learn the timeout that the driver uses.
@@ -170,8 +170,8 @@ export class Watchdog {
   }
 
   #refuseAfterReset(): void {
-    if (this.#order?.isReset) throw new Error('the watchdog is about to reset this host');
-    if (this.#ending.signal.aborted) throw new Error('the ring process is exiting');
+    if (this.#order?.isReset) throw new Error(t`the watchdog is about to reset this host`);
+    if (this.#ending.signal.aborted) throw new Error(t`the ring process is exiting`);
   }
 
   #setOrder(order: StoredOrder): void {

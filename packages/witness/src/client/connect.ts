@@ -29,7 +29,7 @@ function verify(socket: TLSSocket, { fingerprint }: StoreLocation): void {
   if (fingerprint === null ? socket.authorized : found === digitsOf(fingerprint)) return;
   const message =
     fingerprint === null
-      ? t`the certificate of the witness is not trusted (${socket.authorizationError})`
+      ? t`the certificate of the witness is not trusted (${String(socket.authorizationError)})`
       : t`the certificate of the witness has the unexpected fingerprint ${found}`;
   throw new NyxError('NYX_WITNESS_UNTRUSTED', message, { data: { fingerprint: found } });
 }

@@ -27,7 +27,7 @@ export function openWitness(location: StoreLocation, credentials: string | null)
   const unreachable = (detail: string): NyxError =>
     new NyxError('NYX_WITNESS_UNREACHABLE', t`the witness at ${connections.host} is unreachable (${detail})`);
   const connectionError = ({ code, name, syscall }: NodeJS.ErrnoException): NyxError =>
-    unreachable(syscall === 'getaddrinfo' ? t`its host name cannot be resolved: ${code}` : (code ?? name));
+    unreachable(syscall === 'getaddrinfo' ? t`its host name cannot be resolved: ${code ?? name}` : (code ?? name));
   const limited = <Result>(call: (deadline: AbortSignal) => Promise<Result>): Promise<Result> =>
     new Promise((resolve, reject) => {
       const deadline = new AbortController();

@@ -1,6 +1,4 @@
 /** Computes from a node's watchdog guarantees how long its peers must wait before treating it as reset. */
-
-import { t } from '@nyx/foundation';
 import type { GuardTerms } from '../../contract.ts';
 
 /** Allowance for inaccurate watchdog timers, as a fraction of the timeout. */
@@ -41,4 +39,5 @@ export function resetWithinMs(terms: GuardTerms): number {
 }
 
 /** Explains why self-fencing is unsafe in a two-node cluster. */
-export const TWO_NODE_SELF_FENCING_PROBLEM = t`with the two-node option, each node stays quorate on its own, so neither watchdog resets its node when the nodes lose contact`;
+export const TWO_NODE_SELF_FENCING_PROBLEM =
+  'with the two-node option, each node stays quorate on its own, so neither watchdog resets its node when the nodes lose contact';

@@ -95,7 +95,7 @@ export class DuplicateNodes {
     if (overlapping.length === 0) return null;
     const addresses = [...new Set(overlapping.map(({ address }) => address))].sort();
     return addresses.length === 1
-      ? t`two hosts run as the node ${name}, both with the address ${addresses[0]}`
+      ? t`two hosts run as the node ${name}, both with the address ${addresses[0] ?? ''}`
       : t`two hosts run as the node ${name}, with the addresses ${addresses.join(' and ')}`;
   }
 

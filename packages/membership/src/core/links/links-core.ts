@@ -27,7 +27,7 @@ import {
 } from './links-io.ts';
 import type { PeerLinks } from './peer-links.ts';
 import { PeerTable } from './peer-table.ts';
-import { describeDifferences, NOT_LISTED_REASON, settingsText } from './settings-comparison.ts';
+import { describeDifferences, notListedReason, settingsText } from './settings-comparison.ts';
 import { StallMeter } from './stall-meter.ts';
 
 /** After a stall, this node runs for this many heartbeat intervals before it may suspect a peer. */
@@ -381,7 +381,7 @@ export class LinksCore {
     if (report.denies) this.#conflictingPeers.onNotListed(peer, report, link, nowMs);
     const { settings } = this.#configuration;
     const differences = report.denies
-      ? NOT_LISTED_REASON
+      ? notListedReason()
       : describeDifferences(settings, report.settings, peer.node.name);
     if (differences === '') return;
     this.#traceIfAny(this.#ledger.refuse('settings-differ', peer.node.name, differences, nowMs));

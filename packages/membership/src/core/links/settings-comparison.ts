@@ -15,7 +15,7 @@ export function settingsText(settings: Readonly<Record<string, string>>): string
 }
 
 /** Rejection reason for a peer that does not list this node. */
-export const NOT_LISTED_REASON = t`the peer does not have this node in its node list`;
+export const notListedReason = (): string => t`the peer does not have this node in its node list`;
 
 /** Returns one sentence with both values of each differing setting, or an empty string if none differs. */
 export function describeDifferences(
