@@ -4,6 +4,7 @@
  */
 import { posix } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { commandLinesIn, pageAt } from '../documentation/command-lines.ts';
 import { repositoryFiles } from './repository.ts';
 import { MAY_IMPORT } from './rules/import-table.ts';
 
@@ -17,7 +18,7 @@ const anchorsOf = (text: string): readonly string[] =>
   [...text.matchAll(/^#+ (.*)$/gm)].map(([, heading = '']) =>
     heading
       .toLowerCase()
-      .replaceAll(/[^\w -]/g, '')
+      .replaceAll(/[^\p{L}\p{N}_ -]/gu, '')
       .replaceAll(' ', '-'),
   );
 
@@ -40,6 +41,13 @@ describe('documents', () => {
     });
     expect(broken.map(([link]) => link)).toEqual([]);
   });
+
+  test.each(documents.filter(({ path }) => path.endsWith('.ja.md')))(
+    '$path has the commands of its English original',
+    ({ path, text }) => {
+      expect(commandLinesIn(text)).toEqual(commandLinesIn(pageAt(path.replace('.ja.md', '.md'))));
+    },
+  );
 
   test('the index links to every user page', () => {
     const index = documents.find(({ path }) => path === 'docs/README.md')?.text ?? '';
