@@ -253,8 +253,8 @@ async function interruptedResetCompletes(holder: Guest, other: Guest): Promise<v
 async function deadStandbyFreezes(holder: Guest, other: Guest): Promise<void> {
   const alertsBefore = chat.length;
   await other.unplug();
-  await eventually('the first line of the status says that I/O is frozen', async () =>
-    /^.*I\/O on data is frozen/.test((await holder.run('nyxctl status')).stdout.trim()),
+  await eventually('the status says that the service is down because I/O is suspended', async () =>
+    /^[^\n]*\(down\).*is\s+suspended/s.test((await holder.run('nyxctl status --short')).stdout.trim()),
   );
   await eventually('an alert says that I/O is suspended', async () =>
     chat.slice(alertsBefore).some((body) => body.includes(`is suspended on ${holder.name}`)),

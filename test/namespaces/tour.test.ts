@@ -74,6 +74,8 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     await says('nyxctl COMMAND --help', 'Usage  nyxctl move', { COMMAND: 'move' });
     await says('nyxctl status', /nyx-service +on nyx-primary/);
     expect(JSON.parse(await type('nyxctl status --json'))).toMatchObject({ seenBy: PRIMARY });
+    await says('nyxctl status --short', /nyx-service +healthy +nyx-primary/);
+    await says('nyxctl status --check', /^NYX OK/);
     await goesOn('nyxctl status --watch', 'res_nginx');
     await says('nyxctl events', /\d+ +\d\d:\d\d:\d\d/);
     await says('nyxctl events --since 0', 'the cluster was created');

@@ -16,7 +16,7 @@ export const COMMANDS: readonly TableSection[] = [
       {
         words: 'status',
         kind: 'query',
-        summary: 'Show the status of nodes and resources',
+        summary: 'Show the health of the cluster and its services',
         load: async () => (await import('./commands/status.ts')).status,
       },
       {

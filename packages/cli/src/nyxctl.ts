@@ -5,8 +5,9 @@
  */
 import { getEventListeners } from 'node:events';
 import type { Command, CommandContext, GivenOptions } from './command.ts';
-import { findCommand, GLOBAL_OPTIONS, nounAskedAbout, splitCommandLine } from './command-line.ts';
+import { commandStart, findCommand, GLOBAL_OPTIONS, nounAskedAbout, splitCommandLine } from './command-line.ts';
 import { EXIT, type ExitCode, exitCodeOf } from './exit-code.ts';
+import { reportCheck } from './monitoring-plugin.ts';
 import { commandOutput, type ResultPrinter } from './output.ts';
 import { processTerminal, type Terminal } from './terminal.ts';
 import { UsageError } from './usage-error.ts';
@@ -105,6 +106,9 @@ export async function nyxctl(argv: readonly string[], terminal: Terminal, signal
     return code;
   } catch (error) {
     output.fail(error, helpOffer(argv));
+    // A monitoring system would take the usual exit code of an error for a verdict on the cluster.
+    if (argv[commandStart(argv)] === 'status' && argv.includes('--check'))
+      return reportCheck(output.terminal, 'unknown', error instanceof Error ? error.message : String(error));
     return error instanceof UsageError ? EXIT.usage : exitCodeOf(error);
   }
 }

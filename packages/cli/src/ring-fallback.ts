@@ -12,9 +12,6 @@ const STARTING = 'started by nyxd, but not responding yet';
 /** A manager that has been running longer than this should have opened its API. */
 const START_MAX_MS = 60_000;
 
-/** True if the manager is not responding only because nyxd has just started. */
-export const isStarting = ({ manager }: StatusView): boolean => manager.state === 'down' && manager.reason === STARTING;
-
 function whyAway({ manager, supervised }: RingStatus, error: NyxError): string {
   if (manager.state !== 'up' && manager.reason !== '') return manager.reason;
   const isFirst = manager.state !== 'down' && manager.restarts === 0;

@@ -6,9 +6,11 @@ import { nodeId, nodeName, silentLog } from '@nyx/foundation';
 import { type RunningRing, startRing, TIMING_PROFILES } from '@nyx/membership';
 import { connectRing, type RingStatus } from '@nyx/membership/client';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { statusScreen } from '../src/screens/status-screen.ts';
+import { shortStatusScreen, statusScreen } from '../src/screens/status-screen.ts';
 import { plainStyles } from '../src/terminal.ts';
 import { type NyxctlBed, nyxctlBed, timeless } from './nyxctl-bed.ts';
+
+const WIDE = { columns: 200, styles: plainStyles };
 
 let bed: NyxctlBed;
 beforeEach(() => {
@@ -63,15 +65,23 @@ describe('the status screen', () => {
   });
 
   it('prints only once why this node is waiting', () => {
-    const status = statuses.healthyStatus();
     const reason = 'a peer may know more';
-    status.manager = { state: 'joining', reason };
-    status.nodes = status.nodes.map((node) => (node.name === status.seenBy ? { ...node, pending: reason } : node));
-    status.warnings = [
-      { code: 'NYX_CLUSTER_WAITING_FOR_PEERS', message: `${status.seenBy} waits: ${reason}`, remedy: '' },
-    ];
-    const lines = statusScreen(status, { columns: 200, styles: plainStyles });
-    expect(lines.filter((line) => line.includes(reason))).toHaveLength(1);
+    const nodes = statuses.healthyStatus().nodes.map((node) => ({ ...node, pending: reason }));
+    const status = statuses.healthyStatus({ manager: { state: 'joining', reason }, nodes }, { isCurrent: false });
+    expect(
+      statusScreen(status, WIDE)
+        .join()
+        .match(/peer may know more/g),
+    ).toHaveLength(1);
+  });
+
+  it('has a short form, in which one long name does not pad the other lines', async () => {
+    const status = statuses.linkDownStatus();
+    const services = ['web', 'mail', 'a-name-that-is-wider-than-half-of-the-terminal'].flatMap((id, failCount) =>
+      status.services.map((service) => ({ ...service, id, failCount })),
+    );
+    const lines = shortStatusScreen({ ...status, services }, { ...WIDE, columns: 80 });
+    await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot('golden/status-short.txt');
   });
 
   it.each(Object.entries(statuses))('%s', async (name, make) => {
@@ -83,26 +93,10 @@ describe('the status screen', () => {
     await expect(stdout).toMatchFileSnapshot(`golden/status-${name}.txt`);
   });
 
-  it('groups the overrides of one command in one entry, with the command that ends them', async () => {
-    const act = {
-      kind: 'maintenance',
-      node: null,
-      by: 'alice',
-      reason: 'upgrade',
-      at: '2026-01-01T11:00:00.000Z',
-    } as const;
-    bed.service.show({ overrides: ['data', 'web'].map((resource) => ({ ...act, resource })) });
-    await bed.startApi();
-    const { stdout } = await bed.ask('status');
-    expect(stdout.match(/^Unmanaged.*$/gm)).toEqual([expect.stringMatching(/ data and web, since/)]);
-    expect(stdout.replaceAll(/\s+/g, ' ')).toContain('nyxctl maintenance off data web');
-  });
-
   it('moves resources and remedies to the top of a short screen without dropping any line', () => {
     const styles = { good: String, warn: String, bad: String, dim: String, bold: String };
     const linesIn = (rows?: number) => statusScreen(statuses.lostUnfencedStatus(), { columns: 80, styles }, rows);
-    expect(linesIn().slice(0, 22).join(' ')).not.toContain('→');
-    expect(linesIn(23).slice(0, 22).join(' ')).toMatch(/Resources.*res_nginx.*→/);
+    expect(linesIn(23).slice(0, 22).join(' ')).toMatch(/→.*Resources.*res_nginx/);
     expect(linesIn(23).toSorted()).toEqual(linesIn().toSorted());
   });
 
@@ -120,14 +114,37 @@ describe('the status screen', () => {
   });
 });
 
+describe('status --check', () => {
+  it.each([
+    ['healthyStatus', 0, 'NYX OK - nyx (healthy): nyx-service is running on'],
+    ['linkDownStatus', 1, 'Link 0 between'],
+    ['lostUnfencedStatus', 2, 'NYX CRITICAL - nyx (unknown): nyx-service may be down.'],
+  ] as const)('prints one line for %s and exits with %i', async (name, exit, text) => {
+    bed.service.show(statuses[name]());
+    await bed.startApi();
+    const { code, stdout } = await bed.ask('status', '--check');
+    expect([code, stdout.split('\n')]).toEqual([exit, [expect.stringContaining(text), '']]);
+    const json = await bed.ask('status', '--check', '--json');
+    expect([json.code, JSON.parse(json.stdout)]).toEqual([exit, bed.service.status().verdict]);
+  });
+
+  it.each([[[]], [['--url', 'https://127.0.0.1:1', '--token-file', '/missing']]])(
+    'reports unknown if the status cannot be retrieved: %j',
+    async (options) => {
+      const result = await bed.ask('status', '--check', ...options);
+      expect(result).toMatchObject({ code: 3, stdout: expect.stringMatching(/^NYX UNKNOWN - .+\n$/) });
+    },
+  );
+});
+
 describe('the status while the manager is down', () => {
   it('comes from the ring process and reports that the manager is down', async () => {
     const ring = await aloneRing();
     try {
       const { code, stdout, stderr } = await bed.ask('status');
       expect([code, stderr]).toEqual([0, '']);
-      expect(stdout).toContain('nyx: the manager is down');
-      expect(stdout).toContain('down: it ended 3 times within a minute');
+      expect(stdout).toContain('nyx (unknown): The manager on nyx-primary is down');
+      expect(stdout).toContain('ended 3 times within a minute');
       expect(stdout).toMatch(/nyx-primary +online +this node/);
       expect(stdout).toMatch(/nyx-secondary +never seen/);
       const json = JSON.parse((await bed.ask('status', '--json')).stdout) as StatusView;
@@ -140,8 +157,8 @@ describe('the status while the manager is down', () => {
   });
 
   it.each([
-    [0, '▲ nyx: the manager is starting'],
-    [1, '✗ nyx: the manager is down'],
+    [0, '? nyx (unknown): The manager on nyx-primary is starting'],
+    [1, '✗ nyx (unknown): The manager on nyx-primary is down'],
   ])('distinguishes a starting manager from a crashed one after %i restarts', async (restarts, words) => {
     const ring = await aloneRing({ state: 'up', restarts, reason: '' });
     try {

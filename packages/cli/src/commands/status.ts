@@ -6,8 +6,13 @@ import type { StatusView } from '@nyx/crm/contract';
 import { isNyxError } from '@nyx/foundation';
 import type { Command, CommandContext } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
+import { reportCheck } from '../monitoring-plugin.ts';
 import { statusOfRing } from '../ring-fallback.ts';
-import { statusScreen } from '../screens/status-screen.ts';
+import { rowsOf } from '../screens/repaint.ts';
+import { shortStatusScreen, statusScreen } from '../screens/status-screen.ts';
+import { hangingText } from '../screens/text.ts';
+import { verdictSummary } from '../screens/verdict-lines.ts';
+import { UsageError } from '../usage-error.ts';
 import { watchStatus } from '../watch.ts';
 
 /** Returns the status from the manager, or from the ring process if the manager is down. */
@@ -27,27 +32,47 @@ export async function readStatus(context: CommandContext): Promise<StatusView> {
   }
 }
 
-function show(context: CommandContext, status: StatusView): void {
-  const { terminal } = context;
-  context.result(status);
-  for (const line of statusScreen(status, terminal)) terminal.print(line);
+async function check(context: CommandContext): Promise<ExitCode> {
+  const view = await readStatus(context);
+  context.result(view.verdict);
+  return reportCheck(context.terminal, view.verdict.severity, verdictSummary(view));
 }
 
 export const status: Command = {
-  summary: 'Show the status of nodes and resources',
+  summary: 'Show the health of the cluster and its services',
   argumentsUsage: '',
   argumentCount: [0, 0],
   options: {
+    short: { help: 'Show only the problems and one line for each service' },
     watch: { help: 'Refresh continuously until Ctrl-C' },
+    check: { help: 'Print one line and report the health in the exit code' },
   },
   details: [
+    'With --check, the exit code is that of a monitoring plugin: 0 OK, 1 warning, 2 critical, 3 unknown. Otherwise it ' +
+      'indicates only whether the status could be retrieved.',
     'If the manager is down, shows only nodes, links and quorum, as the ring process sees them. In JSON, manager.state is then ' +
-      '"down". The exit code indicates whether the status could be retrieved, not whether the cluster is healthy.',
+      '"down".',
   ],
-  examples: ['nyxctl status --watch', "nyxctl status --json | jq -r '.resources[] | [.id, .node, .state] | @tsv'"],
+  examples: [
+    'nyxctl status --short --watch',
+    'nyxctl status --check',
+    "nyxctl status --json | jq -r '.resources[] | [.id, .node, .state] | @tsv'",
+  ],
   async run(context, _given, options): Promise<ExitCode> {
-    if (options.has('watch')) return watchStatus(context, options.has('json'), () => readStatus(context));
-    show(context, await readStatus(context));
+    if (options.has('check') && options.has('watch')) throw new UsageError('--check cannot be used with --watch.');
+    if (options.has('check')) return check(context);
+    const screen = options.has('short') ? shortStatusScreen : statusScreen;
+    if (options.has('watch')) return watchStatus(context, options.has('json'), () => readStatus(context), screen);
+    const { terminal } = context;
+    const view = await readStatus(context);
+    const lines = screen(view, terminal);
+    // The verdict has scrolled out of view, so repeat it where the operator is looking.
+    if (terminal.isInteractive && lines.length > rowsOf(terminal)) {
+      const hint = options.has('short') ? [] : [terminal.styles.dim('For a summary, run: nyxctl status --short')];
+      lines.push('', ...hangingText('', verdictSummary(view), terminal.columns), ...hint);
+    }
+    context.result(view);
+    for (const line of lines) terminal.print(line);
     return EXIT.done;
   },
 };

@@ -4,10 +4,10 @@
  */
 
 import type { StatusView, WitnessStatus } from '@nyx/crm/contract';
-import { listed, type NyxErrorCode, printable } from '@nyx/foundation';
-import { isStarting } from '../ring-fallback.ts';
+import { listed, printable } from '@nyx/foundation';
 import type { Style, Styles } from '../terminal.ts';
-import { hangingText, momentNear, spokenDuration } from './text.ts';
+import { hangingText, spokenDuration } from './text.ts';
+import { isInProblems } from './verdict-lines.ts';
 
 const LABEL_WIDTH = 11;
 
@@ -61,23 +61,6 @@ function fencingFacts(status: StatusView, columns: number, styles: Styles): stri
     const text = `if ${who} is lost${isSelective ? ' while it runs a service' : ''}, it is fenced ${when}: ${printable(delay.origin)}`;
     lines.push(...fact('', text, columns, styles, styles.dim));
   }
-  for (const { target, attempt, state, reason, lastError } of pending) {
-    const progress = {
-      delayed: `fencing of ${target} is delayed`,
-      running: `fencing of ${target} is in progress (attempt ${attempt})`,
-      retrying: `fencing of ${target} is being retried (attempt ${attempt})`,
-      'no-device': `fencing of ${target} is not possible (no fence device)`,
-      'self-fencing': `waiting for the watchdog of ${target}`,
-    }[state];
-    const error =
-      lastError === null || (state === 'self-fencing' && devices.length === 0)
-        ? ''
-        : `; last error: ${printable(lastError)}`;
-    const text = `${progress}${state === 'self-fencing' ? '' : `: ${printable(reason)}`}${error}`;
-    lines.push(
-      ...fact('', text, columns, styles, state === 'retrying' || state === 'no-device' ? styles.bad : styles.warn),
-    );
-  }
   return lines;
 }
 
@@ -105,24 +88,10 @@ function witnessFacts({ witness, quorum, warnings }: StatusView, columns: number
   ];
 }
 
-/** The codes of status warnings that already explain why the manager is waiting. */
-const WAIT_WARNINGS: readonly string[] = [
-  'NYX_CLUSTER_WAITING_FOR_PEERS',
-  'NYX_CLUSTER_FORMER_NODE',
-] satisfies NyxErrorCode[];
-
 function managerFacts(status: StatusView, columns: number, styles: Styles): string[] {
   const { state, reason } = status.manager;
-  if (state === 'dc' || state === 'member') return [];
-  if (isStarting(status)) return fact('Manager', reason, columns, styles, styles.warn);
-  const isWarnedOf = status.warnings.some(({ code }) => WAIT_WARNINGS.includes(code));
-  return fact(
-    'Manager',
-    `${state}: ${isWarnedOf ? 'waiting, see Warnings below' : printable(reason)}`,
-    columns,
-    styles,
-    state === 'joining' ? styles.warn : styles.bad,
-  );
+  if (state === 'dc' || state === 'member' || isInProblems(status, reason)) return [];
+  return fact('Manager', printable(reason), columns, styles, styles.warn);
 }
 
 /** Returns the quorum reason without its "quorate:" or "not quorate:" prefix, which the screen prints itself. */
@@ -135,56 +104,12 @@ function quorumText(status: StatusView): string {
   return `${quorate ? 'quorate' : 'NOT QUORATE'}: ${quorumReason(reason)}${wait}`;
 }
 
-/**
- * Groups the maintenance overrides that were set by one command (same user, reason and time). Every other override
- * forms its own group.
- */
-function groupOverrides(holds: StatusView['overrides']): readonly StatusView['overrides'][] {
-  const acts = Map.groupBy(holds, ({ kind, by, reason, at }) => JSON.stringify([kind, by, reason, at]));
-  return [...acts.values()].flatMap((act) => (act[0]?.kind === 'maintenance' ? [act] : act.map((hold) => [hold])));
-}
-
-/**
- * Formats a group of overrides: what is stopped or in maintenance mode, by whom and why, and the command that ends it.
- */
-function overrideFact(act: StatusView['overrides'], now: string, columns: number, styles: Styles): string[] {
-  const [first] = act;
-  if (first === undefined) return [];
-  const { kind, node, resource, by, reason, at } = first;
-  if (kind === 'promotion') return outdatedDataFact({ node, resource, at }, now, columns, styles);
-  const names = act.flatMap((hold) => hold.node ?? hold.resource ?? []);
-  const why = reason === '' ? '' : `: ${printable(reason)}`;
-  const what = names.length === 0 ? 'the whole cluster' : listed(names);
-  const end = [kind === 'stop' ? 'start' : 'maintenance off', ...names].join(' ');
-  const text = `${what}, since ${momentNear(at, now)} by ${printable(by)}${why}. To undo: nyxctl ${end}`;
-  return fact(
-    kind === 'stop' ? 'Stopped' : 'Unmanaged',
-    text,
-    columns,
-    styles,
-    kind === 'stop' ? undefined : styles.warn,
-  );
-}
-
 function ticketFacts({ tickets = [] }: StatusView, columns: number, styles: Styles): string[] {
   const words = tickets.map(
     ({ id, granted, standby }) =>
       `${printable(id)} ${granted ? 'granted' : 'not granted'}${standby ? ', in standby' : ''}`,
   );
   return words.length === 0 ? [] : fact('Tickets', words.join('; '), columns, styles);
-}
-
-/** Formats the warning that only one node has up-to-date data for a replicated resource. */
-function outdatedDataFact(
-  { node, resource, at }: Pick<StatusView['overrides'][number], 'node' | 'resource' | 'at'>,
-  now: string,
-  columns: number,
-  styles: Styles,
-): string[] {
-  const text =
-    `only ${node} has up-to-date data for ${resource} (since ${momentNear(at, now)}). Other nodes must resynchronize before they can be promoted. ` +
-    `If ${node} is permanently lost, accept outdated data: /run/nyx/programs/drbd-unfence-peer ${resource}`;
-  return fact('Data', text, columns, styles, styles.warn);
 }
 
 /** Formats the state of each DRBD volume: which replicas are up to date and which are not. */
@@ -212,25 +137,6 @@ function replicaPhrase({ disk, connection, donePercent }: Copy): string {
 const nodeAndShare = ({ node, disk, donePercent }: Copy): string =>
   donePercent === null || disk === 'UpToDate' ? node : `${node} (${donePercent} %)`;
 
-/** Formats the redundancy line: which resources would stop if a node failed now. Omitted if that is unknown. */
-function takeoverFact({ takeoverGaps, resources: all }: StatusView, columns: number, styles: Styles): string[] {
-  if (takeoverGaps === null) return [];
-  if (takeoverGaps.length === 0) {
-    // If some resources are blocked or failed, say only that the running resources can fail over.
-    const isWhole = all.every(({ state }) => state !== 'blocked' && state !== 'failed');
-    return fact(
-      'Failover',
-      `ready: another node can take over${isWhole ? '' : ' the running resources'}`,
-      columns,
-      styles,
-    );
-  }
-  return takeoverGaps.flatMap(({ node, resources, why }, index) => {
-    const text = `if ${node} fails now, ${listed(resources)} cannot fail over: ${printable(why)}`;
-    return fact(index === 0 ? 'Failover' : '', text, columns, styles, styles.warn);
-  });
-}
-
 export function factLines(status: StatusView, columns: number, styles: Styles): string[] {
   const { quorate } = status.quorum;
   const lines = [
@@ -244,11 +150,9 @@ export function factLines(status: StatusView, columns: number, styles: Styles): 
     ...lines,
     ...fact('DC', status.dc ?? 'none', columns, styles, status.dc === null ? styles.warn : undefined),
     ...fact('Config', configuration, columns, styles, version === 0 ? styles.warn : undefined),
-    ...groupOverrides(status.overrides).flatMap((act) => overrideFact(act, status.at, columns, styles)),
     ...ticketFacts(status, columns, styles),
     ...replicaFacts(status, columns, styles),
     ...witnessFacts(status, columns, styles),
     ...fencingFacts(status, columns, styles),
-    ...takeoverFact(status, columns, styles),
   ];
 }

@@ -4,6 +4,7 @@ import type { LinkStatus, NodeState, NodeStatus, StatusView } from '@nyx/crm/con
 import { printable } from '@nyx/foundation';
 import type { Styles } from '../terminal.ts';
 import { counted, hangingText, spokenDuration, spokenRoundTrip, widest } from './text.ts';
+import { isInProblems } from './verdict-lines.ts';
 
 const LOOKS: Readonly<
   Record<NodeState, readonly [mark: string, style: 'good' | 'warn' | 'bad' | 'dim', words: string]>
@@ -17,6 +18,11 @@ const LOOKS: Readonly<
   left: ['○', 'dim', 'left'],
   'never-seen': ['○', 'dim', 'never seen'],
 };
+
+function lookOf({ overrides }: StatusView, { name, state }: NodeStatus): (typeof LOOKS)[NodeState] {
+  const isPaused = overrides.some(({ kind, node }) => kind === 'maintenance' && node === name);
+  return isPaused && state === 'online' ? ['◇', 'warn', 'maintenance'] : LOOKS[state];
+}
 
 const upText = (link: LinkStatus): string =>
   link.roundTripUs === null ? `link ${link.link} up` : `link ${link.link} ${spokenRoundTrip(link.roundTripUs)}`;
@@ -46,7 +52,7 @@ function nodeLines(
   columns: number,
   styles: Styles,
 ): string[] {
-  const [mark, style, words] = LOOKS[node.state];
+  const [mark, style, words] = lookOf(status, node);
   const short = linksInShort(node.links);
   const remarks = [
     ...(node.dc ? ['DC'] : []),
@@ -57,9 +63,9 @@ function nodeLines(
   ].join(', ');
   const paint = styles[style];
   const head = `  ${paint(mark)} ${node.name.padEnd(widths[0])}  ${paint(words.padEnd(widths[1]))}  ${styles.dim(remarks)}`;
-  // Omit the node's "pending:" line if the Manager line of the status screen already shows the same reason.
+  const awaitsFencing = status.fencing.pending.some(({ target }) => target === node.name);
   const pendingLines =
-    node.pending === null || node.pending === status.manager.reason
+    node.pending === null || awaitsFencing || isInProblems(status, node.pending)
       ? []
       : hangingText('      pending: ', printable(node.pending), columns);
   return [
@@ -72,7 +78,16 @@ function nodeLines(
 export function nodesLines(status: StatusView, columns: number, styles: Styles): string[] {
   const widths = [
     widest(status.nodes.map((node) => node.name)),
-    widest(status.nodes.map((node) => LOOKS[node.state][2])),
+    widest(status.nodes.map((node) => lookOf(status, node)[2])),
   ] as const;
   return status.nodes.flatMap((node) => nodeLines(node, status, widths, columns, styles));
+}
+
+/** Returns one line for each state that a node is in. */
+export function nodesSummary(status: StatusView, styles: Styles): string[] {
+  const groups = Map.groupBy(status.nodes, (node) => {
+    const [mark, style, words] = lookOf(status, node);
+    return styles[style](`${mark} ${words}`);
+  });
+  return [...groups].map(([state, nodes]) => `  ${state}: ${nodes.map(({ name }) => name).join(', ')}`);
 }

@@ -4,7 +4,7 @@ import type { ResourceState, ResourceStatus, StatusView } from '@nyx/crm/contrac
 import { listed, printable } from '@nyx/foundation';
 import type { Styles } from '../terminal.ts';
 import { isActiveTwice, placeWords } from './places.ts';
-import { hangingText, widest } from './text.ts';
+import { columnWidth, hangingText, widest } from './text.ts';
 
 const LOOKS: Readonly<Record<ResourceState, readonly [mark: string, style: 'good' | 'warn' | 'bad' | 'dim']>> = {
   started: ['●', 'good'],
@@ -54,10 +54,10 @@ const isQuiet = (resource: ResourceStatus): boolean =>
   resource.state === 'started' && resource.operation === null && !isActiveTwice(resource);
 
 /** A fail count of INFINITY: a start or stop has failed, and the resource is not retried on that node. */
-const NOT_TRIED_AGAIN = 1_000_000;
+export const FAIL_COUNT_INFINITY = 1_000_000;
 
 function failuresInWords(count: number, node: string): string {
-  if (count >= NOT_TRIED_AGAIN) return `failed on ${node}; not retried there until a cleanup`;
+  if (count >= FAIL_COUNT_INFINITY) return `failed on ${node}; not retried there until a cleanup`;
   return `failed ${count === 1 ? 'once' : `${count} times`} on ${node}`;
 }
 
@@ -105,7 +105,7 @@ function resourceLines(
   const [mark, style] = isActiveTwice(resource) ? (['✗', 'bad'] as const) : LOOKS[resource.state];
   const words = stateWords(resource, shownByGroup.place).padEnd(widths.state);
   const shortAgent = resource.agent.replace(/^(ocf:)?[^:]*:/, '');
-  const before = branch.first.length + 2 + widths.id + 2 + widths.state + 2;
+  const before = branch.first.length + 2 + Math.max(widths.id, resource.id.length) + 2 + words.length + 2;
   const agent = before + widths.agent + 2 + 18 <= columns ? resource.agent.padEnd(widths.agent) : shortAgent.padEnd(12);
   // On a narrow screen, omit first how the resource's failures are detected, and then its agent. The resource's state
   // is always shown.
@@ -146,15 +146,21 @@ function groupLines(
   ];
 }
 
-function widthsOf(resources: readonly ResourceStatus[]): Widths {
+function widthsOf(resources: readonly ResourceStatus[], columns: number): Widths {
   const groups = new Set(resources.map((resource) => resource.group));
   const isShownByGroup = (resource: ResourceStatus) =>
     resource.group !== null &&
     groups.has(resource.group) &&
     commonPlace(resources.filter((one) => one.group === resource.group)) !== null;
   return {
-    id: widest(resources.map((resource) => resource.id)),
-    state: widest(resources.map((resource) => stateWords(resource, isShownByGroup(resource)))),
+    id: columnWidth(
+      resources.map((resource) => resource.id),
+      0.4 * columns,
+    ),
+    state: columnWidth(
+      resources.map((resource) => stateWords(resource, isShownByGroup(resource))),
+      0.3 * columns,
+    ),
     agent: widest(resources.map((resource) => resource.agent)),
   };
 }
@@ -163,7 +169,7 @@ export function resourcesLines(status: StatusView, columns: number, styles: Styl
   const { resources } = status;
   if (status.manager.state === 'down') return [styles.dim('  resource states are unknown until the manager responds')];
   if (resources.length === 0) return [styles.dim('  none configured; to add one: nyxctl resource add --help')];
-  const widths = widthsOf(resources);
+  const widths = widthsOf(resources, columns);
   const shown = new Set<string>();
   return resources.flatMap((resource) => {
     const { group } = resource;

@@ -1,31 +1,21 @@
 /**
- * Formats the status screen. It starts with a one-line verdict. Healthy items take one line each; problems get more
- * lines for their cause and fix.
+ * Formats the status screen: the verdict and its problems, and then the details. The details do not repeat what a
+ * problem says.
  */
 
 import { describeOcfExit } from '@nyx/agents/contract';
-import type { FailureStatus, StatusView, Warning } from '@nyx/crm/contract';
+import type { StatusView } from '@nyx/crm/contract';
 import { printable } from '@nyx/foundation';
 import type { Styles } from '../terminal.ts';
 import { factLines } from './facts.ts';
-import { nodesLines } from './node-lines.ts';
+import { nodesLines, nodesSummary } from './node-lines.ts';
 import { resourcesLines } from './resource-lines.ts';
-import { foldLine, hangingText, momentNear, timeOfDay } from './text.ts';
-import { clusterVerdict } from './verdict.ts';
+import { foldLine, hangingText, momentNear } from './text.ts';
+import { healthProblemLines, isInProblems, serviceLines, verdictLines } from './verdict-lines.ts';
 
 export interface ScreenOptions {
   readonly columns: number;
   readonly styles: Styles;
-}
-
-function headLine(status: StatusView, { columns, styles }: ScreenOptions): string {
-  const { level, text } = clusterVerdict(status);
-  const mark = { good: '●', warn: '▲', bad: '✗' }[level];
-  const left = `${mark} ${status.cluster}: ${text}`;
-  const right = `${status.seenBy}, ${timeOfDay(status.at)}`;
-  const room = columns - left.length - right.length;
-  const painted = `${styles[level](mark)} ${styles.bold(`${status.cluster}:`)} ${styles[level](text)}`;
-  return room < 2 ? painted : `${painted}${' '.repeat(room)}${styles.dim(right)}`;
 }
 
 const section = (title: string, lines: readonly string[], styles: Styles): string[] =>
@@ -43,39 +33,42 @@ function failureWords(exitCode: number | null, reason: string): { readonly exit:
   return { exit: reason.startsWith(code) ? '' : `, ${code}`, rest: reason };
 }
 
-function failureLines(failures: readonly FailureStatus[], now: string, { columns, styles }: ScreenOptions): string[] {
+function failureLines(status: StatusView, { columns, styles }: ScreenOptions): string[] {
+  const { failures, at: now } = status;
   if (failures.length === 0) return [];
   const lines = failures.flatMap(({ resource, node, operation, exitCode, reason, at }) => {
     const { exit, rest } = failureWords(exitCode, reason);
     return [
       `  ${styles.bad('✗')} ${resource}  ${operation} on ${node} at ${momentNear(at, now)}${exit}`,
-      ...(rest === '' ? [] : hangingText('      ', printable(rest), columns).map(styles.dim)),
+      ...(rest === '' || isInProblems(status, rest)
+        ? []
+        : hangingText('      ', printable(rest), columns).map(styles.dim)),
     ];
   });
-  const [first] = failures;
-  const only = failures.every((failure) => failure.resource === first?.resource) ? ` ${first?.resource}` : '';
   const last = failures.reduce((latest, failure) => (failure.at > latest.at ? failure : latest));
-  return [
-    ...lines,
-    `    → see the log: nyxctl logs ${last.resource.replace(/:\d+$/, '')} --node ${last.node}`,
-    `    → after fixing the cause: nyxctl cleanup${only}`,
-  ];
+  return [...lines, `    → see the log: nyxctl logs ${last.resource.replace(/:\d+$/, '')} --node ${last.node}`];
 }
 
-const warningLines = (warnings: readonly Warning[], { columns, styles }: ScreenOptions): string[] =>
-  warnings.flatMap(({ code, message, remedy }) => {
-    const [first = '', ...rest] = hangingText('    ', `${printable(message)} (${code})`, columns);
-    return [`  ${styles.warn('▲')}${first.slice(3)}`, ...rest, ...hangingText('    → ', printable(remedy), columns)];
-  });
+function verdictWithProblems(status: StatusView, { columns, styles }: ScreenOptions): string[] {
+  const problems = status.verdict.problems.flatMap((each) => healthProblemLines(each, status.at, columns, styles));
+  return [...verdictLines(status, columns, styles), ...section('Problems', problems, styles)];
+}
 
-/**
- * Returns the lines of the screen, without line endings. If they do not fit in `rows`, the resources, failures and
- * warnings come first.
- */
+/** Returns the short form of the screen, which has one line for each service and summarizes the nodes. */
+export function shortStatusScreen(status: StatusView, options: ScreenOptions): string[] {
+  const { columns, styles } = options;
+  return [
+    ...verdictWithProblems(status, options),
+    ...section('Services', serviceLines(status, columns, styles), styles),
+    ...section('Nodes', nodesSummary(status, styles), styles),
+  ].flatMap((line) => foldLine(line, columns));
+}
+
+/** Returns the lines of the screen, without line endings. If they do not fit in `rows`, the resources come first. */
 export function statusScreen(status: StatusView, options: ScreenOptions, rows = Number.POSITIVE_INFINITY): string[] {
   const { columns, styles } = options;
   const fold = (line: string): string[] => foldLine(line, columns);
-  const head = fold(headLine(status, options));
+  const head = verdictWithProblems(status, options).flatMap(fold);
   const cluster = [
     '',
     ...factLines(status, columns, styles),
@@ -83,8 +76,7 @@ export function statusScreen(status: StatusView, options: ScreenOptions, rows = 
   ].flatMap(fold);
   const services = [
     ...section('Resources', resourcesLines(status, columns, styles), styles),
-    ...section('Failures', failureLines(status.failures, status.at, options), styles),
-    ...section('Warnings', warningLines(status.warnings, options), styles),
+    ...section('Failures', failureLines(status, options), styles),
   ].flatMap(fold);
   const fits = head.length + cluster.length + services.length <= rows;
   return [...head, ...(fits ? [...cluster, ...services] : [...services, ...cluster])];

@@ -62,6 +62,10 @@ export function foldLine(line: string, columns: number): string[] {
 /** Returns the length of the longest of `texts`. */
 export const widest = (texts: readonly string[]): number => Math.max(0, ...texts.map((text) => text.length));
 
+/** Returns the width of a column. Texts longer than `limit` overflow it, so that one of them does not pad every row. */
+export const columnWidth = (texts: readonly string[], limit: number): number =>
+  widest(texts.filter((text) => text.length <= limit));
+
 const SECOND_MS = 1000;
 const MINUTE_MS = 60 * SECOND_MS;
 const HOUR_MS = 60 * MINUTE_MS;

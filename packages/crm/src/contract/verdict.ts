@@ -50,6 +50,7 @@ export const HealthProblem = Type.Object({
   id: Type.String({ description: 'Identifies the cause. It is the same on every node and in every language.' }),
   state: HealthState,
   severity: HealthSeverity,
+  code: Type.Optional(Type.String({ description: 'The code in the error catalog, if the problem has one.' })),
   summary: Type.String({ description: 'What is wrong, in one short sentence.' }),
   cause: OptionalText('Why, if the summary does not say it. An error from an agent appears only here.'),
   nextStep: Type.Union([NextStep, Type.Null()]),

@@ -44,6 +44,7 @@ const warningProblems = ({ warnings }: HealthFacts): readonly ProblemDraft[] =>
     .map(({ code, message, remedy, problem }) => ({
       kind: 'warning',
       identity: [code],
+      code,
       summary: message,
       nextStep: stepOf(remedy),
       ...WARNING_PROBLEMS[code],

@@ -28,6 +28,7 @@ export interface ProblemDraft {
   readonly identity: readonly unknown[];
   readonly state?: HealthState;
   readonly severity?: HealthSeverity;
+  readonly code?: string;
   readonly summary: string;
   /** Sentences or complete clauses. */
   readonly causes?: readonly (string | null | undefined)[];
@@ -67,6 +68,7 @@ export function completeProblem(draft: ProblemDraft, names: ReadonlySet<string>)
     id: `${kind}-${shortHash(JSON.stringify([draft.identity, state, services.toSorted(), nodes]))}`,
     state,
     severity,
+    ...(draft.code && { code: draft.code }),
     summary: asSentence(draft.summary, names),
     cause: [...causes].join(' ') || null,
     nextStep,
@@ -111,7 +113,7 @@ export function withLocalWarnings(status: StatusView, warnings: readonly Warning
   const { verdict, seenBy, nodes } = status;
   const names = new Set(nodes.map(({ name }) => name));
   const problems = warnings.map(({ code, message, remedy }, index) => {
-    const about = { identity: [code, index], nodes: [seenBy], isLocal: true };
+    const about = { code, identity: [code, index], nodes: [seenBy], isLocal: true };
     return completeProblem({ kind: 'warning', ...about, summary: message, nextStep: stepOf(remedy) }, names);
   });
   return {

@@ -1,0 +1,93 @@
+/** Displays the manager's verdict, its problems and the services. Nothing here judges the health of the cluster. */
+import type { HealthProblem, HealthSeverity, HealthState, ServiceStatus, StatusView } from '@nyx/crm/contract';
+import { printable } from '@nyx/foundation';
+import type { Styles } from '../terminal.ts';
+import { FAIL_COUNT_INFINITY } from './resource-lines.ts';
+import { columnWidth, counted, hangingText, momentNear, timeOfDay, widest } from './text.ts';
+
+const LOOKS: Readonly<Record<HealthSeverity, readonly [mark: string, style: keyof Styles]>> = {
+  ok: ['●', 'good'],
+  warning: ['▲', 'warn'],
+  critical: ['✗', 'bad'],
+  unknown: ['?', 'warn'],
+};
+
+const stateWords = (state: HealthState): string => state.replace('-', ' ');
+
+/** The first line has the state and the headline, so that it can be quoted alone. */
+export function verdictLines({ cluster, verdict, seenBy, at }: StatusView, columns: number, styles: Styles): string[] {
+  const [mark, style] = LOOKS[verdict.severity];
+  const head = `${styles[style](mark)} ${styles.bold(cluster)} (${styles[style](stateWords(verdict.state))}):`;
+  const source = `As seen by ${seenBy} at ${timeOfDay(at)}.`;
+  return [
+    `${head} ${printable(verdict.headline)}`,
+    ...(verdict.takeover === null ? [] : hangingText('  ', printable(verdict.takeover), columns)),
+    `  ${styles.dim(source)}`,
+  ];
+}
+
+/** If a step needs several lines, its command starts a new one, so that it can be copied. */
+function stepLines(text: string, columns: number): string[] {
+  const lines = hangingText('    → ', text, columns);
+  if (lines.length === 1) return lines;
+  const parts = text.split(/(?<=:) (?=(?:nyx|system|journal)ctl )/);
+  return parts.flatMap((part, index) => hangingText(index === 0 ? '    → ' : '      ', part, columns));
+}
+
+export function healthProblemLines(problem: HealthProblem, now: string, columns: number, styles: Styles): string[] {
+  const { id, code, summary, cause, nextStep, acknowledgment } = problem;
+  const [mark, style] = acknowledgment ? (['✓', 'dim'] as const) : LOOKS[problem.severity];
+  const paragraph = (first: string, text: string): string[] => hangingText(first, printable(text), columns);
+  const head = paragraph(`  ${styles[style](mark)} `, code ? `${summary} (${code})` : summary);
+  if (acknowledgment) {
+    const { by, at, reason } = acknowledgment;
+    const text = `Acknowledged by ${by} at ${momentNear(at, now)}: ${reason} (${id})`;
+    return [...head, ...paragraph('    ', text).map(styles.dim)];
+  }
+  return [
+    ...head,
+    ...(cause === null ? [] : paragraph('    ', cause)),
+    ...(nextStep === null ? [] : stepLines(printable(nextStep.text), columns)),
+    ...(problem.acknowledgeable ? [styles.dim(`    To acknowledge it: nyxctl ack ${id} --reason TEXT`)] : []),
+  ];
+}
+
+function placeWords({ state, nodes }: ServiceStatus): string {
+  const place = nodes.length > 2 ? counted(nodes.length, 'node') : nodes.join(', ');
+  return place !== '' && (state === 'unknown' || state === 'maintenance') ? `last seen on ${place}` : place;
+}
+
+/** Returns one line for each service: its state, its node and its fail count. */
+export function serviceLines({ services }: StatusView, columns: number, styles: Styles): string[] {
+  const idWidth = columnWidth(
+    services.map(({ id }) => id),
+    columns / 2,
+  );
+  const stateWidth = widest(services.map(({ state }) => state));
+  return services.map((service) => {
+    const { id, state, severity, failCount } = service;
+    const [mark, style] = severity === 'ok' && state !== 'healthy' ? (['○', 'dim'] as const) : LOOKS[severity];
+    const failures = failCount > 0 ? `fail count ${failCount >= FAIL_COUNT_INFINITY ? 'INFINITY' : failCount}` : '';
+    const rest = [placeWords(service), failures].filter((text) => text !== '').join(', ');
+    const words = stateWords(state).padEnd(id.length > idWidth || rest === '' ? 0 : stateWidth);
+    return `  ${styles[style](mark)} ${id.padEnd(idWidth)}  ${styles[style](words)}  ${rest}`.trimEnd();
+  });
+}
+
+/** Returns the state, the headline and the most urgent problem. */
+export function verdictSummary({ cluster, verdict: { state, headline, problems } }: StatusView): string {
+  const open = problems.filter(({ acknowledgment }) => acknowledgment === null);
+  const [first] = open;
+  return [
+    `${cluster} (${stateWords(state)}): ${headline}`,
+    first && (headline.includes(first.summary) ? first.cause : first.summary),
+    open.length > 1 && `${counted(open.length - 1, 'more problem')}.`,
+    open.length < problems.length && `${counted(problems.length - open.length, 'acknowledged problem')}.`,
+  ]
+    .flatMap((text) => (text ? printable(text) : []))
+    .join(' ');
+}
+
+/** True if a problem already contains the text, so that the rest of the screen need not repeat it. */
+export const isInProblems = ({ verdict }: StatusView, text: string): boolean =>
+  verdict.problems.some(({ summary, cause }) => `${summary} ${cause}`.toLowerCase().includes(text.toLowerCase()));
