@@ -4,6 +4,7 @@
  * Offsets are in UTF-16 code units, as the YAML parser counts them.
  */
 
+import { t } from '@nyx/foundation';
 import { LIMITS } from './limits.ts';
 
 /** A range of the text. `end` is exclusive and not less than `start`. */
@@ -31,8 +32,11 @@ const START: Place = { start: 0, end: 0 };
 /** Returns the text without a byte order mark, and its encoding or size problem, if any. Never throws. */
 export function decodeDocument(document: string | Uint8Array): DecodedText {
   if (document.length > LIMITS.characters) {
-    const message = `the configuration has ${document.length} ${typeof document === 'string' ? 'characters' : 'bytes'}, but the limit is ${LIMITS.characters}`;
-    const remedy = 'Check that this is the right file.';
+    const message =
+      typeof document === 'string'
+        ? t`the configuration has ${document.length} characters, but the limit is ${LIMITS.characters}`
+        : t`the configuration has ${document.length} bytes, but the limit is ${LIMITS.characters}`;
+    const remedy = t`Check that this is the right file.`;
     return { text: '', problem: { code: 'NYX_CONFIG_TOO_LARGE', message, remedy, place: START } };
   }
   const decoded = typeof document === 'string' ? { text: document, problem: null } : decodeBytes(document);
@@ -43,13 +47,13 @@ export function decodeDocument(document: string | Uint8Array): DecodedText {
 function decodeBytes(bytes: Uint8Array): DecodedText {
   const utf16 = (bytes[0] === 0xff && bytes[1] === 0xfe) || (bytes[0] === 0xfe && bytes[1] === 0xff);
   const text = new TextDecoder('utf-8').decode(bytes);
-  if (utf16) return { text: '', problem: notText('the file is encoded in UTF-16', START) };
+  if (utf16) return { text: '', problem: notText(t`the file is encoded in UTF-16`, START) };
   try {
     new TextDecoder('utf-8', { fatal: true }).decode(bytes);
     return { text, problem: null };
   } catch {
     const start = Math.max(0, text.indexOf('\uFFFD'));
-    return { text, problem: notText('the file contains a byte that is not valid UTF-8', { start, end: start + 1 }) };
+    return { text, problem: notText(t`the file contains a byte that is not valid UTF-8`, { start, end: start + 1 }) };
   }
 }
 
@@ -60,7 +64,7 @@ function controlCharacter(text: string): TextProblem | null {
     const allowed = endsLine || code === 0x09 || (code >= 0x20 && code < 0x7f) || code >= 0xa0;
     if (!allowed) {
       const name = `U+${code.toString(16).toUpperCase().padStart(4, '0')}`;
-      return notText(`the file contains the control character ${name}`, { start: index, end: index + 1 });
+      return notText(t`the file contains the control character ${name}`, { start: index, end: index + 1 });
     }
   }
   return null;
@@ -69,7 +73,7 @@ function controlCharacter(text: string): TextProblem | null {
 const notText = (message: string, place: Place): TextProblem => ({
   code: 'NYX_CONFIG_NOT_TEXT',
   message,
-  remedy: 'Save the file as UTF-8 text without control characters.',
+  remedy: t`Save the file as UTF-8 text without control characters.`,
   place,
 });
 

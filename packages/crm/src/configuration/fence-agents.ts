@@ -5,7 +5,7 @@
  * assumed to power off the plug that it is given and to verify the result. Nyx reboots with `off` and then `on`, so the unverified
  * `method=cycle` and `action=diag` never take effect and need no rule.
  */
-import { listed } from '@nyx/foundation';
+import { listed, t } from '@nyx/foundation';
 import type { FenceDevice } from './cluster-configuration.ts';
 
 type AgentBehavior =
@@ -22,14 +22,14 @@ type AgentBehavior =
    */
   | { readonly kind: 'fabric'; readonly unfences: boolean }
   /** An agent that fences nothing itself, but is useful in a fencing level together with a real fence device. */
-  | { readonly kind: 'auxiliary'; readonly reason: string }
+  | { readonly kind: 'auxiliary'; readonly reason: () => string }
   /** A fence agent that can report success while the target is still running. */
-  | { readonly kind: 'unverified'; readonly reason: string };
+  | { readonly kind: 'unverified'; readonly reason: () => string };
 
 const named = (names: string, behavior: AgentBehavior) =>
   names.split(' ').map((name) => [`fence_${name}`, behavior] as const);
-const auxiliary = (name: string, reason: string) => named(name, { kind: 'auxiliary', reason });
-const unverified = (name: string, reason: string) => named(name, { kind: 'unverified', reason });
+const auxiliary = (name: string, reason: () => string) => named(name, { kind: 'auxiliary', reason });
+const unverified = (name: string, reason: () => string) => named(name, { kind: 'unverified', reason });
 
 const AGENTS: ReadonlyMap<string, AgentBehavior> = new Map([
   ...named('ipmilan ipmilanplus idrac imm ilo3 ilo4 ilo5 redfish amt amt_ws alom drac rsa rsb', { kind: 'bmc' }),
@@ -37,22 +37,28 @@ const AGENTS: ReadonlyMap<string, AgentBehavior> = new Map([
   ...named('drac5', { kind: 'bmc-or-chassis' }),
   ...named('scsi mpath', { kind: 'fabric', unfences: true }),
   ...named('brocade cisco_mds ifmib sanbox2', { kind: 'fabric', unfences: false }),
-  ...auxiliary('heuristics_ping', 'fence_heuristics_ping only pings from the node that runs it, and fences nothing'),
-  ...auxiliary('dummy', 'fence_dummy only writes a local file, and fences nothing'),
-  ...auxiliary('compute', 'fence_compute only marks a compute service as down in OpenStack'),
-  ...auxiliary('evacuate', 'fence_evacuate only asks OpenStack to restart instances elsewhere'),
+  ...auxiliary(
+    'heuristics_ping',
+    () => t`fence_heuristics_ping only pings from the node that runs it, and fences nothing`,
+  ),
+  ...auxiliary('dummy', () => t`fence_dummy only writes a local file, and fences nothing`),
+  ...auxiliary('compute', () => t`fence_compute only marks a compute service as down in OpenStack`),
+  ...auxiliary('evacuate', () => t`fence_evacuate only asks OpenStack to restart instances elsewhere`),
   ...unverified(
     'sbd',
-    'fence_sbd only writes a fencing request for the sbd daemon, which does not run without Corosync',
+    () => t`fence_sbd only writes a fencing request for the sbd daemon, which does not run without Corosync`,
   ),
-  ...unverified('watchdog', "fence_watchdog does nothing without Pacemaker's fencer and the sbd daemon"),
-  ...unverified('crosslink', 'fence_crosslink reports a node as powered off merely because it does not answer a ping'),
+  ...unverified('watchdog', () => t`fence_watchdog does nothing without Pacemaker's fencer and the sbd daemon`),
+  ...unverified(
+    'crosslink',
+    () => t`fence_crosslink reports a node as powered off merely because it does not answer a ping`,
+  ),
   ...unverified(
     'rcd_serial',
-    'fence_rcd_serial toggles a serial line and succeeds even when no reset cable is connected',
+    () => t`fence_rcd_serial toggles a serial line and succeeds even when no reset cable is connected`,
   ),
-  ...unverified('legacy', 'fence_legacy runs Linux-HA plugins, some of which report success without fencing'),
-  ...unverified('ack_manual', 'fence_ack_manual only asks an operator to confirm that the node is down'),
+  ...unverified('legacy', () => t`fence_legacy runs Linux-HA plugins, some of which report success without fencing`),
+  ...unverified('ack_manual', () => t`fence_ack_manual only asks an operator to confirm that the node is down`),
 ]);
 
 /** Parameters that select the machine and override the plug that Nyx passes. */
@@ -76,8 +82,8 @@ export interface DeviceDefect {
   readonly remedy: string;
 }
 
-const USE_A_REAL_DEVICE =
-  'Use a BMC, a switched PDU, a hypervisor or fabric fencing (fence_scsi). With three or more nodes, watchdog self-fencing also works.';
+const useRealDevice = () =>
+  t`Use a BMC, a switched PDU, a hypervisor or fabric fencing (fence_scsi). With three or more nodes, watchdog self-fencing also works.`;
 
 /** Whether the agent blocks access to storage or a network and leaves the target running. */
 export const isFabricAgent = (agent: string): boolean => AGENTS.get(agent)?.kind === 'fabric';
@@ -136,17 +142,17 @@ function sameMachineDefects(devices: readonly FenceDevice[]): readonly (readonly
     return shared.map(({ device: { id, agent, targets: own }, plug }) => {
       if (plug === '' && ids.length > 1 && own.length === 1) {
         const defect: DeviceDefect = {
-          problem: `fence devices ${listed(ids)} have the same BMC address, so they act on the same machine for ${listed(targets)} and can fence the wrong node`,
-          remedy: "Set the parameter `ip` of each device to the address of its own target's BMC.",
+          problem: t`fence devices ${listed(ids)} have the same BMC address, so they act on the same machine for ${listed(targets)} and can fence the wrong node`,
+          remedy: t`Set the parameter \`ip\` of each device to the address of its own target's BMC.`,
         };
         return [id, defect] as const;
       }
       const defect: DeviceDefect = {
-        problem: `fence device ${id} (${agent}) acts on the same machine for ${listed(targets)}, so it can fence the wrong node`,
+        problem: t`fence device ${id} (${agent}) acts on the same machine for ${listed(targets)}, so it can fence the wrong node`,
         remedy:
           plug === ''
-            ? 'Configure one device for each BMC, with the address of that BMC and only its own node under `targets`.'
-            : 'Give each target its own plug under `plugs`, and remove any fixed `plug`, `port`, `uuid` or `key` parameter.',
+            ? t`Configure one device for each BMC, with the address of that BMC and only its own node under \`targets\`.`
+            : t`Give each target its own plug under \`plugs\`, and remove any fixed \`plug\`, \`port\`, \`uuid\` or \`key\` parameter.`,
       };
       return [id, defect] as const;
     });
@@ -157,14 +163,14 @@ function ownDefect(device: FenceDevice, devices: readonly FenceDevice[]): Device
   const { id, agent } = device;
   const behavior = AGENTS.get(agent);
   const noProof = (reason: string, remedy: string): DeviceDefect => ({
-    problem: `fence device ${id} cannot prove that a node has stopped: ${reason}`,
+    problem: t`fence device ${id} cannot prove that a node has stopped: ${reason}`,
     remedy,
   });
-  if (behavior?.kind === 'unverified') return noProof(behavior.reason, USE_A_REAL_DEVICE);
+  if (behavior?.kind === 'unverified') return noProof(behavior.reason(), useRealDevice());
   if (hasFlag(device, 'missing_as_off')) {
     return noProof(
-      `${agent} with \`missing_as_off\` reports success for a machine that it cannot find, such as a migrated guest`,
-      'Remove the parameter `missing_as_off`. The agent enables it whatever its value, even `false`.',
+      t`${agent} with \`missing_as_off\` reports success for a machine that it cannot find, such as a migrated guest`,
+      t`Remove the parameter \`missing_as_off\`. The agent enables it whatever its value, even \`false\`.`,
     );
   }
   // Skip a fence device that another device lists under `with`. It never runs alone, and its fencing level is checked
@@ -174,15 +180,15 @@ function ownDefect(device: FenceDevice, devices: readonly FenceDevice[]): Device
   const fencing = level.filter((each) => AGENTS.get(each.agent)?.kind !== 'auxiliary');
   if (behavior?.kind === 'auxiliary' && fencing.length === 0) {
     return noProof(
-      behavior.reason,
-      `${USE_A_REAL_DEVICE} To keep ${id} as an extra step, list the real fence device under \`with\` of ${id}.`,
+      behavior.reason(),
+      t`${useRealDevice()} To keep ${id} as an extra step, list the real fence device under \`with\` of ${id}.`,
     );
   }
   const isFabricOnly = fencing.every((each) => isFabricAgent(each.agent));
   if (device.action !== 'reboot' || !isFabricOnly || fencing.every(({ unfence }) => unfence)) return null;
   return {
-    problem: `fence device ${id} leaves its target running, and \`action: reboot\` restores the target's access right after fencing`,
-    remedy: 'Remove `action: reboot`.',
+    problem: t`fence device ${id} leaves its target running, and \`action: reboot\` restores the target's access right after fencing`,
+    remedy: t`Remove \`action: reboot\`.`,
   };
 }
 

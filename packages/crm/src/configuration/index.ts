@@ -87,7 +87,7 @@ export {
   secretsNamed,
 } from './read-configuration.ts';
 export { pathAsWritten } from './renamed-keys.ts';
-export { DRBD_HANDLER_REMEDY, PACEMAKER_DRBD_HANDLERS, replicatedDisks } from './replicated-disks.ts';
+export { drbdHandlerRemedy, PACEMAKER_DRBD_HANDLERS, replicatedDisks } from './replicated-disks.ts';
 export { unsafeRequirements, weakRequirementOf, withHonoredRequirements } from './requirements.ts';
 export { detectionSkewMs, pauseAllowanceMs, ringFormationExcessMs, suspicionTimeoutOf } from './ring-timing.ts';
 export { type SchemaNode, schemaNode } from './schema-vocabulary.ts';

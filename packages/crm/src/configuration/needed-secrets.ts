@@ -1,5 +1,6 @@
 /** Determines from the configuration alone which secrets a node needs for its resources and fence devices. */
 
+import { t } from '@nyx/foundation';
 import type { ClusterConfiguration } from './cluster-configuration.ts';
 import { placedPrimitives } from './effective-meta.ts';
 import { splitSecrets } from './fence-devices.ts';
@@ -17,7 +18,7 @@ export const neededSecrets = (configuration: ClusterConfiguration, node: string)
   ...resourceSecrets(configuration, node),
   ...(configuration.fencing.enabled ? deviceSecrets(configuration, node) : []),
   ...(configuration.witness?.location.secret
-    ? [{ resource: 'the witness', secret: configuration.witness.location.secret }]
+    ? [{ resource: t`the witness`, secret: configuration.witness.location.secret }]
     : []),
 ];
 

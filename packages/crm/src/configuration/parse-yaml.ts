@@ -4,6 +4,7 @@
  * It uses YAML 1.2 with the core schema. Only one document is allowed, and no aliases, so that each value is visible
  * where it applies.
  */
+import { t } from '@nyx/foundation';
 import { Composer, type CST, type Document, Lexer, type ParsedNode, Parser, visit } from 'yaml';
 import { lineStart, type Place } from './document-text.ts';
 import { ERRORS_MAX, LIMITS } from './limits.ts';
@@ -23,12 +24,12 @@ export function parseYaml(text: string, problems: ProblemList): ParsedNode | nul
   }
   const [first, second] = documents;
   if (!first || first.contents === null) {
-    problems.report({ start: 0, end: 1 }, EMPTY);
+    problems.report({ start: 0, end: 1 }, emptyDocument());
     return null;
   }
   if (second) {
     const start = text.lastIndexOf('---', second.range[0]);
-    problems.report({ start: Math.max(0, start), end: Math.max(0, start) + 3 }, MULTIPLE);
+    problems.report({ start: Math.max(0, start), end: Math.max(0, start) + 3 }, secondDocument());
     return null;
   }
   return first.contents;
@@ -58,8 +59,8 @@ function documentsOf(text: string): { readonly documents: readonly Document.Pars
       }
       if (errors > ERRORS_MAX) return;
       count += 1;
-      if (parser.stack.length > LIMITS.nesting) beyond = { place, problem: TOO_DEEP };
-      else if (count > LIMITS.tokens) beyond = { place, problem: TOO_MUCH };
+      if (parser.stack.length > LIMITS.nesting) beyond = { place, problem: tooDeep() };
+      else if (count > LIMITS.tokens) beyond = { place, problem: tooLong() };
       if (beyond) return;
     }
     yield* parser.end();
@@ -70,33 +71,33 @@ function documentsOf(text: string): { readonly documents: readonly Document.Pars
   return { documents, beyond };
 }
 
-const EMPTY: DocumentProblem = {
+const emptyDocument = (): DocumentProblem => ({
   code: 'NYX_CONFIG_EMPTY',
-  message: 'the configuration is empty',
-  allowed: 'a mapping with at least the keys cluster and nodes',
-  remedy: 'Write a cluster configuration. See `docs/reference/configuration.md` for an example.',
-};
+  message: t`the configuration is empty`,
+  allowed: t`a mapping with at least the keys cluster and nodes`,
+  remedy: t`Write a cluster configuration. See \`docs/reference/configuration.md\` for an example.`,
+});
 
-const MULTIPLE: DocumentProblem = {
+const secondDocument = (): DocumentProblem => ({
   code: 'NYX_CONFIG_MULTIPLE_DOCUMENTS',
-  message: 'a second YAML document starts here',
-  allowed: 'one YAML document per file',
-  remedy: 'Keep only one YAML document, and remove the line with ---.',
-};
+  message: t`a second YAML document starts here`,
+  allowed: t`one YAML document per file`,
+  remedy: t`Keep only one YAML document, and remove the line with ---.`,
+});
 
-const TOO_DEEP: DocumentProblem = {
+const tooDeep = (): DocumentProblem => ({
   code: 'NYX_CONFIG_TOO_LARGE',
-  message: 'the configuration is nested too deeply here',
-  allowed: `at most ${LIMITS.nesting} levels`,
-  remedy: 'Remove the extra brackets.',
-};
+  message: t`the configuration is nested too deeply here`,
+  allowed: t`at most ${LIMITS.nesting} levels`,
+  remedy: t`Remove the extra brackets.`,
+});
 
-const TOO_MUCH: DocumentProblem = {
+const tooLong = (): DocumentProblem => ({
   code: 'NYX_CONFIG_TOO_LARGE',
-  message: 'the configuration is too long; parsing stopped here',
-  allowed: `at most ${LIMITS.tokens} YAML tokens`,
-  remedy: 'Check that this is the right file.',
-};
+  message: t`the configuration is too long; parsing stopped here`,
+  allowed: t`at most ${LIMITS.tokens} YAML tokens`,
+  remedy: t`Check that this is the right file.`,
+});
 
 interface Complaint {
   readonly code: string;
@@ -114,7 +115,7 @@ function reportSyntax(text: string, documents: readonly Document.Parsed[], probl
       if (lines.has(start)) continue;
       lines.add(start);
       const tab = tabInIndentation(text, start);
-      if (tab) problems.report(tab, TAB);
+      if (tab) problems.report(tab, tabIndent());
       else problems.report(place, syntaxProblem(complaint));
       // Stop reporting after an unclosed bracket or quote: the parser took the rest of the file as its content, so
       // later errors are spurious.
@@ -137,12 +138,12 @@ function placeOf(complaint: Complaint, document: Document.Parsed): Place {
   return opened === null ? { start, end: Math.max(start + 1, end) } : { start: opened, end: opened + 1 };
 }
 
-const TAB: DocumentProblem = {
+const tabIndent = (): DocumentProblem => ({
   code: 'NYX_CONFIG_TAB',
-  message: 'the line is indented with a tab, which YAML does not allow',
-  allowed: 'spaces',
-  remedy: 'Replace the tab with spaces.',
-};
+  message: t`the line is indented with a tab, which YAML does not allow`,
+  allowed: t`spaces`,
+  remedy: t`Replace the tab with spaces.`,
+});
 
 function tabInIndentation(text: string, start: number): Place | null {
   const indentation = /^[ \t]*/.exec(text.slice(start, start + 1000))?.[0] ?? '';
@@ -151,37 +152,38 @@ function tabInIndentation(text: string, start: number): Place | null {
 }
 
 /** The message and the fix for each error code of the YAML parser. */
-const SYNTAX: Readonly<Partial<Record<string, readonly [message: string, remedy: string]>>> = {
-  BAD_INDENT: ['the indentation does not match the lines above', 'Indent keys of the same mapping equally.'],
-  BAD_ALIAS: ['the alias name is invalid', 'Quote the value if it should begin with * or &.'],
+const syntaxTexts = (): Readonly<Partial<Record<string, readonly [message: string, remedy: string]>>> => ({
+  BAD_INDENT: [t`the indentation does not match the lines above`, t`Indent keys of the same mapping equally.`],
+  BAD_ALIAS: [t`the alias name is invalid`, t`Quote the value if it should begin with * or &.`],
   MISSING_CHAR: [
-    'a character is missing here, such as a closing bracket or quote, a colon or a comma',
-    'Close all brackets and quotes, and separate entries with commas.',
+    t`a character is missing here, such as a closing bracket or quote, a colon or a comma`,
+    t`Close all brackets and quotes, and separate entries with commas.`,
   ],
   UNEXPECTED_TOKEN: [
-    'unexpected text at this position',
-    'Check for a missing or extra bracket, quote or comma before it.',
+    t`unexpected text at this position`,
+    t`Check for a missing or extra bracket, quote or comma before it.`,
   ],
   BLOCK_AS_IMPLICIT_KEY: [
-    'a nested mapping cannot be on the same line as its key',
-    'Begin a new line after the colon, or use braces: { key: value }.',
+    t`a nested mapping cannot be on the same line as its key`,
+    t`Begin a new line after the colon, or use braces: { key: value }.`,
   ],
   BLOCK_IN_FLOW: [
-    'block-style YAML is not allowed inside brackets or braces',
-    'Use brackets or braces for the nested value too.',
+    t`block-style YAML is not allowed inside brackets or braces`,
+    t`Use brackets or braces for the nested value too.`,
   ],
-  MULTILINE_IMPLICIT_KEY: ['a key cannot span several lines', 'Check for a missing colon.'],
-  IMPOSSIBLE: ['this line cannot be parsed', 'Correct the line.'],
+  MULTILINE_IMPLICIT_KEY: [t`a key cannot span several lines`, t`Check for a missing colon.`],
+  IMPOSSIBLE: [t`this line cannot be parsed`, t`Correct the line.`],
   TAG_RESOLVE_FAILED: [
-    'YAML tags (words that begin with !) are not supported',
-    'Quote the value if it should begin with !.',
+    t`YAML tags (words that begin with !) are not supported`,
+    t`Quote the value if it should begin with !.`,
   ],
-  BAD_SCALAR_START: ['an unquoted value cannot begin with this character', 'Quote the value.'],
-  RESOURCE_EXHAUSTION: ['the configuration is nested too deeply to be parsed', 'Remove the extra brackets.'],
-};
+  BAD_SCALAR_START: [t`an unquoted value cannot begin with this character`, t`Quote the value.`],
+  RESOURCE_EXHAUSTION: [t`the configuration is nested too deeply to be parsed`, t`Remove the extra brackets.`],
+});
 
 function syntaxProblem({ code, message }: Complaint): DocumentProblem {
-  const [what, remedy] = unclosed(message) ?? SYNTAX[code] ?? [`invalid YAML: ${message}`, 'Correct the line.'];
+  const [what, remedy] = unclosed(message) ??
+    syntaxTexts()[code] ?? [t`invalid YAML: ${message}`, t`Correct the line.`];
   return { code: 'NYX_CONFIG_SYNTAX', message: what, remedy };
 }
 
@@ -190,12 +192,12 @@ function unclosed(message: string): readonly [string, string] | null {
   const bracket = /end with a ([\]}])$/.exec(message)?.[1];
   if (bracket !== undefined) {
     return [
-      `the closing \`${bracket}\` is missing`,
-      `Add \`${bracket}\` at the end of the ${bracket === ']' ? 'list' : 'mapping'}.`,
+      t`the closing \`${bracket}\` is missing`,
+      bracket === ']' ? t`Add \`]\` at the end of the list.` : t`Add \`}\` at the end of the mapping.`,
     ];
   }
   const quote = /^Missing closing (.)/.exec(message)?.[1];
   return quote === undefined
     ? null
-    : ['this quote is never closed', `Add a closing \`${quote}\` at the end of the value.`];
+    : [t`this quote is never closed`, t`Add a closing \`${quote}\` at the end of the value.`];
 }

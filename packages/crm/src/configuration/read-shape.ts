@@ -3,13 +3,14 @@
  *
  * An invalid value is reported and left out of the result, so that the rest can still be checked.
  */
-import { nearestWord } from '@nyx/foundation';
+
+import { nearestWord, t } from '@nyx/foundation';
 import { isAlias, isMap, isScalar, isSeq, type ParsedNode, type Scalar, type YAMLMap, type YAMLSeq } from 'yaml';
 import type { Place } from './document-text.ts';
 import { type Path, type Places, showPath } from './places.ts';
 import type { ProblemList } from './problem-list.ts';
 import type { SchemaNode } from './schema-vocabulary.ts';
-import { allowedWords, foundWords, variantsOf } from './schema-words.ts';
+import { allowedWords, foundWords, joinedWithOr, variantsOf } from './schema-words.ts';
 import { formLevel, formProblem, quoted } from './text-forms.ts';
 
 /** Collects the positions and the problems during schema validation. */
@@ -29,9 +30,9 @@ export function readShape(node: ParsedNode | null, schema: SchemaNode, path: Pat
   if (isAlias(node)) {
     reading.problems.report(placeOf(node, path, reading), {
       code: 'NYX_CONFIG_ALIAS',
-      message: `${nameOf(path)} is a YAML alias (${quoted(`*${node.source}`)}), which is not supported`,
-      allowed: 'literal values',
-      remedy: 'Write the value here. Put settings that apply to all resources under `defaults`.',
+      message: t`${nameOf(path)} is a YAML alias (${quoted(`*${node.source}`)}), which is not supported`,
+      allowed: t`literal values`,
+      remedy: t`Write the value here. Put settings that apply to all resources under \`defaults\`.`,
     });
     return undefined;
   }
@@ -55,7 +56,7 @@ const isNothing = (node: ParsedNode | null): boolean => node === null || (isScal
 const onlyOfType = (variants: readonly SchemaNode[], type: string): boolean =>
   variants.every((variant) => variant.const !== undefined || variant.type === type);
 
-const nameOf = (path: Path): string => (path.length === 0 ? 'the configuration' : `\`${showPath(path)}\``);
+const nameOf = (path: Path): string => (path.length === 0 ? t`the configuration` : `\`${showPath(path)}\``);
 
 function placeOf(node: ParsedNode | null, path: Path, reading: ShapeReading): Place {
   if (node === null || isNothing(node)) return reading.places.key(path);
@@ -67,7 +68,7 @@ function wrongType(node: ParsedNode | null, schema: SchemaNode, path: Path, read
   const nothing = isNothing(node);
   reading.problems.report(placeOf(node, path, reading), {
     code: 'NYX_CONFIG_WRONG_TYPE',
-    message: nothing ? `${nameOf(path)} has no value` : `${nameOf(path)} cannot be ${foundWords(node)}`,
+    message: nothing ? t`${nameOf(path)} has no value` : t`${nameOf(path)} cannot be ${foundWords(node)}`,
     allowed: allowedWords(schema),
     remedy: remedyForType(node, schema),
   });
@@ -75,16 +76,16 @@ function wrongType(node: ParsedNode | null, schema: SchemaNode, path: Path, read
 }
 
 function remedyForType(node: ParsedNode | null, schema: SchemaNode): string {
-  if (isNothing(node)) return 'Write a value after the colon (`""` for an empty string), or remove the key.';
+  if (isNothing(node)) return t`Write a value after the colon (\`""\` for an empty string), or remove the key.`;
   const variants = variantsOf(schema);
-  if (!isScalar(node)) return 'Use an allowed value.';
+  if (!isScalar(node)) return t`Use an allowed value.`;
   if (typeof node.value !== 'string' && variants.some((variant) => variant.type === 'string')) {
-    return `Quote the value if it is meant as a string: ${quoted(JSON.stringify(node.source ?? String(node.value)))}.`;
+    return t`Quote the value if it is meant as a string: ${quoted(JSON.stringify(node.source ?? String(node.value)))}.`;
   }
   if (typeof node.value === 'string' && variants.some((variant) => variant.type === 'boolean')) {
-    return `Write ${quoted(String(/^(y|yes|on|t)/i.test(node.value)))}.`;
+    return t`Write ${quoted(String(/^(y|yes|on|t)/i.test(node.value)))}.`;
   }
-  return 'Use an allowed value.';
+  return t`Use an allowed value.`;
 }
 
 /** Reads a mapping. If the schema has several variants, a distinguishing key selects one. */
@@ -125,9 +126,12 @@ function reportNoVariant(schemas: readonly SchemaNode[], path: Path, reading: Sh
   const keys = usable(schemas);
   reading.problems.report(reading.places.key(path), {
     code: 'NYX_CONFIG_MISSING_KEY',
-    message: `${nameOf(path)} needs ${keys.length > 1 ? 'one of the keys' : 'the key'} ${keys.join(', ')} to define its type`,
-    allowed: keys.join(' or '),
-    remedy: `Add ${keys.join(' or ')}.`,
+    message:
+      keys.length > 1
+        ? t`${nameOf(path)} needs one of the keys ${keys.join(', ')} to define its type`
+        : t`${nameOf(path)} needs the key ${keys.join(', ')} to define its type`,
+    allowed: joinedWithOr(keys),
+    remedy: t`Add ${joinedWithOr(keys)}.`,
   });
   return undefined;
 }
@@ -136,8 +140,8 @@ function reportNotYet(map: YAMLMap.Parsed | null, schema: SchemaNode, path: Path
   const key = map?.items.find((pair) => keyText(pair.key) === schema.nyx?.chosenBy)?.key;
   reading.problems.report(key ? placeOf(key, path, reading) : reading.places.key(path), {
     code: 'NYX_CONFIG_NOT_YET',
-    message: `${nameOf(path)} is ${schema.nyx?.notYet}, which this version of Nyx does not support`,
-    remedy: `Remove ${nameOf(path)}, or comment out its lines with \`#\`.`,
+    message: t`${nameOf(path)} is ${schema.nyx?.notYet?.() ?? ''}, which this version of Nyx does not support`,
+    remedy: t`Remove ${nameOf(path)}, or comment out its lines with \`#\`.`,
   });
   return undefined;
 }
@@ -159,15 +163,15 @@ function forEachEntry(
     if (key === null) {
       reading.problems.report(place, {
         code: 'NYX_CONFIG_WRONG_TYPE',
-        message: `a key of ${nameOf(path)} is ${foundWords(pair.key)}`,
-        allowed: 'a string',
-        remedy: 'Write a plain word before the colon.',
+        message: t`a key of ${nameOf(path)} is ${foundWords(pair.key)}`,
+        allowed: t`a string`,
+        remedy: t`Write a plain word before the colon.`,
       });
     } else if (seen.has(key)) {
       reading.problems.report(place, {
         code: 'NYX_CONFIG_DUPLICATE_KEY',
-        message: `the key ${quoted(key)} appears twice in ${nameOf(path)}`,
-        remedy: 'Remove one of the two.',
+        message: t`the key ${quoted(key)} appears twice in ${nameOf(path)}`,
+        remedy: t`Remove one of the two.`,
       });
     } else {
       seen.set(key, place);
@@ -184,7 +188,7 @@ function readEntries(map: YAMLMap.Parsed | null, schema: SchemaNode, path: Path,
   forEachEntry(map, path, reading, (key, node, keyPlace) => {
     const entryPath = [...path, key];
     recordPlaces(entryPath, keyPlace, node, reading);
-    const problem = formProblem(key, { form: schema.nyx?.keys ?? 'identifier' }, `a name in ${nameOf(path)}`);
+    const problem = formProblem(key, { form: schema.nyx?.keys ?? 'identifier' }, t`a name in ${nameOf(path)}`);
     if (problem) reading.problems.report(keyPlace, problem);
     entries.push([key, readShape(node, valueSchema, entryPath, reading)]);
   });
@@ -231,13 +235,13 @@ function reportUnknownKey(
 ): string | null {
   const known = Object.keys(schema.properties ?? {});
   const { keysInstead = {} } = schema.nyx ?? {};
-  const instead = Object.hasOwn(keysInstead, key) ? keysInstead[key] : undefined;
+  const instead = Object.hasOwn(keysInstead, key) ? keysInstead[key]?.() : undefined;
   const near = instead === undefined ? nearestWord(key, known) : null;
   reading.problems.report(place, {
     code: 'NYX_CONFIG_UNKNOWN_KEY',
-    message: `unknown key ${quoted(key)} in ${nameOf(path)}`,
+    message: t`unknown key ${quoted(key)} in ${nameOf(path)}`,
     allowed: known.join(', '),
-    remedy: instead ?? (near === null ? 'Remove the key.' : `Did you mean ${quoted(near)}?`),
+    remedy: instead ?? (near === null ? t`Remove the key.` : t`Did you mean ${quoted(near)}?`),
   });
   return near;
 }
@@ -245,9 +249,9 @@ function reportUnknownKey(
 function reportMissingKey(key: string, schema: SchemaNode, path: Path, reading: ShapeReading): void {
   reading.problems.report(reading.places.key(path), {
     code: 'NYX_CONFIG_MISSING_KEY',
-    message: `${nameOf(path)} is missing the key ${quoted(key)}`,
+    message: t`${nameOf(path)} is missing the key ${quoted(key)}`,
     allowed: `${key}: ${allowedWords(schema)}`,
-    remedy: `Add the key ${quoted(key)}.`,
+    remedy: t`Add the key ${quoted(key)}.`,
   });
 }
 
@@ -260,12 +264,12 @@ function checkCount(
 ): void {
   const count = node?.items.length ?? 0;
   if (count >= min && count <= max) return;
-  const bound = count < min ? `at least ${min}` : `at most ${max}`;
+  const entries = (number: number): string => (number === 1 ? t`1 entry` : t`${number} entries`);
   reading.problems.report(placeOf(node, path, reading), {
     code: 'NYX_CONFIG_OUT_OF_RANGE',
-    message: `${nameOf(path)} has ${count} ${count === 1 ? 'entry' : 'entries'}`,
-    allowed: `${bound} ${bound.endsWith(' 1') ? 'entry' : 'entries'}`,
-    remedy: count < min ? 'Add an entry.' : 'Remove entries.',
+    message: count === 1 ? t`${nameOf(path)} has 1 entry` : t`${nameOf(path)} has ${count} entries`,
+    allowed: count < min ? t`at least ${entries(min)}` : t`at most ${entries(max)}`,
+    remedy: count < min ? t`Add an entry.` : t`Remove entries.`,
   });
 }
 
@@ -293,9 +297,9 @@ function readScalar(node: Scalar.Parsed, schema: SchemaNode, path: Path, reading
   const near = nearestWord(node.value, literals);
   reading.problems.report(placeOf(node, path, reading), {
     code: 'NYX_CONFIG_WRONG_VALUE',
-    message: `${nameOf(path)} cannot be ${quoted(node.value)}`,
+    message: t`${nameOf(path)} cannot be ${quoted(node.value)}`,
     allowed: allowedWords(schema),
-    remedy: near === null ? 'Write one of the allowed values.' : `Did you mean ${quoted(near)}?`,
+    remedy: near === null ? t`Write one of the allowed values.` : t`Did you mean ${quoted(near)}?`,
   });
   return undefined;
 }
@@ -346,9 +350,9 @@ function readInteger(
   }
   reading.problems.report(placeOf(node, path, reading), {
     code: 'NYX_CONFIG_OUT_OF_RANGE',
-    message: `${nameOf(path)} cannot be ${quoted(node.source ?? String(value))}`,
+    message: t`${nameOf(path)} cannot be ${quoted(node.source ?? String(value))}`,
     allowed: allowedWords(whole),
-    remedy: 'Write a number in that range.',
+    remedy: t`Write a number in that range.`,
   });
   return undefined;
 }

@@ -12,6 +12,7 @@ import {
   matchesIn,
   REDACTED,
   replaceMatches,
+  t,
 } from '@nyx/foundation';
 import { isPair, isScalar, parseDocument, visit } from 'yaml';
 import type { Path } from './places.ts';
@@ -135,7 +136,7 @@ function rewriteValues(
   rewrite: (value: string, path: readonly string[], hasAnchor: boolean) => string,
 ): string {
   const document = parseYaml(text)?.document;
-  if (!document) throw new Error('the file is not valid YAML, so its secrets cannot be redacted');
+  if (!document) throw new Error(t`the file is not valid YAML, so its secrets cannot be redacted`);
   const noComments = { comment: null, commentBefore: null };
   Object.assign(document, noComments);
   visit(document, {

@@ -1,4 +1,5 @@
 /** Formats a validation problem: position, message, the marked source line, the allowed values and the fix. */
+import { t } from '@nyx/foundation';
 import type { ConfigurationError } from './configuration-error.ts';
 import { linePosition, lineStart, type Place } from './document-text.ts';
 import type { DocumentProblem } from './problem.ts';
@@ -29,8 +30,8 @@ export function configurationError(
     `${origin}:${line}:${column}: ${severity} ${code}`,
     `  ${message}`,
     ...(isConcealed ? [] : [`  ${line} | ${excerpt.line}`, `  ${' '.repeat(gutter)} | ${excerpt.mark}`]),
-    ...(problem.allowed === undefined ? [] : [`  allowed: ${problem.allowed}`]),
-    `  remedy:  ${remedy}`,
+    ...(problem.allowed === undefined ? [] : [`  ${t`allowed: ${problem.allowed}`}`]),
+    `  ${t`remedy:  ${remedy}`}`,
   ].join('\n');
   return {
     severity,

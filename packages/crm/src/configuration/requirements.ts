@@ -2,6 +2,7 @@
  * Decides which `requires` values the cluster honors. `quorum` and `nothing` let a resource start before a lost node is
  * fenced, so they are the only exception to the rule that a resource never runs twice (decision 0057).
  */
+import { t } from '@nyx/foundation';
 import type {
   CloneConfiguration,
   ClusterConfiguration,
@@ -71,10 +72,10 @@ export function unsafeRequirements(configuration: ClusterConfiguration): readonl
     const requires = writtenRequirement(configuration, placed);
     if (requires === null) return [];
     if (clone?.promotion) {
-      const problem = `the promotable resource ${primitive.id} has \`requires: ${requires}\`, so it could be promoted while a lost node still has it promoted`;
+      const problem = t`the promotable resource ${primitive.id} has \`requires: ${requires}\`, so it could be promoted while a lost node still has it promoted`;
       return [{ placed, problem }];
     }
-    const problem = `the writable local file system ${primitive.id} has \`requires: ${requires}\`, so it could be mounted while a lost node still writes to it`;
+    const problem = t`the writable local file system ${primitive.id} has \`requires: ${requires}\`, so it could be mounted while a lost node still writes to it`;
     return isWritableLocalFilesystem(primitive) ? [{ placed, problem }] : [];
   });
 }

@@ -49,9 +49,9 @@ export interface SchemaRule {
   /** The key whose presence selects this variant of a union. */
   readonly chosenBy?: string;
   /** Marks a variant as recognized but not supported yet. The value is its name in the error message. */
-  readonly notYet?: string;
+  readonly notYet?: () => string;
   /** Hints for keys that operators may expect in this mapping but that do not exist there. */
-  readonly keysInstead?: Readonly<Record<string, string>>;
+  readonly keysInstead?: Readonly<Record<string, () => string>>;
 }
 
 /** The JSON Schema keywords that the validator reads. */

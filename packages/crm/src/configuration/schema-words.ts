@@ -1,7 +1,8 @@
 /** Describes allowed and actual values for validation messages. */
+import { t } from '@nyx/foundation';
 import { isAlias, isMap, isScalar, isSeq, type ParsedNode } from 'yaml';
 import type { SchemaNode } from './schema-vocabulary.ts';
-import { FORM_WORDS, quoted } from './text-forms.ts';
+import { formWords, quoted } from './text-forms.ts';
 
 /** Returns the variants of a schema, with nested unions flattened. */
 export function variantsOf(schema: SchemaNode): readonly SchemaNode[] {
@@ -21,31 +22,31 @@ export function allowedWords(schema: SchemaNode): string {
 
 export function joinedWithOr(words: readonly string[]): string {
   if (words.length < 2) return words.join('');
-  return `${words.slice(0, -1).join(', ')} or ${words.at(-1)}`;
+  return t`${words.slice(0, -1).join(', ')} or ${words.at(-1) ?? ''}`;
 }
 
 function wordsOf(schema: SchemaNode): string {
-  if (schema.nyx?.form) return FORM_WORDS[schema.nyx.form];
+  if (schema.nyx?.form) return formWords()[schema.nyx.form];
   switch (schema.type) {
     case 'boolean':
-      return '`true` or `false`';
+      return t`\`true\` or \`false\``;
     case 'integer':
-      return `a whole number from ${schema.minimum} to ${schema.maximum}`;
+      return t`a whole number from ${schema.minimum ?? 0} to ${schema.maximum ?? Number.MAX_SAFE_INTEGER}`;
     case 'array':
-      return schema.items?.nyx?.form === undefined ? 'a list' : `a list, each entry ${wordsOf(schema.items)}`;
+      return schema.items?.nyx?.form === undefined ? t`a list` : t`a list, each entry ${wordsOf(schema.items)}`;
     case 'object':
-      return schema.properties ? `a mapping with ${Object.keys(schema.properties).join(', ')}` : 'a mapping';
+      return schema.properties ? t`a mapping with ${Object.keys(schema.properties).join(', ')}` : t`a mapping`;
     default:
-      return 'a string';
+      return t`a string`;
   }
 }
 
 /** Describes the value found in the file, as a phrase that can follow "cannot be". */
 export function foundWords(node: ParsedNode | null): string {
-  if (isMap(node)) return 'a mapping';
-  if (isSeq(node)) return 'a list';
-  if (!isScalar(node) || isAlias(node) || node.value === null) return 'nothing';
-  if (typeof node.value === 'number') return `the number ${quoted(node.source ?? String(node.value))}`;
+  if (isMap(node)) return t`a mapping`;
+  if (isSeq(node)) return t`a list`;
+  if (!isScalar(node) || isAlias(node) || node.value === null) return t`nothing`;
+  if (typeof node.value === 'number') return t`the number ${quoted(node.source ?? String(node.value))}`;
   if (typeof node.value === 'boolean') return quoted(String(node.value));
-  return `the string ${quoted(String(node.value))}`;
+  return t`the string ${quoted(String(node.value))}`;
 }

@@ -4,7 +4,7 @@
  * This runs before schema validation, so later stages never see templates. Inherited values keep their source
  * positions, so errors point into the template.
  */
-import { nearestWord } from '@nyx/foundation';
+import { nearestWord, t } from '@nyx/foundation';
 import { isMap, isScalar, type Pair, type ParsedNode, type Scalar, YAMLMap } from 'yaml';
 import { LIMITS } from './limits.ts';
 import type { ProblemList } from './problem-list.ts';
@@ -74,7 +74,7 @@ class TemplateWriter {
     // both cases.
     if (name === null || template === null) return map;
     const [start = 0, end = 1] = named?.range ?? [];
-    this.#problems.report({ start, end }, template ? TOO_MUCH : this.#unknown(name));
+    this.#problems.report({ start, end }, template ? tooLarge() : this.#unknown(name));
     return map;
   }
 
@@ -83,19 +83,20 @@ class TemplateWriter {
     const near = nearestWord(name, known);
     return {
       code: 'NYX_CONFIG_UNKNOWN_REFERENCE',
-      message: `\`template\` refers to the unknown template ${quoted(name)}`,
-      allowed: known.length === 0 ? 'a template name (no templates are defined)' : listedNames(known),
-      remedy: near === null ? 'Correct the name, or add it under `templates`.' : `Did you mean ${quoted(near)}?`,
+      message: t`\`template\` refers to the unknown template ${quoted(name)}`,
+      allowed: known.length === 0 ? t`a template name (no templates are defined)` : listedNames(known),
+      remedy: near === null ? t`Correct the name, or add it under \`templates\`.` : t`Did you mean ${quoted(near)}?`,
     } as const;
   }
 }
 
-const TOO_MUCH = {
-  code: 'NYX_CONFIG_TOO_LARGE',
-  message: 'the expanded templates are too large',
-  allowed: `at most ${LIMITS.templateEntries} template entries, counted once per resource that uses them`,
-  remedy: 'Make the templates smaller, or use them in fewer resources.',
-} as const;
+const tooLarge = () =>
+  ({
+    code: 'NYX_CONFIG_TOO_LARGE',
+    message: t`the expanded templates are too large`,
+    allowed: t`at most ${LIMITS.templateEntries} template entries, counted once per resource that uses them`,
+    remedy: t`Make the templates smaller, or use them in fewer resources.`,
+  }) as const;
 
 const textOf = (node: unknown): string | null =>
   isScalar(node) && node.value !== null ? ((node as Scalar).source ?? String(node.value)) : null;

@@ -7,6 +7,7 @@ import {
   nearestWord,
   parseAgentName,
   parseDurationMs,
+  t,
 } from '@nyx/foundation';
 import { SERVICE_ADDRESS_WORDS, serviceAddress } from '@nyx/foundation/service';
 import { type Condition, readCondition } from '@nyx/scheduler/rules';
@@ -23,28 +24,27 @@ const PATH = /^\/(?!.*(^|\/)\.\.(\/|$))[^\0]*[^/\0]$/;
 const IDENTIFIER_LENGTH_MAX = 128;
 
 /** A description of each format, as a phrase that can follow "must be". */
-export const FORM_WORDS: Readonly<Record<TextForm, string>> = {
-  'cluster-name': 'a name of at most 64 letters, digits, `_`, `.` and `-` that begins with a letter or digit',
-  'node-name':
-    'a name of at most 64 letters, digits, `.` and `-`, with at least one letter, beginning and ending with a letter or digit',
-  identifier: 'a name of letters, digits, `_`, `.` and `-` that begins with a letter or `_`',
-  'node-reference': 'the name of a node',
-  nodes: 'the name of a node, or a condition such as `rack = a`, `pingd < 1 or not defined pingd`, `hours 9-17`',
-  'time-condition': 'a time condition, such as `weekdays 6 and hours 22-23`',
-  'attribute-name': 'a name of letters, digits, `_`, `.`, `:`, `#` and `-`',
-  'resource-reference': 'a resource ID, optionally preceded by the role `promoted` or `unpromoted`',
-  'ordered-step': 'a resource ID, optionally preceded by `start` (the default), `stop`, `promote` or `demote`',
-  'secret-name': 'the name of a file in /etc/nyx/secrets: letters, digits, `_`, `.` and `-`',
-  duration: 'a duration: a number and one of the units ms, s, min, h, d, such as `10s`',
-  address: 'an IPv4 or IPv6 address, such as `12.0.1.1`',
-  network: 'an IP address or a network, such as `10.0.0.5` or `10.0.0.0/24`',
-  'multicast-group': 'an IPv4 multicast address, or an IPv6 one with more than link-local scope',
-  path: 'an absolute file path',
+export const formWords = (): Readonly<Record<TextForm, string>> => ({
+  'cluster-name': t`a name of at most 64 letters, digits, \`_\`, \`.\` and \`-\` that begins with a letter or digit`,
+  'node-name': t`a name of at most 64 letters, digits, \`.\` and \`-\`, with at least one letter, beginning and ending with a letter or digit`,
+  identifier: t`a name of letters, digits, \`_\`, \`.\` and \`-\` that begins with a letter or \`_\``,
+  'node-reference': t`the name of a node`,
+  nodes: t`the name of a node, or a condition such as \`rack = a\`, \`pingd < 1 or not defined pingd\`, \`hours 9-17\``,
+  'time-condition': t`a time condition, such as \`weekdays 6 and hours 22-23\``,
+  'attribute-name': t`a name of letters, digits, \`_\`, \`.\`, \`:\`, \`#\` and \`-\``,
+  'resource-reference': t`a resource ID, optionally preceded by the role \`promoted\` or \`unpromoted\``,
+  'ordered-step': t`a resource ID, optionally preceded by \`start\` (the default), \`stop\`, \`promote\` or \`demote\``,
+  'secret-name': t`the name of a file in /etc/nyx/secrets: letters, digits, \`_\`, \`.\` and \`-\``,
+  duration: t`a duration: a number and one of the units ms, s, min, h, d, such as \`10s\``,
+  address: t`an IPv4 or IPv6 address, such as \`12.0.1.1\``,
+  network: t`an IP address or a network, such as \`10.0.0.5\` or \`10.0.0.0/24\``,
+  'multicast-group': t`an IPv4 multicast address, or an IPv6 one with more than link-local scope`,
+  path: t`an absolute file path`,
   'service-address': SERVICE_ADDRESS_WORDS,
-  agent: '`ocf:PROVIDER:TYPE`, such as `ocf:heartbeat:IPaddr2`; `systemd:UNIT`, `lsb:SCRIPT` or `service:NAME`',
-  'fence-agent': 'the name of a fence agent, such as `fence_ipmilan`',
-  verbatim: 'a string',
-};
+  agent: t`\`ocf:PROVIDER:TYPE\`, such as \`ocf:heartbeat:IPaddr2\`; \`systemd:UNIT\`, \`lsb:SCRIPT\` or \`service:NAME\``,
+  'fence-agent': t`the name of a fence agent, such as \`fence_ipmilan\``,
+  verbatim: t`a string`,
+});
 
 /** Returns an error if `text` does not have the format that `rule` requires, or `null`. `name` labels the value. */
 export function formProblem(text: string, rule: SchemaRule, name: string): DocumentProblem | null {
@@ -122,9 +122,12 @@ function conditionProblem(text: string, form: TextForm, name: string): DocumentP
   const { expected, found } = read;
   return {
     code: 'NYX_CONFIG_WRONG_VALUE',
-    message: `${name} cannot be ${quoted(text)}: expected ${expected}${found === '' ? ' at the end' : `, found ${quoted(found)}`}`,
-    allowed: FORM_WORDS[form],
-    remedy: text.includes('"') || found !== '' ? 'Correct the condition.' : 'Complete the condition.',
+    message:
+      found === ''
+        ? t`${name} cannot be ${quoted(text)}: expected ${expected} at the end`
+        : t`${name} cannot be ${quoted(text)}: expected ${expected}, found ${quoted(found)}`,
+    allowed: formWords()[form],
+    remedy: text.includes('"') || found !== '' ? t`Correct the condition.` : t`Complete the condition.`,
   };
 }
 
@@ -135,9 +138,9 @@ function timeConditionProblem(text: string, name: string): DocumentProblem | nul
   if (isAboutTime(read.condition)) return null;
   return {
     code: 'NYX_CONFIG_WRONG_VALUE',
-    message: `${name} cannot be ${quoted(text)}: meta attributes cannot depend on the node`,
-    allowed: FORM_WORDS['time-condition'],
-    remedy: 'Remove the node tests from the condition. Only placement and parameters can depend on the node.',
+    message: t`${name} cannot be ${quoted(text)}: meta attributes cannot depend on the node`,
+    allowed: formWords()['time-condition'],
+    remedy: t`Remove the node tests from the condition. Only placement and parameters can depend on the node.`,
   };
 }
 
@@ -146,9 +149,9 @@ const isAboutTime = (condition: Condition): boolean =>
 
 const nameProblem = (text: string, form: TextForm, name: string): DocumentProblem => ({
   code: 'NYX_CONFIG_NAME',
-  message: `${name} cannot be ${quoted(text)}`,
-  allowed: FORM_WORDS[form],
-  remedy: 'Choose another name.',
+  message: t`${name} cannot be ${quoted(text)}`,
+  allowed: formWords()[form],
+  remedy: t`Choose another name.`,
 });
 
 const STEPS = ['start', 'stop', 'promote', 'demote'] as const;
@@ -205,16 +208,16 @@ function wordBefore(text: string): { readonly word: string | null; readonly reso
 
 const wordsProblem = (text: string, form: TextForm, name: string, example: string): DocumentProblem => ({
   code: 'NYX_CONFIG_WRONG_VALUE',
-  message: `${name} cannot be ${quoted(text)}`,
-  allowed: FORM_WORDS[form],
-  remedy: `Write it like \`${example}\`.`,
+  message: t`${name} cannot be ${quoted(text)}`,
+  allowed: formWords()[form],
+  remedy: t`Write it like \`${example}\`.`,
 });
 
 const pathProblem = (text: string, name: string): DocumentProblem => ({
   code: 'NYX_CONFIG_WRONG_VALUE',
-  message: `${name} cannot be ${quoted(text)}`,
-  allowed: `${FORM_WORDS.path}, without \`..\``,
-  remedy: 'Write the full path, beginning with `/`.',
+  message: t`${name} cannot be ${quoted(text)}`,
+  allowed: t`an absolute file path, without \`..\``,
+  remedy: t`Write the full path, beginning with \`/\`.`,
 });
 
 /** Common unsupported spellings of duration units, and the units to suggest instead. */
@@ -244,9 +247,15 @@ function durationProblem(text: string, rule: SchemaRule, name: string): Document
   const bound = milliseconds < minMs ? minMs : maxMs;
   return {
     code: 'NYX_CONFIG_OUT_OF_RANGE',
-    message: `${name} is ${quoted(text)}, which is too ${milliseconds < minMs ? 'short' : 'long'}`,
-    allowed: `from ${formatDuration(minMs)} to ${formatDuration(maxMs)}`,
-    remedy: `Write ${quoted(formatDuration(bound))} for the ${milliseconds < minMs ? 'minimum' : 'maximum'}.`,
+    message:
+      milliseconds < minMs
+        ? t`${name} is ${quoted(text)}, which is too short`
+        : t`${name} is ${quoted(text)}, which is too long`,
+    allowed: t`from ${formatDuration(minMs)} to ${formatDuration(maxMs)}`,
+    remedy:
+      milliseconds < minMs
+        ? t`Write ${quoted(formatDuration(bound))} for the minimum.`
+        : t`Write ${quoted(formatDuration(bound))} for the maximum.`,
   };
 }
 
@@ -254,34 +263,35 @@ function malformedDuration(text: string, name: string): DocumentProblem {
   if (/^\d+(\.\d+)?$/.test(text)) {
     return {
       code: 'NYX_CONFIG_DURATION_WITHOUT_UNIT',
-      message: `${name} is ${quoted(text)}, which has no unit`,
-      allowed: FORM_WORDS.duration,
-      remedy: `Write ${quoted(`${text}s`)} for seconds or ${quoted(`${text}ms`)} for milliseconds.`,
+      message: t`${name} is ${quoted(text)}, which has no unit`,
+      allowed: formWords().duration,
+      remedy: t`Write ${quoted(`${text}s`)} for seconds or ${quoted(`${text}ms`)} for milliseconds.`,
     };
   }
   const [, number = '', unit = ''] = /^(\d+(?:\.\d+)?)\s*([A-Za-z]+)$/.exec(text) ?? [];
   const meant = parseDurationMs(`${number}${unit}`) === null ? (OTHER_UNITS[unit.toLowerCase()] ?? []) : [unit];
-  const suggestions = meant.map((known) => quoted(`${number}${known}`)).join(' or ');
+  const suggestions = meant.map((known) => quoted(`${number}${known}`)).join(t` or `);
   return {
     code: 'NYX_CONFIG_DURATION',
-    message: `${name} cannot be ${quoted(text)}`,
-    allowed: FORM_WORDS.duration,
-    remedy: suggestions === '' ? 'Write a number and a unit without a space, such as `10s`.' : `Write ${suggestions}.`,
+    message: t`${name} cannot be ${quoted(text)}`,
+    allowed: formWords().duration,
+    remedy:
+      suggestions === '' ? t`Write a number and a unit without a space, such as \`10s\`.` : t`Write ${suggestions}.`,
   };
 }
 
 const networkProblem = (text: string, name: string): DocumentProblem => ({
   code: 'NYX_CONFIG_ADDRESS',
-  message: `${name} cannot be ${quoted(text)}`,
-  allowed: FORM_WORDS.network,
-  remedy: "Write a node's IP address, or a network with its prefix length. `0.0.0.0/0` matches all IPv4 addresses.",
+  message: t`${name} cannot be ${quoted(text)}`,
+  allowed: formWords().network,
+  remedy: t`Write a node's IP address, or a network with its prefix length. \`0.0.0.0/0\` matches all IPv4 addresses.`,
 });
 
 const groupProblem = (text: string, name: string): DocumentProblem => ({
   code: 'NYX_CONFIG_ADDRESS',
-  message: `${name} is ${quoted(text)}, which is not a usable multicast group`,
-  allowed: FORM_WORDS['multicast-group'],
-  remedy: 'Write an address such as `239.192.0.1` or `ff15::1`, or remove `group` to use the default.',
+  message: t`${name} is ${quoted(text)}, which is not a usable multicast group`,
+  allowed: formWords()['multicast-group'],
+  remedy: t`Write an address such as \`239.192.0.1\` or \`ff15::1\`, or remove \`group\` to use the default.`,
 });
 
 function addressProblem(text: string, name: string): DocumentProblem | null {
@@ -292,14 +302,14 @@ function addressProblem(text: string, name: string): DocumentProblem | null {
     code: 'NYX_CONFIG_ADDRESS',
     message:
       address === null
-        ? `${name} cannot be ${quoted(text)}`
-        : `${name} is ${quoted(text)}, which is not a valid host address`,
-    allowed: FORM_WORDS.address,
+        ? t`${name} cannot be ${quoted(text)}`
+        : t`${name} is ${quoted(text)}, which is not a valid host address`,
+    allowed: formWords().address,
     remedy: parseAddress(withoutPrefix)?.usable
-      ? `Write ${quoted(withoutPrefix)} without the prefix length.`
+      ? t`Write ${quoted(withoutPrefix)} without the prefix length.`
       : isHostName(text)
-        ? 'Write the IP address. nyxctl replaces a host name under `links` only if it resolves to one address that is not a loopback address.'
-        : "Write the node's IP address on that network.",
+        ? t`Write the IP address. nyxctl replaces a host name under \`links\` only if it resolves to one address that is not a loopback address.`
+        : t`Write the node's IP address on that network.`,
   };
 }
 
@@ -307,43 +317,43 @@ function addressProblem(text: string, name: string): DocumentProblem | null {
 const AGENT_CLASSES: readonly string[] = ['ocf', 'systemd', 'lsb', 'service'];
 
 function agentProblem(text: string, name: string): DocumentProblem | null {
-  if (text === REMOTE_NODE) return REMOTE_NODE_PROBLEM;
+  if (text === REMOTE_NODE) return remoteNodeProblem();
   const parsed = parseAgentName(text);
   if (!isNyxError(parsed) && parsed.class !== 'fence') return null;
   const [agentClass = '', ...parts] = text.split(':');
   return {
     code: 'NYX_CONFIG_AGENT_CLASS',
-    message: `${name} cannot be ${quoted(text)}`,
-    allowed: FORM_WORDS.agent,
+    message: t`${name} cannot be ${quoted(text)}`,
+    allowed: formWords().agent,
     remedy: agentRemedy(text, agentClass, parts),
   };
 }
 
 const REMOTE_NODE = 'ocf:pacemaker:remote';
-const REMOTE_NODE_PROBLEM: DocumentProblem = {
+const remoteNodeProblem = (): DocumentProblem => ({
   code: 'NYX_CONFIG_NOT_YET',
-  message: 'this version of Nyx does not support Pacemaker Remote nodes',
-  remedy: 'Install Nyx on that host and add it under `nodes`, or keep its resources under Pacemaker for now.',
-};
+  message: t`this version of Nyx does not support Pacemaker Remote nodes`,
+  remedy: t`Install Nyx on that host and add it under \`nodes\`, or keep its resources under Pacemaker for now.`,
+});
 
 function agentRemedy(text: string, agentClass: string, parts: readonly string[]): string {
   if (agentClass === 'stonith' || text.startsWith('fence_'))
-    return 'Configure fence agents as devices under `fencing`.';
+    return t`Configure fence agents as devices under \`fencing\`.`;
   if (agentClass === 'ocf' && parts.length === 1)
-    return `Include the provider, as in ${quoted(`ocf:heartbeat:${parts[0]}`)}.`;
+    return t`Include the provider, as in ${quoted(`ocf:heartbeat:${parts[0]}`)}.`;
   const near = nearestWord(agentClass, AGENT_CLASSES);
   if (near !== null && near !== agentClass && parts.length > 0)
-    return `Did you mean ${quoted([near, ...parts].join(':'))}?`;
-  return 'Begin with the agent class, as in `ocf:heartbeat:IPaddr2`.';
+    return t`Did you mean ${quoted([near, ...parts].join(':'))}?`;
+  return t`Begin with the agent class, as in \`ocf:heartbeat:IPaddr2\`.`;
 }
 
 const fenceAgentProblem = (text: string, name: string): DocumentProblem => ({
   code: 'NYX_CONFIG_AGENT_CLASS',
-  message: `${name} cannot be ${quoted(text)}`,
-  allowed: FORM_WORDS['fence-agent'],
+  message: t`${name} cannot be ${quoted(text)}`,
+  allowed: formWords()['fence-agent'],
   remedy: text.startsWith('stonith:fence_')
-    ? `Write ${quoted(text.slice('stonith:'.length))}.`
-    : 'Use a fence agent. Its name begins with `fence_`.',
+    ? t`Write ${quoted(text.slice('stonith:'.length))}.`
+    : t`Use a fence agent. Its name begins with \`fence_\`.`,
 });
 
 /** Truncates text to 60 characters for a message. */
@@ -358,7 +368,7 @@ const LISTED_MAX = 32;
 export function listedNames(names: readonly string[], between = ', '): string {
   const shown = names.slice(0, LISTED_MAX).map((name) => printableInPlace(shortened(name)));
   const more = names.length - shown.length;
-  return `${shown.join(between)}${more === 0 ? '' : ` and ${more} more`}`;
+  return more === 0 ? shown.join(between) : t`${shown.join(between)} and ${more} more`;
 }
 
 /** Replaces each tab with an arrow and each other unprintable character with a box, so that columns stay aligned. */

@@ -1,6 +1,6 @@
 /** The `witness` section of the configuration: its schema, and the conversions to and from its parsed form. */
 
-import { formatDuration, parseDurationMs } from '@nyx/foundation';
+import { formatDuration, parseDurationMs, t } from '@nyx/foundation';
 import { type Static, Type } from 'typebox';
 import type { TimingConfiguration } from './cluster-configuration.ts';
 import { WATCHDOG_DEVICE } from './defaults.ts';
@@ -102,22 +102,22 @@ export function locationProblem({ backend, url, fingerprint, caFile, region }: W
   if (/^[^/]*\/\/[^/]*@|[?#]/.test(url))
     return problem(
       'url',
-      'the URL of the witness contains credentials or a query',
-      'Remove them. Nyx reads the credentials from a secret.',
+      t`the URL of the witness contains credentials or a query`,
+      t`Remove them. Nyx reads the credentials from a secret.`,
     );
   if (!/^https?:\/\/\S+$/i.test(url) || !URL.canParse(url))
-    return problem('url', 'the URL of the witness is not valid', 'Write it like https://witness.example.org:2225.');
+    return problem('url', t`the URL of the witness is not valid`, t`Write it like https://witness.example.org:2225.`);
   if (/^http:/i.test(url) && (backend === 'nyx' || fingerprint !== null || caFile !== null))
-    return problem('url', 'a Nyx witness server, a fingerprint and a CA file all need TLS', 'Use an https:// URL.');
+    return problem('url', t`a Nyx witness server, a fingerprint and a CA file all need TLS`, t`Use an https:// URL.`);
   if (fingerprint !== null && !/^(sha256:)?([0-9a-f]{2}:?){32}$/i.test(fingerprint))
     return problem(
       'fingerprint',
-      'the fingerprint of the witness is not a SHA-256 fingerprint',
-      'Give all 64 hexadecimal digits.',
+      t`the fingerprint of the witness is not a SHA-256 fingerprint`,
+      t`Give all 64 hexadecimal digits.`,
     );
   if (fingerprint !== null && caFile !== null)
-    return problem('ca-file', 'the witness has both a fingerprint and a CA file', 'Remove one of the two.');
+    return problem('ca-file', t`the witness has both a fingerprint and a CA file`, t`Remove one of the two.`);
   if (region !== null && backend !== 's3')
-    return problem('region', 'only an S3 witness has a region', 'Remove the region, or choose the backend s3.');
+    return problem('region', t`only an S3 witness has a region`, t`Remove the region, or choose the backend s3.`);
   return null;
 }

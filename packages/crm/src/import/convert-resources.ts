@@ -26,7 +26,7 @@ import type {
   ResourceOperations,
   WrittenMeta,
 } from '../configuration/index.ts';
-import { DRBD_HANDLER_REMEDY, PACEMAKER_DRBD_HANDLERS } from '../configuration/replicated-disks.ts';
+import { drbdHandlerRemedy, PACEMAKER_DRBD_HANDLERS } from '../configuration/replicated-disks.ts';
 import { nodeIn, writable } from './convert-constraints.ts';
 import { corosyncDependency } from './corosync-dependents.ts';
 import { blocking, changed, type Decisions } from './findings.ts';
@@ -40,7 +40,7 @@ export interface ResourceConversion {
 }
 
 const DRBD_HANDLERS = changed(
-  `DRBD's handlers ${PACEMAKER_DRBD_HANDLERS.join(', ')} call Pacemaker and must be replaced. ${DRBD_HANDLER_REMEDY} nyxctl doctor finds them`,
+  `DRBD's handlers ${PACEMAKER_DRBD_HANDLERS.join(', ')} call Pacemaker and must be replaced. ${drbdHandlerRemedy()} nyxctl doctor finds them`,
 );
 
 const SECOND = 1000;

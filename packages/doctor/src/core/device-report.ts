@@ -2,7 +2,9 @@
  * Evaluates the power status replies of one fence device. The test fails if no node could query one of the targets,
  * because the device is then unproven.
  */
+
 import type { DeviceTest, TestReport } from '@nyx/crm/contract';
+import { t } from '@nyx/foundation';
 import type { HostFacts } from './facts.ts';
 
 interface AskingHost {
@@ -22,15 +24,15 @@ export const isFalselyOff = ({ power, target }: DeviceAnswer, hosts: readonly As
 function attemptOf(node: string, answer: DeviceAnswer, hosts: readonly AskingHost[]): TestReport['attempts'][number] {
   const { target, trouble, power, durationMs } = answer;
   if (trouble !== '')
-    return { works: false, message: `${node} could not get the power status of ${target}: ${trouble}` };
-  const summary = `${node} got the power status of ${target} in ${Math.round(durationMs)} ms`;
+    return { works: false, message: t`${node} could not get the power status of ${target}: ${trouble}` };
+  const summary = t`${node} got the power status of ${target} in ${Math.round(durationMs)} ms`;
   if (isFalselyOff(answer, hosts)) {
     return {
       works: false,
-      message: `${summary}: the device reports "off", although ${target} is running. Check whether the device's address or plug belongs to another machine.`,
+      message: t`${summary}: the device reports "off", although ${target} is running. Check whether the device's address or plug belongs to another machine.`,
     };
   }
-  return { works: true, message: power === undefined ? summary : `${summary}: ${power}` };
+  return { works: true, message: power === undefined ? summary : t`${summary}: ${power}` };
 }
 
 const attemptsAbout = (device: string, target: string, hosts: readonly AskingHost[]) =>
@@ -45,7 +47,7 @@ export function deviceReport(device: string, targets: readonly string[], hosts: 
     const made = attemptsAbout(device, target, hosts).map(({ attempt }) => attempt);
     return made.length > 0
       ? made
-      : [{ works: false, message: `no other node was available to query the power status of ${target}` }];
+      : [{ works: false, message: t`no other node was available to query the power status of ${target}` }];
   });
   return { works: attempts.every(({ works }) => works), attempts };
 }

@@ -4,8 +4,8 @@
  */
 
 import { exposingIpmiParameters } from '@nyx/agents/contract';
-import { DRBD_HANDLER_REMEDY, deviceDefects, powerLevels, writeSecret } from '@nyx/crm/configuration';
-import { listed } from '@nyx/foundation';
+import { deviceDefects, drbdHandlerRemedy, powerLevels, writeSecret } from '@nyx/crm/configuration';
+import { joinSentences, listed, t } from '@nyx/foundation';
 import { isFalselyOff } from './device-report.ts';
 import type { FindingKind, Occurrence } from './finding-kind.ts';
 import { seconds } from './finding-kind.ts';
@@ -17,10 +17,10 @@ import { seconds } from './finding-kind.ts';
 const DEVICE_SLOW_MS = 5000;
 const DISK_FREE_MIN_BYTES = 256 * 1024 * 1024;
 
-const USUAL_CAUSES: Readonly<Record<string, string>> = {
-  fence_ipmilan: ' A slow BMC may need the parameter cipher=3 or cipher=17, and then ipmitool_timeout=10.',
-  fence_virsh:
-    " If the guest names on the hypervisor differ from the node names, map them with the fence device's `plugs` setting.",
+const USUAL_CAUSES: Readonly<Record<string, () => string>> = {
+  fence_ipmilan: () => t`A slow BMC may need the parameter cipher=3 or cipher=17, and then ipmitool_timeout=10.`,
+  fence_virsh: () =>
+    t`If the guest names on the hypervisor differ from the node names, map them with the fence device's \`plugs\` setting.`,
 };
 
 const fencingFails: FindingKind = {
@@ -36,8 +36,14 @@ const fencingFails: FindingKind = {
         )
         .map(({ device, agent, target, trouble }) => ({
           nodes: [node],
-          message: `${node} would not be able to fence ${target} through ${device} (${agent}): ${trouble}`,
-          remedy: `Fix the error that ${agent} reports. Until then, the resources on ${target} ${configuration?.witness?.watchdog ? 'fail over only after its watchdog has expired' : 'cannot fail over'}.${USUAL_CAUSES[agent] ?? ''}`,
+          message: t`${node} would not be able to fence ${target} through ${device} (${agent}): ${trouble}`,
+          remedy: joinSentences([
+            t`Fix the error that ${agent} reports.`,
+            configuration?.witness?.watchdog
+              ? t`Until then, the resources on ${target} fail over only after its watchdog has expired.`
+              : t`Until then, the resources on ${target} cannot fail over.`,
+            USUAL_CAUSES[agent]?.() ?? null,
+          ]),
           commands: [],
         })),
     ),
@@ -52,9 +58,8 @@ const fencingLies: FindingKind = {
         .filter((answer) => isFalselyOff(answer, hosts))
         .map(({ device, agent, target }) => ({
           nodes: [node],
-          message: `${device} (${agent}) reports to ${node} that ${target} is off, but ${target} is running: if it becomes unreachable, its resources may run on two nodes`,
-          remedy:
-            "Check whether the fence device's address or plug belongs to another machine, and whether the fence agent parses the device's replies correctly.",
+          message: t`${device} (${agent}) reports to ${node} that ${target} is off, but ${target} is running: if it becomes unreachable, its resources may run on two nodes`,
+          remedy: t`Check whether the fence device's address or plug belongs to another machine, and whether the fence agent parses the device's replies correctly.`,
           commands: [],
         })),
     ),
@@ -69,9 +74,8 @@ const fencingSlow: FindingKind = {
         .filter(({ trouble, durationMs }) => trouble === '' && durationMs > DEVICE_SLOW_MS)
         .map(({ device, target, durationMs }) => ({
           nodes: [node],
-          message: `${device} takes ${seconds(durationMs)} to report the power status of ${target} to ${node}: a failover takes at least that long`,
-          remedy:
-            'Some fence devices are always this slow. Check whether the device is overloaded or its network is slow.',
+          message: t`${device} takes ${seconds(durationMs)} to report the power status of ${target} to ${node}: a failover takes at least that long`,
+          remedy: t`Some fence devices are always this slow. Check whether the device is overloaded or its network is slow.`,
           commands: [],
         })),
     ),
@@ -86,8 +90,8 @@ const bmcPasswordExposed: FindingKind = {
       if (causes.length === 0) return [];
       return {
         nodes: [],
-        message: `local users can read the BMC password or key of ${id} in the command line of ipmitool, because the device sets ${listed(causes)}`,
-        remedy: `Remove ${listed(causes)} if possible. Otherwise mount /proc with hidepid=invisible, and use a BMC account that can only control power.`,
+        message: t`local users can read the BMC password or key of ${id} in the command line of ipmitool, because the device sets ${listed(causes)}`,
+        remedy: t`Remove ${listed(causes)} if possible. Otherwise mount /proc with hidepid=invisible, and use a BMC account that can only control power.`,
         commands: [],
       };
     }),
@@ -108,16 +112,18 @@ const notFenced: FindingKind = {
     if (without.length === 0) return [];
     const names = without.map(({ name }): string => name);
     const consequence = fencing.enabled
-      ? `resources${configuration.witness ? ' that require fencing' : ''} cannot fail over from a lost node`
-      : 'a network failure can make resources run on two nodes (split brain)';
+      ? configuration.witness
+        ? t`resources that require fencing cannot fail over from a lost node`
+        : t`resources cannot fail over from a lost node`
+      : t`a network failure can make resources run on two nodes (split brain)`;
     return [
       {
         nodes: names,
-        message: `no fence device is configured for ${listed(names)}: ${consequence}`,
+        message: t`no fence device is configured for ${listed(names)}: ${consequence}`,
         remedy:
           nodes.length === 2 && !configuration.witness
-            ? 'Add a fence device for each node, such as its BMC, or a witness. See: nyxctl fence add --help, nyxctl witness add --help'
-            : 'Add a fence device for each node, such as its BMC. See: nyxctl fence add --help',
+            ? t`Add a fence device for each node, such as its BMC, or a witness. See: nyxctl fence add --help, nyxctl witness add --help`
+            : t`Add a fence device for each node, such as its BMC. See: nyxctl fence add --help`,
         commands: [],
       },
     ];
@@ -131,8 +137,8 @@ const drbdCallsPacemaker: FindingKind = {
     hosts.flatMap(({ node, facts: { drbdHandlers = [] } }) =>
       drbdHandlers.map(({ path, handler }) => ({
         nodes: [node],
-        message: `${path} on ${node} uses the Pacemaker handler ${handler}: when replication breaks, DRBD can freeze or an outdated replica can be promoted`,
-        remedy: DRBD_HANDLER_REMEDY,
+        message: t`${path} on ${node} uses the Pacemaker handler ${handler}: when replication breaks, DRBD can freeze or an outdated replica can be promoted`,
+        remedy: drbdHandlerRemedy(),
         commands: [],
       })),
     ),
@@ -146,17 +152,18 @@ const watchdogUnusable: FindingKind = {
   look: ({ configuration, hosts, witnessNodes }) =>
     hosts.flatMap(({ node, facts }) => {
       const missing =
-        facts.witness?.watchdog?.exists === false && `${configuration?.witness?.watchdog?.device} does not exist`;
+        facts.witness?.watchdog?.exists === false &&
+        t`${configuration?.witness?.watchdog?.device ?? '/dev/watchdog'} does not exist`;
       // A witness disarms the watchdog on purpose, for example after a win. Only the manager knows whether arming failed.
       const armingError = witnessNodes?.find(({ name }) => name === node)?.watchdog?.error;
       const problem = (configuration?.watchdog && facts.ring?.watchdogTrouble) || missing;
       if (!problem && !armingError) return [];
       return {
         nodes: [node],
-        message: `${node} has no usable watchdog: ${problem || armingError}`,
+        message: t`${node} has no usable watchdog: ${problem || armingError || ''}`,
         remedy: problem
-          ? "Load the hardware watchdog's driver, or else softdog. Add the module to /etc/modules so that it loads at boot."
-          : 'Repair the watchdog, and make sure that no other program uses it.',
+          ? t`Load the hardware watchdog's driver, or else softdog. Add the module to /etc/modules so that it loads at boot.`
+          : t`Repair the watchdog, and make sure that no other program uses it.`,
         commands: problem ? [{ node, command: 'modprobe softdog' }] : [],
       };
     }),
@@ -171,8 +178,8 @@ const watchdogUnused: FindingKind = {
     return [
       {
         nodes: having,
-        message: `${listed(having)} ${having.length === 1 ? 'has' : 'have'} a watchdog that Nyx does not use: a hung host does not reset itself`,
-        remedy: 'Make sure that no other program uses the watchdog device, then add `watchdog` to the configuration.',
+        message: t`${listed(having)} ${having.length === 1 ? 'has' : 'have'} a watchdog that Nyx does not use: a hung host does not reset itself`,
+        remedy: t`Make sure that no other program uses the watchdog device, then add \`watchdog\` to the configuration.`,
         commands: [],
       },
     ];
@@ -195,8 +202,8 @@ const secretDiffers: FindingKind = {
       return [
         {
           nodes: [first.node, ...others],
-          message: `the secret ${name} on ${listed(others)} differs from the one on ${first.node}: at least one of them is wrong`,
-          remedy: `Run the command shown, type the correct secret and press Ctrl-D. If the secret on ${first.node} is the wrong one, run the command there instead.`,
+          message: t`the secret ${name} on ${listed(others)} differs from the one on ${first.node}: at least one of them is wrong`,
+          remedy: t`Run the command shown, type the correct secret and press Ctrl-D. If the secret on ${first.node} is the wrong one, run the command there instead.`,
           commands: others.map((node) => ({ node, command: writeSecret(name) })),
         },
       ];
@@ -214,8 +221,8 @@ const diskNearlyFull: FindingKind = {
         : [
             {
               nodes: [node],
-              message: `${node} has only ${Math.floor(disk.freeBytes / 1024 ** 2)} MB free for ${disk.path}: if the disk fills up, the cluster cannot accept changes`,
-              remedy: 'Free some disk space. To find the largest directories: du -xh --max-depth=2 / | sort -h | tail',
+              message: t`${node} has only ${Math.floor(disk.freeBytes / 1024 ** 2)} MB free for ${disk.path}: if the disk fills up, the cluster cannot accept changes`,
+              remedy: t`Free some disk space. To find the largest directories: du -xh --max-depth=2 / | sort -h | tail`,
               commands: [],
             },
           ],
@@ -231,8 +238,8 @@ const failoverUntested: FindingKind = {
       : [
           {
             nodes: [],
-            message: 'failover has never been tested',
-            remedy: 'Test failover from a node that is not running the service: nyxctl failover test',
+            message: t`failover has never been tested`,
+            remedy: t`Test failover from a node that is not running the service: nyxctl failover test`,
             commands: [],
           },
         ],
@@ -252,9 +259,8 @@ const fencingUnmeasured: FindingKind = {
     return [
       {
         nodes: [],
-        message: `failover from a hung host can take 25 s or more, because the power-off time of ${listed(devices)} has not been measured`,
-        remedy:
-          "Run nyxctl failover test in both directions. For a device that the test does not use, set the agent's parameter power_timeout to a number of seconds that the device never exceeds.",
+        message: t`failover from a hung host can take 25 s or more, because the power-off time of ${listed(devices)} has not been measured`,
+        remedy: t`Run nyxctl failover test in both directions. For a device that the test does not use, set the agent's parameter power_timeout to a number of seconds that the device never exceeds.`,
         commands: [],
       },
     ];
@@ -269,8 +275,8 @@ const failoverTestFailed: FindingKind = {
       ? [
           {
             nodes: [lastFailoverTest.node],
-            message: `the last failover test failed on ${lastFailoverTest.at.slice(0, 10)}: ${lastFailoverTest.failure}`,
-            remedy: 'Fix the cause, run nyxctl cleanup, and repeat the test: nyxctl failover test',
+            message: t`the last failover test failed on ${lastFailoverTest.at.slice(0, 10)}: ${lastFailoverTest.failure}`,
+            remedy: t`Fix the cause, run nyxctl cleanup, and repeat the test: nyxctl failover test`,
             commands: [],
           },
         ]

@@ -1,6 +1,8 @@
 /** Defines a kind of finding: how it is detected in the host facts, its message, and the commands that fix it. */
+
 import type { ClusterConfiguration } from '@nyx/crm/configuration';
 import type { FailoverTestResult, HostFinding, WitnessStatus } from '@nyx/crm/contract';
+import { t } from '@nyx/foundation';
 import type { HostFacts } from './facts.ts';
 
 /** A host that has reported its facts. */
@@ -52,4 +54,4 @@ export interface FindingKind {
 export const pairs = <Item>(items: readonly Item[]): readonly (readonly [Item, Item])[] =>
   items.flatMap((one, index) => items.slice(index + 1).map((other) => [one, other] as const));
 
-export const seconds = (milliseconds: number): string => `${(milliseconds / 1000).toFixed(1)} s`;
+export const seconds = (milliseconds: number): string => t`${(milliseconds / 1000).toFixed(1)} s`;

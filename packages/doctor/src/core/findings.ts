@@ -5,7 +5,7 @@
  */
 
 import type { Examination, FailoverTestResult } from '@nyx/crm/contract';
-import { listed } from '@nyx/foundation';
+import { listed, t } from '@nyx/foundation';
 import { isFalselyOff } from './device-report.ts';
 import { FAILOVER_READINESS } from './failover-readiness.ts';
 import type { Examined, FindingKind } from './finding-kind.ts';
@@ -44,20 +44,26 @@ function passedChecks(examined: Examined): readonly string[] {
   const { hosts, lastFailoverTest } = examined;
   const links = pairs(hosts).flatMap(([one, other]) => {
     const up = (one.facts.ring?.links ?? []).filter(({ peer, isUp }) => peer === other.node && isUp);
-    const what = `${up.length === 1 ? 'link' : 'links'} ${listed(up.map(({ link }) => String(link)))}`;
-    return up.length === 0 ? [] : [`${one.node} and ${other.node} are connected on ${what}`];
+    const numbers = listed(up.map(({ link }) => String(link)));
+    return up.length === 0
+      ? []
+      : [
+          up.length === 1
+            ? t`${one.node} and ${other.node} are connected on link ${numbers}`
+            : t`${one.node} and ${other.node} are connected on links ${numbers}`,
+        ];
   });
   const multicast = hosts.flatMap(({ node, facts }) => {
     const up = facts.ring?.links.filter(({ isUp }) => isUp) ?? [];
     const isInUse = up.length > 0 && up.every((link) => link.multicast?.state === 'active');
-    return isInUse ? [`${node} sends by multicast on every link that is up`] : [];
+    return isInUse ? [t`${node} sends by multicast on every link that is up`] : [];
   });
   const devices = hosts.flatMap(({ node, facts }) =>
     facts.devices
       .filter((answer) => answer.trouble === '' && !isFalselyOff(answer, hosts))
       .map(
         ({ device, target, durationMs }) =>
-          `${node} queried the power status of ${target} through ${device} in ${seconds(durationMs)}`,
+          t`${node} queried the power status of ${target} through ${device} in ${seconds(durationMs)}`,
       ),
   );
   return [
@@ -65,7 +71,7 @@ function passedChecks(examined: Examined): readonly string[] {
     ...multicast,
     ...devices,
     ...hosts.flatMap(({ node, facts }) =>
-      facts.witness?.error === null ? [`${node} verified that the witness does compare-and-swap`] : [],
+      facts.witness?.error === null ? [t`${node} verified that the witness does compare-and-swap`] : [],
     ),
     ...(lastFailoverTest && !lastFailoverTest.failure
       ? [describeFailoverTest(lastFailoverTest, examined.configuration?.witness !== undefined)]
@@ -74,6 +80,9 @@ function passedChecks(examined: Examined): readonly string[] {
 }
 
 function describeFailoverTest({ node, at, downtimeMs }: FailoverTestResult, hasWitness: boolean): string {
-  const gap = downtimeMs === null ? '' : `, and the downtime was ${seconds(downtimeMs)}`;
-  return `the last failover test passed on ${at.slice(0, 10)}: ${node} was ${hasWitness ? 'fenced' : 'powered off'}${gap}`;
+  const day = at.slice(0, 10);
+  const passed = hasWitness
+    ? t`the last failover test passed on ${day}: ${node} was fenced`
+    : t`the last failover test passed on ${day}: ${node} was powered off`;
+  return downtimeMs === null ? passed : t`${passed}, and the downtime was ${seconds(downtimeMs)}`;
 }

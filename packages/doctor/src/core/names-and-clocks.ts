@@ -1,5 +1,5 @@
 /** Findings about host name resolution and clock skew. */
-import { listed } from '@nyx/foundation';
+import { listed, t } from '@nyx/foundation';
 import type { Examined, FindingKind, Occurrence } from './finding-kind.ts';
 import { seconds } from './finding-kind.ts';
 
@@ -45,8 +45,8 @@ const nameUnknown: FindingKind = {
   look: (examined) =>
     names(examined, (addresses) => addresses.length === 0).map(({ node, other }) => ({
       nodes: [node],
-      message: `${node} cannot resolve the name ${other}`,
-      remedy: 'Add the name to /etc/hosts, so that it resolves even without DNS.',
+      message: t`${node} cannot resolve the name ${other}`,
+      remedy: t`Add the name to /etc/hosts, so that it resolves even without DNS.`,
       commands: [{ node, command: nameCommand(examined, other) }],
     })),
 };
@@ -58,8 +58,8 @@ const nameElsewhere: FindingKind = {
     names(examined, (addresses, other) => addresses.some((address) => isElsewhere(examined, address, other))).map(
       ({ node, other, addresses }) => ({
         nodes: [node],
-        message: `on ${node}, the name ${other} resolves to ${listed(addresses)}, which is not an address of ${other}: connections by name reach the wrong host`,
-        remedy: 'Correct /etc/hosts or the DNS record.',
+        message: t`on ${node}, the name ${other} resolves to ${listed(addresses)}, which is not an address of ${other}: connections by name reach the wrong host`,
+        remedy: t`Correct /etc/hosts or the DNS record.`,
         commands: [{ node, command: nameCommand(examined, other) }],
       }),
     ),
@@ -72,8 +72,8 @@ const drbdHostRenamed: FindingKind = {
     hosts.flatMap(({ node, facts: { hostName, drbdMisnamed = [] } }) =>
       drbdMisnamed.map(({ path, name }) => ({
         nodes: [node],
-        message: `${path} on ${node} calls this host ${name}, but its host name is ${hostName}: DRBD cannot run there`,
-        remedy: `Change \`on ${name}\` to \`on ${hostName}\` in that file on ${node}.`,
+        message: t`${path} on ${node} calls this host ${name}, but its host name is ${hostName}: DRBD cannot run there`,
+        remedy: t`Change \`on ${name}\` to \`on ${hostName}\` in that file on ${node}.`,
         commands: [],
       })),
     ),
@@ -93,8 +93,8 @@ const clockDiffers: FindingKind = {
     return [
       {
         nodes: [first.node, last.node],
-        message: `the clock of ${last.node} is ${ahead} ahead of ${first.node}: their logs cannot be compared by time`,
-        remedy: 'Enable time synchronization (NTP) on both nodes.',
+        message: t`the clock of ${last.node} is ${ahead} ahead of ${first.node}: their logs cannot be compared by time`,
+        remedy: t`Enable time synchronization (NTP) on both nodes.`,
         commands: [first, last].map(({ node }) => ({ node, command: 'timedatectl set-ntp true' })),
       },
     ];

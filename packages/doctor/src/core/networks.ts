@@ -1,7 +1,7 @@
 /** Findings about the network links between the hosts. */
 
 import { isInNetwork, isListenAddress, parseNetwork } from '@nyx/crm/configuration';
-import { listed } from '@nyx/foundation';
+import { listed, t } from '@nyx/foundation';
 import type { PeerAddress } from './facts.ts';
 import type { Examined, ExaminedHost, FindingKind, Occurrence } from './finding-kind.ts';
 import { pairs } from './finding-kind.ts';
@@ -16,8 +16,8 @@ const acceptAt = (host: ExaminedHost | undefined, packets: string): Occurrence['
     command: `nft insert rule ${chain} ${packets} accept`,
   })) ?? [];
 
-const KEEP_RULES =
-  "Open the port, and add the rule to the host's persistent firewall configuration, such as /etc/nftables.conf.";
+const openPort = (): string =>
+  t`Open the port, and add the rule to the host's persistent firewall configuration, such as /etc/nftables.conf.`;
 
 const interfaceDown: FindingKind = {
   severity: 'fault',
@@ -28,12 +28,12 @@ const interfaceDown: FindingKind = {
         if (own?.isUp) return [];
         const [message, commands] =
           own === null
-            ? [`${node} has no interface with the address ${address} (link ${link})`, []]
+            ? [t`${node} has no interface with the address ${address} (link ${link})`, []]
             : [
-                `interface ${own.name} on ${node} (link ${link}) is down`,
+                t`interface ${own.name} on ${node} (link ${link}) is down`,
                 [{ node, command: `ip link set dev ${own.name} up` }],
               ];
-        const remedy = 'Make sure that the interface is configured at boot, for example in /etc/network/interfaces.';
+        const remedy = t`Make sure that the interface is configured at boot, for example in /etc/network/interfaces.`;
         return [{ nodes: [node], message, remedy, commands }];
       }),
     ),
@@ -68,8 +68,8 @@ const heartbeatsFiltered: FindingKind = {
       .filter(({ answers }) => answers)
       .map(({ one, other, link }) => ({
         nodes: [one.node, other.node],
-        message: `link ${link} between ${one.node} and ${other.node} is down, although ping works: UDP port ${first + link} is blocked`,
-        remedy: KEEP_RULES,
+        message: t`link ${link} between ${one.node} and ${other.node} is down, although ping works: UDP port ${first + link} is blocked`,
+        remedy: openPort(),
         commands: [one, other].flatMap((host) => acceptAt(host, `udp dport ${first + link}`)),
       }));
   },
@@ -83,8 +83,8 @@ const linkDead: FindingKind = {
       .filter(({ answers }) => !answers)
       .map(({ one, other, link }) => ({
         nodes: [one.node, other.node],
-        message: `link ${link} between ${one.node} and ${other.node} is down: no traffic gets through`,
-        remedy: "Check the link's cables and switches.",
+        message: t`link ${link} between ${one.node} and ${other.node} is down: no traffic gets through`,
+        remedy: t`Check the link's cables and switches.`,
         commands: [],
       })),
 };
@@ -106,11 +106,11 @@ const multicastUnused: FindingKind = {
       const senders = alike.map(({ node }) => node);
       return alike.slice(0, 1).map(({ peer, link, group, state }) => ({
         nodes: [peer, ...senders],
-        message: `multicast from ${listed(senders)} does not reach ${peer} on link ${link}, so unicast is in use`,
+        message: t`multicast from ${listed(senders)} does not reach ${peer} on link ${link}, so unicast is in use`,
         remedy:
           state === 'failed'
-            ? `Allow UDP port ${firstPort + link} to ${group}, and IGMP or MLD, in the firewalls. If the switch uses IGMP or MLD snooping, enable a querier. On a routed link, raise \`transport.multicast.ttl\`.`
-            : `Check that the configuration file of ${peer} has the current \`transport\`, and restart nyxd there.`,
+            ? t`Allow UDP port ${firstPort + link} to ${group}, and IGMP or MLD, in the firewalls. If the switch uses IGMP or MLD snooping, enable a querier. On a routed link, raise \`transport.multicast.ttl\`.`
+            : t`Check that the configuration file of ${peer} has the current \`transport\`, and restart nyxd there.`,
         commands: [],
       }));
     });
@@ -130,8 +130,8 @@ const longPacketsLost: FindingKind = {
       return [
         {
           nodes: [node],
-          message: `packets larger than ${peer.longestPacket} bytes are lost from ${node} to ${peer.node} on link ${peer.link}, but the MTU of ${own.name} is ${own.mtu}: heartbeats get through and large messages do not`,
-          remedy: 'Use the same MTU on all interfaces and switches of the link, and make the setting persistent.',
+          message: t`packets larger than ${peer.longestPacket} bytes are lost from ${node} to ${peer.node} on link ${peer.link}, but the MTU of ${own.name} is ${own.mtu}: heartbeats get through and large messages do not`,
+          remedy: t`Use the same MTU on all interfaces and switches of the link, and make the setting persistent.`,
           commands: [{ node, command: `ip link set dev ${own.name} mtu ${peer.longestPacket}` }],
         },
       ];
@@ -154,11 +154,11 @@ const apiUnreachable: FindingKind = {
       const from = closed.filter(({ peer }) => peer.node === target);
       const isSilent = from.some(({ peer }) => peer.api === 'silent');
       const sources = [...new Set(from.map(({ host }) => host.node))];
-      const what = isSilent ? 'the port is blocked' : 'Nyx is not listening on that port';
+      const what = isSilent ? t`the port is blocked` : t`Nyx is not listening on that port`;
       return {
         nodes: sources,
-        message: `${listed(sources)} cannot reach the API of ${target} at TCP port ${port}: ${what}`,
-        remedy: isSilent ? KEEP_RULES : `For the reason, run on ${target}: nyxctl status`,
+        message: t`${listed(sources)} cannot reach the API of ${target} at TCP port ${port}: ${what}`,
+        remedy: isSilent ? openPort() : t`For the reason, run on ${target}: nyxctl status`,
         commands: isSilent ? acceptAt(hostOf(examined, target), `tcp dport ${port}`) : [],
       };
     });
@@ -173,7 +173,7 @@ function linksAlike(
   return hosts.flatMap(({ node, facts }) =>
     pairs(facts.links).flatMap(([one, other]) =>
       one.interface && other.interface && alike(one.interface, other.interface)
-        ? [{ node, links: `links ${one.link} and ${other.link} of ${node}`, on: one.interface }]
+        ? [{ node, links: listed([String(one.link), String(other.link)]), on: one.interface }]
         : [],
     ),
   );
@@ -187,8 +187,8 @@ const linksSharePort: FindingKind = {
     linksAlike(examined, (one, other) => new Set([...one.ports, ...other.ports]).size === 1).map(
       ({ node, links, on }) => ({
         nodes: [node],
-        message: `${links} use the same physical port, ${on.ports[0]}: one broken cable takes down both`,
-        remedy: 'Move one link to a separate interface, ideally with a separate switch or a direct cable.',
+        message: t`links ${links} of ${node} use the same physical port, ${on.ports[0] ?? on.name}: one broken cable takes down both`,
+        remedy: t`Move one link to a separate interface, ideally with a separate switch or a direct cable.`,
         commands: [],
       }),
     ),
@@ -201,8 +201,8 @@ const linksShareNetwork: FindingKind = {
     linksAlike(examined, (one, other) => one.name !== other.name && one.network === other.network).map(
       ({ node, links, on }) => ({
         nodes: [node],
-        message: `${links} are in the same subnet, ${on.network}: the kernel routes both through one interface`,
-        remedy: 'Use a separate subnet for each link.',
+        message: t`links ${links} of ${node} are in the same subnet, ${on.network}: the kernel routes both through one interface`,
+        remedy: t`Use a separate subnet for each link.`,
         commands: [],
       }),
     ),
@@ -231,8 +231,8 @@ const linksShareSwitch: FindingKind = {
       return [
         {
           nodes: hosts.map(({ node }) => node),
-          message: `links ${first} and ${second} use the same switch or connected switches: one switch failure can take down both`,
-          remedy: 'Move one link to a separate switch or a direct cable.',
+          message: t`links ${first} and ${second} use the same switch or connected switches: one switch failure can take down both`,
+          remedy: t`Move one link to a separate switch or a direct cable.`,
           commands: [],
         },
       ];
@@ -260,9 +260,8 @@ const firstLinkOnBmcNetwork: FindingKind = {
     return [
       {
         nodes,
-        message: `link 0 of ${listed(nodes)} is on the network of the BMCs: DRBD replicates over link 0 by default, and one network failure would then break both replication and fencing`,
-        remedy:
-          "Put another network first in each node's `links`. If DRBD already uses link 0, change the addresses in its resource file too.",
+        message: t`link 0 of ${listed(nodes)} is on the network of the BMCs: DRBD replicates over link 0 by default, and one network failure would then break both replication and fencing`,
+        remedy: t`Put another network first in each node's \`links\`. If DRBD already uses link 0, change the addresses in its resource file too.`,
         commands: [],
       },
     ];
@@ -278,8 +277,8 @@ const singleLink: FindingKind = {
     return [
       {
         nodes: nodes.map(({ name }) => name),
-        message: 'the cluster has only one link: if it fails, the nodes lose contact and one of them is fenced',
-        remedy: "Add a second link on another network, such as a direct cable, to each node's `links`.",
+        message: t`the cluster has only one link: if it fails, the nodes lose contact and one of them is fenced`,
+        remedy: t`Add a second link on another network, such as a direct cable, to each node's \`links\`.`,
         commands: [],
       },
     ];

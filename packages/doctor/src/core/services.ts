@@ -1,5 +1,4 @@
-/** Findings about running and enabled services, Nyx versions, and cluster membership. */
-import { listed } from '@nyx/foundation';
+import { listed, t } from '@nyx/foundation';
 import type { Examined, FindingKind, Occurrence } from './finding-kind.ts';
 
 const NYX_UNIT = 'nyxd.service';
@@ -28,9 +27,8 @@ const conflictingUnitRuns: FindingKind = {
   look: (examined) =>
     conflictingUnits(examined, ({ isActive }) => isActive).map(({ node, units }) => ({
       nodes: [node],
-      message: `${listed(units)} ${units.length === 1 ? 'is' : 'are'} running on ${node} and may interfere with the resources that Nyx manages`,
-      remedy:
-        'Stop and disable the other cluster software once nothing depends on it. This also stops the resources that it manages.',
+      message: t`${listed(units)} ${units.length === 1 ? 'is' : 'are'} running on ${node} and may interfere with the resources that Nyx manages`,
+      remedy: t`Stop and disable the other cluster software once nothing depends on it. This also stops the resources that it manages.`,
       commands: [{ node, command: `systemctl disable --now ${units.join(' ')}` }],
     })),
 };
@@ -41,8 +39,8 @@ const conflictingUnitEnabled: FindingKind = {
   look: (examined) =>
     conflictingUnits(examined, ({ isEnabled, isActive }) => isEnabled && !isActive).map(({ node, units }) => ({
       nodes: [node],
-      message: `${listed(units)} will start at the next boot of ${node} and may interfere with the resources that Nyx manages`,
-      remedy: 'Disable the other cluster software.',
+      message: t`${listed(units)} will start at the next boot of ${node} and may interfere with the resources that Nyx manages`,
+      remedy: t`Disable the other cluster software.`,
       commands: [{ node, command: `systemctl disable ${units.join(' ')}` }],
     })),
 };
@@ -56,8 +54,8 @@ const nyxNotEnabled: FindingKind = {
       .filter(() => configuration !== null)
       .map(({ node }) => ({
         nodes: [node],
-        message: `Nyx is not enabled at boot on ${node}: the node will not rejoin after a power failure or fencing`,
-        remedy: 'Enable the service.',
+        message: t`Nyx is not enabled at boot on ${node}: the node will not rejoin after a power failure or fencing`,
+        remedy: t`Enable the service.`,
         commands: [{ node, command: `systemctl enable ${NYX_UNIT}` }],
       })),
 };
@@ -70,13 +68,13 @@ const versionDiffers: FindingKind = {
     if (versions.length < 2) return [];
     const each = versions.map((version) => {
       const nodes = hosts.filter(({ facts }) => facts.version === version).map(({ node }) => node);
-      return `${listed(nodes)} ${nodes.length === 1 ? 'runs' : 'run'} Nyx ${version}`;
+      return nodes.length === 1 ? t`${listed(nodes)} runs Nyx ${version}` : t`${listed(nodes)} run Nyx ${version}`;
     });
     return [
       {
         nodes: hosts.map(({ node }) => node),
-        message: `${listed(each)}: mixed versions are meant only for the duration of an upgrade`,
-        remedy: 'Install the same version on all nodes, one node at a time.',
+        message: t`${listed(each)}: mixed versions are meant only for the duration of an upgrade`,
+        remedy: t`Install the same version on all nodes, one node at a time.`,
         commands: [],
       },
     ];
@@ -91,8 +89,8 @@ const nodeAbsent: FindingKind = {
       .filter(({ how }) => how === 'absent')
       .map(({ node }) => ({
         nodes: [node],
-        message: `${node} is offline and was not checked: it cannot take over any resources`,
-        remedy: `Start Nyx on that node and check its log: journalctl -u ${NYX_UNIT}`,
+        message: t`${node} is offline and was not checked: it cannot take over any resources`,
+        remedy: t`Start Nyx on that node and check its log: journalctl -u ${NYX_UNIT}`,
         commands: [{ node, command: `systemctl start ${NYX_UNIT}` }],
       })),
 };
@@ -108,8 +106,8 @@ const nodeMute: FindingKind = {
       .filter(({ how }) => how === 'mute')
       .map(({ node }) => ({
         nodes: [node],
-        message: `${node} is a cluster member but did not respond: its manager is hung or down, the host is overloaded, or it runs an older Nyx`,
-        remedy: `Check the log on that node: journalctl -u ${NYX_UNIT}`,
+        message: t`${node} is a cluster member but did not respond: its manager is hung or down, the host is overloaded, or it runs an older Nyx`,
+        remedy: t`Check the log on that node: journalctl -u ${NYX_UNIT}`,
         commands: [{ node, command: `systemctl restart ${NYX_UNIT}` }],
       })),
 };
@@ -122,9 +120,8 @@ const hostHalfSeen: FindingKind = {
       .filter(({ facts }) => facts.missed.length > 0)
       .map(({ node, facts }) => ({
         nodes: [node],
-        message: `${node} could not check ${listed(facts.missed)}: the check failed or timed out`,
-        remedy:
-          'Run the checks again when the host is less busy. If they keep failing, look for a hung process on that host.',
+        message: t`${node} could not check ${listed(facts.missed)}: the check failed or timed out`,
+        remedy: t`Run the checks again when the host is less busy. If they keep failing, look for a hung process on that host.`,
         commands: [],
       })),
 };
@@ -140,11 +137,11 @@ const nodeRefused: FindingKind = {
           nodes: [node],
           message:
             cause === 'duplicate-node'
-              ? `${node} reports that ${reason}`
-              : `${node} rejects its peer ${peer}: ${reason}`,
+              ? t`${node} reports that ${reason}`
+              : t`${node} rejects its peer ${peer}: ${reason}`,
           remedy:
-            REFUSAL_REMEDIES[cause ?? ''] ??
-            'Use the same settings on both nodes, then restart Nyx on the node that you changed.',
+            REFUSAL_REMEDIES[cause ?? '']?.() ??
+            t`Use the same settings on both nodes, then restart Nyx on the node that you changed.`,
           commands: [],
         })),
     ),
@@ -159,18 +156,17 @@ const datagramsRejected: FindingKind = {
         .filter(({ cause }) => cause === 'unauthenticated')
         .map(({ peer, reason }) => ({
           nodes: [node],
-          message: `${node} drops unauthenticated datagrams that claim to be from ${peer}: ${reason}`,
-          remedy:
-            'If the sender is a node that cannot join, compare its cluster key and node list with those of this node. If it is not a node of this cluster, stop it or block it in the firewall. Never block the address of a node, because the source address may be forged.',
+          message: t`${node} drops unauthenticated datagrams that claim to be from ${peer}: ${reason}`,
+          remedy: t`If the sender is a node that cannot join, compare its cluster key and node list with those of this node. If it is not a node of this cluster, stop it or block it in the firewall. Never block the address of a node, because the source address may be forged.`,
           commands: [],
         })),
     ),
 };
 
-const REFUSAL_REMEDIES: Readonly<Record<string, string>> = {
-  'duplicate-node':
-    'Confirm that a second host exists, because replayed datagrams look the same. Disconnect or power off the host that is the copy, and disable nyxd on it.',
-  'ring-state-unwritable': 'Repair the file system, or free space on it.',
+const REFUSAL_REMEDIES: Readonly<Record<string, () => string>> = {
+  'duplicate-node': () =>
+    t`Confirm that a second host exists, because replayed datagrams look the same. Disconnect or power off the host that is the copy, and disable nyxd on it.`,
+  'ring-state-unwritable': () => t`Repair the file system, or free space on it.`,
 };
 
 /** Converts the hosts' configuration problems to findings, merging identical problems from several hosts. */
@@ -191,7 +187,7 @@ export function configurationFindings({ hosts }: Examined) {
         kind: code,
         severity: severity === 'error' ? ('fault' as const) : severity,
         nodes,
-        message: `on ${listed(nodes)}: ${message}`,
+        message: t`on ${listed(nodes)}: ${message}`,
         remedy,
         commands,
       },

@@ -1,12 +1,13 @@
 /** Findings about the witness, and about the watchdogs with which two nodes fence themselves. */
+
 import { floatingAddresses } from '@nyx/crm/configuration';
 import { isSoftdog } from '@nyx/crm/contract';
-import { listed } from '@nyx/foundation';
+import { listed, t } from '@nyx/foundation';
 import type { HostFacts } from './facts.ts';
 import type { Examined, FindingKind } from './finding-kind.ts';
 
-const MOVE_WITNESS =
-  'Run the witness on a third machine that shares no hardware, hypervisor or power supply with a node.';
+const moveWitness = (): string =>
+  t`Run the witness on a third machine that shares no hardware, hypervisor or power supply with a node.`;
 
 const isLoopback = (address: string): boolean => address.startsWith('127.') || address === '::1';
 
@@ -22,7 +23,7 @@ const witnessFails: FindingKind = {
     hosts.flatMap(({ node, facts: { witness } }) => {
       if (!witness?.error) return [];
       const { message, remedy } = witness.error;
-      return [{ nodes: [node], message: `${node} cannot use the witness: ${message}`, remedy, commands: [] }];
+      return [{ nodes: [node], message: t`${node} cannot use the witness: ${message}`, remedy, commands: [] }];
     }),
 };
 
@@ -38,8 +39,8 @@ const witnessOnNode: FindingKind = {
       const shared =
         [...links, ...(facts?.addresses ?? [])].find((address) => fixed.includes(address)) ??
         facts?.witness?.addresses.find(isLoopback);
-      const message = `the witness runs on ${name} (${shared}): if that host fails, its peer cannot continue`;
-      return shared ? [{ nodes: [name], message, remedy: MOVE_WITNESS, commands: [] }] : [];
+      const message = t`the witness runs on ${name} (${shared ?? ''}): if that host fails, its peer cannot continue`;
+      return shared ? [{ nodes: [name], message, remedy: moveWitness(), commands: [] }] : [];
     });
   },
 };
@@ -52,8 +53,8 @@ const witnessOnFloatingAddress: FindingKind = {
       .filter(({ address }) => witnessAddresses(examined).includes(address))
       .map(({ resource, address }) => ({
         nodes: [],
-        message: `the witness is at ${address}, the floating address of ${resource}: it fails together with the active node`,
-        remedy: MOVE_WITNESS,
+        message: t`the witness is at ${address}, the floating address of ${resource}: it fails together with the active node`,
+        remedy: moveWitness(),
         commands: [],
       })),
 };
@@ -62,8 +63,8 @@ const witnessDisarmed: FindingKind = {
   severity: 'warning',
   commands: 'none',
   look({ configuration }) {
-    const message = 'the witness is disarmed: services do not fail over from the node with the casting vote';
-    const remedy = 'When the planned work is done, run: nyxctl witness arm';
+    const message = t`the witness is disarmed: services do not fail over from the node with the casting vote`;
+    const remedy = t`When the planned work is done, run: nyxctl witness arm`;
     return configuration?.witness?.isDisarmed ? [{ nodes: [], message, remedy, commands: [] }] : [];
   },
 };
@@ -72,7 +73,7 @@ const witnessDisarmed: FindingKind = {
 const weakWatchdog = (
   applies: (witness: NonNullable<HostFacts['witness']>) => boolean,
   message: (nodes: string) => string,
-  remedy: string,
+  remedy: () => string,
 ): FindingKind => ({
   severity: 'warning',
   commands: 'none',
@@ -80,7 +81,7 @@ const weakWatchdog = (
     const nodes = hosts
       .filter(({ facts: { witness } }) => witness?.watchdog && applies(witness))
       .map(({ node }) => node);
-    return nodes.length === 0 ? [] : [{ nodes, message: message(listed(nodes)), remedy, commands: [] }];
+    return nodes.length === 0 ? [] : [{ nodes, message: message(listed(nodes)), remedy: remedy(), commands: [] }];
   },
 });
 
@@ -92,13 +93,15 @@ export const WITNESS_FINDINGS = {
   'watchdog-is-softdog': weakWatchdog(
     ({ watchdog }) => isSoftdog(watchdog?.driver ?? null),
     (nodes) =>
-      `the watchdog of ${nodes} is softdog, which needs a running kernel: if the kernel stalls and then resumes, a service may run on two nodes`,
-    'Load the driver of a hardware watchdog, such as iTCO_wdt, sp5100_tco or ipmi_watchdog, and set witness.watchdog.device.',
+      t`the watchdog of ${nodes} is softdog, which needs a running kernel: if the kernel stalls and then resumes, a service may run on two nodes`,
+    () =>
+      t`Load the driver of a hardware watchdog, such as iTCO_wdt, sp5100_tco or ipmi_watchdog, and set witness.watchdog.device.`,
   ),
   'watchdog-in-vm': weakWatchdog(
     ({ isVirtualMachine }) => isVirtualMachine,
     (nodes) =>
-      `the watchdog of ${nodes} is in a virtual machine, and stops while the machine is paused: after a pause, a service may run on two nodes`,
-    'Prefer fencing through the hypervisor to witness.watchdog. Otherwise, disarm the witness before you pause, snapshot or migrate a node.',
+      t`the watchdog of ${nodes} is in a virtual machine, and stops while the machine is paused: after a pause, a service may run on two nodes`,
+    () =>
+      t`Prefer fencing through the hypervisor to witness.watchdog. Otherwise, disarm the witness before you pause, snapshot or migrate a node.`,
   ),
 } as const satisfies Readonly<Record<string, FindingKind>>;

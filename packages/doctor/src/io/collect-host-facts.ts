@@ -2,6 +2,7 @@
  * Collects the facts about this host. Each check has its own timeout, and a failed check only omits its own facts,
  * because an unhealthy host is the one whose reply matters most.
  */
+
 import { createHmac } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { statfs } from 'node:fs/promises';
@@ -17,7 +18,7 @@ import {
   useOf,
 } from '@nyx/crm/configuration';
 import type { ConfigurationProblem } from '@nyx/crm/contract';
-import { isNyxError, within } from '@nyx/foundation';
+import { isNyxError, t, within } from '@nyx/foundation';
 import type { RingStatus } from '@nyx/membership/client';
 import { readKeyFile } from '@nyx/membership/key-file';
 import type { HostFacts, PeerAddress } from '../core/facts.ts';
@@ -72,7 +73,7 @@ export async function collectHostFacts(
   const self = nodeOfHost(configuration?.nodes ?? [], look.host);
   const others = configuration?.nodes.filter(({ name }) => name !== self?.name) ?? [];
   const own = await addressesHere().catch(() => null);
-  const missed = own === null ? ["the host's network interfaces"] : [];
+  const missed = own === null ? [t`the host's network interfaces`] : [];
   const links = own === null ? [] : await linksOf(self?.links ?? [], own);
   const part = async <Value>(what: string, promise: Promise<Value>, instead: Value): Promise<Value> => {
     const answer = await within(
@@ -84,25 +85,25 @@ export async function collectHostFacts(
   };
   const node = self?.name ?? look.host.hostName;
   const addresses = [...(own?.keys() ?? [])];
-  const misnamed = part("DRBD's host names", misnamedSectionsIn('/etc', look.host.hostName, addresses), []);
+  const misnamed = part(t`DRBD's host names`, misnamedSectionsIn('/etc', look.host.hostName, addresses), []);
   const testingWitness = lacksSecrets
     ? null
-    : part('the witness', witnessFacts({ ...look, node }, configuration), null);
+    : part(t`the witness`, witnessFacts({ ...look, node }, configuration), null);
   const [names, peers, units, chains, problems, secrets, devices, ring, disk, drbdHandlers] = await Promise.all([
     Promise.all(others.map(async ({ name }) => ({ node: name as string, addresses: await addressesNamed(name) }))),
-    part("the host's connections to the other nodes", peersOf(others, links, configuration), []),
-    part("the host's systemd services", look.catalogue.units(...EXAMINED_UNITS), null),
-    part("the host's firewall rules", inputChains(), []),
+    part(t`the host's connections to the other nodes`, peersOf(others, links, configuration), []),
+    part(t`the host's systemd services`, look.catalogue.units(...EXAMINED_UNITS), null),
+    part(t`the host's firewall rules`, inputChains(), []),
     part(
-      'the agents and files that the configuration needs',
+      t`the agents and files that the configuration needs`,
       document === '' ? Promise.resolve([]) : look.problemsOf(document),
       [],
     ),
-    part("the host's stored secrets", secretDigests(look, document, configuration), []),
+    part(t`the host's stored secrets`, secretDigests(look, document, configuration), []),
     lacksSecrets ? [] : deviceAnswers(look, configuration, self?.name ?? ''),
-    part("the host's ring process (membership layer)", look.ringStatus(), null),
-    part("the host's free disk space", freeSpace(look.stateDirectory), null),
-    part("the host's DRBD configuration", pacemakerHandlersIn('/etc'), []),
+    part(t`the host's ring process (membership layer)`, look.ringStatus(), null),
+    part(t`the host's free disk space`, freeSpace(look.stateDirectory), null),
+    part(t`the host's DRBD configuration`, pacemakerHandlersIn('/etc'), []),
   ]);
   const witness = await testingWitness;
   return {
@@ -236,7 +237,7 @@ async function askDevice(
     const works = isKnown || (succeeded && exitCode === 0);
     const problem = works
       ? ''
-      : exitReason || `the fence agent ended with status ${status} and did not report a power state`;
+      : exitReason || t`the fence agent ended with status ${status} and did not report a power state`;
     return { ...result, trouble: problem, durationMs, ...(isKnown ? { power } : {}) };
   } catch (error) {
     return { ...result, trouble: isNyxError(error) ? error.message : String(error), durationMs: 0 };

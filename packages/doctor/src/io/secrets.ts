@@ -2,13 +2,13 @@
 
 import { access, constants, lstat, readFile, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { isIdentifier, NyxError } from '@nyx/foundation';
+import { isIdentifier, NyxError, t } from '@nyx/foundation';
 import { createFile, ensureOwnDirectory } from '@nyx/foundation/files';
 
 const GROUP_AND_OTHERS = 0o077;
 
 function secretPath(directory: string, name: string): string {
-  if (!isIdentifier(name)) throw new NyxError('NYX_HOST_SECRET_MISSING', `"${name}" is not a valid secret name`);
+  if (!isIdentifier(name)) throw new NyxError('NYX_HOST_SECRET_MISSING', t`"${name}" is not a valid secret name`);
   return join(directory, name);
 }
 
@@ -20,15 +20,15 @@ export function secretsIn(directory: string): (name: string) => Promise<string> 
   return async (name) => {
     const path = secretPath(directory, name);
     const facts = await stat(path).catch((cause: unknown) => {
-      throw new NyxError('NYX_HOST_SECRET_MISSING', `The secret "${name}" was not found at ${path}`, {
+      throw new NyxError('NYX_HOST_SECRET_MISSING', t`The secret "${name}" was not found at ${path}`, {
         data: { path },
         cause,
       });
     });
     if ((facts.mode & GROUP_AND_OTHERS) !== 0) {
-      throw new NyxError('NYX_HOST_SECRET_EXPOSED', `${path} is accessible to users other than its owner`, {
+      throw new NyxError('NYX_HOST_SECRET_EXPOSED', t`${path} is accessible to users other than its owner`, {
         data: { path },
-        remedy: `Run chmod 600 ${path}, and change the secret if other users may have read it.`,
+        remedy: t`Run chmod 600 ${path}, and change the secret if other users may have read it.`,
       });
     }
     return (await readFile(path, 'utf8')).replace(/\r?\n$/, '');

@@ -5,6 +5,7 @@
  * `docs/reference/configuration.md` describes the syntax. Double quotes are needed around a name or value that contains
  * spaces or operator characters, and around an attribute name that is a keyword.
  */
+import { t } from '@nyx/foundation';
 import {
   type AttributeComparison,
   type AttributeCondition,
@@ -58,7 +59,7 @@ export function readCondition(text: string): ConditionReading {
   while (text.slice(TOKEN.lastIndex).trim() !== '') {
     const start = TOKEN.lastIndex;
     const match = TOKEN.exec(text);
-    if (!match) return { ok: false, expected: 'a name, a value or an operator', found: text.slice(start).trim() };
+    if (!match) return { ok: false, expected: t`a name, a value or an operator`, found: text.slice(start).trim() };
     const [, quoted, sign, word] = match;
     tokens.push({ text: quoted ?? sign ?? word ?? '', isQuoted: quoted !== undefined });
   }
@@ -91,7 +92,7 @@ class ConditionReader {
 
   whole(): Condition {
     const condition = this.#combined('or', 0);
-    if (this.#next < this.#tokens.length) this.#fail('`and` or `or`');
+    if (this.#next < this.#tokens.length) this.#fail(t`\`and\` or \`or\``);
     return condition;
   }
 
@@ -106,14 +107,14 @@ class ConditionReader {
 
   #part(depth: number): Condition {
     if (this.#take('(')) {
-      if (depth === DEPTH_MAX) this.#fail(`at most ${DEPTH_MAX} levels of parentheses`);
+      if (depth === DEPTH_MAX) this.#fail(t`at most ${DEPTH_MAX} levels of parentheses`);
       const condition = this.#combined('or', depth + 1);
       if (!this.#take(')')) this.#fail('`)`');
       return condition;
     }
     if (this.#isComparison()) return this.#comparison();
     if (this.#take('not')) {
-      if (!this.#take('defined')) this.#fail('`defined` after `not`');
+      if (!this.#take('defined')) this.#fail(t`\`defined\` after \`not\``);
       return { kind: 'attribute', attribute: this.#name(), comparison: 'notDefined' };
     }
     if (this.#take('defined')) return { kind: 'attribute', attribute: this.#name(), comparison: 'defined' };
@@ -122,7 +123,7 @@ class ConditionReader {
     const field = CALENDAR_FIELDS.find((word) => this.#take(word));
     if (field !== undefined) return { kind: 'date', operation: 'date-spec', spec: { [field]: this.#range() } };
     this.#name();
-    return this.#fail('one of =, !=, <, <=, >, >=');
+    return this.#fail(t`one of =, !=, <, <=, >, >=`);
   }
 
   /**
@@ -136,7 +137,7 @@ class ConditionReader {
 
   #comparison(): AttributeCondition {
     const attribute = this.#name();
-    const comparison = OPERATORS[this.#tokens[this.#next++]?.text ?? ''] ?? this.#fail('a comparison');
+    const comparison = OPERATORS[this.#tokens[this.#next++]?.text ?? ''] ?? this.#fail(t`a comparison`);
     const isValueNext = this.#tokens[this.#next + 1] !== undefined && !this.#isEnd(this.#next + 1);
     const type = isValueNext ? VALUE_TYPES.find((word) => this.#take(word)) : undefined;
     const source = isValueNext ? VALUE_SOURCES.find((word) => this.#take(word)) : undefined;
@@ -144,7 +145,7 @@ class ConditionReader {
       kind: 'attribute',
       attribute,
       comparison,
-      value: this.#word('a value').text,
+      value: this.#word(t`a value`).text,
       ...(type === undefined ? {} : { valueType: type === 'text' ? 'string' : type }),
       ...(source === undefined ? {} : { valueSource: source === 'parameter' ? 'param' : source }),
     };
@@ -157,7 +158,7 @@ class ConditionReader {
 
   #moment(word: (typeof MOMENTS)[number]): DateCondition {
     const ms = parseMoment(this.#tokens[this.#next]?.text ?? '');
-    if (ms === null) return this.#fail('a date such as 2030-01-31 or 2030-01-31T18:00Z');
+    if (ms === null) return this.#fail(t`a date such as 2030-01-31 or 2030-01-31T18:00Z`);
     this.#next += 1;
     switch (word) {
       case 'from':
@@ -173,7 +174,7 @@ class ConditionReader {
 
   #range(): NonNullable<DateSpec['hours']> {
     const [, from = '', dash = '', to = ''] = /^(\d*)(-?)(\d*)$/.exec(this.#tokens[this.#next]?.text ?? '') ?? [];
-    if (from === '' && to === '') return this.#fail('a number or a range such as 9-17');
+    if (from === '' && to === '') return this.#fail(t`a number or a range such as 9-17`);
     this.#next += 1;
     return {
       ...(from === '' ? {} : { from: Number(from) }),
@@ -182,7 +183,7 @@ class ConditionReader {
   }
 
   #name(): string {
-    const { text, isQuoted } = this.#word('the name of an attribute');
+    const { text, isQuoted } = this.#word(t`the name of an attribute`);
     return isQuoted || !Object.hasOwn(BUILT_IN, text) ? text : (BUILT_IN[text] ?? text);
   }
 

@@ -2,7 +2,7 @@
  * Compares agent parameters with the agent's metadata. Agents read parameters and accept values that they do not
  * declare, so only a missing required parameter is an error.
  */
-import { nearestWord } from '@nyx/foundation';
+import { nearestWord, t } from '@nyx/foundation';
 import type { Path } from '../places.ts';
 import { quoted } from '../text-forms.ts';
 import type { AgentDescription } from '../validation-environment.ts';
@@ -35,9 +35,9 @@ export function checkAgentParameters(context: CheckContext, use: AgentUse, { par
       code: 'NYX_CONFIG_MISSING_PARAMETER',
       message:
         setOn.length > 0
-          ? `${pathName(use.path)} may be missing the parameter ${quoted(name)} on some nodes, and the agent ${quoted(use.agent)} requires it`
-          : `${pathName(use.path)} is missing the parameter ${quoted(name)}, which the agent ${quoted(use.agent)} requires`,
-      remedy: `Add ${quoted(name)} under \`parameters\`. If the agent works without it, set it to "".`,
+          ? t`${pathName(use.path)} may be missing the parameter ${quoted(name)} on some nodes, and the agent ${quoted(use.agent)} requires it`
+          : t`${pathName(use.path)} is missing the parameter ${quoted(name)}, which the agent ${quoted(use.agent)} requires`,
+      remedy: t`Add ${quoted(name)} under \`parameters\`. If the agent works without it, set it to "".`,
     });
   }
 }
@@ -62,9 +62,9 @@ function checkValues(
       problems.report(places.key(path), {
         severity: 'warning',
         code: 'NYX_CONFIG_UNKNOWN_PARAMETER',
-        message: `the agent ${quoted(agent)} declares no parameter ${quoted(name)}, and probably ignores it`,
+        message: t`the agent ${quoted(agent)} declares no parameter ${quoted(name)}, and probably ignores it`,
         allowed: known.size === 0 ? undefined : [...known.keys()].join(', '),
-        remedy: near === null ? 'Remove the parameter, unless the agent reads it.' : `Did you mean ${quoted(near)}?`,
+        remedy: near === null ? t`Remove the parameter, unless the agent reads it.` : t`Did you mean ${quoted(near)}?`,
       });
       return [];
     }
@@ -73,9 +73,9 @@ function checkValues(
       problems.report(places.value(path), {
         severity: 'warning',
         code: 'NYX_CONFIG_PARAMETER_VALUE',
-        message: `${pathName(path)} is ${quoted(String(value))}, which does not have the type that the agent ${quoted(agent)} declares`,
+        message: t`${pathName(path)} is ${quoted(String(value))}, which does not have the type that the agent ${quoted(agent)} declares`,
         allowed,
-        remedy: 'Correct the value, unless the agent handles it.',
+        remedy: t`Correct the value, unless the agent handles it.`,
       });
     }
     return [parameter.name, parameter.replacedBy ?? parameter.name];
@@ -95,9 +95,9 @@ function valueProblem(value: string, parameter: Parameter): string | null {
 function typeProblem(value: string, parameter: Parameter): string | null {
   switch (parameter.type) {
     case 'integer':
-      return /^[+-]?\d+$/.test(value) ? null : 'a whole number';
+      return /^[+-]?\d+$/.test(value) ? null : t`a whole number`;
     case 'boolean':
-      return /^(true|false|yes|no|on|off|0|1|y|n)$/i.test(value) ? null : '`true` or `false`';
+      return /^(true|false|yes|no|on|off|0|1|y|n)$/i.test(value) ? null : t`\`true\` or \`false\``;
     case 'select':
       return parameter.options.length === 0 || parameter.options.includes(value) ? null : parameter.options.join(', ');
     default:

@@ -1,5 +1,5 @@
 /** Validates agents and their parameters against the agents installed on this host. */
-import { listedAgents, nearestWord, systemdUnit } from '@nyx/foundation';
+import { listedAgents, nearestWord, systemdUnit, t } from '@nyx/foundation';
 import type { PartialDocument } from '../document-schema.ts';
 import { quoted } from '../text-forms.ts';
 import type { AgentDescription, KnownAgents } from '../validation-environment.ts';
@@ -45,14 +45,14 @@ function checkBoot(context: CheckContext, { path, agent }: AgentUse, { disableCo
   context.problems.report(context.places.value([...path, 'agent']), {
     severity: 'warning',
     code: 'NYX_CONFIG_STARTED_AT_BOOT',
-    message: `this host starts ${quoted(agent)} at boot, even if the cluster is running it on another node`,
-    remedy: `Run \`${disableCommand}\` on every node. The cluster starts the service itself.`,
+    message: t`this host starts ${quoted(agent)} at boot, even if the cluster is running it on another node`,
+    remedy: t`Run \`${disableCommand}\` on every node. The cluster starts the service itself.`,
     command: disableCommand,
   });
 }
 
 const installation = (command: string) => ({
-  remedy: `Run \`${command}\` on every node that may run the agent.`,
+  remedy: t`Run \`${command}\` on every node that may run the agent.`,
   command,
 });
 
@@ -77,9 +77,9 @@ function checkPrograms(context: CheckContext, { path, agent }: AgentUse, { missi
     context.problems.report(context.places.value([...path, 'agent']), {
       severity: 'warning',
       code: 'NYX_CONFIG_PROGRAM_MISSING',
-      message: `the agent ${quoted(agent)} needs the program ${quoted(program)}, which is not installed on this host`,
+      message: t`the agent ${quoted(agent)} needs the program ${quoted(program)}, which is not installed on this host`,
       ...(name === null
-        ? { remedy: 'Install the program on every node that may run the agent.' }
+        ? { remedy: t`Install the program on every node that may run the agent.` }
         : installation(`apt-get install -y ${name}`)),
     });
   }
@@ -95,8 +95,8 @@ function checkBuiltIn(
   problems.report(places.key(setting), {
     severity: 'warning',
     code: 'NYX_CONFIG_WITHOUT_EFFECT',
-    message: `\`built-in\` has no effect because the agent ${quoted(agent)} has only one implementation`,
-    remedy: 'Remove `built-in`.',
+    message: t`\`built-in\` has no effect because the agent ${quoted(agent)} has only one implementation`,
+    remedy: t`Remove \`built-in\`.`,
   });
 }
 
@@ -112,9 +112,9 @@ function checkActions(context: CheckContext, { path, agent }: AgentUse, { action
       // A script may implement an action that its metadata omits.
       severity: agent.startsWith('ocf:') ? 'warning' : 'error',
       code: 'NYX_CONFIG_WRONG_VALUE',
-      message: `${pathName(['resources', top])} is promotable, but the agent ${quoted(agent)} declares no \`promote\` action`,
-      allowed: 'an agent with the actions `promote` and `demote`',
-      remedy: 'Use another agent, or write `clone` instead of `promotable`.',
+      message: t`${pathName(['resources', top])} is promotable, but the agent ${quoted(agent)} declares no \`promote\` action`,
+      allowed: t`an agent with the actions \`promote\` and \`demote\``,
+      remedy: t`Use another agent, or write \`clone\` instead of \`promotable\`.`,
     });
   }
   const live = [...path, 'live-migration'];
@@ -122,8 +122,8 @@ function checkActions(context: CheckContext, { path, agent }: AgentUse, { action
   context.problems.report(context.places.key(live), {
     severity: 'warning',
     code: 'NYX_CONFIG_WITHOUT_EFFECT',
-    message: `the agent ${quoted(agent)} does not support live migration, so the resource is stopped and restarted to move it`,
-    remedy: 'Remove `live-migration`.',
+    message: t`the agent ${quoted(agent)} does not support live migration, so the resource is stopped and restarted to move it`,
+    remedy: t`Remove \`live-migration\`.`,
   });
 }
 
@@ -142,17 +142,17 @@ function checkUnfencing(
   if (device?.unfence === true && !on) {
     problems.report(places.value(['fencing', id, 'unfence']), {
       code: 'NYX_CONFIG_WRONG_VALUE',
-      message: `the fence agent ${quoted(agent)} has no \`on\` action, so it cannot unfence nodes`,
-      allowed: 'an agent with the action `on`, such as fence_scsi',
-      remedy: 'Remove `unfence`, or use another agent.',
+      message: t`the fence agent ${quoted(agent)} has no \`on\` action, so it cannot unfence nodes`,
+      allowed: t`an agent with the action \`on\`, such as fence_scsi`,
+      remedy: t`Remove \`unfence\`, or use another agent.`,
     });
   }
   if (device?.unfence === true || on?.automatic !== true) return;
   problems.report(places.key(['fencing', id]), {
     code: 'NYX_CONFIG_MISSING_KEY',
-    message: `the fence device ${quoted(id)} needs the key \`unfence\`: ${agent} does fabric fencing and gives a node access only after unfencing`,
+    message: t`the fence device ${quoted(id)} needs the key \`unfence\`: ${agent} does fabric fencing and gives a node access only after unfencing`,
     allowed: '`unfence: true`',
-    remedy: 'Add `unfence: true`.',
+    remedy: t`Add \`unfence: true\`.`,
   });
 }
 
@@ -164,11 +164,14 @@ function checkInstalled(context: CheckContext, use: AgentUse, agents: KnownAgent
   const command = agents.installCommands?.get(use.agent);
   context.problems.report(context.places.value([...use.path, 'agent']), {
     code: 'NYX_CONFIG_UNKNOWN_AGENT',
-    message: `the ${use.kind === 'fence' ? 'fence agent' : 'agent'} ${quoted(use.agent)} is not installed on this host`,
+    message:
+      use.kind === 'fence'
+        ? t`the fence agent ${quoted(use.agent)} is not installed on this host`
+        : t`the agent ${quoted(use.agent)} is not installed on this host`,
     remedy:
       near === null
-        ? 'Correct the name, or install the package that contains the agent on every node that may run it.'
-        : `Did you mean ${quoted(near)}?`,
+        ? t`Correct the name, or install the package that contains the agent on every node that may run it.`
+        : t`Did you mean ${quoted(near)}?`,
     // A name that a package is known to contain is not misspelled, however similar an installed name is.
     ...(command !== undefined && installation(command)),
   });

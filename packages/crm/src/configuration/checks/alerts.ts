@@ -1,5 +1,5 @@
 /** Validates `alerts` (each alert has exactly the keys that its recipient type uses) and `clients`. */
-import { nearestWord } from '@nyx/foundation';
+import { nearestWord, t } from '@nyx/foundation';
 import type { PartialDocument } from '../document-schema.ts';
 import { listedNames, quoted } from '../text-forms.ts';
 import { type CheckContext, pathName, readEntriesOf } from './check-context.ts';
@@ -38,10 +38,10 @@ export function checkClients({ document, places, problems }: CheckContext): void
     const near = nearestWord(service, services);
     problems.report(places.key(['clients', service]), {
       code: 'NYX_CONFIG_UNKNOWN_REFERENCE',
-      message: `${quoted(service)} is not a top-level resource under \`resources\``,
-      allowed: services.length === 0 ? 'a resource ID (no resources are defined)' : listedNames(services),
+      message: t`${quoted(service)} is not a top-level resource under \`resources\``,
+      allowed: services.length === 0 ? t`a resource ID (no resources are defined)` : listedNames(services),
       remedy:
-        near === null ? 'Name the whole group or clone that clients connect to.' : `Did you mean ${quoted(near)}?`,
+        near === null ? t`Name the whole group or clone that clients connect to.` : t`Did you mean ${quoted(near)}?`,
     });
   }
 }
@@ -53,16 +53,16 @@ function checkKeys({ places, problems }: CheckContext, id: string, to: Kind): vo
   if (!places.has([...path, needed])) {
     problems.report(places.value([...path, 'to']), {
       code: 'NYX_CONFIG_MISSING_KEY',
-      message: `${pathName(path)} is missing the key ${quoted(needed)}, which an alert of type ${quoted(to)} requires`,
-      remedy: `Add ${quoted(EXAMPLES[needed] ?? needed)}.`,
+      message: t`${pathName(path)} is missing the key ${quoted(needed)}, which an alert of type ${quoted(to)} requires`,
+      remedy: t`Add ${quoted(EXAMPLES[needed] ?? needed)}.`,
     });
   }
   for (const key of ADDRESS_KEYS.filter((each) => !known.includes(each) && places.has([...path, each]))) {
     problems.report(places.key([...path, key]), {
       code: 'NYX_CONFIG_UNKNOWN_KEY',
-      message: `${pathName([...path, key])} does not apply to an alert of type ${quoted(to)}`,
+      message: t`${pathName([...path, key])} does not apply to an alert of type ${quoted(to)}`,
       allowed: known.join(', '),
-      remedy: 'Remove the key, or correct `to`.',
+      remedy: t`Remove the key, or correct \`to\`.`,
     });
   }
 }
@@ -72,10 +72,9 @@ function checkAddresses({ places, problems }: CheckContext, id: string, { to, we
   if (typeof webhook === 'string' && !/^https?:\/\/[^\s/]+/.test(webhook)) {
     problems.report(places.value(path), {
       code: 'NYX_CONFIG_WRONG_VALUE',
-      message: `${pathName(path)} is not a URL`,
-      allowed: 'a URL that begins with https:// or http://, or { secret: NAME }',
-      remedy:
-        "Enter the webhook's URL. Preferably store it in a secret, because anyone who knows the URL can post to it.",
+      message: t`${pathName(path)} is not a URL`,
+      allowed: t`a URL that begins with https:// or http://, or { secret: NAME }`,
+      remedy: t`Enter the webhook's URL. Preferably store it in a secret, because anyone who knows the URL can post to it.`,
     });
   }
   for (const [index, recipient] of to === 'mail' ? (recipients ?? []).entries() : []) {
@@ -84,9 +83,9 @@ function checkAddresses({ places, problems }: CheckContext, id: string, { to, we
     const place = ['alerts', id, 'recipients', index];
     problems.report(places.value(place), {
       code: 'NYX_CONFIG_WRONG_VALUE',
-      message: `${pathName(place)} cannot be ${quoted(recipient)}`,
-      allowed: 'a plain email address, such as `admin@example.org`, or a local mailbox, such as `root`',
-      remedy: 'Write one address per entry, without a display name.',
+      message: t`${pathName(place)} cannot be ${quoted(recipient)}`,
+      allowed: t`a plain email address, such as \`admin@example.org\`, or a local mailbox, such as \`root\``,
+      remedy: t`Write one address per entry, without a display name.`,
     });
   }
 }
@@ -100,9 +99,9 @@ function checkEvents({ places, problems }: CheckContext, id: string, { to, event
   if (to !== 'ocf' || index < 0) return;
   problems.report(places.value(['alerts', id, 'events', index]), {
     code: 'NYX_CONFIG_WRONG_VALUE',
-    message: `an alert agent cannot receive ${quoted(events[index] ?? '')} events`,
+    message: t`an alert agent cannot receive ${quoted(events[index] ?? '')} events`,
     allowed: 'fencing, failure, node, operation',
-    remedy: 'Use `operation`, which reports every start and stop.',
+    remedy: t`Use \`operation\`, which reports every start and stop.`,
   });
 }
 

@@ -1,4 +1,5 @@
 /** The input of each check: the valid parts of the configuration, their source positions, and the problem list. */
+import { t } from '@nyx/foundation';
 import type { PartialDocument } from '../document-schema.ts';
 import { linePosition, type Place } from '../document-text.ts';
 import { type Path, type Places, showPath } from '../places.ts';
@@ -20,7 +21,7 @@ export type LocalNeeds = Readonly<Record<'software' | 'secrets' | 'probes', (pat
 
 /** Formats a position as `line 12`, for messages that refer to a second location in the file. */
 export const lineOf = (context: CheckContext, place: Place): string =>
-  `line ${linePosition(context.text, place.start).line}`;
+  t`line ${linePosition(context.text, place.start).line}`;
 
 /** Formats a key path for a message, in backquotes. */
 export const pathName = (path: Path): string => `\`${showPath(path)}\``;

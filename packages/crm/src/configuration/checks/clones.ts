@@ -1,4 +1,5 @@
 /** Validates clones: each wraps exactly one primitive or group, and its instance counts are consistent. */
+import { t } from '@nyx/foundation';
 import type { Path } from '../places.ts';
 import { type CheckContext, pathName } from './check-context.ts';
 import type { PartialClone } from './found-resources.ts';
@@ -16,9 +17,9 @@ export function checkClone(context: CheckContext, path: Path, clone: PartialClon
   if (perNode > 1 && settings.unique === false) {
     problems.report(places.value([...place, 'unique']), {
       code: 'NYX_CONFIG_WRONG_VALUE',
-      message: `${pathName(path)} runs ${perNode} instances per node, so its instances must be unique`,
-      allowed: '`unique: true`, or one instance per node',
-      remedy: 'Remove `unique` or `per-node`.',
+      message: t`${pathName(path)} runs ${perNode} instances per node, so its instances must be unique`,
+      allowed: t`\`unique: true\`, or one instance per node`,
+      remedy: t`Remove \`unique\` or \`per-node\`.`,
     });
   }
   const promotion = 'promoted' in settings || 'promoted-per-node' in settings ? settings : {};
@@ -36,9 +37,9 @@ function checkAtMost({ places, problems }: CheckContext, path: Path, value: numb
   if (value === undefined || value <= most) return;
   problems.report(places.value(path), {
     code: 'NYX_CONFIG_OUT_OF_RANGE',
-    message: `${pathName(path)} is ${value}, but the instance limit is ${most}`,
-    allowed: `at most ${most}`,
-    remedy: "Write a smaller number, or raise the clone's instance limit.",
+    message: t`${pathName(path)} is ${value}, but the instance limit is ${most}`,
+    allowed: t`at most ${most}`,
+    remedy: t`Write a smaller number, or raise the clone's instance limit.`,
   });
 }
 
@@ -48,8 +49,10 @@ function checkCopied({ places, problems }: CheckContext, path: Path): void {
   const both = has('primitive');
   problems.report(both ? places.key([...path, 'group']) : places.key(path), {
     code: both ? 'NYX_CONFIG_WRONG_VALUE' : 'NYX_CONFIG_MISSING_KEY',
-    message: `${pathName(path)} has ${both ? 'both' : 'neither'} \`primitive\` ${both ? 'and' : 'nor'} \`group\``,
-    allowed: 'one of `primitive` and `group`',
-    remedy: both ? 'Write two resources, or remove one key.' : 'Add the primitive or group to be cloned.',
+    message: both
+      ? t`${pathName(path)} has both \`primitive\` and \`group\``
+      : t`${pathName(path)} has neither \`primitive\` nor \`group\``,
+    allowed: t`one of \`primitive\` and \`group\``,
+    remedy: both ? t`Write two resources, or remove one key.` : t`Add the primitive or group to be cloned.`,
   });
 }

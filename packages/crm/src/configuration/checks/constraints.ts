@@ -1,5 +1,5 @@
 /** Validates constraints: their references must exist, and they must not repeat or contradict each other. */
-import { nearestWord } from '@nyx/foundation';
+import { nearestWord, t } from '@nyx/foundation';
 import type { Condition } from '@nyx/scheduler';
 import { PREFERENCE_SCORE } from '../defaults.ts';
 import type { PartialDocument } from '../document-schema.ts';
@@ -51,9 +51,9 @@ function checkPairs({ document, places, problems }: CheckContext): boolean {
     if (count <= LIMITS.constrainedPairs) continue;
     problems.report(places.value(['constraints', index]), {
       code: 'NYX_CONFIG_OUT_OF_RANGE',
-      message: `with ${pathName(['constraints', index])}, the constraints link more than the limit of ${LIMITS.constrainedPairs} pairs of resources`,
-      allowed: `at most ${LIMITS.constrainedPairs}`,
-      remedy: 'Put related resources into groups, and constrain the groups.',
+      message: t`with ${pathName(['constraints', index])}, the constraints link more than the limit of ${LIMITS.constrainedPairs} pairs of resources`,
+      allowed: t`at most ${LIMITS.constrainedPairs}`,
+      remedy: t`Put related resources into groups, and constrain the groups.`,
     });
     return false;
   }
@@ -87,7 +87,7 @@ function checkTicket(
       checks,
       path,
       JSON.stringify(['ticket', ticket, instancesNamed(subject.text)]),
-      'the same ticket and resource',
+      t`the same ticket and resource`,
     );
   }
 }
@@ -110,7 +110,7 @@ function checkLocation(checks: ConstraintChecks, path: Path, constraint: Partial
     if (key === 'avoid' && constraint['score-attribute'] === undefined)
       checkLastResort(context, path, text, constraint);
     const subject = ['location', instancesNamed(text), written, constraint['score-attribute']];
-    checkOnce(checks, path, JSON.stringify(subject), 'the same resource and nodes');
+    checkOnce(checks, path, JSON.stringify(subject), t`the same resource and nodes`);
   }
 }
 
@@ -135,12 +135,15 @@ function checkLastResort(
     .reduce((sum, each) => sum + scoreOf(each['score-attribute'] ? 'must' : (each.score ?? PREFERENCE_SCORE)), 0);
   if (preferred >= (score ?? PREFERENCE_SCORE)) return;
   const nodes = nodesNamed(avoid);
-  const example = nodes !== null && 'node' in nodes ? `, for example with \`prefer: node != ${nodes.node}\`` : '';
+
   problems.report(places.key([...path, 'avoid']), {
     severity: 'warning',
     code: 'NYX_CONFIG_NO_LAST_RESORT',
-    message: `${pathName(path)} prevents ${quoted(named.resource)} from starting on the avoided nodes even if no other node is available, because no \`prefer\` outweighs it`,
-    remedy: `To keep the avoided nodes as a last resort, prefer the other nodes instead${example}. To ban the avoided nodes, write \`score: must\`.`,
+    message: t`${pathName(path)} prevents ${quoted(named.resource)} from starting on the avoided nodes even if no other node is available, because no \`prefer\` outweighs it`,
+    remedy:
+      nodes !== null && 'node' in nodes
+        ? t`To keep the avoided nodes as a last resort, prefer the other nodes instead, for example with \`prefer: node != ${nodes.node}\`. To ban the avoided nodes, write \`score: must\`.`
+        : t`To keep the avoided nodes as a last resort, prefer the other nodes instead. To ban the avoided nodes, write \`score: must\`.`,
   });
 }
 
@@ -153,9 +156,9 @@ function checkScoreAttribute({ places, problems }: CheckContext, path: Path, con
   if (key === null) return;
   problems.report(places.key([...path, key]), {
     code: 'NYX_CONFIG_WRONG_VALUE',
-    message: `${pathName(path)} has both \`${key}\` and \`score-attribute\``,
-    allowed: '`score-attribute` with `prefer` only; a negative attribute value means that the node is avoided',
-    remedy: key === 'score' ? 'Remove one of the two.' : 'Write `prefer` instead of `avoid`.',
+    message: t`${pathName(path)} has both \`${key}\` and \`score-attribute\``,
+    allowed: t`\`score-attribute\` with \`prefer\` only; a negative attribute value means that the node is avoided`,
+    remedy: key === 'score' ? t`Remove one of the two.` : t`Write \`prefer\` instead of \`avoid\`.`,
   });
 }
 
@@ -188,9 +191,9 @@ function isKnown({ context, resources }: ConstraintChecks, path: Path, subject: 
   if (!needsRoles || isPromotable(context.document, resource)) return true;
   context.problems.report(context.places.value(path), {
     code: 'NYX_CONFIG_WRONG_VALUE',
-    message: `${pathName(path)} refers to a role, but ${quoted(resource)} is not promotable`,
-    allowed: 'a resource with `promotable`',
-    remedy: `Write ${quoted(resource)} without a role, or make it promotable.`,
+    message: t`${pathName(path)} refers to a role, but ${quoted(resource)} is not promotable`,
+    allowed: t`a resource with \`promotable\``,
+    remedy: t`Write ${quoted(resource)} without a role, or make it promotable.`,
   });
   return false;
 }
@@ -211,7 +214,7 @@ function checkEach(
     if (!isKnown(checks, subject.path, dependent) || !isOtherKnown || !dependent || !primary) continue;
     if (reportWithin(checks.context, [...whole, key], dependent.resource, primary.resource)) continue;
     const both = [subject.text, constraint[key] ?? ''].map((text) => JSON.stringify(instancesNamed(text)));
-    checkOnce(checks, whole, JSON.stringify(['colocation', ...both.sort()]), 'the same two resources');
+    checkOnce(checks, whole, JSON.stringify(['colocation', ...both.sort()]), t`the same two resources`);
   }
 }
 
@@ -230,7 +233,7 @@ function checkStages(checks: ConstraintChecks, path: Path, order: Parameters<typ
     before = known;
   }
   const subject = stages.map(({ steps, isOneEnough }) => [isOneEnough, ...steps.map(orderedStep)]);
-  checkOnce(checks, path, JSON.stringify(['order', subject]), 'the same steps');
+  checkOnce(checks, path, JSON.stringify(['order', subject]), t`the same steps`);
 }
 
 /** Checks that all alternatives under `any` in an order constraint have the same action. */
@@ -239,9 +242,9 @@ function checkActions({ places, problems }: CheckContext, path: Path, steps: rea
   if (actions.size < 2) return;
   problems.report(places.value(path), {
     code: 'NYX_CONFIG_WRONG_VALUE',
-    message: `${pathName(path)} mixes different actions: ${listedNames([...actions])}`,
-    allowed: 'steps with the same action',
-    remedy: 'Write a separate order constraint for each action.',
+    message: t`${pathName(path)} mixes different actions: ${listedNames([...actions])}`,
+    allowed: t`steps with the same action`,
+    remedy: t`Write a separate order constraint for each action.`,
   });
 }
 
@@ -254,10 +257,10 @@ function reportWithin(context: CheckContext, path: Path, one: string, other: str
     code: 'NYX_CONFIG_CONSTRAINT_WITHIN',
     message:
       one === other
-        ? `${pathName(path)} relates ${quoted(one)} to itself`
-        : `${quoted(one)} and ${quoted(other)} are a group and one of its members`,
-    allowed: 'two resources, neither of which contains the other',
-    remedy: 'Name another resource, or remove the constraint. A group already colocates and orders its members.',
+        ? t`${pathName(path)} relates ${quoted(one)} to itself`
+        : t`${quoted(one)} and ${quoted(other)} are a group and one of its members`,
+    allowed: t`two resources, neither of which contains the other`,
+    remedy: t`Name another resource, or remove the constraint. A group already colocates and orders its members.`,
   });
   return true;
 }
@@ -266,9 +269,9 @@ function reportUnknownResource(context: CheckContext, path: Path, id: string, kn
   const near = nearestWord(id, known);
   context.problems.report(context.places.value(path), {
     code: 'NYX_CONFIG_UNKNOWN_REFERENCE',
-    message: `${pathName(path)} refers to the unknown resource ${quoted(id)}`,
-    allowed: known.length === 0 ? 'a resource ID (no resources are defined)' : listedNames(known),
-    remedy: near === null ? 'Correct the name, or add the resource.' : `Did you mean ${quoted(near)}?`,
+    message: t`${pathName(path)} refers to the unknown resource ${quoted(id)}`,
+    allowed: known.length === 0 ? t`a resource ID (no resources are defined)` : listedNames(known),
+    remedy: near === null ? t`Correct the name, or add the resource.` : t`Did you mean ${quoted(near)}?`,
   });
 }
 
@@ -278,9 +281,11 @@ function checkDirection({ places, problems }: CheckContext, path: Path): boolean
   if (prefers !== avoids) return true;
   problems.report(prefers ? places.key([...path, 'avoid']) : places.value(path), {
     code: prefers ? 'NYX_CONFIG_WRONG_VALUE' : 'NYX_CONFIG_MISSING_KEY',
-    message: `${pathName(path)} has ${prefers ? 'both' : 'neither'} \`prefer\` ${prefers ? 'and' : 'nor'} \`avoid\``,
-    allowed: 'one of `prefer` and `avoid`',
-    remedy: prefers ? 'Write two constraints, or remove one key.' : 'Add `prefer` or `avoid` with a node name.',
+    message: prefers
+      ? t`${pathName(path)} has both \`prefer\` and \`avoid\``
+      : t`${pathName(path)} has neither \`prefer\` nor \`avoid\``,
+    allowed: t`one of \`prefer\` and \`avoid\``,
+    remedy: prefers ? t`Write two constraints, or remove one key.` : t`Add \`prefer\` or \`avoid\` with a node name.`,
   });
   return false;
 }
@@ -294,7 +299,7 @@ function checkOnce({ context, subjects }: ConstraintChecks, path: Path, subject:
   }
   context.problems.report(context.places.value(path), {
     code: 'NYX_CONFIG_DUPLICATE_CONSTRAINT',
-    message: `${pathName(path)} and ${pathName(other)} (${lineOf(context, context.places.value(other))}) apply to ${what}`,
-    remedy: 'Keep only one of the two constraints.',
+    message: t`${pathName(path)} and ${pathName(other)} (${lineOf(context, context.places.value(other))}) apply to ${what}`,
+    remedy: t`Keep only one of the two constraints.`,
   });
 }

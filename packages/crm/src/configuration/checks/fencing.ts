@@ -1,5 +1,5 @@
 /** Validates fencing: it must be configured or explicitly disabled, and every node should have a fence device. */
-import { isNodeName, nearestWord } from '@nyx/foundation';
+import { isNodeName, nearestWord, t } from '@nyx/foundation';
 import { isTwoEqualNodes } from '../defaults.ts';
 import type { DocumentValue } from '../document-schema.ts';
 import type { Place } from '../document-text.ts';
@@ -23,10 +23,9 @@ export function checkFencing(context: CheckContext): void {
     if (names.length < 2) return reportNothingStarts(context, places.key([]));
     problems.report(places.key([]), {
       code: 'NYX_CONFIG_MISSING_KEY',
-      message: 'the configuration is missing the key `fencing`, which defines how a lost node is fenced',
-      allowed: 'fence devices by ID, or `unfenced`',
-      remedy:
-        'Add fence devices or a witness. To fail over without fencing, at the risk of split brain, write `fencing: unfenced`.',
+      message: t`the configuration is missing the key \`fencing\`, which defines how a lost node is fenced`,
+      allowed: t`fence devices by ID, or \`unfenced\``,
+      remedy: t`Add fence devices or a witness. To fail over without fencing, at the risk of split brain, write \`fencing: unfenced\`.`,
     });
     return;
   }
@@ -48,8 +47,8 @@ export function checkFencing(context: CheckContext): void {
     problems.report(places.key(['nodes', name]), {
       severity: 'warning',
       code: 'NYX_CONFIG_NODE_WITHOUT_FENCE_DEVICE',
-      message: `no fence device targets ${quoted(name)}, so its resources cannot fail over if the node is lost`,
-      remedy: `Add ${quoted(name)} to the \`targets\` of a fence device.`,
+      message: t`no fence device targets ${quoted(name)}, so its resources cannot fail over if the node is lost`,
+      remedy: t`Add ${quoted(name)} to the \`targets\` of a fence device.`,
     });
   }
 }
@@ -77,10 +76,10 @@ function reportNothingStarts({ document, problems }: CheckContext, place: Place)
   problems.report(place, {
     severity: 'warning',
     code: 'NYX_CONFIG_NOTHING_STARTS',
-    message: 'no resource will be started because fencing is enabled and no fence device is configured',
+    message: t`no resource will be started because fencing is enabled and no fence device is configured`,
     remedy: isAlone
-      ? 'Write `fencing: unfenced`. That is safe in a single-node cluster.'
-      : 'List devices under `fencing`, or add a witness. To fail over without fencing, at the risk of split brain, write `fencing: unfenced`.',
+      ? t`Write \`fencing: unfenced\`. That is safe in a single-node cluster.`
+      : t`List devices under \`fencing\`, or add a witness. To fail over without fencing, at the risk of split brain, write \`fencing: unfenced\`.`,
   });
 }
 
@@ -93,10 +92,9 @@ function checkSelfFencing({ document, places, problems }: CheckContext): void {
   if (!twoNode) return;
   problems.report(places.value(['watchdog', 'self-fencing']), {
     code: 'NYX_CONFIG_SELF_FENCING',
-    message:
-      'self-fencing does not work with `two-node`: both nodes keep quorum in a network partition, so neither watchdog resets its node',
-    allowed: '`self-fencing: true` with majority quorum (three or more nodes)',
-    remedy: 'Remove `watchdog`, and add a witness with `nyxctl witness add`. Or configure fence devices.',
+    message: t`self-fencing does not work with \`two-node\`: both nodes keep quorum in a network partition, so neither watchdog resets its node`,
+    allowed: t`\`self-fencing: true\` with majority quorum (three or more nodes)`,
+    remedy: t`Remove \`watchdog\`, and add a witness with \`nyxctl witness add\`. Or configure fence devices.`,
   });
 }
 
@@ -106,9 +104,9 @@ function checkTargets({ document, places, problems }: CheckContext, id: string, 
   if (device?.targets?.length === 0 || !places.has(path)) {
     problems.report(places.key(path), {
       code: 'NYX_CONFIG_FENCE_DEVICE_WITHOUT_TARGETS',
-      message: `the fence device ${quoted(id)} has no targets`,
-      allowed: `targets: a list of nodes (${listedNames(names)})`,
-      remedy: 'List the nodes under `targets`.',
+      message: t`the fence device ${quoted(id)} has no targets`,
+      allowed: t`targets: a list of nodes (${listedNames(names)})`,
+      remedy: t`List the nodes under \`targets\`.`,
     });
   }
   const seen = new Set<string>();
@@ -118,8 +116,8 @@ function checkTargets({ document, places, problems }: CheckContext, id: string, 
     else if (seen.has(target)) {
       problems.report(places.value([...path, index]), {
         code: 'NYX_CONFIG_DUPLICATE_ID',
-        message: `the fence device ${quoted(id)} lists the target ${quoted(target)} twice`,
-        remedy: 'Remove one of the two.',
+        message: t`the fence device ${quoted(id)} lists the target ${quoted(target)} twice`,
+        remedy: t`Remove one of the two.`,
       });
     }
     seen.add(target);
@@ -134,9 +132,9 @@ function checkPlugs({ document, places, problems }: CheckContext, id: string): v
     const path = ['fencing', id, 'plugs', target];
     problems.report(places.key(path), {
       code: 'NYX_CONFIG_UNKNOWN_REFERENCE',
-      message: `${pathName(['fencing', id, 'plugs'])} names ${quoted(target)}, which is not a target of the device`,
+      message: t`${pathName(['fencing', id, 'plugs'])} names ${quoted(target)}, which is not a target of the device`,
       allowed: listedNames(targets),
-      remedy: `Add ${quoted(target)} to the targets, or remove the plug.`,
+      remedy: t`Add ${quoted(target)} to the targets, or remove the plug.`,
     });
   }
 }
@@ -150,9 +148,9 @@ function checkUnfencing(
   if (unfence !== true || action !== 'reboot') return;
   problems.report(places.value(['fencing', id, 'action']), {
     code: 'NYX_CONFIG_WRONG_VALUE',
-    message: `the fence device ${quoted(id)} has \`unfence\`, so \`reboot\` would restore a node's access right after fencing it`,
+    message: t`the fence device ${quoted(id)} has \`unfence\`, so \`reboot\` would restore a node's access right after fencing it`,
     allowed: '`off`',
-    remedy: 'Remove `action`.',
+    remedy: t`Remove \`action\`.`,
   });
 }
 
@@ -169,14 +167,14 @@ function checkCompanions({ document, places, problems }: CheckContext, id: strin
     problems.report(places.value(path), {
       code: 'NYX_CONFIG_UNKNOWN_REFERENCE',
       message: known.includes(other)
-        ? `${pathName(path)} refers to ${quoted(other)}, which does not target ${listedNames(lacking)}`
-        : `${pathName(path)} refers to ${quoted(other)}, but no other fence device has that ID`,
-      allowed: `other devices with the same targets`,
+        ? t`${pathName(path)} refers to ${quoted(other)}, which does not target ${listedNames(lacking)}`
+        : t`${pathName(path)} refers to ${quoted(other)}, but no other fence device has that ID`,
+      allowed: t`other devices with the same targets`,
       remedy: known.includes(other)
-        ? `Add ${listedNames(lacking)} to the targets of ${quoted(other)}.`
+        ? t`Add ${listedNames(lacking)} to the targets of ${quoted(other)}.`
         : near === null
-          ? 'Correct the name, or add the device.'
-          : `Did you mean ${quoted(near)}?`,
+          ? t`Correct the name, or add the device.`
+          : t`Did you mean ${quoted(near)}?`,
     });
   }
 }
@@ -187,8 +185,8 @@ export function nodeProblem(place: string, name: string, names: readonly string[
   const near = nearestWord(name, names);
   return {
     code: 'NYX_CONFIG_UNKNOWN_REFERENCE',
-    message: `${place} refers to the unknown node ${quoted(name)}`,
+    message: t`${place} refers to the unknown node ${quoted(name)}`,
     allowed: listedNames(names),
-    remedy: near === null ? 'Correct the name, or add the node under `nodes`.' : `Did you mean ${quoted(near)}?`,
+    remedy: near === null ? t`Correct the name, or add the node under \`nodes\`.` : t`Did you mean ${quoted(near)}?`,
   } as const;
 }

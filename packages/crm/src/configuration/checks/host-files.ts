@@ -1,4 +1,5 @@
 /** Checks the files on this host that the configuration refers to: the cluster key and the secrets. */
+import { t } from '@nyx/foundation';
 import type { PartialDocument } from '../document-schema.ts';
 import type { Path } from '../places.ts';
 import { quoted } from '../text-forms.ts';
@@ -30,12 +31,12 @@ function checkKey({ document, places, problems, surroundings }: CheckContext): v
   const path = document.key ?? DEFAULT_KEY_FILE;
   const facts = surroundings.files?.inspect(path) ?? null;
   const place = places.value(['key']);
-  const remedy = `Generate a key with \`nyxctl keygen\` on one node, and copy it to ${path} on the others.`;
+  const remedy = t`Generate a key with \`nyxctl keygen\` on one node, and copy it to ${path} on the others.`;
   if (facts === null || facts.kind !== 'file') {
     problems.report(place, {
       code: 'NYX_CONFIG_KEY_FILE_MISSING',
       message:
-        facts === null ? `the key file ${quoted(path)} does not exist` : `the key file ${quoted(path)} is not a file`,
+        facts === null ? t`the key file ${quoted(path)} does not exist` : t`the key file ${quoted(path)} is not a file`,
       remedy,
     });
     return;
@@ -43,17 +44,17 @@ function checkKey({ document, places, problems, surroundings }: CheckContext): v
   if ((facts.mode & OTHERS) !== 0) {
     problems.report(place, {
       code: 'NYX_CONFIG_KEY_FILE_EXPOSED',
-      message: `the key file ${quoted(path)} is accessible to other users (mode ${showMode(facts.mode)})`,
-      allowed: 'mode 0600 or 0400',
-      remedy: `Run \`chmod 0600 ${path}\`, and generate a new key if other users may have read it.`,
+      message: t`the key file ${quoted(path)} is accessible to other users (mode ${showMode(facts.mode)})`,
+      allowed: t`mode 0600 or 0400`,
+      remedy: t`Run \`chmod 0600 ${path}\`, and generate a new key if other users may have read it.`,
       command: `chmod 0600 ${path}`,
     });
   }
   if (facts.sizeBytes < KEY_BYTES_MIN) {
     problems.report(place, {
       code: 'NYX_CONFIG_KEY_FILE_SHORT',
-      message: `the key file ${quoted(path)} is too short (${facts.sizeBytes} bytes)`,
-      allowed: `at least ${KEY_BYTES_MIN} bytes`,
+      message: t`the key file ${quoted(path)} is too short (${facts.sizeBytes} bytes)`,
+      allowed: t`at least ${KEY_BYTES_MIN} bytes`,
       remedy,
     });
   }
@@ -95,16 +96,19 @@ function checkSecret({ places, problems, surroundings }: CheckContext, path: Pat
   if (facts === null || facts.kind !== 'file') {
     problems.report(places.value(path), {
       code: 'NYX_CONFIG_SECRET_MISSING',
-      message: `the secret ${quoted(name)} is missing: ${quoted(file)} ${facts === null ? 'does not exist' : 'is not a regular file'}`,
-      remedy: `On every node, run this command, type the secret, and press Enter and Ctrl-D: ${writeSecret(name)}`,
+      message:
+        facts === null
+          ? t`the secret ${quoted(name)} is missing: ${quoted(file)} does not exist`
+          : t`the secret ${quoted(name)} is missing: ${quoted(file)} is not a regular file`,
+      remedy: t`On every node, run this command, type the secret, and press Enter and Ctrl-D: ${writeSecret(name)}`,
       command: writeSecret(name),
     });
   } else if ((facts.mode & OTHERS) !== 0) {
     problems.report(places.value(path), {
       code: 'NYX_CONFIG_SECRET_EXPOSED',
-      message: `the file ${quoted(file)} of the secret ${quoted(name)} is accessible to other users (mode ${showMode(facts.mode)})`,
-      allowed: 'mode 0600 or 0400',
-      remedy: `Run \`chmod 0600 ${file}\`, and change the secret if other users may have read it.`,
+      message: t`the file ${quoted(file)} of the secret ${quoted(name)} is accessible to other users (mode ${showMode(facts.mode)})`,
+      allowed: t`mode 0600 or 0400`,
+      remedy: t`Run \`chmod 0600 ${file}\`, and change the secret if other users may have read it.`,
       command: `chmod 0600 ${file}`,
     });
   }

@@ -1,5 +1,5 @@
 /** Checks for secrets that are written in the configuration, and for the placeholder that hides them. */
-import { hasSecret, REDACTED } from '@nyx/foundation';
+import { hasSecret, REDACTED, t } from '@nyx/foundation';
 import type { Path } from '../places.ts';
 import { isFreeText } from '../redactor.ts';
 import { SECRETS_DIRECTORY } from '../validation-environment.ts';
@@ -24,10 +24,10 @@ export function checkInlineSecrets({ document, places, problems }: CheckContext)
     problems.report(places.value(path), {
       severity: 'warning',
       code: 'NYX_CONFIG_OPEN_PASSWORD',
-      message: `${pathName(path)} contains a secret in plain text, which stays in the configuration history`,
+      message: t`${pathName(path)} contains a secret in plain text, which stays in the configuration history`,
       remedy: acceptsReference
-        ? `Write \`${name}: { secret: NAME }\`, and store the whole value in ${SECRETS_DIRECTORY}/NAME on every node.`
-        : 'Move the secret to a setting that accepts `{ secret: NAME }`, such as an agent parameter.',
+        ? t`Write \`${name}: { secret: NAME }\`, and store the whole value in ${SECRETS_DIRECTORY}/NAME on every node.`
+        : t`Move the secret to a setting that accepts \`{ secret: NAME }\`, such as an agent parameter.`,
     });
   });
 }
@@ -39,8 +39,8 @@ export function checkPlaceholders({ document, places, problems }: CheckContext):
     problems.conceal(places.value(path));
     problems.report(places.value(path), {
       code: 'NYX_CONFIG_REDACTED',
-      message: `${pathName(path)} contains the placeholder ${REDACTED} instead of its real value`,
-      remedy: 'Start from the output of `nyxctl config show`, run by an administrator, or enter the real value.',
+      message: t`${pathName(path)} contains the placeholder ${REDACTED} instead of its real value`,
+      remedy: t`Start from the output of \`nyxctl config show\`, run by an administrator, or enter the real value.`,
     });
   });
 }

@@ -1,5 +1,5 @@
 /** Validates nodes: unique IDs and addresses, matching links, quorum settings, and that this host is listed. */
-import { nearestWord } from '@nyx/foundation';
+import { nearestWord, t } from '@nyx/foundation';
 import { parseAddress } from '../ip-address.ts';
 import { listedNames, quoted } from '../text-forms.ts';
 import { type CheckContext, lineOf, pathName, readEntriesOf, readItems } from './check-context.ts';
@@ -19,9 +19,9 @@ function checkSome({ document, places, problems }: CheckContext): void {
   if (Object.keys(document.nodes ?? {}).length > 0) return;
   problems.report(places.key(['nodes']), {
     code: 'NYX_CONFIG_OUT_OF_RANGE',
-    message: '`nodes` is empty',
-    allowed: 'at least one node',
-    remedy: 'Add the nodes of the cluster, such as `nyx-primary: { id: 1, links: [12.0.1.1] }`.',
+    message: t`\`nodes\` is empty`,
+    allowed: t`at least one node`,
+    remedy: t`Add the nodes of the cluster, such as \`nyx-primary: { id: 1, links: [12.0.1.1] }\`.`,
   });
 }
 
@@ -35,8 +35,8 @@ function checkIds(context: CheckContext): void {
       const other = lineOf(context, context.places.value(['nodes', user, 'id']));
       context.problems.report(context.places.value(['nodes', name, 'id']), {
         code: 'NYX_CONFIG_DUPLICATE_NODE_ID',
-        message: `the nodes ${quoted(user)} (${other}) and ${quoted(name)} have the same ID ${node.id}`,
-        remedy: 'Give each node a unique ID, and never reuse the ID of a removed node.',
+        message: t`the nodes ${quoted(user)} (${other}) and ${quoted(name)} have the same ID ${node.id}`,
+        remedy: t`Give each node a unique ID, and never reuse the ID of a removed node.`,
       });
     }
   }
@@ -53,8 +53,8 @@ function checkAddresses(context: CheckContext): void {
       if (user === undefined) continue;
       context.problems.report(context.places.value(path), {
         code: 'NYX_CONFIG_DUPLICATE_ADDRESS',
-        message: `the address ${quoted(text)} is used twice: here and in ${pathName(user)} (${lineOf(context, context.places.value(user))})`,
-        remedy: 'Give every link of every node a unique address.',
+        message: t`the address ${quoted(text)} is used twice: here and in ${pathName(user)} (${lineOf(context, context.places.value(user))})`,
+        remedy: t`Give every link of every node a unique address.`,
       });
     }
   }
@@ -69,9 +69,9 @@ function checkLinks(context: CheckContext): void {
     if (links.length !== expected.length) {
       context.problems.report(context.places.key(['nodes', name, 'links']), {
         code: 'NYX_CONFIG_UNEQUAL_LINKS',
-        message: `the node ${quoted(name)} has ${countOf(links.length)} and ${quoted(firstName)} has ${countOf(expected.length)}`,
-        allowed: 'the same number of links on every node',
-        remedy: 'List one address per link for each node, with the links in the same order.',
+        message: t`the node ${quoted(name)} has ${countOf(links.length)} and ${quoted(firstName)} has ${countOf(expected.length)}`,
+        allowed: t`the same number of links on every node`,
+        remedy: t`List one address per link for each node, with the links in the same order.`,
       });
     }
     for (const [index, text] of readItems(links))
@@ -79,7 +79,7 @@ function checkLinks(context: CheckContext): void {
   }
 }
 
-const countOf = (links: number): string => (links === 1 ? '1 link' : `${links} links`);
+const countOf = (links: number): string => (links === 1 ? t`1 link` : t`${links} links`);
 
 function checkFamily(
   context: CheckContext,
@@ -91,9 +91,9 @@ function checkFamily(
   if (family === undefined || expected === undefined || family === expected) return;
   context.problems.report(context.places.value(['nodes', name, 'links', index]), {
     code: 'NYX_CONFIG_MIXED_FAMILIES',
-    message: `link ${index} has an ${family} address on ${quoted(name)} and an ${expected} address on ${quoted(firstName)}`,
-    allowed: 'the same address family for a link on all nodes',
-    remedy: `Write an ${expected} address here, or change this link's address on the other nodes.`,
+    message: t`link ${index} has an ${family} address on ${quoted(name)} and an ${expected} address on ${quoted(firstName)}`,
+    allowed: t`the same address family for a link on all nodes`,
+    remedy: t`Write an ${expected} address here, or change this link's address on the other nodes.`,
   });
 }
 
@@ -102,9 +102,12 @@ function checkQuorum({ document, places, problems }: CheckContext): void {
   if (document.quorum?.['two-node'] === true && count !== 2) {
     problems.report(places.value(['quorum', 'two-node']), {
       code: 'NYX_CONFIG_TWO_NODE',
-      message: `\`quorum.two-node\` is set, but ${count === 1 ? '1 node is' : `${count} nodes are`} listed`,
-      allowed: '`two-node: true` with exactly two nodes',
-      remedy: 'Remove `two-node`, or list exactly two nodes.',
+      message:
+        count === 1
+          ? t`\`quorum.two-node\` is set, but 1 node is listed`
+          : t`\`quorum.two-node\` is set, but ${count} nodes are listed`,
+      allowed: t`\`two-node: true\` with exactly two nodes`,
+      remedy: t`Remove \`two-node\`, or list exactly two nodes.`,
     });
   }
   const votes = Object.entries(document.nodes ?? {}).map(([name, node]) => [name, node?.votes ?? 1] as const);
@@ -112,18 +115,18 @@ function checkQuorum({ document, places, problems }: CheckContext): void {
   if (document.quorum?.['two-node'] === true && count === 2 && unequal !== undefined) {
     problems.report(places.value(['nodes', unequal, 'votes']), {
       code: 'NYX_CONFIG_TWO_NODE',
-      message: `\`quorum.two-node\` is set, but \`${unequal}\` does not have exactly one vote`,
-      allowed: 'one vote per node with `two-node`',
-      remedy: 'Remove `votes`, or remove `two-node`.',
+      message: t`\`quorum.two-node\` is set, but \`${unequal}\` does not have exactly one vote`,
+      allowed: t`one vote per node with \`two-node\``,
+      remedy: t`Remove \`votes\`, or remove \`two-node\`.`,
     });
   }
   const [voiceless] = votes[0] ?? [];
   if (voiceless !== undefined && votes.every(([, each]) => each === 0)) {
     problems.report(places.value(['nodes', voiceless, 'votes']), {
       code: 'NYX_CONFIG_NO_VOTES',
-      message: 'no node has a vote, so no partition could ever be quorate',
-      allowed: 'at least one node with a vote',
-      remedy: 'Remove `votes` from the nodes that should vote.',
+      message: t`no node has a vote, so no partition could ever be quorate`,
+      allowed: t`at least one node with a vote`,
+      remedy: t`Remove \`votes\` from the nodes that should vote.`,
     });
   }
   const twoNode = document.quorum?.['two-node'] ?? (count === 2 && unequal === undefined);
@@ -131,8 +134,8 @@ function checkQuorum({ document, places, problems }: CheckContext): void {
     problems.report(places.value(['quorum', 'wait-for-all']), {
       severity: 'warning',
       code: 'NYX_CONFIG_NO_WAIT_FOR_ALL',
-      message: 'without `wait-for-all`, two nodes that start while the network is down will fence each other',
-      remedy: 'Remove `wait-for-all: false`.',
+      message: t`without \`wait-for-all\`, two nodes that start while the network is down will fence each other`,
+      remedy: t`Remove \`wait-for-all: false\`.`,
     });
   }
 }
@@ -153,12 +156,12 @@ function checkHost(context: CheckContext): void {
     code: 'NYX_CONFIG_HOST_NOT_LISTED',
     message:
       host.runningAs === undefined
-        ? `the addresses and the name of this host (${quoted(name)}) do not identify one node under \`nodes\``
-        : `this host runs as the node ${quoted(name)}, which is not listed under \`nodes\``,
+        ? t`the addresses and the name of this host (${quoted(name)}) do not identify one node under \`nodes\``
+        : t`this host runs as the node ${quoted(name)}, which is not listed under \`nodes\``,
     allowed: listedNames(names),
     remedy:
       near === null
-        ? "List this host under `nodes` with its own addresses, and remove any other node's link address from the host."
-        : `Did you mean ${quoted(name)} instead of ${quoted(near)}? Otherwise list this host with its own addresses.`,
+        ? t`List this host under \`nodes\` with its own addresses, and remove any other node's link address from the host.`
+        : t`Did you mean ${quoted(name)} instead of ${quoted(near)}? Otherwise list this host with its own addresses.`,
   });
 }

@@ -1,4 +1,5 @@
 /** Reports configuration keys that are written under their old names. */
+import { t } from '@nyx/foundation';
 import { oldKeysIn } from '../renamed-keys.ts';
 import { type CheckContext, pathName } from './check-context.ts';
 
@@ -15,10 +16,10 @@ export function checkOldKeyNames({ spellings, places, problems, surroundings }: 
     problems.report(places.key([section, newName]), {
       severity: isIntroduced ? 'error' : 'warning',
       code: 'NYX_CONFIG_UNKNOWN_KEY',
-      message: `the key ${pathName([section, oldName])} was renamed to ${pathName([section, newName])}`,
+      message: t`the key ${pathName([section, oldName])} was renamed to ${pathName([section, newName])}`,
       remedy: isIntroduced
-        ? `Write \`${newName}\` instead.`
-        : `The old key name still works here. Change it to \`${newName}\` after all nodes have been upgraded.`,
+        ? t`Write \`${newName}\` instead.`
+        : t`The old key name still works here. Change it to \`${newName}\` after all nodes have been upgraded.`,
     });
   }
 }

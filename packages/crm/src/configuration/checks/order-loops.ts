@@ -1,4 +1,5 @@
 /** Detects cycles in mandatory order constraints. No resource in such a cycle could ever start. */
+import { t } from '@nyx/foundation';
 import type { PartialDocument } from '../document-schema.ts';
 import { listedNames, orderedStep, stagesOf } from '../text-forms.ts';
 import { type CheckContext, pathName, readItems } from './check-context.ts';
@@ -24,9 +25,9 @@ export function checkOrderLoops({ document, places, problems }: CheckContext): v
     const loop = [...wayBetween(orders.slice(0, closing), then, first), then];
     problems.report(places.value(['constraints', constraint ?? 0]), {
       code: 'NYX_CONFIG_ORDER_LOOP',
-      message: `${pathName(['constraints', constraint ?? 0])} creates an ordering cycle: ${listedNames(loop, ' before ')}`,
-      allowed: 'order constraints without a cycle',
-      remedy: 'Remove one of these order constraints, or give it `kind: optional`.',
+      message: t`${pathName(['constraints', constraint ?? 0])} creates an ordering cycle: ${listedNames(loop, t` before `)}`,
+      allowed: t`order constraints without a cycle`,
+      remedy: t`Remove one of these order constraints, or give it \`kind: optional\`.`,
     });
     orders = orders.toSpliced(closing, 1);
   }
@@ -46,7 +47,7 @@ const promotions = (document: PartialDocument): readonly Order[] =>
       : [],
   );
 
-const promotionOf = (id: string): string => `promotion of ${id}`;
+const promotionOf = (id: string): string => t`promotion of ${id}`;
 
 function ordersOfConstraints(document: PartialDocument): readonly Order[] {
   const orders: Order[] = [];

@@ -1,4 +1,5 @@
 /** Validates `requires: quorum` and `nothing`, which let a resource start before a lost node is fenced. */
+import { t } from '@nyx/foundation';
 import type { ClusterConfiguration } from '../cluster-configuration.ts';
 import type { DocumentValue } from '../document-schema.ts';
 import type { Place } from '../document-text.ts';
@@ -22,12 +23,12 @@ export function checkRequirements(
   const stored = unsafe.length > 0 && surroundings.storedDocument ? readStored(surroundings.storedDocument) : null;
   const known = new Set((stored ? unsafeRequirements(stored) : []).map(({ problem }) => problem));
   for (const { placed, problem } of unsafe) {
-    const remedy = `Remove \`requires\`, or write \`requires: fencing\` on ${placed.clone?.id ?? placed.primitive.id}.`;
+    const remedy = t`Remove \`requires\`, or write \`requires: fencing\` on ${placed.clone?.id ?? placed.primitive.id}.`;
     problems.report(placeOf(context, placed), {
       severity: known.has(problem) ? 'warning' : 'error',
       code: 'NYX_CONFIG_UNSAFE_REQUIRES',
       message: problem,
-      remedy: known.has(problem) ? `${remedy} Until then, Nyx ignores the value and waits for fencing.` : remedy,
+      remedy: known.has(problem) ? t`${remedy} Until then, Nyx ignores the value and waits for fencing.` : remedy,
     });
   }
   if (!configuration.fencing.enabled || !configuration.quorum.twoNode || configuration.witness) return;
@@ -39,10 +40,8 @@ export function checkRequirements(
   problems.report(placeOf(context, waiting), {
     severity: 'warning',
     code: 'NYX_CONFIG_WITHOUT_EFFECT',
-    message:
-      '`requires: quorum` still waits for fencing, because with `two-node` both sides of a partition have quorum',
-    remedy:
-      'Add a witness, or remove `requires`. If the resource may run on both nodes at once, write `requires: nothing`.',
+    message: t`\`requires: quorum\` still waits for fencing, because with \`two-node\` both sides of a partition have quorum`,
+    remedy: t`Add a witness, or remove \`requires\`. If the resource may run on both nodes at once, write \`requires: nothing\`.`,
   });
 }
 

@@ -1,5 +1,5 @@
 /** Validates resources: unique IDs, non-empty groups, and distinct monitor intervals. */
-import { parseDurationMs } from '@nyx/foundation';
+import { parseDurationMs, t } from '@nyx/foundation';
 import { LIMITS } from '../limits.ts';
 import type { Path } from '../places.ts';
 import { nodesNamed, quoted } from '../text-forms.ts';
@@ -27,9 +27,9 @@ export function checkResources(context: CheckContext): void {
     if (!isGroup(resource) || resource.group === undefined || Object.keys(resource.group).length > 0) continue;
     context.problems.report(context.places.key(['resources', id]), {
       code: 'NYX_CONFIG_EMPTY_GROUP',
-      message: `the group ${quoted(id)} has no members`,
-      allowed: 'at least one member',
-      remedy: 'Add a member, or remove the group.',
+      message: t`the group ${quoted(id)} has no members`,
+      allowed: t`at least one member`,
+      remedy: t`Add a member, or remove the group.`,
     });
   }
   for (const found of readPrimitives(context.document)) {
@@ -46,8 +46,8 @@ function checkUtilization({ document, places, problems }: CheckContext): void {
   problems.report(places.key([...user.path, 'utilization']), {
     severity: 'warning',
     code: 'NYX_CONFIG_WITHOUT_EFFECT',
-    message: '`utilization` has no effect because the default `placement.strategy` ignores capacity',
-    remedy: 'Add `placement: { strategy: balanced }`, or use the strategy `utilization` or `minimal`.',
+    message: t`\`utilization\` has no effect because the default \`placement.strategy\` ignores capacity`,
+    remedy: t`Add \`placement: { strategy: balanced }\`, or use the strategy \`utilization\` or \`minimal\`.`,
   });
 }
 
@@ -60,7 +60,7 @@ function checkNodesOfParameters(
     const place = [...path, 'parameters-on', written];
     const nodes = nodesNamed(written);
     for (const node of nodes === null ? [] : 'node' in nodes ? [nodes.node] : nodesInCondition(nodes.condition)) {
-      const problem = nodeProblem(`a key in ${pathName([...path, 'parameters-on'])}`, node, names);
+      const problem = nodeProblem(t`a key in ${pathName([...path, 'parameters-on'])}`, node, names);
       if (problem) problems.report(places.key(place), problem);
     }
   }
@@ -72,9 +72,9 @@ function checkCount({ document, places, problems }: CheckContext): void {
   if (count <= LIMITS.resources || Object.keys(document.resources ?? {}).length > LIMITS.resources) return;
   problems.report(places.key(['resources']), {
     code: 'NYX_CONFIG_OUT_OF_RANGE',
-    message: `\`resources\` has ${count} resources, including group members`,
-    allowed: `at most ${LIMITS.resources}`,
-    remedy: 'Remove resources, or run them in another cluster.',
+    message: t`\`resources\` has ${count} resources, including group members`,
+    allowed: t`at most ${LIMITS.resources}`,
+    remedy: t`Remove resources, or run them in another cluster.`,
   });
 }
 
@@ -94,9 +94,9 @@ function checkIds(context: CheckContext): void {
     else {
       context.problems.report(context.places.key(path), {
         code: 'NYX_CONFIG_DUPLICATE_ID',
-        message: `the ID ${quoted(id)} is used twice: here and in ${pathName(user)} (${lineOf(context, context.places.key(user))})`,
-        allowed: 'IDs that are unique across resources, group members and fence devices',
-        remedy: 'Rename one of the two.',
+        message: t`the ID ${quoted(id)} is used twice: here and in ${pathName(user)} (${lineOf(context, context.places.key(user))})`,
+        allowed: t`IDs that are unique across resources, group members and fence devices`,
+        remedy: t`Rename one of the two.`,
       });
     }
   }
@@ -114,9 +114,9 @@ function checkMonitors(context: CheckContext, found: FoundPrimitive): void {
     if (seen.some(isSame)) {
       context.problems.report(context.places.value([...path, 'interval']), {
         code: 'NYX_CONFIG_DUPLICATE_MONITOR',
-        message: `${pathName(found.path)} has two monitors with the interval ${quoted(interval)}`,
-        allowed: 'monitors with different intervals',
-        remedy: 'Change one interval slightly, or remove one of the monitors.',
+        message: t`${pathName(found.path)} has two monitors with the interval ${quoted(interval)}`,
+        allowed: t`monitors with different intervals`,
+        remedy: t`Change one interval slightly, or remove one of the monitors.`,
       });
     }
     seen.push({ intervalMs, role });

@@ -1,4 +1,5 @@
 /** Checks that only promotable resources use the roles and operations of promotion. */
+import { t } from '@nyx/foundation';
 import type { Path } from '../places.ts';
 import { quoted } from '../text-forms.ts';
 import { type CheckContext, pathName } from './check-context.ts';
@@ -11,7 +12,12 @@ export function checkRoles(context: CheckContext, found: FoundPrimitive): void {
   for (const { path: place, monitor } of monitorsOf(found)) {
     const { role = 'Started' } = monitor;
     if (role === 'Started' || role === 'Stopped') continue;
-    reportRole(context, context.places.value([...place, 'role']), roleMessage(path, role), '`Started` or `Stopped`');
+    reportRole(
+      context,
+      context.places.value([...place, 'role']),
+      roleMessage(path, role),
+      t`\`Started\` or \`Stopped\``,
+    );
   }
   const { operations = {} } = primitive;
   for (const name of ['promote', 'demote', ...(clone === null ? ['notify'] : [])] as const) {
@@ -19,8 +25,8 @@ export function checkRoles(context: CheckContext, found: FoundPrimitive): void {
     const place = context.places.key([...path, 'operations', name]);
     const message =
       name === 'notify'
-        ? `${pathName(path)} is not a clone, so it cannot have the operation ${quoted(name)}`
-        : `${pathName(path)} is not promotable, so it cannot have the operation ${quoted(name)}`;
+        ? t`${pathName(path)} is not a clone, so it cannot have the operation ${quoted(name)}`
+        : t`${pathName(path)} is not promotable, so it cannot have the operation ${quoted(name)}`;
     reportRole(context, place, message, 'start, stop, monitor');
   }
   if (clone === null && path.length > 2) checkTargetRole(context, path, primitive);
@@ -33,11 +39,11 @@ export function checkTargetRole(
 ): void {
   if (role !== 'Unpromoted') return;
   const place = context.places.value([...path, 'target-role']);
-  reportRole(context, place, roleMessage(path, role), '`Started` or `Stopped`');
+  reportRole(context, place, roleMessage(path, role), t`\`Started\` or \`Stopped\``);
 }
 
 const roleMessage = (path: Path, role: string): string =>
-  `${pathName(path)} is not promotable, so it cannot have the role ${quoted(role)}`;
+  t`${pathName(path)} is not promotable, so it cannot have the role ${quoted(role)}`;
 
 function reportRole(
   { problems }: CheckContext,
@@ -49,6 +55,6 @@ function reportRole(
     code: 'NYX_CONFIG_WRONG_VALUE',
     message,
     allowed,
-    remedy: 'Remove the role or operation, or make the resource `promotable`.',
+    remedy: t`Remove the role or operation, or make the resource \`promotable\`.`,
   });
 }

@@ -1,4 +1,5 @@
 /** Checks that the timing values are consistent, using the membership layer's rules if the caller supplies them. */
+import { t } from '@nyx/foundation';
 import { TIMING_KEYS } from '../timing-keys.ts';
 import { timing, watchdog } from '../to-configuration.ts';
 import type { CheckContext } from './check-context.ts';
@@ -12,11 +13,11 @@ export function checkRingTiming({ document, places, problems, surroundings }: Ch
   if (problem === null) return;
   problems.report(places.key([alone === null ? 'watchdog' : 'timing']), {
     code: 'NYX_CONFIG_TIMING',
-    message: `the timing settings are inconsistent: ${inKeys(problem)}`,
+    message: t`the timing settings are inconsistent: ${inKeys(problem)}`,
     remedy:
       alone === null
-        ? "Raise the watchdog's `timeout` to at least the minimum that the error states."
-        : 'Change the timing setting that the error names, or use an unmodified profile: fast, default, wide-area or vm.',
+        ? t`Raise the watchdog's \`timeout\` to at least the minimum that the error states.`
+        : t`Change the timing setting that the error names, or use an unmodified profile: fast, default, wide-area or vm.`,
   });
 }
 

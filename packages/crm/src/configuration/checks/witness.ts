@@ -1,5 +1,5 @@
 /** Validates the witness: the cluster that it serves, its location, and the time that its watchdog leaves. */
-import { formatDuration } from '@nyx/foundation';
+import { formatDuration, t } from '@nyx/foundation';
 import type { ClusterConfiguration } from '../cluster-configuration.ts';
 import type { DocumentValue } from '../document-schema.ts';
 import { placedPrimitives } from '../effective-meta.ts';
@@ -28,21 +28,21 @@ function checkCluster({ places, problems }: CheckContext, { nodes, quorum, fenci
   if (nodes.length !== 2) {
     problems.report(places.key(['witness']), {
       code,
-      message: `a witness needs exactly two nodes, but the configuration has ${nodes.length}`,
-      remedy: 'Add the witness after the second node has joined, and remove it before you add or remove a node.',
+      message: t`a witness needs exactly two nodes, but the configuration has ${nodes.length}`,
+      remedy: t`Add the witness after the second node has joined, and remove it before you add or remove a node.`,
     });
   } else if (!quorum.twoNode) {
     problems.report(places.key(['witness']), {
       code,
-      message: 'a witness needs two-node mode, because the node that wins must keep quorum alone',
-      remedy: 'Give each node one vote, and remove `quorum.two-node: false`.',
+      message: t`a witness needs two-node mode, because the node that wins must keep quorum alone`,
+      remedy: t`Give each node one vote, and remove \`quorum.two-node: false\`.`,
     });
   }
   if (fencing.enabled) return;
   problems.report(places.value(['fencing']), {
     code,
-    message: '`fencing: unfenced` would let the node that wins at the witness start resources that its peer still runs',
-    remedy: 'Remove `fencing: unfenced`. For a resource that may briefly run twice, write `requires: quorum`.',
+    message: t`\`fencing: unfenced\` would let the node that wins at the witness start resources that its peer still runs`,
+    remedy: t`Remove \`fencing: unfenced\`. For a resource that may briefly run twice, write \`requires: quorum\`.`,
   });
 }
 
@@ -54,15 +54,15 @@ function checkLocation({ places, problems }: CheckContext, location: WitnessLoca
   } else if (location.backend !== 'etcd' && location.secret === null) {
     problems.report(places.key(['witness']), {
       code: 'NYX_CONFIG_MISSING_KEY',
-      message: `a witness with \`backend: ${location.backend}\` needs the key \`credentials\``,
-      remedy: 'Write `credentials: { secret: witness }`, and store that secret on both nodes.',
+      message: t`a witness with \`backend: ${location.backend}\` needs the key \`credentials\``,
+      remedy: t`Write \`credentials: { secret: witness }\`, and store that secret on both nodes.`,
     });
   } else if (/^http:/i.test(location.url)) {
     problems.report(places.value(['witness', 'url']), {
       severity: 'warning',
       code: 'NYX_CONFIG_WITNESS',
-      message: 'the witness is reached without TLS, so an attacker on the network could let both nodes win',
-      remedy: 'Use an https:// URL.',
+      message: t`the witness is reached without TLS, so an attacker on the network could let both nodes win`,
+      remedy: t`Use an https:// URL.`,
     });
   }
 }
@@ -76,17 +76,17 @@ function checkWatchdog(
   if (configuration.watchdog) {
     problems.report(places.key(['watchdog']), {
       code: 'NYX_CONFIG_WITNESS',
-      message: '`watchdog` and `witness.watchdog` cannot be combined, because a node feeds only one watchdog',
-      remedy: 'Remove the top-level `watchdog`, and restart nyxd on one node after the other.',
+      message: t`\`watchdog\` and \`witness.watchdog\` cannot be combined, because a node feeds only one watchdog`,
+      remedy: t`Remove the top-level \`watchdog\`, and restart nyxd on one node after the other.`,
     });
   }
   const neededMs = shortestWatchdogMs(location.timeoutMs, configuration.timing);
   if (watchdog.timeoutMs >= neededMs) return;
   problems.report(places.key(['witness', 'watchdog']), {
     code: 'NYX_CONFIG_TIMING',
-    message: `a watchdog timeout of ${formatDuration(watchdog.timeoutMs)} could reset a healthy node before the witness has answered`,
-    allowed: `at least ${formatDuration(neededMs)} with this \`timing\` and \`witness.timeout\``,
-    remedy: `Raise \`witness.watchdog.timeout\` to ${formatDuration(neededMs)}.`,
+    message: t`a watchdog timeout of ${formatDuration(watchdog.timeoutMs)} could reset a healthy node before the witness has answered`,
+    allowed: t`at least ${formatDuration(neededMs)} with this \`timing\` and \`witness.timeout\``,
+    remedy: t`Raise \`witness.watchdog.timeout\` to ${formatDuration(neededMs)}.`,
   });
 }
 
@@ -97,7 +97,7 @@ function checkProtection({ places, problems }: CheckContext, configuration: Clus
   problems.report(places.key(['witness']), {
     severity: 'warning',
     code: 'NYX_CONFIG_NODE_WITHOUT_FENCE_DEVICE',
-    message: `${quoted(node.name)} has neither a watchdog nor a fence device, so ${quoted(waiting.primitive.id)} cannot fail over if the node is lost`,
-    remedy: 'Write `watchdog: {}` under `witness`, or add a fence device for each node.',
+    message: t`${quoted(node.name)} has neither a watchdog nor a fence device, so ${quoted(waiting.primitive.id)} cannot fail over if the node is lost`,
+    remedy: t`Write \`watchdog: {}\` under \`witness\`, or add a fence device for each node.`,
   });
 }
