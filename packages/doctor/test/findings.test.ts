@@ -1,6 +1,9 @@
 /** Tests each kind of finding by changing one fact in an otherwise healthy two-host cluster. */
+
 import { readFileSync } from 'node:fs';
 import { readConfiguration } from '@nyx/crm/configuration';
+import { translated } from '@nyx/foundation';
+import { inLanguage } from '@nyx/foundation/language';
 import { describe, expect, it, test } from 'vitest';
 import type { HostFacts } from '../src/core/facts.ts';
 import type { Examined } from '../src/core/finding-kind.ts';
@@ -157,7 +160,7 @@ const CAUSES: Readonly<Record<string, (cluster: Cluster) => void>> = {
   'node-refused': ({ alpha }) => alpha.ring?.refused.push({ peer: 'beta', reason: 'its quorum settings differ' }),
   'datagrams-rejected': ({ alpha }) =>
     alpha.ring?.refused.push({ peer: 'beta', reason: 'its cluster key is different', cause: 'unauthenticated' }),
-  'host-half-seen': ({ beta }) => beta.missed.push('its services', 'its free disk space'),
+  'host-half-seen': ({ beta }) => beta.missed.push("the host's systemd services", "the host's free disk space"),
   'other-manager-runs': ({ beta }) => beta.units?.push({ unit: 'pacemaker.service', isEnabled: true, isActive: true }),
   'other-manager-enabled': ({ beta }) =>
     beta.units?.push({ unit: 'corosync.service', isEnabled: true, isActive: false }),
@@ -281,6 +284,22 @@ describe('the facts of two hosts', () => {
       ]),
     );
     await expect(lines.join('\n')).toMatchFileSnapshot('golden/findings.txt');
+  });
+
+  it('are translated completely, after they have been collected in English', () => {
+    const texts = (): string[] => [
+      ...new Set(
+        Object.values(CAUSES).flatMap((cause) => {
+          const { findings, passed } = judge(examined(cause));
+          return [...passed, ...findings.flatMap(({ message, remedy }) => [message, remedy])];
+        }),
+      ),
+    ];
+    const english = texts();
+    const japanese = inLanguage('ja', () => english.map(translated));
+    expect(japanese).toEqual(inLanguage('ja', texts));
+    // The exception is the text of a witness error that this file makes up.
+    expect(japanese.filter((text) => !/[ぁ-ん]/.test(text))).toEqual(['Use another store.']);
   });
 });
 

@@ -1,4 +1,5 @@
 /** The schema of the `constraints` section. */
+import { t } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { SCORE_INFINITY } from './cluster-configuration.ts';
 import { Mapping, OneOf, Text } from './schema-vocabulary.ts';
@@ -13,7 +14,7 @@ const CollectiveScore = Type.Union([Type.Integer({ minimum: 1, maximum: SCORE_IN
 });
 
 /** The hint for a `role` key. In Nyx, the role is written before the resource name. */
-const roleOf = (key: string): string => `Write the role before the name: \`${key}: promoted NAME\`.`;
+const roleOf = (key: string) => (): string => t`Write the role before the name: \`${key}: promoted NAME\`.`;
 
 /** One resource or a list of them. The constraint applies to each resource separately. */
 const Subjects = Type.Union([

@@ -3,7 +3,7 @@
  * are derived from it. `checks/` validates what a schema cannot express, such as references, files and agents.
  */
 
-import { NODE_ID_MAX } from '@nyx/foundation';
+import { NODE_ID_MAX, t } from '@nyx/foundation';
 import { type Static, type TSchema, Type } from 'typebox';
 import { AlertSchema } from './alert-schema.ts';
 import { Constraint } from './constraint-schema.ts';
@@ -190,7 +190,7 @@ const Primitive = Mapping(primitive, {
   nyx: {
     chosenBy: 'agent',
     keysInstead: {
-      'remote-node': 'Guest nodes are not supported yet. Install Nyx in the guest and add it under `nodes`.',
+      'remote-node': () => t`Guest nodes are not supported yet. Install Nyx in the guest and add it under \`nodes\`.`,
     },
   },
 });
@@ -203,8 +203,8 @@ const Members = Entries(
 const Group = Mapping({ group: Members, ...meta }, { description: 'A group.', nyx: { chosenBy: 'group' } });
 
 /** Builds a `keysInstead` table: the hint to show when an operator writes one of these unsupported keys. */
-const insteadOf = (keys: readonly string[], advice: (key: string) => string): Readonly<Record<string, string>> =>
-  Object.fromEntries(keys.map((key) => [key, advice(key)]));
+const insteadOf = (keys: readonly string[], advice: (key: string) => string): Readonly<Record<string, () => string>> =>
+  Object.fromEntries(keys.map((key) => [key, () => advice(key)]));
 
 /** The resource that a clone wraps. Exactly one of these two keys must be set. */
 const copied = {
@@ -214,7 +214,7 @@ const copied = {
         description: 'The primitive to clone.',
         nyx: {
           chosenBy: 'agent',
-          keysInstead: insteadOf(Object.keys(meta), (key) => `Write \`${key}\` at the same level as \`primitive\`.`),
+          keysInstead: insteadOf(Object.keys(meta), (key) => t`Write \`${key}\` at the same level as \`primitive\`.`),
         },
       }),
       fromTemplate(settings),
@@ -222,7 +222,7 @@ const copied = {
   ),
   group: Type.Optional(Members),
 };
-const COPIED_INSTEAD = insteadOf(Object.keys(agent), (key) => `Write \`${key}\` under \`primitive\`.`);
+const COPIED_INSTEAD = insteadOf(Object.keys(agent), (key) => t`Write \`${key}\` under \`primitive\`.`);
 
 const INSTANCES_MAX = 1000;
 const Instances = (minimum: number, description: string) =>
@@ -283,15 +283,15 @@ const Promotable = Mapping(
     description: 'A promotable clone: some of its instances are promoted.',
     nyx: {
       chosenBy: 'promotable',
-      keysInstead: { ...COPIED_INSTEAD, clone: 'Write the clone options under `promotable`.' },
+      keysInstead: { ...COPIED_INSTEAD, clone: () => t`Write the clone options under \`promotable\`.` },
     },
   },
 );
 
-const notYet = (chosenBy: string, notYet: string) =>
+const notYet = (chosenBy: string, notYet: () => string) =>
   Type.Unsafe<never>({ type: 'object', not: {}, nyx: { chosenBy, notYet } });
 
-const Resource = Type.Union([Primitive, FromTemplate, Group, Clone, Promotable, notYet('bundle', 'a bundle')]);
+const Resource = Type.Union([Primitive, FromTemplate, Group, Clone, Promotable, notYet('bundle', () => t`a bundle`)]);
 
 const Defaults = Mapping({
   ...meta,

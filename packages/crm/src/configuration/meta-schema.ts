@@ -1,4 +1,5 @@
 /** The schema of resource meta attributes. See `document-schema.ts`. */
+import { t } from '@nyx/foundation';
 import { Type } from 'typebox';
 import { SCORE_INFINITY } from './cluster-configuration.ts';
 import { Duration, Entries, Mapping, OneOf } from './schema-vocabulary.ts';
@@ -78,8 +79,8 @@ const {
   'built-in': _builtIn,
   ...timed
 } = lasting;
-const MAINTENANCE_INSTEAD =
-  'This setting cannot vary with time. Run `nyxctl maintenance on` when you need maintenance mode.';
+const useMaintenance = (): string =>
+  t`This setting cannot vary with time. Run \`nyxctl maintenance on\` when you need maintenance mode.`;
 
 /** The meta attributes, which can be set on resources and under `defaults`. */
 export const meta = {
@@ -90,11 +91,11 @@ export const meta = {
       Mapping(timed, {
         nyx: {
           keysInstead: {
-            'target-role': 'Write a constraint: `{ locate: NAME, avoid: hours 8-17, score: must }`.',
-            'is-managed': MAINTENANCE_INSTEAD,
-            maintenance: MAINTENANCE_INSTEAD,
-            'built-in': 'Move this setting out of `when`. It cannot vary with time.',
-            parameters: 'Write time-dependent parameters under `parameters-on`, with the same condition.',
+            'target-role': () => t`Write a constraint: \`{ locate: NAME, avoid: hours 8-17, score: must }\`.`,
+            'is-managed': useMaintenance,
+            maintenance: useMaintenance,
+            'built-in': () => t`Move this setting out of \`when\`. It cannot vary with time.`,
+            parameters: () => t`Write time-dependent parameters under \`parameters-on\`, with the same condition.`,
           },
         },
       }),

@@ -1,5 +1,5 @@
 /** Formats a validation problem: position, message, the marked source line, the allowed values and the fix. */
-import { t } from '@nyx/foundation';
+import { t, translated } from '@nyx/foundation';
 import type { ConfigurationError } from './configuration-error.ts';
 import { linePosition, lineStart, type Place } from './document-text.ts';
 import type { DocumentProblem } from './problem.ts';
@@ -21,7 +21,9 @@ export function configurationError(
 ): ConfigurationError {
   const start = Math.min(place.start, text.length);
   const { line, column, lineText } = linePosition(text, start);
-  const { severity = 'error', code, message, remedy } = problem;
+  const { severity = 'error', code } = problem;
+  // Some problems were described earlier in English, such as cached fence device defects and those of agents.
+  const [message, remedy] = [translated(problem.message), translated(problem.remedy)];
   const gutter = String(line).length;
   const excerpt = markedLine(lineText, column, place.end - place.start);
   const from = lineStart(text, start);

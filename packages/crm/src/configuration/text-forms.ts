@@ -8,6 +8,7 @@ import {
   parseAgentName,
   parseDurationMs,
   t,
+  translated,
 } from '@nyx/foundation';
 import { SERVICE_ADDRESS_WORDS, serviceAddress } from '@nyx/foundation/service';
 import { type Condition, readCondition } from '@nyx/scheduler/rules';
@@ -40,7 +41,7 @@ export const formWords = (): Readonly<Record<TextForm, string>> => ({
   network: t`an IP address or a network, such as \`10.0.0.5\` or \`10.0.0.0/24\``,
   'multicast-group': t`an IPv4 multicast address, or an IPv6 one with more than link-local scope`,
   path: t`an absolute file path`,
-  'service-address': SERVICE_ADDRESS_WORDS,
+  'service-address': translated(SERVICE_ADDRESS_WORDS),
   agent: t`\`ocf:PROVIDER:TYPE\`, such as \`ocf:heartbeat:IPaddr2\`; \`systemd:UNIT\`, \`lsb:SCRIPT\` or \`service:NAME\``,
   'fence-agent': t`the name of a fence agent, such as \`fence_ipmilan\``,
   verbatim: t`a string`,

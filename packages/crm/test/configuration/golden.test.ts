@@ -1,9 +1,11 @@
 /**
  * Each `golden/NAME.yaml` contains one error, described in its first line. `golden/NAME.txt` is the expected message. `vitest -u` rewrites those files; review the diff before committing.
  */
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ERROR_CATALOGUE } from '@nyx/foundation';
+import { ERROR_CATALOGUE, translated } from '@nyx/foundation';
+import { inLanguage } from '@nyx/foundation/language';
 import { describe, expect, test } from 'vitest';
 import { readConfiguration } from '../../src/configuration/index.ts';
 import { KNOWN_HOST } from './known-host.ts';
@@ -38,6 +40,24 @@ describe('validation messages', () => {
 
   test.each(names.filter((name) => name !== 'several-errors'))('%s produces exactly one message', (name) => {
     expect(problemsOf(name).map(({ code }) => code)).toHaveLength(1);
+  });
+
+  test('no message has English prose in Japanese', () => {
+    const problems = inLanguage('ja', () => names.flatMap(problemsOf));
+    const texts = problems.flatMap(({ message, remedy, allowed }) => [message, remedy, allowed ?? '']);
+    expect(texts.filter((text) => /\b[a-z]+ [a-z]+\b/.test(text.replace(/`.*?`/g, '')))).toEqual([]);
+  });
+
+  test('a refusal that was rendered in English is translated in the same way', () => {
+    // These two keep a detail in English: the steps of the cycle, and the ring's reason with its keys replaced.
+    const partly = ['NYX_CONFIG_ORDER_LOOP', 'NYX_CONFIG_TIMING'];
+    const texts = (): string[] =>
+      names
+        .flatMap(problemsOf)
+        .filter(({ code }) => !partly.includes(code))
+        .flatMap(({ message, remedy }) => [message, remedy]);
+    const english = texts();
+    expect(inLanguage('ja', () => english.map(translated))).toEqual(inLanguage('ja', texts));
   });
 
   test('every code has a golden file', () => {

@@ -7,11 +7,24 @@
  */
 import type { MessageLanguage, Translator } from './message.ts';
 
+/** What the parser must know about the target language. */
+export interface Grammar {
+  /** The text between two sentences of a paragraph. */
+  readonly sentenceGap: string;
+  /** Matches a translation that has a predicate, unlike a name or a noun phrase. */
+  readonly clause: RegExp;
+  /** Match the text before and after a place in a sentence where a clause can stand. */
+  readonly beforeClause: RegExp;
+  readonly afterClause: RegExp;
+}
+
 interface Pattern {
   /** The literal parts of the English template. A value stands between each two. */
   readonly parts: readonly string[];
   readonly literalLength: number;
   readonly translation: string;
+  /** For each value, whether the translation can take a clause there. */
+  readonly takesClause: readonly boolean[];
 }
 
 /** One way to read a text. The reading with the fewest characters of foreign text wins. */
@@ -20,8 +33,14 @@ interface Reading<Result> {
   readonly foreignLength: number;
 }
 
+<<<<<<< HEAD
 /** A name, or several with commas between them. */
 const NAMES = /^(\S+, )*\S*$/;
+=======
+const PLACEHOLDER = /\{(\d+)\}/g;
+/** A name, several with commas between them, or code in backticks. */
+const NAMES = /^(\S+, )*\S*$|^`[^`]*`$/;
+>>>>>>> 16caa316 (fix(foundation): do not take a clause for a name when translating stored text)
 /** A shorter template, such as `{0} failed`, could match any text if its values were not restricted. */
 const DISTINCTIVE_LENGTH = 16;
 const OPENS_QUOTATION = /(: |[("])$/;
@@ -43,19 +62,27 @@ const fill = (template: string, values: readonly string[]): string =>
 
 const wordsOf = (text: string): string[] => text.toLowerCase().match(/[a-z]+/g) ?? [];
 
+const isBalanced = (text: string): boolean => {
+  const [open, close] = [text.indexOf('('), text.indexOf(')')];
+  return open <= close && text.split('(').length === text.split(')').length;
+};
+
 const better = <Result>(best: Reading<Result> | null, other: Reading<Result> | null): Reading<Result> | null =>
   other && (!best || other.foreignLength < best.foreignLength) ? other : best;
 
-/** Parses one text. `patterns` are the candidates, the most specific first. */
+/** Clauses are split at a semicolon first, because it binds least. Then the most specific template is tried. */
+const rank = ({ parts, literalLength }: Pattern): number => (parts.join('') === '; ' ? TEXT_LENGTH_MAX : literalLength);
+
+/** Parses one text. `patterns` are the candidates, by rank. */
 class MessageParser {
   readonly #patterns: readonly Pattern[];
-  readonly #sentenceGap: string;
+  readonly #grammar: Grammar;
   readonly #readings = new Map<string, Reading<string> | null>();
   #steps = 0;
 
-  constructor(patterns: readonly Pattern[], sentenceGap: string) {
+  constructor(patterns: readonly Pattern[], grammar: Grammar) {
     this.#patterns = patterns;
-    this.#sentenceGap = sentenceGap;
+    this.#grammar = grammar;
   }
 
   message(text: string): Reading<string> | null {
@@ -90,7 +117,7 @@ class MessageParser {
     let end = text.indexOf(part, index === pattern.parts.length - 1 ? text.length - part.length : 0);
     while (end >= 0 && best?.foreignLength !== 0 && ++this.#steps <= STEPS_MAX) {
       const rest = this.#values(pattern, index + 1, text.slice(end + part.length));
-      const value = rest && this.#value(text.slice(0, end), mayBeForeign);
+      const value = rest && this.#value(text.slice(0, end), mayBeForeign, pattern.takesClause[index - 1]);
       if (rest && value) {
         const foreignLength = value.foreignLength + rest.foreignLength;
         best = better(best, { result: [value.result, ...rest.result], foreignLength });
@@ -100,9 +127,15 @@ class MessageParser {
     return best;
   }
 
-  #value(text: string, mayBeForeign: boolean): Reading<string> | null {
+  #value(text: string, mayBeForeign: boolean, takesClause = false): Reading<string> | null {
     if (NAMES.test(text)) return { result: text, foreignLength: 0 };
-    return this.message(text) ?? (mayBeForeign ? { result: text, foreignLength: text.length } : null);
+    // Foreign text is usually a quoted error, so a reading that takes it for a name is less likely.
+    const foreign = mayBeForeign ? { result: text, foreignLength: text.length * (takesClause ? 1 : 2) } : null;
+    if (!takesClause && (text.includes('; ') || !isBalanced(text))) return foreign;
+    const reading = this.message(text);
+    // In "a is offline; b must be fenced", the subject of "must be fenced" could also be read as "a is offline; b".
+    const isMisplaced = reading && !takesClause && this.#grammar.clause.test(reading.result);
+    return isMisplaced ? { ...reading, foreignLength: reading.foreignLength + 1 } : (reading ?? foreign);
   }
 
   #paragraph(text: string): Reading<string> | null {
@@ -113,7 +146,7 @@ class MessageParser {
       const rest = first && this.message(text.slice(index + 1));
       if (!first || !rest) continue;
       const foreignLength = first.foreignLength + rest.foreignLength;
-      best = better(best, { result: first.result + this.#sentenceGap + rest.result, foreignLength });
+      best = better(best, { result: first.result + this.#grammar.sentenceGap + rest.result, foreignLength });
     }
     return best;
   }
@@ -122,24 +155,30 @@ class MessageParser {
 export class CatalogTranslator implements Translator {
   readonly language: MessageLanguage;
   readonly sentenceGap: string;
+  readonly #grammar: Grammar;
   readonly #translations: ReadonlyMap<string, string>;
   /** The patterns by their longest word, or by the empty string if they have none. */
   readonly #patterns = new Map<string, Pattern[]>();
   readonly #cache = new Map<string, string>();
 
-  constructor(language: MessageLanguage, catalog: Readonly<Record<string, string>>, sentenceGap: string) {
+  constructor(language: MessageLanguage, catalog: Readonly<Record<string, string>>, grammar: Grammar) {
     this.language = language;
-    this.sentenceGap = sentenceGap;
+    this.sentenceGap = grammar.sentenceGap;
+    this.#grammar = grammar;
     this.#translations = new Map(Object.entries(catalog).filter(([, translation]) => translation !== ''));
     for (const [key, translation] of this.#translations) {
       const parts = key.split(/\{\d+\}/);
-      // A template such as `{0}s` or `{0} {1}` would match too much.
-      if (/^([a-z]*| +)$/.test(parts.join(''))) continue;
+      // A template such as `{0}s`, `{0} {1}` or `{0} {1} on {2}` would match too much.
+      if (/^([a-z]*| +)$/.test(parts.join('')) || /^\{0\} \{1\} (on|from) \{/.test(key)) continue;
       // Letters next to a value are only a part of a word in the rendered text.
       const words = wordsOf(key.replace(/[a-z]*\{\d+\}[a-z]*/gi, ' '));
       const word = words.reduce((longest, each) => (each.length > longest.length ? each : longest), '');
       const patterns = this.#patterns.get(word) ?? [];
-      patterns.push({ parts, literalLength: parts.join('').length, translation });
+      const takesClause = parts.slice(1).map((_, index) => {
+        const [before = '', after] = translation.split(`{${index}}`);
+        return after !== undefined && grammar.beforeClause.test(before) && grammar.afterClause.test(after);
+      });
+      patterns.push({ parts, literalLength: parts.join('').length, translation, takesClause });
       this.#patterns.set(word, patterns);
     }
   }
@@ -161,8 +200,8 @@ export class CatalogTranslator implements Translator {
     const candidates = ['', ...new Set(wordsOf(english))]
       .flatMap((word) => this.#patterns.get(word) ?? [])
       .filter(({ parts }) => parts.every((part, index) => english.includes(index === 0 ? part.slice(1) : part)))
-      .sort((one, other) => other.literalLength - one.literalLength);
-    const parser = new MessageParser(candidates, this.sentenceGap);
+      .sort((one, other) => rank(other) - rank(one));
+    const parser = new MessageParser(candidates, this.#grammar);
     return parser.message(english)?.result ?? english.replace(/\S.*/g, (line) => parser.message(line)?.result ?? line);
   }
 }

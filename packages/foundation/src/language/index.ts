@@ -1,15 +1,22 @@
 /** The languages in which Nyx can render its messages. */
-import { CatalogTranslator } from './catalog-translator.ts';
+import { CatalogTranslator, type Grammar } from './catalog-translator.ts';
 import japanese from './ja.json' with { type: 'json' };
 import { type MessageLanguage, type Translator, withTranslator } from './message.ts';
 
 export { messageKey } from './message.ts';
 
+const JAPANESE: Grammar = {
+  sentenceGap: '',
+  clause: /です|でした|ます|ません|ました|ください/,
+  beforeClause: /(^|[。、「(]|: )$/,
+  afterClause: /^($|[。、」):]| \()/,
+};
+
 let japaneseTranslator: Translator | undefined;
 
 function translatorOf(language: MessageLanguage): Translator | null {
   if (language === 'en') return null;
-  japaneseTranslator ??= new CatalogTranslator(language, japanese, '');
+  japaneseTranslator ??= new CatalogTranslator(language, japanese, JAPANESE);
   return japaneseTranslator;
 }
 

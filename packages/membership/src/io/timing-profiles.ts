@@ -5,7 +5,7 @@
  * needs spare CPU capacity. `wide-area` tolerates round-trip times of half a second. `vm` tolerates a host that is
  * paused for 30 s.
  */
-import { NyxError } from '@nyx/foundation';
+import { NyxError, t } from '@nyx/foundation';
 import type { TimingView } from '../contract.ts';
 import type { RingTiming } from '../core/ring/options.ts';
 
@@ -104,30 +104,28 @@ export function checkTiming(timing: TimingView, watchdogTimeoutMs: number | null
   const { profile: _, ...values } = timing;
   for (const [name, value] of Object.entries(values)) {
     if (!Number.isFinite(value) || value < SMALLEST_MS || value > LARGEST_MS) {
-      refuse(`${name} is ${value}; it must be from ${SMALLEST_MS} to ${LARGEST_MS}`);
+      refuse(t`${name} is ${value}; it must be from ${SMALLEST_MS} to ${LARGEST_MS}`);
     }
   }
   if (timing.suspicionTimeoutMs < timing.heartbeatIntervalMs * BEATS_IN_SUSPICION) {
     refuse(
-      `suspicionTimeoutMs is ${timing.suspicionTimeoutMs}, ` +
-        `but must be at least ${BEATS_IN_SUSPICION} heartbeat intervals of ${timing.heartbeatIntervalMs}`,
+      t`suspicionTimeoutMs is ${timing.suspicionTimeoutMs}, but must be at least ${BEATS_IN_SUSPICION} heartbeat intervals of ${timing.heartbeatIntervalMs}`,
     );
   }
   if (timing.tokenRetransmitMs * 3 > timing.tokenTimeoutMs) {
     refuse(
-      `tokenRetransmitMs is ${timing.tokenRetransmitMs}, but must be at most a third of tokenTimeoutMs, ${timing.tokenTimeoutMs}`,
+      t`tokenRetransmitMs is ${timing.tokenRetransmitMs}, but must be at most a third of tokenTimeoutMs, ${timing.tokenTimeoutMs}`,
     );
   }
   if (timing.joinTimeoutMs >= timing.consensusTimeoutMs) {
     refuse(
-      `joinTimeoutMs is ${timing.joinTimeoutMs}, but must be below consensusTimeoutMs, ${timing.consensusTimeoutMs}`,
+      t`joinTimeoutMs is ${timing.joinTimeoutMs}, but must be below consensusTimeoutMs, ${timing.consensusTimeoutMs}`,
     );
   }
   const watchdogMsMin = WATCHDOG_SHARE * (timing.suspicionTimeoutMs + timing.consensusTimeoutMs);
   if (watchdogTimeoutMs !== null && watchdogTimeoutMs < watchdogMsMin) {
     refuse(
-      `the watchdog timeout of ${watchdogTimeoutMs} ms could expire while a new ring is forming; ` +
-        `with these timings it must be at least ${watchdogMsMin} ms`,
+      t`the watchdog timeout of ${watchdogTimeoutMs} ms could expire while a new ring is forming; with these timings it must be at least ${watchdogMsMin} ms`,
     );
   }
 }

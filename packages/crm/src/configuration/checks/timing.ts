@@ -1,5 +1,5 @@
 /** Checks that the timing values are consistent, using the membership layer's rules if the caller supplies them. */
-import { t } from '@nyx/foundation';
+import { t, translated } from '@nyx/foundation';
 import { TIMING_KEYS } from '../timing-keys.ts';
 import { timing, watchdog } from '../to-configuration.ts';
 import type { CheckContext } from './check-context.ts';
@@ -13,7 +13,7 @@ export function checkRingTiming({ document, places, problems, surroundings }: Ch
   if (problem === null) return;
   problems.report(places.key([alone === null ? 'watchdog' : 'timing']), {
     code: 'NYX_CONFIG_TIMING',
-    message: t`the timing settings are inconsistent: ${inKeys(problem)}`,
+    message: t`the timing settings are inconsistent: ${inKeys(translated(problem))}`,
     remedy:
       alone === null
         ? t`Raise the watchdog's \`timeout\` to at least the minimum that the error states.`

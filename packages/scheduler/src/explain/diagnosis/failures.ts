@@ -37,9 +37,12 @@ export function failureOn({ model }: PlanIndex, resource: string, node: string):
 
 /** Describes a failure, for example `web failed 3 times on alpha (monitor: not running, "port 80 is in use")`. */
 export function failureWords({ resource, node, count, last }: NodeFailure): string {
-  const failed =
-    count > 1 && count < INFINITY ? t`${resource} failed ${count} times on ${node}` : t`${resource} failed on ${node}`;
-  return last ? t`${failed} (${operationWords(last.operation)}: ${quoted(last)})` : failed;
+  const isRepeated = count > 1 && count < INFINITY;
+  if (!last) return isRepeated ? t`${resource} failed ${count} times on ${node}` : t`${resource} failed on ${node}`;
+  const [operation, result] = [operationWords(last.operation), quoted(last)];
+  return isRepeated
+    ? t`${resource} failed ${count} times on ${node} (${operation}: ${result})`
+    : t`${resource} failed on ${node} (${operation}: ${result})`;
 }
 
 function quoted({ exitReason, ...record }: OperationRecord): string {

@@ -120,10 +120,19 @@ function preference(
 ): Cause {
   if (id === `move of ${resource}`) return plainCause(t`a move of ${resource} to ${node} was requested`);
   if (id.includes(' ')) return plainCause(reasonWords(id));
-  const wanted =
+  const weight = formatScore(score);
+  if (condition === null) {
+    return constraintCause(
+      id,
+      score < 0
+        ? t`constraint ${id} avoids ${node} for ${resource} (${weight})`
+        : t`constraint ${id} prefers ${node} for ${resource} (${weight})`,
+    );
+  }
+  return constraintCause(
+    id,
     score < 0
-      ? t`constraint ${id} avoids ${node} for ${resource}`
-      : t`constraint ${id} prefers ${node} for ${resource}`;
-  const sentence = condition === null ? wanted : t`${wanted}, where ${condition}`;
-  return constraintCause(id, t`${sentence} (${formatScore(score)})`);
+      ? t`constraint ${id} avoids ${node} for ${resource}, where ${condition} (${weight})`
+      : t`constraint ${id} prefers ${node} for ${resource}, where ${condition} (${weight})`,
+  );
 }

@@ -25,12 +25,13 @@ const COMPARISONS: Readonly<Record<AttributeCondition['comparison'], (value: str
   gt: (value) => t`more than ${value}`,
   gte: (value) => t`at least ${value}`,
   eq: (value) => value,
-  ne: (value) => t`not ${value}`,
+  ne: (value) => t`other than ${value}`,
   defined: () => t`set`,
   notDefined: () => t`not set`,
 };
 
-const nameOf = (attribute: string): string => (attribute === '#uname' ? t`the node name` : attribute);
+const attributeIs = (attribute: string, values: string): string =>
+  attribute === '#uname' ? t`the node name is ${values}` : t`attribute ${attribute} is ${values}`;
 
 const acceptedValues = ({ comparison, value = '' }: AttributeCondition): string => COMPARISONS[comparison](value);
 
@@ -53,7 +54,7 @@ function dateWords({ operation, startMs, endMs, spec }: DateCondition): string {
 export function conditionWords(condition: Condition): string {
   switch (condition.kind) {
     case 'attribute':
-      return t`${nameOf(condition.attribute)} is ${acceptedValues(condition)}`;
+      return attributeIs(condition.attribute, acceptedValues(condition));
     case 'date':
       return dateWords(condition);
     case 'and':
@@ -75,12 +76,13 @@ function oneAttributeWords({ kind, parts }: CombinedCondition): string | null {
   const [first] = comparisons;
   if (!first || parts.length < 2 || comparisons.length < parts.length) return null;
   if (comparisons.some(({ attribute }) => attribute !== first.attribute)) return null;
-  const name = nameOf(first.attribute);
+
   if (kind === 'and' && comparisons.every(({ comparison }) => comparison === 'ne')) {
-    return t`${name} is neither ${comparisons.map(({ value }) => value).join(t` nor `)}`;
+    const values = comparisons.map(({ value = '' }) => value);
+    return attributeIs(first.attribute, t`neither ${values.slice(0, -1).join(', ')} nor ${values.at(-1) ?? ''}`);
   }
   const asked = comparisons.map(acceptedValues);
-  return t`${name} is ${asked.join(operatorWords(kind))}`;
+  return attributeIs(first.attribute, asked.join(operatorWords(kind)));
 }
 
 const contextOn = (lookup: PlanIndex, node: string): RuleContext => ({
