@@ -33,14 +33,8 @@ interface Reading<Result> {
   readonly foreignLength: number;
 }
 
-<<<<<<< HEAD
-/** A name, or several with commas between them. */
-const NAMES = /^(\S+, )*\S*$/;
-=======
-const PLACEHOLDER = /\{(\d+)\}/g;
 /** A name, several with commas between them, or code in backticks. */
 const NAMES = /^(\S+, )*\S*$|^`[^`]*`$/;
->>>>>>> 16caa316 (fix(foundation): do not take a clause for a name when translating stored text)
 /** A shorter template, such as `{0} failed`, could match any text if its values were not restricted. */
 const DISTINCTIVE_LENGTH = 16;
 const OPENS_QUOTATION = /(: |[("])$/;
