@@ -184,7 +184,7 @@ constraints:
       'it is not installed',
       { operation: 'monitor', intervalMs: 0, exitCode: 5, expectedExitCode: 7 },
       BOTH,
-      /cannot run on beta: .* not installed .*exit code 5/,
+      /cannot run on alpha and beta: .* missing or invalid .*exit code 5/,
     ],
   ])('is stopped after a failure, according to both status and why: %s', (_, how, nodes, pattern) => {
     const well = modelOf(`  one: { ${AGENT}, operations: { monitor: { interval: 10s, on-fail: stop } } }\n`, {});

@@ -107,9 +107,12 @@ class MessageParser {
     if (part === undefined) return text === '' ? { result: [], foreignLength: 0 } : null;
     const mayBeForeign =
       pattern.literalLength >= DISTINCTIVE_LENGTH || OPENS_QUOTATION.test(pattern.parts[index - 1] ?? '');
+    // A value that the translation omits is one word of English grammar. Anything longer would be lost.
+    const isOmitted = !pattern.translation.includes(`{${index - 1}}`);
     let best: Reading<string[]> | null = null;
     let end = text.indexOf(part, index === pattern.parts.length - 1 ? text.length - part.length : 0);
     while (end >= 0 && best?.foreignLength !== 0 && ++this.#steps <= STEPS_MAX) {
+      if (isOmitted && text.slice(0, end).includes(' ')) break;
       const rest = this.#values(pattern, index + 1, text.slice(end + part.length));
       const value = rest && this.#value(text.slice(0, end), mayBeForeign, pattern.takesClause[index - 1]);
       if (rest && value) {
@@ -125,7 +128,7 @@ class MessageParser {
     if (NAMES.test(text)) return { result: text, foreignLength: 0 };
     // Foreign text is usually a quoted error, so a reading that takes it for a name is less likely.
     const foreign = mayBeForeign ? { result: text, foreignLength: text.length * (takesClause ? 1 : 2) } : null;
-    if (!takesClause && (text.includes('; ') || !isBalanced(text))) return foreign;
+    if (!takesClause && (/[;:] /.test(text) || !isBalanced(text))) return foreign;
     const reading = this.message(text);
     // In "a is offline; b must be fenced", the subject of "must be fenced" could also be read as "a is offline; b".
     const isMisplaced = reading && !takesClause && this.#grammar.clause.test(reading.result);

@@ -271,7 +271,7 @@ const REASONS: readonly (readonly [RegExp, (...names: string[]) => string])[] = 
   ],
   [
     /^(\S+) of (\S+) failed, so it must stay stopped$/,
-    (task, id) => t`${operationWords(task)} of ${id} failed, so it must stay stopped`,
+    (task, id) => t`${task} of ${id} failed, so it must stay stopped`,
   ],
   [/^the failure expired$/, () => t`the failure expired`],
   [/^reconnect interval is set$/, () => t`reconnect interval is set`],
