@@ -9,8 +9,10 @@ export const scriptedEquipment: Equipment = {
   manualOf: async (agent) => ({
     agent,
     description: 'Manages an address',
-    parameters: [{ name: 'ip', description: 'The address', required: true, defaultValue: null, values: [] }],
+    parameters: [{ name: 'ip', description: 'The address', longDescription: '', type: 'string', isSecret: false, required: true, defaultValue: null, values: [] }],
+    actions: [],
   }),
+  storeSecret: async () => ({ changed: true, missingOn: [] }),
   testDevice: async (device) => ({ works: true, attempts: [{ works: true, message: `${device} answers` }] }),
   receivers: () => [{ id: 'chat', to: 'mattermost', events: ['service'] }],
   testAlert: async (alert) => ({ works: false, attempts: [{ works: false, message: `${alert} is silent` }] }),

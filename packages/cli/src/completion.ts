@@ -75,7 +75,7 @@ const resources = async ({ api }: Place): Promise<Words> =>
 const documentOf = async (api: ApiClient): Promise<string> => (await api.configuration()).document;
 
 /** Imported on demand, because most completions do not need these modules and are faster without them. */
-const entries = () => import('./document-entries.ts');
+const entries = () => import('@nyx/crm/editing');
 const settings = async () => (await import('@nyx/crm/configuration')).SETTINGS;
 
 async function keys({ noun }: Place): Promise<Words> {
@@ -100,6 +100,7 @@ const WORDS: Readonly<Record<string, (place: Place) => Promise<Words>>> = {
   NODES: nodes,
   RESOURCE: resources,
   GROUP: async ({ api }) => (await api().status()).resources.flatMap(({ group }) => group ?? []),
+  MEMBER: async ({ api }) => (await api().status()).resources.flatMap(({ id, group }) => (group === null ? [] : id)),
   DEVICE: async ({ api }) => (await entries()).entryNames(await documentOf(api()), 'fence'),
   ALERT: async ({ api }) => (await entries()).entryNames(await documentOf(api()), 'alert'),
   TICKET: async ({ api }) => (await entries()).ticketNames(await documentOf(api())),

@@ -121,6 +121,12 @@ export const ENTRY_SECTION: TableSection = {
       load: async () => (await commands()).fenceUnset,
     },
     {
+      words: 'secret add',
+      kind: 'state',
+      summary: 'Store a password or another secret on all nodes',
+      load: async () => (await import('./commands/secret.ts')).secretAdd,
+    },
+    {
       words: 'alert add',
       kind: 'state',
       summary: 'Add an alert recipient',

@@ -174,7 +174,7 @@ describe('editing the configuration', () => {
     ['fence add x fence_apc targets=[alpha] password=me', 'fence add x fence_apc targets=[alpha] password=...'],
     ['constraint add locate mail avoid disk = ssd', 'constraint add locate mail avoid disk = ssd'],
     ['alert add chat mattermost webhook=https://chat/hooks/key', 'alert add chat mattermost webhook=...'],
-    ['constraint remove 3', 'constraint remove (locate mail avoid gamma)'],
+    ['constraint remove 3', 'constraint remove locate mail avoid gamma'],
   ])('records %s in the history as %s', async (words, recorded) => {
     expect(await bed.ask(...words.split(' '))).toMatchObject({ code: 0 });
     expect(bed.service.commands).toMatchObject([{ origin: `nyxctl ${recorded}` }]);

@@ -1,15 +1,16 @@
-/** Exposes this node's agent catalog, fence device tests and alert tests to the REST API. */
+/** Exposes this node's agent catalog, secret store, fence device tests and alert tests to the REST API. */
 import { type Agents, type AlertPayload, FENCE_PARAMETERS_BY_EXECUTOR } from '@nyx/agents';
 import { deliverAlert, type ResolveSecret, type RunningManager } from '@nyx/crm';
 import type { AgentManual, Equipment, TestReport } from '@nyx/crm/contract';
 import type { Examiner } from '@nyx/doctor';
-import { isNyxError, NyxError, type NyxErrorCode, t } from '@nyx/foundation';
+import { formatDuration, isNyxError, isSecretName, NyxError, type NyxErrorCode, t } from '@nyx/foundation';
 
 interface EquipmentParts {
   readonly manager: Pick<RunningManager, 'status' | 'noteDeviceTest'>;
   readonly agents: Pick<Agents, 'catalogue' | 'alerts'>;
   readonly examiner: Examiner;
   readonly resolveSecret: ResolveSecret;
+  readonly storeSecret: Equipment['storeSecret'];
 }
 
 function named<Entry extends { readonly id: string }>(
@@ -31,14 +32,22 @@ async function manualOf({ agents }: EquipmentParts, agent: string): Promise<Agen
   const supplied = agent.startsWith('fence_') ? FENCE_PARAMETERS_BY_EXECUTOR : [];
   const parameters = metadata.parameters
     .filter(({ name, deprecated }) => !deprecated && !supplied.includes(name))
-    .map(({ name, shortDescription, required, defaultValue, type, options }) => ({
+    .map(({ name, shortDescription, longDescription = '', required, defaultValue, type, options }) => ({
       name,
       description: shortDescription,
+      longDescription,
+      type,
+      isSecret: type === 'string' && isSecretName(name),
       required,
       defaultValue,
       values: type === 'boolean' ? ['true', 'false'] : [...options],
     }));
-  return { agent, description: metadata.shortDescription, parameters };
+  const actions = metadata.actions.map(({ name, timeoutMs, intervalMs }) => ({
+    name,
+    timeout: timeoutMs ? formatDuration(timeoutMs) : '',
+    interval: intervalMs ? formatDuration(intervalMs) : '',
+  }));
+  return { agent, description: metadata.shortDescription, parameters, actions };
 }
 
 async function testDevice({ manager, examiner }: EquipmentParts, id: string): Promise<TestReport> {
@@ -79,6 +88,7 @@ export function equipmentOf(parts: EquipmentParts): Equipment {
       resourceAgents: [...(await agents.catalogue.listResourceAgents())],
       fenceAgents: [...(await agents.catalogue.listFenceAgents())],
     }),
+    storeSecret: parts.storeSecret,
     manualOf: (agent) => manualOf(parts, agent),
     testDevice: (id) => testDevice(parts, id),
     receivers: () =>

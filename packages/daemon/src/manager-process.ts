@@ -11,7 +11,7 @@ import { type Agents, type AgentsOptions, createAgents } from '@nyx/agents';
 import { type StartedApi, startApi } from '@nyx/api';
 import { listenForPrograms, type ManagerEnd, type RunningManager, startManager, type WatchedAddresses } from '@nyx/crm';
 import { listenAddresses, pauseAllowanceMs } from '@nyx/crm/configuration';
-import { agentsBy, secretsIn } from '@nyx/doctor';
+import { agentsBy, secretsIn, shareSecrets } from '@nyx/doctor';
 import { assert, isNyxError, type Log } from '@nyx/foundation';
 import { connectRing, type Registry, type RingClient } from '@nyx/membership/client';
 import { readKeyFile } from '@nyx/membership/key-file';
@@ -140,7 +140,7 @@ async function serveApi({
     doctor: examiner,
     shareAuditTrail: auditSurvey(ring, log),
     askResourceLogs: await logs.share(ring, log),
-    equipment: equipmentOf({ manager, agents, examiner, resolveSecret: secretsIn(options.secretsDirectory) }),
+    equipment: equipmentOf({ manager, agents, examiner, resolveSecret: secretsIn(options.secretsDirectory), storeSecret: await shareSecrets(ring, options.secretsDirectory, () => manager.status().nodes, log) }),
     certificateSource: () => certificateSource(local, network),
     clusterKey: currentKeyIn(local.settings.keyFile),
     log,

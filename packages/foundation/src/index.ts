@@ -23,7 +23,7 @@ export { inEnglish, joinSentences, type MessageLanguage, selectedLanguage, t, tr
 export { joinClauses, listed, withPeriod } from './listed.ts';
 export { nearestWord } from './nearest.ts';
 export { type Log, type LogLevel, type MonotonicClock, type Random, silentLog, type WallClock } from './ports.ts';
-export { printable } from './printable.ts';
+export { printable, shellWord } from './printable.ts';
 export { KnownSecrets, replaceMatches } from './secrets/known-secrets.ts';
 export {
   embeddedSecrets,

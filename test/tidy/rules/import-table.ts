@@ -41,6 +41,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     '@nyx/membership/key-file',
     '@nyx/crm/configuration',
     '@nyx/crm/contract',
+    '@nyx/crm/editing',
     '@nyx/crm/import',
     '@nyx/crm/joining',
     '@nyx/crm/planning',

@@ -39,6 +39,7 @@ export const ROUTE_TABLE: Readonly<Record<string, Access>> = {
   'GET /api/v1/configuration': 'viewer',
   'GET /api/v1/configuration/versions': 'viewer',
   'GET /api/v1/configuration/versions/:version': 'viewer',
+  'GET /api/v1/configuration/versions/:version/changes': 'viewer',
   'GET /api/v1/agents': 'viewer',
   'GET /api/v1/alerts': 'viewer',
   'GET /api/v1/ring': 'viewer',
@@ -70,6 +71,9 @@ export const ROUTE_TABLE: Readonly<Record<string, Access>> = {
   'PUT /api/v1/configuration': 'administrator',
   // A plan without a restart would confirm a guessed password.
   'POST /api/v1/configuration/plan': 'administrator',
+  'POST /api/v1/configuration/draft': 'administrator',
+  'GET /api/v1/configuration/entries': 'administrator',
+  'PUT /api/v1/secrets/:name': 'administrator',
   // Root runs the named program to read its metadata.
   'GET /api/v1/agents/:id': 'administrator',
   'POST /api/v1/nodes/:name/fence': 'administrator',

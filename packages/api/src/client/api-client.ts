@@ -29,6 +29,7 @@ import type {
   Simulation,
   SimulationRequest,
   StatusView,
+  StoredSecret,
   TestReport,
   TicketState,
   User,
@@ -114,6 +115,8 @@ export interface ApiClient {
   /** Returns the agents installed on the node that serves the request. */
   agents(): Promise<InstalledAgents>;
   manualOf(agent: string): Promise<AgentManual>;
+  /** Stores a secret on all online nodes. Never replaces one. */
+  storeSecret(name: string, value: string): Promise<StoredSecret>;
   /** Queries a fence device for the power state of its targets, without fencing any node. */
   testDevice(device: string): Promise<TestReport>;
   /** Sends a test alert from the node that serves the request. */
@@ -371,6 +374,7 @@ export function createApiClient(endpoint: Endpoint, reason = ''): ApiClient {
     configurationHistory: () => ask('/api/v1/configuration/versions'),
     configurationAt: (version) => ask(`/api/v1/configuration/versions/${version}`),
     checkConfiguration: (document, origin) => question('POST', '/api/v1/configuration/check', { document, origin }),
+    storeSecret: (name, value) => question('PUT', `/api/v1/secrets/${segment(name)}`, { value }),
     planConfiguration: (change) => question('POST', '/api/v1/configuration/plan', change),
     why: (resource) => question('GET', `/api/v1/resources/${segment(resource)}/why`),
     whyNot: (resource, node, role) => {

@@ -1,8 +1,10 @@
 /**
- * Routes under `agents`, `fence-devices` and `alerts`: list agents and alert recipients, and test devices and alerts.
+ * Routes under `agents`, `secrets`, `fence-devices` and `alerts`: list agents and alert recipients, store secrets, and
+ * test devices and alerts.
  */
 
 import { shared } from '@nyx/foundation';
+import { StoredSecret } from '@nyx/crm/contract';
 import { Type } from 'typebox';
 import type { RoutePlugin } from '../server/route-options.ts';
 
@@ -39,6 +41,24 @@ export const agentRoutes: RoutePlugin = async (app, { equipment }) => {
       },
     },
     async (request) => equipment.manualOf(request.params.id),
+  );
+};
+
+export const secretRoutes: RoutePlugin = async (app, { equipment }) => {
+  app.put(
+    '/secrets/:name',
+    {
+      schema: {
+        operationId: 'addSecret',
+        summary: 'Store a secret on all online nodes',
+        description: 'Never replaces a secret. The configuration refers to it as `{ secret: NAME }`.',
+        tags: ['configuration'],
+        params: Type.Object({ name: Type.String({ pattern: '^[A-Za-z][A-Za-z0-9_.-]*$', maxLength: 64 }) }),
+        body: Type.Object({ value: Type.String({ minLength: 1, maxLength: 8192 }) }, { additionalProperties: false }),
+        response: { 200: StoredSecret },
+      },
+    },
+    async ({ params, body }) => equipment.storeSecret(params.name, body.value),
   );
 };
 

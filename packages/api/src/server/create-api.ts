@@ -15,7 +15,8 @@ import { auditRoutes } from '../routes/audit-routes.ts';
 import { certificateRoutes } from '../routes/certificate-routes.ts';
 import { configurationRoutes } from '../routes/configuration-routes.ts';
 import { doctorRoutes } from '../routes/doctor-routes.ts';
-import { agentRoutes, testRoutes } from '../routes/equipment-routes.ts';
+import { entryRoutes } from '../routes/entry-routes.ts';
+import { agentRoutes, secretRoutes, testRoutes } from '../routes/equipment-routes.ts';
 import { eventRoutes, outageRoutes } from '../routes/event-routes.ts';
 import { explanationRoutes } from '../routes/explanation-routes.ts';
 import { failoverTestRoutes } from '../routes/failover-test-routes.ts';
@@ -140,6 +141,8 @@ const ROUTE_PLUGINS = [
   logRoutes,
   eventRoutes,
   configurationRoutes,
+  entryRoutes,
+  secretRoutes,
   ticketRoutes,
   simulationRoutes,
   explanationRoutes,

@@ -3,59 +3,62 @@
  * as edits of the configuration file that preserve its comments and order. Like `config apply`, each command shows the
  * plan, asks for confirmation and submits the whole document.
  */
-import { isDeepStrictEqual } from 'node:util';
-import {
-  type DocumentEdit,
-  type DocumentPath,
-  editDocument,
-  readConfiguration,
-  readValue,
-  toDocument,
-} from '@nyx/crm/configuration';
-import { roomFor } from '@nyx/crm/joining';
-import { NyxError, printable } from '@nyx/foundation';
+import { SETTINGS } from '@nyx/crm/configuration';
+import type { EntryChange, NamedEntryChange } from '@nyx/crm/contract';
+import { applyEntryChange, constraintWords, type Noun, originOfChange } from '@nyx/crm/editing';
+import { printable } from '@nyx/foundation';
 import type { Command, CommandContext, GivenOptions, OptionDescriptions } from '../command.ts';
-import {
-  assignments,
-  constraintIndex,
-  constraintText,
-  constraintWords,
-  defaultFenceAction,
-  documentEntry,
-  entriesIn,
-  type Noun,
-  plainEntry,
-  redactedSettings,
-  removal,
-  roomForDevices,
-  settingPath,
-  unknownEntry,
-  valueText,
-  writtenValue,
-} from '../document-entries.ts';
 import { DRAFT_OPTIONS, submitDraft } from '../draft.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { UsageError } from '../usage-error.ts';
 
-interface Change {
-  readonly edits: readonly DocumentEdit[];
-  /** The arguments after `nyxctl`, as recorded in the configuration history. */
-  readonly words: readonly string[];
-}
-
 async function changeDocument(
   context: CommandContext,
   options: GivenOptions,
-  changeOf: (document: string) => Change,
+  wanted: EntryChange | ((document: string) => EntryChange),
 ): Promise<ExitCode> {
   const { document, version } = await context.api().configuration();
-  const { edits, words } = changeOf(document);
-  const origin = ['nyxctl', ...words].join(' ');
-  const edited = editDocument(document, edits);
-  // An edit that only reformats a value is dropped. The document is submitted even then, because it may be outdated,
-  // and only the cluster can tell that nothing changes.
-  const isSame = isDeepStrictEqual(readValue(edited), readValue(document));
-  return submitDraft(context, options, { document: isSame ? document : edited, origin, base: version });
+  const change = typeof wanted === 'function' ? wanted(document) : wanted;
+  const edited = applyEntryChange(document, change, (note) => context.terminal.note(note));
+  // An unchanged document is submitted too, because it may be outdated. Only the cluster can tell that nothing changes.
+  return submitDraft(context, options, { document: edited, origin: originOfChange(change), base: version });
+}
+
+/** Parses `KEY=VALUE` arguments. Throws a {@link UsageError} for an argument of any other form. */
+const assignments = (words: readonly string[]): Record<string, string> =>
+  Object.fromEntries(
+    words.map((word) => {
+      const at = word.indexOf('=');
+      if (at < 1) throw new UsageError(`Invalid setting "${word}".`, 'Use the form KEY=VALUE.');
+      return [word.slice(0, at), word.slice(at + 1)];
+    }),
+  );
+
+const EXCLUSIVE_OPTIONS = [
+  ['group', 'clone', 'promotable'],
+  ['before', 'after', 'clone', 'promotable'],
+  ['clone', 'promotable', 'no-clone'],
+  ['group', 'no-group'],
+  ['before', 'after', 'no-group'],
+];
+
+/** Returns the parts of a change that are given as options. */
+function optionParts(options: GivenOptions): Partial<NamedEntryChange> {
+  for (const names of EXCLUSIVE_OPTIONS) {
+    const given = names.filter((name) => options.has(name));
+    if (given.length > 1) throw new UsageError(`--${given.join(' and --')} cannot be used together.`);
+  }
+  const valued = options.inOrder.filter(({ name }) => ['group', 'before', 'after', 'when'].includes(name));
+  const unset = options.inOrder.flatMap(({ name, value }) => (name === 'unset' ? (value ?? []) : []));
+  return {
+    ...Object.fromEntries(valued.map(({ name, value }) => [name, value])),
+    ...(unset.length > 0 && { unset }),
+    ...(options.has('no-group') && { group: '' }),
+    ...(options.has('no-clone') && { mode: 'single' }),
+    ...(options.has('clone') && { mode: 'clone' }),
+    ...(options.has('promotable') && { mode: 'promotable' }),
+    ...(options.has('replace') && { replace: true }),
+  };
 }
 
 const ADD_OPTIONS: OptionDescriptions = {
@@ -63,47 +66,12 @@ const ADD_OPTIONS: OptionDescriptions = {
   ...DRAFT_OPTIONS,
 };
 
-/** Returns a form in which `60s` equals `1min`, and a default equals an omitted value. */
-function meaningOf(document: string): unknown {
-  const read = readConfiguration(document, '');
-  return read.ok ? toDocument(read.configuration) : readValue(document);
-}
-
-/** Adds the entry at the path `own`. Throws `NYX_CLI_ENTRY_EXISTS` if that would replace an entry without `--replace`. */
-function addEntry(
-  context: CommandContext,
-  options: GivenOptions,
-  [{ noun, what }, own]: readonly [Shape, DocumentPath],
-  changeOf: (document: string) => Change,
-): Promise<ExitCode> {
-  const id = String(own.at(-1));
-  return changeDocument(context, options, (document) => {
-    const { edits, words } = changeOf(document);
-    const existing = entriesIn(document, noun).get(id);
-    if (!existing) return { edits, words };
-    const isInPlace = isDeepStrictEqual(existing.own, own);
-    if (isInPlace && isDeepStrictEqual(meaningOf(editDocument(document, edits)), meaningOf(document)))
-      return { edits: [], words };
-    if (!options.has('replace')) {
-      throw new NyxError(
-        'NYX_CLI_ENTRY_EXISTS',
-        `The configuration already has ${what} named ${id}, with other settings.`,
-        {
-          remedy: `To replace the whole entry, add --replace. To change single settings: nyxctl ${noun} set ${id} KEY=VALUE`,
-        },
-      );
-    }
-    // A resource that changes its group keeps its constraints, so only the last edit of its removal applies.
-    const leaving = isInPlace ? [] : removal(document, noun, id).slice(-1);
-    return { edits: [...leaving, ...edits], words: [...words, '--replace'] };
-  });
-}
-
-/** Removing something that is absent succeeds, so a note must reveal a misspelled name. */
-function alreadyAbsent({ terminal }: CommandContext, note: string): readonly DocumentEdit[] {
-  terminal.note(note);
-  return [];
-}
+const adding =
+  (noun: Noun): Command['run'] =>
+  async (context, [id = '', ...rest], options) => {
+    const given = noun === 'node' ? { set: assignments(rest) } : { agent: rest[0] ?? '', set: assignments(rest.slice(1)) };
+    return changeDocument(context, options, { ...optionParts(options), noun, verb: 'add', id, ...given });
+  };
 
 const MANY = 1000;
 const KEYS: Readonly<Record<Noun, string>> = {
@@ -135,32 +103,22 @@ interface Shape {
   readonly setting: string;
 }
 
-/** Returns the `--when` option as recorded in the configuration history. */
-const whenWords = (options: GivenOptions): readonly string[] => {
-  const condition = options.value('when');
-  return condition === null ? [] : ['--when', condition];
-};
-
-const setting = (shape: Shape): Command => {
+const setting = (shape: Shape, more: OptionDescriptions = {}): Command => {
   const { noun, what, name, example, setting: given } = shape;
   const isNamed = name !== '';
   return {
     summary: `Change settings of ${what}`,
-    argumentsUsage: `${isNamed ? `${name} ` : ''}KEY=VALUE...`,
-    argumentCount: [isNamed ? 2 : 1, MANY],
-    options: optionsOf(shape),
+    argumentsUsage: `${isNamed ? `${name} ` : ''}[KEY=VALUE...]`,
+    argumentCount: [isNamed ? 1 : 0, MANY],
+    options: { ...more, unset: { value: 'KEY', help: 'Also reset this setting; may be repeated' }, ...optionsOf(shape) },
     details: [settingsHelp(noun)],
     examples: [['nyxctl', noun, 'set', ...(isNamed ? [example] : []), given].join(' ')],
-    async run(context, given, options) {
+async run(context, given, options) {
       const [id, words] = isNamed ? [given[0] ?? '', given.slice(1)] : ['', given];
-      return changeDocument(context, options, (document) => {
-        const entry = documentEntry(document, noun, id);
-        const named = isNamed ? [id] : [];
-        return {
-          edits: assignments(entry, words, options.value('when')),
-          words: [noun, 'set', ...named, ...redactedSettings(entry, words), ...whenWords(options)],
-        };
-      });
+      const parts = optionParts(options);
+      if (words.length === 0 && Object.keys(parts).every((part) => part === 'when'))
+        throw new UsageError('No change was given.', 'Add a setting in the form KEY=VALUE.');
+      return changeDocument(context, options, { ...parts, noun, verb: 'set', id, set: assignments(words) });
     },
   };
 };
@@ -175,16 +133,9 @@ const unsetting = (shape: Shape): Command => {
     options: optionsOf(shape),
     details: ['Removes each KEY from the configuration, so that its default applies.'],
     examples: [['nyxctl', noun, 'unset', ...(isNamed ? [example] : []), given.split('=', 1)[0]].join(' ')],
-    async run(context, given, options) {
-      const [id, keys] = isNamed ? [given[0] ?? '', given.slice(1)] : ['', given];
-      return changeDocument(context, options, (document) => ({
-        edits: [...new Set(keys)].flatMap((key) => {
-          const path = settingPath(documentEntry(document, noun, id), key, options.value('when'));
-          if (writtenValue(document, path) !== undefined) return [{ type: 'remove', path } as const];
-          return alreadyAbsent(context, `${key} is not set for ${id || noun} in the configuration.`);
-        }),
-        words: [noun, 'unset', ...given, ...whenWords(options)],
-      }));
+async run(context, given, options) {
+      const [id, unset] = isNamed ? [given[0] ?? '', given.slice(1)] : ['', [...given]];
+      return changeDocument(context, options, { ...optionParts(options), noun, verb: 'set', id, unset });
     },
   };
 };
@@ -196,14 +147,7 @@ const removing = ({ noun, what, name, example }: Shape, details: readonly string
   options: DRAFT_OPTIONS,
   details,
   examples: [`nyxctl ${noun} remove ${example}`],
-  async run(context, [id = ''], options) {
-    return changeDocument(context, options, (document) => ({
-      edits: entriesIn(document, noun).has(id)
-        ? removal(document, noun, id)
-        : alreadyAbsent(context, unknownEntry(document, noun, id)),
-      words: [noun, 'remove', id],
-    }));
-  },
+run: (context, [id = ''], options) => changeDocument(context, options, { noun, verb: 'remove', id }),
 });
 
 const RESOURCE: Shape = {
@@ -232,6 +176,8 @@ const DEFAULTS: Shape = {
 
 const PLACES: OptionDescriptions = {
   group: { value: 'GROUP', help: 'Append the resource to this group, creating the group if needed' },
+  before: { value: 'MEMBER', help: 'Put the resource directly before this member of a group' },
+  after: { value: 'MEMBER', help: 'Put the resource directly after this member of a group' },
   clone: { help: 'Clone the resource: run an instance on every node' },
   promotable: { help: 'Make a promotable clone: run an instance on every node and promote one' },
 };
@@ -246,32 +192,16 @@ export const resourceAdd: Command = {
     'nyxctl resource add vip ocf:heartbeat:IPaddr2 ip=192.168.2.9 --group web',
     'nyxctl resource add cache ocf:heartbeat:redis --clone stickiness=200',
   ],
-  async run(context, [id = '', agent = '', ...words], options) {
-    const places = Object.keys(PLACES).filter((name) => options.has(name));
-    if (places.length > 1) throw new UsageError(`--${places.join(' and --')} cannot be used together.`);
-    const [place] = places;
-    const group = options.value('group');
-    const own = group === null ? ['resources', id] : ['resources', group, 'group', id];
-    return addEntry(context, options, [RESOURCE, own], () => {
-      const plain = plainEntry('resource', own);
-      const isCopied = place === 'clone' || place === 'promotable';
-      const text = `{ agent: ${valueText(agent)} }`;
-      const entry = isCopied ? { ...plain, agent: [...own, 'primitive'] } : plain;
-      const placed = place === undefined ? [] : [`--${place}`, ...(group === null ? [] : [group])];
-      return {
-        edits: [
-          { type: 'set', path: own, text: isCopied ? `{ ${place}: {}, primitive: ${text} }` : text, isBlock: true },
-          ...assignments(entry, words),
-        ],
-        words: ['resource', 'add', id, agent, ...redactedSettings(entry, words), ...placed],
-      };
-    });
-  },
+run: adding('resource'),
 };
 export const resourceRemove = removing(RESOURCE, [
   'Stops the resource and removes the constraints that refer to it. RESOURCE may be a group.',
 ]);
-export const resourceSet = setting(RESOURCE);
+export const resourceSet = setting(RESOURCE, {
+  ...PLACES,
+  'no-group': { help: 'Take the resource out of its group' },
+  'no-clone': { help: 'Run a single instance instead of a clone' },
+});
 export const resourceUnset = unsetting(RESOURCE);
 
 export const nodeAdd: Command = {
@@ -281,13 +211,7 @@ export const nodeAdd: Command = {
   options: ADD_OPTIONS,
   details: ['Afterwards, copy the configuration file and the cluster key to the new node, and start nyxd there.'],
   examples: ['nyxctl node add nyx-third id=3 links=[12.0.1.3,10.77.1.3]'],
-  async run(context, [name = '', ...words], options) {
-    const entry = plainEntry('node', ['nodes', name]);
-    return addEntry(context, options, [NODE, entry.own], (document) => ({
-      edits: [...roomFor(document, name), ...assignments(entry, words)],
-      words: ['node', 'add', name, ...redactedSettings(entry, words)],
-    }));
-  },
+run: adding('node'),
 };
 export const nodeRemove = removing(NODE, [
   'The node must have left the cluster or been fenced. Constraints that refer to it, and fence devices with no other target, are removed too.',
@@ -302,20 +226,7 @@ export const fenceAdd: Command = {
   options: ADD_OPTIONS,
   details: [settingsHelp('fence')],
   examples: ['nyxctl fence add power-third fence_ipmilan targets=[nyx-third] ip=10.0.9.3'],
-  async run(context, [id = '', agent = '', ...words], options) {
-    const entry = plainEntry('fence', ['fencing', id]);
-    return addEntry(context, options, [DEVICE, entry.own], (document) => {
-      const edits: readonly DocumentEdit[] = [
-        ...roomForDevices(document),
-        { type: 'set', path: entry.own, text: `{ agent: ${valueText(agent)} }` },
-        ...assignments(entry, words),
-      ];
-      return {
-        edits: [...edits, ...defaultFenceAction(editDocument(document, edits), id, document)],
-        words: ['fence', 'add', id, agent, ...redactedSettings(entry, words)],
-      };
-    });
-  },
+run: adding('fence'),
 };
 export const fenceRemove = removing(DEVICE, [
   'If a node without a fence device is lost, its resources do not fail over.',
@@ -337,13 +248,7 @@ export const alertAdd: Command = {
     "nyxctl alert add chat mattermost webhook='{ secret: mattermost }'",
     'nyxctl alert add on-call mail recipients=[ops@example.org] events=[service]',
   ],
-  async run(context, [id = '', kind = '', ...words], options) {
-    const entry = plainEntry('alert', ['alerts', id]);
-    return addEntry(context, options, [ALERT, entry.own], () => ({
-      edits: [{ type: 'set', path: entry.own, text: `{ to: ${valueText(kind)} }` }, ...assignments(entry, words)],
-      words: ['alert', 'add', id, kind, ...redactedSettings(entry, words)],
-    }));
-  },
+run: adding('alert'),
 };
 export const alertRemove = removing(ALERT, ['No further alerts are sent to this recipient.']);
 export const alertSet = setting(ALERT);
@@ -352,13 +257,29 @@ export const alertUnset = unsetting(ALERT);
 export const defaultsSet = setting(DEFAULTS);
 export const defaultsUnset = unsetting(DEFAULTS);
 
+function givenConstraint(text: string): string {
+  const [first = ''] = text.split(/\s/, 1);
+  if (first.startsWith('{') || SETTINGS.constraint.includes(first)) return text;
+  throw new UsageError(
+    `A constraint cannot start with "${first}".`,
+    'Start with one of: locate, colocate, separate, order, ticket.',
+  );
+}
+
+/** Replaces a number by the constraint's text, which stays meaningful in the history when the numbers change. */
+function existingConstraint(document: string, given: string): string {
+  const text = given.includes(' ') ? givenConstraint(given) : constraintWords(document)[Number(given) - 1];
+  if (text !== undefined) return text;
+  throw new UsageError(`Unknown constraint number ${given}.`, 'List the constraints: nyxctl constraint list');
+}
+
 export const constraintAdd: Command = {
   summary: 'Add a location, colocation or ordering constraint',
   argumentsUsage: 'WORD...',
-  argumentCount: [2, MANY],
-  options: DRAFT_OPTIONS,
+  argumentCount: [1, MANY],
+  options: { replace: { value: 'CONSTRAINT', help: 'Change this constraint, given by its number or its quoted words' }, ...DRAFT_OPTIONS },
   details: [
-    'Write each key of the constraint as in the configuration file, followed by its value. Join the steps of an ordering constraint with "then".',
+    'Write each key of the constraint as in the configuration file, followed by its value. Join the steps of an ordering constraint with "then". The YAML form { ... } is accepted too.',
   ],
   examples: [
     'nyxctl constraint add locate web prefer nyx-primary',
@@ -367,13 +288,12 @@ export const constraintAdd: Command = {
     "nyxctl constraint add locate web avoid 'pingd < 1' score must",
     'nyxctl constraint add order disks then [web,mail]',
   ],
-  async run(context, words, options) {
+async run(context, words, options) {
+    const [add, old] = [givenConstraint(words.join(' ')), options.value('replace')];
     return changeDocument(context, options, (document) => ({
-      edits:
-        constraintIndex(document, words) >= 0
-          ? []
-          : [{ type: 'add', path: ['constraints'], text: constraintText(words) }],
-      words: ['constraint', 'add', ...words],
+      noun: 'constraint',
+      add,
+      ...(old !== null && { remove: existingConstraint(document, old) }),
     }));
   },
 };
@@ -404,26 +324,6 @@ export const constraintRemove: Command = {
     'Give the number shown by constraint list, or the words of constraint add. Use the words in scripts, because the numbers change.',
   ],
   examples: ['nyxctl constraint remove 2', 'nyxctl constraint remove locate web prefer nyx-primary'],
-  async run(context, given, options) {
-    const text = given.join(' ');
-    const isNumber = !text.includes(' ');
-    return changeDocument(context, options, (document) => {
-      const index = isNumber ? Number(text) - 1 : constraintIndex(document, given);
-      if (!isNumber && index < 0)
-        return {
-          edits: alreadyAbsent(context, `Unknown constraint "${text}".`),
-          words: ['constraint', 'remove', text],
-        };
-      const words = constraintWords(document)[index];
-      if (words === undefined) {
-        throw new UsageError(`Unknown constraint number ${text}.`, 'List the constraints: nyxctl constraint list');
-      }
-      // Record the removed constraint's text in the history rather than its number, because the remaining constraints
-      // are renumbered.
-      return {
-        edits: [{ type: 'remove', path: ['constraints', index] }],
-        words: ['constraint', 'remove', `(${words})`],
-      };
-    });
-  },
+run: (context, given, options) =>
+    changeDocument(context, options, (document) => ({ noun: 'constraint', remove: existingConstraint(document, given.join(' ')) })),
 };

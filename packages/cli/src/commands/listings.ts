@@ -11,7 +11,7 @@ import {
   flowText,
   isTree,
   writtenValue,
-} from '../document-entries.ts';
+} from '@nyx/crm/editing';
 import { EXIT } from '../exit-code.ts';
 import { formatTable } from '../screens/table.ts';
 

@@ -22,8 +22,8 @@ export function checkDocument(
   return {
     valid: result.ok,
     ...(result.ok && { featureLevel: result.featureLevel }),
-    problems: problems.map(({ severity, code, line, column, message, remedy, command, rendered }) => {
-      return { severity, code, line, column, message, remedy, command, rendered };
+    problems: problems.map(({ severity, code, line, column, message, allowed, remedy, command, rendered }) => {
+      return { severity, code, line, column, message, ...(allowed !== null && { allowed }), remedy, command, rendered };
     }),
   };
 }

@@ -4,11 +4,12 @@
  * An inserted value is written on one line, in flow style (`{ key: value }`) if it is nested. Each edit is verified by
  * parsing the old and new text, and is rejected if anything other than the requested entry changed.
  */
-import { NyxError } from '@nyx/foundation';
+import { NyxError, t } from '@nyx/foundation';
 import {
   isMap,
   isScalar,
   isSeq,
+  Lexer,
   type Pair,
   type ParsedNode,
   parseDocument,
@@ -26,8 +27,12 @@ export type DocumentEdit =
   | { readonly type: 'set'; readonly path: DocumentPath; readonly text: string; readonly isBlock?: boolean }
   /** Appends an item to the list at `path`. A missing list is created. */
   | { readonly type: 'add'; readonly path: DocumentPath; readonly text: string }
-  /** Removes an entry. Comments on neighboring lines are kept. */
-  | { readonly type: 'remove'; readonly path: DocumentPath };
+  /** Removes an entry. Comments on neighboring lines are kept, and with `keepsComments` those on its own lines too. */
+  | { readonly type: 'remove'; readonly path: DocumentPath; readonly keepsComments?: boolean }
+  /** Moves an entry with its comments to the end of the mapping `to`. A missing mapping is created. */
+  | { readonly type: 'move'; readonly path: DocumentPath; readonly to: DocumentPath }
+  /** Puts all entries of a mapping in the order of `keys`. Each keeps the comments above and beside it. */
+  | { readonly type: 'reorder'; readonly path: DocumentPath; readonly keys: readonly string[] };
 
 type Collection = YAMLMap.Parsed | YAMLSeq.Parsed;
 
@@ -54,37 +59,79 @@ function parse(text: string): unknown {
   return document.toJS();
 }
 
-function edited(document: string, edit: DocumentEdit): string {
-  const after = apply(document, edit);
-  if (after !== null && JSON.stringify(readValue(after)) === JSON.stringify(change(parse(document), edit)))
-    return after;
-  throw new NyxError('NYX_CLI_NOT_EDITED', `${edit.path.join('.')} cannot be edited automatically.`);
+/** Matches text that needs no quotes in YAML, even inside brackets. */
+const PLAIN = /^-?[\w./+=][\w./+=:-]*(?: [\w./+=][\w./+=:-]*)*$/;
+
+/** Quotes text if YAML requires it. Numbers and booleans stay unquoted. */
+export const scalarText = (text: string): string =>
+  PLAIN.test(text) && !/:( |$)|^null$|^\.\.\./i.test(text) ? text : JSON.stringify(text);
+
+/** Formats plain data as one line of YAML, from which {@link readValue} returns the same data. */
+export function flowYaml(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(flowYaml).join(', ')}]`;
+  if (typeof value === 'string') return parse(scalarText(value)) === value ? scalarText(value) : JSON.stringify(value);
+  if (typeof value !== 'object' || value === null) return String(value);
+  const entries = Object.entries(value).map(([key, inner]) => `${keyText(key)}: ${flowYaml(inner)}`);
+  return entries.length === 0 ? '{}' : `{ ${entries.join(', ')} }`;
 }
+
+function edited(document: string, edit: DocumentEdit): string {
+  // In plain data, these keys would lead to objects that the whole process shares.
+  const isSafe = [...edit.path, ...(edit.type === 'move' ? edit.to : [])].every((key) => !(key in Object.prototype));
+  const after = isSafe ? apply(document, edit) : null;
+  const value = after === null ? undefined : readValue(after);
+  if (after !== null && value !== undefined && JSON.stringify(value) === JSON.stringify(change(parse(document), edit)))
+    return after;
+  throw new NyxError('NYX_CLI_NOT_EDITED', t`${edit.path.join('.')} cannot be edited automatically.`);
+}
+
+type Data = Record<string | number, unknown>;
+
+/** Returns the collection at `path`, and creates the mappings that are missing. */
+const descend = (root: unknown, path: DocumentPath): Data =>
+  path.reduce((parent, key) => {
+    parent[key] ??= {};
+    return parent[key] as Data;
+  }, root as Data);
 
 /** Applies the edit to plain data, to get the expected result. */
 function change(root: unknown, edit: DocumentEdit): unknown {
-  const path = edit.type === 'add' ? edit.path : edit.path.slice(0, -1);
-  let parent = root as Record<string | number, unknown>;
-  for (const [index, key] of path.entries()) {
-    parent[key] ??= edit.type === 'add' && index === path.length - 1 ? [] : {};
-    parent = parent[key] as typeof parent;
-  }
+  const parent = descend(root, edit.path.slice(0, -1));
   const last = edit.path.at(-1) ?? '';
+  const old = parent[last];
+  if (edit.type === 'move') descend(root, edit.to)[last] = old;
   if (edit.type === 'set') parent[last] = parse(edit.text);
-  else if (Array.isArray(parent)) {
-    if (edit.type === 'add') parent.push(parse(edit.text));
-    else parent.splice(Number(last), 1);
-  } else delete parent[last];
+  else if (edit.type === 'add') parent[last] = [...(Array.isArray(old) ? old : []), parse(edit.text)];
+  else if (edit.type === 'reorder') parent[last] = Object.fromEntries(edit.keys.map((key) => [key, (old as Data)[key]]));
+  else if (Array.isArray(parent)) parent.splice(Number(last), 1);
+  else delete parent[last];
   return root;
 }
 
+const rootOf = (document: string): ParsedNode | null => parseDocument(document, { uniqueKeys: false }).contents;
+
 function apply(document: string, edit: DocumentEdit): string | null {
-  const root = parseDocument(document, { uniqueKeys: false }).contents;
-  if (!isMap(root)) return null;
   const text = new DocumentText(document, edit.type === 'set' && edit.isBlock === true);
-  if (edit.type === 'remove') return text.remove(root as YAMLMap.Parsed, edit.path);
-  const isItem = edit.type === 'add';
-  return text.put(root as YAMLMap.Parsed, edit.path, edit.text, isItem);
+  if (edit.type === 'reorder') return text.reorder(edit.path, edit.keys);
+  if (edit.type === 'move') return text.move(edit.path, edit.to);
+  if (edit.type === 'remove') {
+    const after = text.remove(edit.path);
+    return after !== null && edit.keepsComments ? withLostComments(document, after) : after;
+  }
+  const root = rootOf(document);
+  return isMap(root) ? text.put(root as YAMLMap.Parsed, edit.path, edit.text, edit.type === 'add') : null;
+}
+
+const commentsIn = (text: string): string[] => [...new Lexer().lex(text)].filter((token) => token.startsWith('#'));
+
+/** Inserts the comments that only `before` has, above the first line that differs. */
+function withLostComments(before: string, after: string): string {
+  const lost = commentsIn(before);
+  for (const comment of commentsIn(after)) if (lost.includes(comment)) lost.splice(lost.indexOf(comment), 1);
+  const [old, lines] = [before.split('\n'), after.split('\n')];
+  const at = old.findIndex((line, index) => line !== lines[index]);
+  const indent = /^ */.exec(old[at] ?? '')?.[0];
+  return lines.toSpliced(at, 0, ...lost.map((comment) => `${indent}${comment}`)).join('\n');
 }
 
 type ParsedPair = Pair<ParsedNode, ParsedNode | null>;
@@ -107,7 +154,7 @@ class DocumentText {
   readonly #text: string;
   readonly #isBlock: boolean;
 
-  constructor(text: string, isBlock: boolean) {
+  constructor(text: string, isBlock = false) {
     this.#isBlock = isBlock;
     this.#text = text;
   }
@@ -156,7 +203,8 @@ class DocumentText {
       if (isItem) return isSeq(value) ? this.#append(value as YAMLSeq.Parsed, text) : null;
       return this.#replaceValue(pair, text);
     }
-    return isMap(value) ? this.put(value as YAMLMap.Parsed, rest, text, isItem) : null;
+    const [inner, below] = isSeq(value) ? [value.items[Number(rest[0])], rest.slice(1)] : [value, rest];
+    return isMap(inner) ? this.put(inner as YAMLMap.Parsed, below, text, isItem) : null;
   }
 
   /** Inserts a value for a missing or empty key. The content of a top-level section starts on a new line. */
@@ -212,16 +260,68 @@ class DocumentText {
     return isSeq(collection) && !collection.flow ? this.#text.lastIndexOf('-', start - 1) : start;
   }
 
-  remove(map: YAMLMap.Parsed, path: DocumentPath): string | null {
+  /** Returns the collection at `path`, and the mapping entry whose value it is. */
+  #collectionAt(path: DocumentPath): { collection: Collection; owner: ParsedPair | null } | null {
     let owner: ParsedPair | null = null;
-    let collection: Collection = map;
-    for (const key of path.slice(0, -1)) {
-      const pair: ParsedPair | undefined = isMap(collection) ? pairOf(collection as YAMLMap.Parsed, key) : undefined;
-      const value = pair?.value ?? null;
-      if (!pair || !(isMap(value) || isSeq(value))) return null;
-      owner = pair;
-      collection = value as Collection;
+    let node: unknown = rootOf(this.#text);
+    for (const key of path) {
+      owner = isMap(node) ? (pairOf(node as YAMLMap.Parsed, key) ?? null) : null;
+      node = isSeq(node) ? node.items[Number(key)] : owner?.value;
     }
+    return isMap(node) || isSeq(node) ? { collection: node as Collection, owner } : null;
+  }
+
+  /** Returns the whole lines of an entry in a block mapping. `start` includes the comment lines directly above it. */
+  #linesOf(pair: ParsedPair): { start: number; keyLine: number; end: number; column: number } {
+    const [key, end] = this.#spanOf(pair);
+    const keyLine = this.#lineStart(key);
+    const comment = new RegExp(`^ {0,${key - keyLine}}#`);
+    let start = keyLine;
+    while (start > 0 && comment.test(this.#text.slice(this.#lineStart(start - 1), start)))
+      start = this.#lineStart(start - 1);
+    return { start, keyLine, end: this.#lineEnd(end), column: key - keyLine };
+  }
+
+  /** Returns `null` unless `path` leads to an entry of a block mapping. */
+  #linesAt(path: DocumentPath) {
+    const map = this.#collectionAt(path.slice(0, -1))?.collection;
+    const pair = isMap(map) && !map.flow ? pairOf(map as YAMLMap.Parsed, path.at(-1) ?? '') : undefined;
+    return pair ? this.#linesOf(pair) : null;
+  }
+
+  reorder(path: DocumentPath, keys: readonly string[]): string | null {
+    const map = this.#collectionAt(path)?.collection;
+    if (!isMap(map)) return null;
+    const spanOf = (pair: ParsedPair): Span =>
+      map.flow ? this.#spanOf(pair) : [this.#linesOf(pair).start, this.#linesOf(pair).end];
+    const texts = keys.flatMap((key) => pairOf(map, key) ?? []).map((pair) => this.#text.slice(...spanOf(pair)));
+    return map.items
+      .map(spanOf)
+      .reduceRight((text, [start, end], index) => text.slice(0, start) + texts[index] + text.slice(end), this.#text);
+  }
+
+  /** Between two block mappings, the lines move as they are. Otherwise the entry is rewritten on one line. */
+  move(from: DocumentPath, to: DocumentPath): string | null {
+    const key = from.at(-1) ?? '';
+    const path = [...to, key];
+    const source = this.#linesAt(from);
+    const text = flowYaml(descend(parse(this.#text), from.slice(0, -1))[key]);
+    const bare = source ? this.#replace([source.start, source.keyLine], '') : this.#text;
+    const copied = apply(bare, { type: 'set', path, text, isBlock: true });
+    const moved = copied === null ? null : new DocumentText(copied).remove(from);
+    if (moved === null) return null;
+    const target = new DocumentText(moved).#linesAt(path);
+    if (!source || !target) return withLostComments(this.#text, moved);
+    const lines = this.#text
+      .slice(source.start, source.end)
+      .replace(new RegExp(`^ {0,${source.column}}(?=.)`, 'gm'), ' '.repeat(target.column));
+    return moved.slice(0, target.keyLine) + lines + moved.slice(target.end);
+  }
+
+  remove(path: DocumentPath): string | null {
+    const found = this.#collectionAt(path.slice(0, -1));
+    if (found === null) return null;
+    const { collection, owner } = found;
     const last = path.at(-1) ?? '';
     const items = collection.items as readonly (ParsedPair | ParsedNode)[];
     const index = isMap(collection)
@@ -245,6 +345,9 @@ class DocumentText {
       if (after) return this.#replace([start, this.#spanOf(after)[0]], '');
       return this.#replace([collection.range[0] + 1, collection.range[1] - 1], '');
     }
+    // The first key of a list item shares its line with the dash.
+    if (after && isMap(collection) && this.#text.slice(this.#lineStart(start), start).includes('-'))
+      return this.#replace([start, this.#spanOf(after)[0]], '');
     const cut = this.#replace([this.#lineStart(this.#startOf(collection, item)), this.#lineEnd(end) + 1], '');
     if (items.length > 1 || owner === null) return cut;
     // Write `[]` or `{}` for an emptied collection, because a key without a value would be parsed as null.

@@ -22,6 +22,7 @@ import type { ClusterConfiguration } from './cluster-configuration.ts';
 import type { ConfigurationError } from './configuration-error.ts';
 import { DocumentSchema, type DocumentValue, type PartialDocument } from './document-schema.ts';
 import { decodeDocument } from './document-text.ts';
+import { indentationHints } from './indentation.ts';
 import { parseYaml } from './parse-yaml.ts';
 import { placesOf } from './places.ts';
 import { problemList, TooManyErrors } from './problem-list.ts';
@@ -143,7 +144,7 @@ function readDocument(
   const places = placesOf();
   const start = root.range?.[0] ?? 0;
   places.record([], null, { start, end: start + 1 });
-  const reading = { places, problems, featureLevel: 1 };
+  const reading = { places, problems, featureLevel: 1, misindented: indentationHints(text, parsed) };
   const document = readShape(root, schemaNode(DocumentSchema), [], reading) as PartialDocument | undefined;
   return document === undefined ? null : { ...reading, text, document, spellings, surroundings };
 }

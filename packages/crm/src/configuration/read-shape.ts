@@ -8,6 +8,7 @@ import { nearestWord, t } from '@nyx/foundation';
 import { isAlias, isMap, isScalar, isSeq, type ParsedNode, type Scalar, type YAMLMap, type YAMLSeq } from 'yaml';
 import type { Place } from './document-text.ts';
 import { type Path, type Places, showPath } from './places.ts';
+import type { DocumentProblem } from './problem.ts';
 import type { ProblemList } from './problem-list.ts';
 import type { SchemaNode } from './schema-vocabulary.ts';
 import { allowedWords, foundWords, joinedWithOr, variantsOf } from './schema-words.ts';
@@ -19,6 +20,8 @@ export interface ShapeReading {
   readonly problems: ProblemList;
   /** The highest feature level among the keys and values read so far. */
   featureLevel: number;
+  /** Returns a better description for an invalid entry, if the entry would be valid with another indentation. */
+  readonly misindented?: (path: Path) => Pick<DocumentProblem, 'message' | 'remedy'> | null;
 }
 
 function noteUse({ nyx }: SchemaNode, reading: ShapeReading): void {
@@ -71,6 +74,7 @@ function wrongType(node: ParsedNode | null, schema: SchemaNode, path: Path, read
     message: nothing ? t`${nameOf(path)} has no value` : t`${nameOf(path)} cannot be ${foundWords(node)}`,
     allowed: allowedWords(schema),
     remedy: remedyForType(node, schema),
+    ...reading.misindented?.(path),
   });
   return undefined;
 }
@@ -242,6 +246,7 @@ function reportUnknownKey(
     message: t`unknown key ${quoted(key)} in ${nameOf(path)}`,
     allowed: known.join(', '),
     remedy: instead ?? (near === null ? t`Remove the key.` : t`Did you mean ${quoted(near)}?`),
+    ...(instead === undefined && near === null && reading.misindented?.([...path, key])),
   });
   return near;
 }

@@ -11,6 +11,7 @@ import type { ConfigurationCheck } from './configuration-check.ts';
 import type { ConfigurationRevision, RevisionWithDocument } from './configuration-history.ts';
 import type { CommandPlan, ConfigurationPlan } from './configuration-plan.ts';
 import type { WhatIfAnswer, WhyAnswer, WhyNotAnswer } from './explanation.ts';
+import type { ConfigurationEditor } from './entry-change.ts';
 import type { UserDirectory } from './grants.ts';
 import type { JoiningNode, JoinPreview, NodeFiles } from './joining.ts';
 import type { JournalEntry } from './journal.ts';
@@ -123,4 +124,5 @@ export interface ClusterService extends ClusterQueries, ClusterCommands, Cluster
   /** Operations on the local ring process. */
   readonly ring: RingOperations;
   readonly users: UserDirectory;
+  readonly editor: ConfigurationEditor;
 }

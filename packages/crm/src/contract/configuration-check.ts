@@ -8,6 +8,7 @@ export const ConfigurationProblem = Type.Object(
     line: Type.Integer({ description: 'The line number, starting at 1.' }),
     column: Type.Integer({ description: 'The column in characters, starting at 1.' }),
     message: Type.String({ description: 'What is wrong, in one sentence.' }),
+    allowed: Type.Optional(Type.String({ description: 'The allowed values.' })),
     remedy: Type.String(),
     command: Type.Union([Type.String(), Type.Null()], {
       description: 'A command that fixes the problem when run on the checked host; null if there is none.',

@@ -7,6 +7,8 @@ export const InstalledAgents = Type.Object(
 );
 export type InstalledAgents = Static<typeof InstalledAgents>;
 
+const Recommended = Type.String({ description: 'The duration that the agent recommends; empty if there is none.' });
+
 export const AgentManual = Type.Object(
   {
     agent: Type.String(),
@@ -15,6 +17,9 @@ export const AgentManual = Type.Object(
       Type.Object({
         name: Type.String(),
         description: Type.String(),
+        longDescription: Type.String(),
+        type: Type.Enum(['string', 'integer', 'boolean', 'select', 'duration']),
+        isSecret: Type.Boolean({ description: 'True if the name suggests a password or another secret.' }),
         required: Type.Boolean(),
         defaultValue: Type.Union([Type.String(), Type.Null()]),
         values: Type.Array(Type.String(), {
@@ -23,6 +28,7 @@ export const AgentManual = Type.Object(
       }),
       { description: "The agent's parameters, except deprecated ones and those that Nyx sets itself." },
     ),
+    actions: Type.Array(Type.Object({ name: Type.String(), timeout: Recommended, interval: Recommended })),
   },
   { $id: 'AgentManual', additionalProperties: false },
 );
@@ -47,7 +53,18 @@ export const TestReport = Type.Object(
 );
 export type TestReport = Static<typeof TestReport>;
 
+export const StoredSecret = Type.Object({
+  changed: Type.Boolean({ description: 'False if all nodes that answered already had the secret.' }),
+  missingOn: Type.Array(Type.String(), { description: 'The nodes that did not answer. Repeat the request when they are online.' }),
+});
+export type StoredSecret = Static<typeof StoredSecret>;
+
 export interface Equipment {
+  /**
+   * Writes a secret on every node that answers, and never replaces one. Rejects with `NYX_HOST_SECRET_NOT_STORED` if a
+   * node has another value under this name or cannot write the file.
+   */
+  storeSecret(name: string, value: string): Promise<StoredSecret>;
   agents(): Promise<InstalledAgents>;
   /**
    * Returns the description and parameters of an agent on this host. Rejects with `NYX_AGENT_NOT_INSTALLED`, or with

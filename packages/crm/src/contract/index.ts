@@ -21,8 +21,8 @@ export {
   type DeviceTest,
   type Equipment,
   InstalledAgents,
-  TestReport,
-} from './equipment.ts';
+  StoredSecret, TestReport } from './equipment.ts';
+export { type ConfigurationEditor, type ConstraintChange, EditableEntries, type EditableEntry, type EntryChange, EntryDifference, EntryDraft, EntryDraftRequest, type FieldProblem, type NamedEntryChange } from './entry-change.ts';
 export { type Doctor, Examination, HostFinding } from './examination.ts';
 export {
   BecauseSchema,

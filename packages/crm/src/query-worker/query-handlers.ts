@@ -24,6 +24,7 @@ import { type DryRunBasis, dryRunCommand } from '../controller/dry-run.ts';
 import { heldActionSentences } from '../controller/held-actions.ts';
 import { forecastGates } from '../controller/planning/forecast.ts';
 import { runGates } from '../controller/planning/gates.ts';
+import { type DraftSource, draftEntryChange, editableEntries, entryDifferences } from '../editing/index.ts';
 import { cachingEnvironment, readDocument } from '../io/environment.ts';
 import { withJoiningNode } from '../joining/index.ts';
 
@@ -94,6 +95,10 @@ export const queryHandlers = (surroundings: Omit<ValidationEnvironment, 'agents'
     plan: (basis: DryRunBasis, change: ConfigurationChange, agents: KnownAgents | null, storedDocument = '') =>
       planOf(basis, change, check(change.document, change.origin, agents, 'host', storedDocument)),
     planCommand,
+    editableEntries,
+    entryDifferences,
+    draft: (basis: DryRunBasis, source: DraftSource, agents: KnownAgents | null) =>
+      draftEntryChange(source, { ...surroundings, ...(agents && { agents }) }, (change, result) => planOf(basis, change, result)),
     simulate(current: ClusterModel, request: SimulationRequest, basis: DryRunBasis) {
       const model = request.at === undefined ? current : { ...current, nowMs: Date.parse(request.at) };
       const simulation = simulate(model, request);

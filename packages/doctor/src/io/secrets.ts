@@ -55,7 +55,8 @@ export async function checkNewSecret(directory: string, name: string, value: str
     await access((await exists(directory)) ? directory : dirname(directory), constants.W_OK).catch(notWritten(path));
     return true;
   }
-  if ((await secretsIn(directory)(name)).trim() === value) return false;
+  const stored = await secretsIn(directory)(name);
+  if (stored === value || stored.trim() === value) return false;
   throw new NyxError('NYX_WITNESS_NOT_ADDED', `${path} already exists with different content`, {
     remedy: 'Pass --secret with a new name. Or delete the file on that node, if it is not in use.',
   });

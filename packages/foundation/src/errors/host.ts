@@ -14,6 +14,10 @@ export const HOST_ERRORS = {
     meaning: 'A secret file on this host is readable by users other than root.',
     remedy: 'Set the mode of the file to 0600, and replace the secret if other users may have read it.',
   },
+  NYX_HOST_SECRET_NOT_STORED: {
+    meaning: 'A node could not store a secret, or already has another value under its name.',
+    remedy: 'Use a new name, and check that /etc/nyx/secrets is writable on that node.',
+  },
   NYX_HOST_RESTART_NEEDED: {
     meaning:
       'The configuration file has changes that require a restart. Only keys, nodes, links and quorum can be reloaded.',

@@ -1,8 +1,7 @@
 /**
- * Translates command arguments into edits of the configuration file. For example, `port=80` for resource `web` sets
+ * Finds the entries of the configuration file, and their settings. For example, `port=80` for resource `web` sets
  * `resources.web.parameters.port`, or the equivalent path if `web` is in a group or clone.
  */
-import { isDeepStrictEqual } from 'node:util';
 import {
   type DocumentEdit,
   type DocumentPath,
@@ -10,15 +9,14 @@ import {
   pathAsWritten,
   readValue,
   SETTINGS,
-} from '@nyx/crm/configuration';
+} from '../configuration/index.ts';
 import { NyxError, nearestWord } from '@nyx/foundation';
-import { UsageError } from './usage-error.ts';
 
 type Tree = Readonly<Record<string, unknown>>;
 
 export const isTree = (value: unknown): value is Tree =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
-const below = (tree: unknown, key: string): Tree => {
+export const below = (tree: unknown, key: string): Tree => {
   const value = isTree(tree) ? tree[key] : undefined;
   return isTree(value) ? value : {};
 };
@@ -40,7 +38,7 @@ const UNKNOWN = {
   fence: 'NYX_CLUSTER_UNKNOWN_DEVICE',
   alert: 'NYX_CLUSTER_UNKNOWN_ALERT',
 } as const;
-const ABOUT_AGENT: readonly string[] = [
+export const ABOUT_AGENT: readonly string[] = [
   'agent',
   'template',
   'parameters',
@@ -48,6 +46,8 @@ const ABOUT_AGENT: readonly string[] = [
   'utilization',
   'operations',
 ];
+/** Mappings whose keys may contain dots. */
+const NAMED_VALUES: readonly string[] = ['parameters', 'plugs', 'attributes', 'capacity', 'utilization'];
 const ABOUT_COPIES: readonly string[] = ['clone', 'promotable', 'primitive', 'group'];
 
 /** Describes a configuration entry that has its settings and its agent in the same mapping, at the path `own`. */
@@ -93,7 +93,7 @@ export function documentEntry(document: string, noun: Noun, id: string): Documen
 /** Returns the value at `path`, or `undefined` if the document does not set it. */
 export const writtenValue = (document: string, path: DocumentPath): unknown =>
   pathAsWritten(document, path).reduce<unknown>(
-    (inner, each) => (isTree(inner) ? inner[each] : undefined),
+    (inner, each) => (isTree(inner) || Array.isArray(inner) ? (inner as Tree)[each] : undefined),
     readValue(document),
   );
 
@@ -111,56 +111,8 @@ export function settingPath(
   if (when !== null) return isParameter ? [...agent, 'parameters-on', when, key] : [...own, 'when', when, key];
   if (isParameter) return [...agent, 'parameters', key];
   const owner = ABOUT_AGENT.includes(first) ? agent : own;
-  return first === 'parameters' ? [...owner, first, rest.join('.')] : [...owner, first, ...rest];
+  return NAMED_VALUES.includes(first) && rest.length > 0 ? [...owner, first, rest.join('.')] : [...owner, first, ...rest];
 }
-
-/** Matches text that needs no quotes in YAML, even inside brackets. */
-const PLAIN = /^[\w./+=][\w./+=:-]*(?: [\w./+=][\w./+=:-]*)*$/;
-
-/**
- * Converts a command-line value to single-line YAML. Values of the form `{ ... }` and `[ ... ]` are passed through
- * unchanged.
- */
-export const valueText = (value: string): string =>
-  /^[[{]/.test(value) || (PLAIN.test(value) && !value.endsWith(':') && !value.includes(': '))
-    ? value
-    : JSON.stringify(value);
-
-/** Converts `KEY=VALUE` arguments to edits. Throws a {@link UsageError} for an argument of any other form. */
-export const assignments = (
-  entry: DocumentEntry,
-  words: readonly string[],
-  when: string | null = null,
-): readonly DocumentEdit[] =>
-  words.map((word) => {
-    const at = word.indexOf('=');
-    if (at < 1) throw new UsageError(`Invalid setting "${word}".`, 'Use the form KEY=VALUE.');
-    return { type: 'set', path: settingPath(entry, word.slice(0, at), when), text: valueText(word.slice(at + 1)) };
-  });
-
-/**
- * Keys whose values may be sensitive: agent parameters, alert recipients and webhook URLs (which grant write access to
- * a chat).
- */
-const SENSITIVE_KEYS: readonly unknown[] = [
-  'parameters',
-  'parameters-on',
-  'primitive',
-  'group',
-  'webhook',
-  'recipients',
-];
-
-/**
- * Redacts `KEY=VALUE` arguments for the configuration history, which has more readers than the configuration itself.
- * Values of agent parameters are hidden because they may be passwords. Values of Nyx's own settings are kept.
- */
-export const redactedSettings = (entry: DocumentEntry, words: readonly string[]): readonly string[] =>
-  words.map((word) => {
-    const [key = ''] = word.split('=', 1);
-    const isSetting = entry.settings === null || entry.settings.includes(key.split('.', 1)[0] ?? '');
-    return isSetting && !key.split('.').some((step) => SENSITIVE_KEYS.includes(step)) ? word : `${key}=...`;
-  });
 
 /** Returns all strings nested in a value. */
 function textsIn(value: unknown): readonly string[] {
@@ -168,7 +120,7 @@ function textsIn(value: unknown): readonly string[] {
   return typeof value === 'object' && value !== null ? Object.values(value).flatMap(textsIn) : [];
 }
 
-const constraintsIn = (root: unknown): readonly unknown[] => {
+export const constraintsIn = (root: unknown): readonly unknown[] => {
   const list = isTree(root) ? root.constraints : undefined;
   return Array.isArray(list) ? list : [];
 };
@@ -188,8 +140,8 @@ const withoutMention = (root: unknown, names: readonly string[]): readonly Docum
     .map((index) => ({ type: 'remove', path: ['constraints', index] }));
 
 /**
- * Returns the edits that remove an entry and the constraints that refer to it. Removing the last member of a group also
- * removes the group.
+ * Returns the edits that remove an entry, and the constraints and client addresses that refer to it. Removing the last
+ * member of a group also removes the group.
  */
 export function removal(document: string, noun: Noun, id: string): readonly DocumentEdit[] {
   const root = readValue(document);
@@ -208,7 +160,8 @@ export function removal(document: string, noun: Noun, id: string): readonly Docu
   const members = Object.keys(below(below(below(root, String(section)), String(group)), 'group'));
   const isLast = own.length > 2 && members.length === 1;
   const names = own.length === 2 ? [id, ...members] : isLast ? [id, String(group)] : [id];
-  return [...withoutMention(root, names), { type: 'remove', path: isLast ? [section, group] : own }];
+  const probes = names.filter((name) => name in below(root, 'clients'));
+  return [...withoutMention(root, names), ...probes.map((name) => ({ type: 'remove', path: ['clients', name] }) as const), { type: 'remove', path: isLast ? [section, group] : own }];
 }
 
 /** Returns the edit that clears `fencing: unfenced` or `fencing: {}`, so that the first fence device can be added. */
@@ -282,40 +235,7 @@ function withoutTarget(root: unknown, node: string): readonly DocumentEdit[] {
   });
 }
 
-/** Separates the steps of an ordering constraint on the command line. */
-const THEN = 'then';
-
-/**
- * Converts arguments such as `locate web prefer alpha` to a YAML constraint. Each configuration key is followed by its
- * value.
- */
-export function constraintText(words: readonly string[]): string {
-  const parts: [key: string, value: string[]][] = [];
-  for (const word of words.flatMap((each) => each.split(/\s+/))) {
-    // In a location constraint, `from` is part of a date condition (from 2030-01-31), not a key.
-    const isOfCondition = word === 'from' && parts[0]?.[0] === 'locate';
-    if (SETTINGS.constraint.includes(word) && !isOfCondition) parts.push([word, []]);
-    else if (parts.length > 0) parts.at(-1)?.[1].push(word);
-    else
-      throw new UsageError(
-        `A constraint cannot start with "${word}".`,
-        'Start with one of: locate, colocate, separate, order, ticket.',
-      );
-  }
-  const entries = parts.map(([key, value]) => {
-    const steps = value.join(' ').split(` ${THEN} `).map(valueText);
-    return `${key}: ${key === 'order' ? `[${steps.join(', ')}]` : steps.join(' ')}`;
-  });
-  return `{ ${entries.join(', ')} }`;
-}
-
-/** Returns the index of the constraint that the arguments describe, or -1. */
-export function constraintIndex(document: string, words: readonly string[]): number {
-  const wanted = readValue(constraintText(words));
-  return constraintsIn(readValue(document)).findIndex((constraint) => isDeepStrictEqual(constraint, wanted));
-}
-
-/** Formats a value as single-line YAML (flow style). */
+/** Formats a value for display, like single-line YAML without quotes. */
 export function flowText(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(flowText).join(', ')}]`;
   if (!isTree(value)) return String(value);
@@ -331,10 +251,3 @@ export const entryNames = (document: string, noun: 'fence' | 'alert'): readonly 
 export const ticketNames = (document: string): readonly string[] =>
   constraintsIn(readValue(document)).flatMap((constraint) => (isTree(constraint) ? textsIn(constraint.ticket) : []));
 
-/** Returns the configuration's constraints in the syntax that {@link constraintText} accepts. */
-export const constraintWords = (document: string): readonly string[] =>
-  constraintsIn(readValue(document)).map((constraint) =>
-    Object.entries(isTree(constraint) ? constraint : {})
-      .map(([key, value]) => `${key} ${(key === 'order' ? [value].flat() : [value]).map(flowText).join(` ${THEN} `)}`)
-      .join(' '),
-  );

@@ -1,0 +1,49 @@
+/** Routes under `configuration` that list, compare and draft single entries. They change nothing. */
+import { EditableEntries, EntryDifference, EntryDraft, EntryDraftRequest } from '@nyx/crm/contract';
+import { Type } from 'typebox';
+import type { RoutePlugin } from '../server/route-options.ts';
+
+export const entryRoutes: RoutePlugin = async (app, { service }) => {
+  app.get(
+    '/configuration/entries',
+    {
+      schema: {
+        operationId: 'listConfigurationEntries',
+        summary: 'List the resources, fence devices and constraints with their settings',
+        tags: ['configuration'],
+        response: { 200: EditableEntries },
+      },
+    },
+    async ({ caller }) => service.editor.entries(caller),
+  );
+
+  app.post(
+    '/configuration/draft',
+    {
+      schema: {
+        operationId: 'draftConfiguration',
+        summary: 'Preview a change of one entry, and get the edited configuration',
+        description: 'To apply the proposal, store its secrets, and then put its document with the same `base`.',
+        tags: ['configuration'],
+        body: EntryDraftRequest,
+        response: { 200: EntryDraft },
+      },
+    },
+    async ({ body, caller }) => service.editor.draft(body, caller),
+  );
+
+  app.get(
+    '/configuration/versions/:version/changes',
+    {
+      schema: {
+        operationId: 'listConfigurationChanges',
+        summary: 'List the entries that a version added, changed or removed',
+        description: 'Needs the previous version, so it fails for the oldest version in the history.',
+        tags: ['configuration'],
+        params: Type.Object({ version: Type.Integer({ minimum: 1 }) }),
+        response: { 200: Type.Array(EntryDifference) },
+      },
+    },
+    async ({ params, caller }) => service.editor.differences(params.version, caller),
+  );
+};
