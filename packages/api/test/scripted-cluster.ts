@@ -32,6 +32,7 @@ import type {
   WhyAnswer,
   WhyNotAnswer,
 } from '@nyx/crm/contract';
+import { draftEntryChange, editableEntries, entryDifferences } from '@nyx/crm/editing';
 import { redactDocument } from '@nyx/crm/redactor';
 import { NyxError } from '@nyx/foundation';
 import { simulate, whatIf, why, whyNot } from '@nyx/scheduler';
@@ -183,6 +184,17 @@ export class ScriptedCluster implements ClusterService, Doctor {
     );
     return { changed: null, version, check, refusal: { code, message, remedy }, consequences: null };
   }
+
+  readonly editor: ClusterService['editor'] = {
+    entries: async () => editableEntries(this.configurationDocument().document, 4),
+    differences: async (version) => entryDifferences('', this.configurationAt(version).document),
+    draft: async (request) =>
+      draftEntryChange(
+        { ...request, document: this.configurationAt(request.base).document, secretSuffix: 'x' },
+        {},
+        (_, check) => ({ changed: true, version: 4, check, refusal: null, consequences: this.consequences }),
+      ),
+  };
 
   async planCommand() {
     return this.consequences ?? { changes: [], blocked: [] };

@@ -9,7 +9,18 @@ export const scriptedEquipment: Equipment = {
   manualOf: async (agent) => ({
     agent,
     description: 'Manages an address',
-    parameters: [{ name: 'ip', description: 'The address', longDescription: '', type: 'string', isSecret: false, required: true, defaultValue: null, values: [] }],
+    parameters: [
+      {
+        name: 'ip',
+        description: 'The address',
+        longDescription: '',
+        type: 'string',
+        isSecret: false,
+        required: true,
+        defaultValue: null,
+        values: [],
+      },
+    ],
     actions: [],
   }),
   storeSecret: async () => ({ changed: true, missingOn: [] }),

@@ -4,6 +4,7 @@ import type { StatusView } from '@nyx/crm/contract';
 import { render } from 'preact';
 import { followCluster, liveStatus, silentS } from './live.ts';
 import { ActDialog } from './parts/act-dialog.tsx';
+import { mayConfigure, openForm } from './parts/edit-buttons.tsx';
 import { Keys } from './parts/keys.tsx';
 import { openPanelOf, Panel } from './parts/panel.tsx';
 import { StaleBanner } from './parts/stale-banner.tsx';
@@ -64,6 +65,9 @@ function Page() {
         <Panel status={view} />
       </div>
       <ActDialog status={view} />
+      {openForm.value && mayConfigure() ? (
+        <LazyScreen load={async () => (await import('./forms/form-dialog.tsx')).FormDialog} status={view} />
+      ) : null}
       <Keys />
     </>
   );

@@ -106,6 +106,9 @@ export const get = async <Answer>(path: string, signal?: AbortSignal): Promise<A
 export const post = async <Answer>(path: string, body?: unknown, signal?: AbortSignal): Promise<Answer> =>
   parseResponse(await send('POST', path, body, signal));
 
+export const put = async <Answer>(path: string, body: unknown): Promise<Answer> =>
+  parseResponse(await send('PUT', path, body));
+
 addEventListener('storage', ({ key }) => {
   if (key === KEY || key === null) session.value = stored();
 });

@@ -42,7 +42,6 @@ export const propertyItems = (unit: Unit, property: string): readonly string[] =
 export const startersOf = (unit: Unit): readonly string[] =>
   [...new Set(STARTED_BY.flatMap((property) => propertyItems(unit, property)))].toSorted();
 
-const shellWord = (word: string): string => (/^[\w@:./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
 const isEnabled = (unit: Unit): boolean => unit('UnitFileState').startsWith('enabled');
 
 /** Returns the reasons why the unit's state may say nothing about its service. */

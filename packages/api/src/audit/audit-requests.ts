@@ -9,7 +9,13 @@ import type { AuditEvent, AuditTrail } from './audit-trail.ts';
 /** Operations that change nothing, although their method is not GET. */
 const QUERIES = ['checkConfiguration', 'planConfiguration', 'draftConfiguration', 'planCommand', 'simulate', 'whatIf'];
 /** Reads that can reveal secrets or the trail itself to an administrator. Root could read the files instead. */
-const SENSITIVE_READS = ['getConfiguration', 'getConfigurationVersion', 'planConfiguration', 'draftConfiguration', 'listAuditRecords'];
+const SENSITIVE_READS = [
+  'getConfiguration',
+  'getConfigurationVersion',
+  'planConfiguration',
+  'draftConfiguration',
+  'listAuditRecords',
+];
 const REFUSAL_STATUSES = [401, 403, 429];
 
 interface AuditOptions {

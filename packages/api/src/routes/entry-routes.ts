@@ -1,6 +1,7 @@
 /** Routes under `configuration` that list, compare and draft single entries. They change nothing. */
 import { EditableEntries, EntryDifference, EntryDraft, EntryDraftRequest } from '@nyx/crm/contract';
 import { Type } from 'typebox';
+import { forReader } from '../server/language.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
 export const entryRoutes: RoutePlugin = async (app, { service }) => {
@@ -29,7 +30,7 @@ export const entryRoutes: RoutePlugin = async (app, { service }) => {
         response: { 200: EntryDraft },
       },
     },
-    async ({ body, caller }) => service.editor.draft(body, caller),
+    async ({ body, caller, headers }) => forReader({ headers }, () => service.editor.draft(body, caller)),
   );
 
   app.get(

@@ -3,8 +3,8 @@
  * test devices and alerts.
  */
 
-import { shared } from '@nyx/foundation';
 import { StoredSecret } from '@nyx/crm/contract';
+import { shared } from '@nyx/foundation';
 import { Type } from 'typebox';
 import type { RoutePlugin } from '../server/route-options.ts';
 
@@ -53,7 +53,7 @@ export const secretRoutes: RoutePlugin = async (app, { equipment }) => {
         summary: 'Store a secret on all online nodes',
         description: 'Never replaces a secret. The configuration refers to it as `{ secret: NAME }`.',
         tags: ['configuration'],
-        params: Type.Object({ name: Type.String({ pattern: '^[A-Za-z][A-Za-z0-9_.-]*$', maxLength: 64 }) }),
+        params: Type.Object({ name: Type.String({ pattern: '^[A-Za-z_][A-Za-z0-9_.-]*$', maxLength: 128 }) }),
         body: Type.Object({ value: Type.String({ minLength: 1, maxLength: 8192 }) }, { additionalProperties: false }),
         response: { 200: StoredSecret },
       },

@@ -69,7 +69,8 @@ const ADD_OPTIONS: OptionDescriptions = {
 const adding =
   (noun: Noun): Command['run'] =>
   async (context, [id = '', ...rest], options) => {
-    const given = noun === 'node' ? { set: assignments(rest) } : { agent: rest[0] ?? '', set: assignments(rest.slice(1)) };
+    const given =
+      noun === 'node' ? { set: assignments(rest) } : { agent: rest[0] ?? '', set: assignments(rest.slice(1)) };
     return changeDocument(context, options, { ...optionParts(options), noun, verb: 'add', id, ...given });
   };
 
@@ -110,10 +111,14 @@ const setting = (shape: Shape, more: OptionDescriptions = {}): Command => {
     summary: `Change settings of ${what}`,
     argumentsUsage: `${isNamed ? `${name} ` : ''}[KEY=VALUE...]`,
     argumentCount: [isNamed ? 1 : 0, MANY],
-    options: { ...more, unset: { value: 'KEY', help: 'Also reset this setting; may be repeated' }, ...optionsOf(shape) },
+    options: {
+      ...more,
+      unset: { value: 'KEY', help: 'Also reset this setting; may be repeated' },
+      ...optionsOf(shape),
+    },
     details: [settingsHelp(noun)],
     examples: [['nyxctl', noun, 'set', ...(isNamed ? [example] : []), given].join(' ')],
-async run(context, given, options) {
+    async run(context, given, options) {
       const [id, words] = isNamed ? [given[0] ?? '', given.slice(1)] : ['', given];
       const parts = optionParts(options);
       if (words.length === 0 && Object.keys(parts).every((part) => part === 'when'))
@@ -133,7 +138,7 @@ const unsetting = (shape: Shape): Command => {
     options: optionsOf(shape),
     details: ['Removes each KEY from the configuration, so that its default applies.'],
     examples: [['nyxctl', noun, 'unset', ...(isNamed ? [example] : []), given.split('=', 1)[0]].join(' ')],
-async run(context, given, options) {
+    async run(context, given, options) {
       const [id, unset] = isNamed ? [given[0] ?? '', given.slice(1)] : ['', [...given]];
       return changeDocument(context, options, { ...optionParts(options), noun, verb: 'set', id, unset });
     },
@@ -147,7 +152,7 @@ const removing = ({ noun, what, name, example }: Shape, details: readonly string
   options: DRAFT_OPTIONS,
   details,
   examples: [`nyxctl ${noun} remove ${example}`],
-run: (context, [id = ''], options) => changeDocument(context, options, { noun, verb: 'remove', id }),
+  run: (context, [id = ''], options) => changeDocument(context, options, { noun, verb: 'remove', id }),
 });
 
 const RESOURCE: Shape = {
@@ -192,7 +197,7 @@ export const resourceAdd: Command = {
     'nyxctl resource add vip ocf:heartbeat:IPaddr2 ip=192.168.2.9 --group web',
     'nyxctl resource add cache ocf:heartbeat:redis --clone stickiness=200',
   ],
-run: adding('resource'),
+  run: adding('resource'),
 };
 export const resourceRemove = removing(RESOURCE, [
   'Stops the resource and removes the constraints that refer to it. RESOURCE may be a group.',
@@ -211,7 +216,7 @@ export const nodeAdd: Command = {
   options: ADD_OPTIONS,
   details: ['Afterwards, copy the configuration file and the cluster key to the new node, and start nyxd there.'],
   examples: ['nyxctl node add nyx-third id=3 links=[12.0.1.3,10.77.1.3]'],
-run: adding('node'),
+  run: adding('node'),
 };
 export const nodeRemove = removing(NODE, [
   'The node must have left the cluster or been fenced. Constraints that refer to it, and fence devices with no other target, are removed too.',
@@ -226,7 +231,7 @@ export const fenceAdd: Command = {
   options: ADD_OPTIONS,
   details: [settingsHelp('fence')],
   examples: ['nyxctl fence add power-third fence_ipmilan targets=[nyx-third] ip=10.0.9.3'],
-run: adding('fence'),
+  run: adding('fence'),
 };
 export const fenceRemove = removing(DEVICE, [
   'If a node without a fence device is lost, its resources do not fail over.',
@@ -248,7 +253,7 @@ export const alertAdd: Command = {
     "nyxctl alert add chat mattermost webhook='{ secret: mattermost }'",
     'nyxctl alert add on-call mail recipients=[ops@example.org] events=[service]',
   ],
-run: adding('alert'),
+  run: adding('alert'),
 };
 export const alertRemove = removing(ALERT, ['No further alerts are sent to this recipient.']);
 export const alertSet = setting(ALERT);
@@ -277,7 +282,10 @@ export const constraintAdd: Command = {
   summary: 'Add a location, colocation or ordering constraint',
   argumentsUsage: 'WORD...',
   argumentCount: [1, MANY],
-  options: { replace: { value: 'CONSTRAINT', help: 'Change this constraint, given by its number or its quoted words' }, ...DRAFT_OPTIONS },
+  options: {
+    replace: { value: 'CONSTRAINT', help: 'Change this constraint, given by its number or its quoted words' },
+    ...DRAFT_OPTIONS,
+  },
   details: [
     'Write each key of the constraint as in the configuration file, followed by its value. Join the steps of an ordering constraint with "then". The YAML form { ... } is accepted too.',
   ],
@@ -288,7 +296,7 @@ export const constraintAdd: Command = {
     "nyxctl constraint add locate web avoid 'pingd < 1' score must",
     'nyxctl constraint add order disks then [web,mail]',
   ],
-async run(context, words, options) {
+  async run(context, words, options) {
     const [add, old] = [givenConstraint(words.join(' ')), options.value('replace')];
     return changeDocument(context, options, (document) => ({
       noun: 'constraint',
@@ -324,6 +332,9 @@ export const constraintRemove: Command = {
     'Give the number shown by constraint list, or the words of constraint add. Use the words in scripts, because the numbers change.',
   ],
   examples: ['nyxctl constraint remove 2', 'nyxctl constraint remove locate web prefer nyx-primary'],
-run: (context, given, options) =>
-    changeDocument(context, options, (document) => ({ noun: 'constraint', remove: existingConstraint(document, given.join(' ')) })),
+  run: (context, given, options) =>
+    changeDocument(context, options, (document) => ({
+      noun: 'constraint',
+      remove: existingConstraint(document, given.join(' ')),
+    })),
 };

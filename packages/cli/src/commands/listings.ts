@@ -1,17 +1,10 @@
 /** `resource list`, `resource show`, `node list` and `fence list`. Secrets are masked, also for administrators. */
 import { readValue } from '@nyx/crm/configuration';
 import type { ResourceStatus, StatusView } from '@nyx/crm/contract';
+import { constraintsAbout, constraintWords, documentEntry, flowText, isTree, writtenValue } from '@nyx/crm/editing';
 import { redactDocument } from '@nyx/crm/redactor';
 import { NyxError, printable } from '@nyx/foundation';
 import type { Command, CommandContext } from '../command.ts';
-import {
-  constraintsAbout,
-  constraintWords,
-  documentEntry,
-  flowText,
-  isTree,
-  writtenValue,
-} from '@nyx/crm/editing';
 import { EXIT } from '../exit-code.ts';
 import { formatTable } from '../screens/table.ts';
 

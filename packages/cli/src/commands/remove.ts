@@ -3,10 +3,10 @@
 import type { CommandAnswer } from '@nyx/api/client';
 import { editDocument } from '@nyx/crm/configuration';
 import type { NodeStatus } from '@nyx/crm/contract';
+import { entriesIn, removal, unknownEntry } from '@nyx/crm/editing';
 import { NyxError } from '@nyx/foundation';
 import { waitOf } from '../change.ts';
 import type { Command, CommandContext, GivenOptions } from '../command.ts';
-import { entriesIn, removal, unknownEntry } from '@nyx/crm/editing';
 import { confirmPrompt, DRAFT_OPTIONS, submitDraft } from '../draft.ts';
 import { EXIT } from '../exit-code.ts';
 import { RESET_NODE_COMMAND } from '../node-files.ts';

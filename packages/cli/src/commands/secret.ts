@@ -22,7 +22,9 @@ export const secretAdd: Command = {
     context.result(stored);
     terminal.print(stored.changed ? `Stored the secret ${name}.` : `The secret ${name} is unchanged.`);
     for (const node of stored.missingOn)
-      terminal.note(`${printable(node)} did not receive the secret. Repeat this command when it is online and upgraded.`);
+      terminal.note(
+        `${printable(node)} did not receive the secret. Repeat this command when it is online and upgraded.`,
+      );
     return EXIT.done;
   },
 };

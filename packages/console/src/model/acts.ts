@@ -3,6 +3,7 @@
  * command.
  */
 import type { HealthProblem, PlannedCommand, StepAction, UserRole } from '@nyx/crm/contract';
+import { shellWord } from '@nyx/foundation/printable';
 
 /**
  * How disruptive an action is. `light`: easily undone. `moving`: clients notice it. `grave`: causes a lasting outage,
@@ -42,8 +43,6 @@ export interface Act {
 /** True if the API accepts the action from a user with this role. */
 export const isPermitted = ({ name }: Act, role: UserRole | undefined): boolean =>
   role === 'administrator' || (role === 'operator' && name !== 'fence' && name !== 'confirm-off');
-
-const shellWord = (text: string): string => (/^[\w.,:/=@-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
 
 /** Appends the reason, if there is one, to a `nyxctl` command line. */
 export const withReason = (command: string, reason: string): string =>

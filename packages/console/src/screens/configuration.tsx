@@ -3,20 +3,21 @@
  * configuration, and the actions that it would cause. Nothing changes until the draft is applied.
  */
 import type { CurrentConfiguration } from '@nyx/api/client';
-import type { ConfigurationPlan, ConfigurationRevision, RevisionWithDocument, StatusView } from '@nyx/crm/contract';
+import type { ConfigurationPlan, StatusView } from '@nyx/crm/contract';
 import { signal } from '@preact/signals';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { minuteMs } from '../live.ts';
-import { Card, CardRow } from '../parts/card.tsx';
+import { EntryLists } from '../forms/entry-lists.tsx';
+import { type AppliedChange, ApplyForm, ChangeResult, Pending, PlanView } from '../forms/review.tsx';
+import { Versions } from '../forms/versions.tsx';
+import { mayConfigure } from '../parts/edit-buttons.tsx';
 import { type Editor, openEditor } from '../parts/editor.ts';
-import { ApiError, get, post, send, session } from '../session.ts';
+import { ApiError, get, post, session } from '../session.ts';
+import { formTexts } from '../texts/forms.ts';
 import { texts } from '../texts/index.ts';
-import { moment } from '../texts/times.ts';
 
 /** The delay between the last keystroke and the validation of the draft. */
 const PAUSE_MS = 500;
 const ORIGIN = 'the console';
-const isAdministrator = (): boolean => session.value?.role === 'administrator';
 
 interface Draft {
   readonly text: string;
@@ -40,74 +41,6 @@ function keep(text: string, { document, version }: CurrentConfiguration): void {
 addEventListener('beforeunload', (event) => {
   if (ownDraft() !== null) event.preventDefault();
 });
-
-function Consequences({ plan }: { readonly plan: ConfigurationPlan }) {
-  const t = texts().configuration;
-  const { check, refusal, consequences } = plan;
-  const errors = check.problems.filter(({ severity }) => severity === 'error');
-  if (errors.length > 0) {
-    return (
-      <ul>
-        {check.problems.map(({ line, column, message, remedy }) => (
-          <li key={`${line}:${column} ${message}`} data-tone="bad">
-            {line}: {message} <span class="muted">{remedy}</span>
-          </li>
-        ))}
-      </ul>
-    );
-  }
-  if (refusal) {
-    return (
-      <p class="refusal">
-        {refusal.message} {refusal.remedy}
-      </p>
-    );
-  }
-  const { changes = [], blocked = [] } = consequences ?? {};
-  return changes.length + blocked.length === 0 ? (
-    <p>{t.nothing}</p>
-  ) : (
-    <ul>
-      {changes.map(({ sentence, interrupts }) => (
-        <li key={sentence} data-tone={interrupts ? 'warn' : undefined}>
-          {sentence}
-          {interrupts ? <b> ({t.interrupts})</b> : null}
-        </li>
-      ))}
-      {blocked.map(({ resource, sentence }) => (
-        <li key={resource} data-tone="bad">
-          {texts().ask.stays(resource, sentence)}
-        </li>
-      ))}
-    </ul>
-  );
-}
-
-function Versions({ current, take }: { readonly current: number; readonly take: (document: string) => void }) {
-  const t = texts().configuration;
-  const [editions, setEditions] = useState<readonly ConfigurationRevision[]>();
-  useEffect(() => {
-    get<readonly ConfigurationRevision[]>('configuration/versions').then(setEditions, () => {});
-  }, [current]);
-  return (
-    <Card title={t.versions} command="nyxctl config history" empty="">
-      {editions?.map(({ version, by, at, reason }) => (
-        <CardRow
-          key={version}
-          name={t.versionLine(version)}
-          detail={[moment(at, minuteMs.value), by, reason].filter((part) => part !== '').join(' · ')}
-        >
-          <button
-            type="button"
-            onClick={async () => take((await get<RevisionWithDocument>(`configuration/versions/${version}`)).document)}
-          >
-            {t.take}
-          </button>
-        </CardRow>
-      ))}
-    </Card>
-  );
-}
 
 /**
  * Returns the dry run of the draft after a pause in typing, and `null` until then. Repeats the dry run after every
@@ -149,51 +82,36 @@ interface FollowsProperties {
 /** Shows the actions that the draft would cause, and the buttons to apply or discard it. */
 function Follows({ draft, version, plan, revert }: FollowsProperties) {
   const t = texts().configuration;
-  const [refused, setRefused] = useState<ApiError | null>(null);
-  useEffect(() => setRefused(null), [draft?.text, version]);
-  const isChanged = draft !== null;
-  const usable = plan !== null && !(plan instanceof ApiError) && plan.check.valid && !plan.refusal ? plan : null;
-  const apply = async (): Promise<void> => {
-    if (!usable || !draft) return;
-    await send('PUT', 'configuration', { document: draft.text, origin: ORIGIN, base: usable.version }).catch(
-      (error) => {
-        if (error instanceof ApiError) setRefused(error);
-      },
-    );
-  };
-  const said = refused ?? (plan instanceof ApiError ? plan : null);
+  const [result, setResult] = useState<AppliedChange | null>(null);
+  useEffect(() => {
+    if (draft !== null) setResult(null);
+  }, [draft?.text]);
+  const ready = plan instanceof ApiError ? null : plan;
+  const preview = plan === null || plan instanceof ApiError ? <Pending error={plan} /> : <PlanView plan={plan} />;
   return (
     <section class="follows" aria-live="polite">
-      <h2>{t.consequences}</h2>
-      {isChanged ? null : <p class="muted">{t.noChange}</p>}
-      {isChanged && version !== undefined && draft.base !== version ? (
+      <h2>{formTexts().draft}</h2>
+      {result ? <ChangeResult result={result} /> : null}
+      {draft ? null : <p class="muted">{t.noChange}</p>}
+      {draft && version !== undefined && draft.base !== version ? (
         <p class="refusal">{t.overtaken(draft.base)}</p>
       ) : null}
-      {isChanged && plan === null && isAdministrator() ? <p class="muted">{texts().page.loading}</p> : null}
-      {said === null ? null : (
-        <p class="refusal">
-          {said.message} {said.remedy}
-        </p>
-      )}
-      {plan === null || plan instanceof ApiError ? null : <Consequences plan={plan} />}
-      {!isAdministrator() ? (
-        <p class="muted">{t.readOnly}</p>
-      ) : (
-        <div class="acts">
-          <button type="button" class="main" disabled={!isChanged || !usable} onClick={apply}>
-            {t.apply}
-          </button>
-          {isChanged ? (
+      {draft && mayConfigure() ? preview : null}
+      {mayConfigure() ? (
+        <ApplyForm
+          change={draft && ready?.consequences ? { document: draft.text, origin: ORIGIN, base: ready.version } : null}
+          command="nyxctl edit"
+          onApplied={setResult}
+        >
+          {draft ? (
             <button type="button" class="quiet" onClick={revert}>
               {t.revert}
             </button>
           ) : null}
-        </div>
+        </ApplyForm>
+      ) : (
+        <p class="muted">{t.readOnly}</p>
       )}
-      <p class="command">
-        {texts().ask.same}
-        <code>nyxctl edit</code>
-      </p>
     </section>
   );
 }
@@ -205,7 +123,7 @@ export function ConfigurationScreen({ status }: { readonly status: StatusView })
   const [current, setCurrent] = useState<CurrentConfiguration | null>(null);
   const draft = ownDraft();
   const { version, author } = status.configuration;
-  const plan = usePlan(isAdministrator() ? draft?.text : undefined, status);
+  const plan = usePlan(mayConfigure() ? draft?.text : undefined, status);
   useEffect(() => {
     get<CurrentConfiguration>('configuration').then(setCurrent, () => {});
   }, [version]);
@@ -226,6 +144,7 @@ export function ConfigurationScreen({ status }: { readonly status: StatusView })
         <h1>{t.title}</h1>
         <p class="muted">{t.current(version, author)}</p>
       </header>
+      {mayConfigure() ? <EntryLists version={version} /> : null}
       <div class="draft">
         <div>
           <div class="editor" ref={place} />
@@ -238,7 +157,13 @@ export function ConfigurationScreen({ status }: { readonly status: StatusView })
           revert={() => editor.current?.replace(current?.document ?? '')}
         />
       </div>
-      <Versions current={version} take={(document) => editor.current?.replace(document)} />
+      <Versions
+        current={version}
+        take={(document) => {
+          editor.current?.replace(document);
+          place.current?.scrollIntoView({ block: 'center' });
+        }}
+      />
     </>
   );
 }

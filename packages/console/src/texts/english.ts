@@ -237,9 +237,7 @@ export const english = {
   configuration: {
     title: 'Configuration',
     current: (version: number, by: string) => `Version ${version}, by ${by}`,
-    consequences: 'Expected effects',
     noChange: 'This is the current configuration.',
-    nothing: 'No running resources are affected.',
     apply: 'Apply',
     overtaken: (base: number) =>
       `This draft is based on version ${base}. Applying it would undo the changes made since then.`,

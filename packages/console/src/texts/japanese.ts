@@ -235,9 +235,7 @@ export const japanese: Wording = {
   configuration: {
     title: '設定',
     current: (version, by) => `バージョン ${version}（${by}）`,
-    consequences: '適用すると起きること',
     noChange: '現在有効な設定です。',
-    nothing: '稼働中のものには影響しません。',
     apply: '適用する',
     overtaken: (base) =>
       `この下書きはバージョン ${base} をもとにしています。その後の変更は含まれておらず、適用すると元に戻ります。`,

@@ -102,7 +102,8 @@ function change(root: unknown, edit: DocumentEdit): unknown {
   if (edit.type === 'move') descend(root, edit.to)[last] = old;
   if (edit.type === 'set') parent[last] = parse(edit.text);
   else if (edit.type === 'add') parent[last] = [...(Array.isArray(old) ? old : []), parse(edit.text)];
-  else if (edit.type === 'reorder') parent[last] = Object.fromEntries(edit.keys.map((key) => [key, (old as Data)[key]]));
+  else if (edit.type === 'reorder')
+    parent[last] = Object.fromEntries(edit.keys.map((key) => [key, (old as Data)[key]]));
   else if (Array.isArray(parent)) parent.splice(Number(last), 1);
   else delete parent[last];
   return root;

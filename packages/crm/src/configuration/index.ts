@@ -40,7 +40,14 @@ export { SCORE_INFINITY } from './cluster-configuration.ts';
 export type { ConfigurationError, ConfigurationErrorCode } from './configuration-error.ts';
 export { FENCING_GRACE_PERIOD_MS } from './defaults.ts';
 export { DocumentSchema, SETTINGS } from './document-schema.ts';
-export { type DocumentEdit, type DocumentPath, editDocument, flowYaml, readValue, scalarText } from './edit-document.ts';
+export {
+  type DocumentEdit,
+  type DocumentPath,
+  editDocument,
+  flowYaml,
+  readValue,
+  scalarText,
+} from './edit-document.ts';
 export { editorSchema } from './editor-schema.ts';
 export {
   managesSomething,

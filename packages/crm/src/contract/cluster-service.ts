@@ -10,8 +10,8 @@ import type {
 import type { ConfigurationCheck } from './configuration-check.ts';
 import type { ConfigurationRevision, RevisionWithDocument } from './configuration-history.ts';
 import type { CommandPlan, ConfigurationPlan } from './configuration-plan.ts';
-import type { WhatIfAnswer, WhyAnswer, WhyNotAnswer } from './explanation.ts';
 import type { ConfigurationEditor } from './entry-change.ts';
+import type { WhatIfAnswer, WhyAnswer, WhyNotAnswer } from './explanation.ts';
 import type { UserDirectory } from './grants.ts';
 import type { JoiningNode, JoinPreview, NodeFiles } from './joining.ts';
 import type { JournalEntry } from './journal.ts';

@@ -55,7 +55,9 @@ export type TestReport = Static<typeof TestReport>;
 
 export const StoredSecret = Type.Object({
   changed: Type.Boolean({ description: 'False if all nodes that answered already had the secret.' }),
-  missingOn: Type.Array(Type.String(), { description: 'The nodes that did not answer. Repeat the request when they are online.' }),
+  missingOn: Type.Array(Type.String(), {
+    description: 'The nodes that did not answer. Repeat the request when they are online.',
+  }),
 });
 export type StoredSecret = Static<typeof StoredSecret>;
 

@@ -16,13 +16,26 @@ export { ConfigurationCheck, ConfigurationProblem } from './configuration-check.
 export { ConfigurationRevision, RevisionWithDocument } from './configuration-history.ts';
 export { CommandPlan, ConfigurationPlan } from './configuration-plan.ts';
 export {
+  type ConfigurationEditor,
+  type ConstraintChange,
+  EditableEntries,
+  type EditableEntry,
+  type EntryChange,
+  EntryDifference,
+  EntryDraft,
+  EntryDraftRequest,
+  type FieldProblem,
+  type NamedEntryChange,
+} from './entry-change.ts';
+export {
   AgentManual,
   AlertRecipientSummary,
   type DeviceTest,
   type Equipment,
   InstalledAgents,
-  StoredSecret, TestReport } from './equipment.ts';
-export { type ConfigurationEditor, type ConstraintChange, EditableEntries, type EditableEntry, type EntryChange, EntryDifference, EntryDraft, EntryDraftRequest, type FieldProblem, type NamedEntryChange } from './entry-change.ts';
+  StoredSecret,
+  TestReport,
+} from './equipment.ts';
 export { type Doctor, Examination, HostFinding } from './examination.ts';
 export {
   BecauseSchema,

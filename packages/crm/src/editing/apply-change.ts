@@ -1,11 +1,31 @@
 /** Applies a change of one entry to the text of the configuration file, for both `nyxctl` and the console. */
 import { isDeepStrictEqual } from 'node:util';
 import { NyxError, t } from '@nyx/foundation';
-import { type DocumentEdit, type DocumentPath, editDocument, flowYaml, readConfiguration, readValue, scalarText, toDocument } from '../configuration/index.ts';
+import {
+  type DocumentEdit,
+  type DocumentPath,
+  editDocument,
+  flowYaml,
+  readConfiguration,
+  readValue,
+  scalarText,
+  toDocument,
+} from '../configuration/index.ts';
 import type { ConstraintChange, EntryChange, NamedEntryChange } from '../contract/entry-change.ts';
 import { roomFor } from '../joining/index.ts';
 import { constraintIndex, parseConstraint, valueText } from './constraint-syntax.ts';
-import { type DocumentEntry, defaultFenceAction, documentEntry, entriesIn, plainEntry, removal, roomForDevices, settingPath, unknownEntry, writtenValue } from './document-entries.ts';
+import {
+  type DocumentEntry,
+  defaultFenceAction,
+  documentEntry,
+  entriesIn,
+  plainEntry,
+  removal,
+  roomForDevices,
+  settingPath,
+  unknownEntry,
+  writtenValue,
+} from './document-entries.ts';
 import { membersPath, restructure, wantedGroup } from './resource-structure.ts';
 
 type Note = (text: string) => void;
@@ -42,7 +62,8 @@ function withSettings(document: string, entry: DocumentEntry, change: NamedEntry
     const path = settingPath(entry, key, when);
     // An empty monitor would be invalid, and any empty operation would still hide that of the template.
     const operation = operationAt(entry, path);
-    const isLast = operation?.length === path.length - 1 && Object.keys(writtenValue(text, operation) ?? {}).length === 1;
+    const isLast =
+      operation?.length === path.length - 1 && Object.keys(writtenValue(text, operation) ?? {}).length === 1;
     if (writtenValue(text, path) === undefined) note(`${key} is not set for ${id || noun} in the configuration.`);
     else text = editDocument(text, [{ type: 'remove', path: isLast ? operation : path }]);
   }
@@ -82,23 +103,30 @@ function withEntry(document: string, change: NamedEntryChange, note: Note): stri
   const inPlace = isDeepStrictEqual(existing.own, own) ? written(document, own, change, note) : null;
   if (inPlace !== null && isDeepStrictEqual(meaningOf(inPlace), meaningOf(document))) return document;
   if (!change.replace) {
-    throw new NyxError('NYX_CLI_ENTRY_EXISTS', t`The configuration already has an entry named ${id}, with other settings.`, {
-      remedy: `To replace the whole entry, add --replace. To change single settings: nyxctl ${noun} set ${id} KEY=VALUE`,
-    });
+    throw new NyxError(
+      'NYX_CLI_ENTRY_EXISTS',
+      t`The configuration already has an entry named ${id}, with other settings.`,
+      {
+        remedy: `To replace the whole entry, add --replace. To change single settings: nyxctl ${noun} set ${id} KEY=VALUE`,
+      },
+    );
   }
   // A resource that changes its group keeps its constraints, so only the last edit of its removal applies.
   return inPlace ?? written(editDocument(document, removal(document, noun, id).slice(-1)), own, change, note);
 }
 
 function constraintEdits(document: string, { add, remove }: ConstraintChange, note: Note): readonly DocumentEdit[] {
-  const [present = -1, old = -1] = [add, remove].map((text) => (text === undefined ? -1 : constraintIndex(document, text)));
+  const [present = -1, old = -1] = [add, remove].map((text) =>
+    text === undefined ? -1 : constraintIndex(document, text),
+  );
   const path = ['constraints', old];
   const unknown = t`Unknown constraint "${remove ?? ''}".`;
   if (add === undefined && old < 0) note(unknown);
   if (add === undefined || present >= 0) return old < 0 || old === present ? [] : [{ type: 'remove', path }];
   const wanted = parseConstraint(add);
   if (remove === undefined) return [{ type: 'add', path: ['constraints'], text: flowYaml(wanted) }];
-  if (old < 0) throw new NyxError('NYX_CLI_NOT_EDITED', unknown, { remedy: t`List the constraints: nyxctl constraint list` });
+  if (old < 0)
+    throw new NyxError('NYX_CLI_NOT_EDITED', unknown, { remedy: t`List the constraints: nyxctl constraint list` });
   const before = parseConstraint(remove);
   return Object.keys({ ...wanted, ...before })
     .filter((key) => !isDeepStrictEqual(before[key], wanted[key]))

@@ -5,7 +5,14 @@ import { formatConstraint, parseConstraint } from './constraint-syntax.ts';
 import { type Noun, plainEntry } from './document-entries.ts';
 
 /** Keys whose values may be sensitive: agent parameters, alert recipients, and webhook URLs, which grant access. */
-const SENSITIVE_KEYS: readonly string[] = ['parameters', 'parameters-on', 'primitive', 'group', 'webhook', 'recipients'];
+const SENSITIVE_KEYS: readonly string[] = [
+  'parameters',
+  'parameters-on',
+  'primitive',
+  'group',
+  'webhook',
+  'recipients',
+];
 
 const isSetting = (noun: Noun, key: string): boolean =>
   plainEntry(noun, []).settings?.includes(key.split('.', 1)[0] ?? '') ?? true;
@@ -17,7 +24,9 @@ function shortKey(noun: Noun, key: string): string {
 }
 
 function constraintArguments({ add, remove }: ConstraintChange): readonly string[] {
-  const [text = '', old] = [add, remove].flatMap((each) => (each === undefined ? [] : formatConstraint(parseConstraint(each))));
+  const [text = '', old] = [add, remove].flatMap((each) =>
+    each === undefined ? [] : formatConstraint(parseConstraint(each)),
+  );
   const words = /^\w[\w.-]*( \w[\w.-]*)*$/.test(text) ? text.split(' ') : [text];
   return [add === undefined ? 'remove' : 'add', ...words, ...(old === undefined ? [] : ['--replace', old])];
 }

@@ -2,6 +2,8 @@
  * Finds the entries of the configuration file, and their settings. For example, `port=80` for resource `web` sets
  * `resources.web.parameters.port`, or the equivalent path if `web` is in a group or clone.
  */
+
+import { NyxError, nearestWord } from '@nyx/foundation';
 import {
   type DocumentEdit,
   type DocumentPath,
@@ -10,7 +12,6 @@ import {
   readValue,
   SETTINGS,
 } from '../configuration/index.ts';
-import { NyxError, nearestWord } from '@nyx/foundation';
 
 type Tree = Readonly<Record<string, unknown>>;
 
@@ -111,7 +112,9 @@ export function settingPath(
   if (when !== null) return isParameter ? [...agent, 'parameters-on', when, key] : [...own, 'when', when, key];
   if (isParameter) return [...agent, 'parameters', key];
   const owner = ABOUT_AGENT.includes(first) ? agent : own;
-  return NAMED_VALUES.includes(first) && rest.length > 0 ? [...owner, first, rest.join('.')] : [...owner, first, ...rest];
+  return NAMED_VALUES.includes(first) && rest.length > 0
+    ? [...owner, first, rest.join('.')]
+    : [...owner, first, ...rest];
 }
 
 /** Returns all strings nested in a value. */
@@ -161,7 +164,11 @@ export function removal(document: string, noun: Noun, id: string): readonly Docu
   const isLast = own.length > 2 && members.length === 1;
   const names = own.length === 2 ? [id, ...members] : isLast ? [id, String(group)] : [id];
   const probes = names.filter((name) => name in below(root, 'clients'));
-  return [...withoutMention(root, names), ...probes.map((name) => ({ type: 'remove', path: ['clients', name] }) as const), { type: 'remove', path: isLast ? [section, group] : own }];
+  return [
+    ...withoutMention(root, names),
+    ...probes.map((name) => ({ type: 'remove', path: ['clients', name] }) as const),
+    { type: 'remove', path: isLast ? [section, group] : own },
+  ];
 }
 
 /** Returns the edit that clears `fencing: unfenced` or `fencing: {}`, so that the first fence device can be added. */
@@ -250,4 +257,3 @@ export const entryNames = (document: string, noun: 'fence' | 'alert'): readonly 
 /** Returns the tickets that the configuration's constraints refer to. */
 export const ticketNames = (document: string): readonly string[] =>
   constraintsIn(readValue(document)).flatMap((constraint) => (isTree(constraint) ? textsIn(constraint.ticket) : []));
-

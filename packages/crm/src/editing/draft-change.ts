@@ -1,7 +1,12 @@
 /** Turns the input of a form into a configuration, a command and a plan, or into problems at its fields. */
 import { hasSecret, isNyxError, REDACTED, t } from '@nyx/foundation';
 import { isMap, isSeq, LineCounter, type ParsedNode, parseDocument } from 'yaml';
-import { checkDocument, type DocumentPath, SECRETS_DIRECTORY, type ValidationEnvironment } from '../configuration/index.ts';
+import {
+  checkDocument,
+  type DocumentPath,
+  SECRETS_DIRECTORY,
+  type ValidationEnvironment,
+} from '../configuration/index.ts';
 import type { ConfigurationChange } from '../contract/commands.ts';
 import type { ConfigurationCheck, ConfigurationProblem } from '../contract/configuration-check.ts';
 import type { ConfigurationPlan } from '../contract/configuration-plan.ts';
@@ -40,7 +45,9 @@ function withSecrets(host: ValidationEnvironment, names: readonly string[]): Val
   const { files } = host;
   const paths = names.map((name) => `${SECRETS_DIRECTORY}/${name}`);
   const stored = { kind: 'file', sizeBytes: 1, mode: 0o600 } as const;
-  return files ? { ...host, files: { inspect: (path) => (paths.includes(path) ? stored : files.inspect(path)) } } : host;
+  return files
+    ? { ...host, files: { inspect: (path) => (paths.includes(path) ? stored : files.inspect(path)) } }
+    : host;
 }
 
 function pathAt(node: ParsedNode | null | undefined, offset: number): DocumentPath {
@@ -64,7 +71,12 @@ function atFields(document: string, change: EntryChange, problems: readonly Conf
   const own = entryPath(document, change);
   const fieldAt = (path: DocumentPath): string => {
     if (own?.every((step, index) => step === path[index]))
-      return path.slice(own.length).join('.').replace(/^primitive\./, '') || 'id';
+      return (
+        path
+          .slice(own.length)
+          .join('.')
+          .replace(/^primitive\./, '') || 'id'
+      );
     return path.length === 2 && path.every((step, index) => step === own?.[index]) ? 'group' : '';
   };
   return problems.map(({ severity, line, column, message, allowed, remedy }) => {

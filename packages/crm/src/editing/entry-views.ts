@@ -25,7 +25,9 @@ function entriesOf(root: unknown, mapping: object, outer: Settings = {}, group =
     const own: Record<string, unknown> = { ...written, ...below(written, 'primitive'), group: null, primitive: null };
     const settings = flattened(own);
     const template = below(below(root, 'templates'), settings.template ?? '');
-    const operations = Object.entries(below(template, 'operations')).filter(([name]) => !(name in below(own, 'operations')));
+    const operations = Object.entries(below(template, 'operations')).filter(
+      ([name]) => !(name in below(own, 'operations')),
+    );
     const inherited = { ...outer, ...flattened({ ...template, operations: Object.fromEntries(operations) }) };
     const members = entriesOf(root, below(written, 'group'), { ...outer, ...settings }, id);
     return [{ id, group, mode: cloneModeOf(Object.keys(own)), settings, inherited }, ...members];
@@ -40,7 +42,9 @@ export function editableEntries(document: string, version: number): EditableEntr
     version,
     resources: entriesOf(root, below(root, 'resources'), defaults),
     fenceDevices: entriesOf(root, below(root, 'fencing')),
-    constraints: constraintsIn(readValue(document)).filter(isTree).map((value) => ({ text: formatConstraint(value), value })),
+    constraints: constraintsIn(readValue(document))
+      .filter(isTree)
+      .map((value) => ({ text: formatConstraint(value), value })),
     defaults,
     secrets: [...secretsNamed(document)],
   };

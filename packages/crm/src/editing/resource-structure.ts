@@ -17,7 +17,8 @@ export const cloneModeOf = (keys: readonly string[]): Mode =>
 const groupAt = (own: DocumentPath): string => (own.length > 2 ? String(own[1]) : '');
 
 /** The mapping that holds the members of a group, or the top-level resources for an empty name. */
-export const membersPath = (group: string): DocumentPath => (group === '' ? ['resources'] : ['resources', group, 'group']);
+export const membersPath = (group: string): DocumentPath =>
+  group === '' ? ['resources'] : ['resources', group, 'group'];
 
 const misplaced = (field: string, message: string, remedy: string): NyxError =>
   new NyxError('NYX_CLI_NOT_EDITED', message, { remedy, data: { field } });
@@ -48,7 +49,10 @@ function withMode(document: string, id: string, mode: Mode): string {
   if (old === mode) return document;
   if (groupAt(own) !== '')
     throw misplaced('mode', t`${id} is a member of a group, so it cannot be cloned.`, t`Clone the whole group.`);
-  const [primitive, options] = [[...own, 'primitive'], [...own, old]];
+  const [primitive, options] = [
+    [...own, 'primitive'],
+    [...own, old],
+  ];
   if (mode === 'single') {
     const unwrap = [...moves(keysAt(document, primitive), primitive, own), dissolving(primitive)];
     return editDocument(document, [...(keys.includes('primitive') ? unwrap : []), dissolving(options)]);
@@ -57,7 +61,9 @@ function withMode(document: string, id: string, mode: Mode): string {
   const wrapped = keys.filter((key) => ABOUT_AGENT.includes(key));
   return editDocument(document, [
     { type: 'set', path: [...own, mode], text: '{}' },
-    ...(old === 'single' ? moves(wrapped, own, primitive) : [...moves(shared, options, [...own, mode]), dissolving(options)]),
+    ...(old === 'single'
+      ? moves(wrapped, own, primitive)
+      : [...moves(shared, options, [...own, mode]), dissolving(options)]),
   ]);
 }
 

@@ -4,23 +4,21 @@
  */
 
 import { join } from 'node:path';
-import { inEnglish, type MonotonicClock, NyxError, selectedLanguage, t, type WallClock } from '@nyx/foundation';
+import { inEnglish, type MonotonicClock, NyxError, t, type WallClock } from '@nyx/foundation';
 import type { RingClient } from '@nyx/membership/client';
 import type { ClusterModel, Schedule } from '@nyx/scheduler';
 import type { ProgramAnswer, ProgramCall } from '../agent-programs/program-call.ts';
 import type { ClusterConfiguration, KnownAgents } from '../configuration/index.ts';
-import type { CheckScope, ClusterService, ServiceCheck } from '../contract/cluster-service.ts';
+import type { ClusterService, ServiceCheck } from '../contract/cluster-service.ts';
 import type {
   ClusterCommand,
   CommandAcceptance,
   CommandOutcome,
-  ConfigurationChange,
   PlannedCommand,
   Requester,
 } from '../contract/commands.ts';
-import type { ConfigurationCheck } from '../contract/configuration-check.ts';
 import type { ConfigurationRevision, RevisionWithDocument } from '../contract/configuration-history.ts';
-import type { CommandPlan, ConfigurationPlan } from '../contract/configuration-plan.ts';
+import type { CommandPlan } from '../contract/configuration-plan.ts';
 import type { DeviceTest } from '../contract/equipment.ts';
 import type { WhatIfAnswer, WhyAnswer, WhyNotAnswer } from '../contract/explanation.ts';
 import type { JoiningNode, JournalEntry, NodeFiles, Recovery, RingOperations, StatusView } from '../contract/index.ts';
@@ -43,6 +41,7 @@ import { Alerts } from './alerts.ts';
 import { awaitOutcome } from './await-outcome.ts';
 import { ClusterUsers } from './cluster-users.ts';
 import { basisOf, cachedRedaction, revisionAt } from './configuration-history.ts';
+import { configurationQueries } from './configuration-queries.ts';
 import { DiskWriter } from './disk-writer.ts';
 import { cachingEnvironment } from './environment.ts';
 import { keepWarm } from './keep-warm.ts';
@@ -384,34 +383,19 @@ class Manager implements RunningManager {
     return revisionAt(this.#revisions(), version, this.configurationDocument().version);
   }
 
-  async checkConfiguration(
-    document: string,
-    origin: string,
-    caller: string,
-    scope?: CheckScope,
-  ): Promise<ConfigurationCheck> {
-    if (scope === 'document') return this.#queryWorker.ask(caller, 'check', () => [document, origin, null, scope]);
-    const language = selectedLanguage();
-    const agents = await this.#agentsNamed(document, caller);
-    const stored = basisOf(this.#revisions(), document);
-    return this.#queryWorker.ask(caller, 'check', () => [document, origin, agents, scope, stored], language);
-  }
-
-  async planConfiguration(change: ConfigurationChange, caller: string): Promise<ConfigurationPlan> {
-    const language = selectedLanguage();
-    const agents = await this.#agentsNamed(change.document, caller);
-    const stored = basisOf(this.#revisions(), change.document);
-    return this.#queryWorker.ask(caller, 'plan', () => [this.#core.dryRunBasis(), change, agents, stored], language);
-  }
+  readonly #queries = configurationQueries({
+    ask: (...query) => this.#queryWorker.ask(...query),
+    agentsOf: (names) => this.#options.agentsOf?.(names),
+    revisions: () => this.#revisions(),
+    version: () => this.configurationDocument().version,
+    basis: () => this.#core.dryRunBasis(),
+  });
+  readonly checkConfiguration = this.#queries.checkConfiguration;
+  readonly planConfiguration = this.#queries.planConfiguration;
+  readonly editor = this.#queries.editor;
 
   planCommand(command: PlannedCommand, caller: string): Promise<CommandPlan> {
     return this.#queryWorker.ask(caller, 'planCommand', () => [this.#core.dryRunBasis(), command, caller]);
-  }
-
-  async #agentsNamed(document: string, caller: string): Promise<KnownAgents | null> {
-    const { agentsOf } = this.#options;
-    if (!agentsOf) return null;
-    return agentsOf(await this.#queryWorker.ask(caller, 'agentsNamed', () => [document]));
   }
 
   simulate(request: SimulationRequest, caller: string): Promise<Simulation> {

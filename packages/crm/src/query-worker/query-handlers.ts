@@ -98,7 +98,9 @@ export const queryHandlers = (surroundings: Omit<ValidationEnvironment, 'agents'
     editableEntries,
     entryDifferences,
     draft: (basis: DryRunBasis, source: DraftSource, agents: KnownAgents | null) =>
-      draftEntryChange(source, { ...surroundings, ...(agents && { agents }) }, (change, result) => planOf(basis, change, result)),
+      draftEntryChange(source, { ...surroundings, ...(agents && { agents }) }, (change, result) =>
+        planOf(basis, change, result),
+      ),
     simulate(current: ClusterModel, request: SimulationRequest, basis: DryRunBasis) {
       const model = request.at === undefined ? current : { ...current, nowMs: Date.parse(request.at) };
       const simulation = simulate(model, request);

@@ -37,10 +37,12 @@ export async function shareSecrets(
   });
   async function ask(name: string, value: string, isDryRun: boolean) {
     const answers = await survey.ask({ name, value, isDryRun }, REPLY_LIMIT_MS);
-    if (answers.size === 0) throw new NyxError('NYX_CLUSTER_NOT_READY', t`No node confirmed that it stored the secret ${name}.`);
+    if (answers.size === 0)
+      throw new NyxError('NYX_CLUSTER_NOT_READY', t`No node confirmed that it stored the secret ${name}.`);
     for (const node of nodes()) {
       const error = printable(answers.get(node.id)?.error ?? '');
-      if (error) throw new NyxError('NYX_HOST_SECRET_NOT_STORED', t`${node.name} cannot store the secret ${name}: ${error}`);
+      if (error)
+        throw new NyxError('NYX_HOST_SECRET_NOT_STORED', t`${node.name} cannot store the secret ${name}: ${error}`);
     }
     return answers;
   }

@@ -1,0 +1,214 @@
+/** The last step of every configuration change: its plan, its reason, its command, and then its result. */
+import type { CommandAnswer } from '@nyx/api/client';
+import type {
+  ConfigurationChange,
+  ConfigurationPlan,
+  EntryDifference,
+  FieldProblem,
+  StoredSecret,
+} from '@nyx/crm/contract';
+import type { ComponentChildren } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import { withReason } from '../model/acts.ts';
+import { ApiError, get, put } from '../session.ts';
+import { formTexts } from '../texts/forms.ts';
+import { texts } from '../texts/index.ts';
+
+export const asApiError = (error: unknown): ApiError =>
+  error instanceof ApiError ? error : new ApiError(0, texts().page.failed);
+
+/** Returns the answer to `GET path`, or `null` while it loads. A change of `round` loads it again. */
+export function useLoaded<Answer>(path: string | null, round = 0): Answer | ApiError | null {
+  const [loaded, setLoaded] = useState<{ path: string; answer: Answer | ApiError } | null>(null);
+  useEffect(() => {
+    if (path === null) return;
+    const own = new AbortController();
+    void get<Answer>(path, own.signal)
+      .catch(asApiError)
+      .then((answer) => own.signal.aborted || setLoaded({ path, answer }));
+    return () => own.abort();
+  }, [path, round]);
+  return loaded?.path === path ? loaded.answer : null;
+}
+
+type Described = Pick<FieldProblem, 'message' | 'remedy'> & Partial<FieldProblem>;
+
+export const ProblemText = ({ problem: { severity, message, allowed, remedy } }: { readonly problem: Described }) => (
+  <p class="field-problem" role="alert" data-tone={severity === 'warning' ? 'warn' : 'bad'}>
+    <b>{message}</b>
+    {allowed ? <span>{formTexts().allowed(allowed)}</span> : null}
+    {remedy}
+  </p>
+);
+
+/** Stands in for data that is loading, or could not be loaded. */
+export const Pending = ({ error }: { readonly error: ApiError | null }) =>
+  error ? <ProblemText problem={error} /> : <p class="muted">{texts().page.loading}</p>;
+
+export function differenceText({ change, section, id, keys }: EntryDifference): string {
+  const t = formTexts();
+  const subject = id === '' ? section : `${t.sections[section] ?? section} ${id}`;
+  return t.differences[change](subject) + (keys.length > 0 ? ` (${keys.join(', ')})` : '');
+}
+
+/** Shows what a configuration would cause, or why it cannot be applied. */
+export function PlanView({ plan }: { readonly plan: ConfigurationPlan }) {
+  const t = texts();
+  const { check, refusal, consequences } = plan;
+  if (refusal) return <ProblemText problem={refusal} />;
+  if (consequences === null) {
+    const numbered = check.problems.map((each) => ({ ...each, message: formTexts().atLine(each.line, each.message) }));
+    return (
+      <>
+        {numbered.map((problem) => (
+          <ProblemText key={problem.rendered} problem={problem} />
+        ))}
+      </>
+    );
+  }
+  if (plan.changed === false) return <p>{t.configuration.noChange}</p>;
+  const { changes, blocked } = consequences;
+  return (
+    <section class="consequences">
+      <h3>{t.ask.follows}</h3>
+      {changes.length + blocked.length === 0 ? <p>{t.ask.nothingFollows}</p> : null}
+      <ul>
+        {changes.map(({ sentence, interrupts }) => (
+          <li key={sentence} data-tone={interrupts ? 'warn' : undefined}>
+            {sentence}
+            {interrupts ? <b> ({t.configuration.interrupts})</b> : null}
+          </li>
+        ))}
+        {blocked.map(({ resource, sentence }) => (
+          <li key={resource} data-tone="bad">
+            {t.ask.stays(resource, sentence)}
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+export interface AppliedChange extends CommandAnswer {
+  readonly missingSecrets: readonly (readonly [secret: string, node: string])[];
+}
+
+export function ChangeResult({
+  result: { changed, acceptance, outcome, missingSecrets },
+}: {
+  readonly result: AppliedChange;
+}) {
+  const t = formTexts().result;
+  const { moved = [], restarted = [], blocked = [], incidents = [] } = outcome ?? {};
+  const errors = [
+    ...blocked.filter(({ wasBefore }) => !wasBefore).map(({ resource, why }) => t.blocked(resource, why)),
+    ...incidents.map(({ message }) => message),
+    ...missingSecrets.map((each) => t.missingSecret(...each)),
+  ];
+  const effects = [
+    ...moved.map(({ resource, from, to, isPromotion }) =>
+      to === null
+        ? t[isPromotion ? 'demoted' : 'stopped'](resource, from ?? '')
+        : t[isPromotion ? 'promoted' : 'started'](resource, to),
+    ),
+    ...restarted.map(({ resource, on }) => t.restarted(resource, on)),
+    ...(outcome?.settled ? [] : [t.unsettled]),
+  ];
+  return (
+    <div class="consequences applied" role="status">
+      <b>{changed ? t.applied(acceptance.version) : t.unchanged}</b>
+      <p class="muted">{acceptance.summary}</p>
+      <ul>
+        {errors.map((text) => (
+          <li key={text} data-tone="bad">
+            {text}
+          </li>
+        ))}
+        {effects.map((text) => (
+          <li key={text}>{text}</li>
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+interface ApplyProperties {
+  /** `null` while there is nothing that could be applied. */
+  readonly change: ConfigurationChange | null;
+  readonly command: string;
+  /** The secrets to store first, by name. */
+  readonly secrets?: Readonly<Record<string, string>>;
+  readonly words?: string | undefined;
+  readonly onApplied: (result: AppliedChange) => void;
+  readonly onRefused?: () => void;
+  /** The button that leaves without applying. */
+  readonly children: ComponentChildren;
+}
+
+export function ApplyForm({ change, command, secrets = {}, words, onApplied, onRefused, children }: ApplyProperties) {
+  const t = texts();
+  const [reason, setReason] = useState('');
+  const [isWorking, setWorking] = useState(false);
+  const [error, setError] = useState<ApiError | null>(null);
+  useEffect(() => {
+    if (change) setError(null);
+  }, [change?.document]);
+  const apply = async (event: Event): Promise<void> => {
+    event.preventDefault();
+    if (change === null || isWorking) return;
+    setWorking(true);
+    setError(null);
+    try {
+      const missingSecrets: [string, string][] = [];
+      for (const [name, value] of Object.entries(secrets))
+        for (const node of (await put<StoredSecret>(`secrets/${name}`, { value })).missingOn)
+          missingSecrets.push([name, node]);
+      const query = new URLSearchParams({ wait: 'settled', timeout: '30s', reason: reason.trim() });
+      onApplied({ ...(await put<CommandAnswer>(`configuration?${query}`, change)), missingSecrets });
+      setReason('');
+    } catch (cause) {
+      const failure = asApiError(cause);
+      setError(failure.status === 0 ? new ApiError(0, failure.message, formTexts().result.unknown) : failure);
+      onRefused?.();
+    }
+    setWorking(false);
+  };
+  return (
+    <form class="apply" onSubmit={apply}>
+      <label>
+        {t.ask.reason}
+        <input value={reason} maxLength={1000} onInput={({ currentTarget }) => setReason(currentTarget.value)} />
+      </label>
+      {error ? <ProblemText problem={error} /> : null}
+      <footer>
+        {isWorking ? null : children}
+        <button type="submit" class="main" disabled={change === null || isWorking}>
+          {isWorking ? formTexts().applying : (words ?? t.configuration.apply)}
+        </button>
+      </footer>
+      {command === '' ? null : (
+        <p class="command">
+          {t.ask.same}
+          {Object.keys(secrets).map((name) => (
+            <code key={name}>nyxctl secret add {name}</code>
+          ))}
+          <code>{withReason(command, reason)}</code>
+        </p>
+      )}
+    </form>
+  );
+}
+
+/** Gives the keyboard focus to an element that replaces the focused one. */
+export const takeFocus = (element: HTMLElement | null): void => element?.focus();
+
+export const DialogResult = ({ result, close }: { readonly result: AppliedChange; readonly close: () => void }) => (
+  <>
+    <ChangeResult result={result} />
+    <footer>
+      <button type="button" class="main" ref={takeFocus} onClick={close}>
+        {texts().page.close}
+      </button>
+    </footer>
+  </>
+);

@@ -1,0 +1,126 @@
+/** The configuration history: who changed what and why, and the dialog that restores a version. */
+import type {
+  ConfigurationPlan,
+  ConfigurationRevision,
+  EntryDifference,
+  RevisionWithDocument,
+} from '@nyx/crm/contract';
+import { useEffect, useState } from 'preact/hooks';
+import { minuteMs } from '../live.ts';
+import { Card } from '../parts/card.tsx';
+import { mayConfigure } from '../parts/edit-buttons.tsx';
+import { Modal } from '../parts/modal.tsx';
+import { ApiError, get, post } from '../session.ts';
+import { formTexts } from '../texts/forms.ts';
+import { texts } from '../texts/index.ts';
+import { moment } from '../texts/times.ts';
+import {
+  type AppliedChange,
+  ApplyForm,
+  asApiError,
+  DialogResult,
+  differenceText,
+  Pending,
+  PlanView,
+  useLoaded,
+} from './review.tsx';
+
+const PAGE_LENGTH = 8;
+const DIFFERENCES_MAX = 6;
+
+const documentAt = async (version: number): Promise<string> =>
+  (await get<RevisionWithDocument>(`configuration/versions/${version}`)).document;
+
+function Restore({ version, close }: { readonly version: number; readonly close: () => void }) {
+  const origin = `nyxctl config restore ${version}`;
+  const [draft, setDraft] = useState<{ document: string; plan: ConfigurationPlan } | null>(null);
+  const [error, setError] = useState<ApiError | null>(null);
+  const [result, setResult] = useState<AppliedChange | null>(null);
+  useEffect(() => {
+    documentAt(version)
+      .then(async (document) => setDraft({ document, plan: await post('configuration/plan', { document, origin }) }))
+      .catch((cause) => setError(asApiError(cause)));
+  }, []);
+  if (result) return <DialogResult result={result} close={close} />;
+  const change = draft?.plan.changed ? { document: draft.document, origin, base: draft.plan.version } : null;
+  return (
+    <>
+      <p>{formTexts().restoreDetail}</p>
+      {draft ? <PlanView plan={draft.plan} /> : <Pending error={error} />}
+      <ApplyForm change={change} command={origin} words={formTexts().restore} onApplied={setResult}>
+        <button type="button" class="quiet" autofocus onClick={close}>
+          {texts().page.cancel}
+        </button>
+      </ApplyForm>
+    </>
+  );
+}
+
+/** Loads what each version changed, one after the other, because a client may queue only a few queries. */
+function useDifferences(versions: readonly number[]) {
+  const [known, setKnown] = useState<Readonly<Record<number, readonly EntryDifference[] | ApiError>>>({});
+  const next = versions.find((version) => !(version in known));
+  const loaded = useLoaded<EntryDifference[]>(next === undefined ? null : `configuration/versions/${next}/changes`);
+  useEffect(() => {
+    if (next !== undefined && loaded !== null) setKnown((old) => ({ ...old, [next]: loaded }));
+  }, [loaded]);
+  return known;
+}
+
+function summaryOf(differences: readonly EntryDifference[] | ApiError | undefined): readonly string[] {
+  const t = formTexts();
+  if (differences === undefined) return [];
+  if (differences instanceof ApiError) return [differences.message];
+  if (differences.length === 0) return [t.onlyLayout];
+  const more = differences.length - DIFFERENCES_MAX;
+  return [...differences.slice(0, DIFFERENCES_MAX).map(differenceText), ...(more > 0 ? [t.moreChanges(more)] : [])];
+}
+
+export function Versions({ current, take }: { readonly current: number; readonly take: (document: string) => void }) {
+  const t = { ...texts().configuration, ...formTexts() };
+  const loaded = useLoaded<ConfigurationRevision[]>('configuration/versions', current);
+  const all = Array.isArray(loaded) ? loaded : [];
+  const [length, setLength] = useState(PAGE_LENGTH);
+  const [restored, setRestored] = useState<number | null>(null);
+  const differences = useDifferences(all.slice(0, Math.min(length, all.length - 1)).map(({ version }) => version));
+  const rows = all.slice(0, length).map(({ version, by, at, reason }, index) => (
+    <li key={version} class="version">
+      <p class="subject">
+        <b>{[t.versionLine(version), reason].filter(Boolean).join(' · ')}</b>
+        <small>
+          {moment(at, minuteMs.value)} · {by}
+        </small>
+        {summaryOf(differences[version]).map((text) => (
+          <small key={text}>{text}</small>
+        ))}
+      </p>
+      <button type="button" class="quiet" onClick={() => documentAt(version).then(take)}>
+        {t.take}
+      </button>
+      {index > 0 && mayConfigure() ? (
+        <button type="button" onClick={() => setRestored(version)}>
+          {t.restore}…
+        </button>
+      ) : null}
+    </li>
+  ));
+  const older = (
+    <li key="older">
+      <button type="button" onClick={() => setLength(length + PAGE_LENGTH)}>
+        {t.older}
+      </button>
+    </li>
+  );
+  return (
+    <>
+      <Card title={t.versions} command="nyxctl config history" empty={loaded instanceof ApiError ? loaded.message : ''}>
+        {loaded === null ? undefined : [...rows, ...(all.length > length ? [older] : [])]}
+      </Card>
+      {restored === null ? null : (
+        <Modal title={t.restoreTitle(restored)} onClose={() => setRestored(null)}>
+          {(close) => <Restore version={restored} close={close} />}
+        </Modal>
+      )}
+    </>
+  );
+}

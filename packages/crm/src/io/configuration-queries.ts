@@ -1,0 +1,49 @@
+/** Checks, previews and edits configurations in the query worker, with this host's agents. */
+import { randomBytes } from 'node:crypto';
+import { selectedLanguage } from '@nyx/foundation';
+import type { KnownAgents } from '../configuration/index.ts';
+import type { ClusterService } from '../contract/cluster-service.ts';
+import type { DryRunBasis } from '../controller/dry-run.ts';
+import type { KeptDocument } from '../controller/state/document-revisions.ts';
+import type { QueryWorker } from '../query-worker/index.ts';
+import { basisOf, revisionAt } from './configuration-history.ts';
+
+interface QuerySources {
+  readonly ask: QueryWorker['ask'];
+  agentsOf(names: readonly string[]): Promise<KnownAgents> | undefined;
+  revisions(): readonly KeptDocument[];
+  version(): number;
+  basis(): DryRunBasis;
+}
+
+export function configurationQueries(
+  sources: QuerySources,
+): Pick<ClusterService, 'checkConfiguration' | 'planConfiguration' | 'editor'> {
+  const { ask, revisions, basis } = sources;
+  const at = (version: number) => revisionAt(revisions(), version, sources.version());
+  const agentsIn = async (document: string, caller: string, more: readonly string[] = []) =>
+    sources.agentsOf([...new Set([...(await ask(caller, 'agentsNamed', () => [document])), ...more])]) ?? null;
+  return {
+    async checkConfiguration(document, origin, caller, scope) {
+      if (scope === 'document') return ask(caller, 'check', () => [document, origin, null, scope]);
+      const [language, agents] = [selectedLanguage(), await agentsIn(document, caller)];
+      return ask(caller, 'check', () => [document, origin, agents, scope, basisOf(revisions(), document)], language);
+    },
+    async planConfiguration(change, caller) {
+      const [language, agents] = [selectedLanguage(), await agentsIn(change.document, caller)];
+      return ask(caller, 'plan', () => [basis(), change, agents, basisOf(revisions(), change.document)], language);
+    },
+    editor: {
+      entries: (caller) => ask(caller, 'editableEntries', () => [at(sources.version()).document, sources.version()]),
+      differences: (version, caller) =>
+        ask(caller, 'entryDifferences', () => [at(version - 1).document, at(version).document]),
+      async draft(request, caller) {
+        const { base, change } = request;
+        const source = { ...request, document: at(base).document, secretSuffix: randomBytes(3).toString('hex') };
+        const added = change.noun === 'constraint' ? undefined : (change.agent ?? change.set?.agent);
+        const [language, agents] = [selectedLanguage(), await agentsIn(source.document, caller, added ? [added] : [])];
+        return ask(caller, 'draft', () => [basis(), source, agents], language);
+      },
+    },
+  };
+}
