@@ -50,6 +50,7 @@ export const NAMES: readonly string[] = [
   'nyxctl recover --confirm',
   'nyxctl remove',
   'nyxctl replicate',
+  'nyxctl secret add',
   'nyxctl stop',
   'nyxctl why',
   'nyxctl witness add',

@@ -227,7 +227,7 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
     // Make the configuration invalid in the editor. The console must show a validation error and refuse to apply it.
     await page.keyboard.press('End');
     await page.keyboard.insertText(' nonsense');
-    await page.locator('.follows li[data-tone="bad"]').first().waitFor();
+    await page.locator('.follows [role="alert"]').first().waitFor();
     expect(await apply.isDisabled()).toBe(true);
     await page.getByRole('button', { name: 'Discard changes' }).click();
     await text.focus();
@@ -235,12 +235,19 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
     // Insert the text in one step. A pause between keystrokes would make the console preview a partial draft and
     // briefly enable the Apply button.
     await page.keyboard.insertText('\n# looked at in the browser');
+    await page.getByLabel('Reason').fill('a note');
     await apply.and(page.locator(':enabled')).click();
     await expect.poll(version, { timeout: DEADLINE_MS }).not.toBe(before);
     await page.getByText('This is the current configuration.').waitFor();
     const changed = await version();
-    await page.getByRole('button', { name: 'Load into editor' }).last().click();
-    await apply.and(page.locator(':enabled')).click();
+    await page.getByText('Applied as version').waitFor();
+    await page.locator('.version', { hasText: 'a note' }).getByText('Only comments').waitFor();
+    await page.getByRole('button', { name: 'Restore' }).last().click();
+    const dialog = page.getByRole('dialog');
+    await dialog.getByLabel('Reason').fill('not needed');
+    await dialog.getByRole('button', { name: 'Restore' }).click();
+    await dialog.getByText('Applied as version').waitFor();
+    await page.locator('.version', { hasText: 'not needed' }).waitFor();
     await expect.poll(version, { timeout: DEADLINE_MS }).not.toBe(changed);
   });
 

@@ -116,7 +116,12 @@ export function testOperatorLimits(cluster: () => ClusterSession): void {
     for (const path of ['status', 'events']) await read(`GET /api/v1/${path}`, 'text/event-stream');
     const [, redacted = ''] = (await read('GET /api/v1/configuration', 'application/yaml')).split('\r\n\r\n');
     expect((await apply(redacted)).stdout).toContain('NYX_CONFIG_REDACTED');
-    expect(await call('POST /api/v1/configuration/plan')).toContain('NYX_API_FORBIDDEN');
+    for (const route of [
+      'POST /api/v1/configuration/plan',
+      'POST /api/v1/configuration/draft',
+      'PUT /api/v1/secrets/:name',
+    ])
+      expect(await call(route)).toContain('NYX_API_FORBIDDEN');
     for (const route of routesOf('operator')) await read(route);
     await apply(before);
     expect((await root.configuration()).document).not.toContain(CANARY);

@@ -22,6 +22,8 @@ const LINES =
   maintenance on web beta; maintenance on; maintenance off
   resource add db ocf:heartbeat:Dummy password=hunter2-secret --group store; resource list; resource show db
   resource set db stickiness=200; resource unset db stickiness; defaults set stickiness=7; defaults unset stickiness
+  resource add log ocf:heartbeat:Dummy --before db; resource set log --after db; resource set log --no-group --clone
+  resource set log --no-clone; resource remove log
   stop db; constraint add ticket site allows db; constraint list; ticket grant site; ticket standby site; ticket activate site
   resource add db ocf:heartbeat:Dummy --replace; ticket revoke site; constraint remove ticket site allows db; resource remove db
   fence add spare fence_lab targets=[beta]; fence set spare timeout=90s; fence unset spare timeout; fence list
@@ -45,6 +47,7 @@ const NEEDS_MORE = [
   'leave',
   'announce-restart',
   'key rotate',
+  'secret add bmc',
   'reload',
   'votes expect 3',
   'adopt',

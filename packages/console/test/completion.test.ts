@@ -7,6 +7,9 @@ const parameter = (name: string, ...values: string[]) => ({
   name,
   values,
   description: '',
+  longDescription: '',
+  type: 'string' as const,
+  isSecret: false,
   required: false,
   defaultValue: null,
 });
@@ -15,6 +18,7 @@ const SOURCES: OfferSources = {
   agents: async () => ({ resourceAgents: ['ocf:heartbeat:nginx'], fenceAgents: ['fence_ipmilan'] }),
   manualOf: async (agent) => ({
     agent,
+    actions: [],
     description: '',
     parameters:
       agent === 'fence_ipmilan' ? [parameter('ip'), parameter('method', 'onoff', 'cycle')] : [parameter('httpd')],

@@ -2,7 +2,7 @@
  * Finds the settings of a systemd unit that defeat cluster management: its state does not follow the service, or the
  * host can start it without the cluster. The properties are documented in org.freedesktop.systemd1(5).
  */
-import { t } from '@nyx/foundation';
+import { shellWord, t } from '@nyx/foundation';
 
 export interface UnitHazard {
   readonly code: 'NYX_CONFIG_UNIT_STATE_MEANINGLESS' | 'NYX_CONFIG_STARTED_OUTSIDE_CLUSTER';

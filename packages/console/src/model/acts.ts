@@ -46,7 +46,7 @@ export const isPermitted = ({ name }: Act, role: UserRole | undefined): boolean 
 
 /** Appends the reason, if there is one, to a `nyxctl` command line. */
 export const withReason = (command: string, reason: string): string =>
-  reason.trim() === '' ? command : `${command} --reason=${shellWord(reason.trim())}`;
+  reason.trim() === '' ? command : `${command} --message=${shellWord(reason.trim())}`;
 
 const at = (collection: 'nodes' | 'resources', name: string, verb: string): string =>
   `${collection}/${encodeURIComponent(name)}/${verb}`;

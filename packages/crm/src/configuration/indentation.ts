@@ -67,9 +67,11 @@ export const indentationHints = (text: string, root: ParsedNode) => (path: Path)
   const open = found.others.filter(({ node }) =>
     isMap(node) ? !node.flow && !node.has(key) : isScalar(node) && node.value === null,
   );
+  const accepts = ({ schemas }: Level): boolean =>
+    schemas.flatMap(entrySchemas).some((schema) => resembles(found.entry.node, schema));
   const home =
     open.find(({ schemas }) => schemas.some((schema) => declares(schema, key))) ??
-    open.find(({ schemas }) => schemas.flatMap(entrySchemas).some((schema) => resembles(found.entry.node, schema)));
+    (accepts(found.parent) ? undefined : open.find(accepts));
   if (!home?.node) return null;
   // An empty value is on the line of its key.
   const [start] = home.node.range;

@@ -136,6 +136,7 @@ function reportNoVariant(schemas: readonly SchemaNode[], path: Path, reading: Sh
         : t`${nameOf(path)} needs the key ${keys.join(', ')} to define its type`,
     allowed: joinedWithOr(keys),
     remedy: t`Add ${joinedWithOr(keys)}.`,
+    ...reading.misindented?.(path),
   });
   return undefined;
 }

@@ -33,9 +33,14 @@ type Note = (text: string) => void;
 export const isSecretReference = (value: string): boolean => /^\{\s*["']?secret\b/.test(value);
 
 /** An agent parameter is text even if it starts with a bracket, as `[::1]:80` does. */
-function assignment(path: DocumentPath, value: string): DocumentEdit {
+function assignment(key: string, path: DocumentPath, value: string): DocumentEdit {
   const isText = (path.at(-2) === 'parameters' || path.at(-3) === 'parameters-on') && !isSecretReference(value);
-  return { type: 'set', path, text: isText ? scalarText(value) : valueText(value) };
+  const text = isText ? scalarText(value) : valueText(value);
+  if (readValue(text) !== undefined) return { type: 'set', path, text };
+  throw new NyxError('NYX_CLI_NOT_EDITED', t`The value of ${key} is not valid YAML.`, {
+    remedy: t`Close all brackets and quotes, and separate entries with commas.`,
+    data: { field: key },
+  });
 }
 
 /** Returns the path of the operation that a setting belongs to, or `null` for any other setting. */
@@ -56,7 +61,7 @@ function withSettings(document: string, entry: DocumentEntry, change: NamedEntry
   let text = document;
   for (const [key, value] of Object.entries(set)) {
     const path = settingPath(entry, key, when);
-    text = editDocument(text, [...templateCopy(text, entry, path), assignment(path, value)]);
+    text = editDocument(text, [...templateCopy(text, entry, path), assignment(key, path, value)]);
   }
   for (const key of new Set(unset)) {
     const path = settingPath(entry, key, when);
