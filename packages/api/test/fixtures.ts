@@ -74,7 +74,7 @@ export const localApi = (service: ScriptedCluster, volumes: readonly ReplicatedV
     registry,
     // The directory cannot exist, so these tests leave no files behind.
     audit: new AuditTrail({ directory: '/dev/null/audit', node: 'nyx-primary', log: silentLog, ...systemPorts }),
-    outages: () => [...service.eventsAfter(0)],
+    history: () => service.history([]),
     ...credentialStores(service),
     log: silentLog,
     ...systemPorts,

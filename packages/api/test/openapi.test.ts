@@ -122,6 +122,8 @@ const GOOD: readonly (InjectOptions & { method: 'GET' | 'POST' | 'PUT' | 'DELETE
   { method: 'GET', url: '/api/v1/agents/ocf:heartbeat:IPaddr2' },
   { method: 'GET', url: '/api/v1/attributes' },
   { method: 'GET', url: '/api/v1/outages' },
+  { method: 'GET', url: '/api/v1/incidents' },
+  { method: 'GET', url: '/api/v1/incidents/1' },
   { method: 'GET', url: '/api/v1/alerts' },
   { method: 'POST', url: '/api/v1/alerts/chat/test' },
   { method: 'POST', url: '/api/v1/fence-devices/power/test' },

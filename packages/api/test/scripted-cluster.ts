@@ -38,6 +38,7 @@ import { NyxError } from '@nyx/foundation';
 import { simulate, whatIf, why, whyNot } from '@nyx/scheduler';
 import { accessAfter, isAccessCommand } from '../../crm/src/controller/replica/users.ts';
 import { emptyState } from '../../crm/src/controller/state/cluster-state.ts';
+import { clusterHistory } from '../../crm/src/history/cluster-history.ts';
 import { ClusterUsers } from '../../crm/src/io/cluster-users.ts';
 import { monitoringOf } from './monitoring.ts';
 import { nothingPending } from './recoveries.ts';
@@ -141,6 +142,9 @@ export class ScriptedCluster implements ClusterService, Doctor {
   eventsAfter(seq: number): readonly JournalEntry[] {
     return this.#journal.filter((entry) => entry.seq > seq && entry.seq >= this.oldest);
   }
+
+  readonly history: ClusterService['history'] = (saved) =>
+    clusterHistory({ state: { ...this.#state, journal: [...this.eventsAfter(0)] }, configuration: null }, saved);
 
   oldestEvent(): number {
     return this.oldest;

@@ -34,8 +34,8 @@ export const COMMANDS: readonly TableSection[] = [
       {
         words: 'outages',
         kind: 'query',
-        summary: 'Show the events of past outages',
-        load: async () => (await import('./commands/events.ts')).outagesCommand,
+        summary: 'List the outages, or show one in detail',
+        load: async () => (await import('./commands/outages.ts')).outagesCommand,
       },
       {
         words: 'audit',

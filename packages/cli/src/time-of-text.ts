@@ -3,23 +3,30 @@ import { parseDurationMs } from '@nyx/foundation';
 import type { GivenOptions } from './command.ts';
 import { UsageError } from './usage-error.ts';
 
-/** Returns milliseconds since the Unix epoch, or `null`. Times are in UTC, and a time without a date means today. */
-export function timeOfText(text: string): number | null {
-  const [, day = new Date().toISOString().slice(0, 10), time] =
-    /^(?:(\d{4}-\d\d-\d\d)[ T])?(\d\d:\d\d(?::\d\d(?:\.\d+)?)?)Z?$/.exec(text) ?? [];
-  const epochMs = Date.parse(`${day}T${time}Z`);
-  return Number.isNaN(epochMs) ? null : epochMs;
+/** The time zone in which a command prints times. A time without a zone is read in the same one. */
+type Zone = 'UTC' | 'local';
+
+const TIME = /^(\d{4}-\d\d-\d\d)?(?:(?:^|[ T])(\d\d:\d\d(?::\d\d(?:\.\d+)?)?)(Z|[+-]\d\d:\d\d)?)?$/;
+
+/** Returns milliseconds since the Unix epoch, or NaN. A time without a date means today, and a date alone its start. */
+function timeOfText(text: string, zone: Zone, nowMs: number): number {
+  const [matched, date, time = '00:00', offset = zone === 'UTC' ? 'Z' : ''] = TIME.exec(text) ?? [];
+  const shiftMs = offset === 'Z' ? 0 : new Date(nowMs).getTimezoneOffset() * 60_000;
+  const day = date ?? new Date(nowMs - shiftMs).toISOString().slice(0, 10);
+  // `Date.parse` reads February 30 as a day in March.
+  const exists = new Date(day).getUTCDate() === Number(day.slice(8));
+  return matched && exists ? Date.parse(`${day}T${time}${offset}`) : Number.NaN;
 }
 
-/** Parses an option that is a time or a duration ago. Returns `null` if it was not given. */
-export function timeOption(options: GivenOptions, name: string): number | null {
+/** Parses an option that is a time or a duration before `nowMs`. Returns `null` if it was not given. */
+export function timeOption(options: GivenOptions, name: string, zone: Zone = 'UTC', nowMs = Date.now()): number | null {
   const text = options.value(name);
   if (text === null) return null;
   const agoMs = parseDurationMs(text);
-  const epochMs = agoMs === null ? timeOfText(text) : Date.now() - agoMs;
-  if (epochMs !== null) return Math.max(0, epochMs);
+  const epochMs = agoMs === null ? timeOfText(text, zone, nowMs) : nowMs - agoMs;
+  if (!Number.isNaN(epochMs)) return Math.max(0, epochMs);
   throw new UsageError(
     `Invalid value for --${name}: ${text}.`,
-    'Use a duration (2h), or a time in UTC (03:00, "2026-12-24 03:00").',
+    `Use a duration (2h), or ${zone === 'UTC' ? 'a time in UTC' : 'a local time'} (03:00, "2026-12-24 03:00").`,
   );
 }

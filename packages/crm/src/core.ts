@@ -31,6 +31,7 @@ export { fencingOperations, isFencingRequested, pendingFencing } from './control
 export { mayTakeOver, unmanagedBy } from './controller/state/overrides.ts';
 export { ticketChanges } from './controller/state/tickets.ts';
 export type { WitnessAnswer, WitnessWork } from './controller/witness/work.ts';
+export { clusterHistory } from './history/cluster-history.ts';
 export { decodeMessage, encodeManagerMessage } from './io/codec.ts';
 export { cachingEnvironment } from './io/environment.ts';
 export { MANAGER_GROUP } from './io/ring-session.ts';

@@ -34,6 +34,8 @@ export const ROUTE_TABLE: Readonly<Record<string, Access>> = {
   'GET /api/v1/resources/:id/why': 'viewer',
   'GET /api/v1/resources/:id/why-not': 'viewer',
   'GET /api/v1/events': 'viewer',
+  'GET /api/v1/incidents': 'viewer',
+  'GET /api/v1/incidents/:id': 'viewer',
   'GET /api/v1/outages': 'viewer',
   'GET /api/v1/recovery': 'viewer',
   'GET /api/v1/configuration': 'viewer',

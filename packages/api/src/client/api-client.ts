@@ -10,8 +10,12 @@ import type {
   ConfigurationCheck,
   ConfigurationPlan,
   ConfigurationRevision,
+  EventFilter,
   Examination,
   ExpectedVotesReport,
+  Incident,
+  IncidentDetail,
+  IncidentQuery,
   InstalledAgents,
   JoiningNode,
   JoinPreview,
@@ -78,12 +82,15 @@ export interface ApiClient {
   followStatus(signal?: AbortSignal): AsyncIterable<StatusView>;
   nodes(): Promise<NodeStatus[]>;
   resources(): Promise<ResourceStatus[]>;
-  events(after: number): Promise<EventList>;
+  events(after: number, filter?: EventFilter): Promise<EventList>;
+  incidents(query: Omit<IncidentQuery, 'limit'>): Promise<Incident[]>;
+  /** Returns the incident that contains the event `seq`. */
+  incident(seq: number): Promise<IncidentDetail>;
   /**
    * Yields the event log entries after `after`, then each new one, until `signal` aborts. Throws if the connection
    * ends.
    */
-  followEvents(after: number, signal?: AbortSignal): AsyncIterable<FollowedEvent>;
+  followEvents(after: number, signal?: AbortSignal, filter?: EventFilter): AsyncIterable<FollowedEvent>;
   configuration(): Promise<CurrentConfiguration>;
   checkConfiguration(document: string, origin: string): Promise<ConfigurationCheck>;
   /** Simulates a scenario without changing anything. */
@@ -362,9 +369,11 @@ export function createApiClient(endpoint: Endpoint, reason = ''): ApiClient {
     },
     nodes: () => ask('/api/v1/nodes'),
     resources: () => ask('/api/v1/resources'),
-    events: (after) => ask('/api/v1/events', { query: { after: String(after), format: 'json' } }),
-    async *followEvents(after, signal) {
-      for await (const message of follow('/api/v1/events', { after: String(after) }, signal)) {
+    incidents: (query) => ask('/api/v1/incidents', { query }),
+    incident: (seq) => ask(`/api/v1/incidents/${seq}`),
+    events: (after, filter) => ask('/api/v1/events', { query: { ...filter, after: String(after), format: 'json' } }),
+    async *followEvents(after, signal, filter) {
+      for await (const message of follow('/api/v1/events', { ...filter, after: String(after) }, signal)) {
         const value = JSON.parse(message.data) as unknown;
         if (message.event === 'missed') yield { type: 'missed', oldest: (value as { oldest: number }).oldest };
         else yield { type: 'entry', entry: value as JournalEntry };

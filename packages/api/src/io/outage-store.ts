@@ -1,56 +1,50 @@
-/**
- * Stores the timelines of outages in a file on this node, for longer than the event log keeps them. `server/outages.ts`
- * decides which ones to keep.
- */
-import { type ClusterQueries, JournalEntry } from '@nyx/crm/contract';
+/** Stores the events of outages in a file on this node, for longer than the event log keeps them. */
+import { isDeepStrictEqual } from 'node:util';
+import { type ClusterHistory, type ClusterQueries, JournalEntry } from '@nyx/crm/contract';
 import type { Log } from '@nyx/foundation';
 import { Type } from 'typebox';
-import { entriesOfOutages, OUTAGES_MAX, outagesToKeep } from '../server/outages.ts';
 import { openListFile } from './list-file.ts';
 
 export interface OutageStore {
-  entries(): JournalEntry[];
+  /** Returns the current history, including the stored outages. */
+  history(): ClusterHistory;
   /** Stops following the event log, and resolves once pending writes have finished. */
   close(): Promise<void>;
 }
 
+const OUTAGES_MAX = 40;
 const FORM = { key: 'outages', entry: Type.Array(JournalEntry), entriesMax: OUTAGES_MAX };
 
 /**
- * Opens the outage store. Never rejects: if the file is unusable, the store contains only the outages in the event log.
+ * Opens the outage store. Never rejects: if the file is unusable, the history contains only the event log.
  */
 export async function openOutageStore(
   path: string,
-  service: Pick<ClusterQueries, 'eventsAfter' | 'onEvent'>,
+  service: Pick<ClusterQueries, 'history' | 'onEvent'>,
   log: Log,
 ): Promise<OutageStore> {
   const warn = (error: unknown): undefined =>
     void log.log('warn', 'Cannot store the outage history', { reason: String(error) });
   const file = await openListFile(path, FORM).catch(warn);
-  const wanted = () => outagesToKeep(file?.entries() ?? [], service.eventsAfter(0));
-  let written: Promise<void> | undefined;
+  const history = (): ClusterHistory => service.history(file?.entries() ?? []);
+  let written: Promise<void> = Promise.resolve();
   let isQueued = false;
-  const keep = (): void => {
-    if (isQueued) return;
+  const write = async (): Promise<void> => {
+    isQueued = false;
+    const wanted = history().outagesToSave(OUTAGES_MAX);
+    if (!isDeepStrictEqual(wanted, file?.entries())) await file?.change(() => wanted);
+  };
+  const save = (): void => {
+    if (!isQueued) written = written.then(write).catch(warn);
     isQueued = true;
-    written = file
-      ?.change(() => {
-        isQueued = false;
-        return wanted();
-      })
-      .catch(warn);
   };
-  const keepWhatIsNew = (): void => {
-    if (wanted().some((timeline) => !file?.entries().includes(timeline))) keep();
-  };
-  keepWhatIsNew();
+  save();
   const stop = service.onEvent(({ kind }) => {
-    if (kind === 'service-back') keep();
-    // A rejoining node has just received the event log entries that it missed, so check them for outages to store.
-    if (kind === 'node-joined') keepWhatIsNew();
+    // A rejoining node has just received the events that it missed.
+    if (kind === 'service-down' || kind === 'service-back' || kind === 'node-joined') save();
   });
   return {
-    entries: () => entriesOfOutages(wanted()),
+    history,
     async close() {
       stop();
       await written;

@@ -124,7 +124,7 @@ export async function startApi(options: StartApiOptions): Promise<StartedApi> {
     ...options,
     audit,
     askAuditTrails: await options.shareAuditTrail?.((query) => audit.read(query)),
-    outages: outages.entries,
+    history: outages.history,
     tokens: new Tokens({ ...options, sessions, legacy }),
     invitations: new Invitations(options),
     sessions,

@@ -1,17 +1,20 @@
 /** `GET events`: the event log, as a resumable stream or as a list. */
-import type { ClusterService } from '@nyx/crm/contract';
+import { type ClusterService, EventFilter, type JournalEntry } from '@nyx/crm/contract';
 import { NyxError, t } from '@nyx/foundation';
 import type { FastifyRequest } from 'fastify';
 import { Type } from 'typebox';
 import type { EventList } from '../schemas.ts';
+import { checkEventFilter } from '../server/event-filter.ts';
 import { acceptsJsonAlone, eventText, streamEvents } from '../server/event-stream.ts';
 import { forReader } from '../server/language.ts';
 import type { RoutePlugin } from '../server/route-options.ts';
 
-function listAfter(service: ClusterService, after: number): EventList {
+type Matcher = (entry: JournalEntry) => boolean;
+
+function listAfter(service: ClusterService, after: number, matches: Matcher): EventList {
   const events = service.eventsAfter(after);
   const oldest = events.length === 0 && service.status().lastEvent === 0 ? 0 : service.oldestEvent();
-  return { oldest, missed: after > 0 && after + 1 < oldest, events };
+  return { oldest, missed: after > 0 && after + 1 < oldest, events: events.filter(matches) };
 }
 
 /**
@@ -31,20 +34,22 @@ const PAGE = 100;
  * Returns a function that yields the next page of events after `after`, or null if there are none. A `missed` event
  * comes first if some have already been dropped from the log.
  */
-export function pagesAfter(service: ClusterService, after: number): () => string | null {
+export function pagesAfter(service: ClusterService, after: number, filter: EventFilter = {}): () => string | null {
   let last = after;
   return () => {
     // Return early if there are no new events. Every open stream calls this often, even in an idle cluster.
-    if (service.eventsAfter(last).length === 0) return null;
-    const { oldest, missed, events } = listAfter(service, last);
+    const newest = service.eventsAfter(last).at(-1);
+    if (!newest) return null;
+    // The matcher is made for each page, because the members of a group can change.
+    const { oldest, missed, events } = listAfter(service, last, service.history([]).matcher(filter));
     const page = events.slice(0, PAGE);
-    last = page.at(-1)?.seq ?? last;
+    last = (page[PAGE - 1] ?? newest).seq;
     const texts = page.map((entry) => eventText({ id: entry.seq, data: entry }));
-    return [...(missed ? [eventText({ event: 'missed', data: { oldest } })] : []), ...texts].join('');
+    return [...(missed ? [eventText({ event: 'missed', data: { oldest } })] : []), ...texts].join('') || null;
   };
 }
 
-export const eventRoutes: RoutePlugin = async (app, { service, streams }) => {
+export const eventRoutes: RoutePlugin = async (app, { service, streams, history }) => {
   app.get(
     '/events',
     {
@@ -54,7 +59,7 @@ export const eventRoutes: RoutePlugin = async (app, { service, streams }) => {
         description:
           'Streams server-sent events: the stored events after `after`, then each new one. The id of an event is its seq; send ' +
           '`Last-Event-ID` to resume. An event named `missed` comes first if some events are no longer stored. ' +
-          'With `format=json` or `Accept: application/json`, returns a list instead.',
+          'With `format=json` or `Accept: application/json`, returns a list instead. The filters apply to both.',
         tags: ['events'],
         querystring: Type.Object(
           {
@@ -65,6 +70,7 @@ export const eventRoutes: RoutePlugin = async (app, { service, streams }) => {
                   'Return only events with a sequence number (`seq`) above this value. The default, 0, returns all stored events.',
               }),
             ),
+            ...EventFilter.properties,
             format: Type.Optional(Type.Union([Type.Literal('json'), Type.Literal('stream')])),
           },
           { additionalProperties: false },
@@ -73,28 +79,14 @@ export const eventRoutes: RoutePlugin = async (app, { service, streams }) => {
       },
     },
     async (request, reply) => {
+      checkEventFilter(history(), request.query);
       const after = request.query.after ?? 0;
       const wantsList =
         request.query.format === 'json' || (request.query.format === undefined && acceptsJsonAlone(request));
-      if (wantsList) return forReader(request, () => listAfter(service, after));
-      const next = pagesAfter(service, resumeAfter(request, after));
+      if (wantsList) return forReader(request, () => listAfter(service, after, history().matcher(request.query)));
+      const next = pagesAfter(service, resumeAfter(request, after), request.query);
       streamEvents(reply, streams, next, (wake) => service.onEvent(wake));
       return reply;
     },
-  );
-};
-
-export const outageRoutes: RoutePlugin = async (app, { outages }) => {
-  app.get(
-    '/outages',
-    {
-      schema: {
-        operationId: 'listOutages',
-        summary: 'List the events of past outages, including those already dropped from the event log',
-        tags: ['events'],
-        response: { 200: Type.Array(Type.Ref('JournalEntry')) },
-      },
-    },
-    async () => outages(),
   );
 };

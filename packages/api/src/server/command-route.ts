@@ -72,7 +72,8 @@ export async function executeCommand(
   return { changed: !isUnchanged, acceptance: accepted, outcome };
 }
 
-function refuseUnknown(
+/** Throws unless `name` is one of the `known` names, and suggests the nearest one. */
+export function refuseUnknown(
   code: 'NYX_API_UNKNOWN_NODE' | 'NYX_API_UNKNOWN_RESOURCE',
   name: string,
   known: readonly string[],

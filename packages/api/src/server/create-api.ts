@@ -17,10 +17,11 @@ import { configurationRoutes } from '../routes/configuration-routes.ts';
 import { doctorRoutes } from '../routes/doctor-routes.ts';
 import { entryRoutes } from '../routes/entry-routes.ts';
 import { agentRoutes, secretRoutes, testRoutes } from '../routes/equipment-routes.ts';
-import { eventRoutes, outageRoutes } from '../routes/event-routes.ts';
+import { eventRoutes } from '../routes/event-routes.ts';
 import { explanationRoutes } from '../routes/explanation-routes.ts';
 import { failoverTestRoutes } from '../routes/failover-test-routes.ts';
 import { healthRoutes } from '../routes/health-routes.ts';
+import { incidentRoutes } from '../routes/incident-routes.ts';
 import { joiningRoutes } from '../routes/joining-routes.ts';
 import { localNodeRoutes } from '../routes/local-node-routes.ts';
 import { logRoutes } from '../routes/log-routes.ts';
@@ -134,7 +135,7 @@ const ROUTE_PLUGINS = [
   agentRoutes,
   testRoutes,
   attributeRoutes,
-  outageRoutes,
+  incidentRoutes,
   failoverTestRoutes,
   maintenanceRoutes,
   resourceRoutes,

@@ -2,10 +2,10 @@ import type { ServerResponse } from 'node:http';
 import type { FastifyPluginAsyncTypebox } from '@fastify/type-provider-typebox';
 import type {
   AuditQuery,
+  ClusterHistory,
   ClusterService,
   Doctor,
   Equipment,
-  JournalEntry,
   NodeAuditRecords,
   Registry,
   ReplicatedVolume,
@@ -35,8 +35,8 @@ export interface RouteOptions {
   readonly askResourceLogs?: (question: ResourceLogQuestion) => Promise<ReadonlyMap<number, ResourceLogPart>>;
   readonly doctor: Doctor;
   readonly equipment: Equipment;
-  /** Returns the event log entries about outages, including those that the event log has already discarded. */
-  readonly outages: () => JournalEntry[];
+  /** Returns the current history, including the outages that the event log has already discarded. */
+  readonly history: () => ClusterHistory;
   /** Returns the current state of this host's replicated volumes. Never rejects. */
   readonly volumes: () => Promise<readonly ReplicatedVolume[]>;
   /** Returns the registry of this node's ring process. Rejects with `NYX_RING_UNREACHABLE`. */

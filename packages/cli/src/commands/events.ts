@@ -1,46 +1,31 @@
-/** `events` and `outages`: print the event log with each event's cause, either once or continuously. */
+/** `events`: prints the event log with each event's cause, either once or continuously. */
 import { setTimeout as delay } from 'node:timers/promises';
-import type { JournalEntry } from '@nyx/crm/contract';
-import { isNyxError, parseDurationMs, printable } from '@nyx/foundation';
-import type { Command, CommandContext, GivenOptions } from '../command.ts';
+import type { EventFilter, JournalEntry } from '@nyx/crm/contract';
+import { isNyxError, printable } from '@nyx/foundation';
+import type { Command, CommandContext } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
+import { HISTORY_OPTIONS, historyFilter } from '../history-options.ts';
 import { eventLines } from '../screens/event-lines.ts';
-import { timeOfText } from '../time-of-text.ts';
-import { UsageError } from '../usage-error.ts';
+import { localDate } from '../screens/text.ts';
 
 const LAST_SHOWN = 20;
 const RETRY_MS = 1000;
 
-/** Where the output starts: after an event number, a duration ago, or at a point in time. */
-type Since = { readonly seq: number } | { readonly agoMs: number } | { readonly epochMs: number };
+/** The longest delay that a timer supports. */
+const TIMER_MAX_MS = 2 ** 31 - 1;
 
-const NO_TIME =
-  'Use an event number (first column), 0 for all events, a duration (10min), or a time (03:00, "2026-12-24 03:00").';
+type Printer = (entry: JournalEntry) => void;
 
-/** Parses `--since`. Times are in UTC, like the timestamps of events. A time without a date means today. */
-function sinceOption(options: GivenOptions): Since | null {
-  const text = options.value('since');
-  if (text === null) return null;
-  if (/^\d{1,15}$/.test(text)) return { seq: Number(text) };
-  const agoMs = parseDurationMs(text);
-  if (agoMs !== null) return { agoMs };
-  const epochMs = timeOfText(text);
-  if (epochMs === null) throw new UsageError(`Invalid value for --since: ${text}.`, NO_TIME);
-  return { epochMs };
-}
-
-/** Returns the number of the last event before `since`. */
-async function eventBefore(context: CommandContext, since: Since, now: string): Promise<number> {
-  if ('seq' in since) return since.seq;
-  const fromMs = 'agoMs' in since ? Date.parse(now) - since.agoMs : since.epochMs;
-  const { events: kept } = await context.api().events(0);
-  return kept.findLast(({ at }) => Date.parse(at) < fromMs)?.seq ?? 0;
-}
-
-function show(context: CommandContext, asJson: boolean, entry: JournalEntry): void {
+/** The lines have only the time of day, so the date is printed wherever it changes, starting from that of `now`. */
+function printer(context: CommandContext, asJson: boolean, now: string): Printer {
   const { terminal } = context;
-  if (asJson) context.emit(entry);
-  else for (const line of eventLines(entry, terminal)) terminal.print(line);
+  let day = localDate(now);
+  return (entry) => {
+    if (asJson) return context.emit(entry);
+    if (localDate(entry.at) !== day) terminal.print(terminal.styles.dim(localDate(entry.at)));
+    day = localDate(entry.at);
+    for (const line of eventLines(entry, terminal)) terminal.print(line);
+  };
 }
 
 const printMissed = (context: CommandContext, oldest: number): void =>
@@ -50,15 +35,15 @@ const printMissed = (context: CommandContext, oldest: number): void =>
  * Prints the events after number `after` as they arrive. If the connection is lost, reconnects and resumes after the
  * last event received.
  */
-async function follow(context: CommandContext, asJson: boolean, after: number): Promise<ExitCode> {
+async function follow(context: CommandContext, show: Printer, after: number, filter: EventFilter): Promise<ExitCode> {
   let last = after;
   while (!context.signal.aborted) {
     try {
-      for await (const event of context.api().followEvents(last, context.signal)) {
+      for await (const event of context.api().followEvents(last, context.signal, filter)) {
         if (event.type === 'missed') printMissed(context, event.oldest);
         else {
           last = event.entry.seq;
-          show(context, asJson, event.entry);
+          show(event.entry);
         }
       }
     } catch (error) {
@@ -76,56 +61,46 @@ export const events: Command = {
   argumentCount: [0, 0],
   options: {
     follow: { help: 'Keep printing new events until Ctrl-C' },
-    since: { value: 'WHEN', help: 'Show events since this event number, time or duration ago; 0 shows all events' },
+    ...HISTORY_OPTIONS,
+    since: {
+      value: 'WHEN',
+      help: 'Start after this event number, or at this local time or duration ago; 0 shows all events',
+    },
   },
   details: [
-    `Without --since, shows the last ${LAST_SHOWN} events. An arrow followed by a number refers to the event that caused this one.`,
+    `Without --since, shows the last ${LAST_SHOWN} matching events. An arrow followed by a number refers to the event that caused this one.`,
   ],
   examples: [
     'nyxctl events --follow',
     'nyxctl events --since 10min',
+    'nyxctl events --resource nyx-service --since 2h --until 1h',
     'nyxctl events --since 0 --json | jq \'select(.kind == "failover")\'',
   ],
   async run(context, _given, options) {
     const asJson = options.has('json');
-    const since = sinceOption(options);
-    const { lastEvent, at, manager } = await context.api().status();
-    const after = since === null ? Math.max(0, lastEvent - LAST_SHOWN) : await eventBefore(context, since, at);
-    if (options.has('follow')) return follow(context, asJson, after);
-    const { events: entries, missed, oldest } = await context.api().events(after);
+    const { at, manager } = await context.api().status();
+    const since = options.value('since');
+    const isNumber = /^\d{1,15}$/.test(since ?? '');
+    const after = isNumber ? Number(since) : 0;
+    const filter = historyFilter(options, at, isNumber ? ['until'] : ['since', 'until']);
+    const { events: found, missed, oldest } = await context.api().events(after, filter);
+    const entries = since === null ? found.slice(-LAST_SHOWN) : found;
     if (missed) printMissed(context, oldest);
-    for (const entry of entries) show(context, asJson, entry);
+    const show = printer(context, asJson, at);
+    for (const entry of entries) show(entry);
+    const leftMs = filter.until ? Date.parse(filter.until) - Date.parse(at) : Number.POSITIVE_INFINITY;
+    if (options.has('follow') && leftMs > 0) {
+      const signal = AbortSignal.any([context.signal, ...(leftMs > TIMER_MAX_MS ? [] : [AbortSignal.timeout(leftMs)])]);
+      return follow({ ...context, signal }, show, entries.at(-1)?.seq ?? after, filter);
+    }
+    if (entries.length === 0 && !asJson) context.terminal.note('No matching events.');
     if (manager.state === 'joining' || manager.state === 'refused') {
       context.terminal.note(
         `This node is not a cluster member now, so its event log lacks newer events. Current state: ${printable(manager.reason)}`,
       );
     }
-    if (since === null && after > 0 && !asJson) {
-      context.terminal.note(context.terminal.noteStyles.dim('For older events: nyxctl events --since 0'));
-    }
-    return EXIT.done;
-  },
-};
-
-export const outagesCommand: Command = {
-  summary: 'Show the events of past outages',
-  argumentsUsage: '',
-  argumentCount: [0, 0],
-  options: {},
-  details: [
-    'Each node keeps the events of up to 40 outages, even after they have been discarded from the event log. When there are more, it ' +
-      'drops outages older than two weeks first, and then the shortest ones.',
-  ],
-  examples: [],
-  async run(context, _given, options) {
-    const entries = await context.api().outages();
-    if (entries.length === 0)
-      context.terminal.note('This node has no record of past outages. For the current state: nyxctl status');
-    const asJson = options.has('json');
-    for (const [index, entry] of entries.entries()) {
-      const day = entry.at.slice(0, 10);
-      if (!asJson && !entries[index - 1]?.at.startsWith(day)) context.terminal.print(day);
-      show(context, asJson, entry);
+    if (entries.length < found.length && !asJson) {
+      context.terminal.note(context.terminal.noteStyles.dim('For older events, add: --since 0'));
     }
     return EXIT.done;
   },

@@ -13,6 +13,7 @@ import type { CommandPlan, ConfigurationPlan } from './configuration-plan.ts';
 import type { ConfigurationEditor } from './entry-change.ts';
 import type { WhatIfAnswer, WhyAnswer, WhyNotAnswer } from './explanation.ts';
 import type { UserDirectory } from './grants.ts';
+import type { ClusterHistory } from './history.ts';
 import type { JoiningNode, JoinPreview, NodeFiles } from './joining.ts';
 import type { JournalEntry } from './journal.ts';
 import type { MonitoringView } from './monitoring-view.ts';
@@ -48,6 +49,8 @@ export interface ClusterQueries {
   eventsAfter(seq: number): readonly JournalEntry[];
   /** Returns the seq of the oldest stored event. A reader that needs older events has missed them. */
   oldestEvent(): number;
+  /** Returns the current history, extended by the `saved` outages that have left the event log. */
+  history(saved: readonly (readonly JournalEntry[])[]): ClusterHistory;
   onEvent(listener: (entry: JournalEntry) => void): () => void;
   /** Returns the current configuration as YAML, with its version and digest. */
   configurationDocument(): { readonly version: number; readonly digest: string; readonly document: string };

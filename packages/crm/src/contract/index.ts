@@ -48,6 +48,16 @@ export {
   WhyNotAnswerSchema,
 } from './explanation.ts';
 export { type StoredInvitation, type StoredToken, TokenName } from './grants.ts';
+export {
+  type ClusterHistory,
+  EventFilter,
+  Incident,
+  IncidentDetail,
+  type IncidentOutage,
+  type IncidentPhase,
+  IncidentQuery,
+  type IncidentStep,
+} from './history.ts';
 export { JoiningNode, JoinPreview, NodeFiles } from './joining.ts';
 export { JournalEntry, JournalKind } from './journal.ts';
 export type { MonitoredLocation, MonitoredNode, MonitoringView } from './monitoring-view.ts';

@@ -68,7 +68,8 @@ export const JournalEntry = Type.Object(
     seq: Type.Integer({ minimum: 1, description: 'The position of the event in the order that all members agree on.' }),
     at: Type.String({
       format: 'date-time',
-      description: 'When the event was observed, by the clock of the node that logged it.',
+      description:
+        'When the event was observed, by the clock of the node that logged it. A recovery is logged once it has lasted, so its time can be before that of earlier events.',
     }),
     by: Type.String({ description: 'The node that logged the event.' }),
     kind: JournalKind,

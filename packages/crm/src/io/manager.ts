@@ -28,6 +28,8 @@ import type { Effects, InputBody } from '../controller/effects.ts';
 import { ManagerCore } from '../controller/manager-core.ts';
 import { nameOfId } from '../controller/replica/names.ts';
 import { documentRevisions, type KeptDocument } from '../controller/state/document-revisions.ts';
+import { entriesAfter } from '../controller/state/journal.ts';
+import { clusterHistory } from '../history/cluster-history.ts';
 import type { AlertPort, ClientPort, NetworkEvidencePort, ReplicationPort } from '../ports.ts';
 import { QueryWorker, rejectIfInvalid } from '../query-worker/index.ts';
 import { renderEntry } from '../reporting/catalog.ts';
@@ -351,9 +353,10 @@ class Manager implements RunningManager {
   }
 
   eventsAfter(seq: number): readonly JournalEntry[] {
-    const { journal } = this.#core.state;
-    return journal.slice(journal.findLastIndex((entry) => entry.seq <= seq) + 1).map(renderEntry);
+    return entriesAfter(this.#core.state, seq).map(renderEntry);
   }
+
+  readonly history: ClusterService['history'] = (saved) => clusterHistory(this.#core, saved);
 
   oldestEvent(): number {
     const { journal, lastSeq } = this.#core.state;

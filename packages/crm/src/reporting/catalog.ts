@@ -63,8 +63,14 @@ export function renderEvent({ code, parameters }: CodedEvent): string {
   return `${code} ${JSON.stringify(parameters)}`;
 }
 
-export const messageOf = (entry: StoredEntry): string =>
-  'message' in entry ? translated(entry.message) : renderEvent(entry);
+export const messageOf = (entry: StoredEntry): string => ('code' in entry ? renderEvent(entry) : translated(entry.message));
+
+/** Returns the entry with the time at which it happened, if it was logged later. */
+export const withActualTime = (entry: StoredEntry): StoredEntry =>
+  typeof entry.data.happenedAt === 'string' ? { ...entry, at: entry.data.happenedAt } : entry;
 
 /** Returns the entry as clients see it, with its text. */
-export const renderEntry = (entry: StoredEntry): JournalEntry => ({ ...entry, message: messageOf(entry) });
+export const renderEntry = (entry: StoredEntry): JournalEntry => ({
+  ...withActualTime(entry),
+  message: messageOf(entry),
+});

@@ -1,6 +1,7 @@
 /** The events that operators are alerted to by default: whether the services run, and whether they could fail over. */
 import { listed, t } from '@nyx/foundation';
 import { type Static, Type } from 'typebox';
+import type { OutagePeriod } from '../controller/state/incidents.ts';
 import { Phrase, renderPhrase } from './phrases.ts';
 import { describeUnavailable, type UnavailableNode } from './resource-phrases.ts';
 import { type EventOf, event, type Names } from './template.ts';
@@ -114,8 +115,11 @@ function describeReturn(services: Names, nodes: Names, wasDown: boolean): string
 /** An alert may be read on a phone, so it gives only the first reasons. */
 const REASONS_MAX = 2;
 
+/** `periods` has the cause and the times for each service. Release 0.1.0 does not log it. */
+type OfServices = { services: Names; periods?: readonly OutagePeriod[] };
+
 export const SERVICE_EVENTS = {
-  'service-down': event<{ services: Names; isCertain: boolean; causes: readonly OutageCause[] }>(
+  'service-down': event<OfServices & { isCertain: boolean; causes: readonly OutageCause[] }>(
     'service-down',
     ({ services, isCertain, causes }) => {
       const names = listed(services);
@@ -123,7 +127,7 @@ export const SERVICE_EVENTS = {
       return `${isCertain ? certain : t`${names} may be down.`} ${describeCauses(causes, services.length)}`.trim();
     },
   ),
-  'service-back': event<{ services: Names; nodes: Names; downtimeMs: number | null; isEstimated: boolean }>(
+  'service-back': event<OfServices & { nodes: Names; downtimeMs: number | null; isEstimated: boolean }>(
     'service-back',
     ({ services, nodes, downtimeMs, isEstimated }) =>
       `${describeReturn(services, nodes, downtimeMs !== 0)} ${describeDowntime(downtimeMs, isEstimated)}`,

@@ -1,6 +1,7 @@
 /** Builds the events about services and redundancy. Their texts are in `reporting/service-events.ts`. */
 import type { RecordedGap } from '../../reporting/service-events.ts';
-import type { ServiceIncident, Subject } from '../state/incidents.ts';
+import { outagePeriodOf, type ServiceIncident, type Subject } from '../state/incidents.ts';
+import { isoTime } from '../state/journal.ts';
 import type { IncidentUpdate } from './alert-messages.ts';
 import type { ServiceHealth } from './services.ts';
 
@@ -8,6 +9,11 @@ type Entry = IncidentUpdate['entries'][number];
 
 const subjectsOf = (incidents: readonly ServiceIncident[]): readonly string[] =>
   incidents.flatMap(({ subject }) => subject ?? []);
+
+/** A recovery is logged only after it has lasted for a while. Clients show it at this time instead. */
+export const recoveryTime = (incidents: readonly ServiceIncident[]): Entry['data'] => ({
+  happenedAt: isoTime(Math.max(...incidents.map(({ endedMs, notedMs }) => endedMs ?? notedMs))),
+});
 
 export function downEntry(
   incidents: readonly ServiceIncident[],
@@ -21,9 +27,10 @@ export function downEntry(
   const isSure = absences.some(({ isUncertain }) => !isUncertain);
   const all = absences.flatMap(({ cause }) => cause ?? []);
   const causes = [...new Map(all.map((cause) => [JSON.stringify(cause), cause])).values()];
+  const periods = incidents.map((incident) => outagePeriodOf(incident));
   const node = incidents[0]?.node ?? null;
   return {
-    event: { code: 'service-down', parameters: { services: names, isCertain: isSure, causes } },
+    event: { code: 'service-down', parameters: { services: names, isCertain: isSure, causes, periods } },
     node,
     resource: names[0] ?? null,
     cause: incidents[0]?.causeSeq ?? null,
@@ -31,10 +38,7 @@ export function downEntry(
   };
 }
 
-/**
- * `measured` returns how long clients got no response. Without a measurement, the downtime is estimated as the time
- * from when the service was last known to be up until it was seen up again.
- */
+/** `measured` returns how long clients got no response, or `null` if that was not measured. */
 export function backEntry(
   incidents: readonly ServiceIncident[],
   healthBySubject: ReadonlyMap<Subject, ServiceHealth>,
@@ -47,22 +51,27 @@ export function backEntry(
       return health?.is === 'up' ? (health.node ?? []) : [];
     }),
   );
-  const isEstimated = incidents.some((incident) => measured(incident) === null);
-  const times = incidents.flatMap((incident) => {
-    const { lastHealthyMs, endedMs } = incident;
-    return measured(incident) ?? (lastHealthyMs === null || endedMs === null ? [] : [endedMs - lastHealthyMs]);
-  });
+  const periods = incidents.map((incident) => outagePeriodOf(incident, measured(incident)));
+  const isEstimated = periods.some((period) => period.isEstimated);
+  const times = periods.flatMap(({ downtimeMs }) => downtimeMs ?? []);
   const awayMs = times.length < incidents.length ? null : Math.max(0, ...times);
   const [to = null] = nodes;
   return {
     event: {
       code: 'service-back',
-      parameters: { services: names, nodes: [...nodes], downtimeMs: awayMs, isEstimated },
+      parameters: { services: names, nodes: [...nodes], downtimeMs: awayMs, isEstimated, periods },
     },
     node: to,
     resource: names[0] ?? null,
     cause: incidents[0]?.causeSeq ?? null,
-    data: { services: names.join(', '), awayMs, estimated: isEstimated, from: incidents[0]?.node ?? null, to },
+    data: {
+      services: names.join(', '),
+      awayMs,
+      estimated: isEstimated,
+      from: incidents[0]?.node ?? null,
+      to,
+      ...recoveryTime(incidents),
+    },
   };
 }
 
@@ -77,10 +86,10 @@ export function redundancyLostEntry(gaps: readonly RecordedGap[]): Entry {
   };
 }
 
-export const redundancyBackEntry = (): Entry => ({
+export const redundancyBackEntry = (incident: ServiceIncident): Entry => ({
   event: { code: 'redundancy-back', parameters: {} },
   node: null,
   resource: null,
   cause: null,
-  data: {},
+  data: recoveryTime([incident]),
 });

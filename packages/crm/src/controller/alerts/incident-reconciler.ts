@@ -139,7 +139,7 @@ export class IncidentReconciler {
         backEntry(recoveriesToReport.filter(isOfService), healthBySubject, (each) => this.#measuredDowntime(each)),
       );
     if (outagesToReport.some(({ subject }) => subject === null)) entries.push(redundancyLostEntry(takeoverGaps ?? []));
-    if (recoveriesToReport.some(({ subject }) => subject === null)) entries.push(redundancyBackEntry());
+    entries.push(...recoveriesToReport.filter(({ subject }) => subject === null).map(redundancyBackEntry));
     entries.push(...witnessEntries(view, review));
     this.#isInTransit = true;
     effects.send.push({

@@ -2,6 +2,7 @@
 import { type ConfiguredState, onlineNames } from '../state/cluster-state.ts';
 import { type ServiceIncident, WITNESS_SUBJECT } from '../state/incidents.ts';
 import type { IncidentUpdate } from './alert-messages.ts';
+import { recoveryTime } from './incident-events.ts';
 import type { IncidentReview } from './incidents.ts';
 import { type WitnessReadiness, withoutWitness, witnessReadiness } from './readiness.ts';
 import { OUTAGE, type ServiceHealth } from './services.ts';
@@ -27,8 +28,9 @@ export function witnessEntries(view: ConfiguredState, review: IncidentReview): I
   const { arbitration } = view.state;
   const isOfWitness = ({ subject }: ServiceIncident): boolean => subject === WITNESS_SUBJECT;
   const about = { node: null, resource: null, cause: null, data: {} };
-  if (review.recoveriesToReport.some(isOfWitness))
-    return [{ ...about, event: { code: 'witness-back', parameters: {} } }];
+  const ended = review.recoveriesToReport.filter(isOfWitness);
+  if (ended.length > 0)
+    return [{ ...about, data: recoveryTime(ended), event: { code: 'witness-back', parameters: {} } }];
   if (!arbitration || !review.outagesToReport.some(isOfWitness)) return [];
   const parameters = { reason: witnessReadiness(view, arbitration).reason, consequence: withoutWitness(arbitration) };
   return [{ ...about, event: { code: 'witness-lost', parameters } }];

@@ -43,6 +43,31 @@ export const ServiceIncident = ReadonlyFields({
 });
 export type ServiceIncident = Static<typeof ServiceIncident>;
 
+/** The outage of one service, as `service-down` and `service-back` record it. Times are wall-clock times. */
+export interface OutagePeriod {
+  readonly service: string;
+  readonly causeSeq: number | null;
+  readonly startMs: number;
+  /** `null` while it lasts. */
+  readonly endMs: number | null;
+  /** `null` if it is unknown, and while it lasts. */
+  readonly downtimeMs: number | null;
+  readonly isEstimated: boolean;
+}
+
+/**
+ * `measuredMs` is how long clients got no response. Without it, the downtime is estimated as the time from when the
+ * service was last known to be up until it was seen up again.
+ */
+export function outagePeriodOf(incident: ServiceIncident, measuredMs: number | null = null): OutagePeriod {
+  const { subject, causeSeq, lastHealthyMs, notedMs, endedMs: endMs } = incident;
+  const downtimeMs =
+    measuredMs ?? (lastHealthyMs === null || endMs === null ? null : Math.max(0, endMs - lastHealthyMs));
+  const startMs =
+    measuredMs === null || endMs === null ? (lastHealthyMs ?? notedMs) : Math.min(notedMs, endMs - measuredMs);
+  return { service: subject ?? '', causeSeq, startMs, endMs, downtimeMs, isEstimated: measuredMs === null };
+}
+
 /** An event log entry for which an alert still has to be delivered. */
 export const PendingAlert = ReadonlyFields({
   /** The id of the alert in the configuration. */

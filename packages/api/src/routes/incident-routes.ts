@@ -1,0 +1,64 @@
+/** `GET incidents` and `GET outages`: the event log and the saved outages, grouped from cause to recovery. */
+import { Incident, IncidentDetail, IncidentQuery } from '@nyx/crm/contract';
+import { NyxError, t } from '@nyx/foundation';
+import { Type } from 'typebox';
+import { checkEventFilter } from '../server/event-filter.ts';
+import { forReader } from '../server/language.ts';
+import type { RoutePlugin } from '../server/route-options.ts';
+
+export const incidentRoutes: RoutePlugin = async (app, { history }) => {
+  app.get(
+    '/incidents',
+    {
+      schema: {
+        operationId: 'listIncidents',
+        summary: 'List the incidents, newest first',
+        description: 'An incident is a fault or a change, together with all events up to the recovery.',
+        tags: ['events'],
+        querystring: IncidentQuery,
+        response: { 200: Type.Array(Incident) },
+      },
+    },
+    async (request) => {
+      checkEventFilter(history(), request.query);
+      return forReader(request, () => history().incidents(request.query));
+    },
+  );
+  app.get(
+    '/incidents/:id',
+    {
+      schema: {
+        operationId: 'getIncident',
+        summary: 'Get an incident with its timeline and events',
+        tags: ['events'],
+        params: Type.Object({ id: Type.Integer({ minimum: 1, description: 'The `seq` of any of its events.' }) }),
+        response: { 200: IncidentDetail },
+      },
+    },
+    async (request) => {
+      const { id } = request.params;
+      const incident = forReader(request, () => history().incident(id));
+      if (incident) return incident;
+      throw new NyxError('NYX_API_NOT_FOUND', t`No stored incident contains the event ${id}.`, {
+        remedy: t`To list the outages with their IDs, run: nyxctl outages`,
+      });
+    },
+  );
+  app.get(
+    '/outages',
+    {
+      schema: {
+        operationId: 'listOutages',
+        summary: 'List the events of past outages, including those already dropped from the event log',
+        tags: ['events'],
+        response: { 200: Type.Array(Type.Ref('JournalEntry')) },
+      },
+    },
+    async (request) => {
+      const entries = forReader(request, () => history().outagesToSave(Number.POSITIVE_INFINITY)).flat();
+      return [...new Map(entries.map((entry) => [entry.seq, entry])).values()].sort(
+        (one, other) => one.seq - other.seq,
+      );
+    },
+  );
+};

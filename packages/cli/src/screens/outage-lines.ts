@@ -1,0 +1,82 @@
+/** Formats the list of outages, and one incident in detail. */
+import type { Incident, IncidentDetail, IncidentOutage } from '@nyx/crm/contract';
+import { printable } from '@nyx/foundation';
+import type { Terminal } from '../terminal.ts';
+import { foldLine, hangingText, localDate, momentNear, spokenDuration, timeOfDay, widest } from './text.ts';
+
+const SERVICES_WIDTH = 22;
+
+const dateAndTime = (at: string): string => `${localDate(at)} ${timeOfDay(at)}`;
+const clipped = (text: string, width: number): string => (text.length > width ? `${text.slice(0, width - 1)}…` : text);
+
+function durationOf({ startedAt, endedAt, downtimeMs, estimated }: IncidentOutage, now: string): string {
+  if (endedAt === null) return `${spokenDuration(Math.max(0, Date.parse(now) - Date.parse(startedAt)))}, ongoing`;
+  return downtimeMs === null ? 'unknown' : `${estimated ? '~' : ''}${spokenDuration(downtimeMs)}`;
+}
+
+function shortList(services: readonly string[], width: number): string {
+  if (services.join(',').length <= width) return services.join(',');
+  const more = services.length > 1 ? ` +${services.length - 1}` : '';
+  return clipped(services[0] ?? '', width - more.length) + more;
+}
+
+/** Returns a heading and exactly one line per outage. Lines are cut to the width of a terminal, but not in a pipe. */
+export function outageTable(incidents: readonly Incident[], now: string, terminal: Terminal): string[] {
+  const { styles, isInteractive } = terminal;
+  const columns = isInteractive ? terminal.columns : Number.POSITIVE_INFINITY;
+  const outages = incidents.flatMap(({ id, cause, outage }) => (outage ? [{ id, cause, ...outage }] : []));
+  const rows = [
+    ['ID', 'START', 'DURATION', 'SERVICES', 'CAUSE'],
+    ...outages.map((outage) => [
+      String(outage.id),
+      isInteractive ? momentNear(outage.startedAt, now) : dateAndTime(outage.startedAt),
+      durationOf(outage, now),
+      shortList(outage.services, Math.max(SERVICES_WIDTH, Math.floor(columns / 4))),
+      printable(outage.cause.message),
+    ]),
+  ];
+  const widthOf = (column: number): number => widest(rows.map((row) => row[column] ?? ''));
+  return rows.map((row, index) => {
+    const line = clipped(
+      row
+        .map((cell, column) => cell.padEnd(widthOf(column)))
+        .join('  ')
+        .trimEnd(),
+      columns,
+    );
+    if (index === 0) return styles.dim(line);
+    return outages[index - 1]?.endedAt === null ? styles.bad(line) : line;
+  });
+}
+
+/** Returns the facts of an incident, followed by its steps. */
+export function incidentLines(incident: IncidentDetail, now: string, { columns, styles }: Terminal): string[] {
+  const { cause, outage, steps, phases, eventCount, id } = incident;
+  const waits = phases.flatMap(({ kind, startedAt, endedAt }) =>
+    kind === 'detection' || kind === 'fencing'
+      ? [`${kind} ${spokenDuration(Date.parse(endedAt ?? now) - Date.parse(startedAt))}`]
+      : [],
+  );
+  const end = outage ? outage.endedAt : incident.recoveredAt;
+  const facts = {
+    Cause: cause.message,
+    Services: outage && `${outage.services.join(', ')}${outage.certain ? '' : ' (may still be running)'}`,
+    Start: dateAndTime(outage?.startedAt ?? cause.at),
+    End: end ? dateAndTime(end) : incident.ongoing && 'not recovered yet',
+    Duration: outage && `${durationOf(outage, now)}${waits.length > 0 ? ` (${waits.join(', ')})` : ''}`,
+  };
+  const paints = { info: (text: string) => text, warning: styles.warn, error: styles.bad };
+  return [
+    ...Object.entries(facts).flatMap(([name, text]) =>
+      text ? hangingText(name.padEnd(10), printable(text), columns) : [],
+    ),
+    '',
+    ...steps.flatMap(({ at, lastAt, count, level, message }) => {
+      const repeats = count > 1 ? ` (${count} times, last at ${momentNear(lastAt, cause.at)})` : '';
+      return hangingText(`${momentNear(at, cause.at)}  `, printable(message) + repeats, columns).map((line) =>
+        paints[level](line),
+      );
+    }),
+    ...(eventCount > steps.length ? ['', styles.dim(`For all ${eventCount} events: nyxctl outages ${id} --json`)] : []),
+  ].flatMap((line) => foldLine(line, columns));
+}

@@ -1,0 +1,161 @@
+/** Answers queries about the history of the cluster from the replicated state and the outages that this node saved. */
+import type { ClusterConfiguration } from '../configuration/index.ts';
+import type { ClusterHistory, EventLevel, Incident, IncidentOutage, IncidentQuery } from '../contract/history.ts';
+import type { ClusterState } from '../controller/state/cluster-state.ts';
+import { isoTime } from '../controller/state/journal.ts';
+import { messageOf, renderEntry, type StoredEntry, withActualTime } from '../reporting/catalog.ts';
+import { conditionHolds } from './conditions.ts';
+import { type EventGroup, groupEvents } from './event-groups.ts';
+import {
+  eventLevel,
+  eventMatcher,
+  eventMs,
+  isRoutineEvent,
+  namedIn,
+  resourceFamilies,
+  topLevelName,
+} from './event-subjects.ts';
+import { combinedOutage, foldEvents, incidentPhases, orderedEvents, stepOfFold } from './incident-view.ts';
+import { selectOutages } from './saved-outages.ts';
+import { serviceOutages } from './service-outages.ts';
+
+interface Source {
+  readonly state: ClusterState;
+  readonly configuration: ClusterConfiguration | null;
+}
+
+type Saved = readonly (readonly StoredEntry[])[];
+
+/** The part of an incident that depends on neither the language nor the query. */
+interface Grouped {
+  readonly group: EventGroup;
+  readonly events: readonly StoredEntry[];
+  readonly outage: IncidentOutage | null;
+  readonly level: EventLevel;
+  /** The number of its latest fault, or of its cause. */
+  readonly rank: number;
+}
+
+/** Where both have a number, the log is right: the saved event may be from a partition whose log was discarded. */
+function allEntries({ journal }: ClusterState, saved: Saved): StoredEntry[] {
+  const older = saved.flat().filter(({ seq }) => seq < (journal[0]?.seq ?? Number.POSITIVE_INFINITY));
+  const distinct = [...new Map(older.map((entry) => [entry.seq, entry])).values()];
+  return [...distinct.sort((one, other) => one.seq - other.seq), ...journal].map(withActualTime);
+}
+
+/** Every open console asks after each change, and the grouping runs on the manager's thread. */
+const CACHE = new WeakMap<ClusterState, { readonly inputs: readonly unknown[]; readonly all: readonly Grouped[] }>();
+
+function grouped({ state, configuration }: Source, saved: Saved): readonly Grouped[] {
+  const inputs = [state.journal.at(-1), state.alerting.incidents, configuration, saved];
+  const cached = CACHE.get(state);
+  if (cached?.inputs.every((input, index) => input === inputs[index])) return cached.all;
+  const serviceOf = (resource: string): string => topLevelName(configuration, resource);
+  const entries = allEntries(state, saved);
+  const groups = groupEvents(entries, serviceOutages(entries, state.alerting.incidents, serviceOf), serviceOf);
+  const all = groups.map((group): Grouped => {
+    const [events, outage] = [orderedEvents(group), combinedOutage(group.outages)];
+    const faults = events.filter((entry) => eventLevel(entry) !== 'info');
+    const isError = outage !== null || faults.some((entry) => eventLevel(entry) === 'error');
+    const level = isError ? 'error' : faults.length > 0 ? 'warning' : 'info';
+    return {
+      group,
+      events,
+      outage,
+      level,
+      rank: (faults.findLast(({ kind }) => kind === group.cause.kind) ?? group.cause).seq,
+    };
+  });
+  CACHE.set(state, { inputs, all });
+  return all;
+}
+
+const isOngoing = ({ state, configuration }: Source, { group, outage }: Grouped): boolean =>
+  outage?.endedAt === null || [...group.open].some((key) => conditionHolds(key, state, configuration));
+
+function summaryOf(source: Source, incident: Grouped): Incident {
+  const { group, events, outage, level } = incident;
+  const [cause = [], ...later] = foldEvents(events);
+  const error = later.findLast(
+    ([entry]) => entry && eventLevel(entry) === 'error' && entry.kind !== 'service-down' && entry.data.fenced !== true,
+  );
+  const ongoing = isOngoing(source, incident);
+  const recoveries = [group.recoveredMs, ...group.outages.map(({ endMs }) => endMs)].filter((ms) => ms !== null);
+  return {
+    id: group.cause.seq,
+    level,
+    cause: stepOfFold(cause),
+    error: error ? stepOfFold(error) : null,
+    ongoing,
+    recoveredAt: ongoing || recoveries.length === 0 ? null : isoTime(Math.max(...recoveries)),
+    outage,
+    eventCount: events.length,
+  };
+}
+
+function incidentMatcher(source: Source, query: IncidentQuery): (incident: Grouped) => boolean {
+  const { resource, node, since, until, only } = query;
+  const text = query.search?.trim().toLowerCase() ?? '';
+  const service = resource === undefined ? '' : topLevelName(source.configuration, resource);
+  const isOfResource = eventMatcher(source.configuration, resource === undefined ? {} : { resource });
+  const overlaps = (fromMs: number, toMs: number | null): boolean =>
+    (until === undefined || fromMs <= Date.parse(until)) &&
+    (since === undefined || toMs === null || toMs >= Date.parse(since));
+  const isInRange = (incident: Grouped): boolean => {
+    const { outage, events, group } = incident;
+    if (only !== 'outages')
+      return overlaps(eventMs(group.cause), isOngoing(source, incident) ? null : eventMs(events.at(-1) ?? group.cause));
+    return (
+      outage !== null && overlaps(Date.parse(outage.startedAt), outage.endedAt ? Date.parse(outage.endedAt) : null)
+    );
+  };
+  return (incident) => {
+    if (!isInRange(incident) || (only === 'problems' && incident.level === 'info')) return false;
+    const services = incident.outage?.services ?? [];
+    // Probes touch every resource and node, and an alert can also name the services of another incident.
+    const own = incident.events.filter((entry) => !isRoutineEvent(entry) && entry.kind !== 'service-down');
+    const hasText = (each: string): boolean => each.toLowerCase().includes(text);
+    return (
+      (resource === undefined || services.includes(service) || (only !== 'outages' && own.some(isOfResource))) &&
+      (node === undefined || own.some((entry) => namedIn(entry, 'node').includes(node))) &&
+      (text === '' || services.some(hasText) || incident.events.some((entry) => hasText(messageOf(entry))))
+    );
+  };
+}
+
+/** Returns the history at the current state of `source`. `saved` is an earlier result of `outagesToSave`. */
+export const clusterHistory = (source: Source, saved: Saved): ClusterHistory => ({
+  names(kind) {
+    const { state, configuration } = source;
+    const current = kind === 'node' ? state.nodes.map(({ name }) => name) : resourceFamilies(configuration).flat();
+    return [...new Set([...current, ...allEntries(state, saved).flatMap((entry) => entry[kind]?.split(':', 1) ?? [])])];
+  },
+  matcher: (filter) => eventMatcher(source.configuration, filter),
+  incidents: (query) =>
+    grouped(source, saved)
+      .filter(incidentMatcher(source, query))
+      .sort((one, other) => other.rank - one.rank)
+      .slice(0, query.limit)
+      .map((incident) => summaryOf(source, incident)),
+  incident(seq) {
+    const all = grouped(source, saved);
+    const found =
+      all.find(({ group }) => group.cause.seq === seq) ??
+      all.find(({ events }) => events.some((each) => each.seq === seq));
+    if (!found) return null;
+    const { events, group } = found;
+    const summary = summaryOf(source, found);
+    const phases = incidentPhases(events, group.outages, (resource) => topLevelName(source.configuration, resource));
+    return {
+      ...summary,
+      phases: phases.filter(({ endedAt }) => endedAt !== null || summary.ongoing),
+      steps: foldEvents(events).map(stepOfFold),
+      events: events.map(renderEntry),
+    };
+  },
+  outagesToSave: (count) =>
+    selectOutages(
+      grouped(source, saved).map(({ group }) => group),
+      count,
+    ).map((entries) => entries.map(renderEntry)),
+});

@@ -1,0 +1,142 @@
+/**
+ * Defines the conditions that tie events together. A condition, such as "node a is away", begins with one event and ends
+ * with another. The events about it in between belong to the same incident, however long it lasts.
+ */
+import type { ClusterConfiguration } from '../configuration/index.ts';
+import { type ClusterState, findNode, isNodeOnline } from '../controller/state/cluster-state.ts';
+import { type Subject, WITNESS_SUBJECT } from '../controller/state/incidents.ts';
+import type { StoredEntry } from '../reporting/catalog.ts';
+import { eventCode, eventParameters, isClusterRestart, namedIn } from './event-subjects.ts';
+
+/** How an event relates to a condition. */
+export interface ConditionTie {
+  /** The kind of the condition and its subjects, separated by spaces. */
+  readonly key: string;
+  /** `mentions` lets later events find the incident without keeping it open. `follows` only joins the incident. */
+  readonly effect: 'begins' | 'ends' | 'mentions' | 'follows';
+  /** Unless the condition holds, the event joins its incident only this long after the last event about it. */
+  readonly withinMs: number;
+}
+
+/** A fault that returns within this time is flapping, and continues its incident. */
+const FLAPPING_MS = 600_000;
+/** The time within which several nodes report the same fault. */
+export const SAME_FAULT_MS = 3000;
+/** The time within which the consequences of a membership change are logged. Lost redundancy takes a minute. */
+const AFTERMATH_MS = 120_000;
+const MEMBERSHIP = 'membership';
+
+const tie = (effect: ConditionTie['effect'], key: string, withinMs = 0): ConditionTie => ({ key, effect, withinMs });
+const flapping = (key: string, isOver: boolean): ConditionTie => tie(isOver ? 'ends' : 'begins', key, FLAPPING_MS);
+
+/** Returns the two nodes of a link event, sorted by name. */
+export const linkEnds = ({ by, node }: StoredEntry): string[] => [by, node ?? ''].sort();
+
+/** Returns the ties of an event, the strongest first. */
+export function conditionTies(entry: StoredEntry): readonly ConditionTie[] {
+  const { kind, node, resource, data } = entry;
+  switch (kind) {
+    case 'node-lost':
+    case 'node-left':
+    case 'fencing-succeeded':
+      return [
+        tie('begins', `node ${node}`),
+        tie('follows', `removal ${node}`, FLAPPING_MS),
+        tie('mentions', MEMBERSHIP),
+      ];
+    case 'node-joined':
+      return [tie('ends', `node ${node}`), tie('mentions', MEMBERSHIP)];
+    case 'fencing-delayed':
+    case 'fencing-started':
+    case 'fencing-failed':
+      return [tie('follows', `node ${node}`), tie('mentions', `removal ${node}`, FLAPPING_MS)];
+    case 'powered-on':
+    case 'power-on-failed':
+    case 'unfencing-succeeded':
+    case 'unfencing-failed':
+      return [tie('follows', `node ${node}`, AFTERMATH_MS), tie('mentions', `access ${node}`, FLAPPING_MS)];
+    case 'link-down':
+    case 'link-up':
+      return [
+        flapping(`link ${data.link} ${linkEnds(entry).join(' ')}`, kind === 'link-up'),
+        // One failed network adapter takes down the links to all peers.
+        ...linkEnds(entry).map((end) => tie('mentions', `adapter ${data.link} ${end}`, SAME_FAULT_MS)),
+      ];
+    case 'network':
+      return [flapping(`network ${node}`, eventCode(entry) === 'network-recovered')];
+    case 'data':
+      return [
+        flapping(`replica ${node} ${eventParameters(entry).volume}`, eventCode(entry) === 'replica-up-to-date'),
+        tie('follows', `node ${node}`, AFTERMATH_MS),
+      ];
+    case 'failure':
+      return [tie('mentions', `failure ${node} ${resource}`, FLAPPING_MS)];
+    case 'launch-failed':
+    case 'launch-recovered':
+      return [flapping(`launch ${node} ${resource}`, kind === 'launch-recovered')];
+    case 'redundancy-lost':
+      return [tie('begins', 'redundancy'), ...namedIn(entry, 'node').map((name) => tie('follows', `node ${name}`))];
+    case 'redundancy-back':
+      return [tie('ends', 'redundancy')];
+    case 'witness-lost':
+    case 'witness-back':
+      return [flapping('witness', kind === 'witness-back')];
+    default:
+      return tiesByCode(entry);
+  }
+}
+
+function tiesByCode(entry: StoredEntry): readonly ConditionTie[] {
+  const nodes = (): string[] => namedIn(entry, 'node');
+  switch (eventCode(entry)) {
+    case 'power-off-confirmed':
+    case 'change-awaits-fencing':
+      return nodes().map((node) => tie('follows', `node ${node}`));
+    case 'fencing-requested':
+    case 'node-leaving':
+    case 'node-restarting':
+      return nodes().flatMap((node) => [tie('follows', `node ${node}`), tie('mentions', `removal ${node}`)]);
+    case 'failover-test-started':
+      return nodes().flatMap((node) => [tie('mentions', `removal ${node}`), tie('mentions', 'test')]);
+    case 'failover-test-finished':
+    case 'failover-test-failed':
+      return [tie('follows', 'test', Number.POSITIVE_INFINITY)];
+    case 'recovery-confirmed':
+    case 'partition-allowed':
+      return [tie('follows', MEMBERSHIP, Number.POSITIVE_INFINITY)];
+    case 'witness-unusable':
+      return [tie('mentions', 'witness', FLAPPING_MS)];
+    case 'witness-ready':
+      return [tie('follows', 'witness', AFTERMATH_MS), tie('follows', MEMBERSHIP, AFTERMATH_MS)];
+    case 'promotion-claimed':
+    case 'promotion-released':
+      return [tie('follows', MEMBERSHIP, AFTERMATH_MS)];
+    default:
+      if (isClusterRestart(entry)) return [tie('mentions', MEMBERSHIP)];
+      return entry.kind === 'quorum' || entry.kind === 'dc' ? [tie('follows', MEMBERSHIP, AFTERMATH_MS)] : [];
+  }
+}
+
+/** Whether a condition whose end was not logged still holds. Its node may have been removed or restarted since. */
+export function conditionHolds(key: string, state: ClusterState, configuration: ClusterConfiguration | null): boolean {
+  const [kind, first = '', ...rest] = key.split(' ');
+  const configured = (node: string) => configuration?.nodes.find(({ name }) => name === node);
+  const isOpen = (subject: Subject): boolean =>
+    state.alerting.incidents.some((incident) => incident.subject === subject && incident.endedMs === null);
+  switch (kind) {
+    case 'node':
+      return configured(first) !== undefined && !isNodeOnline(state, first);
+    case 'link':
+      return rest.every((node) => !configuration || Number(first) < (configured(node)?.links.length ?? 0));
+    case 'network':
+      return findNode(state, first)?.networkFailure != null;
+    case 'replica':
+      return (findNode(state, first)?.replicas ?? []).some(
+        ({ name, disk, connection }) => name === rest[0] && (disk !== 'UpToDate' || connection === 'StandAlone'),
+      );
+    case 'launch':
+      return state.instances.some((each) => each.node === first && each.resource === rest[0] && each.launchFailure);
+    default:
+      return isOpen(kind === 'witness' ? WITNESS_SUBJECT : null);
+  }
+}

@@ -1,0 +1,82 @@
+/** Determines which nodes and resources an event is about, and how important it is. */
+import { type ClusterConfiguration, placedPrimitives, primitiveOf, withoutNumber } from '../configuration/index.ts';
+import type { EventFilter, EventLevel } from '../contract/history.ts';
+import type { JournalKind } from '../contract/journal.ts';
+import type { StoredEntry } from '../reporting/catalog.ts';
+
+export const eventCode = (entry: StoredEntry): string => ('code' in entry ? entry.code : '');
+export const eventMs = ({ at }: StoredEntry): number => Date.parse(at);
+export const eventParameters = (entry: StoredEntry): Readonly<Record<string, unknown>> =>
+  'parameters' in entry ? entry.parameters : {};
+
+/** The parameters that hold names, at any depth. The `targets` of a maintenance can be of both kinds. */
+const NAME_PARAMETERS = {
+  node: new Set(['node', 'nodes', 'peer', 'target', 'targets', 'from', 'to', 'alsoOn', 'previous', 'owner']),
+  resource: new Set(['resource', 'resources', 'services', 'targets', 'mayRun', 'waiting', 'probes', 'interrupted']),
+};
+
+/** Returns the nodes or resources that an event names, possibly more than once. Instance numbers are removed. */
+export function namedIn(entry: StoredEntry, kind: 'node' | 'resource'): string[] {
+  const names: string[] = [];
+  const visit = (key: string, value: unknown): void => {
+    if (typeof value === 'string' && NAME_PARAMETERS[kind].has(key)) names.push(withoutNumber(value));
+    else if (Array.isArray(value)) for (const item of value) visit(key, item);
+    else if (typeof value === 'object' && value !== null) for (const field of Object.entries(value)) visit(...field);
+  };
+  visit(kind, entry[kind]);
+  visit('from', entry.data.from);
+  visit('', eventParameters(entry));
+  return names;
+}
+
+/** Returns, for each primitive, its id and the ids of its group and clone. */
+export const resourceFamilies = (configuration: ClusterConfiguration | null): string[][] =>
+  (configuration ? placedPrimitives(configuration) : []).map(({ primitive, group, clone }) =>
+    [primitive.id, group, clone?.id].flatMap((id) => id ?? []),
+  );
+
+/** Returns the top-level resource that contains `resource`, or its own name if it is not a configured primitive. */
+export function topLevelName(configuration: ClusterConfiguration | null, resource: string): string {
+  const placed = configuration && primitiveOf(configuration, resource);
+  return placed?.clone?.id ?? placed?.group ?? withoutNumber(resource);
+}
+
+/** A resource also matches the events of its members and of its own group or clone, but not those of its siblings. */
+export function eventMatcher(
+  configuration: ClusterConfiguration | null,
+  { resource, node, since, until }: EventFilter,
+): (entry: StoredEntry) => boolean {
+  const families = resourceFamilies(configuration).filter((family) => family.includes(resource ?? ''));
+  const related = new Set([resource, ...families.flat()]);
+  return (entry) =>
+    (since === undefined || eventMs(entry) >= Date.parse(since)) &&
+    (until === undefined || eventMs(entry) <= Date.parse(until)) &&
+    (node === undefined || namedIn(entry, 'node').includes(node)) &&
+    (resource === undefined || namedIn(entry, 'resource').some((name) => related.has(name)));
+}
+
+const ERRORS: ReadonlySet<JournalKind> = new Set([
+  ...(['node-lost', 'fencing-failed', 'power-on-failed', 'unfencing-failed', 'divergence'] as const),
+  ...(['operation-failed', 'failure', 'launch-failed', 'multiply-active', 'service-down'] as const),
+]);
+const WARNINGS: ReadonlySet<string> = new Set([
+  ...['link-down', 'network-failed', 'redundancy-lost', 'witness-lost', 'witness-unusable'],
+  ...['replica-disconnected', 'replica-outdated', 'replica-diskless', 'failover-test-failed', 'failover-test-aborted'],
+]);
+
+export function eventLevel(entry: StoredEntry): EventLevel {
+  if (ERRORS.has(entry.kind)) return 'error';
+  return WARNINGS.has(eventCode(entry) || entry.kind) || entry.data.quorate === false ? 'warning' : 'info';
+}
+
+/** Whether the event is about an operation that changes where or in which role a resource runs. */
+export const changesResource = ({ data }: StoredEntry): boolean =>
+  ['start', 'stop', 'promote', 'demote', 'migrate_to', 'migrate_from'].includes(String(data.operation));
+
+/** Whether the event is bookkeeping, or says the same as another event. */
+export const isRoutineEvent = (entry: StoredEntry): boolean =>
+  ['settled', 'dc', 'operation-started', 'failover', 'transition-started', 'attribute'].includes(entry.kind) ||
+  (entry.kind === 'operation-finished' && !changesResource(entry));
+
+/** Whether the event is the start of the cluster after all its nodes were down. */
+export const isClusterRestart = ({ kind, data }: StoredEntry): boolean => kind === 'quorum' && data.fromDisk === true;

@@ -1,0 +1,146 @@
+/** Presents a group of events as an incident: its outage, its folded steps and its timeline. */
+import { assert } from '@nyx/foundation';
+import type { IncidentOutage, IncidentPhase, IncidentStep } from '../contract/history.ts';
+import { isoTime } from '../controller/state/journal.ts';
+import { messageOf, type StoredEntry } from '../reporting/catalog.ts';
+import { linkEnds } from './conditions.ts';
+import type { EventGroup } from './event-groups.ts';
+import { changesResource, eventCode, eventLevel, eventMs, isRoutineEvent, namedIn } from './event-subjects.ts';
+import type { ServiceOutage } from './service-outages.ts';
+
+/** A downtime of 0 means that the service turned out to have kept running on an unreachable node. */
+const isReal = ({ downtimeMs }: ServiceOutage): boolean => downtimeMs !== 0;
+
+const largest = (values: readonly (number | null)[]): number | null =>
+  values.includes(null) ? null : Math.max(...values.map(Number));
+
+/** Returns the outages of several services as one, or `null` if no service was down. */
+export function combinedOutage(all: readonly ServiceOutage[]): IncidentOutage | null {
+  const outages = all.filter(isReal);
+  if (outages.length === 0) return null;
+  const endMs = largest(outages.map((outage) => outage.endMs));
+  return {
+    services: [...new Set(outages.map(({ service }) => service))],
+    startedAt: isoTime(Math.min(...outages.map(({ startMs }) => startMs))),
+    endedAt: endMs === null ? null : isoTime(endMs),
+    downtimeMs: largest(outages.map(({ downtimeMs }) => downtimeMs)),
+    estimated: outages.some(({ isEstimated }) => isEstimated),
+    certain: outages.some(({ isCertain }) => isCertain),
+  };
+}
+
+/** Reduces a recovery that was reported for the services of several incidents to the part of this one. */
+function ownPart(entry: StoredEntry, { outages }: EventGroup): StoredEntry {
+  if (entry.kind !== 'service-back' || !('code' in entry)) return entry;
+  const own = outages.filter(({ reports }) => reports.includes(entry));
+  const outage = combinedOutage(own);
+  if (!outage?.endedAt || own.length === new Set(namedIn(entry, 'resource')).size) return entry;
+  const { services, downtimeMs, estimated: isEstimated, endedAt: at } = outage;
+  const parameters = { services, nodes: [], downtimeMs, isEstimated };
+  return { ...entry, at, node: null, resource: services[0] ?? null, parameters, data: {} };
+}
+
+/** Returns the events of a group: the cause, then the others in the agreed order, with recoveries where they happened. */
+export function orderedEvents(group: EventGroup): StoredEntry[] {
+  const ordered = [group.cause];
+  for (const logged of [...group.entries].sort((one, other) => one.seq - other.seq)) {
+    if (logged === group.cause) continue;
+    const entry = ownPart(logged, group);
+    const before = ordered.findLastIndex(({ at }) => logged.data.happenedAt === undefined || at <= entry.at);
+    ordered.splice(Math.max(0, before) + 1, 0, entry);
+  }
+  return ordered;
+}
+
+/** What differs between attempts: their number and delay, and timestamps in the output of an agent. */
+const VARYING = /"(attempt|delayMs)":[\d.]+|\d{4}-\d\d-\d\d|\d\d:\d\d:\d\d([.,]\d+)?/g;
+
+const repetitionKey = (entry: StoredEntry): string | number =>
+  entry.kind === 'command'
+    ? entry.seq
+    : JSON.stringify('code' in entry ? [entry.code, entry.parameters] : entry.message).replace(VARYING, '');
+
+/**
+ * Returns the significant events, each with its repetitions, in the order of their first occurrence. The last successful
+ * operation of each resource is not folded, because it shows when the resource recovered.
+ */
+export function foldEvents(entries: readonly StoredEntry[]): StoredEntry[][] {
+  const failures = new Set(entries.filter(({ kind }) => kind === 'failure').map(({ cause }) => cause));
+  const successes = entries.filter((entry) => entry.kind === 'operation-finished' && changesResource(entry));
+  const outcomes = new Map(successes.map((entry) => [entry.resource, entry]));
+  const folds = new Map<string | number, StoredEntry[]>();
+  for (const entry of entries) {
+    const isRestated = (entry.kind === 'operation-failed' && failures.has(entry.seq)) || entry.data.since !== undefined;
+    if (folds.size > 0 && (isRoutineEvent(entry) || isRestated)) continue;
+    const key = outcomes.get(entry.resource) === entry ? entry.seq : repetitionKey(entry);
+    const fold = folds.get(key) ?? [];
+    fold.push(entry);
+    folds.set(key, fold);
+  }
+  return [...folds.values()];
+}
+
+export function stepOfFold(fold: readonly StoredEntry[]): IncidentStep {
+  const [first, last] = [fold[0], fold.at(-1)];
+  assert(first && last, 'a fold has an event');
+  const { seq, at, data } = first;
+  const [count, level] = [fold.length, eventLevel(first)];
+  return { seq, at: String(data.since ?? at), lastAt: last.at, count, level, message: messageOf(last) };
+}
+
+/** Returns the periods in which a link was down or a node had to be fenced. */
+function waitsIn(entries: readonly StoredEntry[]): IncidentPhase[] {
+  const phases: IncidentPhase[] = [];
+  const running = (kind: string, subject: string) =>
+    phases.findLast((phase) => phase.kind === kind && phase.subject === subject && phase.endedAt === null);
+  const hasLinkCause = entries[0]?.kind === 'link-down';
+  for (const entry of entries) {
+    const isLink = hasLinkCause && entry.kind.startsWith('link-');
+    const kind = isLink ? 'link' : 'fencing';
+    const begins = isLink ? entry.kind === 'link-down' : ['fencing-delayed', 'fencing-started'].includes(entry.kind);
+    const ends =
+      isLink || ['fencing-succeeded', 'node-joined'].includes(entry.kind) || eventCode(entry) === 'power-off-confirmed';
+    if (!begins && !ends) continue;
+    for (const subject of isLink ? [linkEnds(entry).join(' – ')] : new Set(namedIn(entry, 'node'))) {
+      const phase = running(kind, subject);
+      const loss = entries.find((each) => each.kind === 'node-lost' && each.node === subject && each.seq < entry.seq);
+      if (begins && !phase)
+        phases.push({ kind, subject, startedAt: String(entry.data.since ?? entry.at), endedAt: null });
+      else if (!begins && phase) phase.endedAt = entry.at;
+      // No attempt is logged while the cluster waits for a watchdog, or for an operator because there is no device.
+      else if (!begins && loss && entry.kind !== 'node-joined' && !phases.some((each) => each.subject === subject))
+        phases.push({ kind, subject, startedAt: loss.at, endedAt: entry.at });
+    }
+  }
+  return phases;
+}
+
+/** Returns the timeline, sorted by start. It omits the work after the return of a lost node, which may be days later. */
+export function incidentPhases(
+  entries: readonly StoredEntry[],
+  outages: readonly ServiceOutage[],
+  serviceOf: (resource: string) => string,
+): IncidentPhase[] {
+  const outage = combinedOutage(outages);
+  const rejoined = entries.findIndex(
+    ({ kind, at }, index) => kind === 'node-joined' && index > 0 && (!outage || at > (outage.endedAt ?? at)),
+  );
+  const shown = rejoined < 0 ? entries : entries.slice(0, rejoined + 1);
+  const measured = shown.flatMap((entry): IncidentPhase[] => {
+    const { kind, node, resource, data, at: endedAt } = entry;
+    const before = (ms: unknown): string => isoTime(eventMs(entry) - Number(ms ?? 0));
+    if (kind === 'node-lost' && data.silentMs)
+      return [{ kind: 'detection', subject: node ?? '', startedAt: before(data.silentMs), endedAt }];
+    const failed = kind === 'operation-failed';
+    if (resource === null || !changesResource(entry) || !(failed || kind === 'operation-finished')) return [];
+    const about = { subject: resource, service: serviceOf(resource), operation: String(data.operation), failed };
+    return [{ kind: 'operation', ...about, startedAt: before(data.durationMs), endedAt }];
+  });
+  const down = outages.filter(isReal).map(({ service, startMs, endMs }): IncidentPhase => {
+    const endedAt = endMs === null ? null : isoTime(endMs);
+    return { kind: 'outage', subject: service, service, startedAt: isoTime(startMs), endedAt };
+  });
+  return [...measured, ...waitsIn(shown), ...down].sort(
+    (one, other) => Date.parse(one.startedAt) - Date.parse(other.startedAt),
+  );
+}
