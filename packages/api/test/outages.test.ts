@@ -2,23 +2,24 @@
 import type { JournalEntry } from '@nyx/crm/contract';
 import { expect, it, onTestFinished } from 'vitest';
 import { createApiClient } from '../src/client/index.ts';
-import { entriesOfOutages, OUTAGES_MAX, outagesToKeep } from '../src/server/outages.ts';
 import { apiBed } from './fixtures.ts';
+import { ScriptedCluster } from './scripted-cluster.ts';
 
 it('keeps an outage and its causes after the event log has dropped them and the manager has restarted', async () => {
   const bed = apiBed();
   onTestFinished(() => bed.remove());
   const api = await bed.start({ tls: null });
-  bed.service.append('node-lost', 'alpha is unreachable');
+  bed.service.append('node-lost', 'alpha is unreachable', { node: 'alpha' });
   bed.service.append('link-down', 'something else');
   bed.service.append('fencing-succeeded', 'alpha is off', { cause: 1 });
-  bed.service.append('service-back', 'shop is back', { cause: 1 });
+  bed.service.append('service-back', 'shop is back', { cause: 1, resource: 'shop' });
   await api.close();
   bed.service.oldest = 5;
   await bed.start({ tls: null });
   const client = createApiClient({ socketPath: bed.socketPath });
   expect((await client.events(0)).events).toEqual([]);
   expect((await client.outages()).map(({ seq }) => seq)).toEqual([1, 3, 4]);
+  expect(await client.incidents({ resource: 'shop' })).toMatchObject([{ id: 1, outage: { services: ['shop'] } }]);
 });
 
 const back = (seq: number, day: number, awayMs: number | null): JournalEntry => ({
@@ -33,13 +34,16 @@ const back = (seq: number, day: number, awayMs: number | null): JournalEntry => 
   data: { awayMs },
 });
 
+const OUTAGES_MAX = 40;
+const keptOf = (entries: JournalEntry[]) => new ScriptedCluster().history([entries]).outagesToSave(OUTAGES_MAX).flat();
+
 it.each([
   ['a week', 8, true],
   ['a month', 31, false],
 ])('chooses between a long outage and a hundred short ones %s later', (_, day, isKept) => {
   const short = Array.from({ length: 100 }, (_each, index) => back(index + 2, day, 200));
-  const kept = entriesOfOutages(outagesToKeep([[back(1, 1, 60_000)]], short));
-  expect([kept.length, kept[0]?.seq === 1]).toEqual([OUTAGES_MAX, isKept]);
+  const kept = keptOf([back(1, 1, 60_000), ...short]);
+  expect([kept.length, kept.some(({ seq }) => seq === 1)]).toEqual([OUTAGES_MAX, isKept]);
 });
 
 it('keeps an outage of all nodes with the restart of the cluster, in preference to outages of known duration', () => {
@@ -49,6 +53,6 @@ it('keeps an outage of all nodes with the restart of the cluster, in preference 
     back(3, 1, null),
     ...Array.from({ length: 100 }, (_each, index) => back(index + 4, 2, 200)),
   ];
-  const kept = entriesOfOutages(outagesToKeep([], journal));
+  const kept = keptOf(journal);
   expect(kept.slice(0, 3)).toEqual(journal.slice(0, 3));
 });

@@ -4,7 +4,6 @@
  * A host that loses power closes no connections. The node therefore sends a heartbeat every second, and missing
  * heartbeats mark the data as stale.
  */
-import type { EventList } from '@nyx/api/client';
 import type { JournalEntry, StatusView } from '@nyx/crm/contract';
 import { batch, computed, signal } from '@preact/signals';
 import { createParser } from 'eventsource-parser';
@@ -12,10 +11,10 @@ import { parseSanitized } from './model/sanitize.ts';
 import { ApiError, get, send, session } from './session.ts';
 import { language } from './texts/index.ts';
 
-/** The number of events loaded initially. Older ones are fetched on demand. */
+/** The number of events loaded initially. */
 const ENTRIES_AT_FIRST = 300;
-/** The maximum number of events in memory. It exceeds what a node stores, including its saved outages. */
-const ENTRIES_MAX = 6000;
+/** The maximum number of events in memory. */
+const ENTRIES_MAX = 2000;
 const OLD_AFTER_MS = 3000;
 const RETRY_MS = 1000;
 /** How often components that display a time are redrawn. */
@@ -24,8 +23,8 @@ const TICK_MS = 500;
 export const liveStatus = signal<StatusView | null>(null);
 /** The loaded events, oldest first. */
 export const journal = signal<readonly JournalEntry[]>([]);
-/** True if the node has older events than those loaded. */
-export const hasOlder = signal(false);
+/** Changes after new events, but at most once per tick, so that a burst of events causes few requests. */
+export const historyVersion = signal(0);
 
 const heardAtMs = signal(0);
 const localMs = signal(Date.now());
@@ -68,7 +67,6 @@ async function follow(signal: AbortSignal): Promise<void> {
     heard(liveStatus.value.at);
   }
   const after = journal.value.at(-1)?.seq ?? Math.max(0, liveStatus.value.lastEvent - ENTRIES_AT_FIRST);
-  hasOlder.value ||= journal.value.length === 0 && after > 0;
   const { body } = await send('GET', `live?after=${after}`, undefined, signal);
   if (!body) return;
   // Collect the events of each chunk, so that they cause only one redraw.
@@ -126,16 +124,4 @@ export function followCluster(): void {
       await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
     }
   });
-}
-
-/** Loads all older events, preceded by the saved outages that are no longer in the event log. */
-export async function fetchOlder(): Promise<void> {
-  const [{ events }, outages] = await Promise.all([
-    get<EventList>('events?format=json'),
-    get<JournalEntry[]>('outages'),
-  ]);
-  const before = (later: readonly JournalEntry[], earlier: readonly JournalEntry[]): readonly JournalEntry[] =>
-    earlier.filter(({ seq }) => seq < (later[0]?.seq ?? Number.POSITIVE_INFINITY)).concat(later);
-  journal.value = before(before(journal.value, events), outages);
-  hasOlder.value = false;
 }

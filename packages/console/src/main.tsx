@@ -11,7 +11,6 @@ import { StaleBanner } from './parts/stale-banner.tsx';
 import { TopBar } from './parts/top-bar.tsx';
 import { place } from './place.ts';
 import { ClusterScreen } from './screens/cluster.tsx';
-import { IncidentsScreen } from './screens/incidents.tsx';
 import { LazyScreen } from './screens/lazy-screen.tsx';
 import { SignInScreen } from './screens/sign-in.tsx';
 import { comesByLink, session } from './session.ts';
@@ -22,7 +21,13 @@ function Screen({ view }: { readonly view: StatusView }) {
     case 'cluster':
       return <ClusterScreen status={view} />;
     case 'incidents':
-      return <IncidentsScreen />;
+      return (
+        <LazyScreen
+          key="incidents"
+          load={async () => (await import('./screens/incidents.tsx')).IncidentsScreen}
+          status={view}
+        />
+      );
     case 'simulate':
       return (
         <LazyScreen

@@ -29,6 +29,9 @@ addEventListener('hashchange', () => {
   place.value = read();
 });
 
+/** Set until the search field of the History screen, which loads on demand, has taken the focus. */
+export const wantsSearch = signal(false);
+
 export const linkTo = (screen: Screen, panel: Place['panel'] = null): string =>
   `#/${screen}${panel === null ? '' : `/${panel.kind}/${encodeURIComponent(panel.name)}`}`;
 

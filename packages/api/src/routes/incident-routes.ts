@@ -39,9 +39,7 @@ export const incidentRoutes: RoutePlugin = async (app, { history }) => {
       const { id } = request.params;
       const incident = forReader(request, () => history().incident(id));
       if (incident) return incident;
-      throw new NyxError('NYX_API_NOT_FOUND', t`No stored incident contains the event ${id}.`, {
-        remedy: t`To list the outages with their IDs, run: nyxctl outages`,
-      });
+      throw new NyxError('NYX_API_UNKNOWN_INCIDENT', t`No stored incident contains the event ${id}.`);
     },
   );
   app.get(

@@ -1,76 +1,73 @@
-/** The card of one incident: its root cause, downtime and timeline, and on request all its events. */
-import type { JournalEntry } from '@nyx/crm/contract';
-import { useState } from 'preact/hooks';
-import { minuteMs } from '../live.ts';
-import { type Incident, isRoutine } from '../model/incidents.ts';
-import { downtimeText, reportOf, since } from '../texts/incidents.ts';
+/** The card of one incident: its cause and outcome, and when opened its timeline and events. */
+import type { Incident, IncidentQuery, IncidentStep } from '@nyx/crm/contract';
+import type { ComponentType } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import { historyVersion, minuteMs } from '../live.ts';
 import { texts } from '../texts/index.ts';
-import { duration, moment, secondsOf } from '../texts/times.ts';
-import { Timeline } from './timeline.tsx';
+import { duration, moment } from '../texts/times.ts';
+import { useLatest } from './latest.ts';
 
-const TONES: Partial<Record<JournalEntry['kind'], string>> = {
-  'node-lost': 'bad',
-  failure: 'bad',
-  'operation-failed': 'bad',
-  'fencing-failed': 'bad',
-  'service-down': 'bad',
-  'multiply-active': 'bad',
-  'launch-failed': 'bad',
-  divergence: 'bad',
-  'link-down': 'warn',
-  'redundancy-lost': 'warn',
-  'node-left': 'warn',
-  network: 'warn',
-  'service-back': 'good',
-  'node-joined': 'good',
-  'link-up': 'good',
-  failover: 'good',
-  'redundancy-back': 'good',
-  'witness-lost': 'warn',
-  'witness-back': 'good',
-};
+export const TONE_OF_LEVEL = { info: 'none', warning: 'warn', error: 'bad' } as const;
+const SERVICES_SHOWN = 3;
+
+/** Returns the matching incidents and keeps them current; `null` while they load. Empty filters are ignored. */
+export function useIncidents(query: { readonly [Key in keyof IncidentQuery]?: string | number | undefined }) {
+  const given = Object.entries(query).flatMap(([name, value]) => (value ? [[name, String(value)]] : []));
+  return useLatest<readonly Incident[]>(`incidents?${new URLSearchParams(given)}`, undefined, historyVersion.value);
+}
+
+/** Returns the downtime of an outage, or else whether and when the fault ended. */
+export function outcomeText({ outage, ongoing, recoveredAt, cause, level }: Incident): string {
+  const t = texts().incident;
+  if (outage?.endedAt === null) return outage.certain ? t.stillDown : t.mayBeDown;
+  if (outage) return outage.downtimeMs === null ? t.awayUnknown : t.away(duration(outage.downtimeMs), outage.estimated);
+  if (ongoing) return t.ongoing;
+  if (recoveredAt === null || level === 'info') return '';
+  return t.recovered(duration(Math.max(0, Date.parse(recoveredAt) - Date.parse(cause.at))));
+}
+
+export const StepText = ({ step: { message, count, lastAt } }: { readonly step: IncidentStep }) => (
+  <>
+    {message}{' '}
+    {count > 1 ? <small class="repeats">{texts().incident.times(count, moment(lastAt, minuteMs.value))}</small> : null}
+  </>
+);
 
 export function IncidentCard({ incident, isOpen = false }: { readonly incident: Incident; readonly isOpen?: boolean }) {
-  const t = texts().incident;
-  const [isWhole, setWhole] = useState(false);
-  const [isCopied, setCopied] = useState(false);
-  const { first, entries, isOutage, parts } = incident;
-  const last = entries.at(-1) ?? first;
-  const following = entries.slice(1);
-  const shown = isWhole ? following : following.filter((entry) => !isRoutine(entry));
-  const copy = async (): Promise<void> => {
-    await navigator.clipboard.writeText(reportOf(incident));
-    setCopied(true);
-  };
+  const [isExpanded, setExpanded] = useState(isOpen);
+  const [Body, setBody] = useState<ComponentType<{ readonly incident: Incident }> | null>(null);
+  useEffect(() => {
+    if (isExpanded) void import('./incident-body.tsx').then(({ IncidentBody }) => setBody(() => IncidentBody));
+  }, [isExpanded]);
+  const { cause, error, level, outage, ongoing } = incident;
+  const services = outage?.services ?? [];
   return (
-    <details class="incident" data-tone={TONES[first.kind] ?? 'none'} open={isOpen}>
+    <details
+      class="incident"
+      data-tone={TONE_OF_LEVEL[level]}
+      open={isExpanded}
+      onToggle={({ currentTarget }) => setExpanded(currentTarget.open)}
+    >
       <summary>
-        <span class="title">{first.message}</span>
-        {isOutage ? <span class="away">{downtimeText(incident)}</span> : null}
-        <time dateTime={first.at}>{moment(first.at, minuteMs.value)}</time>
-      </summary>
-      <Timeline parts={parts} />
-      <ol class="steps">
-        {shown.map((entry) => (
-          <li key={entry.seq} data-tone={TONES[entry.kind] ?? 'none'}>
-            <time dateTime={entry.at} title={secondsOf(entry.at)}>
-              {since(entry, first)}
-            </time>
-            <span>{entry.message}</span>
-          </li>
-        ))}
-      </ol>
-      <footer>
-        <span class="muted">{t.steps(entries.length, duration(Date.parse(last.at) - Date.parse(first.at)))}</span>
-        {shown.length < following.length ? (
-          <button type="button" class="quiet" onClick={() => setWhole(true)}>
-            {t.allSteps}
-          </button>
+        <span class="title">
+          <StepText step={cause} />
+        </span>
+        <span class="away" data-tone={outage || ongoing ? undefined : 'none'}>
+          {outcomeText(incident)}
+        </span>
+        <time dateTime={cause.at}>{moment(cause.at, minuteMs.value)}</time>
+        {outage ? (
+          <span class="note">
+            {texts().incident.affected(services.slice(0, SERVICES_SHOWN), services.length - SERVICES_SHOWN)}
+          </span>
         ) : null}
-        <button type="button" class="quiet" onClick={copy}>
-          {isCopied ? t.copied : t.copy}
-        </button>
-      </footer>
+        {error && cause.level !== 'error' && !isExpanded ? (
+          <span class="note">
+            <StepText step={error} />
+          </span>
+        ) : null}
+      </summary>
+      {isExpanded && Body ? <Body incident={incident} /> : null}
     </details>
   );
 }

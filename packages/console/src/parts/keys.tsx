@@ -3,7 +3,7 @@
  * the cluster.
  */
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { closePanel, linkTo, place, type Screen } from '../place.ts';
+import { closePanel, linkTo, place, type Screen, wantsSearch } from '../place.ts';
 import { texts } from '../texts/index.ts';
 
 const LETTERS: Readonly<Record<string, Screen>> = {
@@ -35,7 +35,7 @@ export function Keys() {
       else if (key === '/') {
         event.preventDefault();
         if (!document.getElementById('find')) location.hash = linkTo('incidents');
-        requestAnimationFrame(() => requestAnimationFrame(() => document.getElementById('find')?.focus()));
+        wantsSearch.value = true;
       }
     };
     addEventListener('keydown', press);

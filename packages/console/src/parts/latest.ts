@@ -1,19 +1,31 @@
 /** Polling for data that is not part of the live status stream. */
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { get } from '../session.ts';
 
 const DEFAULT_INTERVAL_MS = 10_000;
 
-/** Polls `GET path` while the tab is visible. Returns the latest response, or null until the first one arrives. */
-export function useLatest<Answer>(path: string, everyMs = DEFAULT_INTERVAL_MS): Answer | null {
+/**
+ * Polls `GET path` while the tab is visible, and also whenever `version` changes. Returns the latest response, or null
+ * until the first one arrives.
+ */
+export function useLatest<Answer>(path: string, everyMs = DEFAULT_INTERVAL_MS, version = 0): Answer | null {
   const [answer, setAnswer] = useState<Answer | null>(null);
+  const poll = useRef(() => {});
+  useEffect(() => poll.current(), [version]);
   useEffect(() => {
     const own = new AbortController();
-    const look = (): void => {
-      if (document.visibilityState === 'visible') get<Answer>(path, own.signal).then(setAnswer, () => {});
+    let [sent, shown] = [0, 0];
+    poll.current = async () => {
+      if (document.visibilityState !== 'visible') return;
+      const number = ++sent;
+      const response = await get<Answer>(path, own.signal).catch(() => null);
+      // Responses can overtake each other.
+      if (response === null || number < shown) return;
+      shown = number;
+      setAnswer(response);
     };
-    look();
-    const timer = setInterval(look, everyMs);
+    poll.current();
+    const timer = setInterval(poll.current, everyMs);
     return () => {
       clearInterval(timer);
       own.abort();

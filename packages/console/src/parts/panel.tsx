@@ -5,17 +5,15 @@
 import type { ResourceStatus, StatusView, WhyAnswer } from '@nyx/crm/contract';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { journal, minuteMs } from '../live.ts';
+import { minuteMs } from '../live.ts';
 import { ACTS } from '../model/acts.ts';
-import { isRoutine } from '../model/incidents.ts';
 import { closePanel, place } from '../place.ts';
 import { ApiError, get } from '../session.ts';
 import { texts } from '../texts/index.ts';
 import { moment } from '../texts/times.ts';
 import { ActButton } from './act-dialog.tsx';
 import { Icon } from './icon.tsx';
-
-const RECENT = 12;
+import { RecentEvents } from './recent-events.tsx';
 
 function Why({ resource }: { readonly resource: string }) {
   const t = texts();
@@ -46,29 +44,12 @@ function Why({ resource }: { readonly resource: string }) {
   );
 }
 
-function Recent({
-  of,
-}: {
-  readonly of: (entry: { readonly node: string | null; readonly resource: string | null }) => boolean;
-}) {
-  const entries = journal.value
-    .filter((entry) => of(entry) && !isRoutine(entry))
-    .slice(-RECENT)
-    .reverse();
-  return entries.length === 0 ? null : (
-    <section>
-      <h3>{texts().latest}</h3>
-      <ol class="recent">
-        {entries.map(({ seq, at, message }) => (
-          <li key={seq}>
-            <time dateTime={at}>{moment(at, minuteMs.value)}</time>
-            <span>{message}</span>
-          </li>
-        ))}
-      </ol>
-    </section>
-  );
-}
+const Recent = (of: Parameters<typeof RecentEvents>[0]) => (
+  <section>
+    <h3>{texts().latest}</h3>
+    <RecentEvents {...of} />
+  </section>
+);
 
 interface ResourceProperties {
   readonly status: StatusView;
@@ -160,7 +141,7 @@ function ResourcePanel({ status, name }: { readonly status: StatusView; readonly
       </section>
       <ResourceFacts status={status} resource={resource} />
       <ResourceActs status={status} resource={resource} />
-      <Recent of={(entry) => entry.resource === resource.id} />
+      <Recent resource={resource.id} />
     </>
   );
 }
@@ -194,7 +175,7 @@ function NodePanel({ status, name }: { readonly status: StatusView; readonly nam
         {isUnfenced ? <ActButton act={ACTS.confirmOff(name)} /> : null}
         <ActButton act={ACTS.fence(name)} />
       </div>
-      <Recent of={(entry) => entry.node === name && entry.resource === null} />
+      <Recent node={name} />
     </>
   );
 }

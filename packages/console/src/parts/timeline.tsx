@@ -1,22 +1,47 @@
-/** The timeline of an outage, in which the width of each phase reflects its duration. */
-import type { OutagePhase } from '../model/incidents.ts';
-import { labelOf } from '../texts/incidents.ts';
-import { duration } from '../texts/times.ts';
+/** The timeline of an incident, drawn to scale. Labels are outside the bars, so that they cannot widen them. */
+import type { IncidentPhase } from '@nyx/crm/contract';
+import { nodeMs } from '../live.ts';
+import { timelineOf } from '../model/timeline.ts';
+import { historyTexts } from '../texts/history.ts';
+import { texts } from '../texts/index.ts';
+import { duration, secondsOf } from '../texts/times.ts';
 
-export const Timeline = ({ parts }: { readonly parts: readonly OutagePhase[] }) =>
-  parts.length < 2 ? null : (
-    <ol class="timeline">
-      {parts.map((part, index) => (
-        <li
-          key={`${part.kind} ${part.subject} ${part.operation} ${index}`}
-          data-kind={part.kind}
-          style={{
-            '--share': Math.max(1, part.durationMs) / Math.max(1, ...parts.map(({ durationMs }) => durationMs)),
-          }}
-        >
-          <span>{labelOf(part)}</span>
-          <b>{duration(part.durationMs)}</b>
+export function phaseLabel({ kind, subject, operation = '' }: IncidentPhase): string {
+  const name = historyTexts().phases[kind === 'operation' ? operation : kind];
+  return name ? `${name}: ${subject}` : subject;
+}
+
+export function Timeline({ phases }: { readonly phases: readonly IncidentPhase[] }) {
+  // Reading the clock makes the component redraw with it, which only an open phase needs.
+  const nowMs = phases.some(({ endedAt }) => endedAt === null) ? nodeMs.value : 0;
+  const { originMs, lanes, ticks, unit } = timelineOf(phases, nowMs);
+  return (
+    <ol class="timeline" style={{ '--tick': ticks[1]?.position ?? 1 }}>
+      {lanes.map(({ phase, totalMs, bars }) => (
+        <li key={phaseLabel(phase)}>
+          <span>{phaseLabel(phase)}</span>
+          <div class="track">
+            {bars.map((bar, index) => (
+              <i
+                key={index}
+                data-kind={bar.phase.failed ? 'failed' : bar.phase.kind}
+                title={`${phaseLabel(bar.phase)}, ${secondsOf(bar.phase.startedAt)}, ${duration(bar.durationMs)}`}
+                style={{ left: `${100 * bar.start}%`, width: `${100 * bar.width}%` }}
+              />
+            ))}
+          </div>
+          <b>{duration(totalMs)}</b>
         </li>
       ))}
+      <li class="axis" aria-hidden="true">
+        <div class="track">
+          {ticks.map(({ value, position }) => (
+            <small key={value} style={{ '--at': position }}>
+              {value === 0 ? secondsOf(originMs) : `+${value} ${unit ? texts().units[unit] : 'ms'}`}
+            </small>
+          ))}
+        </div>
+      </li>
     </ol>
   );
+}

@@ -1,20 +1,16 @@
 /** The Cluster screen: the verdict, where everything runs, further problems and recent incidents. */
 import type { StatusView } from '@nyx/crm/contract';
-import { journal } from '../live.ts';
 import { ACTS } from '../model/acts.ts';
-import { incidentsOf } from '../model/incidents.ts';
 import { hasMaintenance } from '../model/placement.ts';
 import { ActButton, StepButton } from '../parts/act-dialog.tsx';
 import { ClusterDiagram } from '../parts/cluster-diagram.tsx';
 import { AddButton } from '../parts/edit-buttons.tsx';
-import { IncidentCard } from '../parts/incident-card.tsx';
 import { OtherViews } from '../parts/other-views.tsx';
 import { ProblemLists } from '../parts/problems.tsx';
+import { RecentEvents } from '../parts/recent-events.tsx';
 import { VerdictBanner } from '../parts/verdict-banner.tsx';
 import { linkTo } from '../place.ts';
 import { texts } from '../texts/index.ts';
-
-const LATEST = 3;
 
 /** A node that has not won needs the confirmation even for a peer that has left. A winner needs it only to take over. */
 function mayNeedConfirmation({ witness, fencing, nodes, seenBy }: StatusView, node: string): boolean {
@@ -38,7 +34,6 @@ function NodeAction({ status, name }: { readonly status: StatusView; readonly na
 export function ClusterScreen({ status }: { readonly status: StatusView }) {
   const t = texts();
   const isPaused = hasMaintenance(status, null);
-  const latest = incidentsOf(journal.value).slice(0, LATEST);
   return (
     <>
       <VerdictBanner status={status} />
@@ -53,19 +48,14 @@ export function ClusterScreen({ status }: { readonly status: StatusView }) {
       />
       <OtherViews status={status} />
       <ProblemLists status={status} />
-      {latest.length === 0 ? null : (
-        <section class="latest">
-          <header>
-            <h2>{t.latest}</h2>
-            <a href={linkTo('incidents')}>{t.allIncidents}</a>
-          </header>
-          <div class="incidents">
-            {latest.map((incident) => (
-              <IncidentCard key={incident.first.seq} incident={incident} />
-            ))}
-          </div>
-        </section>
-      )}
+
+      <section class="latest">
+        <header>
+          <h2>{t.latest}</h2>
+          <a href={linkTo('incidents')}>{t.allIncidents}</a>
+        </header>
+        <RecentEvents />
+      </section>
       <div class="whole-cluster">
         <p>{t.wholeCluster.help}</p>
         <ActButton act={ACTS.maintenance(!isPaused, '', null)} words={t.wholeCluster[isPaused ? 'end' : 'begin']} />

@@ -2,8 +2,9 @@
 import type { CertificateView, ClusterSample, LinkTrend, NotedAttribute, TokenSummary } from '@nyx/api/client';
 import type { RingOperations, StatusView, User } from '@nyx/crm/contract';
 import { minuteMs } from '../live.ts';
+import { roundedUp } from '../model/timeline.ts';
 import { Card, CardRow } from '../parts/card.tsx';
-import { Curve } from '../parts/curve.tsx';
+import { Curve, TREND_STEP_MS } from '../parts/curve.tsx';
 import { AlertCard, DeviceCard, HostCard, WitnessCard } from '../parts/equipment.tsx';
 import { useLatest } from '../parts/latest.ts';
 import { session } from '../session.ts';
@@ -14,37 +15,51 @@ type Ring = Awaited<ReturnType<RingOperations['status']>>;
 
 const RING_EVERY_MS = 2000;
 const RARELY_MS = 60_000;
-/** The interval between the samples that the API returns. */
-const TREND_STEP_MS = 10_000;
 const STALLS_SHOWN = 4;
 
 const highest = (values: LinkTrend['roundTripUs']): number => Math.max(0, ...values.map((value) => value ?? 0));
 
-function Links({ ring }: { readonly ring: Ring | null }) {
+/** The labels show tenths of a millisecond. */
+const ROUND_TRIP_AXIS_MIN_US = 100;
+
+function Links({ ring, node }: { readonly ring: Ring | null; readonly node: string }) {
   const t = texts().health;
   const trends = useLatest<readonly LinkTrend[]>('ring/trends', TREND_STEP_MS) ?? [];
-  const top = highest(trends.map(({ roundTripUs }) => highest(roundTripUs)));
+  const top = roundedUp(highest([ROUND_TRIP_AXIS_MIN_US, ...trends.map(({ roundTripUs }) => highest(roundTripUs))]));
+  const cell = ({
+    peer,
+    link,
+    localAddress,
+    peerAddress,
+    state,
+    roundTripUs,
+    sinceMs,
+    flaps,
+  }: Ring['links'][number]) => {
+    const name = texts().node.link(link);
+    const values = trends.find((each) => each.peer === peer && each.link === link)?.roundTripUs ?? [];
+    return (
+      <div key={link} class="link-trend" data-tone={state === 'up' ? 'good' : 'bad'}>
+        <p>
+          {name} <small>{`${localAddress} → ${peerAddress}`}</small>
+          <b>{state === 'up' ? roundTripWords(roundTripUs) : t.down}</b>
+        </p>
+        <small>{`${t.lasting(t[state], duration(sinceMs))} · ${t.flaps(flaps)}`}</small>
+        {values.length === 0 ? null : (
+          <Curve label={`${peer}, ${name}`} values={values} top={top} format={roundTripWords} />
+        )}
+      </div>
+    );
+  };
+  const peers = ring ? [...Map.groupBy(ring.links, ({ peer }) => peer)] : undefined;
   return (
     <Card title={t.links} command="nyxctl links" empty={t.none}>
-      {ring?.links.map(({ peer, link, localAddress, peerAddress, state, roundTripUs, sinceMs, flaps }) => {
-        const name = `${peer}, ${texts().node.link(link)}`;
-        const values = trends.find((each) => each.peer === peer && each.link === link)?.roundTripUs ?? [];
-        const caption = t.trend(duration(values.length * TREND_STEP_MS), roundTripWords(highest(values)));
-        return (
-          <CardRow key={name} name={name} detail={`${localAddress} → ${peerAddress} · ${t.flaps(flaps)}`}>
-            <p class="measure" data-tone={state === 'up' ? 'good' : 'bad'}>
-              <b>{state === 'up' ? roundTripWords(roundTripUs) : t.down}</b>
-              <small>{t.lasting(state === 'up' ? t.up : t.down, duration(sinceMs))}</small>
-            </p>
-            {highest(values) === 0 ? null : (
-              <div class="trend">
-                <Curve label={name} values={values} top={top} />
-                <small>{caption}</small>
-              </div>
-            )}
-          </CardRow>
-        );
-      })}
+      {peers?.map(([peer, links]) => (
+        <CardRow key={peer} name={peer}>
+          <span>{t.linksOf(node)}</span>
+          <div class="link-trends">{links.map(cell)}</div>
+        </CardRow>
+      ))}
     </Card>
   );
 }
@@ -62,7 +77,7 @@ function Metrics() {
         return (
           <CardRow key={metric} name={t.metrics[metric]}>
             <b>{values.at(-1)}</b>
-            {highest(values) === 0 ? null : <Curve label={t.metrics[metric]} values={values} top={highest(values)} />}
+            <Curve label={t.metrics[metric]} values={values} top={Math.max(1, highest(values))} />
           </CardRow>
         );
       })}
@@ -163,7 +178,7 @@ export function HealthScreen({ status }: { readonly status: StatusView }) {
       </dl>
       <div class="cards">
         <div>
-          <Links ring={ring} />
+          <Links ring={ring} node={status.seenBy} />
           {status.witness && <WitnessCard witness={status.witness} />}
           <DeviceCard status={status} />
           <AlertCard />

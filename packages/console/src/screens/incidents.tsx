@@ -1,61 +1,92 @@
-/** The Incidents screen: the event log grouped by root cause, newest first. */
-import { useEffect, useState } from 'preact/hooks';
-import { fetchOlder, hasOlder, journal } from '../live.ts';
-import { incidentsOf } from '../model/incidents.ts';
-import { IncidentCard } from '../parts/incident-card.tsx';
+/** The History screen: the incidents, newest first, with a search and filters. */
+import type { StatusView } from '@nyx/crm/contract';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { minuteMs } from '../live.ts';
+import { IncidentCard, useIncidents } from '../parts/incident-card.tsx';
+import { wantsSearch } from '../place.ts';
+import { historyTexts } from '../texts/history.ts';
 import { texts } from '../texts/index.ts';
 
-const AT_ONCE = 60;
+const AT_ONCE = 40;
+const TYPING_PAUSE_MS = 200;
+const HOUR_MS = 3_600_000;
 
-export function IncidentsScreen() {
-  const t = texts();
-  const [wanted, setWanted] = useState('');
-  const [isOutagesOnly, setOutagesOnly] = useState(false);
-  const [count, setCount] = useState(AT_ONCE);
-  // Load all older events, so that the search covers the whole history.
+function SearchField({ onSearch }: { readonly onSearch: (text: string) => void }) {
+  const label = historyTexts().search;
+  const field = useRef<HTMLInputElement>(null);
+  const [text, setText] = useState('');
   useEffect(() => {
-    if (hasOlder.value) fetchOlder().catch(() => {});
-  }, [hasOlder.value]);
-  const word = wanted.trim().toLowerCase();
-  const incidents = incidentsOf(journal.value)
-    .filter(({ isOutage }) => !isOutagesOnly || isOutage)
-    .filter(({ entries }) => word === '' || entries.some(({ message }) => message.toLowerCase().includes(word)));
+    const timer = setTimeout(() => onSearch(text), TYPING_PAUSE_MS);
+    return () => clearTimeout(timer);
+  }, [text]);
+  useEffect(() => {
+    if (wantsSearch.value) field.current?.focus();
+    wantsSearch.value = false;
+  }, [wantsSearch.value]);
+  return (
+    <input
+      ref={field}
+      type="search"
+      id="find"
+      maxLength={256}
+      aria-label={label}
+      placeholder={label}
+      value={text}
+      onInput={({ currentTarget }) => setText(currentTarget.value)}
+    />
+  );
+}
+
+export function IncidentsScreen({ status }: { readonly status: StatusView }) {
+  const t = historyTexts();
+  const [search, setSearch] = useState('');
+  const [chosen, setChosen] = useState({ only: '', resource: '', node: '', hours: '0' });
+  const [count, setCount] = useState(AT_ONCE);
+  const { hours, ...filter } = chosen;
+  const since = hours === '0' ? '' : new Date(minuteMs.value - Number(hours) * HOUR_MS).toISOString();
+  const incidents = useIncidents({ ...filter, search, since, limit: count + 1 });
   // Expand the latest outage by default, because most visitors are looking for it.
-  const outage = word === '' ? incidents.find(({ isOutage }) => isOutage) : undefined;
+  const outage = search === '' ? incidents?.find((incident) => incident.outage) : undefined;
+  const named = (names: readonly string[]) => [['', t.all], ...[...new Set(names)].map((name) => [name, name])];
+  const choice = (key: keyof typeof chosen, label: string, options: readonly (readonly string[])[]) => (
+    <label>
+      {label}
+      <select
+        name={key}
+        value={chosen[key]}
+        onChange={({ currentTarget }) => setChosen({ ...chosen, [key]: currentTarget.value })}
+      >
+        {options.map(([value, text]) => (
+          <option key={value} value={value}>
+            {text}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
   return (
     <>
       <header class="screen-head">
-        <h1>{t.screens.incidents}</h1>
-        <button type="button" aria-pressed={isOutagesOnly} onClick={() => setOutagesOnly(!isOutagesOnly)}>
-          {t.incident.outagesOnly}
-        </button>
-        <input
-          type="search"
-          id="find"
-          aria-label={t.incident.filter}
-          placeholder={t.incident.filter}
-          value={wanted}
-          onInput={({ currentTarget }) => setWanted(currentTarget.value)}
-        />
+        <h1>{texts().screens.incidents}</h1>
+        <SearchField onSearch={setSearch} />
       </header>
-      {incidents.length === 0 ? (
-        <p class="muted">{journal.value.length === 0 ? t.incident.empty : t.incident.none}</p>
-      ) : null}
+      <div class="history-filters">
+        {choice('only', t.show, Object.entries(t.kinds))}
+        {choice('hours', t.period, Object.entries(t.periods))}
+        {choice('resource', t.resource, named(status.resources.flatMap(({ id, group }) => [group ?? id, id]).sort()))}
+        {choice('node', t.node, named(status.nodes.map(({ name }) => name)))}
+      </div>
+      <p class="muted" role="status">
+        {incidents === null ? texts().page.loading : incidents.length === 0 ? t.none : ''}
+      </p>
       <div class="incidents">
-        {incidents.slice(0, count).map((incident) => (
-          <IncidentCard key={incident.first.seq} incident={incident} isOpen={incident === outage} />
+        {incidents?.slice(0, count).map((incident) => (
+          <IncidentCard key={incident.id} incident={incident} isOpen={incident === outage} />
         ))}
       </div>
-      {hasOlder.value || incidents.length > count ? (
-        <button
-          type="button"
-          class="quiet"
-          onClick={() => {
-            if (incidents.length > count) setCount(count + AT_ONCE);
-            else void fetchOlder();
-          }}
-        >
-          {t.incident.older}
+      {incidents && incidents.length > count ? (
+        <button type="button" class="quiet" onClick={() => setCount(count + AT_ONCE)}>
+          {t.older}
         </button>
       ) : null}
     </>

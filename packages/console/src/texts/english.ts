@@ -9,7 +9,7 @@ const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', '
 export const english = {
   screens: {
     cluster: 'Cluster',
-    incidents: 'Incidents',
+    incidents: 'History',
     simulate: 'Simulate',
     configuration: 'Configuration',
     health: 'Health',
@@ -142,21 +142,18 @@ export const english = {
     end: 'End cluster maintenance',
     help: 'Cluster maintenance pauses monitoring and failover, and moves nothing. To patch a node, put it in standby.',
   },
-  allIncidents: 'All incidents',
+  allIncidents: 'Full history',
   incident: {
     away: (time: string, isEstimated: boolean) => `down for ${isEstimated ? 'about ' : ''}${time}`,
     awayUnknown: 'down for an unknown time',
-    steps: (count: number, time: string) => `${count} ${count === 1 ? 'event' : 'events'} in ${time}`,
-    detection: 'detection',
-    fencing: 'fencing',
-    filter: 'Search by node, resource or text',
-    none: 'No matching incidents.',
+    stillDown: 'still down',
+    mayBeDown: 'may be down',
+    ongoing: 'ongoing',
+    recovered: (time: string) => `recovered after ${time}`,
+    times: (count: number, last: string) => `${count} times, last at ${last}`,
+    affected: (services: readonly string[], more: number) =>
+      `Affected: ${list(more > 0 ? [...services, `${more} more`] : services)}`,
     empty: 'No events yet.',
-    copy: 'Copy as text',
-    copied: 'Copied',
-    outagesOnly: 'Outages only',
-    older: 'Show older incidents',
-    allSteps: 'Show all events',
   },
   actWords: ({ name, to }: Act): string =>
     ({
@@ -269,7 +266,8 @@ export const english = {
     flaps: (count: number): string => ['no link failures', '1 link failure'][count] ?? `${count} link failures`,
     lately: (time: string) => `Last ${time}`,
     metrics: { nodesOnline: 'Nodes online', resourcesStarted: 'Resources started', failures: 'Recorded failures' },
-    trend: (time: string, top: string) => `Round-trip time over the last ${time}, maximum ${top}`,
+    linksOf: (node: string) => `Round-trip time from ${node}`,
+    now: 'now',
     witness: 'Witness',
     witnessStates: {
       ready: 'ready',
@@ -312,7 +310,7 @@ export const english = {
   },
   keys: {
     title: 'Keyboard shortcuts',
-    find: 'Search services or incidents',
+    find: 'Search services or the history',
     help: 'Show this list',
     escape: 'Close',
   },

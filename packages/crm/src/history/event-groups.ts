@@ -34,6 +34,7 @@ function causesFirst(entries: readonly StoredEntry[]): StoredEntry[] {
   for (const entry of entries) {
     const isSymptom = (other: StoredEntry): boolean =>
       (entry.kind === 'node-lost' || entry.kind === 'node-left') &&
+      entry.data.managerOnly !== true &&
       (other.kind === 'link-down' || ['quorum-changed', 'promotion-claimed'].includes(eventCode(other))) &&
       eventMs(entry) - eventMs(other) < SAME_FAULT_MS;
     ordered.splice(ordered.findLastIndex((other) => !isSymptom(other)) + 1, 0, entry);

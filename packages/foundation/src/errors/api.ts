@@ -47,6 +47,10 @@ export const API_ERRORS = {
     meaning: 'The cluster has no resource with this name.',
     remedy: 'List the resources with: nyxctl status',
   },
+  NYX_API_UNKNOWN_INCIDENT: {
+    meaning: 'The node has no incident with this ID. Its events may have been discarded.',
+    remedy: 'List the outages with: nyxctl outages',
+  },
   NYX_API_UNKNOWN_TOKEN: {
     meaning: 'The cluster has no API token with this name.',
     remedy: 'List the tokens with: nyxctl token list',

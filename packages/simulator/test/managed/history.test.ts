@@ -1,64 +1,151 @@
-/** Tests that many changes neither displace the cluster's history nor make an absent node look diverged. */
-import { documentRevisions } from '@nyx/crm/core';
-import { expect, it } from 'vitest';
-import { document } from './documents.ts';
+/** Tests how the events of real managers are grouped into incidents. Simulated rings report no links, so the tests do. */
+import { clusterHistory, type JournalEntry } from '@nyx/crm/core';
+import { nodeName } from '@nyx/foundation';
+import { describe, expect, it } from 'vitest';
+import { DETECTION_SKEW_MS } from '../../src/managed/scenario/ring-scenario.ts';
+import { document, GROUP } from './documents.ts';
 import { Scene } from './scene.ts';
 
-const user = { name: 'vera', scope: 'read', passwordDigest: '', sessionSecret: 'a'.repeat(43) } as const;
-/** More than the lineage keeps. */
-const CHANGES = 300;
+const WITH_MAIL = document('', 2, { resources: [...GROUP, 'mail'], stickiness: 100 });
 
-function signOutOften(cluster: Scene, node: string): void {
-  const version = () => cluster.core(node).configurationDocument().version;
-  for (let index = 0; index < CHANGES; index++) {
-    const before = version();
-    cluster.host(node).manager?.take({
-      type: 'submit',
-      commandId: `${node}-${index}`,
-      command: { type: 'end-sessions', name: user.name, sessionSecret: String(index).padEnd(43, 'b') },
-      requester: { by: user.name, reason: '', isSelfService: true },
-    });
-    cluster.runUntil(() => version() > before, 5000, 'a sign-out');
+const historyOf = (scene: Scene) => clusterHistory(scene.core('node-2'), []);
+const problemsOf = (scene: Scene) => historyOf(scene).incidents({ only: 'problems' });
+/** Returns the outages in detail, oldest first. */
+const outagesOf = (scene: Scene) =>
+  historyOf(scene)
+    .incidents({ only: 'outages' })
+    .flatMap(({ id }) => historyOf(scene).incident(id) ?? [])
+    .reverse();
+const startsIn = (events: readonly JournalEntry[] = []) =>
+  events.flatMap(({ kind, data, resource }) =>
+    kind === 'operation-finished' && data.operation === 'start' ? [resource] : [],
+  );
+const codesIn = (events: readonly JournalEntry[] = []) => events.map(({ code }) => code);
+
+/** Gives each manager one poll of its ring, in which link 0 of `broken` is down. */
+function pollLinks(scene: Scene, broken: string | null): void {
+  for (const { name, manager } of scene.cluster.hosts) {
+    const peers = scene.cluster.hosts.map((host) => nodeName(host.name)).filter((peer) => peer !== name);
+    const links = peers.flatMap((peer) =>
+      [0, 1].map((link) => ({
+        ...{ peer, link, localAddress: name, peerAddress: peer, sinceMs: 0, roundTripUs: 1, flaps: 0, heardMsAgo: 0 },
+        state: link === 0 && (broken === name || broken === peer) ? ('down' as const) : ('up' as const),
+      })),
+    );
+    manager?.take({ type: 'links', links, refusedPeers: [], conflictingPeers: [], detectionSkewMs: DETECTION_SKEW_MS });
   }
+  scene.runFor(400);
 }
 
-it("a user's own changes leave the history as it is, and a node that missed them all is only behind", () => {
-  const cluster = Scene.started();
-  cluster.ask('node-1', { type: 'put-user', user, replaces: null });
-  cluster.kill('node-2');
-  cluster.runFor(10_000);
-  cluster.settle();
-  const history = ({ state } = cluster.core('node-1')) =>
-    structuredClone([state.journal, ...documentRevisions(state.committed)]);
-  const before = history();
-  signOutOften(cluster, 'node-1');
-  expect(history()).toEqual(before);
-  expect(cluster.core('node-1').state.committed.lineage.length).toBeLessThan(CHANGES);
-  cluster.boot('node-2');
-  cluster.settle();
-  expect(cluster.core('node-2').state.committed.users).toEqual(cluster.core('node-1').state.committed.users);
-  expect(cluster.diverged).toEqual([]);
+describe('a failed link', () => {
+  it('is one incident for all peers and all its repetitions, and ends with its recovery', () => {
+    const scene = Scene.started({ nodeCount: 3 });
+    for (const broken of ['node-2', null, 'node-2', null, 'node-2', 'node-2']) {
+      pollLinks(scene, broken);
+      scene.runFor(5000);
+    }
+    const found = () => historyOf(scene).incidents({ search: 'LINK 0' });
+    expect(found()).toMatchObject([{ ongoing: true, level: 'warning', outage: null, cause: { count: 3 } }]);
+    pollLinks(scene, null);
+    expect(found()).toMatchObject([{ ongoing: false, recoveredAt: expect.any(String), eventCount: 12 }]);
+  });
+
+  it.each([
+    ['failure', null, 'node-2'],
+    ['recovery', 'node-2', null],
+  ])('has its %s logged once, although the reporting manager was away at the time', (_, before, after) => {
+    const scene = Scene.started();
+    pollLinks(scene, before);
+    scene.restartManager('node-1');
+    for (let poll = 0; poll < 30; poll++) pollLinks(scene, after);
+    expect(historyOf(scene).incidents({ search: 'link 0' })).toMatchObject([
+      { ongoing: after !== null, eventCount: after ? 1 : 2 },
+    ]);
+  });
 });
 
-it.each(['node-1', 'node-2'])('a real divergence is saved after any number of changes on %s', (busy) => {
-  const cluster = Scene.started({ deviceWorks: () => false, isUnjudged: true });
-  cluster.ask('node-1', { type: 'put-user', user, replaces: null });
-  cluster.cut('node-1');
-  cluster.runFor(3000);
-  for (const [node, peer] of [
-    [1, 2],
-    [2, 1],
-  ]) {
-    cluster.ask(`node-${node}`, { type: 'recover', confirm: [`node-${peer}`] });
-    cluster.ask(`node-${node}`, {
-      type: 'configure',
-      document: document(`defaults: { stickiness: ${node} }\n`),
-      origin: 'a',
+describe('an outage', () => {
+  it('lasts through failed fencing and a confirmation, even if its cause leaves the event log', () => {
+    const scene = Scene.started({ deviceWorks: () => false });
+    scene.kill('node-1');
+    scene.runFor(300_000);
+    expect(problemsOf(scene)).toMatchObject([{ ongoing: true, outage: { endedAt: null, certain: false } }]);
+    const [saved, savedSeq] = [historyOf(scene).outagesToSave(1), scene.core('node-2').state.lastSeq];
+    scene.ask('node-2', { type: 'recover', confirm: ['node-1'] });
+    scene.runFor(30_000);
+    const [outage, ...others] = outagesOf(scene);
+    expect(others).toEqual([]);
+    expect(codesIn(outage?.events)).toContain('power-off-confirmed');
+    expect(startsIn(outage?.events)).toEqual(GROUP);
+    const failures = outage?.events.filter(({ kind }) => kind === 'fencing-failed') ?? [];
+    expect(failures.length).toBeGreaterThan(3);
+    expect(outage?.steps.filter(({ seq }) => failures.some((each) => each.seq === seq))).toMatchObject([
+      { count: failures.length },
+    ]);
+    const timeOf = (code: string) => Date.parse(outage?.events.findLast((each) => each.code === code)?.at ?? '');
+    expect(Math.abs(timeOf('service-back') - timeOf('resource-moved'))).toBeLessThan(1000);
+
+    const { state, configuration } = scene.core('node-2');
+    const journal = state.journal.filter(({ seq }) => seq > savedSeq);
+    const restored = clusterHistory({ state: { ...state, journal }, configuration }, saved).incident(outage?.id ?? 0);
+    expect(restored).toMatchObject({ outage: outage?.outage, steps: outage?.steps });
+  });
+
+  it('is not merged with the simultaneous failure of another service or of a link', () => {
+    const scene = Scene.started({ document: WITH_MAIL });
+    scene.crash('web');
+    scene.crash('mail');
+    pollLinks(scene, 'node-1');
+    scene.runFor(60_000);
+    const found = outagesOf(scene).map(({ outage, events }) => `${outage?.services}: ${startsIn(events)}`);
+    expect(found.sort()).toEqual(['mail: mail', 'service: web']);
+    expect(problemsOf(scene)).toHaveLength(3);
+    for (const resource of ['service', 'web', 'mail'])
+      expect(historyOf(scene).incidents({ resource, only: 'problems' })).toHaveLength(1);
+    const events = outagesOf(scene).flatMap((outage) => outage.events);
+    const starts = (resource: string) => startsIn(events.filter(historyOf(scene).matcher({ resource })));
+    expect(['service', 'web', 'disk'].map(starts)).toEqual([['web'], ['web'], []]);
+  });
+
+  it('includes the failed starts and the cleanup that ended it, but not a command for another service', () => {
+    let isBroken = false;
+    const scene = Scene.started({
+      document: WITH_MAIL,
+      agent: ({ resource, operation }) =>
+        isBroken && resource === 'web' && operation === 'start' ? { exitCode: 1 } : null,
     });
-  }
-  signOutOften(cluster, busy);
-  cluster.heal();
-  cluster.runUntil(() => cluster.diverged.length > 0, 30_000, 'a second history');
-  cluster.settle();
-  expect(cluster.warnings(busy)).toContain('NYX_CLUSTER_DIVERGED');
+    isBroken = true;
+    scene.crash('web');
+    scene.runFor(100_000);
+    scene.ask('node-2', { type: 'restart', resource: 'mail' });
+    scene.settle();
+    isBroken = false;
+    scene.ask('node-2', { type: 'cleanup', resource: null, node: null });
+    scene.runFor(30_000);
+    const [outage, ...others] = outagesOf(scene);
+    expect([outage?.ongoing, others]).toEqual([false, []]);
+    expect(codesIn(outage?.events.filter(({ kind }) => kind === 'command'))).toEqual(['failures-cleared']);
+    expect(startsIn(outage?.events).at(-1)).toBe('web');
+  });
+
+  it('has its own cause when it follows another one', () => {
+    const scene = Scene.started();
+    const faults = [
+      () => scene.lose('node-1'),
+      () => scene.crash('web'),
+      () => scene.crash('web'),
+      () => scene.ask('node-2', { type: 'standby', nodes: ['node-2'], stopServices: true }),
+      () => scene.boot('node-1'),
+      () => scene.kill('node-1', 'node-2'),
+      () => scene.boot(),
+    ];
+    for (const fault of faults) {
+      fault();
+      scene.runFor(80_000);
+    }
+    expect(outagesOf(scene).map(({ events, outage }) => outage?.endedAt && events[0]?.code)).toEqual([
+      ...['node-unresponsive', 'resource-failure-detected', 'resource-failure-detected'],
+      ...['standby-started', 'cluster-rebooted'],
+    ]);
+  });
 });

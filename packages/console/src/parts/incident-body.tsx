@@ -1,0 +1,72 @@
+/** The content of an opened incident card: the timeline, the steps, and on request every event. */
+import type { Incident, IncidentDetail, IncidentStep } from '@nyx/crm/contract';
+import { useState } from 'preact/hooks';
+import { nodeMs } from '../live.ts';
+import { timelineOf } from '../model/timeline.ts';
+import { historyTexts } from '../texts/history.ts';
+import { texts } from '../texts/index.ts';
+import { duration, secondsOf } from '../texts/times.ts';
+import { outcomeText, StepText, TONE_OF_LEVEL } from './incident-card.tsx';
+import { useLatest } from './latest.ts';
+import { phaseLabel, Timeline } from './timeline.tsx';
+
+/** Returns a plain-text report: the outcome and its phases, followed by every event. */
+const reportOf = (detail: IncidentDetail): string =>
+  [
+    outcomeText(detail),
+    ...timelineOf(detail.phases, nodeMs.peek()).lanes.map(
+      ({ phase, totalMs }) => `  ${phaseLabel(phase)}: ${duration(totalMs)}`,
+    ),
+    '',
+    ...detail.events.map(({ at, message }) => `${at}  ${message}`),
+  ]
+    .join('\n')
+    .trim();
+
+export function IncidentBody({ incident }: { readonly incident: Incident }) {
+  const t = historyTexts();
+  const [isWhole, setWhole] = useState(false);
+  const [isCopied, setCopied] = useState(false);
+  const detail = useLatest<IncidentDetail>(`incidents/${incident.id}`, undefined, incident.eventCount);
+  if (detail === null) return <p class="muted">{texts().page.loading}</p>;
+  const { steps, events, phases } = detail;
+  const levels = new Map(steps.map(({ message, level }) => [message, level]));
+  const shown: readonly IncidentStep[] = isWhole
+    ? events.map((event) => ({ ...event, lastAt: event.at, count: 1, level: levels.get(event.message) ?? 'info' }))
+    : steps;
+  const copy = async (): Promise<void> => {
+    await navigator.clipboard.writeText(reportOf(detail));
+    setCopied(true);
+  };
+  return (
+    <>
+      {phases.length > 0 ? <Timeline phases={phases} /> : null}
+      <ol class="steps">
+        {shown.map((step, index) => {
+          const date = new Date(step.at);
+          const isNewDay = date.toDateString() !== new Date(shown[index - 1]?.at ?? step.at).toDateString();
+          return (
+            <li key={step.seq} data-tone={TONE_OF_LEVEL[step.level]}>
+              <time dateTime={step.at} title={step.at}>
+                {isNewDay ? texts().date(null, date.getMonth() + 1, date.getDate()) : ''} {secondsOf(step.at)}
+              </time>
+              <span>
+                <StepText step={step} />
+              </span>
+            </li>
+          );
+        })}
+      </ol>
+      <footer>
+        {steps.length < events.length ? (
+          <button type="button" class="quiet" aria-pressed={isWhole} onClick={() => setWhole(!isWhole)}>
+            {t.allEvents(events.length)}
+          </button>
+        ) : null}
+        <button type="button" class="quiet" onClick={copy}>
+          {isCopied ? t.copied : t.copy}
+        </button>
+      </footer>
+    </>
+  );
+}
