@@ -396,8 +396,7 @@ describe.skipIf(!canBrowse)('the console', { timeout: TEST_MS }, () => {
       await page.reload();
       await page.getByRole('alert').getByText('has not responded for').waitFor();
       await page.locator('.verdict[data-state="unknown"]', { hasNotText: /Healthy|takes over/ }).waitFor();
-      // Skip the incidents screen: it gets its data only from the blocked event stream.
-      for (const screen of SCREENS.filter((each) => each !== 'incidents')) {
+      for (const screen of SCREENS) {
         await openScreen(page, screen);
         expect([screen, await visitor.barriersOf(page)]).toEqual([screen, []]);
       }

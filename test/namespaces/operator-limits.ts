@@ -56,7 +56,7 @@ async function operatorOf(session: ClusterSession, name: string) {
   const { version } = await session.lab.api(NODE).configuration();
   const values: Record<string, unknown> = { id: 'leaky', role: 'promoted', name: NODE, key: 'cluster.name', version };
   return async (route: string, { accept = 'application/json', count = 1 } = {}): Promise<string> => {
-    const [method = '', path = ''] = route.split(' ');
+    const [method = '', path = ''] = route.replace('incidents/:id', 'incidents/1').split(' ');
     const input = Object.entries(INPUTS).find(([end]) => path.endsWith(`/${end}`))?.[1] ?? '';
     const url = `https://${NODE}:2224${path.replace(/:(\w+)/g, (_, key) => String(values[key]))}`;
     const request =

@@ -364,6 +364,8 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
 
   it('list the outages', async () => {
     await expect.poll(() => type('nyxctl outages')).toContain('nyx-primary stopped responding');
+    const [, id = ''] = [...(await shell('nyxctl outages')).matchAll(/^(\d+) .*stopped responding/gm)].at(-1) ?? [];
+    expect(await type('nyxctl outages 65', { 65: id })).toContain('an operator confirmed');
   });
 
   it('announce a restart, and leave', async () => {

@@ -1,29 +1,23 @@
 /**
- * Follows the status and events from the node that served this page, and tracks how stale they are.
+ * Follows the status from the node that served this page, and tracks how stale they are.
  *
  * A host that loses power closes no connections. The node therefore sends a heartbeat every second, and missing
  * heartbeats mark the data as stale.
  */
-import type { JournalEntry, StatusView } from '@nyx/crm/contract';
+import type { StatusView } from '@nyx/crm/contract';
 import { batch, computed, signal } from '@preact/signals';
 import { createParser } from 'eventsource-parser';
 import { parseSanitized } from './model/sanitize.ts';
 import { ApiError, get, send, session } from './session.ts';
 import { language } from './texts/index.ts';
 
-/** The number of events loaded initially. */
-const ENTRIES_AT_FIRST = 300;
-/** The maximum number of events in memory. */
-const ENTRIES_MAX = 2000;
 const OLD_AFTER_MS = 3000;
 const RETRY_MS = 1000;
 /** How often components that display a time are redrawn. */
 const TICK_MS = 500;
 
 export const liveStatus = signal<StatusView | null>(null);
-/** The loaded events, oldest first. */
-export const journal = signal<readonly JournalEntry[]>([]);
-/** Changes after new events, but at most once per tick, so that a burst of events causes few requests. */
+/** Changes with the status, but at most once per tick, so that a burst of events causes few requests for the history. */
 export const historyVersion = signal(0);
 
 const heardAtMs = signal(0);
@@ -54,27 +48,17 @@ function heard(at: string): void {
   });
 }
 
-function append(entries: readonly JournalEntry[]): void {
-  const last = journal.value.at(-1)?.seq ?? 0;
-  const fresh = entries.filter(({ seq }) => seq > last);
-  if (fresh.length > 0) journal.value = [...journal.value, ...fresh].slice(-ENTRIES_MAX);
-}
-
 async function follow(signal: AbortSignal): Promise<void> {
   if (liveStatus.value === null) {
     liveStatus.value = await get<StatusView>('status', signal);
     // Start the staleness timer now, in case the stream never opens.
     heard(liveStatus.value.at);
   }
-  const after = journal.value.at(-1)?.seq ?? Math.max(0, liveStatus.value.lastEvent - ENTRIES_AT_FIRST);
-  const { body } = await send('GET', `live?after=${after}`, undefined, signal);
+  const { body } = await send('GET', `live?after=${liveStatus.value.lastEvent}`, undefined, signal);
   if (!body) return;
-  // Collect the events of each chunk, so that they cause only one redraw.
-  let waiting: JournalEntry[] = [];
   const parser = createParser({
     onEvent({ event, data }) {
       const reported = parseSanitized(data);
-      if (event === undefined) waiting.push(reported as JournalEntry);
       if (event === 'status') liveStatus.value = reported as StatusView;
       if (event === 'status' || event === 'alive') heard((reported as Pick<StatusView, 'at'>).at);
     },
@@ -83,11 +67,7 @@ async function follow(signal: AbortSignal): Promise<void> {
   const reader = body.pipeThrough(new TextDecoderStream()).getReader();
   for (let part = await reader.read(); !part.done; part = await reader.read()) {
     const text = part.value;
-    batch(() => {
-      parser.feed(text);
-      append(waiting);
-      waiting = [];
-    });
+    batch(() => parser.feed(text));
   }
 }
 
@@ -98,12 +78,11 @@ export function followCluster(): void {
   // The clock also runs in a background tab, whose title must stop saying "Healthy" when the node dies.
   setInterval(() => {
     localMs.value = Date.now();
+    if (liveStatus.value && !document.hidden) historyVersion.value = Date.parse(liveStatus.value.at);
   }, TICK_MS);
   computed(() => ({ signedIn: session.value, language: language.value })).subscribe(async ({ signedIn }) => {
     following?.abort();
     following = null;
-    // The loaded events may be in another language.
-    journal.value = [];
     if (signedIn === null) {
       liveStatus.value = null;
       return;

@@ -1,11 +1,11 @@
 /** The top of the Cluster screen: the manager's verdict, its most urgent problem, and the next step. */
 import type { HealthState, StatusView } from '@nyx/crm/contract';
 import { useEffect, useState } from 'preact/hooks';
-import { journal, minuteMs, nodeMs, silentS } from '../live.ts';
-import { outageStartMs } from '../model/outage-start.ts';
+import { minuteMs, nodeMs, silentS } from '../live.ts';
 import { toneOfHealth } from '../model/placement.ts';
 import { texts } from '../texts/index.ts';
 import { moment, stopwatch } from '../texts/times.ts';
+import { useIncidents } from './incident-card.tsx';
 import { divideProblems, ProblemDetails } from './problems.tsx';
 
 const CLOCK_TICK_MS = 100;
@@ -43,14 +43,17 @@ function Clock({ sinceMs, words }: { readonly sinceMs: number; readonly words: s
   );
 }
 
+function OutageClock({ words }: { readonly words: string }) {
+  const incidents = useIncidents({ only: 'outages', since: new Date(minuteMs.value).toISOString() }) ?? [];
+  const starts = incidents.flatMap(({ outage }) => (outage?.endedAt === null ? Date.parse(outage.startedAt) : []));
+  const sinceMs = Math.min(...starts);
+  return starts.length === 0 ? null : <Clock key={sinceMs} sinceMs={sinceMs} words={words} />;
+}
+
 function Times({ status: { verdict, services } }: { readonly status: StatusView }) {
   const t = texts().verdict;
-  if (verdict.state === 'down' || verdict.state === 'unknown') {
-    const affected = services.filter(({ state }) => state === verdict.state);
-    const sinceMs = affected.length === 0 ? null : outageStartMs(journal.value, affected);
-    const words = verdict.state === 'down' ? t.away : t.unheard;
-    return sinceMs === null ? null : <Clock key={sinceMs} sinceMs={sinceMs} words={words} />;
-  }
+  if (verdict.state === 'down' || verdict.state === 'unknown')
+    return <OutageClock words={verdict.state === 'down' ? t.away : t.unheard} />;
   const since = services.length === 1 && RUNNING.includes(verdict.state) ? services[0]?.since : null;
   return since ? <p class="muted">{t.since(moment(since, minuteMs.value))}</p> : null;
 }

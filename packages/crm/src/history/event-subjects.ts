@@ -1,5 +1,6 @@
 /** Determines which nodes and resources an event is about, and how important it is. */
 import { type ClusterConfiguration, placedPrimitives, primitiveOf, withoutNumber } from '../configuration/index.ts';
+import { topLevelOf } from '../configuration/service-layout.ts';
 import type { EventFilter, EventLevel } from '../contract/history.ts';
 import type { JournalKind } from '../contract/journal.ts';
 import type { StoredEntry } from '../reporting/catalog.ts';
@@ -38,7 +39,7 @@ export const resourceFamilies = (configuration: ClusterConfiguration | null): st
 /** Returns the top-level resource that contains `resource`, or its own name if it is not a configured primitive. */
 export function topLevelName(configuration: ClusterConfiguration | null, resource: string): string {
   const placed = configuration && primitiveOf(configuration, resource);
-  return placed?.clone?.id ?? placed?.group ?? withoutNumber(resource);
+  return placed ? topLevelOf(placed) : withoutNumber(resource);
 }
 
 /** A resource also matches the events of its members and of its own group or clone, but not those of its siblings. */

@@ -63,7 +63,8 @@ export function renderEvent({ code, parameters }: CodedEvent): string {
   return `${code} ${JSON.stringify(parameters)}`;
 }
 
-export const messageOf = (entry: StoredEntry): string => ('code' in entry ? renderEvent(entry) : translated(entry.message));
+export const messageOf = (entry: StoredEntry): string =>
+  'code' in entry ? renderEvent(entry) : translated(entry.message);
 
 /** Returns the entry with the time at which it happened, if it was logged later. */
 export const withActualTime = (entry: StoredEntry): StoredEntry =>

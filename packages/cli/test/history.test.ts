@@ -1,0 +1,78 @@
+/** Tests `outages`, and the filters that it shares with `events`. */
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
+import { nyxctlBed } from './nyxctl-bed.ts';
+
+const bed = nyxctlBed();
+const at = (time: string) => ({ at: `2026-01-01T${time}.000Z` });
+const numbersIn = (lines: readonly string[]) =>
+  lines.filter(Boolean).map((line) => JSON.parse(line).seq ?? JSON.parse(line).id);
+
+beforeAll(async () => {
+  const { service } = bed;
+  const node = 'alpha';
+  service.append('node-lost', 'alpha stopped responding', { ...at('03:00:01'), node, data: { silentMs: 1000 } });
+  for (const time of ['03:00:10', '03:00:20'])
+    service.append('fencing-failed', 'fencing of alpha failed', { ...at(time), node });
+  service.append('fencing-succeeded', 'alpha was fenced', { ...at('03:00:30'), node });
+  service.append('service-back', 'shop is running again', {
+    ...at('03:00:31'),
+    resource: 'shop',
+    cause: 1,
+    data: { awayMs: 31_000 },
+  });
+  const mail = { resource: 'mail', node: 'beta' };
+  service.append('failure', 'mail failed on beta', { ...at('05:00:00'), ...mail });
+  service.append('service-back', 'mail is running again', {
+    ...at('05:00:02'),
+    ...mail,
+    cause: 6,
+    data: { awayMs: 2000, estimated: true },
+  });
+  await bed.startApi();
+});
+afterAll(() => bed.remove());
+
+it('prints one line per outage, and one outage with its errors folded', async () => {
+  const [list, detail] = [await bed.ask('outages'), await bed.ask('outages', '1')];
+  await expect(`${list.stdout}\n${detail.stdout}`).toMatchFileSnapshot('golden/outages.txt');
+});
+
+it.each([
+  ['events --node alpha --until 2026-01-01T03:00:10', [1, 2]],
+  ['events --resource mail --since 6', [7]],
+  ['events --follow --until 2026-01-01T03:00:05', [1]],
+  ['outages --resource mail', [6]],
+  ['outages --node alpha', [1]],
+  ['outages --since 2026-01-01T03:00:15 --until 2026-01-01T04:00', [1]],
+  ['outages --since 2026-01-02', []],
+])('filters with %s', async (line, expected) => {
+  const { code, stdout } = await bed.ask(...line.split(' '), '--json');
+  expect([code, numbersIn(stdout.split('\n'))]).toEqual([0, expected]);
+});
+
+it('reads times in the time zone in which it prints them', async () => {
+  vi.stubEnv('TZ', 'Asia/Tokyo');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  expect((await bed.ask('events', '--since', '14:00', '--until', '14:00:01')).stdout).toMatch(/^ +6 +14:00:00.*\n$/);
+});
+
+it.each([
+  ['events --follow --node alpah', 'Did you mean alpha?'],
+  ['outages --resource mial', 'Did you mean mail?'],
+  ['events --until 2026-02-30', 'Invalid value for --until'],
+  ['events --since 1h --until 2h', '--since 1h is later than --until 2h'],
+  ['outages shop', 'Invalid outage ID'],
+  ['outages 99', 'No stored incident'],
+])('refuses %s', async (line, words) => {
+  const { code, stderr } = await bed.ask(...line.split(' '));
+  expect([code > 0, stderr]).toEqual([true, expect.stringContaining(words)]);
+});
+
+it('filters the events that it follows', async () => {
+  const following = bed.watch('events', '--follow', '--json', '--resource', 'mail');
+  await expect.poll(following.lineCount, { timeout: 60_000 }).toBe(2);
+  for (let count = 0; count < 150; count++) bed.service.append('settled', 'the cluster has settled');
+  const { seq } = bed.service.append('failure', 'mail failed on beta', { resource: 'mail' });
+  await expect.poll(() => numbersIn(following.lines()), { timeout: 20_000 }).toEqual([6, 7, seq]);
+  await following.interrupt();
+});
