@@ -40,7 +40,7 @@ const exists = async (path: string): Promise<boolean> => (await lstat(path).catc
 const notWritten =
   (path: string) =>
   (cause: NodeJS.ErrnoException): never => {
-    throw new NyxError('NYX_WITNESS_NOT_ADDED', `${path} cannot be written (${cause.code})`, {
+    throw new NyxError('NYX_WITNESS_NOT_ADDED', t`${path} cannot be written (${cause.code})`, {
       remedy: 'Make the directory writable on that node, or put the credentials in that file yourself, with mode 0600.',
     });
   };
@@ -57,7 +57,7 @@ export async function checkNewSecret(directory: string, name: string, value: str
   }
   const stored = await secretsIn(directory)(name);
   if (stored === value || stored.trim() === value) return false;
-  throw new NyxError('NYX_WITNESS_NOT_ADDED', `${path} already exists with different content`, {
+  throw new NyxError('NYX_WITNESS_NOT_ADDED', t`${path} already exists with different content`, {
     remedy: 'Pass --secret with a new name. Or delete the file on that node, if it is not in use.',
   });
 }
