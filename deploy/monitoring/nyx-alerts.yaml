@@ -1,5 +1,6 @@
 # Prometheus alert rules for Nyx: rule_files: [nyx-alerts.yaml]. Give each cluster its own job label.
 # The rules use the worst value that any node reports, because a dead or partitioned node reports nothing or stale data.
+# `unless ... nyx_problems ... == 0` silences a rule while all problems of its kind are acknowledged.
 groups:
   - name: nyx
     rules:
@@ -11,6 +12,22 @@ groups:
           summary: "{{ $labels.service }} of {{ $labels.job }} is down"
           description: "The service should be running but is not. On any node, run: nyxctl status, and nyxctl why {{ $labels.service }}"
 
+      - alert: NyxClusterCritical
+        expr: max by (job) (nyx_cluster_severity{severity="critical"}) == 1 unless on (job) (nyx_service_down == 1 or nyx_quorate == 0)
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.job }} has a critical problem"
+          description: "For the cause and the next step, run: nyxctl status"
+
+      - alert: NyxClusterUnhealthy
+        expr: min by (job) (nyx_cluster_severity{severity="ok"}) == 0
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.job }} has not been healthy for an hour"
+          description: "For the cause and the next step, run: nyxctl status. To accept a known warning, run: nyxctl ack"
+
       - alert: NyxQuorumLost
         expr: min by (job, instance) (nyx_quorate) == 0
         for: 30s
@@ -20,7 +37,7 @@ groups:
           description: "The node cannot start resources until it has quorum. If you have verified that the other nodes are off, run: nyxctl recover"
 
       - alert: NyxNodeLost
-        expr: max by (job, node) (nyx_node_state{state=~"lost|fencing|fenced"} and on (job, instance) nyx_quorate == 1) == 1
+        expr: max by (job, node) (nyx_node_state{state=~"lost|fencing|fenced"} and on (job, instance) nyx_quorate == 1) == 1 unless on (job) max by (job) (nyx_problems{kind="node"}) == 0
         for: 1m
         labels: { severity: warning }
         annotations:
@@ -36,7 +53,7 @@ groups:
           description: "If this node failed now, a service of {{ $labels.job }} would stay down. For the reason, run: nyxctl status"
 
       - alert: NyxFenceDeviceFailing
-        expr: min by (job, device) (nyx_fencing_device_up) == 0
+        expr: min by (job, device) (nyx_fencing_device_up) == 0 unless on (job) max by (job) (nyx_problems{kind="device"}) == 0
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -44,7 +61,7 @@ groups:
           description: "If a target of this device fails, failover may be blocked. On any node, run: nyxctl doctor"
 
       - alert: NyxWitnessUnusable
-        expr: min by (job, node) (nyx_witness_up) == 0
+        expr: min by (job, node) (nyx_witness_up) == 0 unless on (job) max by (job) (nyx_problems{kind="witness"}) == 0
         for: 2m
         labels: { severity: warning }
         annotations:
@@ -52,7 +69,7 @@ groups:
           description: "Failover may be blocked. For the reason and the consequence, run: nyxctl status"
 
       - alert: NyxWitnessNotReady
-        expr: max by (job, state) (nyx_witness_state{state=~"changing|degraded|disarmed"}) == 1
+        expr: max by (job, state) (nyx_witness_state{state=~"changing|degraded|disarmed"}) == 1 unless on (job) max by (job) (nyx_problems{kind="witness"}) == 0
         for: 1h
         labels: { severity: warning }
         annotations:
@@ -60,7 +77,7 @@ groups:
           description: "Failover may need an operator. On any node, run: nyxctl status"
 
       - alert: NyxUnfenced
-        expr: min by (job) (nyx_fencing_enabled) == 0
+        expr: min by (job) (nyx_fencing_enabled) == 0 unless on (job) max by (job) (nyx_problems{kind="unfenced"}) == 0
         for: 1h
         labels: { severity: warning }
         annotations:
@@ -73,7 +90,7 @@ groups:
             nyx_link_up
             and on (job, instance, peer)
             label_replace(nyx_node_state{state=~"online|standby"} == 1, "peer", "$1", "node", "(.*)")
-          ) == 0
+          ) == 0 unless on (job) max by (job) (nyx_problems{kind="link"}) == 0
         for: 1m
         labels: { severity: warning }
         annotations:

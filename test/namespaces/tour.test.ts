@@ -172,9 +172,14 @@ describe.skipIf(!canRunSoftware)('the documented command lines', () => {
     await untilFileDiffers(false);
   });
 
-  it('grant and revoke a ticket', async () => {
+  it('acknowledge maintenance mode, and grant and revoke a ticket', async () => {
     const ticket = '  - { ticket: site, allows: web }';
     await type('nyxctl maintenance on');
+    const problem = { PROBLEM: /^maintenance-\w+/m.exec(await type('nyxctl ack'))?.[0] ?? '' };
+    await says('nyxctl ack PROBLEM --reason TEXT', 'acknowledged', { ...problem, TEXT: 'planned' });
+    expect(await type('nyxctl ack', {}, SECONDARY)).toMatch(/acknowledged by .*: planned/);
+    await says('nyxctl unack PROBLEM', 'withdrew', problem);
+    expect(await shell('nyxctl audit')).toContain(problem.PROBLEM);
     await shell(`nyxctl config show | sed '/^constraints:/a\\${ticket}' >nyx.yaml`);
     await type('nyxctl config apply FILE', { FILE: 'nyx.yaml' });
     await type('nyxctl ticket grant NAME', { NAME: 'site' });

@@ -30,6 +30,15 @@ const inquorateStatus = (): StatusView => {
   return { ...status, quorum: { ...status.quorum, quorate: false, votes: 1, twoNode: false } };
 };
 
+function acknowledgedStatus(): StatusView {
+  const { fencing, warnings, verdict, at } = unfencedStatus();
+  const acknowledgments = verdict.problems.map(({ id, summary }) => ({ id, summary, by: 'root', reason: 'a lab', at }));
+  return healthyStatus({ fencing, warnings }, { acknowledgments });
+}
+
+const splitBrainStatus = (): StatusView =>
+  healthyStatus({ warnings: [{ code: 'NYX_CLUSTER_DATA_PARTED', message: 'split brain', remedy: 'Reconnect.' }] });
+
 const irreplaceableStatus = (): StatusView =>
   healthyStatus({ takeoverGaps: [{ node: 'nyx-primary', resources: ['nyx-service'], why: 'no device' }] });
 
@@ -55,16 +64,19 @@ describe.skipIf(!hasPromtool)(`the alert rules${NEEDS_PROMTOOL}`, () => {
     ['the cluster is healthy', healthyStatus, []],
     ['a resource has failed', failedResourceStatus, ['NyxServiceDown']],
     ['the quorum is lost', inquorateStatus, ['NyxQuorumLost']],
-    ['a node is lost', lostUnfencedStatus, ['NyxNodeLost']],
-    ['a node cannot be fenced', failoverStatus, ['NyxFenceDeviceFailing', 'NyxNodeLost']],
+    ['a node is lost', lostUnfencedStatus, ['NyxNodeLost', 'NyxServiceDown']],
+    ['a node cannot be fenced', failoverStatus, ['NyxFenceDeviceFailing', 'NyxNodeLost', 'NyxServiceDown']],
     ['no node could take over', irreplaceableStatus, ['NyxRedundancyLost']],
     ['the witness is ready', () => witnessStatus('ready'), []],
     ['a node cannot use the witness', () => witnessStatus('unusable'), ['NyxWitnessUnusable']],
     ['the witness stays disarmed', () => witnessStatus('disarmed'), ['NyxWitnessNotReady']],
     ['a link is down', linkDownStatus, ['NyxLinkDown']],
     ['the cluster runs unfenced', unfencedStatus, ['NyxUnfenced']],
+    ['that is acknowledged', acknowledgedStatus, []],
+    ['a replica is in split brain', splitBrainStatus, ['NyxClusterCritical']],
   ] as const)('fire only the expected alerts when %s', async (_, status, names) => {
-    expectAlerts(await scraped(status()), names);
+    const general = status().verdict.severity === 'ok' ? [] : ['NyxClusterUnhealthy'];
+    expectAlerts(await scraped(status()), [...names, ...general]);
   });
 
   it('fire before a certificate expires', async () => {

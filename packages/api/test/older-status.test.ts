@@ -21,3 +21,8 @@ it('converts the field names of an older daemon, and leaves a current status unc
   expect(converted).toEqual(current);
   expect(withCurrentNames(current)).toBe(current);
 });
+
+it('reports the health as unknown if the daemon computes no verdict', () => {
+  const { verdict: _, services: __, ...older } = healthyStatus();
+  expect(withCurrentNames(older)).toMatchObject({ ...older, verdict: { severity: 'unknown' }, services: [] });
+});

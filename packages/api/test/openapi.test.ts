@@ -134,6 +134,8 @@ const GOOD: readonly (InjectOptions & { method: 'GET' | 'POST' | 'PUT' | 'DELETE
   { method: 'POST', url: '/api/v1/resources/res_ip/start' },
   { method: 'POST', url: '/api/v1/resources/res_ip/restart' },
   { method: 'POST', url: '/api/v1/maintenance', payload: { on: true, nodes: ['nyx-primary'] } },
+  { method: 'POST', url: '/api/v1/acknowledgments/link-0k3f9a?reason=known' },
+  { method: 'DELETE', url: '/api/v1/acknowledgments/link-0k3f9a' },
   { method: 'POST', url: '/api/v1/tickets/berlin', payload: { state: 'granted' } },
   { method: 'POST', url: '/api/v1/cleanup', payload: {} },
   { method: 'POST', url: '/api/v1/leave' },

@@ -79,7 +79,7 @@ const lostOn = (node: string, error: string): Known => ({
       code: 'NYX_CLUSTER_FENCING_FAILS',
       message: `Failover is blocked: ${node} could not be fenced.`,
       remedy: `If you have verified that ${node} is powered off, run: nyxctl recover`,
-      problem: { kind: 'fencing', severity: 'critical', nodes: [node], causes: [error] },
+      problem: { kind: 'fencing', severity: 'critical', nodes: [node], error },
     },
   ],
 });

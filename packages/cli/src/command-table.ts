@@ -199,6 +199,18 @@ export const COMMANDS: readonly TableSection[] = [
         load: async () => (await import('./commands/overrides.ts')).maintenanceOff,
       },
       {
+        words: 'ack',
+        kind: 'state',
+        summary: 'Acknowledge a known warning, or list the problems',
+        load: async () => (await import('./commands/acknowledge.ts')).ack,
+      },
+      {
+        words: 'unack',
+        kind: 'state',
+        summary: 'Withdraw an acknowledgment',
+        load: async () => (await import('./commands/acknowledge.ts')).unack,
+      },
+      {
         words: 'ticket grant',
         kind: 'state',
         summary: 'Grant a ticket to this cluster',

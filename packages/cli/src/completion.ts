@@ -104,6 +104,8 @@ const WORDS: Readonly<Record<string, (place: Place) => Promise<Words>>> = {
   DEVICE: async ({ api }) => (await entries()).entryNames(await documentOf(api()), 'fence'),
   ALERT: async ({ api }) => (await entries()).entryNames(await documentOf(api()), 'alert'),
   TICKET: async ({ api }) => (await entries()).ticketNames(await documentOf(api())),
+  PROBLEM: async ({ api }) =>
+    (await api().status()).verdict.problems.flatMap(({ id, acknowledgeable }) => (acknowledgeable ? id : [])),
   USER: async ({ api }) => (await api().users()).map(({ name }) => name),
   VERSION: async ({ api }) => (await api().configurationHistory()).map(({ version }) => String(version)),
   AGENT: agents,

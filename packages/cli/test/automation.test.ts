@@ -18,7 +18,8 @@ const LINES =
   backup @backup; config restore 1; config show; config history; config diff 1; config schema; edit; completion
   status; events; outages; logs web; audit; doctor; agents; attributes; ring; links; quorum; groups; recover; witness status
   why web; why-not web beta; what-if node alpha lost; simulate
-  standby alpha; unstandby --all; move service alpha; stop web; start service; restart web; cleanup
+  standby alpha; unstandby --all; move service alpha; stop web; ack PROBLEM --reason planned; unack PROBLEM
+  start service; restart web; cleanup
   maintenance on web beta; maintenance on; maintenance off
   resource add db ocf:heartbeat:Dummy password=hunter2-secret --group store; resource list; resource show db
   resource set db stickiness=200; resource unset db stickiness; defaults set stickiness=7; defaults unset stickiness
@@ -110,7 +111,12 @@ describe('every command', { timeout: 60_000 }, () => {
   });
 
   it.each(LINES)('prints JSON, and changes only what its kind allows: %s', async (template) => {
-    const line = template.replace('INVITATION', manager().users.grants().invitations[0]?.id ?? '');
+    const stop = manager()
+      .status()
+      .verdict.problems.find(({ id }) => id.startsWith('stop'));
+    const line = template
+      .replace('PROBLEM', stop?.id ?? '')
+      .replace('INVITATION', manager().users.grants().invitations[0]?.id ?? '');
     const { kind, words = '' } = entryOf(line) ?? {};
     if (kind === 'state') expect(await jsonOf(line)).toMatchObject({ changed: true });
     const before = traces();

@@ -67,6 +67,8 @@ export const ROUTE_TABLE: Readonly<Record<string, Access>> = {
   'POST /api/v1/resources/:id/stop': 'operator',
   'POST /api/v1/resources/:id/restart': 'operator',
   'POST /api/v1/resources/:id/cleanup': 'operator',
+  'POST /api/v1/acknowledgments/:id': 'operator',
+  'DELETE /api/v1/acknowledgments/:id': 'operator',
   'POST /api/v1/cleanup': 'operator',
   'POST /api/v1/maintenance': 'operator',
 

@@ -143,6 +143,9 @@ export interface ApiClient {
   move(resource: string, node: string | null, wait: Wait | null): Promise<CommandAnswer>;
   /** Sets the state of a ticket. A constraint must refer to `ticket`. */
   ticket(ticket: string, state: TicketState, wait: Wait | null): Promise<CommandAnswer>;
+  /** Acknowledges a problem of the verdict. The client must have a reason. */
+  acknowledge(id: string): Promise<CommandAnswer>;
+  unacknowledge(id: string): Promise<CommandAnswer>;
   cleanup(resource: string | null, node: string | null, wait: Wait | null): Promise<CommandAnswer>;
   leave(stopServices: boolean, wait: Wait | null): Promise<CommandAnswer>;
   announceRestart(withinMs: number): Promise<CommandAnswer>;
@@ -403,6 +406,8 @@ export function createApiClient(endpoint: Endpoint, reason = ''): ApiClient {
     maintenance: (body, wait) => change('/api/v1/maintenance', body, wait),
     hold: (verb, resource, wait) => change(`/api/v1/resources/${segment(resource)}/${verb}`, undefined, wait),
     move: (resource, node, wait) => change(`/api/v1/resources/${segment(resource)}/move`, { node }, wait),
+    acknowledge: (id) => change(`/api/v1/acknowledgments/${segment(id)}`, undefined, null),
+    unacknowledge: (id) => change(`/api/v1/acknowledgments/${segment(id)}`, undefined, null, 'DELETE'),
     ticket: (ticket, state, wait) => change(`/api/v1/tickets/${segment(ticket)}`, { state }, wait),
     cleanup: (resource, node, wait) =>
       change(resource === null ? '/api/v1/cleanup' : `/api/v1/resources/${segment(resource)}/cleanup`, { node }, wait),

@@ -11,6 +11,7 @@ import fastify, { type FastifyInstance, type FastifyRequest } from 'fastify';
 import { authenticatorOf } from '../access/authenticator.ts';
 import { auditRequests } from '../audit/audit-requests.ts';
 import { BODY_BYTES_MAX } from '../listener/messages.ts';
+import { acknowledgmentRoutes } from '../routes/acknowledgment-routes.ts';
 import { auditRoutes } from '../routes/audit-routes.ts';
 import { certificateRoutes } from '../routes/certificate-routes.ts';
 import { configurationRoutes } from '../routes/configuration-routes.ts';
@@ -145,6 +146,7 @@ const ROUTE_PLUGINS = [
   entryRoutes,
   secretRoutes,
   ticketRoutes,
+  acknowledgmentRoutes,
   simulationRoutes,
   explanationRoutes,
   localNodeRoutes,

@@ -5,9 +5,12 @@
  * incident would miss its beginning. All values use base units (seconds).
  */
 import {
+  HealthSeverity,
+  HealthState,
   JournalKind,
   type MonitoringView,
   type ReplicatedVolume,
+  type ServiceStatus,
   type StatusView,
   WitnessStatus,
 } from '@nyx/crm/contract';
@@ -213,24 +216,52 @@ function witnessMetrics({ state, castingVote, nodes }: WitnessStatus): string[] 
   ];
 }
 
-/** Returns the service-level metrics: whether each service is down, and whether it would survive a node failure. */
-function serviceMetrics({ nodes, takeoverGaps, services }: StatusView): string[] {
-  const gaps = takeoverGaps ?? [];
+/** Returns the verdict and the state of each service. */
+function serviceMetrics({ nodes, services, verdict, quorum, dc }: StatusView): string[] {
+  const states = HealthState.anyOf.map((each) => each.const);
+  // A node outside the cluster cannot tell, and the other nodes may be running the service.
+  const isDown = ({ state, severity }: ServiceStatus): boolean =>
+    severity === 'critical' && (state === 'down' || (state === 'unknown' && quorum.quorate && dc !== null));
+  const exposed = new Set(services.flatMap((service) => (service.state === 'no-redundancy' ? service.nodes : [])));
+  const problems = Map.groupBy(verdict.problems, ({ id }) => id.slice(0, id.indexOf('-')));
   return [
+    family(
+      'nyx_cluster_state',
+      'gauge',
+      '1 for the current health state of the cluster.',
+      countBy(states, [verdict.state]),
+    ),
+    family(
+      'nyx_cluster_severity',
+      'gauge',
+      '1 for the severity of the worst problem that is not acknowledged.',
+      HealthSeverity.anyOf.map(({ const: severity }) => [{ severity }, Number(severity === verdict.severity)]),
+    ),
+    family(
+      'nyx_problems',
+      'gauge',
+      'The number of unacknowledged problems, for each kind that the cluster has.',
+      [...problems].map(([kind, all]) => [{ kind }, all.filter(({ acknowledgment }) => !acknowledgment).length]),
+    ),
+    family(
+      'nyx_service_state',
+      'gauge',
+      '1 for the current health state of the service.',
+      services.flatMap((each) =>
+        states.map((state): Sample => [{ service: each.id, state }, Number(state === each.state)]),
+      ),
+    ),
     family(
       'nyx_service_down',
       'gauge',
-      '1 if a service (top-level resource) should be running and is known to be down; 0 otherwise.',
-      services.map(({ id, state, severity }) => [
-        { service: id },
-        Number(severity === 'critical' && (state === 'down' || state === 'unknown')),
-      ]),
+      '1 if a service has an unplanned outage, or its node is lost and not fenced; 0 otherwise.',
+      services.map((service) => [{ service: service.id }, Number(isDown(service))]),
     ),
     family(
       'nyx_takeover_missing',
       'gauge',
-      '1 if losing the node is known to stop a service because no other node can take over; 0 otherwise.',
-      nodes.map(({ name }) => [{ node: name }, Number(gaps.some(({ node }) => node === name))]),
+      '1 if a service on the node has no redundancy, and that is not acknowledged; 0 otherwise.',
+      nodes.map(({ name }) => [{ node: name }, Number(exposed.has(name))]),
     ),
   ];
 }

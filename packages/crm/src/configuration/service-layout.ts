@@ -1,4 +1,4 @@
-/** Derives the services from the resources and their mandatory constraints. See docs/reference/health.md. */
+/** Derives the services from the resources and their mandatory constraints. See docs/reference/status.md. */
 import { type ClusterConfiguration, type ConstraintConfiguration, SCORE_INFINITY } from './cluster-configuration.ts';
 import { type PlacedPrimitive, placedPrimitives } from './effective-meta.ts';
 import { floatingAddresses } from './floating-addresses.ts';

@@ -101,6 +101,11 @@ export const ClusterCommand = Type.Union(
       { description: 'Undo a `claim-promotion` once the other nodes have up-to-date data.' },
     ),
     Type.Object(
+      { type: Type.Literal('acknowledge'), id: Type.String(), summary: Type.String() },
+      { description: 'Acknowledge a problem of the verdict. `summary` describes it in the event log.' },
+    ),
+    Type.Object({ type: Type.Literal('unacknowledge'), id: Type.String() }),
+    Type.Object(
       { type: Type.Literal('ticket'), ticket: Type.String(), state: TicketState },
       {
         description: 'Set the state of a ticket. Resources that depend on the ticket run only while it is granted.',

@@ -373,6 +373,7 @@ export class ManagerCore {
       ready: inSync && isNodeOnline(state, this.#options.self.name),
       reason: this.#localRole.reason,
       schedule: this.#options.environment.schedule,
+      problems: () => this.status().verdict.problems,
     };
   }
 

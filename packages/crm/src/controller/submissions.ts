@@ -7,6 +7,7 @@ import { listed, t } from '@nyx/foundation';
 import { applyPlan, type ClusterModel, type Schedule } from '@nyx/scheduler';
 import { primitiveOf } from '../configuration/index.ts';
 import type { ClusterCommand, CommandAcceptance, CommandOutcome } from '../contract/commands.ts';
+import type { HealthProblem } from '../contract/verdict.ts';
 import { renderEvent } from '../reporting/catalog.ts';
 import { renderPhrase } from '../reporting/phrases.ts';
 import type { Refusal } from '../reporting/refusals.ts';
@@ -20,6 +21,7 @@ import { isMember } from './nodes/node-machine.ts';
 import { outcomeSince } from './outcome.ts';
 import { clusterModel } from './planning/cluster-model.ts';
 import { type EndedResources, endedResources } from './planning/ended-resources.ts';
+import { acknowledgmentRefusal } from './replica/acknowledgments.ts';
 import { namedNodes } from './replica/changes.ts';
 import type { Consequence, ConsequenceOf, Environment, ResourceLocations } from './replica/context.ts';
 import { locationsIn, withoutRetried } from './replica/locations.ts';
@@ -38,6 +40,8 @@ export interface SubmissionView extends Partition {
   readonly ready: boolean;
   readonly reason: string;
   readonly schedule: Environment['schedule'];
+  /** Computes the problems of this node's verdict. Only acknowledgments may depend on them. */
+  readonly problems: () => readonly HealthProblem[];
 }
 
 type ConfiguredView = SubmissionView & ConfiguredState;
@@ -73,6 +77,7 @@ export function refusalBeforeSending(view: SubmissionView, command: ClusterComma
   }
   if (command.type === 'leave' && !command.stopServices)
     return peerRestartRefusal(view.state, self, view.epochMs) ?? leaveRefusal(configured, self);
+  if (command.type === 'acknowledge') return acknowledgmentRefusal(view.problems(), command.id);
   if (command.type === 'move') return moveRefusal(configured, command.resource, command.node);
   if (command.type === 'test-failover') return failoverTestRefusal(configured, command.node);
   return null;

@@ -111,6 +111,15 @@ export const COMMAND_EVENTS = {
       ? t`cleared the failures of ${resource}; Nyx probes it again`
       : t`cleared the failures of ${resource} on ${node}; Nyx probes it again`;
   }),
+  'problem-acknowledged': command<{ id: string; summary: string }>(
+    ({ id, summary }) => t`acknowledged ${id}: ${summary}`,
+  ),
+  'acknowledgment-withdrawn': command<{ id: string; summary: string }>(
+    ({ id, summary }) => t`withdrew the acknowledgment of ${id}: ${summary}`,
+  ),
+  'acknowledgment-ended': command<{ id: string; summary: string }>(
+    ({ id, summary }) => t`the acknowledgment of ${id} ended, because this problem has changed or ended: ${summary}`,
+  ),
   'ticket-changed': command<{ ticket: string; state: TicketState }>(({ ticket, state }) =>
     TICKET_STATES[state](ticket),
   ),

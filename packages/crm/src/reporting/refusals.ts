@@ -27,6 +27,20 @@ const REFUSALS = {
     code: 'NYX_CLUSTER_UNKNOWN_RESOURCE',
     message: near ? t`unknown resource "${name}"; did you mean ${near}?` : t`unknown resource "${name}"`,
   }),
+  'unknown-problem': ({ id }: With<'id'>) => ({
+    code: 'NYX_CLUSTER_ACKNOWLEDGMENT_REFUSED',
+    message: t`the cluster has no problem ${id} that can be acknowledged; its cause may have changed`,
+  }),
+  'not-acknowledgeable': ({ id }: With<'id'>) => ({
+    code: 'NYX_CLUSTER_ACKNOWLEDGMENT_REFUSED',
+    message: t`${id} cannot be acknowledged, because it is not a lasting warning that all nodes know about`,
+    remedy: t`Fix the problem. For the next step, run: nyxctl status`,
+  }),
+  'reason-missing': ({ id }: With<'id'>) => ({
+    code: 'NYX_CLUSTER_ACKNOWLEDGMENT_REFUSED',
+    message: t`the acknowledgment of ${id} has no reason`,
+    remedy: t`State why the warning is acceptable.`,
+  }),
   'unknown-ticket': ({ name, near }: With<'name'> & { near: string | null }) => ({
     code: 'NYX_CLUSTER_UNKNOWN_TICKET',
     message: near

@@ -88,7 +88,6 @@ export const RESOURCE_PHRASES = {
     t`location constraints allow ${resource} only on ${node}`,
   'failed-on-successors': ({ resource, nodes }: With<'resource'> & { nodes: Names }) =>
     t`${resource} cannot run on ${listed(nodes)} until its failures there are cleared`,
-  'no-successor': ({ resource }: With<'resource'>) => t`no other node is currently eligible for ${resource}`,
   'no-other-node': () => t`there is no other node`,
   'no-usable-device': ({ node }: With<'node'>) => t`no usable fence device is configured for ${node}`,
   'successors-unreachable': ({ nodes }: { nodes: Names }) => t`clients cannot reach ${listed(nodes)}`,

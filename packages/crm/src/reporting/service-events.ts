@@ -1,10 +1,10 @@
 /** The events that operators are alerted to by default: whether the services run, and whether they could fail over. */
-import { listed, t } from '@nyx/foundation';
+import { joinSentences, listed, t, withPeriod } from '@nyx/foundation';
 import { type Static, Type } from 'typebox';
 import type { OutagePeriod } from '../controller/state/incidents.ts';
 import { Phrase, renderPhrase } from './phrases.ts';
 import { describeUnavailable, type UnavailableNode } from './resource-phrases.ts';
-import { type EventOf, event, type Names } from './template.ts';
+import { type EventOf, event, joinWithCommas, type Names } from './template.ts';
 
 /** A takeover gap as it is replicated. The status shows it with its reason rendered. */
 export const RecordedGap = Type.Object({ node: Type.String(), resources: Type.Array(Type.String()), why: Phrase });
@@ -32,7 +32,7 @@ export type OutageCause = Readonly<
 export function describeOutageCause(cause: OutageCause, count: number): string {
   switch (cause.type) {
     case 'replica-frozen':
-      return t`${renderPhrase(cause.reason)}. ${renderPhrase(cause.remedy)}.`;
+      return joinSentences([cause.reason, cause.remedy].map((each) => withPeriod(renderPhrase(each))));
     case 'unreachable':
       return t`Clients cannot reach ${cause.node}: ${cause.reason}.`;
     // These sentences do not say where the resources ran, because some may only depend on a resource of that node.
@@ -45,16 +45,26 @@ export function describeOutageCause(cause: OutageCause, count: number): string {
     case 'awaits-watchdog':
       return t`${cause.node} is not responding. Nyx takes over when the watchdog of ${cause.node} has expired.`;
     case 'failed':
-      return cause.operation === 'monitor'
-        ? t`${cause.resource} failed on ${cause.node}: ${cause.reason}.`
-        : t`${cause.resource} failed to ${cause.operation} on ${cause.node}: ${cause.reason}.`;
+      return describeFailedOperation(cause);
     case 'no-node': {
-      const nodes = cause.nodes.map(describeUnavailable).join(', ');
+      const nodes = joinWithCommas(cause.nodes.map(describeUnavailable));
       return count === 1 ? t`No node can run it: ${nodes}.` : t`No node can run them: ${nodes}.`;
     }
     case 'stopped':
-      return [describeLastNode(cause, count === 1), ...describeProspect(cause, count === 1)].join(' ');
+      return joinSentences([describeLastNode(cause, count === 1), ...describeProspect(cause, count === 1)]);
   }
+}
+
+function describeFailedOperation({
+  resource,
+  node,
+  operation,
+  reason,
+}: Extract<OutageCause, { type: 'failed' }>): string {
+  if (operation === 'monitor') return t`${resource} failed on ${node}: ${reason}.`;
+  if (operation === 'start') return t`${resource} failed to start on ${node}: ${reason}.`;
+  if (operation === 'stop') return t`${resource} failed to stop on ${node}: ${reason}.`;
+  return t`The ${operation} operation of ${resource} failed on ${node}: ${reason}.`;
 }
 
 type StopCause = Extract<OutageCause, { type: 'stopped' }>;
@@ -79,12 +89,12 @@ function describeCauses(causes: readonly OutageCause[], count: number): string {
   const stops = causes.filter((cause) => cause.type === 'stopped');
   const specific = causes.filter(({ type }) => type !== 'stopped').map((cause) => describeOutageCause(cause, count));
   const stop = stops.find(({ startingOn, blockedBy }) => startingOn ?? blockedBy) ?? stops[0];
-  if (specific.length > 0 || !stop) return [...new Set(specific)].slice(0, REASONS_MAX).join(' ');
+  if (specific.length > 0 || !stop) return joinSentences([...new Set(specific)].slice(0, REASONS_MAX));
   if (stops.every(({ lastNode }) => lastNode === stop.lastNode)) return describeOutageCause(stop, count);
   const unavailable = stops.flatMap(({ lastNode: node, lastNodeState: state }) =>
-    node && state ? t`${describeUnavailable({ node, state })}.` : [],
+    node && state ? withPeriod(describeUnavailable({ node, state })) : [],
   );
-  return [...new Set(unavailable), ...describeProspect({ ...stop, startingOn: null }, false)].join(' ');
+  return joinSentences([...new Set(unavailable), ...describeProspect({ ...stop, startingOn: null }, false)]);
 }
 
 /** Rounds to one unit: `6 seconds`, `3 minutes`. */
@@ -119,27 +129,33 @@ const REASONS_MAX = 2;
 type OfServices = { services: Names; periods?: readonly OutagePeriod[] };
 
 export const SERVICE_EVENTS = {
-  'service-down': event<OfServices & { isCertain: boolean; causes: readonly OutageCause[] }>(
+  // If only some outages are certain, `uncertain` lists the other services.
+  'service-down': event<OfServices & { isCertain: boolean; uncertain?: Names; causes: readonly OutageCause[] }>(
     'service-down',
-    ({ services, isCertain, causes }) => {
-      const names = listed(services);
-      const certain = services.length === 1 ? t`${names} is down.` : t`${names} are down.`;
-      return `${isCertain ? certain : t`${names} may be down.`} ${describeCauses(causes, services.length)}`.trim();
+    ({ services, isCertain, causes, uncertain = isCertain ? [] : services }) => {
+      const down = services.filter((name) => !uncertain.includes(name));
+      const certain = down.length === 1 ? t`${listed(down)} is down.` : t`${listed(down)} are down.`;
+      return joinSentences([
+        down.length > 0 ? certain : null,
+        uncertain.length > 0 ? t`${listed(uncertain)} may be down.` : null,
+        describeCauses(causes, services.length),
+      ]);
     },
   ),
   'service-back': event<OfServices & { nodes: Names; downtimeMs: number | null; isEstimated: boolean }>(
     'service-back',
     ({ services, nodes, downtimeMs, isEstimated }) =>
-      `${describeReturn(services, nodes, downtimeMs !== 0)} ${describeDowntime(downtimeMs, isEstimated)}`,
+      joinSentences([describeReturn(services, nodes, downtimeMs !== 0), describeDowntime(downtimeMs, isEstimated)]),
   ),
   'redundancy-lost': event<{ gaps: readonly RecordedGap[] }>('redundancy-lost', ({ gaps }) =>
-    gaps
-      .slice(0, REASONS_MAX)
-      .map(
-        ({ node, resources, why }) =>
-          t`No failover is possible for ${listed(resources)} on ${node}: ${renderPhrase(why)}.`,
-      )
-      .join(' '),
+    joinSentences(
+      gaps
+        .slice(0, REASONS_MAX)
+        .map(
+          ({ node, resources, why }) =>
+            t`No failover is possible for ${listed(resources)} on ${node}: ${renderPhrase(why)}.`,
+        ),
+    ),
   ),
   'redundancy-back': event('redundancy-back', () => t`Failover is possible again.`),
   'witness-lost': event<{ reason: Phrase; consequence: Phrase }>(

@@ -4,6 +4,7 @@
  * They can differ, because a node reads its links from its own file, at startup and on a reload.
  */
 
+import { t } from '@nyx/foundation';
 import { type NodeConfiguration, parseAddress } from '../configuration/index.ts';
 import type { Warning } from '../contract/status-view.ts';
 import { warning } from '../reporting/warning.ts';
@@ -44,6 +45,6 @@ export function peersOnOtherLinks({
 export function linkWarnings(input: StatusInput): readonly Warning[] {
   const peers = peersOnOtherLinks(input);
   if (peers.length === 0) return [];
-  const message = `the links from ${input.self.name} to ${peers.join(', ')} differ from the current configuration`;
+  const message = t`the links from ${input.self.name} to ${peers.join(', ')} differ from the current configuration`;
   return [warning('NYX_CLUSTER_LINKS_DIFFER', message)];
 }

@@ -1,6 +1,6 @@
 /** The warnings of the status: problems that an operator should fix, each with its remedy. */
 
-import { listed, t } from '@nyx/foundation';
+import { joinSentences, listed, t, translated } from '@nyx/foundation';
 import type { RingStatus } from '@nyx/membership/client';
 import { deviceDefects, devicesFor, unfencingDevices, unsafeRequirements } from '../configuration/index.ts';
 import type { ResourceStatus, Warning } from '../contract/status-view.ts';
@@ -62,11 +62,11 @@ const asLocal = (warnings: readonly Warning[]): DetailedWarning[] =>
 function refusalByRing({ peer, reason, cause }: RingStatus['refusedPeers'][number]) {
   if (cause === 'duplicate-node') return { code: 'NYX_CLUSTER_DUPLICATE_NODE', reason } as const;
   if (cause === 'unauthenticated') {
-    const message = `unauthenticated datagrams that claim to be from ${peer} are dropped: ${reason}`;
+    const message = t`unauthenticated datagrams that claim to be from ${peer} are dropped: ${reason}`;
     return { code: 'NYX_CLUSTER_DATAGRAMS_REJECTED', reason: message } as const;
   }
   const code = cause === 'ring-state-unwritable' ? 'NYX_CLUSTER_STATE_UNWRITABLE' : 'NYX_CLUSTER_SETTINGS_DIFFER';
-  return { code, reason: `${peer} is not allowed to join: ${reason}` } as const;
+  return { code, reason: t`${peer} is not allowed to join: ${reason}` } as const;
 }
 
 /**
@@ -90,14 +90,14 @@ export function localWarnings(
     ...[...(agreement === null ? unreadablePeers : [])].map(([peer, reason]) =>
       warning(
         'NYX_CLUSTER_MESSAGE_INVALID',
-        `no resources are started or recovered, because ${peer} runs an incompatible release of Nyx (${reason})`,
+        t`no resources are started or recovered, because ${peer} runs an incompatible release of Nyx (${reason})`,
       ),
     ),
   ];
 }
 
 const diskWarning = (node: string, error: string): Warning =>
-  warning('NYX_CLUSTER_STATE_UNWRITABLE', `${node} cannot write the cluster state to disk: ${error}`);
+  warning('NYX_CLUSTER_STATE_UNWRITABLE', t`${node} cannot write the cluster state to disk: ${error}`);
 
 /** Warns about the disk errors of other members, because they block configuration changes in the whole cluster. */
 const diskWarnings = ({ state, self }: StatusInput): Warning[] =>
@@ -112,13 +112,13 @@ const networkWarnings = ({ state, self, ownNetworkFailure }: StatusInput): Warni
   state.nodes.flatMap((node) => {
     const reason =
       node.name === self.name ? ownNetworkFailure : isOnline(node) ? (node.networkFailure?.reason ?? null) : null;
-    return reason ? [warning('NYX_CLUSTER_NETWORK_BROKEN', `${node.name} has a network failure: ${reason}`)] : [];
+    return reason ? [warning('NYX_CLUSTER_NETWORK_BROKEN', t`${node.name} has a network failure: ${reason}`)] : [];
   });
 
 const alertWarnings = ({ state }: StatusInput): Warning[] =>
   state.nodes.flatMap((node) =>
     isOnline(node) && node.alertError
-      ? [warning('NYX_CLUSTER_ALERT_UNDELIVERED', `${node.name} cannot deliver ${node.alertError}`)]
+      ? [warning('NYX_CLUSTER_ALERT_UNDELIVERED', t`${node.name} cannot deliver ${node.alertError}`)]
       : [],
   );
 
@@ -128,14 +128,14 @@ function unfencingWarnings({ state, configuration }: StatusInput): Warning[] {
     const stuck = describeFailedStops(state, name);
     const error = unfencingError(state, configuration, name);
     if (stuck !== null) {
-      const message = `${name} was fabric-fenced and cannot be unfenced, because it failed to stop ${stuck}`;
-      const remedy = `Reboot ${name}. Or stop ${stuck} there manually, then run: nyxctl cleanup`;
+      const message = t`${name} was fabric-fenced and cannot be unfenced, because it failed to stop ${stuck}`;
+      const remedy = t`Reboot ${name}. Or stop ${stuck} there manually, then run: nyxctl cleanup`;
       return [warning('NYX_CLUSTER_UNFENCING_FAILS', message, remedy)];
     }
     if (error === null) return [];
     const devices = unfencingDevices(configuration, name).map(({ id }) => id);
-    const message = `unfencing of ${name} using ${devices.join(' and ')} failed: ${error}`;
-    return [warning('NYX_CLUSTER_UNFENCING_FAILS', message, `Fix the cause on ${name}. Nyx retries automatically.`)];
+    const message = t`unfencing of ${name} using ${listed(devices)} failed: ${error}`;
+    return [warning('NYX_CLUSTER_UNFENCING_FAILS', message, t`Fix the cause on ${name}. Nyx retries automatically.`)];
   });
 }
 
@@ -143,14 +143,14 @@ function deviceRemedy(
   id: string,
   { distrustReason, misreportedNodes, failsDespiteChecks, failedTestFor }: DeviceRecord,
 ): string {
-  const checkTarget = 'Check which machine the device really controls (address, plug or port) and correct its settings';
   if (misreportedNodes?.length)
-    return `${checkTarget}. Nyx checks it every minute; to check it now, run: nyxctl fence test ${id}`;
-  if (distrustReason) return `${checkTarget}, then run: nyxctl cleanup`;
+    return t`Check which machine the device really controls (address, plug or port) and correct its settings. Nyx checks it every minute; to check it now, run: nyxctl fence test ${id}`;
+  if (distrustReason)
+    return t`Check which machine the device really controls (address, plug or port) and correct its settings, then run: nyxctl cleanup`;
   if (failsDespiteChecks)
-    return "Status checks of the fence device do not detect this failure. Make sure that the device's login account is allowed to control power, then run: nyxctl cleanup";
-  if (failedTestFor?.length) return `Repair the fence device, then run: nyxctl fence test ${id}`;
-  return 'Repair the fence device. Nyx checks it every minute.';
+    return t`Status checks of the fence device do not detect this failure. Make sure that the device's login account is allowed to control power, then run: nyxctl cleanup`;
+  if (failedTestFor?.length) return t`Repair the fence device, then run: nyxctl fence test ${id}`;
+  return t`Repair the fence device. Nyx checks it every minute.`;
 }
 
 function fencingWarnings(input: StatusInput): DetailedWarning[] {
@@ -162,8 +162,8 @@ function fencingWarnings(input: StatusInput): DetailedWarning[] {
     warnings.push(
       warning(
         'NYX_CLUSTER_UNFENCED',
-        'fencing is disabled: a service may run on two nodes at once',
-        `Add a fence device for each node, for example: nyxctl fence add power-${name} fence_ipmilan targets=[${name}] ip=ADDRESS`,
+        t`fencing is disabled: a service may run on two nodes at once`,
+        t`Add a fence device for each node, for example: nyxctl fence add power-${name} fence_ipmilan targets=[${name}] ip=ADDRESS`,
       ),
     );
   }
@@ -171,7 +171,10 @@ function fencingWarnings(input: StatusInput): DetailedWarning[] {
   for (const device of devices) {
     const defect = deviceDefects(devices).get(device.id);
     if (defect) {
-      const remedy = `${defect.remedy} Until then, Nyx does not use the device. To change it, run: nyxctl edit`;
+      const remedy = joinSentences([
+        translated(defect.remedy),
+        t`Until then, Nyx does not use the device. To change it, run: nyxctl edit`,
+      ]);
       const problem = { identity: [device.id], nodes: device.targets };
       warnings.push({ ...warning('NYX_CONFIG_UNSAFE_FENCE_DEVICE', defect.problem, remedy), problem });
       continue;
@@ -186,7 +189,7 @@ function fencingWarnings(input: StatusInput): DetailedWarning[] {
     const nextStep = stepOf(remedy, { type: 'test-fencing' });
     warnings.push({
       ...warning('NYX_CLUSTER_FENCING_FAILS', `${summary}: ${renderPhrase(error)}`, remedy),
-      problem: { summary, causes: [renderPhrase(error)], nextStep, nodes: device.targets },
+      problem: { summary, error: renderPhrase(error), nextStep, nodes: device.targets },
     });
   }
   return [...warnings, ...failedFencingWarnings(input)];
@@ -209,7 +212,7 @@ const failedFencingWarnings = (input: StatusInput): DetailedWarning[] =>
       identity: ['failed'],
       severity: 'critical',
       summary: t`Failover is blocked: ${target} could not be fenced.`,
-      causes: [error],
+      ...(hasDevice ? { error } : { causes: [error] }),
       nextStep: stepOf(remedy, { type: 'recover', node: target }),
       nodes: [target],
     } as const;
@@ -237,7 +240,7 @@ function missingDeviceWarnings({ state, configuration }: StatusInput): DetailedW
     .map(({ name }) => ({
       ...warning(
         'NYX_CLUSTER_NO_FENCE_DEVICE',
-        `${name} has no fence device: if it fails, failover is blocked until an operator confirms that it is powered off`,
+        t`${name} has no fence device: if it fails, failover is blocked until an operator confirms that it is powered off`,
         remedyFor(name),
       ),
       problem: { nodes: [name] },
@@ -252,7 +255,7 @@ function sparedNodeWarnings({ state, configuration, plan, epochMs }: StatusInput
     .map((node) =>
       warning(
         'NYX_CLUSTER_STOP_BLOCKED',
-        `${node} could not stop ${listed(failedStopsOn(state, node))}, and is not fenced because no other node could take over`,
+        t`${node} could not stop ${listed(failedStopsOn(state, node))}, and is not fenced because no other node could take over`,
       ),
     );
 }
@@ -264,8 +267,8 @@ function sparedNodeWarnings({ state, configuration, plan, epochMs }: StatusInput
 function withoutFencing(input: StatusInput, target: string, remedy: string): string {
   const absent = pendingAbsentNodes(input).filter((node) => node.name === target);
   return absent.length === 0
-    ? `${remedy} Or power off ${target} manually, then confirm that with: nyxctl recover`
-    : `${remedy} ${recoveryRemedy(input, absent)}`;
+    ? joinSentences([remedy, t`Or power off ${target} manually, then confirm that with: nyxctl recover`])
+    : joinSentences([remedy, recoveryRemedy(input, absent)]);
 }
 
 function configurationWarnings({ state, configuration }: StatusInput): Warning[] {
@@ -279,15 +282,15 @@ function configurationWarnings({ state, configuration }: StatusInput): Warning[]
   const differences = differing.map((entry) =>
     warning(
       'NYX_CLUSTER_FILE_DIFFERS',
-      `${entry.path} on ${entry.node} differs from the current configuration`,
-      `To keep the current configuration, run on ${entry.node}: nyxctl config show > ${entry.path}. To see what the file would change, run: nyxctl config plan ${entry.path}`,
+      t`${entry.path} on ${entry.node} differs from the current configuration`,
+      t`To keep the current configuration, run on ${entry.node}: nyxctl config show > ${entry.path}. To see what the file would change, run: nyxctl config plan ${entry.path}`,
     ),
   );
   const divergences = state.divergences.map((entry) =>
     warning(
       'NYX_CLUSTER_DIVERGED',
-      `${entry.node} changed the configuration while separated from the other nodes (${renderPhrase(entry.versions)}); its configuration is saved on ${entry.node}`,
-      `Compare the saved and the current configuration. To use the saved one, run on ${entry.node}: nyxctl config apply ${entry.file}. To keep the current one, run: nyxctl config show > FILE; nyxctl config apply FILE`,
+      t`${entry.node} changed the configuration while separated from the other nodes (${renderPhrase(entry.versions)}); its configuration is saved on ${entry.node}`,
+      t`Compare the saved and the current configuration. To use the saved one, run on ${entry.node}: nyxctl config apply ${entry.file}. To keep the current one, run: nyxctl config show > FILE; nyxctl config apply FILE`,
     ),
   );
   return [...differences, ...divergences];
@@ -298,7 +301,7 @@ const requirementWarnings = ({ configuration }: StatusInput): Warning[] =>
     warning(
       'NYX_CONFIG_UNSAFE_REQUIRES',
       problem,
-      'Nyx ignores the value and waits for fencing. To remove it, run: nyxctl edit',
+      t`Nyx ignores the value and waits for fencing. To remove it, run: nyxctl edit`,
     ),
   );
 
@@ -311,8 +314,8 @@ const banWarnings = ({ state }: StatusInput): Warning[] =>
   bansIn(state.agentAttributes).map(({ node, resource }) =>
     warning(
       'NYX_CLUSTER_RESOURCE_BANNED',
-      `${resource} was banned from ${node} with crm_resource --ban, by an operator or by its resource agent`,
-      `If the agent set the ban, first fix the error that it logged on ${node}. Then run: nyxctl cleanup ${resource}`,
+      t`${resource} was banned from ${node} with crm_resource --ban, by an operator or by its resource agent`,
+      t`If the agent set the ban, first fix the error that it logged on ${node}. Then run: nyxctl cleanup ${resource}`,
     ),
   );
 
@@ -320,7 +323,7 @@ function activityWarnings(resources: readonly ResourceStatus[]): Warning[] {
   return resources.flatMap(({ id, activeOn, instances }) =>
     activeOn.length < 2 || instances !== null
       ? []
-      : [warning('NYX_CLUSTER_MULTIPLY_ACTIVE', `${id} is active on ${listed(activeOn)} at the same time`)],
+      : [warning('NYX_CLUSTER_MULTIPLY_ACTIVE', t`${id} is active on ${listed(activeOn)} at the same time`)],
   );
 }
 
@@ -329,6 +332,6 @@ const removalWarnings = ({ state, configuration }: StatusInput): Warning[] =>
   (configuration ? removedInstances(state, configuration) : []).map(({ resource, node }) =>
     warning(
       'NYX_CLUSTER_REMOVED_RUNS',
-      `${resource} was removed from the configuration but may still be running on ${node}`,
+      t`${resource} was removed from the configuration but may still be running on ${node}`,
     ),
   );

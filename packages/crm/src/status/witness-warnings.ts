@@ -1,5 +1,5 @@
 /** The warnings about the witness and its watchdogs. `waits.ts` has the warning of a node that cannot continue alone. */
-import { listed } from '@nyx/foundation';
+import { joinSentences, listed, t } from '@nyx/foundation';
 import type { Warning } from '../contract/status-view.ts';
 import type { WitnessStatus } from '../contract/witness-status.ts';
 import { withoutWitness } from '../controller/alerts/readiness.ts';
@@ -20,10 +20,10 @@ function stateWarnings(input: StatusInput, witness: WitnessStatus): Warning[] {
   switch (witness.state) {
     case 'unusable': {
       const consequence = renderPhrase(withoutWitness(state.arbitration));
-      return [warning('NYX_CLUSTER_WITNESS_UNUSABLE', `${witness.reason}. Until that is fixed, ${consequence}`)];
+      return [warning('NYX_CLUSTER_WITNESS_UNUSABLE', t`${witness.reason}. Until that is fixed, ${consequence}`)];
     }
     case 'disarmed':
-      return [warning('NYX_CLUSTER_WITNESS_DISARMED', `the witness is disarmed: ${witness.reason}`)];
+      return [warning('NYX_CLUSTER_WITNESS_DISARMED', t`the witness is disarmed: ${witness.reason}`)];
     case 'degraded':
       // In maintenance mode, the watchdogs are disarmed on purpose.
       return mayTakeOver(state, configuration) ? [warning('NYX_CLUSTER_WATCHDOG_NOT_ARMED', witness.reason)] : [];
@@ -36,13 +36,15 @@ function stateWarnings(input: StatusInput, witness: WitnessStatus): Warning[] {
 
 /** A restarted manager does not know whether its casting vote came from a recovery, so the remedy covers that case. */
 function unrecordedWarning({ self, isRecovered }: StatusInput, { nodes, reason }: WitnessStatus): Warning {
-  const peer = nodes.find(({ name }) => name !== self.name)?.name;
+  const peer = nodes.find(({ name }) => name !== self.name)?.name ?? '';
   const problem = nodes.find(({ name }) => name === self.name)?.problem;
-  const keep = isRecovered ? 'Keep' : 'If you have used nyxctl recover, keep';
+  const keep = isRecovered
+    ? t`Keep ${peer} off until this warning disappears, because it could win with outdated data.`
+    : t`If you have used nyxctl recover, keep ${peer} off until this warning disappears, because it could win with outdated data.`;
   return warning(
     'NYX_CLUSTER_WITNESS_NOT_RECORDED',
     problem ? `${reason}: ${problem}` : reason,
-    `Repair the witness, which ${self.name} needs after a reboot. ${keep} ${peer} off until this warning disappears, because it could win with outdated data.`,
+    joinSentences([t`Repair the witness, which ${self.name} needs after a reboot.`, keep]),
   );
 }
 
@@ -50,6 +52,6 @@ function stuckWarnings({ state, isCurrent }: StatusInput, witness: WitnessStatus
   const isChangeDue = witness.state === 'changing' || (witness.state === 'unusable' && witness.arbiter === 'witness');
   const nodes = state.nodes.filter((node) => isOnline(node) && node.diskError !== null).map(({ name }) => name);
   if (!isCurrent || !isChangeDue || nodes.length === 0) return [];
-  const message = `the arbitration terms cannot change, because ${listed(nodes)} cannot store them: if a node fails now, its peer may be unable to continue`;
+  const message = t`the arbitration terms cannot change, because ${listed(nodes)} cannot store them: if a node fails now, its peer may be unable to continue`;
   return [warning('NYX_CLUSTER_WITNESS_STUCK', message)];
 }

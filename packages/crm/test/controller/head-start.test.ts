@@ -23,7 +23,15 @@ function startingGroup() {
   const shared = { state, configuration: reading.configuration, epoch: 'epoch', partitionRole: 'primary' } as const;
   const view: ControllerView = {
     ...shared,
-    ...{ self: { name: 'alpha', id: 1 }, idPrefix: 'alpha', nowMs: 0, epochMs: 0, quorate: true, schedule },
+    ...{
+      self: { name: 'alpha', id: 1 },
+      idPrefix: 'alpha',
+      nowMs: 0,
+      epochMs: 0,
+      quorate: true,
+      problems: () => [],
+      schedule,
+    },
     ...{ detectionSkewMs: 100, silentMs: () => 0, ownNetworkFailure: null, agreedHolder: null, isFrozen: false },
   };
   const context = {

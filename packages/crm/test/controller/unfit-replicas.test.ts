@@ -35,6 +35,7 @@ function clusterWith(disks: { readonly alpha: string; readonly beta: string }) {
     schedule,
     epochMs: 0,
     quorate: true,
+    problems: () => [],
     partitionRole: 'primary' as const,
   };
   const member = { ...view, isRecovered: false, ready: true, reason: '', summaries: [] };

@@ -148,6 +148,10 @@ export const CLUSTER_ERRORS = {
     meaning: 'The command would leave a running service without any node to run on.',
     remedy: 'Bring another node back first, or repeat the command with --yes to stop the service.',
   },
+  NYX_CLUSTER_ACKNOWLEDGMENT_REFUSED: {
+    meaning: 'The problem has ended or cannot be acknowledged, or the reason is missing.',
+    remedy: 'List the current problems with: nyxctl ack',
+  },
   NYX_CLUSTER_MOVE_REFUSED: {
     meaning: 'The resource cannot be moved to the requested node.',
     remedy: 'See where the resource runs, and why, with: nyxctl status',

@@ -71,7 +71,7 @@ describe('alerts', () => {
     cluster.kill('node-1');
     cluster.runFor(10 * ROW_MS);
     expect(cluster.alerts).toEqual([
-      'service may be down. It was running on node-1, which is not responding and has not been fenced yet. If node-1 is powered off, run: nyxctl recover.',
+      'service may be down. node-1 is not responding and has not been fenced yet. If node-1 is powered off, run: nyxctl recover.',
     ]);
     works = true;
     cluster.runFor(10 * ROW_MS);
@@ -119,7 +119,7 @@ describe('alerts', () => {
     cluster.cut('node-1');
     cluster.runFor(ROW_MS);
     expect(cluster.alerts).toEqual([
-      'service may be down. It was running on node-1, which is not responding and has not been fenced yet. If node-1 is powered off, run: nyxctl recover.',
+      'service may be down. node-1 is not responding and has not been fenced yet. If node-1 is powered off, run: nyxctl recover.',
       'No failover is possible for service on node-1: node-2 is not responding.',
     ]);
     cluster.heal();

@@ -267,15 +267,15 @@ export class Scene {
   // Methods that send commands as an operator would.
 
   /** Sends a command and returns an object whose `answer` is set when the reply arrives. */
-  submit(name: string, command: ClusterCommand): { readonly answer: Reply | null } {
-    const request = this.cluster.ask(this.host(name), command);
+  submit(name: string, command: ClusterCommand, reason = ''): { readonly answer: Reply | null } {
+    const request = this.cluster.ask(this.host(name), command, reason);
     assert(request, `${name} runs no manager`);
     return request;
   }
 
   /** Sends a command and waits for the reply. */
-  ask(name: string, command: ClusterCommand): Answer {
-    const request = this.submit(name, command);
+  ask(name: string, command: ClusterCommand, reason = ''): Answer {
+    const request = this.submit(name, command, reason);
     this.runUntil(() => request.answer !== null, 30_000, `an answer to ${command.type}`);
     return request.answer ?? {};
   }

@@ -16,6 +16,8 @@ export const IncidentUpdate = Type.Object({
   takeoverGaps: Type.Optional(Nullable(ReadonlyList(RecordedGap))),
   /** Absent if unchanged, and below feature level 5. */
   successors: Type.Optional(ReadonlyList(Successor)),
+  /** The ids of the acknowledged problems that have ended. Absent if there are none. */
+  endedAcknowledgments: Type.Optional(ReadonlyList(Name)),
   /** The events to log, which cause the alerts. */
   entries: Type.Array(
     Type.Object({

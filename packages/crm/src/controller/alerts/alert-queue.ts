@@ -6,6 +6,8 @@
  * `redundancy` alerts keep their order, because operators take the latest one as the current state. Alerts older than a
  * day are dropped.
  */
+
+import { joinClauses, t } from '@nyx/foundation';
 import type { AlertEffect } from '../effects.ts';
 import { ALERT_MAX_AGE_MS } from '../state/incidents.ts';
 
@@ -95,8 +97,8 @@ export class AlertQueue {
   describeFailures(): string | null {
     const failing = [...this.#lanes].filter(([, { queued }]) => queued.some(({ attempts }) => attempts > 0));
     const parts = failing.map(([id, { queued, reason }]) =>
-      queued.length === 1 ? `an alert to ${id}: ${reason}` : `${queued.length} alerts to ${id}: ${reason}`,
+      queued.length === 1 ? t`an alert to ${id}: ${reason}` : t`${queued.length} alerts to ${id}: ${reason}`,
     );
-    return parts.length === 0 ? null : parts.join('; ');
+    return parts.length === 0 ? null : joinClauses(parts);
   }
 }

@@ -22,15 +22,25 @@ export function downEntry(
   const names = subjectsOf(incidents);
   const absences = names.flatMap((name) => {
     const health = healthBySubject.get(name);
-    return health?.is === 'down' ? [health] : [];
+    return health?.is === 'down' ? [{ ...health, name }] : [];
   });
   const isSure = absences.some(({ isUncertain }) => !isUncertain);
+  const uncertain = absences.filter(({ isUncertain }) => isUncertain).map(({ name }) => name);
   const all = absences.flatMap(({ cause }) => cause ?? []);
   const causes = [...new Map(all.map((cause) => [JSON.stringify(cause), cause])).values()];
   const periods = incidents.map((incident) => outagePeriodOf(incident));
   const node = incidents[0]?.node ?? null;
   return {
-    event: { code: 'service-down', parameters: { services: names, isCertain: isSure, causes, periods } },
+    event: {
+      code: 'service-down',
+      parameters: {
+        services: names,
+        isCertain: isSure,
+        ...(isSure && uncertain.length > 0 && { uncertain }),
+        causes,
+        periods,
+      },
+    },
     node,
     resource: names[0] ?? null,
     cause: incidents[0]?.causeSeq ?? null,

@@ -7,12 +7,15 @@
 
 import type { ClusterModel, Schedule } from '@nyx/scheduler';
 import { placedPrimitives } from '../../configuration/index.ts';
+import type { HealthProblem } from '../../contract/verdict.ts';
 import type { RecordedGap } from '../../reporting/service-events.ts';
 import type { Effects } from '../effects.ts';
 import { operationsInFlight } from '../instances/queries.ts';
+import { acknowledgmentsIn } from '../replica/acknowledgments.ts';
 import type { Environment } from '../replica/context.ts';
 import { plannedRevision } from '../state/cluster-state.ts';
 import { isService, type ServiceIncident, type Subject, type Successor, WITNESS_SUBJECT } from '../state/incidents.ts';
+import { AcknowledgmentReview } from './acknowledgment-review.ts';
 import type { IncidentUpdate } from './alert-messages.ts';
 import { backEntry, downEntry, redundancyBackEntry, redundancyLostEntry } from './incident-events.ts';
 import { ALERT_GRACE_PERIOD_MS, reviewIncidents } from './incidents.ts';
@@ -35,11 +38,15 @@ export interface IncidentView extends ServiceView {
   readonly epoch: string;
   readonly nowMs: number;
   readonly schedule: Environment['schedule'];
+  /** Computes the problems of this node's verdict. Only acknowledgments may depend on them. */
+  readonly problems: () => readonly HealthProblem[];
 }
 
 /** One pass over the nodes for a state revision: the gaps found so far, and the nodes still to be checked. */
 interface Round {
   readonly revision: number;
+  /** If false, resources may have been between two nodes, and their gaps are missing. */
+  readonly beganSettled: boolean;
   readonly gaps: readonly RecordedGap[];
   readonly successors: readonly Successor[];
   readonly left: readonly string[];
@@ -56,6 +63,7 @@ export class IncidentReconciler {
   #downtimes: readonly { readonly service: string; readonly untilMs: number; readonly silentMs: number }[] = [];
   /** Maps the wall-clock timestamps of incidents to this node's own clock. */
   #seen = new Map<number, number>();
+  #acknowledgments = new AcknowledgmentReview();
   #round: Round | null = null;
   #isTakeoverDue = false;
   #isArmed = false;
@@ -68,6 +76,7 @@ export class IncidentReconciler {
 
   reset(effects: Effects): void {
     this.#seen.clear();
+    this.#acknowledgments = new AcknowledgmentReview();
     this.#round = null;
     this.#isTakeoverDue = false;
     this.#isArmed = false;
@@ -116,6 +125,12 @@ export class IncidentReconciler {
       ...assessServices(view, model),
       [null, redundancyOf(takeoverGaps)],
     ]);
+    const haveGapsChanged = JSON.stringify(takeoverGaps) !== JSON.stringify(state.alerting.takeoverGaps);
+    if (found !== undefined && this.#round?.beganSettled) this.#acknowledgments.request();
+    // The verdict reads the replicated gaps, so the review waits for their delivery.
+    const endedAcknowledgments = haveGapsChanged ? [] : this.#acknowledgments.review(state, view.problems);
+    this.#isReviewPending = haveGapsChanged && acknowledgmentsIn(state).length > 0;
+    if (this.#acknowledgments.covers(takeoverGaps)) healthBySubject.delete(null);
     if (view.configuration.witness) healthBySubject.set(WITNESS_SUBJECT, assessWitness(view));
     this.#forgetAllBut(state.alerting.incidents);
     const ageOf = (notedMs: number): number => this.#ageOf(notedMs, view);
@@ -126,9 +141,12 @@ export class IncidentReconciler {
     });
     if (review.nextReviewMs === null) effects.timers.push({ type: 'cancel', id: REVIEW_TIMER });
     else effects.timers.push({ type: 'arm', id: REVIEW_TIMER, delayMs: review.nextReviewMs });
-    const haveGapsChanged = JSON.stringify(takeoverGaps) !== JSON.stringify(state.alerting.takeoverGaps);
     const { incidents, ended, outagesToReport, recoveriesToReport } = review;
-    const changes = { ...(haveGapsChanged && { takeoverGaps }), ...this.#changedSuccessors(view) };
+    const changes = {
+      ...(haveGapsChanged && { takeoverGaps }),
+      ...this.#changedSuccessors(view),
+      ...(endedAcknowledgments.length > 0 && { endedAcknowledgments }),
+    };
     if (incidents.length + ended.length + Object.keys(changes).length === 0) return;
     const isOfService = ({ subject }: ServiceIncident): boolean => isService(subject);
     const entries: IncidentUpdate['entries'] = [];
@@ -184,7 +202,9 @@ export class IncidentReconciler {
       this.#isTakeoverDue = false;
       const isBegun = this.#round !== null && this.#round.left.length > 0;
       const round =
-        isBegun && this.#round ? this.#round : { revision, gaps: [], successors: [], left: holdersIn(view, plan) };
+        isBegun && this.#round
+          ? this.#round
+          : { revision, beganSettled: view.state.settled, gaps: [], successors: [], left: holdersIn(view, plan) };
       const [node, ...left] = round.left;
       const gap = node === undefined ? null : takeoverGap(view, model, plan, node);
       const gaps = gap === null ? round.gaps : [...round.gaps, gap];

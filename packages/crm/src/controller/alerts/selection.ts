@@ -6,6 +6,7 @@
  */
 
 import type { AlertPayload } from '@nyx/agents/contract';
+import { joinClauses, t } from '@nyx/foundation';
 import type { AlertConfiguration, AlertEvent, ClusterConfiguration } from '../../configuration/index.ts';
 import { messageOf, type StoredEntry } from '../../reporting/catalog.ts';
 import { type ClusterState, findNode } from '../state/cluster-state.ts';
@@ -99,10 +100,11 @@ function selects({ receiver, events }: AlertConfiguration, entry: StoredEntry): 
 const OUTCOMES: readonly string[] = ['fencing-succeeded', 'fencing-failed'];
 
 function failoverText(entries: readonly StoredEntry[]): string {
-  const routes = new Map<string, string[]>();
-  for (const entry of entries) {
-    const route = `from ${entry.data.from} to ${entry.data.to}`;
-    routes.set(route, [...(routes.get(route) ?? []), entry.resource ?? '']);
-  }
-  return [...routes].map(([route, resources]) => `${resources.join(', ')} moved ${route}`).join('; ');
+  const routes = Map.groupBy(entries, ({ data }) => `${data.from} ${data.to}`);
+  return joinClauses(
+    [...routes.values()].map((moved) => {
+      const { from, to } = moved[0]?.data ?? {};
+      return t`${moved.map(({ resource }) => resource).join(', ')} moved from ${String(from)} to ${String(to)}`;
+    }),
+  );
 }

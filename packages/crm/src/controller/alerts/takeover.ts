@@ -5,7 +5,7 @@
  * test is refused if there is a gap.
  */
 
-import { type ClusterModel, INFINITY, inject, type Schedule } from '@nyx/scheduler';
+import { type ClusterModel, INFINITY, inject, noTakeoverWords, type Schedule } from '@nyx/scheduler';
 import { floatingAddresses } from '../../configuration/floating-addresses.ts';
 import { type ClusterConfiguration, primitiveOf, withoutNumber } from '../../configuration/index.ts';
 import { isExcludedFrom } from '../../configuration/node-exclusion.ts';
@@ -23,7 +23,7 @@ import type { Successor } from '../state/incidents.ts';
 import { effectiveOverrides } from '../state/overrides.ts';
 import { featureLevelRefusal } from '../sync/feature-level.ts';
 import { usesWitness } from '../witness/terms.ts';
-import { arbitrationObstacle, fencingObstacle, needsFencing } from './readiness.ts';
+import { arbitrationObstacle, fencingObstacle, isRuledOutWhenReady, needsFencing } from './readiness.ts';
 import type { ResourceAssessment } from './services.ts';
 import { unavailability, unavailableNodes } from './unavailable-nodes.ts';
 
@@ -53,7 +53,8 @@ export function takeoverGap(view: TakeoverView, model: ClusterModel, plan: Sched
     (id) => !usesWitness(view.state) || needsFencing(configuration, id),
   );
   if (unfenceable !== null && (waiting.length > 0 || !usesWitness(view.state))) return gap(waiting, unfenceable);
-  const then = planWithout(view, model, node);
+  const without = withoutNode(model, node);
+  const then = view.schedule(without);
   const { stopped, demoted } = endedResources(plan, then, new Set([node]), configuration);
   const ended = [...stopped, ...demoted].filter((id) => primitiveOf(configuration, id) !== undefined);
   if (ended.length === 0) {
@@ -63,19 +64,21 @@ export function takeoverGap(view: TakeoverView, model: ClusterModel, plan: Sched
   }
   const unfit = unpromotableVolumes(view.state, configuration).find(({ primitive }) => demoted.includes(primitive));
   if (unfit) return gap(ended, unfit.why);
-  const why = placementObstacle(view, then, node, ended);
+  const why = placementObstacle(view, then, node, ended) ?? noTakeoverWords(without, then, ended[0] ?? '', node);
   // Release 0.1.0 cannot render these phrases.
   return gap(ended, featureLevelRefusal(view.state, 5) === null ? why : renderPhrase(why));
 }
 
-const planWithout = (view: TakeoverView, model: ClusterModel, node: string): Schedule =>
-  view.schedule(inject(model, [{ kind: 'node', node, state: 'down' }]));
+const withoutNode = (model: ClusterModel, node: string): ClusterModel =>
+  inject(model, [{ kind: 'node', node, state: 'down' }]);
 
-/**
- * Explains why the plan `then` has no node for the primitives `ended`. The scheduler's own explanation would describe
- * the assumed failure of `node` as a fact.
- */
-function placementObstacle(view: ConfiguredState, then: Schedule, node: string, ended: readonly string[]): Phrase {
+/** Returns why the plan `then` has no node for the primitives `ended`, if that reason has a specific next step. */
+function placementObstacle(
+  view: ConfiguredState,
+  then: Schedule,
+  node: string,
+  ended: readonly string[],
+): Phrase | null {
   const { state, configuration } = view;
   const others = state.nodes.filter(({ name }) => name !== node);
   const all = ended.flatMap((id) => primitiveOf(configuration, id) ?? []);
@@ -91,7 +94,7 @@ function placementObstacle(view: ConfiguredState, then: Schedule, node: string, 
       .flatMap((candidate) => (candidate.available ? candidate.node : []));
     if (nodes.length > 0) return phrase('failed-on-successors', { resource: withoutNumber(resource), nodes });
   }
-  return phrase('no-successor', { resource: all.map(topLevelOf)[0] ?? '' });
+  return null;
 }
 
 /** Whether the DC replicates the successors. Of two nodes, the successor is always the other one. */
@@ -102,7 +105,7 @@ export const recordsSuccessors = ({ state, configuration }: ConfiguredState): bo
 export function successorsOf(view: TakeoverView, model: ClusterModel, plan: Schedule, node: string): Successor[] {
   const held = new Set(heldBy(view.configuration, plan, node));
   const found = new Map<string, Successor>();
-  for (const { resource: name, nextNode, nextRole } of planWithout(view, model, node).assignment.resources) {
+  for (const { resource: name, nextNode, nextRole } of view.schedule(withoutNode(model, node)).assignment.resources) {
     const placed = primitiveOf(view.configuration, name);
     if (!placed || !held.has(placed.primitive.id) || nextNode === null || nextRole === 'Unpromoted') continue;
     const resource = topLevelOf(placed);
@@ -135,6 +138,10 @@ export function currentTakeovers(
     .filter((name) => !overrides.some(({ kind, node }) => kind === 'maintenance' && node === name));
   const recorded = new Map(state.alerting.successors?.map((each) => [`${each.resource} ${each.from}`, each.to]));
   const running = [...assessments].filter(([, { health, nodes }]) => health.is === 'up' && nodes.length === 1);
+  const isRechecked = (why: Phrase): boolean =>
+    hasPhraseCode(why, 'nodes-unavailable') ||
+    hasPhraseCode(why, 'successors-inquorate') ||
+    (!usesWitness(state) && isRuledOutWhenReady(why));
   const gaps: RecordedGap[] = [];
   const successors = new Map<string, string>();
   for (const [node, entries] of Map.groupBy(running, ([, { nodes }]) => nodes[0] ?? '')) {
@@ -145,7 +152,7 @@ export function currentTakeovers(
     const gap = state.alerting.takeoverGaps?.find((each) => each.node === node);
     const stranded = new Set(gap?.resources);
     const resources = held.filter((id) => stranded.has(id));
-    if (gap && resources.length > 0 && !hasPhraseCode(gap.why, 'nodes-unavailable')) gaps.push({ ...gap, resources });
+    if (gap && resources.length > 0 && !isRechecked(gap.why)) gaps.push({ ...gap, resources });
     const others = available.filter((name) => name !== node);
     for (const id of held) {
       const to = recordsSuccessors(view) ? recorded.get(`${id} ${node}`) : others.length === 1 && others[0];

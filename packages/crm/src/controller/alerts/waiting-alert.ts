@@ -4,10 +4,9 @@
  * sends the alert, once.
  */
 
-import { listed } from '@nyx/foundation';
+import { joinSentences, listed, t } from '@nyx/foundation';
 import { placedPrimitives } from '../../configuration/index.ts';
 import { topLevelOf } from '../../configuration/service-layout.ts';
-import { isOrAre } from '../../reporting/template.ts';
 import type { AlertEffect, Effects } from '../effects.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { ServiceIncident } from '../state/incidents.ts';
@@ -48,8 +47,17 @@ export class WaitingAlert {
       const rest = { lastHealthyMs: null, notedMs: epochMs, node: null, causeSeq: null, isSudden: true, endedMs: null };
       return { subject, ...rest, isUncertain: false, isAlerted: true, isAlertedOutsidePrimary: true };
     });
-    const why = usesWitness(state) ? ', because the witness has not allowed it to continue alone' : '';
-    const text = `${listed(services)} may be down. ${listed(present)} ${isOrAre(present)} waiting for ${listed(absent)}${why}. If ${listed(absent)} ${isOrAre(absent)} powered off, run: nyxctl recover.`;
+    const [here, away] = [listed(present), listed(absent)];
+    const wait = present.length === 1 ? t`${here} is waiting for ${away}.` : t`${here} are waiting for ${away}.`;
+    const text = joinSentences([
+      t`${listed(services)} may be down.`,
+      usesWitness(state)
+        ? t`${here} is waiting for ${away}, because the witness has not allowed it to continue alone.`
+        : wait,
+      absent.length === 1
+        ? t`If ${away} is powered off, run: nyxctl recover.`
+        : t`If ${away} are powered off, run: nyxctl recover.`,
+    ]);
     effects.alerts = configuration.alerts
       .filter(({ events }) => events.includes('service'))
       .map(

@@ -7,6 +7,7 @@
 
 import type { ClusterModel, GraphAction, Schedule } from '@nyx/scheduler';
 import { type ClusterConfiguration, placedPrimitives } from '../../configuration/index.ts';
+import type { HealthProblem } from '../../contract/verdict.ts';
 import { IncidentReconciler } from '../alerts/incident-reconciler.ts';
 import { ShutdownAlert } from '../alerts/shutdown-alert.ts';
 import { may } from '../authority/authority.ts';
@@ -53,6 +54,8 @@ export interface ControllerView extends FencingView {
   /** The prefix of operation ids. Unique in the cluster, and different for each run of the manager. */
   readonly idPrefix: string;
   readonly schedule: Environment['schedule'];
+  /** Computes the problems of this node's verdict. Only acknowledgments may depend on them. */
+  readonly problems: () => readonly HealthProblem[];
 }
 
 type DispatchWork = Omit<DispatchInput, keyof ControllerView | 'nextOperationId'>;

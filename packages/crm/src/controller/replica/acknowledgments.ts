@@ -1,8 +1,48 @@
 /** Applies the acknowledgments of problems (decision 0078). */
+
+import type { ClusterCommand, Requester } from '../../contract/commands.ts';
+import type { HealthProblem } from '../../contract/verdict.ts';
+import { type Refusal, refusalFor } from '../../reporting/refusals.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import type { StoredAcknowledgment } from '../state/incidents.ts';
+import { isoTime, writeEntry } from '../state/journal.ts';
 import { featureLevelRefusal } from '../sync/feature-level.ts';
+import type { ApplyContext, RequestOutcome } from './context.ts';
 
 /** Acknowledgments have no effect after a downgrade of any node, because that node could not end them. */
 export const acknowledgmentsIn = (state: ClusterState): readonly StoredAcknowledgment[] =>
   featureLevelRefusal(state, 5) === null ? (state.alerting.acknowledgments ?? []) : [];
+
+/** Checked before the command is sent, because the verdict also depends on what only the sender knows. */
+export function acknowledgmentRefusal(problems: readonly HealthProblem[], id: string): Refusal | null {
+  const problem = problems.find((each) => each.id === id);
+  return problem?.acknowledgeable ? null : refusalFor(problem ? 'not-acknowledgeable' : 'unknown-problem', { id });
+}
+
+export function decideAcknowledgment(
+  { state, writer }: ApplyContext,
+  command: Extract<ClusterCommand, { type: 'acknowledge' | 'unacknowledge' }>,
+  { by, reason }: Requester,
+): RequestOutcome {
+  const { id } = command;
+  const known = acknowledgmentsIn(state);
+  const isAdded = command.type === 'acknowledge';
+  if (isAdded && reason.trim() === '') return refusalFor('reason-missing', { id });
+  const summary = isAdded ? command.summary : (known.find((each) => each.id === id)?.summary ?? '');
+  const added = isAdded ? [{ id, summary, by, reason, at: isoTime(writer.epochMs) }] : [];
+  return {
+    summary: { code: isAdded ? 'problem-acknowledged' : 'acknowledgment-withdrawn', parameters: { id, summary } },
+    durable: true,
+    then() {
+      state.alerting.acknowledgments = [...known.filter((each) => each.id !== id), ...added];
+    },
+  };
+}
+
+/** Ends the acknowledgments whose problems the DC no longer finds, so that they do not cover a recurrence. */
+export function endAcknowledgments({ state, writer }: ApplyContext, ids: readonly string[]): void {
+  const known = acknowledgmentsIn(state);
+  for (const { id, summary } of known)
+    if (ids.includes(id)) writeEntry(state, writer, { code: 'acknowledgment-ended', parameters: { id, summary } });
+  state.alerting.acknowledgments = known.filter(({ id }) => !ids.includes(id));
+}

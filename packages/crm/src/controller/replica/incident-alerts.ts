@@ -12,6 +12,7 @@ import {
   type Subject,
 } from '../state/incidents.ts';
 import { entriesAfter, writeEntry } from '../state/journal.ts';
+import { endAcknowledgments } from './acknowledgments.ts';
 import type { ApplyContext } from './context.ts';
 
 export function applyIncidentUpdate(context: ApplyContext, update: MessageOf<'incidents'>): void {
@@ -27,6 +28,7 @@ export function applyIncidentUpdate(context: ApplyContext, update: MessageOf<'in
   const gone = new Set<Subject>([...update.ended, ...changed.map(({ subject }) => subject)]);
   state.alerting.incidents = [...state.alerting.incidents.filter(({ subject }) => !gone.has(subject)), ...changed];
   if (update.takeoverGaps !== undefined) state.alerting.takeoverGaps = update.takeoverGaps;
+  if (update.endedAcknowledgments) endAcknowledgments(context, update.endedAcknowledgments);
   if (update.successors) state.alerting.successors = update.successors;
   for (const { event, ...about } of update.entries) writeEntry(state, writer, { ...about, ...event });
 }

@@ -26,6 +26,7 @@ import {
 } from '../state/cluster-state.ts';
 import { writeTrigger } from '../state/journal.ts';
 import { ticketChanges } from '../state/tickets.ts';
+import { decideAcknowledgment } from './acknowledgments.ts';
 import { NOT_BOOTSTRAPPED } from './changes.ts';
 import { type ApplyContext, type RequestOutcome, refuseCommand } from './context.ts';
 import { trustDevicesAgain } from './device-checks.ts';
@@ -74,7 +75,7 @@ export function applyRequest(context: ApplyContext, message: CommandMessage): vo
 /** Whether the node made the request by itself. The event then does not name a requester. */
 const isSelfRequested = ({ by, reason }: Requester, sender: string): boolean => by === sender && reason === '';
 
-function decide(context: ApplyContext, { command }: CommandMessage): RequestOutcome {
+function decide(context: ApplyContext, { command, requester }: CommandMessage): RequestOutcome {
   const { configuration } = context;
   if (!configuration) return NOT_BOOTSTRAPPED;
   switch (command.type) {
@@ -84,6 +85,9 @@ function decide(context: ApplyContext, { command }: CommandMessage): RequestOutc
       return decideRestart(context, configuration, command.resource);
     case 'ticket':
       return decideTicket(context, configuration, command.ticket, command.state);
+    case 'acknowledge':
+    case 'unacknowledge':
+      return decideAcknowledgment(context, command, requester);
     case 'cleanup':
       return decideCleanup(context.state, configuration, command);
     case 'fence':

@@ -12,6 +12,7 @@ import { activityOf } from '../planning/activity.ts';
 import { type CommittedState, isInStandby, isNodeOnline, versionOf, withCommitted } from '../state/cluster-state.ts';
 import { hasTicketState } from '../state/tickets.ts';
 import { featureLevelRefusal } from '../sync/feature-level.ts';
+import { acknowledgmentsIn } from './acknowledgments.ts';
 import { namedNodes } from './changes.ts';
 import type { ApplyContext } from './context.ts';
 import { locationsBeforeCommand } from './locations.ts';
@@ -64,6 +65,9 @@ function isSatisfied(context: Configured, command: ClusterCommand): boolean {
       const after = overridesAfter(configuration, state, command, { by: '', reason: '', at: '' });
       return !('code' in after) && scopesOf(after) === scopesOf(state.committed);
     }
+    case 'acknowledge':
+    case 'unacknowledge':
+      return acknowledgmentsIn(state).some(({ id }) => id === command.id) === (command.type === 'acknowledge');
     case 'move':
       return isAtDestination(context, command);
     case 'ticket':

@@ -47,6 +47,8 @@ const COMMAND_LEVELS: Readonly<Record<ClusterCommand['type'], number>> = {
   'create-invitation': 4,
   'use-invitation': 4,
   'withdraw-invitation': 4,
+  acknowledge: 5,
+  unacknowledge: 5,
 };
 
 const userLevel = ({ scope }: UserCredentials): number => (scope === 'operate' ? 4 : 1);

@@ -13,6 +13,7 @@ const WARNING_PROBLEMS: Readonly<Record<string, Partial<ProblemDraft>>> = {
   NYX_CLUSTER_STOP_BLOCKED: { kind: 'resource', severity: 'critical' },
   NYX_CLUSTER_DATA_PARTED: { kind: 'data', severity: 'critical' },
   NYX_CLUSTER_DATA_DISK_LOST: { kind: 'data' },
+  NYX_CLUSTER_UNFENCED: { kind: 'unfenced' },
   NYX_CLUSTER_NO_FENCE_DEVICE: { kind: 'device' },
   NYX_CLUSTER_FENCING_FAILS: { kind: 'device' },
   NYX_CONFIG_UNSAFE_FENCE_DEVICE: { kind: 'device' },
@@ -29,9 +30,15 @@ export function clusterProblems(facts: HealthFacts): readonly ProblemDraft[] {
   const nodes = membership.length > 0 ? [] : facts.status.nodes.filter(({ name }) => !unfenced.includes(name));
   const isRepeated = ({ kind, nodes: targets }: ProblemDraft): boolean =>
     kind === 'quorum' || (kind === 'device' && unfenced.some((name) => targets?.includes(name)));
+  // Devices that share a management network fail with the same error as the fencing.
+  const withoutRepeatedError = (problem: ProblemDraft): ProblemDraft => {
+    const { error, ...rest } = problem;
+    const isShown = error && warned.some((other) => other.kind === 'fencing' && other.error?.includes(error));
+    return isShown && problem.kind === 'device' ? rest : problem;
+  };
   return [
     ...membership,
-    ...warned.filter((problem) => !isRepeated(problem)),
+    ...warned.filter((problem) => !isRepeated(problem)).map(withoutRepeatedError),
     ...nodes.flatMap((node) => nodeProblems(facts, node)),
     ...linkProblems(facts),
   ];

@@ -1,5 +1,5 @@
 /** The first sentences of the status: whether the services run, and what happens if a node fails. */
-import { t } from '@nyx/foundation';
+import { joinSentences, t } from '@nyx/foundation';
 import type { HealthProblem, ServiceStatus } from '../../contract/verdict.ts';
 import { hasClusterMaintenance } from '../../controller/state/overrides.ts';
 import type { HealthFacts } from './health-facts.ts';
@@ -27,7 +27,7 @@ export function headlineOf(
     : sentencesFor('maintenance', [...new Set(targets)]);
   const outages = outageSentences(facts, services);
   const main = outages.length > 0 ? outages : [...runningSentences(services), ...stopSentences(facts, services)];
-  return [...main, ...maintenance].join(' ') || t`No resources are configured.`;
+  return joinSentences([...main, ...maintenance]) || t`No resources are configured.`;
 }
 
 function outageSentences({ assessments }: HealthFacts, services: readonly ServiceStatus[]): readonly string[] {

@@ -1,5 +1,5 @@
 /** The facts from which the verdict is computed, and their collection from the manager's state. */
-import { inLanguage } from '@nyx/foundation/language';
+import { inEnglish } from '@nyx/foundation';
 import { placedPrimitives } from '../../configuration/index.ts';
 import { type ServiceDefinition, serviceLayout, topLevelOf } from '../../configuration/service-layout.ts';
 import type { FailureStatus, StatusView } from '../../contract/status-view.ts';
@@ -52,7 +52,7 @@ export function collectHealthFacts(
     ({ part }) => part,
   );
   // The English message identifies the cause of a warning.
-  const english = warnings.length === 0 ? [] : inLanguage('en', () => warningsOf(input, status.resources));
+  const english = warnings.length === 0 ? [] : inEnglish(() => warningsOf(input, status.resources));
   return {
     status,
     isCurrent,

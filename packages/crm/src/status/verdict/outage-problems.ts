@@ -45,7 +45,9 @@ export function withOutages(facts: HealthFacts, problems: readonly ProblemDraft[
     );
     const frozen = caused.map(({ cause }) => (cause?.type === 'replica-frozen' ? renderPhrase(cause.reason) : null));
     const services = problem.services ?? facts.servicesWith(idsOf(caused));
-    const causes = [...(problem.causes ?? []), ...frozen, ...effects];
+    // The headline names the services, but not the resources that only support them.
+    const isInHeadline = includesAll(services, idsOf(caused));
+    const causes = [...(problem.causes ?? []), ...frozen, ...(isInHeadline ? [] : effects)];
     return { ...problem, state: worstState(caused), severity: 'critical', services, causes };
   });
   const byCause = Map.groupBy(blocked.get(undefined) ?? [], ({ id: _, ...rest }) => JSON.stringify(rest));
@@ -69,6 +71,11 @@ export function withOutages(facts: HealthFacts, problems: readonly ProblemDraft[
 }
 
 const idsOf = (all: readonly { readonly id: string }[]): string[] => all.map(({ id }) => id);
+
+function includesAll(all: readonly string[], wanted: readonly string[]): boolean {
+  const known = new Set(all);
+  return wanted.every((each) => known.has(each));
+}
 
 const causeText = (cause: OutageCause, count: number): string =>
   cause.type === 'replica-frozen' ? renderPhrase(cause.reason) : describeOutageCause(cause, count);
@@ -105,6 +112,7 @@ const ABSENCES = ['quorum', 'fencing', 'node', 'standby'] as const;
 const GAP_CAUSES: Readonly<Record<string, readonly ProblemDraft['kind'][]>> = {
   'nodes-unavailable': ABSENCES,
   'successors-inquorate': ['quorum', 'fencing', 'node'],
+  'replica-unfit': ['data'],
   'no-usable-device': ['device'],
   'devices-broken': ['device'],
   'no-device-or-watchdog': ['witness'],
@@ -112,12 +120,26 @@ const GAP_CAUSES: Readonly<Record<string, readonly ProblemDraft['kind'][]>> = {
   'witness-problem': ['witness'],
 };
 
+function causeOfGap(facts: HealthFacts, problems: readonly ProblemDraft[], { node, why, resources }: RecordedGap) {
+  if (typeof why === 'string') {
+    const services = facts.servicesWith(resources);
+    const peers = facts.status.nodes.filter(({ name }) => name !== node);
+    const coversAll = (problem: ProblemDraft): boolean =>
+      includesAll(problem.services ?? [], services) || peers.every(({ name }) => problem.nodes?.includes(name));
+    return problems.find((each) => (each.state === 'maintenance' || each.state === 'no-redundancy') && coversAll(each));
+  }
+  if (hasPhraseCode(why, 'failed-on-successors'))
+    return problems.find(
+      ({ kind, nextStep, nodes }) =>
+        kind === 'failure' && nextStep?.action?.resource === why.parameters.resource && !nodes?.includes(node),
+    );
+  const kinds = GAP_CAUSES[why.code] ?? [];
+  return problems.find(({ kind, nodes }) => kinds.includes(kind) && (kind !== 'device' || nodes?.includes(node)));
+}
+
 /** Returns the problems together with the takeover gaps. */
 export function withGaps(facts: HealthFacts, problems: readonly ProblemDraft[]): readonly ProblemDraft[] {
-  const caused = Map.groupBy(facts.takeovers.gaps, ({ node, why }) => {
-    const kinds = typeof why === 'string' ? [] : (GAP_CAUSES[why.code] ?? []);
-    return problems.find(({ kind, nodes }) => kinds.includes(kind) && (kind !== 'device' || nodes?.includes(node)));
-  });
+  const caused = Map.groupBy(facts.takeovers.gaps, (gap) => causeOfGap(facts, problems, gap));
   const defined = new Set(idsOf(facts.services));
   const describe = ({ node, resources }: RecordedGap): string => {
     const named = resources.filter((id) => defined.has(id));
@@ -156,8 +178,6 @@ const inviteStep = (): NextStep => stepOf(t`To add a node, run: nyxctl invite`);
 
 function gapStep({ why, resources: [resource = ''] }: RecordedGap): NextStep {
   if (hasPhraseCode(why, 'no-other-node')) return inviteStep();
-  if (typeof why === 'string') return explainStep(resource);
-  if (hasPhraseCode(why, 'failed-on-successors')) return cleanupStep(String(why.parameters.resource));
   if (!hasPhraseCode(why, 'pinned-to-node')) return explainStep(resource);
   return stepOf(t`Allow another node in the location constraints, or acknowledge this warning.`);
 }

@@ -4,7 +4,7 @@
  * This module is also `@nyx/crm/verdict`, for the programs that must add to a verdict or stand in for the manager. It
  * imports no schemas, so that `nyxctl` starts quickly.
  */
-import { t } from '@nyx/foundation';
+import { joinSentences, t, translated, withPeriod } from '@nyx/foundation';
 import type { StatusView, Warning } from '../../contract/status-view.ts';
 import type {
   ClusterVerdict,
@@ -18,7 +18,7 @@ import type {
 /** The prefixes of problem ids. Among problems of equal severity and state, an earlier kind ranks first. */
 const KINDS = [
   ...(['manager', 'quorum', 'fencing', 'outage', 'resource', 'maintenance', 'stop', 'node', 'standby'] as const),
-  ...(['device', 'witness', 'data', 'link', 'warning', 'failure', 'failover', 'busy'] as const),
+  ...(['unfenced', 'device', 'witness', 'data', 'link', 'warning', 'failure', 'failover', 'busy'] as const),
 ];
 
 /** A problem before it has an id and an acknowledgment. The defaults describe a warning that degrades the cluster. */
@@ -32,6 +32,8 @@ export interface ProblemDraft {
   readonly summary: string;
   /** Sentences or complete clauses. */
   readonly causes?: readonly (string | null | undefined)[];
+  /** The output of an agent, which is quoted as it is. */
+  readonly error?: string;
   /** `null` only if Nyx is handling the problem. */
   readonly nextStep: NextStep | null;
   readonly services?: readonly string[];
@@ -56,21 +58,21 @@ function shortHash(text: string): string {
 function asSentence(text: string, names: ReadonlySet<string>): string {
   const word = /^[a-z]+(?=[ :,])/.exec(text)?.[0];
   const begun = word && !names.has(word) ? text.charAt(0).toUpperCase() + text.slice(1) : text;
-  return /[.。]$/.test(begun) ? begun : t`${begun}.`;
+  return /[.。]$/.test(begun) ? begun : withPeriod(begun);
 }
 
 /** Completes a draft. `names` are the names of nodes, resources and devices. */
 export function completeProblem(draft: ProblemDraft, names: ReadonlySet<string>): HealthProblem {
   const { kind, state = 'degraded', severity = 'warning', services = [], nodes = [], nextStep } = draft;
-  const causes = new Set(draft.causes?.flatMap((cause) => (cause ? asSentence(cause, names) : [])));
+  const causes = new Set(draft.causes?.flatMap((cause) => (cause ? asSentence(translated(cause), names) : [])));
   const isTolerable = severity === 'warning' && state !== 'down' && state !== 'unknown';
   return {
     id: `${kind}-${shortHash(JSON.stringify([draft.identity, state, services.toSorted(), nodes]))}`,
     state,
     severity,
     ...(draft.code && { code: draft.code }),
-    summary: asSentence(draft.summary, names),
-    cause: [...causes].join(' ') || null,
+    summary: asSentence(translated(draft.summary), names),
+    cause: joinSentences([draft.error ? asSentence(t`Error: ${draft.error}`, names) : null, ...causes]) || null,
     nextStep,
     services: [...services],
     nodes: [...nodes],
@@ -104,7 +106,8 @@ export function rankProblems(
       kindRank(left) - kindRank(right),
   );
   const open = problems.filter(({ acknowledgment }) => acknowledgment === null);
-  return { state: worstState([...open, { state: resting }]), severity: worstSeverity(open), problems };
+  const decisive = open.filter(({ state }, index) => index === 0 || state === 'down' || state === 'unknown');
+  return { state: worstState([...decisive, { state: resting }]), severity: worstSeverity(open), problems };
 }
 
 /** Returns the status with warnings from outside the manager, which only this node knows about. */

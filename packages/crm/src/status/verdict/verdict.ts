@@ -1,4 +1,4 @@
-/** Computes the verdict and the state of each service. See docs/reference/health.md. */
+/** Computes the verdict and the state of each service. See docs/reference/status.md. */
 import { t } from '@nyx/foundation';
 import type { ServiceDefinition } from '../../configuration/service-layout.ts';
 import type { ResourceStatus, StatusView } from '../../contract/status-view.ts';

@@ -208,14 +208,14 @@ export class ManagedCluster implements Checker {
   }
 
   /** Sends an operator command to a host's manager. Returns `null` if the host has no manager. */
-  ask(host: ManagedHost, command: ClusterCommand): OperatorRequest | null {
+  ask(host: ManagedHost, command: ClusterCommand, reason = ''): OperatorRequest | null {
     const { manager } = host;
     if (manager === null) return null;
     const id = `request-${this.requests.length + 1}`;
     const askedMs = this.queue.nowMs;
     const request: OperatorRequest = { id, host: host.name, command, askedMs, answer: null, answeredMs: null };
     this.requests.push(request);
-    manager.take({ type: 'submit', commandId: id, command, requester: { by: host.name, reason: '' } });
+    manager.take({ type: 'submit', commandId: id, command, requester: { by: host.name, reason } });
     return request;
   }
 

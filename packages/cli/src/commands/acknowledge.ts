@@ -1,0 +1,63 @@
+/** `ack` and `unack`: accept a known warning, so that the cluster can be healthy despite it. */
+import type { CommandAnswer } from '@nyx/api/client';
+import type { HealthProblem } from '@nyx/crm/contract';
+import { printable } from '@nyx/foundation';
+import type { Command, CommandContext } from '../command.ts';
+import { EXIT, type ExitCode } from '../exit-code.ts';
+import { widest } from '../screens/text.ts';
+import { UsageError } from '../usage-error.ts';
+
+const OPTIONS = {
+  reason: { value: 'TEXT', help: 'Reason to show in the status and to record in the event log' },
+  message: { value: 'TEXT', help: 'Same as --reason (short form: -m)' },
+};
+
+function noteOn({ acknowledgment, acknowledgeable }: HealthProblem): string {
+  if (acknowledgment) return ` (acknowledged by ${acknowledgment.by}: ${acknowledgment.reason})`;
+  return acknowledgeable ? '' : ' (cannot be acknowledged)';
+}
+
+async function listProblems(context: CommandContext): Promise<ExitCode> {
+  const { problems } = (await context.api().status()).verdict;
+  const width = widest(problems.map(({ id }) => id));
+  context.result({ changed: false, problems });
+  if (problems.length === 0) context.terminal.print('The cluster has no problems.');
+  for (const problem of problems)
+    context.terminal.print(printable(`${problem.id.padEnd(width)}  ${problem.summary}${noteOn(problem)}`));
+  return EXIT.done;
+}
+
+function printAnswer(context: CommandContext, answer: CommandAnswer): ExitCode {
+  context.result(answer);
+  context.terminal.print(printable(answer.acceptance.summary));
+  return EXIT.done;
+}
+
+export const ack: Command = {
+  summary: 'Acknowledge a known warning, or list the problems',
+  argumentsUsage: '[PROBLEM]',
+  argumentCount: [0, 1],
+  options: OPTIONS,
+  details: [
+    'An acknowledged warning stays visible, but does not affect the health of the cluster. The acknowledgment ends when the cause ' +
+      'changes or ends. Outages, unknown states and critical problems cannot be acknowledged.',
+    'Without PROBLEM, the command lists the current problems with their ids.',
+  ],
+  examples: ['nyxctl ack', 'nyxctl ack link-0k3f9a --reason "the switch is replaced on Friday"'],
+  async run(context, [id], options) {
+    if (id === undefined) return listProblems(context);
+    if (!(options.value('reason') ?? options.value('message'))?.trim())
+      throw new UsageError('An acknowledgment needs a reason.', 'Pass --reason TEXT.');
+    return printAnswer(context, await context.api().acknowledge(id));
+  },
+};
+
+export const unack: Command = {
+  summary: 'Withdraw an acknowledgment',
+  argumentsUsage: 'PROBLEM',
+  argumentCount: [1, 1],
+  options: OPTIONS,
+  details: ['The warning affects the health of the cluster again.'],
+  examples: ['nyxctl unack link-0k3f9a'],
+  run: async (context, [id = '']) => printAnswer(context, await context.api().unacknowledge(id)),
+};

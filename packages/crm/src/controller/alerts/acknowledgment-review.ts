@@ -1,0 +1,39 @@
+/** On the DC, compares the acknowledgments with the verdict (decision 0078). */
+import type { HealthProblem } from '../../contract/verdict.ts';
+import type { RecordedGap } from '../../reporting/service-events.ts';
+import { acknowledgmentsIn } from '../replica/acknowledgments.ts';
+import type { ClusterState } from '../state/cluster-state.ts';
+
+/** A restart of a manager hides some problems for a moment, although their causes last. */
+const isInFlux = ({ settled, nodes }: ClusterState): boolean =>
+  !settled || nodes.some(({ condition }) => ['joining', 'manager-gone', 'pending', 'leaving'].includes(condition));
+
+export class AcknowledgmentReview {
+  #isDue = false;
+  /** The takeover gaps as JSON, if all of them were acknowledged at the last review. */
+  #acknowledgedGaps: string | null = null;
+
+  /** A verdict is too expensive for every plan of a failover, so a review runs only on request. */
+  request(): void {
+    this.#isDue = true;
+  }
+
+  /** If a review is due, returns the ids of the acknowledgments whose problems have ended. */
+  review(state: ClusterState, problemsNow: () => readonly HealthProblem[]): readonly string[] {
+    const isDue = this.#isDue && !isInFlux(state);
+    this.#isDue = false;
+    if (!isDue) return [];
+    const known = acknowledgmentsIn(state);
+    const problems = known.length === 0 ? [] : problemsNow();
+    const gaps = problems.filter((problem) => problem.state === 'no-redundancy');
+    const isCovered = gaps.length > 0 && gaps.every(({ acknowledgment }) => acknowledgment !== null);
+    this.#acknowledgedGaps = isCovered ? JSON.stringify(state.alerting.takeoverGaps) : null;
+    const current = new Set(problems.map(({ id }) => id));
+    return known.map(({ id }) => id).filter((id) => !current.has(id));
+  }
+
+  /** Acknowledged gaps are no incident. An incident that stayed open for them would hide the next loss of redundancy. */
+  covers(gaps: readonly RecordedGap[] | null): boolean {
+    return gaps !== null && gaps.length > 0 && JSON.stringify(gaps) === this.#acknowledgedGaps;
+  }
+}

@@ -1,0 +1,150 @@
+/** Tests the verdict and the states of the services. The golden file holds the sentences of each situation. */
+import type { StatusView } from '@nyx/crm/contract';
+import type { ClusterCommand } from '@nyx/crm/core';
+import { expect, it } from 'vitest';
+import { document } from './documents.ts';
+import { Scene, type SceneOptions } from './scene.ts';
+import { agreedStatus, ON_DISK, PINNED, setSecondLink, spreadOut } from './verdict-scenes.ts';
+
+type Act = (scene: Scene) => unknown;
+
+const ask =
+  (command: ClusterCommand): Act =>
+  (scene) =>
+    expect(scene.ask('node-1', command).refusal).toBeUndefined();
+const stop = (resource: string) => ask({ type: 'stop', resource });
+const standby = (...nodes: string[]) => ask({ type: 'standby', nodes, stopServices: true });
+const maintain = (nodes: string[], resources: string[]) => ask({ type: 'maintenance', begins: true, nodes, resources });
+const kill =
+  (...nodes: string[]): Act =>
+  (scene) => [scene.kill(...nodes), scene.runFor(10_000)];
+const crash: Act = (scene) => [scene.crash('web'), scene.runFor(10_000)];
+const cutLink: Act = (scene) => setSecondLink(scene, 'down');
+const failingStart = (...nodes: string[]): SceneOptions => ({
+  ...ON_DISK,
+  agent: ({ resource, operation }, node) =>
+    resource === 'web' && operation === 'start' && nodes.includes(node) ? { exitCode: 1, takesEffect: false } : null,
+});
+const SPARE = { document: document('  spare: { agent: "ocf:heartbeat:Dummy", target-role: Stopped }\n') };
+const DISABLED = { document: ON_DISK.document?.replace('    group:', '    target-role: Stopped\n    group:') ?? '' };
+const NO_FENCING = { deviceWorks: (target: string) => target !== 'node-2' };
+
+/** The expectation lists the severity and state of the cluster, and then the state of each service. */
+const SITUATIONS: readonly (readonly [string, SceneOptions, readonly Act[], string])[] = [
+  ['healthy', ON_DISK, [], 'ok healthy: healthy'],
+  ['three services', spreadOut(), [], 'ok healthy: healthy healthy healthy'],
+  ['stopped service', ON_DISK, [stop('service')], 'warning stopped: stopped'],
+  ['stopped disk', ON_DISK, [stop('data')], 'warning stopped: stopped'],
+  ['stopped last member', ON_DISK, [stop('web')], 'warning degraded: degraded'],
+  ['stopped database', spreadOut(), [stop('queue')], 'warning stopped: stopped stopped healthy'],
+  ['spare', SPARE, [], 'ok healthy: healthy stopped'],
+  ['disabled service', DISABLED, [], 'warning stopped: stopped'],
+  ['link down', spreadOut(), [cutLink], 'warning degraded: healthy healthy healthy'],
+  ['two failures', ON_DISK, [crash, crash], 'warning degraded: degraded'],
+  ['starts on one node', failingStart('node-1'), [], 'warning no-redundancy: no-redundancy'],
+  ['starts nowhere', failingStart('node-1', 'node-2'), [], 'critical down: down'],
+  ['pinned', spreadOut(PINNED), [], 'warning no-redundancy: healthy healthy no-redundancy'],
+  ['peer in standby', ON_DISK, [standby('node-2')], 'warning no-redundancy: no-redundancy'],
+  ['all in standby after a failure', ON_DISK, [crash, standby('node-1', 'node-2')], 'critical down: down'],
+  ['peer fenced', ON_DISK, [kill('node-1')], 'warning no-redundancy: no-redundancy'],
+  [
+    'broken device',
+    { ...spreadOut(), ...NO_FENCING },
+    [],
+    'warning no-redundancy: no-redundancy no-redundancy healthy',
+  ],
+  [
+    'database unfenced',
+    { ...spreadOut(), ...NO_FENCING },
+    [kill('node-2')],
+    'critical down: down unknown no-redundancy',
+  ],
+  ['idle peer unfenced', { ...ON_DISK, ...NO_FENCING }, [kill('node-2')], 'critical no-redundancy: no-redundancy'],
+  [
+    'active peer unfenced',
+    { ...ON_DISK, deviceWorks: (node) => node !== 'node-1' },
+    [kill('node-1')],
+    'critical unknown: unknown',
+  ],
+  ['no quorum', spreadOut(), [kill('node-2', 'node-3')], 'critical unknown: unknown unknown unknown'],
+  ['cluster maintenance', ON_DISK, [maintain([], [])], 'warning maintenance: maintenance'],
+  ['peer in maintenance', ON_DISK, [maintain(['node-2'], [])], 'warning maintenance: no-redundancy'],
+  ['disk in maintenance', ON_DISK, [maintain([], ['data'])], 'warning maintenance: no-redundancy'],
+  [
+    'unmanaged',
+    {},
+    [ask({ type: 'configure', origin: 'test', document: document('defaults: { is-managed: false }\n') })],
+    'warning no-redundancy: no-redundancy',
+  ],
+  ['one node', { nodeCount: 1 }, [], 'warning no-redundancy: no-redundancy'],
+];
+
+const sentencesOf = ({ verdict: { headline, takeover, problems } }: StatusView): string =>
+  [
+    headline,
+    ...(takeover ? [takeover] : []),
+    ...problems.flatMap(({ summary, cause, nextStep, acknowledgeable }) => [
+      `- ${summary}${acknowledgeable ? ' (acknowledgeable)' : ''}`,
+      ...(cause ? [`  ${cause}`] : []),
+      `  [${nextStep?.action?.type ?? 'text'}] ${nextStep?.text}`,
+    ]),
+  ].join('\n');
+
+it('reports the state, each cause once, and a next step, equally on all nodes', { timeout: 300_000 }, async () => {
+  const texts = SITUATIONS.map(([name, options, acts, expected]) => {
+    const scene = Scene.started(options);
+    let status = agreedStatus(scene);
+    for (const act of acts) {
+      act(scene);
+      status = agreedStatus(scene);
+    }
+    const { verdict, services, resources, fencing } = status;
+    const states = services.map(({ state }) => state).join(' ');
+    expect.soft(`${verdict.severity} ${verdict.state}: ${states}`, name).toBe(expected);
+    expect
+      .soft(
+        verdict.problems.filter(({ nextStep }) => nextStep === null),
+        name,
+      )
+      .toEqual([]);
+    const covered = new Set(services.flatMap((each) => [...each.resources, ...each.dependencies]));
+    expect.soft(covered, name).toEqual(new Set(resources.map(({ id }) => id)));
+    for (const { lastError } of fencing.pending)
+      expect.soft(JSON.stringify([verdict, services]).split(lastError?.slice(1) ?? ''), name).toHaveLength(2);
+    return `# ${name}\n${sentencesOf(status)}\n`;
+  });
+  await expect(texts.join('\n')).toMatchFileSnapshot('golden/verdicts.txt');
+});
+
+it.each([
+  ['a failover', (scene: Scene) => scene.kill('node-1'), 'critical'],
+  ['a move', standby('node-1'), 'warning'],
+] as const)('names the outage during %s, and never only the work in progress', (_, act, expected) => {
+  const scene = Scene.started(ON_DISK);
+  const severities = new Set<string>();
+  act(scene);
+  scene.runUntil(() => {
+    const { verdict, services } = scene.core('node-2').status();
+    if (services[0]?.state === 'down') {
+      severities.add(verdict.severity);
+      expect(verdict.headline).toMatch(/^service is (down|starting)/);
+      expect(verdict.problems.filter(({ id }) => id.startsWith('busy'))).toEqual([]);
+    }
+    return scene.placeOf('web') === 'node-2';
+  });
+  expect([...severities]).toEqual([expected]);
+});
+
+it('names the node that really takes over', () => {
+  const scene = Scene.started(spreadOut());
+  const promised = agreedStatus(scene).services.find(({ id }) => id === 'backup')?.takeoverNode;
+  scene.lose('node-3');
+  expect(promised).toBe(scene.placeOf('backup') ?? expect.fail());
+});
+
+it('alerts with the sentences of the status', () => {
+  const scene = Scene.started({ ...spreadOut(), ...NO_FENCING });
+  scene.kill('node-2');
+  scene.runUntil(() => scene.alerts.length > 0);
+  expect(scene.alerts[0]).toContain(agreedStatus(scene).verdict.headline);
+});
